@@ -63,19 +63,29 @@ impl Leader {
     fn serve(&mut self, ctx: &mut Context, fetch: ParkedFetch) {
         match ctx.log.read(fetch.offset, ctx.log.end(), fetch.bytes_max(ctx)) {
             Slice::Batches(batches) => self.serve_batches(ctx, fetch, batches),
-            Slice::Cold => self.load(ctx, Loading::Fetch(fetch)),
+            Slice::Cold => {
+                // The progress does not wait for the disk. Below the high watermark the log does not know where batches begin, and
+                // it does not matter.
+                let end = ctx.log.boundary(fetch.offset).max(fetch.offset.min(ctx.committed));
+                self.acknowledge(ctx, &fetch, end);
+                self.load(ctx, Loading::Fetch(fetch));
+            }
+        }
+    }
+
+    /// The replica has all records below `end`. A fetch from inside a batch acknowledges no part of that batch.
+    fn acknowledge(&mut self, ctx: &mut Context, fetch: &ParkedFetch, end: Offset) {
+        if let Some(key) = fetch.replica {
+            let index = self.find_or_track(ctx, key);
+            self.note_progress(ctx, index, fetch.link, end);
+            self.update_high_watermark(ctx);
         }
     }
 
     fn serve_batches(&mut self, ctx: &mut Context, fetch: ParkedFetch, batches: Vec<RecordBatch>) {
-        // A fetch from inside a batch acknowledges no part of that batch.
         let end = batches.first().map_or(fetch.offset, |first| first.base_offset().min(fetch.offset));
-        if let Some(key) = fetch.replica {
-            let index = self.find_or_track(ctx, key);
-            self.note_progress(ctx, index, fetch.link, end);
-            // Before the answer is made, so that it contains the new high watermark.
-            self.update_high_watermark(ctx);
-        }
+        // Before the answer is made, so that it contains the new high watermark.
+        self.acknowledge(ctx, &fetch, end);
         let is_answered_at_once = !batches.is_empty()
             || fetch.request.max_wait.is_zero()
             || knows_less(ctx, &fetch.request)
@@ -93,7 +103,7 @@ impl Leader {
     pub(super) fn on_fetch_loaded(&mut self, ctx: &mut Context, fetch: ParkedFetch, bytes: Result<Bytes, Gone>) {
         let batches = bytes.map(|bytes| batches_from(&bytes, fetch.offset, ctx.log.end(), fetch.bytes_max(ctx)));
         match batches {
-            Ok(batches) if !batches.is_empty() => self.serve_batches(ctx, fetch, batches),
+            Ok(batches) if !batches.is_empty() => self.reply(ctx, &fetch, Fetched::Records(batches)),
             _ => {
                 self.note_unreadable(ctx, fetch.offset);
                 self.note_answer(&fetch);
