@@ -507,7 +507,8 @@ fn refute(
     (Verdict::NotLinearizable { message, core, orders }, conflict)
 }
 
-fn cpu_time() -> Duration {
+/// The CPU time of this process so far.
+pub fn cpu_time() -> Duration {
     let time = clock_gettime(ClockId::ProcessCPUTime);
     Duration::new(time.tv_sec.unsigned_abs(), u32::try_from(time.tv_nsec).unwrap_or(0))
 }

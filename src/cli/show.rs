@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use crate::campaign::build;
-use crate::campaign::check::peak_rss_bytes;
+use crate::campaign::check::{cpu_time, peak_rss_bytes};
 use crate::campaign::results;
 use crate::campaign::{Known, Named};
 use crate::check;
@@ -175,13 +175,9 @@ pub fn seconds(duration: Duration) -> f64 {
     duration.as_micros() as f64 / 1e6
 }
 
-/// CPU time of this process, and its largest resident size in bytes; zeros where the system does not tell.
+/// CPU time of this process, and its largest resident size in bytes; that is 0 where the system does not tell it.
 pub fn resources() -> (Duration, u64) {
-    let stat = std::fs::read_to_string("/proc/self/stat").unwrap_or_default();
-    let after_name = stat.rsplit(')').next().unwrap_or_default();
-    let fields: Vec<&str> = after_name.split_whitespace().collect();
-    let ticks = |index: usize| fields.get(index).and_then(|field| field.parse::<u64>().ok()).unwrap_or(0);
-    (Duration::from_millis((ticks(11) + ticks(12)) * 10), peak_rss_bytes())
+    (cpu_time(), peak_rss_bytes())
 }
 
 /// The exit code of a command whose results could not all be written: a finding takes precedence over the write error.
