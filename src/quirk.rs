@@ -123,6 +123,14 @@ pub enum Quirk {
     InflatesWithoutLimit "inflates_without_limit": "a small batch may inflate to any size",
     TopicIdsOneVersionLate "topic_ids_one_version_late": "Fetch version 13 looks for the topic by its name",
     ZstdForOldConsumers "zstd_for_old_consumers": "consumers get zstd batches that their version does not know",
+    ReasonsOneVersionLate "reasons_one_version_late": "Produce version 8 gets no reason for a refused batch",
+    SearchEndsAtBatch "search_ends_at_batch": "ListOffsets by time names the first record of the batch, although that record is older",
+    // Old peers, slow disks and pauses.
+    PreVoteRequired "pre_vote_required": "a voter does not campaign if the other voters know no pre-vote",
+    PreVoteIgnoresLog "pre_vote_ignores_log": "a voter grants pre-votes to a node whose log is behind its own",
+    RefusedFetchRepeated "refused_fetch_repeated": "a follower repeats its fetch without a pause when its leader has resigned (as in Kafka)",
+    WaitingLoadsForgotten "waiting_loads_forgotten": "a leader that resigns does not answer the requests that wait for its disk",
+    RecoveryPointStays "recovery_point_stays": "a node writes its recovery point only when it stops (R11)",
     Canary "canary": "fails for one seed in a hundred, to prove that failures are reported",
     // Kafka before 4.2.
     HarmlessHeartbeatsAll "harmless_heartbeats_all": "harmless: heartbeats go to all voters; must never fail",

@@ -1,15 +1,16 @@
 //! At rest a node's files say one thing, in Kafka's own layout, and nothing is left over.
 //!
-//! Judged in a calm and after a clean stop, when no file operation is on its way, from the bytes of all files:
+//! Judged in a calm, after a truncation, a start and a clean stop, when no file operation is on its way, from the bytes of all files:
 //! - segments are named after their first offset, follow one another without a gap, and only the last one has anything
 //!   behind its batches: reserved space that Kafka's reader takes for the end of the log, no more than may be reserved ahead,
 //!   and none after a clean stop;
 //! - no segment is larger than `segment.bytes` unless one batch alone is, and segments roll only when they must (a cut may
 //!   leave a segment that its successor no longer fits behind, so one more may be early for each cut and each start);
 //! - `leader-epoch-checkpoint` lists exactly the epochs of the batches; the recovery point lies in the log, after a clean
-//!   stop at its end;
+//!   stop at its end, and the running process has appended less than `recovery_point_bytes` after it;
 //! - index files belong to segments, a sealed segment has those that Kafka would have written (a cut may forget the time of
 //!   one), and each entry is true;
+//! - `quorum-state` has the format for voters from the configuration;
 //! - `partition.metadata` and `meta.properties` name the topic and the node; no `.tmp` file and no other is there.
 //!
 //! A damaged disk is judged once its node has made up for the damage.
@@ -32,6 +33,8 @@ pub struct FilesAreInOrder {
     looked: u64,
     /// How often each node has cut its log, or may have: when it diverged, and at every start.
     cuts: LiteMap<usize, usize>,
+    /// For each node, the offset from which the running process has appended all records.
+    appended_from: LiteMap<usize, Offset>,
 }
 
 /// A segment as its file has it.
@@ -73,20 +76,27 @@ impl Property<Detailed> for FilesAreInOrder {
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
         let cuts = self.cuts.entry(node).or_default();
+        let appended_from = self.appended_from.entry(node).or_default();
         let disk = match seen.observation.what {
-            ObservedEvent::Started { .. } | ObservedEvent::Noted(Note::Diverged { .. }) => {
-                *cuts += 1;
+            ObservedEvent::Started { recovered, .. } => {
+                (*cuts, *appended_from) = (*cuts + 1, recovered.end);
+                return Ok(());
+            }
+            ObservedEvent::Noted(&Note::Diverged { keep }) => {
+                (*cuts, *appended_from) = (*cuts + 1, keep.min(*appended_from));
                 return Ok(());
             }
             ObservedEvent::Shelved(disk) => disk,
             _ => return Ok(()),
         };
         let damage = seen.observation.disks.of(node).map(|disk| disk.damage);
-        if damage != Some(Damage::None) {
+        // A node that votes again must have removed its marker.
+        let has_recovered = damage == Some(Damage::Marked) && seen.state().is_some_and(|state| !state.withholds_vote);
+        if damage != Some(Damage::None) && !has_recovered {
             return Ok(());
         }
         self.looked += 1;
-        look(disk, *cuts).or_else(|kind| self.violated(seen, kind))
+        look(disk, *cuts, *appended_from).or_else(|kind| self.violated(seen, kind))
     }
 
     fn exercised(&self) -> u64 {
@@ -94,13 +104,14 @@ impl Property<Detailed> for FilesAreInOrder {
     }
 }
 
-fn look(disk: &FilesAtRest<'_>, cuts: usize) -> Result<(), Kind> {
+fn look(disk: &FilesAtRest<'_>, cuts: usize, appended_from: Offset) -> Result<(), Kind> {
     let segments = segments(disk)?;
     segments.iter().try_for_each(|segment| tail_is_reserved(disk, segment))?;
     names_are_known(disk, &segments)?;
     segments_roll_when_they_must(disk, &segments, cuts)?;
     epochs_are_listed(disk, &segments)?;
-    recovery_point_is_in_the_log(disk, &segments)?;
+    let point = recovery_point_in_the_log(disk, &segments)?;
+    recovery_point_follows(disk, &segments, point, appended_from)?;
     let finished = if is_closed(disk) { segments.len() } else { segments.len().saturating_sub(1) };
     for (index, segment) in segments.iter().enumerate() {
         let rest = if index < finished { IdleReason::Closed } else { IdleReason::Calm };
@@ -108,6 +119,7 @@ fn look(disk: &FilesAtRest<'_>, cuts: usize) -> Result<(), Kind> {
         time_index_is_true(disk, segment)?;
     }
     time_indexes_are_there(disk, &segments[..finished], cuts)?;
+    quorum_state_is_static(disk)?;
     for (file, line) in disk.owed {
         let (file, line) = (*file, line.clone());
         let text = text(disk, file).ok_or(Kind::FileMissing { file })?;
@@ -229,12 +241,22 @@ fn epochs_are_listed(disk: &FilesAtRest<'_>, segments: &[Segment]) -> Result<(),
     }
 }
 
-fn recovery_point_is_in_the_log(disk: &FilesAtRest<'_>, segments: &[Segment]) -> Result<(), Kind> {
+/// With voters from the configuration, Kafka writes version 0 of `quorum-state`, and releases before KIP-853 read no other.
+fn quorum_state_is_static(disk: &FilesAtRest<'_>) -> Result<(), Kind> {
+    let is_static = |text: &String| text.contains(r#""currentVoters":["#) && text.contains(r#""data_version":0"#);
+    match text(disk, FileName::QuorumState).filter(|text| !is_static(text)) {
+        Some(text) => Err(Kind::QuorumStateNotStatic { text }),
+        None => Ok(()),
+    }
+}
+
+/// The recovery point; 0 if there is none.
+fn recovery_point_in_the_log(disk: &FilesAtRest<'_>, segments: &[Segment]) -> Result<Offset, Kind> {
     let end = segments.last().map_or(Offset::ZERO, Segment::end);
     let Some(text) = text(disk, FileName::RecoveryPoint) else {
         return match is_closed(disk) && end > Offset::ZERO {
             true => Err(Kind::RecoveryPointMissing {}),
-            false => Ok(()),
+            false => Ok(Offset::ZERO),
         };
     };
     let point = text.strip_prefix("0\n1\n__cluster_metadata 0 ").and_then(|rest| rest.strip_suffix('\n'));
@@ -244,8 +266,21 @@ fn recovery_point_is_in_the_log(disk: &FilesAtRest<'_>, segments: &[Segment]) ->
     match () {
         () if point > end => Err(Kind::RecoveryPointPastLog { offset: point, end_offset: end }),
         () if is_closed(disk) && point < end => Err(Kind::RecoveryPointBelowEnd { offset: point, end_offset: end }),
-        () => Ok(()),
+        () => Ok(point),
     }
+}
+
+/// Recovery notices a loss of synced records only below the recovery point (R11). Each process counts its own appends.
+fn recovery_point_follows(
+    disk: &FilesAtRest<'_>,
+    segments: &[Segment],
+    point: Offset,
+    appended_from: Offset,
+) -> Result<(), Kind> {
+    let batches = segments.iter().flat_map(|segment| &segment.batches);
+    let after = batches.filter(|batch| batch.base_offset() >= point.max(appended_from));
+    let (bytes, allowed_bytes) = (after.map(|batch| batch.size_bytes() as u64).sum(), disk.recovery_point_bytes);
+    if bytes > allowed_bytes { Err(Kind::RecoveryPointLags { offset: point, bytes, allowed_bytes }) } else { Ok(()) }
 }
 
 /// An entry of `.index` is the last offset of a batch, relative to the segment, and where that batch begins. Of a segment
@@ -381,7 +416,14 @@ mod tests {
         let mut files: Vec<_> = files.iter().map(|(file, bytes)| (*file, Bytes::copy_from_slice(bytes))).collect();
         files.sort_by_key(|(file, _)| *file);
         let owed = [(FileName::PartitionMetadata, "topic_id: AAAAAAAAAAAAAAAAAAAAAQ".to_owned())];
-        let disk = FilesAtRest { files: &files, rest, segment_bytes, preallocate_bytes: 64, owed: &owed };
+        let disk = FilesAtRest {
+            files: &files,
+            rest,
+            segment_bytes,
+            preallocate_bytes: 64,
+            recovery_point_bytes: segment_bytes,
+            owed: &owed,
+        };
         let mut stage = Stage::of(FilesAreInOrder::default(), 1);
         stage.start(0).unwrap();
         stage.see(0, ObservedEvent::Shelved(&disk))
@@ -393,6 +435,21 @@ mod tests {
         files.retain(|(name, _)| *name != file);
         files.push((file, bytes.to_vec()));
         judged(&files, IdleReason::Calm).unwrap_err().message
+    }
+
+    #[test]
+    fn a_recovery_point_that_stays_behind() {
+        let message = spoiled(POINT, b"0\n1\n__cluster_metadata 0 0\n");
+        assert_eq!(
+            message,
+            "node 0 has flushed 387 bytes after its recovery point 0, which must follow after 300 bytes"
+        );
+    }
+
+    #[test]
+    fn a_quorum_state_of_dynamic_voters() {
+        let message = spoiled(FileName::QuorumState, br#"{"leaderId":1,"leaderEpoch":4,"data_version":1}"#);
+        assert!(message.starts_with("node 0: quorum-state is not of version 0"), "{message}");
     }
 
     #[test]

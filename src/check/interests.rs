@@ -58,6 +58,8 @@ impl Interests {
 
     /// A request other than a Fetch, or its answer, left a node: these decide about leaders. Most messages are fetches.
     pub const ELECTION_MESSAGE: Interests = Interests(1 << 24);
+    /// Something happened on a connection that a node has opened.
+    pub const OUTBOUND: Interests = Interests(1 << 25);
 
     /// The places of the kinds in the set, in order.
     #[inline]

@@ -35,8 +35,10 @@ use crate::check::nodes_catch_up::NodesCatchUp;
 use crate::check::offset_and_epoch_identify_content::OffsetAndEpochIdentifyContent;
 use crate::check::one_leader_per_epoch::OneLeaderPerEpoch;
 use crate::check::operations_finish::OperationsFinish;
+use crate::check::pre_votes_compare_logs::PreVotesCompareLogs;
 use crate::check::producers_in_order::ProducersInOrder;
 use crate::check::recovery_keeps_durable::RecoveryKeepsDurable;
+use crate::check::requests_keep_rules::RequestsKeepRules;
 use crate::check::restarts_keep_roles::RestartsKeepRoles;
 use crate::check::roles_are_valid::RolesAreValid;
 use crate::check::said_only_durable::SaidOnlyDurable;
@@ -166,6 +168,8 @@ fn every(canary: Canary) -> Vec<Box<dyn Property<Detailed>>> {
         Box::new(LeaderCommitsOwnEpoch::default()),
         Box::new(HighWatermarkMovesForward::default()),
         Box::new(SaidOnlyDurable::default()),
+        Box::new(PreVotesCompareLogs::default()),
+        Box::new(RequestsKeepRules::default()),
         Box::new(FlushedIsDurable::default()),
         Box::new(CompletedIsDurable::default()),
         Box::new(FilesAreInOrder::default()),

@@ -138,6 +138,7 @@ impl Ledger {
             ObservedEvent::Drilled(_) => Interests::DRILLED,
             ObservedEvent::Closed => Interests::CLOSED,
             ObservedEvent::Shelved(_) => Interests::SHELVED,
+            ObservedEvent::Outbound { .. } => Interests::OUTBOUND,
         }
     }
 

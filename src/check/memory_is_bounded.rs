@@ -1,4 +1,7 @@
-//! A leader whose disk is slow makes producers wait. Otherwise the records that wait for the disk would fill its memory.
+//! A node's memory stays bounded: it takes no more records than its disk can write, and keeps no request for ever.
+//!
+//! A leader whose disk is slow makes producers wait. A request that a node has forgotten to answer stays in its memory, and its
+//! client waits until its own timeout.
 //!
 //! Source: Kafka's `BatchAccumulator`, which gives out memory for batches up to a limit.
 
@@ -17,7 +20,7 @@ impl Property<Detailed> for MemoryIsBounded {
     }
 
     fn statement(&self) -> &'static str {
-        "The records that wait in a leader's memory for its disk stay within a limit (Kafka's BatchAccumulator)."
+        "The records that wait in a leader's memory for its disk stay within a limit, and no request stays unanswered for ever (Kafka's BatchAccumulator)."
     }
 
     fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
@@ -26,6 +29,9 @@ impl Property<Detailed> for MemoryIsBounded {
             let (bytes, allowed) = (effort.unflushed_bytes_most, effort.unflushed_bytes_allowed);
             if bytes > allowed {
                 return self.violated_in_the_end(end, Some(node), Kind::TooManyBytesUnflushed { bytes, allowed });
+            }
+            if let Some(waited) = effort.forgotten_for {
+                return self.violated_in_the_end(end, Some(node), Kind::RequestForgotten { waited });
             }
         }
         Ok(())
@@ -53,5 +59,13 @@ mod tests {
             violation.message,
             "node 0 led with 901 bytes of records in memory that waited for its disk, the limit is 900"
         );
+    }
+
+    #[test]
+    fn a_node_that_forgets_a_request() {
+        let mut stage = Stage::of(MemoryIsBounded::default(), 3);
+        let forgetful = WorkDone { forgotten_for: Some(std::time::Duration::from_secs(9)), ..WorkDone::default() };
+        let violation = stage.finish(End { efforts: &[forgetful], ..End::default() }).unwrap_err();
+        assert!(violation.message.starts_with("node 0 still keeps a request that it got 9s ago"), "{violation}");
     }
 }

@@ -72,8 +72,10 @@ mod nodes_catch_up;
 mod offset_and_epoch_identify_content;
 mod one_leader_per_epoch;
 mod operations_finish;
+mod pre_votes_compare_logs;
 mod producers_in_order;
 mod recovery_keeps_durable;
+mod requests_keep_rules;
 mod restarts_keep_roles;
 mod roles_are_valid;
 mod said_only_durable;
@@ -92,6 +94,7 @@ pub use kv_linearizable::KV_LINEARIZABLE;
 pub use ledger::{Ledger, Mirror, State};
 pub use mark_log::MarkLog;
 pub use no_busy_loop::NO_BUSY_LOOP;
+pub use requests_keep_rules::Outbound;
 
 use std::fmt;
 use std::time::Duration;
@@ -272,6 +275,11 @@ pub enum ObservedEvent<'a> {
         request: &'a Request,
         response: &'a Response,
     },
+    /// Something happened on a connection that the node has opened.
+    Outbound {
+        connection: u64,
+        what: Outbound<'a>,
+    },
     /// The replica took note of something.
     Noted(&'a Note),
     /// The node has stopped of its own accord, as it was asked to; that it is down comes next.
@@ -346,6 +354,8 @@ pub struct FilesAtRest<'a> {
     pub segment_bytes: u64,
     /// Bytes that may be reserved behind the log.
     pub preallocate_bytes: u64,
+    /// Bytes after which the recovery point must be written again.
+    pub recovery_point_bytes: u64,
     /// Lines that these files must contain.
     pub owed: &'a [(FileName, String)],
 }
@@ -447,6 +457,8 @@ pub struct WorkDone {
     pub unflushed_bytes_most: u64,
     /// The limit for them.
     pub unflushed_bytes_allowed: u64,
+    /// The age of a request that it got during the faults, and has not answered long after them.
+    pub forgotten_for: Option<Duration>,
 }
 
 /// A property that did not hold.

@@ -10,6 +10,7 @@
 
 mod flood;
 mod tasks;
+mod truth;
 
 use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
@@ -22,18 +23,23 @@ use crate::client::examiner::tasks::{
     ClientRequest, Expect, Producer, Task, tasks, tasks_after, tasks_to_deny, tasks_without,
 };
 use crate::client::link::{ClientIdentity, Link, RequestPurpose};
-use crate::client::probe::partitions::{MAX_TIMESTAMP, altered, awaiting, newest, silent};
+use crate::client::probe::batches::{MAX_TIMESTAMP, altered, timed};
+use crate::client::probe::closes::closing;
+use crate::client::probe::partitions::{awaiting, racing, reads_of_least};
 use crate::client::probe::prober::{Prober, probes};
+use crate::client::probe::searches::{inside_batch, newest};
 use crate::client::probe::versions::reads_of_zstd;
 use crate::client::probe::waits::{of_voter, waits};
 use crate::client::producer::Acks;
 use crate::client::wire::{Request, Response, batch_bytes};
 use crate::client::{Input, OperationId, Output, consume};
-use crate::ids::{Endpoint, Offset};
+use crate::ids::Offset;
 use crate::protocol::ConnectionId;
 use crate::protocol::errors::*;
 use crate::record::{BatchBuilder, Compression, ProducerStamp, RecordBatch};
 use crate::time::{Instant, Timestamp};
+
+pub use truth::{StoredBatch, Truth};
 
 // Former names.
 #[doc(hidden)]
@@ -51,45 +57,6 @@ pub enum ProbeSet {
     LeaderCut(Duration),
     /// For a cluster that is quiet again after a drill, perhaps with another leader.
     Recovered,
-}
-
-/// The true state of the quiet cluster.
-#[derive(Clone, Debug)]
-pub struct Truth {
-    /// The endpoint of every node, by id; voters come first.
-    pub nodes: Vec<Endpoint>,
-    /// The endpoint of every node for its peers, by id.
-    pub peers: Vec<Endpoint>,
-    /// The number of voters. These are the brokers that clients see.
-    pub voters: usize,
-    /// The leader's node id.
-    pub leader: usize,
-    /// The leader's epoch.
-    pub epoch: i32,
-    /// The end of the log, all of it committed.
-    pub end: Offset,
-    /// The topic's name.
-    pub topic: String,
-    /// The topic's id.
-    pub topic_id: [u8; 16],
-    /// The cluster's id.
-    pub cluster: String,
-    /// The most bytes to which a producer's batch may inflate.
-    pub inflated_bytes_max: usize,
-    /// The most connections that a node serves at once.
-    pub connections_max: usize,
-    /// The most producers that a node remembers.
-    pub producers_max: usize,
-}
-
-impl Truth {
-    /// Whether the leader listens here, to clients or to its peers.
-    pub(in crate::client) fn leads_at(&self, host: &str, port: i32) -> bool {
-        [&self.nodes, &self.peers].iter().any(|known| {
-            let at = &known[self.leader];
-            *at.host == *host && i32::from(at.port) == port
-        })
-    }
 }
 
 /// The result of a probe.
@@ -184,8 +151,8 @@ impl Examiner {
             return self.ask_next(now, out);
         }
         let nodes = &self.truth.nodes;
-        let silent = (0..nodes.len()).map(|node| silent(&self.truth, node).into_iter().collect());
-        let probes = probes(&self.truth).into_iter().chain(silent);
+        let closing = (0..nodes.len()).map(|node| closing(&self.truth, node).into_iter().collect());
+        let probes = probes(&self.truth).into_iter().chain(closing);
         for (index, (endpoint, probes)) in nodes.iter().cycle().zip(probes).enumerate() {
             let connection = connection(nodes.len() + index);
             out.push(Output::Connect { connection, endpoint: endpoint.clone() });
@@ -218,7 +185,7 @@ impl Examiner {
             Input::Frame { frame, .. } => {
                 match self.links[index].on_frame(&frame, &mut self.identity, now + PATIENCE, out) {
                     Ok(Some((_, response))) => {
-                        self.read_zstd(now, &response, out);
+                        self.read_back(now, &response, out);
                         Some(self.on_response(now, &response))
                     }
                     Ok(None) => None,
@@ -260,6 +227,9 @@ impl Examiner {
     fn prepare(&mut self, now: Instant, task: &Task, out: &mut Vec<Output>) {
         match task.ask {
             ClientRequest::Awaited => self.probers[task.node].ask(now, awaiting(&self.truth, self.end), out),
+            ClientRequest::Twice => {
+                self.probers[task.node].ask(now, racing(&self.truth, encoded(Some(TWICE), 1), self.end), out);
+            }
             ClientRequest::Behind => {
                 let topic = StrBytes::from_string(self.truth.topic.clone());
                 let (records, acks) = (encoded(None, 1), Acks::None.code());
@@ -295,39 +265,39 @@ impl Examiner {
 
     fn request(&self, ask: &ClientRequest) -> Request {
         let topic = StrBytes::from_string(self.truth.topic.clone());
+        let produce = |topic, records| Request::Produce { topic, records, timeout: PATIENCE, acks: Acks::All.code() };
         match *ask {
             ClientRequest::Metadata | ClientRequest::Crowd => Request::Metadata { topic },
             ClientRequest::Identity => Request::InitProducerId,
             ClientRequest::Produce { producer, epoch, sequence, count } => {
                 let id = match producer {
                     Producer::Known => Some(self.producers.first().copied().unwrap_or_default()),
-                    Producer::Unknown => Some(UNKNOWN_PRODUCER),
                     Producer::Aged => Some(UNKNOWN_PRODUCER + 1),
                     Producer::Other(id) => Some(UNKNOWN_PRODUCER + 2 + i64::from(id)),
                     Producer::None => None,
                 };
                 let stamp = id.map(|id| ProducerStamp { id, epoch, base_sequence: sequence });
-                Request::Produce { topic, records: encoded(stamp, count), timeout: PATIENCE, acks: Acks::All.code() }
+                produce(topic, encoded(stamp, count))
             }
             ClientRequest::Damaged => {
                 let mut records = BytesMut::from(&encoded(None, 1)[..]);
                 let last = records.len() - 1;
                 records[last] ^= 1;
-                Request::Produce { topic, records: records.freeze(), timeout: PATIENCE, acks: Acks::All.code() }
+                produce(topic, records.freeze())
             }
             ClientRequest::Fetch { from, epoch, bytes_max } => {
                 Request::Fetch { topic, leader_epoch: epoch, from, wait_max: Duration::ZERO, bytes_max }
             }
             ClientRequest::Wait(wait_max) => self.read_at_end(topic, wait_max),
             ClientRequest::Flood | ClientRequest::Ebb => self.read_at_end(topic, FLOOD_LASTS),
-            ClientRequest::Behind => {
-                Request::Produce { topic, records: encoded(None, 1), timeout: PATIENCE, acks: Acks::All.code() }
-            }
+            ClientRequest::Behind => produce(topic, encoded(None, 1)),
             ClientRequest::Awaited => {
                 let batch = filled(BatchBuilder::new(Timestamp(0)).compression(Compression::Zstd), 1);
                 let records = altered(&batch, MAX_TIMESTAMP, &i64::MAX.to_be_bytes());
-                Request::Produce { topic, records, timeout: PATIENCE, acks: Acks::All.code() }
+                produce(topic, records)
             }
+            ClientRequest::Twice => produce(topic, encoded(Some(TWICE), 1)),
+            ClientRequest::Timed => produce(topic, timed(&self.truth)),
             ClientRequest::Hasty => {
                 Request::Produce { topic, records: encoded(None, 1), timeout: MOMENT, acks: Acks::All.code() }
             }
@@ -338,14 +308,16 @@ impl Examiner {
         }
     }
 
-    /// Lets clients of two versions fetch the zstd batch that was just appended.
-    fn read_zstd(&mut self, now: Instant, response: &Response, out: &mut Vec<Output>) {
-        if let (Some(Task { ask: ClientRequest::Awaited, node, .. }), Response::Produce { error: NONE, base, .. }) =
-            (self.tasks.front(), response)
-        {
-            let probes = reads_of_zstd(&self.truth, *base).into_iter().chain(newest(&self.truth));
-            self.probers[*node].ask(now, probes.collect(), out);
-        }
+    /// Sends the probes that ask about the batch that was just appended.
+    fn read_back(&mut self, now: Instant, response: &Response, out: &mut Vec<Output>) {
+        let (Some(task), &Response::Produce { error: NONE, base, .. }) = (self.tasks.front(), response) else { return };
+        let truth = &self.truth;
+        let probes = match task.ask {
+            ClientRequest::Awaited => reads_of_zstd(truth, base).into_iter().chain(newest(truth)).collect(),
+            ClientRequest::Timed => inside_batch(truth, base).into_iter().chain(reads_of_least(truth, base)).collect(),
+            _ => return,
+        };
+        self.probers[task.node].ask(now, probes, out);
     }
 
     /// A Fetch at the end of the log.
@@ -403,6 +375,7 @@ impl Examiner {
             (Expect::Appended, &Response::Produce { error: 0, base, .. }) => {
                 let (producer, sequence, count) = match task.ask {
                     ClientRequest::Produce { producer, sequence, count, .. } => (producer, sequence, count),
+                    ClientRequest::Timed => (Producer::None, 0, 3),
                     _ => (Producer::None, 0, 1),
                 };
                 if matches!(producer, Producer::Known | Producer::Aged) {
@@ -482,7 +455,11 @@ const MOMENT: Duration = Duration::from_millis(5);
 /// How long clients come, and how long they leave. Longer than any answer takes that does not wait.
 const FLOOD_LASTS: Duration = Duration::from_millis(200);
 
+/// The first of the producer ids that the examiner uses, although no node has assigned them.
 const UNKNOWN_PRODUCER: i64 = 1 << 61;
+
+/// The only batch of its producer, which is sent twice at once.
+const TWICE: ProducerStamp = ProducerStamp { id: UNKNOWN_PRODUCER, epoch: 0, base_sequence: 0 };
 
 /// The number of the first connection for requests that wait, among all connections of the examiner.
 const WAITERS_FROM: usize = 1 << 10;

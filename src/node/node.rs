@@ -192,6 +192,11 @@ impl Node {
         self.is_serving && self.listeners.are_complete(&self.config, &self.replica.published())
     }
 
+    /// When the oldest request arrived that has no answer yet.
+    pub fn oldest_request(&self) -> Option<Instant> {
+        self.waiting.iter().map(|(_, request)| request.since).min()
+    }
+
     /// The counters of the node.
     pub fn metrics(&self) -> &Metrics {
         &self.metrics

@@ -28,6 +28,7 @@ use crate::node::errors;
 use crate::node::exchange::{Context, Handled, OutgoingResponse, PendingResponse};
 use crate::node::partitions::{PartitionPlace, PartitionSearch, deadline_after};
 use crate::protocol::special::{EARLIEST, EARLIEST_LOCAL, LATEST, LATEST_TIERED, NEWEST};
+use crate::quirk::Quirk;
 use crate::raft::{Input, Published, ReadLimits, Refusal, Ticket, TicketResponse};
 use crate::record::RecordBatch;
 use crate::time::Timestamp;
@@ -172,9 +173,11 @@ impl Listing {
                 self.query = OffsetQuery::Newest(so_far.max(newest));
             }
             OffsetQuery::Since(since) => {
-                let found = batches.iter().find_map(|batch| Some((batch.first_since(since)?, batch.leader_epoch())));
-                if let Some(((offset, timestamp), epoch)) = found {
-                    return self.tell(cx, Some((timestamp, offset, Some(epoch))));
+                let found = batches.iter().find_map(|batch| Some((batch.first_since(since)?, batch)));
+                if let Some(((offset, timestamp), batch)) = found {
+                    let is_coarse = cx.config.raft.quirks.has(Quirk::SearchEndsAtBatch);
+                    let offset = if is_coarse { batch.base_offset() } else { offset };
+                    return self.tell(cx, Some((timestamp, offset, Some(batch.leader_epoch()))));
                 }
             }
             OffsetQuery::Latest => unreachable!("the latest offset is not read from the log"),

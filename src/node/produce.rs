@@ -124,7 +124,7 @@ fn refused(cx: &Context<'_>, mut response: ProduceResponse, place: PartitionPlac
     let Refused { error, why, rejected } = refused;
     let partition = &mut response.responses[place.topic].partition_responses[place.partition];
     partition.error_code = error;
-    if cx.caller.version >= REASONS_FROM {
+    if cx.caller.version >= REASONS_FROM + i16::from(cx.config.raft.quirks.has(Quirk::ReasonsOneVersionLate)) {
         partition.error_message = Some(translate::text(&why));
         let record_error = |record: RejectedRecord| {
             let index = i32::try_from(record.index).expect("invariant: a batch has fewer than 2^31 records");

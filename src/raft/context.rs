@@ -313,7 +313,8 @@ impl Context {
     /// Writes the recovery point when enough bytes have become durable since the last time. It may lag behind, but
     /// never run ahead.
     pub fn advance_recovery_point(&mut self) {
-        let is_due = self.bytes_since_recovery_point >= self.config.recovery_point_bytes;
+        let is_due = self.bytes_since_recovery_point >= self.config.recovery_point_bytes
+            && !self.quirks().has(Quirk::RecoveryPointStays);
         if !is_due || self.recovering.is_some() || self.log.flushed() <= self.recovery_point {
             return;
         }

@@ -246,6 +246,7 @@ fn would_grant(role: &Role, ctx: &Context, request: &VoteRequest, candidate: Rep
 fn is_up_to_date(ctx: &Context, request: &VoteRequest) -> bool {
     let (epoch, end) = (Some(ctx.log.last_epoch()), Some(ctx.log.end()));
     match request.last_epoch {
+        _ if request.pre_vote && ctx.quirks().has(Quirk::PreVoteIgnoresLog) => true,
         _ if ctx.quirks().has(Quirk::VoteIgnoresLogEpoch) => request.last_offset >= end,
         last if ctx.quirks().has(Quirk::VoteIgnoresLogLength) => last >= epoch,
         last => (last, request.last_offset) >= (epoch, end),

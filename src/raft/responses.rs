@@ -84,7 +84,7 @@ impl Replica {
         let is_redirection = matches!(response.error, ErrorCode::FencedLeaderEpoch | ErrorCode::NotLeaderOrFollower);
         if response.epoch > own || is_redirection {
             self.follow_message(response.epoch, response.leader, response.endpoint);
-            if self.ctx.election.epoch == own {
+            if self.ctx.election.epoch == own && !self.ctx.quirks().has(Quirk::RefusedFetchRepeated) {
                 // A resigned leader names itself until the next epoch. Kafka asks it again and again without a pause.
                 self.fail(peer, asked);
             }
@@ -131,6 +131,7 @@ impl Replica {
     /// A voter does not support pre-votes, so the election is held without one. (KIP-996.)
     fn on_unsupported(&mut self, peer: Peer, asked: SentRequest) {
         match (&self.role, asked) {
+            _ if self.ctx.quirks().has(Quirk::PreVoteRequired) => self.fail(peer, asked),
             (Role::Prospective(_), SentRequest::Vote) if next_epoch(self.ctx.election.epoch).is_some() => {
                 transition::apply(&mut self.role, &mut self.ctx, Transition::Candidate);
             }

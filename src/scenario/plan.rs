@@ -135,6 +135,8 @@ pub struct Settings {
     pub latency: (Duration, Duration),
     /// Duration of a sync: least and most.
     pub sync: (Duration, Duration),
+    /// Duration of a read of records that are no longer in memory: least and most.
+    pub read: (Duration, Duration),
     /// Largest drift of a clock, parts per million.
     pub drift_ppm: u32,
     /// Listeners of each node. Clients connect to the last one.
@@ -143,6 +145,10 @@ pub struct Settings {
     pub connections_max: usize,
     /// Idempotent producers that a node remembers.
     pub producers_max: usize,
+    /// So many voters, from node 0 on, offer other nodes only the API versions of an earlier Kafka.
+    pub old_voters: usize,
+    /// The newest version of Fetch that they offer. The versions of the other APIs follow from it.
+    pub old_fetch_version: usize,
 }
 
 /// One group of clients.

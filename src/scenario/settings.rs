@@ -73,10 +73,13 @@ impl Default for Settings {
             recovery_point_bytes: 0,
             latency: (Duration::ZERO, Duration::ZERO),
             sync: (Duration::ZERO, Duration::ZERO),
+            read: (Duration::ZERO, Duration::ZERO),
             drift_ppm: 0,
             listeners: 0,
             connections_max: 0,
             producers_max: 0,
+            old_voters: 0,
+            old_fetch_version: 0,
         };
         for setting in SETTINGS {
             (setting.write)(&mut settings, setting.default);
@@ -193,6 +196,13 @@ pub const SETTINGS: &[Setting] = &[
         ..varying(100, 5_000)
     },
     Setting {
+        name: "read",
+        about: "duration of a read of records that are no longer in memory, least and most",
+        read: |settings| span(settings.read),
+        write: |settings, ends| settings.read = (Duration::from_nanos(ends.0), Duration::from_nanos(ends.1)),
+        ..varying(20, 200)
+    },
+    Setting {
         name: "drift_ppm",
         about: "largest drift of a clock, parts per million",
         unit: Unit::PartsPerMillion,
@@ -221,6 +231,20 @@ pub const SETTINGS: &[Setting] = &[
         read: |settings| count(settings.producers_max),
         write: |settings, (count, _)| settings.producers_max = count as usize,
         ..counted(PRODUCERS_MAX as u64, (1, 1_000_000))
+    },
+    Setting {
+        name: "old_voters",
+        about: "voters that offer other nodes only the API versions of a Kafka without pre-votes",
+        read: |settings| count(settings.old_voters),
+        write: |settings, (count, _)| settings.old_voters = count as usize,
+        ..counted(0, (0, 9))
+    },
+    Setting {
+        name: "old_fetch_version",
+        about: "newest version of Fetch that old voters offer",
+        read: |settings| count(settings.old_fetch_version),
+        write: |settings, (version, _)| settings.old_fetch_version = version as usize,
+        ..counted(17, (13, 17))
     },
 ];
 

@@ -4,12 +4,13 @@ use std::collections::VecDeque;
 use std::fmt;
 use std::time::Duration;
 
+use bytes::Bytes;
 use litemap::LiteMap;
 
 use crate::check::WorkDone;
 use crate::ids::{DirectoryId, Endpoint, Listener, ReplicaId, ReplicaKey};
 use crate::log::recovery::RecoveryOptions;
-use crate::log::{CLUSTER_METADATA_ID, FileName, FileOp, FileRange, Layout, LoadId, MetaProperties, Recovery};
+use crate::log::{CLUSTER_METADATA_ID, FileName, FileOp, FileRange, Gone, Layout, LoadId, MetaProperties, Recovery};
 use crate::node::config::MachineKind;
 use crate::node::{self, Node};
 use crate::prng::Prng;
@@ -146,6 +147,8 @@ pub enum Deferred {
 #[derive(Debug, Default)]
 pub struct Loads {
     running: LiteMap<u32, (LoadId, FileRange)>,
+    /// The results of the reads that took their bytes when they began.
+    early: LiteMap<u32, Result<Bytes, Gone>>,
     begun: u32,
 }
 
@@ -161,6 +164,16 @@ impl Loads {
     /// Ends a read of this process.
     pub fn end(&mut self, number: u32) -> (LoadId, FileRange) {
         self.running.remove(&number).expect("invariant: a read ends once, in the process that began it")
+    }
+
+    /// Gives a read its bytes before it ends.
+    pub fn fill(&mut self, number: u32, bytes: Result<Bytes, Gone>) {
+        self.early.insert(number, bytes);
+    }
+
+    /// The bytes that a read got before it ended.
+    pub fn take_early(&mut self, number: u32) -> Option<Result<Bytes, Gone>> {
+        self.early.remove(&number)
     }
 
     /// The number of reads under way.
@@ -415,8 +428,9 @@ pub fn node_config(plan: &Plan, id: HostId) -> node::Config {
     if has_little_memory {
         config.requests_in_flight_max = 2;
     }
-    // Enough for the batches of these clients. A small limit is cheap to examine.
-    config.inflated_bytes_max = (1 << 20) + 64 * value_bytes_max(plan);
+    // Enough for the batches of these clients. Small limits are cheap to examine.
+    config.inflated_bytes_max = 2 * BATCH_BYTES + 64 * value_bytes_max(plan);
+    config.raft.batch_bytes_max = config.raft.batch_bytes_max.min(config.inflated_bytes_max);
     if plan.workload.iter().any(|work| work.kind.is_about_keys()) {
         config.machine = MachineKind::Kv;
     }

@@ -11,7 +11,7 @@ use kraftbed::sim::{RunOptions, run};
 use crate::program::ROOT;
 
 /// A planted scenario and a seed that its property catches.
-pub const CAUGHT: [(&str, u64); 76] = [
+pub const CAUGHT: [(&str, u64); 83] = [
     ("acks_one_early", 2),
     ("acks_tell_next_offset", 1),
     ("acks_when_flushed", 1),
@@ -48,11 +48,14 @@ pub const CAUGHT: [(&str, u64); 76] = [
     ("log_vouches_for_votes", 1),
     ("observers_keep_leader", 5),
     ("one_batch_remembered", 2),
+    ("pre_vote_ignores_log", 1),
+    ("pre_vote_required", 1),
     ("pre_vote_skipped", 8),
     ("producer_ids_repeat", 1),
     ("producers_forgotten_at_failover", 1),
     ("reads_keep_batch_heads", 1),
     ("reads_uncommitted", 2),
+    ("reasons_one_version_late", 5),
     ("records_unchecked", 2),
     ("recovered_counts_unsynced", 2),
     ("recovering_is_forgotten", 1),
@@ -60,11 +63,14 @@ pub const CAUGHT: [(&str, u64); 76] = [
     ("recovers_in_same_epoch", 1),
     ("recovers_too_early", 5),
     ("recovers_without_high_watermark", 826),
+    ("recovery_point_stays", 1),
+    ("refused_fetch_repeated", 1),
     ("resigned_forever", 1),
     ("restarts_as_leader", 1),
     ("retries_as_somebody_else", 1),
     ("retry_acked_early", 1),
     ("retry_fetches_unflushed", 14),
+    ("search_ends_at_batch", 2),
     ("sequence_gaps_accepted", 9),
     ("sequences_never_wrap", 2),
     ("silent_batches_answered", 2),
@@ -73,17 +79,18 @@ pub const CAUGHT: [(&str, u64); 76] = [
     ("slow_disks_fill_memory", 1),
     ("stale_producers_accepted", 2),
     ("succession_ignored", 2),
-    ("superseded_answer_obeyed", 2),
+    ("superseded_answer_obeyed", 5),
     ("tells_end_as_high_watermark", 76),
     ("topic_ids_one_version_late", 2),
     ("truncation_forgets_producers", 1),
     ("unknown_said_refused", 1),
     ("vote_answered_before_sync", 1),
-    ("vote_ignores_log_epoch", 280),
-    ("vote_ignores_log_length", 1),
+    ("vote_ignores_log_epoch", 329),
+    ("vote_ignores_log_length", 2),
     ("vote_not_written", 1),
     ("voters_wait_with_clients", 2),
     ("waiting_batches_forgotten", 5),
+    ("waiting_loads_forgotten", 2),
     ("waiting_reads_forgotten", 19),
     ("waiting_reads_never_end", 2),
     ("waiting_tails_forgotten", 11),
@@ -103,6 +110,20 @@ fn every_plant_is_caught_at_its_pinned_seed_by_the_property_that_its_scenario_na
             Verdict::Violated(violation) => assert_eq!(violation.property, expected, "{name}: {violation}"),
             verdict => panic!("{name} seed {seed} is {verdict:?}; `kraftbed hunt {name}` finds another seed"),
         }
+    }
+}
+
+/// `kraftbed hunt --standard-seeds 20 --output json > sim-results/summary/hunt.json` makes the table anew.
+#[test]
+fn the_committed_table_of_the_hunt_has_every_plant_with_its_property() {
+    let table: serde_json::Value =
+        serde_json::from_str(include_str!("../../sim-results/summary/hunt.json")).expect("JSON");
+    let rows = table["plants"].as_array().expect("a list");
+    for named in Library::new(format!("{ROOT}/scenarios")).planted().expect("they ship") {
+        let row = rows.iter().find(|row| row["scenario"] == format!("scenarios/planted/{}.json", named.name));
+        let row = row.unwrap_or_else(|| panic!("the table lacks {}", named.name));
+        assert_eq!(row["property"].as_str(), named.scenario.expect().violates.as_deref(), "{}", named.name);
+        assert_eq!(row["as_expected"], true, "{}", named.name);
     }
 }
 

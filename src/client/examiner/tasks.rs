@@ -42,6 +42,10 @@ pub(super) enum ClientRequest {
     /// A record for a consumer that already waits for it. It is compressed with zstd, and old consumers ask for it later. The header
     /// of its batch names a later time than the record has.
     Awaited,
+    /// A batch of a producer, on two connections at once.
+    Twice,
+    /// Three records with headers, and with timestamps that are later than all others and not in order.
+    Timed,
     /// A record with `acks=all` and a very short timeout.
     Hasty,
     /// A record with `acks=1`, which the leader alone acknowledges.
@@ -64,8 +68,6 @@ pub(super) enum ClientRequest {
 pub(super) enum Producer {
     /// The first id that the cluster assigned to the examiner.
     Known,
-    /// An id that the cluster never assigned.
-    Unknown,
     /// An id that has reached the largest sequence numbers.
     Aged,
     /// One of many ids that write once.
@@ -115,6 +117,7 @@ pub(super) fn tasks(truth: &Truth) -> VecDeque<Task> {
     }
     let leader = truth.leader;
     push(leader, "Produce of damaged bytes", ClientRequest::Damaged, Expect::Error(CORRUPT_MESSAGE));
+    push(leader, "a batch that is sent twice at once", ClientRequest::Twice, Expect::Appended);
     let batch = |sequence, count| ClientRequest::Produce { producer: Producer::Known, epoch: 0, sequence, count };
     push(leader, "the first batch of a producer", batch(0, 1), Expect::Appended);
     push(leader, "the same batch", batch(0, 1), Expect::Again);
@@ -135,13 +138,6 @@ pub(super) fn tasks(truth: &Truth) -> VecDeque<Task> {
     );
     push(leader, "a new producer epoch", later(0), Expect::Appended);
     push(leader, "an older producer epoch", batch(7, 1), Expect::Error(INVALID_PRODUCER_EPOCH));
-    let unknown = ClientRequest::Produce { producer: Producer::Unknown, epoch: 0, sequence: 3, count: 1 };
-    // A leader that has forgotten a producer lets unknown ones begin at any number. (KIP-360.) It has forgotten none if
-    // it remembers more producers than the log has records.
-    if truth.end.0 < truth.producers_max as u64 {
-        let question = "an unknown producer that does not start at 0";
-        push(leader, question, unknown, Expect::Error(OUT_OF_ORDER_SEQUENCE_NUMBER));
-    }
     push(leader, "a batch without a producer", plain, Expect::Appended);
     push(leader, "a batch behind one with acks=0", ClientRequest::Behind, Expect::Appended);
     let fetch = |from, epoch, bytes_max| ClientRequest::Fetch { from, epoch, bytes_max };
@@ -158,6 +154,10 @@ pub(super) fn tasks(truth: &Truth) -> VecDeque<Task> {
     push(leader, "Fetch at the end", ClientRequest::Wait(MOMENT), Expect::Nothing);
     push(leader, "a record for a consumer that waits", ClientRequest::Awaited, Expect::Appended);
     push(leader, "ListOffsets", tail(epoch), Expect::End);
+    // Another node's clock may have written timestamps that this leader would refuse.
+    if truth.newest().0 < truth.now.0 + 60_000 {
+        push(leader, "records with headers and timestamps of their own", ClientRequest::Timed, Expect::Appended);
+    }
     if forgets(truth) {
         tasks.extend(tasks_of_aged(truth));
     }
@@ -181,15 +181,25 @@ fn tasks_of_aged(truth: &Truth) -> impl Iterator<Item = Task> {
         Task { question: "the only batch of a producer", node, ask, expect: Expect::Appended }
     });
     let aged = |sequence, count| ClientRequest::Produce { producer: Producer::Aged, epoch: 0, sequence, count };
+    let first = ("a batch near the largest sequence number", aged(i32::MAX - 2, 2), Expect::Appended);
+    // That batch makes the leader forget the first of the other producers, and only that one.
+    let other = |id, sequence| ClientRequest::Produce { producer: Producer::Other(id), epoch: 0, sequence, count: 1 };
+    let gap = Expect::Error(OUT_OF_ORDER_SEQUENCE_NUMBER);
+    let forgotten = [
+        ("a batch after a gap, of the oldest producer that is known", other(1, 5), gap.clone()),
+        ("a batch after a gap, of a producer that is forgotten", other(0, 5), Expect::Appended),
+        ("the batch that this producer wrote before it was forgotten", other(0, 0), gap),
+    ];
+    let forgotten = forgotten.into_iter().take(if truth.producers_max > 1 { usize::MAX } else { 0 });
     let last = [
-        ("a batch near the largest sequence number", aged(i32::MAX - 2, 2), Expect::Appended),
         ("a batch whose sequence numbers wrap to 0", aged(i32::MAX, 3), Expect::Appended),
         ("the same batch, which wraps", aged(i32::MAX, 3), Expect::Again),
         ("the batch before it", aged(i32::MAX - 2, 2), Expect::Again),
         ("a batch after a gap behind the wrap", aged(3, 1), Expect::Error(OUT_OF_ORDER_SEQUENCE_NUMBER)),
         ("the first batch behind the wrap", aged(2, 1), Expect::Appended),
     ];
-    others.chain(last.map(|(question, ask, expect)| Task { question, node, ask, expect }))
+    let rest = [first].into_iter().chain(forgotten).chain(last);
+    others.chain(rest.map(move |(question, ask, expect)| Task { question, node, ask, expect }))
 }
 
 /// More clients than the leader serves at once. Voters are served all the same, if there are others.

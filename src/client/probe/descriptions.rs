@@ -3,16 +3,19 @@
 use kafka_protocol::messages::describe_quorum_request as quorum_request;
 use kafka_protocol::messages::describe_quorum_response::ReplicaState;
 use kafka_protocol::messages::metadata_request::MetadataRequestTopic;
+use kafka_protocol::messages::offset_fetch_request::OffsetFetchRequestTopic;
+use kafka_protocol::messages::update_raft_voter_request as update_request;
 use kafka_protocol::messages::{
     ApiVersionsRequest, ApiVersionsResponse, BrokerId, DescribeClusterRequest, DescribeClusterResponse,
     DescribeQuorumRequest, DescribeQuorumResponse, FindCoordinatorRequest, FindCoordinatorResponse,
-    InitProducerIdRequest, InitProducerIdResponse, MetadataRequest, MetadataResponse, TransactionalId,
+    InitProducerIdRequest, InitProducerIdResponse, MetadataRequest, MetadataResponse, OffsetFetchRequest,
+    OffsetFetchResponse, TransactionalId, UpdateRaftVoterRequest, UpdateRaftVoterResponse,
 };
 use kafka_protocol::protocol::StrBytes;
 use uuid::Uuid;
 
 use crate::client::examiner::Truth;
-use crate::client::probe::elections::topic;
+use crate::client::probe::elections::{self, topic};
 use crate::client::probe::fetches::OBSERVER;
 use crate::client::probe::partitions::stranger;
 use crate::client::probe::prober::{Table, UNKNOWN_VERSION};
@@ -24,6 +27,7 @@ pub(super) fn ask(table: &mut Table<'_>, node: usize) {
     metadata(table, node);
     cluster(table, node);
     absent(table, node);
+    listeners(table, node);
     // This probe must be the last. A follower answers it, and then closes the connection so that the tool tries another
     // node.
     quorum(table, node);
@@ -58,7 +62,12 @@ fn metadata(table: &mut Table<'_>, node: usize) {
             led && is_named && at.replica_nodes == voters && at.isr_nodes == voters
         });
         let named = (answer.controller_id, answer.cluster_id.as_deref()) == (leader, Some(&truth.cluster[..]));
-        is_ours && named && errors == [0, UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID] && are_voters(&truth, brokers)
+        let is_nameless = answer.topics.last().is_some_and(|topic| topic.name.is_none());
+        is_ours
+            && named
+            && is_nameless
+            && errors == [0, UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID]
+            && are_voters(&truth, brokers)
     };
     table.ask((node, "Metadata of known and unknown topics"), (Api::Metadata, 12), &body, is_right);
 }
@@ -81,22 +90,30 @@ fn cluster(table: &mut Table<'_>, node: usize) {
 /// Only the leader knows the positions of the replicas. In a quiet cluster they are all at the end of the log.
 fn quorum(table: &mut Table<'_>, node: usize) {
     let truth = table.truth.clone();
-    let partitions = || vec![quorum_request::PartitionData::default()];
-    let ours = quorum_request::TopicData::default().with_topic_name(topic(&truth)).with_partitions(partitions());
-    let unknown = quorum_request::TopicData::default().with_topic_name(stranger()).with_partitions(partitions());
-    let body = DescribeQuorumRequest::default().with_topics(vec![ours, unknown]);
+    let asked = |name, index| {
+        let partition = quorum_request::PartitionData::default().with_partition_index(index);
+        quorum_request::TopicData::default().with_topic_name(name).with_partitions(vec![partition])
+    };
+    let unknown = truth.choose(&[asked(stranger(), 0), asked(topic(&truth), 1)]);
+    let body = DescribeQuorumRequest::default().with_topics(vec![asked(topic(&truth), 0), unknown]);
+    // Times come with version 1, and the voters' listeners with 2.
+    let version = truth.version_of(Api::DescribeQuorum);
+    let described = if version >= 2 { truth.voters } else { 0 };
     let (leader, end) = (truth.leader, truth.end.as_i64());
     let ids = move |rows: &[ReplicaState]| -> Vec<i32> { rows.iter().map(|row| row.replica_id.0).collect() };
     let is_right = move |answer: &DescribeQuorumResponse| {
         let found: Vec<_> = answer.topics.iter().flat_map(|topic| &topic.partitions).collect();
         let [ours, unknown] = found[..] else { return false };
         let named = (ours.leader_id.0, ours.leader_epoch) == (leader as i32, truth.epoch);
-        let is_named = named && unknown.error_code == UNKNOWN_TOPIC_OR_PARTITION && answer.nodes.len() == truth.voters;
+        let is_named = named && unknown.error_code == UNKNOWN_TOPIC_OR_PARTITION && answer.nodes.len() == described;
         if node != leader {
             return is_named && ours.error_code == NOT_LEADER_OR_FOLLOWER && ours.current_voters.is_empty();
         }
         let is_at_end = |row: &ReplicaState| {
-            row.log_end_offset == end && row.last_fetch_timestamp != -1 && row.last_caught_up_timestamp != -1
+            let has_times = row.last_fetch_timestamp != -1 && row.last_caught_up_timestamp != -1;
+            // A wall clock that jumps back does not lower the time at which the replica was caught up.
+            let is_caught_up = row.last_caught_up_timestamp >= row.last_fetch_timestamp;
+            row.log_end_offset == end && has_times == (version >= 1) && is_caught_up
         };
         let observers = (truth.voters as i32..truth.nodes.len() as i32).chain([OBSERVER.0]);
         // A node that lost its directory is a new observer with the same id. The leader remembers the old one for a
@@ -108,10 +125,38 @@ fn quorum(table: &mut Table<'_>, node: usize) {
             && (ours.error_code, ours.high_watermark) == (0, end)
             && ids(&ours.current_voters).into_iter().eq(0..truth.voters as i32)
             && ours.current_voters.iter().all(is_at_end)
+            && ours.current_voters[leader].replica_directory_id.is_nil() == (version < 2)
             && observing.iter().all(has_all)
             && observers.eq(observing)
     };
-    table.ask((node, "DescribeQuorum"), (Api::DescribeQuorum, 2), &body, is_right);
+    table.ask((node, "DescribeQuorum"), (Api::DescribeQuorum, version), &body, is_right);
+}
+
+/// Reports of listeners that the node must refuse, because it would send clients there. (Kafka: `UpdateVoterHandler`.)
+fn listeners(table: &mut Table<'_>, node: usize) {
+    let truth = table.truth.clone();
+    let name = StrBytes::from_static_str("ELSEWHERE");
+    let listener = update_request::Listener::default().with_name(name.clone()).with_host(name).with_port(1);
+    let report = || {
+        UpdateRaftVoterRequest::default()
+            .with_cluster_id(Some(elections::cluster(&truth)))
+            .with_current_leader_epoch(truth.epoch)
+            .with_listeners(vec![listener.clone()])
+    };
+    let at_leader = |error| if node == truth.leader { error } else { NOT_LEADER_OR_FOLLOWER };
+    let foreign = Some(StrBytes::from_static_str(elections::FOREIGN));
+    let (question, body, error) = truth.choose(&[
+        ("UpdateRaftVoter of another cluster", report().with_cluster_id(foreign), INCONSISTENT_CLUSTER_ID),
+        ("UpdateRaftVoter of an older epoch", report().with_current_leader_epoch(truth.epoch - 1), FENCED_LEADER_EPOCH),
+        ("UpdateRaftVoter of a later epoch", report().with_current_leader_epoch(truth.epoch + 1), UNKNOWN_LEADER_EPOCH),
+        ("UpdateRaftVoter without listeners", report().with_listeners(Vec::new()), at_leader(INVALID_REQUEST)),
+        ("UpdateRaftVoter of an observer", report().with_voter_id(OBSERVER.0), at_leader(VOTER_NOT_FOUND)),
+    ]);
+    let named = (error, truth.leader as i32, truth.epoch);
+    let is_refused = move |answer: &UpdateRaftVoterResponse| {
+        (answer.error_code, answer.current_leader.leader_id.0, answer.current_leader.leader_epoch) == named
+    };
+    table.ask((node, question), (Api::UpdateRaftVoter, 0), &body, is_refused);
 }
 
 /// There are no consumer groups, no transactions, and only the versions that ApiVersions lists.
@@ -123,9 +168,10 @@ fn absent(table: &mut Table<'_>, node: usize) {
         found == (0, leader, &*at.host, i32::from(at.port))
     };
     let group = FindCoordinatorRequest::default().with_key(key.clone());
-    table.ask((node, "FindCoordinator of a group"), (Api::FindCoordinator, 3), &group, is_found);
+    let (found_in, refused_in) = table.truth.choose(&[(2, 1), (3, 0)]);
+    table.ask((node, "FindCoordinator of a group"), (Api::FindCoordinator, found_in), &group, is_found);
     let is_refused = |answer: &FindCoordinatorResponse| answer.error_code == GROUP_AUTHORIZATION_FAILED;
-    table.ask((node, "FindCoordinator in version 0"), (Api::FindCoordinator, 0), &group, is_refused);
+    table.ask((node, "FindCoordinator before version 2"), (Api::FindCoordinator, refused_in), &group, is_refused);
     let is_refused = |answer: &FindCoordinatorResponse| {
         let coordinators = answer.coordinators.iter().map(|coordinator| coordinator.error_code);
         coordinators.eq([CLUSTER_AUTHORIZATION_FAILED])
@@ -135,7 +181,20 @@ fn absent(table: &mut Table<'_>, node: usize) {
     let transaction = TransactionalId(StrBytes::from_static_str("transaction"));
     let body = InitProducerIdRequest::default().with_transactional_id(Some(transaction));
     let is_refused = |answer: &InitProducerIdResponse| answer.error_code == INVALID_REQUEST;
-    table.ask((node, "InitProducerId of a transaction"), (Api::InitProducerId, 4), &body, is_refused);
+    let api = (Api::InitProducerId, table.truth.version_of(Api::InitProducerId));
+    table.ask((node, "InitProducerId of a transaction"), api, &body, is_refused);
+    let ours = OffsetFetchRequestTopic::default().with_name(topic(table.truth)).with_partition_indexes(vec![0]);
+    let has_none = |answer: &OffsetFetchResponse| {
+        let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
+        answer.error_code == NONE && partitions.map(|at| (at.error_code, at.committed_offset)).eq([(NONE, -1)])
+    };
+    let api = (Api::OffsetFetch, table.truth.version_of(Api::OffsetFetch));
+    table.ask(
+        (node, "OffsetFetch of a group"),
+        api,
+        &OffsetFetchRequest::default().with_topics(Some(vec![ours])),
+        has_none,
+    );
     let is_refused = |answer: &ApiVersionsResponse| answer.error_code == UNSUPPORTED_VERSION;
     let body = ApiVersionsRequest::default();
     table.ask((node, "ApiVersions of a later version"), (Api::ApiVersions, UNKNOWN_VERSION), &body, is_refused);

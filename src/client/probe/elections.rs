@@ -9,6 +9,7 @@ use kafka_protocol::messages::{
 use kafka_protocol::protocol::StrBytes;
 
 use crate::client::examiner::Truth;
+use crate::client::probe::partitions::stranger;
 use crate::client::probe::prober::Table;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
@@ -66,6 +67,16 @@ fn votes_of_nobody(table: &mut Table<'_>, node: usize) {
     let implausible = Candidacy { pre_vote: false, ..now };
     let question = (node, "a vote for a log that has a record of the new epoch");
     table.ask(question, VOTE, &vote(&truth, implausible, node), refuses(&truth, INVALID_REQUEST));
+    let ahead = Candidacy { last_epoch: epoch + 1, ..now };
+    let question = (node, "a pre-vote for a log that has a record of a later epoch");
+    table.ask(question, VOTE, &vote(&truth, ahead, node), refuses(&truth, INVALID_REQUEST));
+    let mut elsewhere = vote(&truth, now, node);
+    match truth.variant % 2 {
+        0 => elsewhere.topics[0].topic_name = stranger(),
+        _ => elsewhere.topics[0].partitions[0].partition_index = 1,
+    }
+    let is_refused = |answer: &VoteResponse| answer.error_code == INVALID_REQUEST;
+    table.ask((node, "a vote of another topic or partition"), VOTE, &elsewhere, is_refused);
     let endless = Candidacy { end: -1, ..now };
     table.ask(
         (node, "a vote for a log with a negative end"),
@@ -75,8 +86,8 @@ fn votes_of_nobody(table: &mut Table<'_>, node: usize) {
     );
     let own = Candidacy { id: node as i32, ..now };
     table.ask((node, "a vote for the voter itself"), VOTE, &vote(&truth, own, node), refuses(&truth, INVALID_REQUEST));
-    let stranger = vote(&truth, now, node).with_voter_id(BrokerId(now.id));
-    table.ask((node, "a vote for another voter"), VOTE, &stranger, refuses(&truth, INVALID_VOTER_KEY));
+    let misdirected = vote(&truth, now, node).with_voter_id(BrokerId(now.id));
+    table.ask((node, "a vote for another voter"), VOTE, &misdirected, refuses(&truth, INVALID_VOTER_KEY));
     let foreign = vote(&truth, now, node).with_cluster_id(Some(StrBytes::from_static_str(FOREIGN)));
     let is_refused = |answer: &VoteResponse| answer.error_code == INCONSISTENT_CLUSTER_ID && answer.topics.is_empty();
     table.ask((node, "a vote of another cluster"), VOTE, &foreign, is_refused);
@@ -141,6 +152,8 @@ fn heartbeats(table: &mut Table<'_>, node: usize) {
     table.ask(question, BEGIN, &begin(-1, epoch, me), told(INVALID_REQUEST));
     if node != truth.leader {
         table.ask((node, "BeginQuorumEpoch of the leader"), BEGIN, &begin(named.0, epoch, me), told(0));
+        let question = (node, "BeginQuorumEpoch that names its receiver as the leader");
+        table.ask(question, BEGIN, &begin(me, epoch, me), told(INVALID_REQUEST));
         let question = (node, "BeginQuorumEpoch for another voter");
         table.ask(question, BEGIN, &begin(named.0, epoch, me + 1), told(INVALID_VOTER_KEY));
     }

@@ -106,6 +106,9 @@ fn malformed(table: &mut Table<'_>, node: usize) {
     elsewhere.topics[0].topic_id = Uuid::from_bytes([7; 16]);
     let question = (node, "a replica's Fetch of another topic");
     table.ask(question, FETCH, &elsewhere, is_refused(INVALID_REQUEST));
+    let mut beside = end.request(&truth);
+    beside.topics[0].partitions[0].partition = 1;
+    table.ask((node, "a replica's Fetch of another partition"), FETCH, &beside, is_refused(INVALID_REQUEST));
     let foreign = end.request(&truth).with_cluster_id(Some(StrBytes::from_static_str(FOREIGN)));
     let question = (node, "a replica's Fetch of another cluster");
     table.ask(question, FETCH, &foreign, is_refused(INCONSISTENT_CLUSTER_ID));

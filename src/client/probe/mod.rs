@@ -8,11 +8,14 @@
 //! A probe is a request frame with a check of the response frame. [`prober`] sends the probes of a node, one at a time.
 //! The other files are tables of probes.
 
+pub mod batches;
+pub mod closes;
 mod descriptions;
 mod elections;
 mod fetches;
 pub mod partitions;
 pub mod prober;
+pub mod searches;
 pub mod versions;
 pub mod waits;
 

@@ -11,7 +11,7 @@ use kafka_protocol::messages::ResponseHeader;
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, StrBytes};
 
 use crate::client::examiner::{Finding, Truth};
-use crate::client::probe::{Ending, Probe, descriptions, elections, fetches, partitions, versions};
+use crate::client::probe::{Ending, Probe, batches, descriptions, elections, fetches, partitions, searches, versions};
 use crate::client::{Input, Output};
 use crate::protocol::{Api, ConnectionId, Frame, codec};
 use crate::time::Instant;
@@ -164,9 +164,14 @@ pub(super) fn one_is<T>(partitions: impl IntoIterator<Item = T>, is_right: impl 
 
 /// The probe that this function adds.
 pub(super) fn one(truth: &Truth, add: impl FnOnce(&mut Table<'_>)) -> Option<Probe> {
+    all(truth, add).pop()
+}
+
+/// The probes that this function adds.
+pub(super) fn all(truth: &Truth, add: impl FnOnce(&mut Table<'_>)) -> Vec<Probe> {
     let mut table = Table { truth, correlation: LATER, probes: VecDeque::new() };
     add(&mut table);
-    table.probes.pop_front()
+    table.probes.into()
 }
 
 /// The probes of each node, in the order in which they are sent.
@@ -176,6 +181,8 @@ pub fn probes(truth: &Truth) -> Vec<VecDeque<Probe>> {
         elections::ask(&mut table, node);
         fetches::ask(&mut table, node);
         partitions::ask(&mut table, node);
+        searches::ask(&mut table, node);
+        batches::ask(&mut table, node);
         versions::ask(&mut table, node);
         descriptions::ask(&mut table, node);
         std::mem::take(&mut table.probes)

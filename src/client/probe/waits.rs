@@ -7,8 +7,10 @@ use std::time::Duration;
 use kafka_protocol::messages::{FetchResponse, ListOffsetsResponse, ProduceResponse};
 
 use crate::client::examiner::Truth;
-use crate::client::probe::partitions::{FETCH, LIST, PRODUCE, listed, plain, read, written};
+use crate::client::probe::batches::plain;
+use crate::client::probe::partitions::{FETCH, PRODUCE, read, written};
 use crate::client::probe::prober::{one, one_is};
+use crate::client::probe::searches::{LIST, listed};
 use crate::client::probe::{Probe, elections, fetches};
 use crate::protocol::special::LATEST;
 use crate::record::Compression;

@@ -357,7 +357,9 @@ impl Leader {
             self.end_confirms(ctx);
         }
         self.end_fetches(ctx);
-        self.end_loads(ctx);
+        if !quirks.has(Quirk::WaitingLoadsForgotten) {
+            self.end_loads(ctx);
+        }
     }
 
     /// The other voters, sorted by the end of their logs, longest first. Of those with equal logs, voters that have stopped

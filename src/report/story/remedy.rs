@@ -29,6 +29,7 @@ const SENTENCES: &[(&str, &str)] = &[
         "two_votes",
         "node {node} refuses the second candidate of epoch {epoch}; if it has lost its votes, it recovers before it votes again",
     ),
+    ("pre_vote_for_shorter_log", "node {node} refuses the pre-vote, because the other log is behind its own"),
     ("votes_for_shorter_log", "node {node} refuses its vote, because the candidate's log is behind its own"),
     (
         "voted_after_losing_votes",
@@ -54,6 +55,14 @@ const SENTENCES: &[(&str, &str)] = &[
         "node {node} syncs its log, and only then fetches from {offset}, because a Fetch says that all earlier records are synced",
     ),
     ("candidate_log_not_durable", "node {node} syncs its log, and only then tells voters where it ends"),
+    (
+        "request_forgotten",
+        "node {node} answers every request, at the latest at its deadline or when the leadership ends",
+    ),
+    (
+        "recovery_point_lags",
+        "node {node} writes its recovery point each time that it has flushed {allowed_bytes} bytes",
+    ),
     ("too_many_bytes_unflushed", "node {node} makes producers wait until its disk has caught up"),
     ("flushed_not_durable", "node {node} counts records as flushed only after a sync that began after their write"),
     ("committed_on_minority", "node {node} waits until a majority of the voters has the record on disk"),
@@ -147,6 +156,10 @@ const SENTENCES: &[(&str, &str)] = &[
     ),
     ("successor_late", "the successor that the leader names first campaigns at once, and wins the next epoch"),
     ("stop_late", "node {node} stops as soon as another node leads"),
+    ("connections_kept", "node {node} closes a connection before it opens another one in its place"),
+    ("request_behind_another", "node {node} closes the connection, and sends the request on a new one"),
+    ("request_incomplete", "node {node} fills in {field}"),
+    ("requests_without_pause", "node {node} pauses before it asks node {asked_node} again"),
     ("too_many_connections", "node {node} pauses before it connects again"),
     ("cut_off_unnoticed", "node {cut_off_node} asks for pre-votes when its fetch timeout is over"),
     ("cut_off_leader_not_replaced", "another voter campaigns when its fetch timeout is over, and wins"),

@@ -49,7 +49,7 @@ pub fn of(details: &Details) -> Vec<Subject> {
     let fetch = |node| Subject::Fetch { node, offset: None };
     let special = match details.kind.as_str() {
         // The candidate lacks the voter's last record.
-        "votes_for_shorter_log" => {
+        "votes_for_shorter_log" | "pre_vote_for_shorter_log" => {
             let (ends, epochs) = (numbers(facts, "end_offsets"), numbers(facts, "last_epochs"));
             let last = ends.get(1).and_then(|end| end.checked_sub(1));
             vec![record(last, epochs.get(1).copied()), election(number("epoch"))]

@@ -91,6 +91,8 @@ impl World<'_> {
         let kinds: &[Kind] = match self.plan.voters {
             1 => return,
             2 => &[Kind::Resign, Kind::Stop],
+            // Without a pre-vote, a follower that is cut off begins new epochs.
+            _ if self.plan.settings.old_voters > 0 => &[Kind::Resign, Kind::Stop, Kind::CutLeader],
             _ => &[Kind::Resign, Kind::Stop, Kind::CutFollower, Kind::CutLeader],
         };
         match kinds[self.drills.stream.index(kinds.len())] {

@@ -1,8 +1,14 @@
 //! The examination of a quiet cluster: the examiner is one more client, and reports its findings to the judge.
 
+use std::sync::Arc;
+
 use crate::check::{Examined, ObservedEvent};
+use crate::client::examiner::StoredBatch;
 use crate::client::{Examiner, Finding, Input, ProbeSet, Truth};
+use crate::log::{FileName, FileRange};
+use crate::record::Batches;
 use crate::sim::HostId;
+use crate::sim::disk::Disk;
 use crate::sim::host::{client_listener, listener};
 use crate::sim::network::{Arrival, Packet};
 use crate::sim::world::World;
@@ -34,8 +40,17 @@ impl World<'_> {
             topic_id: config.topic_id,
             cluster: config.cluster_id.to_string(),
             inflated_bytes_max: config.inflated_bytes_max,
+            batch_bytes_max: config.raft.batch_bytes_max,
             connections_max: config.connections_max,
             producers_max: config.raft.producers_max,
+            // Only the first probes ask about the log.
+            log: if probes == ProbeSet::Calm {
+                stored_batches(&self.hosts[leader.index()].disk)
+            } else {
+                Arc::default()
+            },
+            now: self.hosts[leader.index()].clock.read(self.now).wall,
+            variant: self.plan.seed,
         };
         let mut outputs = Vec::new();
         let examiner = self.examiner.get_or_insert_with(|| Examiner::new(truth.clone()));
@@ -89,6 +104,21 @@ impl World<'_> {
     fn examiner_host(&self) -> HostId {
         HostId((self.hosts.len() + self.clients.len()) as u32)
     }
+}
+
+/// The batches in the segments of a disk.
+fn stored_batches(disk: &Disk) -> Arc<[StoredBatch]> {
+    let mut stored = Vec::new();
+    for (file, length) in disk.listing().into_iter().filter(|(file, _)| matches!(file, FileName::Segment(_))) {
+        let bytes = disk.read(FileRange { file, at: 0, length });
+        stored.extend(Batches::of(&bytes).map_while(Result::ok).map(|batch| StoredBatch {
+            base: batch.base_offset(),
+            end: batch.end(),
+            epoch: batch.leader_epoch().as_i32(),
+            max_timestamp: batch.header.max_timestamp,
+        }));
+    }
+    stored.into()
 }
 
 /// The most connections that the examiner has to a leader at once.

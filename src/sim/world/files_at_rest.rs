@@ -26,6 +26,7 @@ impl World<'_> {
             rest,
             segment_bytes: self.plan.settings.segment_bytes,
             preallocate_bytes: self.plan.settings.preallocate_bytes,
+            recovery_point_bytes: self.plan.settings.recovery_point_bytes as u64,
             owed: &[
                 (FileName::PartitionMetadata, format!("topic_id: {}", uuid_to_text(config.topic_id))),
                 (FileName::MetaProperties, format!("node.id={}", host.0)),

@@ -7,6 +7,7 @@
 //! |---|---|
 //! | [`boot`] | starts of nodes: formatting, recovery, the first step |
 //! | [`clients`] | clients, and the answers that they get |
+//! | `frames` | packets that reach a host, and frames that leave a node |
 //! | [`storage`] | disk operations, syncs that are slow or fail, reads |
 //! | [`nemesis`] | faults at random times |
 //! | [`awaited_role`], [`hits`] | faults that wait until a node has a certain role |
@@ -31,6 +32,7 @@ pub mod drills;
 pub mod enacted;
 pub mod examination;
 pub mod files_at_rest;
+mod frames;
 pub mod hits;
 pub mod impaired;
 pub mod nemesis;

@@ -23,8 +23,10 @@ use crate::time::Instant;
 #[derive(Debug)]
 pub struct Settle {
     began: Option<Instant>,
-    /// When the last packet arrives that was sent before the end of the faults.
+    /// When the last packet arrives that was sent before the end of the faults, or the last slow read ends.
     late_until: Instant,
+    /// When the last slow read ends.
+    pub(super) read_until: Instant,
     /// The fewest records that the slowest node has lacked so far, and since when.
     lacked: (u64, Instant),
     /// The time since which all nodes have agreed, whether or not they know each other's listeners.
@@ -68,6 +70,7 @@ impl Settle {
         Settle {
             began: None,
             late_until: Instant::ZERO,
+            read_until: Instant::ZERO,
             lacked: (u64::MAX, Instant::ZERO),
             agreed_since: None,
             quiet_since: None,
@@ -181,7 +184,8 @@ impl World<'_> {
             }
         }
         // Faults may have delayed some packets for minutes.
-        self.settle.late_until = self.network.connections.last_arrival().unwrap_or_default();
+        let last_arrival = self.network.connections.last_arrival().unwrap_or_default();
+        self.settle.late_until = last_arrival.max(self.settle.read_until);
         self.finish_clients();
     }
 
@@ -269,6 +273,15 @@ impl World<'_> {
         }
     }
 
+    /// The age of a request from the time of the faults that this node has not answered, long after the cluster became quiet.
+    pub(super) fn forgotten_for(&self, host: &Host) -> Option<Duration> {
+        let (quiet_at, _) = self.settle.calm?;
+        let (since, began) = (host.node()?.oldest_request()?, host.clock.read(self.settle.began?).monotonic);
+        let waited = host.clock.read(self.now).monotonic.since(since);
+        let is_overdue = self.now.since(quiet_at) > self.plan.settings.fetch_max_wait * 2 + ANSWER_WITHIN;
+        (since < began && is_overdue).then_some(waited)
+    }
+
     /// Whether the examiner still waits for answers. Each may take as long as the calm period, or half a second.
     fn is_examined_until(&self, until: Instant) -> bool {
         let is_asked = self.examiner.as_ref().is_some_and(|examiner| !examiner.is_done());
@@ -283,10 +296,10 @@ impl World<'_> {
             || self.hosts.iter().filter_map(Host::node).all(Node::knows_listeners)
     }
 
-    /// Whether all nodes follow one leader and have its whole log, no client waits, and no request can still arrive that
-    /// was sent during the faults.
+    /// Whether all nodes follow one leader and have its whole log, no client waits, no request can still arrive that
+    /// was sent during the faults, and no slow read is under way.
     fn agrees(&self) -> bool {
-        if !self.clients.are_done() || self.network.has_late_packets(self.now) {
+        if !self.clients.are_done() || self.network.has_late_packets(self.now) || self.now < self.settle.read_until {
             return false;
         }
         let evidence = self.seats.evidence;

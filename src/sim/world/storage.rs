@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
-use crate::check::Damage;
+use crate::check::{Damage, IdleReason};
 use crate::digest::Digest;
-use crate::log::{FileName, FileOp, FileRange, LoadId, QueuedOp};
+use crate::log::{DiskSeq, FileName, FileOp, FileRange, LoadId, QueuedOp};
 use crate::node::Input;
 use crate::scenario::FaultKind;
 use crate::sim::HostId;
@@ -89,11 +89,16 @@ impl World<'_> {
                 state.disk.complete(seq);
                 state.marks.complete(&state.disk);
                 let has_recovered = was_damaged && state.marks.damage == Damage::None;
-                if std::mem::take(&mut state.has_cut_log) || has_recovered {
+                let has_cut_log = std::mem::take(&mut state.has_cut_log);
+                if has_cut_log || has_recovered {
                     // A node that has made up for its losses must not find them again when it starts.
                     self.maybe_audit(host, if has_recovered { 1 } else { TRUNCATIONS_BETWEEN_AUDITS });
                 }
                 self.node_step(host, Input::DiskDone { seq });
+                // Later appends cover what a truncation or a recovery has left in the files. The first operation syncs the recovered log.
+                if has_cut_log || (seq == DiskSeq(1) && self.audits.chance(1, STARTS_BETWEEN_LOOKS)) {
+                    self.show_files_of(host, IdleReason::Calm);
+                }
             }
             None => self.kick_disk(host),
         }
@@ -127,10 +132,19 @@ impl World<'_> {
         self.power_off(host);
     }
 
+    /// Begins a read. A slow one may take its bytes at once, so that they are outdated when the node gets them.
     pub(crate) fn begin_load(&mut self, host: HostId, load: LoadId, range: FileRange) {
+        let (least, most) = self.plan.settings.read;
         let state = &mut self.hosts[host.index()];
         let number = state.loads.begin(load, range);
-        let takes = Duration::from_nanos(state.stream.between(20_000, 200_000));
+        let drawn = Duration::from_nanos(state.stream.between(least.as_nanos() as u64, most.as_nanos() as u64));
+        let takes = if self.settle.has_begun() { drawn.min(FAST_READ) } else { drawn };
+        if takes > FAST_READ {
+            self.settle.read_until = self.settle.read_until.max(self.now + takes);
+            if state.stream.chance(1, 2) {
+                state.loads.fill(number, state.disk.load(range));
+            }
+        }
         let incarnation = state.incarnation;
         self.queue.push(self.now + takes, ScheduledEvent::Load { host, incarnation, load: number });
     }
@@ -143,8 +157,9 @@ impl World<'_> {
         if state.is_paused {
             return state.waiting.push_back(Deferred::Load(load));
         }
+        let early = state.loads.take_early(load);
         let (load, range) = state.loads.end(load);
-        let bytes = state.disk.load(range);
+        let bytes = early.unwrap_or_else(|| state.disk.load(range));
         self.mark(u64::from(host.0), 4, range.at);
         self.node_step(host, Input::Loaded { load, bytes });
     }
@@ -214,3 +229,9 @@ fn describe_op(op: &FileOp, path: impl Fn(FileName) -> String) -> String {
         FileOp::Remove { file } => format!("remove {}", path(file)),
     }
 }
+
+/// The longest read after the faults, and by default.
+const FAST_READ: Duration = Duration::from_micros(200);
+
+/// The mean number of starts between two after which the judge sees the node's files. It reads all of them.
+const STARTS_BETWEEN_LOOKS: u64 = 2;

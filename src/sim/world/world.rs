@@ -2,20 +2,17 @@
 
 use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::rc::Rc;
 use std::time::Duration;
 
 use crate::check::kinds::Kind;
-use crate::check::{self, Canary, Detailed, DiskView, End, NO_BUSY_LOOP, ObservedEvent, WorkDone};
+use crate::check::{self, Canary, Detailed, DiskView, End, NO_BUSY_LOOP, ObservedEvent, Outbound, WorkDone};
 use crate::client::Examiner;
 use crate::digest::Digest;
 use crate::ids::Epoch;
-use crate::node::peer_request::DecodedFrame;
 use crate::node::translate::Names;
 use crate::node::{Input, Output};
 use crate::outcome::Outcome;
 use crate::prng::Prng;
-use crate::protocol::{ConnectionId, Frame};
 use crate::quirk::Quirk;
 use crate::raft::RoleKind;
 use crate::raft::note::Note;
@@ -27,8 +24,8 @@ use crate::sim::decide::{Decider, Stream};
 use crate::sim::fault_counts::FaultCounts;
 use crate::sim::foreign::Seats;
 use crate::sim::host::{Host, State, host_at, node_config};
-use crate::sim::network::{Arrival, FlowControl, HostState, Network, Packet};
-use crate::sim::peer_requests::{PeerMessage, PeerRequests, describe_answer, describe_request};
+use crate::sim::network::{FlowControl, HostState, Network};
+use crate::sim::peer_requests::PeerRequests;
 use crate::sim::queue::Queue;
 use crate::sim::recorder::{Recorder, Trace};
 use crate::sim::run::Finished;
@@ -317,46 +314,6 @@ impl<'p> World<'p> {
 
     // ── nodes ──
 
-    pub(crate) fn deliver(&mut self, arrival: Arrival) {
-        let checksum = match &arrival.parcel {
-            Packet::Frame { bytes, .. } => u64::from(crc32c::crc32c(bytes)),
-            _ => 0,
-        };
-        self.mark(u64::from(arrival.host.0), 1, checksum);
-        let (to, from) = (self.place(arrival.host), self.place(arrival.from));
-        if let Packet::Frame { bytes, sent, decoded } = &arrival.parcel {
-            self.recorder.caused_by(*sent);
-            let described = || match decoded {
-                Some(DecodedFrame::Request(asked)) => describe_request(&asked.request),
-                _ if arrival.connection.is_outbound() => describe_answer(bytes),
-                _ => PeerMessage::Nothing.describe(bytes),
-            };
-            self.recorder.begin(self.now, to, || EventKind::Received { from, what: described() });
-            if let Some(DecodedFrame::Request(asked)) = decoded {
-                self.peer_requests.delivered(arrival.host, arrival.connection, Rc::clone(asked));
-            }
-        }
-        if arrival.host.index() >= self.hosts.len() {
-            return self.deliver_to_client(arrival);
-        }
-        let connection = arrival.connection;
-        let input = match arrival.parcel {
-            Packet::Syn => Input::Opened { connection, listener: self.listener_for(arrival.from) },
-            Packet::Accepted => Input::Opened { connection, listener: 0 },
-            Packet::Frame { bytes, decoded: Some(decoded), .. }
-                if self.hosts[arrival.host.index()].node().is_some() =>
-            {
-                Input::PeerFrame { connection, frame: bytes, decoded }
-            }
-            Packet::Frame { bytes, .. } => Input::Frame { connection, frame: bytes },
-            Packet::Closed => {
-                self.peer_requests.closed(arrival.host, connection);
-                Input::Closed { connection }
-            }
-        };
-        self.node_step(arrival.host, input);
-    }
-
     fn timer(&mut self, host: HostId) {
         let state = &mut self.hosts[host.index()];
         if state.timer != Some(self.now) {
@@ -427,11 +384,15 @@ impl<'p> World<'p> {
                 Output::Connect { connection, endpoint } => {
                     let acceptor = host_at(&endpoint, self.hosts.len());
                     self.hosts[host.index()].effort.connects();
+                    if let Some(peer) = acceptor {
+                        self.show_outbound(host, connection, Outbound::Opened { peer: peer.index() });
+                    }
                     self.network.connect(context!(self), host, connection, acceptor);
                 }
                 Output::Frame { connection, frame } => self.node_sends(host, connection, frame),
                 Output::Close { connection } => {
                     self.peer_requests.closed(host, connection);
+                    self.show_outbound(host, connection, Outbound::Closed);
                     self.network.close(context!(self), host, connection);
                 }
                 Output::Hold { connection } => self.network.hold(context!(self), host, connection, FlowControl::Hold),
@@ -451,33 +412,6 @@ impl<'p> World<'p> {
         }
         self.outputs = outputs;
         self.kick_disk(host);
-    }
-
-    pub(crate) fn node_sends(&mut self, host: HostId, connection: ConnectionId, frame: Frame) {
-        let bytes = frame.into_payload();
-        let heard = self.peer_requests.hear(host, connection, &bytes);
-        let peer = self.network.peer(host, connection);
-        let what = match &heard {
-            // A request of a node to itself, which Kafka sends as well, promises nothing to others.
-            _ if peer == Some(host) => None,
-            PeerMessage::Asked(asked) => Some(ObservedEvent::Asked { request: &asked.request }),
-            PeerMessage::Answered(asked, response) => {
-                Some(ObservedEvent::Answered { request: &asked.request, response })
-            }
-            PeerMessage::Nothing => None,
-        };
-        if let Some(what) = what {
-            self.run_judge.see(&self.hosts, self.now, Some(host), what);
-        }
-        let to = peer.map_or(Place::World, |peer| self.place(peer));
-        let place = self.place(host);
-        let described = || match heard {
-            PeerMessage::Nothing if !connection.is_outbound() => describe_answer(&bytes),
-            _ => heard.describe(&bytes),
-        };
-        let sent = self.recorder.record(self.now, place, || EventKind::Sent { to, what: described() });
-        let parcel = Packet::Frame { bytes, sent, decoded: heard.into_decoded() };
-        self.network.send(context!(self), host, connection, parcel);
     }
 
     fn noted(&mut self, host: HostId, note: Note) {
@@ -533,7 +467,8 @@ impl<'p> World<'p> {
     fn judge_end(&mut self) {
         let views: Vec<_> = self.hosts.iter().map(Host::view).collect();
         let disks: Vec<DiskView<'_>> = self.hosts.iter().map(|host| host.marks.view()).collect();
-        let efforts: Vec<WorkDone> = self.hosts.iter().map(|host| host.effort.done(self.plan)).collect();
+        let done = |host: &Host| WorkDone { forgotten_for: self.forgotten_for(host), ..host.effort.done(self.plan) };
+        let efforts: Vec<WorkDone> = self.hosts.iter().map(done).collect();
         let end = End {
             at: self.now,
             views: &views,

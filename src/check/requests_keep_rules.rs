@@ -1,0 +1,211 @@
+//! A node's requests to its peers are complete, travel alone on their connection, and are not repeated without a pause.
+//!
+//! - A node has at most two connections to a peer: one for its replica, and one for calls about listeners.
+//! - A connection carries one request at a time. Otherwise a vote waits behind a parked fetch, and the leader cannot tell which of its
+//!   answers a fetch follows (R10).
+//! - A request has the ids, endpoints and offsets that its version can carry. kraftbed's node works without them, and Kafka's does not.
+//! - After a refusal or a vote, a node pauses or changes its role. A few quick requests in a row are therefore right, and many are a
+//!   busy loop. That loop is too slow for `no_busy_loop`, because each turn takes a round trip.
+//!
+//! Source: Kafka's `RequestManager`; KIP-853 and KIP-1166 (the fields).
+
+use std::time::Duration;
+
+use litemap::LiteMap;
+
+use crate::check::kinds::{Kind, Reports};
+use crate::check::{Detailed, Interests, Observation, ObservedEvent, Property, Seen};
+use crate::ids::ReplicaKey;
+use crate::raft::message::{ErrorCode, Request, Response, ResponseBody, SaidHighWatermark};
+use crate::time::Instant;
+
+/// An event on a connection that a node has opened.
+#[derive(Clone, Copy, Debug)]
+pub enum Outbound<'a> {
+    /// The node connects to this peer.
+    Opened { peer: usize },
+    /// A request of its replica leaves. After a refusal, the node must wait at least for `pause`, by any clock.
+    Sent { request: &'a Request, version: i16, pause: Duration },
+    /// The response arrives.
+    Received { response: &'a Response },
+    /// The node closes the connection, or learns that it is lost.
+    Closed,
+}
+
+/// See the module.
+#[derive(Debug, Default)]
+pub struct RequestsKeepRules {
+    /// The open connections, by node and connection id.
+    connections: LiteMap<(usize, u64), Connection>,
+    /// By node and peer.
+    series: LiteMap<(usize, usize), Series>,
+    requests: u64,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Connection {
+    peer: usize,
+    awaits_response: bool,
+}
+
+/// The latest requests of a node to a peer.
+#[derive(Clone, Copy, Debug, Default)]
+struct Series {
+    asked_at: Instant,
+    /// Whether the response to the last request gives no reason to ask again at once.
+    is_settled: bool,
+    /// The requests in a row that followed such a response without a pause.
+    hasty: u64,
+}
+
+impl Property<Detailed> for RequestsKeepRules {
+    fn name(&self) -> &'static str {
+        "requests_keep_rules"
+    }
+
+    fn statement(&self) -> &'static str {
+        "A node's requests to its peers are complete, travel alone on their connection, and are not repeated without a pause (RequestManager, KIP-853)."
+    }
+
+    fn interests(&self) -> Interests {
+        Interests::OUTBOUND | Interests::STARTED
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        let Observation { at, node, what, .. } = *seen.observation;
+        let ObservedEvent::Outbound { connection, what } = what else {
+            self.connections.retain(|&(of, _), _| of != node);
+            return Ok(());
+        };
+        self.follow(at, (node, connection), what).or_else(|kind| self.violated(seen, kind))
+    }
+
+    fn exercised(&self) -> u64 {
+        self.requests
+    }
+}
+
+impl RequestsKeepRules {
+    fn follow(&mut self, at: Instant, key @ (node, _): (usize, u64), what: Outbound<'_>) -> Result<(), Kind> {
+        match (what, self.connections.get_mut(&key)) {
+            (Outbound::Opened { peer }, _) => {
+                self.connections.insert(key, Connection { peer, awaits_response: false });
+                let connections =
+                    self.connections.iter().filter(|((of, _), open)| (*of, open.peer) == (node, peer)).count();
+                if connections > CONNECTIONS_MAX {
+                    return Err(Kind::ConnectionsKept { asked_node: peer, connections });
+                }
+            }
+            (Outbound::Sent { request, version, pause }, Some(connection)) => {
+                self.requests += 1;
+                let asked_node = connection.peer;
+                if std::mem::replace(&mut connection.awaits_response, true) {
+                    return Err(Kind::RequestBehindAnother { asked_node });
+                }
+                if let Some(field) = missing_field(request, version, asked_node) {
+                    return Err(Kind::RequestIncomplete { asked_node, field });
+                }
+                let series = self.series.entry((node, asked_node)).or_default();
+                let is_hasty = series.is_settled && at.since(series.asked_at) < pause;
+                *series =
+                    Series { asked_at: at, is_settled: false, hasty: if is_hasty { series.hasty + 1 } else { 0 } };
+                if series.hasty > HASTY_MAX {
+                    return Err(Kind::RequestsWithoutPause { asked_node, requests: series.hasty });
+                }
+            }
+            (Outbound::Received { response }, Some(connection)) => {
+                connection.awaits_response = false;
+                let is_settled =
+                    response.error != ErrorCode::None || matches!(response.body, ResponseBody::Vote { .. });
+                self.series.entry((node, connection.peer)).or_default().is_settled = is_settled;
+            }
+            (Outbound::Closed, _) => drop(self.connections.remove(&key)),
+            (Outbound::Sent { .. } | Outbound::Received { .. }, None) => {}
+        }
+        Ok(())
+    }
+}
+
+/// The first field that the request lacks, although its version has it.
+fn missing_field(request: &Request, version: i16, receiver: usize) -> Option<&'static str> {
+    let lacks_directory = |sender: Option<ReplicaKey>| sender.is_none_or(|key| key.directory.is_none());
+    let lacks_receiver = |voter: Option<ReplicaKey>| voter.is_none_or(|key| key.id.0 as usize != receiver);
+    Some(match request {
+        Request::Fetch(fetch) if version >= 17 && lacks_directory(fetch.replica) => "its directory id",
+        Request::Fetch(fetch) if version >= 18 && fetch.high_watermark == SaidHighWatermark::Unsaid => {
+            "its high watermark"
+        }
+        _ if version == 0 => return None,
+        Request::Vote(vote) if lacks_directory(vote.candidate) => "its directory id",
+        Request::Vote(vote) if lacks_receiver(vote.voter) => "the receiver's id",
+        Request::BeginQuorumEpoch(begin) if lacks_receiver(begin.voter) => "the receiver's id",
+        Request::BeginQuorumEpoch(begin) if begin.endpoints.is_empty() => "its endpoints",
+        Request::EndQuorumEpoch(end) if end.endpoints.is_empty() => "its endpoints",
+        _ => return None,
+    })
+}
+
+const CONNECTIONS_MAX: usize = 2;
+
+/// An election is a pre-vote, a vote and an announcement, and the node may meet several newer epochs before it.
+const HASTY_MAX: u64 = 9;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::Violation;
+    use crate::check::fixture::{Stage, answer, begin};
+
+    fn see(stage: &mut Stage, connection: u64, what: Outbound<'_>) -> Result<(), Violation> {
+        stage.see(0, ObservedEvent::Outbound { connection, what })
+    }
+
+    /// Node 0 has connection 7 to node 1.
+    fn connected() -> Stage {
+        let mut stage = Stage::of(RequestsKeepRules::default(), 3);
+        see(&mut stage, 7, Outbound::Opened { peer: 1 }).unwrap();
+        stage
+    }
+
+    fn send(stage: &mut Stage, version: i16, pause: Duration) -> Result<(), Violation> {
+        see(stage, 7, Outbound::Sent { request: &begin(0, 1), version, pause })
+    }
+
+    #[test]
+    fn a_connection_that_is_not_closed() {
+        let mut stage = connected();
+        see(&mut stage, 8, Outbound::Opened { peer: 1 }).unwrap();
+        see(&mut stage, 8, Outbound::Closed).unwrap();
+        see(&mut stage, 9, Outbound::Opened { peer: 1 }).unwrap();
+        let violation = see(&mut stage, 10, Outbound::Opened { peer: 1 }).unwrap_err();
+        assert_eq!(violation.message, "node 0 has 3 open connections to node 1");
+    }
+
+    #[test]
+    fn a_request_behind_one_without_an_answer() {
+        let mut stage = connected();
+        send(&mut stage, 0, Duration::ZERO).unwrap();
+        assert!(send(&mut stage, 0, Duration::ZERO).unwrap_err().message.contains("last request has no answer"));
+    }
+
+    #[test]
+    fn a_request_that_does_not_name_its_receiver() {
+        assert!(send(&mut connected(), 1, Duration::ZERO).unwrap_err().message.contains("without the receiver's id"));
+    }
+
+    #[test]
+    fn only_quick_requests_after_refusals_are_too_many() {
+        let is_accused = |error, pause| {
+            let (mut stage, response) =
+                (connected(), Response { error, ..answer(1, None, ResponseBody::BeginQuorumEpoch) });
+            (0..20).any(|_| {
+                send(&mut stage, 0, pause)
+                    .and_then(|()| see(&mut stage, 7, Outbound::Received { response: &response }))
+                    .is_err()
+            })
+        };
+        assert!(is_accused(ErrorCode::FencedLeaderEpoch, Duration::MAX));
+        assert!(!is_accused(ErrorCode::FencedLeaderEpoch, Duration::ZERO));
+        assert!(!is_accused(ErrorCode::None, Duration::MAX));
+    }
+}

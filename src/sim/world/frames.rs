@@ -1,0 +1,159 @@
+//! The packets that reach a host, and the frames that leave a node.
+//!
+//! Frames between replicas are decoded on the way, so that the judge reads them from the wire.
+
+use std::rc::Rc;
+use std::time::Duration;
+
+use bytes::Bytes;
+
+use crate::check::{ObservedEvent, Outbound};
+use crate::node::Input;
+use crate::node::peer_request::DecodedFrame;
+use crate::protocol::{ConnectionId, Frame, old_voters};
+use crate::scenario::plan::Settings;
+use crate::sim::HostId;
+use crate::sim::network::{Arrival, Packet};
+use crate::sim::peer_requests::{PeerMessage, describe_answer, describe_request};
+use crate::sim::world::World;
+use crate::sim::world::context::context;
+use crate::trace::{EventKind, Place};
+
+impl World<'_> {
+    /// Passes a packet to its node or client.
+    pub(crate) fn deliver(&mut self, arrival: Arrival) {
+        let checksum = match &arrival.parcel {
+            Packet::Frame { bytes, .. } => u64::from(crc32c::crc32c(bytes)),
+            _ => 0,
+        };
+        self.mark(u64::from(arrival.host.0), 1, checksum);
+        let (to, from) = (self.place(arrival.host), self.place(arrival.from));
+        if let Packet::Frame { bytes, sent, decoded } = &arrival.parcel {
+            self.recorder.caused_by(*sent);
+            let described = || match decoded {
+                Some(DecodedFrame::Request(asked)) => describe_request(&asked.request),
+                _ if arrival.connection.is_outbound() => describe_answer(bytes),
+                _ => PeerMessage::Nothing.describe(bytes),
+            };
+            self.recorder.begin(self.now, to, || EventKind::Received { from, what: described() });
+            match decoded {
+                Some(DecodedFrame::Request(asked)) => {
+                    self.peer_requests.delivered(arrival.host, arrival.connection, Rc::clone(asked));
+                }
+                Some(DecodedFrame::Response(response)) => {
+                    self.show_outbound(arrival.host, arrival.connection, Outbound::Received { response })
+                }
+                None => {
+                    if let Some(versions) = self.old_versions(&arrival, bytes) {
+                        return self.node_sends(arrival.host, arrival.connection, versions);
+                    }
+                }
+            }
+        }
+        if arrival.host.index() >= self.hosts.len() {
+            return self.deliver_to_client(arrival);
+        }
+        let connection = arrival.connection;
+        let input = match arrival.parcel {
+            Packet::Syn => Input::Opened { connection, listener: self.listener_for(arrival.from) },
+            Packet::Accepted => Input::Opened { connection, listener: 0 },
+            Packet::Frame { bytes, decoded: Some(decoded), .. }
+                if self.hosts[arrival.host.index()].node().is_some() =>
+            {
+                Input::PeerFrame { connection, frame: bytes, decoded }
+            }
+            Packet::Frame { bytes, .. } => Input::Frame { connection, frame: bytes },
+            Packet::Closed => {
+                self.peer_requests.closed(arrival.host, connection);
+                self.show_outbound(arrival.host, connection, Outbound::Closed);
+                Input::Closed { connection }
+            }
+        };
+        self.node_step(arrival.host, input);
+    }
+
+    /// Shows a frame to the judge, and puts it on the network.
+    pub(crate) fn node_sends(&mut self, host: HostId, connection: ConnectionId, frame: Frame) {
+        let bytes = frame.into_payload();
+        let heard = self.peer_requests.hear(host, connection, &bytes);
+        let peer = self.network.peer(host, connection);
+        let what = match &heard {
+            // A request of a node to itself, which Kafka sends as well, promises nothing to others.
+            _ if peer == Some(host) => None,
+            PeerMessage::Asked(asked) => Some(ObservedEvent::Asked { request: &asked.request }),
+            PeerMessage::Answered(asked, response) => {
+                Some(ObservedEvent::Answered { request: &asked.request, response })
+            }
+            PeerMessage::Nothing => None,
+        };
+        if let Some(what) = what {
+            self.run_judge.see(&self.hosts, self.now, Some(host), what);
+        }
+        if let PeerMessage::Asked(asked) = &heard {
+            let pause = shortest_pause(&self.plan.settings);
+            self.show_outbound(
+                host,
+                connection,
+                Outbound::Sent { request: &asked.request, version: asked.version, pause },
+            );
+        }
+        let to = peer.map_or(Place::World, |peer| self.place(peer));
+        let place = self.place(host);
+        let described = || match heard {
+            PeerMessage::Nothing if !connection.is_outbound() => describe_answer(&bytes),
+            _ => heard.describe(&bytes),
+        };
+        let sent = self.recorder.record(self.now, place, || EventKind::Sent { to, what: described() });
+        let parcel = Packet::Frame { bytes, sent, decoded: heard.into_decoded() };
+        self.network.send(context!(self), host, connection, parcel);
+    }
+
+    /// The response of an old voter, if this frame is another node's ApiVersions request to it. The node does not get such a
+    /// request, because it would offer all its versions.
+    fn old_versions(&self, arrival: &Arrival, frame: &Bytes) -> Option<Frame> {
+        let (settings, to) = (&self.plan.settings, arrival.host.index());
+        let is_old = to < settings.old_voters.min(self.plan.voters as usize) && self.hosts[to].node().is_some();
+        let is_from_node = arrival.from.index() < self.hosts.len() && !arrival.connection.is_outbound();
+        (is_old && is_from_node).then(|| old_voters::api_versions(frame, settings.old_fetch_version as i16))?
+    }
+
+    /// Shows the judge an event on a connection, if this host is a node that has opened it.
+    pub(crate) fn show_outbound(&mut self, host: HostId, connection: ConnectionId, what: Outbound<'_>) {
+        if connection.is_outbound() && host.index() < self.hosts.len() {
+            let what = ObservedEvent::Outbound { connection: connection.0, what };
+            self.run_judge.see(&self.hosts, self.now, Some(host), what);
+        }
+    }
+}
+
+/// Half of the shortest timer after which a node may repeat a request. No clock runs twice as fast.
+fn shortest_pause(settings: &Settings) -> Duration {
+    settings.retry_backoff.min(settings.election_timeout).min(settings.fetch_timeout / 2) / 2
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::outcome::Verdict;
+    use crate::raft::{Note, RoleKind};
+    use crate::scenario::Scenario;
+    use crate::sim::recorder::Trace;
+    use crate::sim::{RunOptions, run};
+    use crate::trace::EventKind;
+
+    #[test]
+    fn old_voters_elect_a_leader_without_a_pre_vote() {
+        for version in 13..=17 {
+            let text = format!(
+                r#"{{ "about": "Old.", "version": 1, "voters": 3, "duration": "5s",
+                    "settings": {{ "old_voters": 3, "old_fetch_version": {version} }},
+                    "workload": [{{ "clients": 1, "kind": "append", "rate": "10/s" }}] }}"#
+            );
+            let plan = Scenario::parse("old.json", &text, &[]).expect("a scenario").draw(1, "old");
+            let outcome = run(&plan, RunOptions { trace: Trace::Recorded, ..RunOptions::default() }).outcome;
+            assert_eq!(outcome.verdict, Verdict::Passed, "Fetch {version}");
+            let has = |is_it: fn(&EventKind) -> bool| outcome.trace.iter().any(|event| is_it(&event.kind));
+            assert!(has(|kind| matches!(kind, EventKind::Note(Note::Became { role: RoleKind::Leader, .. }))));
+            assert!(!has(|kind| matches!(kind, EventKind::Sent { what, .. } if what.starts_with("PreVote"))));
+        }
+    }
+}
