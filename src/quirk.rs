@@ -128,9 +128,9 @@ pub enum Quirk {
     // Old peers, slow disks and pauses.
     PreVoteRequired "pre_vote_required": "a voter does not campaign if the other voters know no pre-vote",
     PreVoteIgnoresLog "pre_vote_ignores_log": "a voter grants pre-votes to a node whose log is behind its own",
-    RefusedFetchRepeated "refused_fetch_repeated": "a follower repeats its fetch without a pause when its leader has resigned (as in Kafka)",
+    RefusedFetchRepeated "refused_fetch_repeated": "a replica repeats its fetch without a pause when the other node does not lead",
     WaitingLoadsForgotten "waiting_loads_forgotten": "a leader that resigns does not answer the requests that wait for its disk",
-    RecoveryPointStays "recovery_point_stays": "a node writes its recovery point only when it stops (R11)",
+    RecoveryPointStays "recovery_point_stays": "a node does not advance its recovery point while it appends (R11)",
     Canary "canary": "fails for one seed in a hundred, to prove that failures are reported",
     // Kafka before 4.2.
     HarmlessHeartbeatsAll "harmless_heartbeats_all": "harmless: heartbeats go to all voters; must never fail",

@@ -103,7 +103,7 @@ const NEEDS: &[(&str, &[Evidence])] = {
         ("leader_commits_own_epoch", COMMITS),
         ("high_watermark_moves_forward", &[E::ROLE, E::HIGH_WATERMARK, E::LOG_END]),
         ("said_only_durable", &[E::WIRE, E::FILES]),
-        ("pre_votes_compare_logs", OURS),
+        ("votes_are_fair", OURS),
         ("requests_keep_rules", OURS),
         ("flushed_is_durable", OURS),
         ("completed_is_durable", OURS),

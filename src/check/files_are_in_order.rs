@@ -1,16 +1,17 @@
 //! At rest a node's files say one thing, in Kafka's own layout, and nothing is left over.
 //!
-//! Judged in a calm, after a truncation, a start and a clean stop, when no file operation is on its way, from the bytes of all files:
+//! Judged in a calm, after a truncation, after some starts and after a clean stop, when no file operation is on its way, from the
+//! bytes of all files:
 //! - segments are named after their first offset, follow one another without a gap, and only the last one has anything
 //!   behind its batches: reserved space that Kafka's reader takes for the end of the log, no more than may be reserved ahead,
 //!   and none after a clean stop;
 //! - no segment is larger than `segment.bytes` unless one batch alone is, and segments roll only when they must (a cut may
 //!   leave a segment that its successor no longer fits behind, so one more may be early for each cut and each start);
 //! - `leader-epoch-checkpoint` lists exactly the epochs of the batches; the recovery point lies in the log, after a clean
-//!   stop at its end, and the running process has appended less than `recovery_point_bytes` after it;
+//!   stop at its end, and the running process has appended at most `recovery_point_bytes` after it;
 //! - index files belong to segments, a sealed segment has those that Kafka would have written (a cut may forget the time of
 //!   one), and each entry is true;
-//! - `quorum-state` has the format for voters from the configuration;
+//! - `quorum-state` is of version 0, Kafka's format for a static voter set;
 //! - `partition.metadata` and `meta.properties` name the topic and the node; no `.tmp` file and no other is there.
 //!
 //! A damaged disk is judged once its node has made up for the damage.
@@ -440,10 +441,7 @@ mod tests {
     #[test]
     fn a_recovery_point_that_stays_behind() {
         let message = spoiled(POINT, b"0\n1\n__cluster_metadata 0 0\n");
-        assert_eq!(
-            message,
-            "node 0 has flushed 387 bytes after its recovery point 0, which must follow after 300 bytes"
-        );
+        assert_eq!(message, "node 0 has flushed 387 bytes beyond its recovery point 0, the limit is 300");
     }
 
     #[test]

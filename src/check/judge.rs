@@ -35,7 +35,6 @@ use crate::check::nodes_catch_up::NodesCatchUp;
 use crate::check::offset_and_epoch_identify_content::OffsetAndEpochIdentifyContent;
 use crate::check::one_leader_per_epoch::OneLeaderPerEpoch;
 use crate::check::operations_finish::OperationsFinish;
-use crate::check::pre_votes_compare_logs::PreVotesCompareLogs;
 use crate::check::producers_in_order::ProducersInOrder;
 use crate::check::recovery_keeps_durable::RecoveryKeepsDurable;
 use crate::check::requests_keep_rules::RequestsKeepRules;
@@ -47,6 +46,7 @@ use crate::check::tail_reads_linearizable::TailReadsLinearizable;
 use crate::check::undetailed::Undetailed;
 use crate::check::vote_uniqueness::VoteUniqueness;
 use crate::check::votes_are_earned_back::VotesAreEarnedBack;
+use crate::check::votes_are_fair::VotesAreFair;
 use crate::check::{Detailed, End, Interests, Ledger, Observation, Property, Seen, UNTIL, Violation, interests};
 
 /// The options of a judge.
@@ -168,7 +168,7 @@ fn every(canary: Canary) -> Vec<Box<dyn Property<Detailed>>> {
         Box::new(LeaderCommitsOwnEpoch::default()),
         Box::new(HighWatermarkMovesForward::default()),
         Box::new(SaidOnlyDurable::default()),
-        Box::new(PreVotesCompareLogs::default()),
+        Box::new(VotesAreFair::default()),
         Box::new(RequestsKeepRules::default()),
         Box::new(FlushedIsDurable::default()),
         Box::new(CompletedIsDurable::default()),

@@ -420,13 +420,15 @@ kinds! { on node;
     // memory_is_bounded
     TooManyBytesUnflushed "too_many_bytes_unflushed" { bytes: u64, allowed: u64 }
         ("node {node} led with {bytes} bytes of records in memory that waited for its disk, the limit is {allowed}")
-    RequestForgotten "request_forgotten" { waited: Duration }
-        ("node {node} still keeps a request that it got {waited:?} ago, during the faults, and has not answered it")
+    RequestForgotten "request_forgotten" { request: &'static str, waited: Duration }
+        ("node {node} has never answered a {request} request that it got {waited:?} ago, and still keeps it")
 
-    // pre_votes_compare_logs
+    // votes_are_fair
     PreVoteForShorterLog "pre_vote_for_shorter_log" { epoch: Epoch, candidate_node: ReplicaId, end_offsets: [Offset; 2], last_epochs: [Epoch; 2] }
         ("node {node} grants a pre-vote in epoch {epoch} to node {candidate_node}, whose log, up to {} in epoch {}, is behind its own, up to {} in epoch {}",
          end_offsets[0], last_epochs[0], end_offsets[1], last_epochs[1])
+    VoteRefusedWithoutReason "vote_refused_without_reason" { epoch: Epoch, candidate_node: ReplicaId, what: &'static str }
+        ("node {node} refuses node {candidate_node} its {what} of epoch {epoch}, although it has no leader, no other vote and no longer log")
 
     // requests_keep_rules
     ConnectionsKept "connections_kept" { asked_node: usize, connections: usize }
@@ -436,7 +438,7 @@ kinds! { on node;
     RequestIncomplete "request_incomplete" { asked_node: usize, field: &'static str }
         ("node {node} sends node {asked_node} a request without {field}, although its version has that field")
     RequestsWithoutPause "requests_without_pause" { asked_node: usize, requests: u64 }
-        ("node {node} sent node {asked_node} {requests} requests without a pause, each after a refusal or a vote")
+        ("node {node} sent node {asked_node} {requests} requests without a pause, although each answer was a refusal or a vote")
 
     // no_busy_loop
     IdleTicks "idle_ticks" { ticks: u64 }
@@ -549,7 +551,7 @@ kinds! { on node;
     RecoveryPointBelowEnd "recovery_point_below_end" { offset: Offset, end_offset: Offset }
         ("node {node}: the recovery point of a clean stop is {offset}, the log ends at {end_offset}")
     RecoveryPointLags "recovery_point_lags" { offset: Offset, bytes: u64, allowed_bytes: u64 }
-        ("node {node} has flushed {bytes} bytes after its recovery point {offset}, which must follow after {allowed_bytes} bytes")
+        ("node {node} has flushed {bytes} bytes beyond its recovery point {offset}, the limit is {allowed_bytes}")
     QuorumStateNotStatic "quorum_state_not_static" { text: String }
         ("node {node}: quorum-state is not of version 0, although the configuration names the voters: {text}")
     IndexDiffers "index_differs" { file: FileName, found: String, owed: String }

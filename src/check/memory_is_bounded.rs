@@ -30,8 +30,8 @@ impl Property<Detailed> for MemoryIsBounded {
             if bytes > allowed {
                 return self.violated_in_the_end(end, Some(node), Kind::TooManyBytesUnflushed { bytes, allowed });
             }
-            if let Some(waited) = effort.forgotten_for {
-                return self.violated_in_the_end(end, Some(node), Kind::RequestForgotten { waited });
+            if let Some((request, waited)) = effort.forgotten {
+                return self.violated_in_the_end(end, Some(node), Kind::RequestForgotten { request, waited });
             }
         }
         Ok(())
@@ -64,8 +64,12 @@ mod tests {
     #[test]
     fn a_node_that_forgets_a_request() {
         let mut stage = Stage::of(MemoryIsBounded::default(), 3);
-        let forgetful = WorkDone { forgotten_for: Some(std::time::Duration::from_secs(9)), ..WorkDone::default() };
+        let forgetful =
+            WorkDone { forgotten: Some(("Fetch", std::time::Duration::from_secs(9))), ..WorkDone::default() };
         let violation = stage.finish(End { efforts: &[forgetful], ..End::default() }).unwrap_err();
-        assert!(violation.message.starts_with("node 0 still keeps a request that it got 9s ago"), "{violation}");
+        assert!(
+            violation.message.starts_with("node 0 has never answered a Fetch request that it got 9s ago"),
+            "{violation}"
+        );
     }
 }

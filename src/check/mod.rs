@@ -72,7 +72,6 @@ mod nodes_catch_up;
 mod offset_and_epoch_identify_content;
 mod one_leader_per_epoch;
 mod operations_finish;
-mod pre_votes_compare_logs;
 mod producers_in_order;
 mod recovery_keeps_durable;
 mod requests_keep_rules;
@@ -84,6 +83,7 @@ mod tail_reads_linearizable;
 mod undetailed;
 mod vote_uniqueness;
 mod votes_are_earned_back;
+mod votes_are_fair;
 
 pub use canary::Canary;
 pub use evidence::{Evidence, missing, unjudged};
@@ -457,8 +457,8 @@ pub struct WorkDone {
     pub unflushed_bytes_most: u64,
     /// The limit for them.
     pub unflushed_bytes_allowed: u64,
-    /// The age of a request that it got during the faults, and has not answered long after them.
-    pub forgotten_for: Option<Duration>,
+    /// The API and the age of a request that it got during the faults, and has not answered long after them.
+    pub forgotten: Option<(&'static str, Duration)>,
 }
 
 /// A property that did not hold.

@@ -24,7 +24,7 @@ use crate::time::Instant;
 pub enum Outbound<'a> {
     /// The node connects to this peer.
     Opened { peer: usize },
-    /// A request of its replica leaves. After a refusal, the node must wait at least for `pause`, by any clock.
+    /// A request of its replica leaves. `pause` is the shortest correct wait after a refusal, in true time.
     Sent { request: &'a Request, version: i16, pause: Duration },
     /// The response arrives.
     Received { response: &'a Response },
@@ -53,7 +53,7 @@ struct Connection {
 struct Series {
     asked_at: Instant,
     /// Whether the response to the last request gives no reason to ask again at once.
-    is_settled: bool,
+    needs_pause: bool,
     /// The requests in a row that followed such a response without a pause.
     hasty: u64,
 }
@@ -92,7 +92,7 @@ impl RequestsKeepRules {
                 self.connections.insert(key, Connection { peer, awaits_response: false });
                 let connections =
                     self.connections.iter().filter(|((of, _), open)| (*of, open.peer) == (node, peer)).count();
-                if connections > CONNECTIONS_MAX {
+                if connections > CONNECTIONS_PER_PEER_MAX {
                     return Err(Kind::ConnectionsKept { asked_node: peer, connections });
                 }
             }
@@ -106,18 +106,18 @@ impl RequestsKeepRules {
                     return Err(Kind::RequestIncomplete { asked_node, field });
                 }
                 let series = self.series.entry((node, asked_node)).or_default();
-                let is_hasty = series.is_settled && at.since(series.asked_at) < pause;
+                let is_hasty = series.needs_pause && at.since(series.asked_at) < pause;
                 *series =
-                    Series { asked_at: at, is_settled: false, hasty: if is_hasty { series.hasty + 1 } else { 0 } };
+                    Series { asked_at: at, needs_pause: false, hasty: if is_hasty { series.hasty + 1 } else { 0 } };
                 if series.hasty > HASTY_MAX {
                     return Err(Kind::RequestsWithoutPause { asked_node, requests: series.hasty });
                 }
             }
             (Outbound::Received { response }, Some(connection)) => {
                 connection.awaits_response = false;
-                let is_settled =
+                let needs_pause =
                     response.error != ErrorCode::None || matches!(response.body, ResponseBody::Vote { .. });
-                self.series.entry((node, connection.peer)).or_default().is_settled = is_settled;
+                self.series.entry((node, connection.peer)).or_default().needs_pause = needs_pause;
             }
             (Outbound::Closed, _) => drop(self.connections.remove(&key)),
             (Outbound::Sent { .. } | Outbound::Received { .. }, None) => {}
@@ -145,7 +145,7 @@ fn missing_field(request: &Request, version: i16, receiver: usize) -> Option<&'s
     })
 }
 
-const CONNECTIONS_MAX: usize = 2;
+const CONNECTIONS_PER_PEER_MAX: usize = 2;
 
 /// An election is a pre-vote, a vote and an announcement, and the node may meet several newer epochs before it.
 const HASTY_MAX: u64 = 9;

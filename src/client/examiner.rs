@@ -72,6 +72,10 @@ pub struct Finding {
     pub lie: Option<String>,
     /// The content of a correct Fetch response: the requested offset, the batches and the high watermark.
     pub read: Option<(Offset, Vec<RecordBatch>, Offset)>,
+    /// The offset up to which the node's log must be durable, because it has acknowledged a batch with `acks=1`.
+    pub flushed: Option<Offset>,
+    /// Whether the probe waits at a leader that is cut off, until that leader resigns.
+    pub waits_for_resignation: bool,
 }
 
 /// The examiner of one run.
@@ -180,7 +184,10 @@ impl Examiner {
                 self.flood.step(index - FLOOD_FROM, &input, &self.truth.topic, out);
                 None
             }
-            input if index >= WAITERS_FROM => self.waiters[index - WAITERS_FROM].step(now, input, out),
+            input if index >= WAITERS_FROM => {
+                let finding = self.waiters[index - WAITERS_FROM].step(now, input, out);
+                finding.map(|finding| Finding { waits_for_resignation: true, ..finding })
+            }
             input if index >= self.links.len() => self.probers[index - self.links.len()].step(now, input, out),
             Input::Frame { frame, .. } => {
                 match self.links[index].on_frame(&frame, &mut self.identity, now + PATIENCE, out) {
@@ -338,7 +345,8 @@ impl Examiner {
             }
             _ => None,
         };
-        Finding { read, ..self.finding(now, judged.err()) }
+        let flushed = Offset::from_i64(self.end).filter(|_| matches!(task.ask, ClientRequest::Alone));
+        Finding { read, flushed, ..self.finding(now, judged.err()) }
     }
 
     /// Ends the current probe.
@@ -349,11 +357,12 @@ impl Examiner {
         let wait = match task.as_ref().map(|task| &task.ask) {
             Some(ClientRequest::Wait(wait)) => *wait,
             Some(ClientRequest::Flood | ClientRequest::Ebb) => FLOOD_LASTS,
+            Some(ClientRequest::Hasty) => MOMENT,
             _ => Duration::ZERO,
         };
         let took = took.saturating_sub(wait * 5 / 4);
         let (question, node) = task.map_or(("nothing", 0), |task| (task.question, task.node));
-        Finding { question, node, took, lie, read: None }
+        Finding { question, node, took, lie, read: None, flushed: None, waits_for_resignation: false }
     }
 
     fn judge(&mut self, task: &Task, response: &Response) -> Result<(), String> {

@@ -216,7 +216,8 @@ impl Session {
 
     /// Remembers an error that an honest client must not get in answer to a request without side effects.
     fn note_refusal(&mut self, error: i16) {
-        if error == errors::UNKNOWN_SERVER_ERROR || outcome_of_read(error) == AttemptResult::Failed {
+        let blames = matches!(error, errors::UNKNOWN_SERVER_ERROR | errors::OFFSET_OUT_OF_RANGE);
+        if blames || outcome_of_read(error) == AttemptResult::Failed {
             self.unfair_refusal = Some(error);
         }
     }

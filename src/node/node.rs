@@ -192,9 +192,9 @@ impl Node {
         self.is_serving && self.listeners.are_complete(&self.config, &self.replica.published())
     }
 
-    /// When the oldest request arrived that has no answer yet.
-    pub fn oldest_request(&self) -> Option<Instant> {
-        self.waiting.iter().map(|(_, request)| request.since).min()
+    /// The arrival time and the API of the oldest unanswered request.
+    pub fn oldest_request(&self) -> Option<(Instant, Api)> {
+        self.waiting.iter().map(|(_, request)| (request.since, request.caller.api)).min()
     }
 
     /// The counters of the node.

@@ -1,14 +1,14 @@
 //! The API versions that an old voter offers to other nodes, as during an upgrade of a quorum.
 //!
-//! The simulator answers ApiVersions in the place of such a voter. The other nodes then send it older requests, and hold their
-//! elections without a pre-vote (KIP-996). The voter itself is a node like the others.
+//! The simulator answers ApiVersions in the place of such a voter. The other nodes then send it older requests, and a voter that
+//! would ask it for a pre-vote campaigns without one (KIP-996). The old voter's own requests are those of any other node.
 //!
 //! | Fetch | Vote | BeginQuorumEpoch, EndQuorumEpoch | ApiVersions |
 //! |---|---|---|---|
 //! | 17 | 1 | 1 | 4 |
 //! | 13 to 16 | 0 | 0 | 3 |
 //!
-//! The first row has the versions of KIP-853.
+//! The first row has the versions of KIP-853. All other APIs keep their versions.
 
 use kafka_protocol::messages::ApiVersionsResponse;
 use kafka_protocol::messages::api_versions_response::ApiVersion;

@@ -145,7 +145,7 @@ pub struct Settings {
     pub connections_max: usize,
     /// Idempotent producers that a node remembers.
     pub producers_max: usize,
-    /// So many voters, from node 0 on, offer other nodes only the API versions of an earlier Kafka.
+    /// So many voters, from node 0 on, offer other nodes only older versions of the quorum's APIs.
     pub old_voters: usize,
     /// The newest version of Fetch that they offer. The versions of the other APIs follow from it.
     pub old_fetch_version: usize,

@@ -234,7 +234,7 @@ pub const SETTINGS: &[Setting] = &[
     },
     Setting {
         name: "old_voters",
-        about: "voters that offer other nodes only the API versions of a Kafka without pre-votes",
+        about: "voters that offer other nodes only older versions of the quorum's APIs, without pre-votes",
         read: |settings| count(settings.old_voters),
         write: |settings, (count, _)| settings.old_voters = count as usize,
         ..counted(0, (0, 9))

@@ -155,7 +155,7 @@ pub(super) fn tasks(truth: &Truth) -> VecDeque<Task> {
     push(leader, "a record for a consumer that waits", ClientRequest::Awaited, Expect::Appended);
     push(leader, "ListOffsets", tail(epoch), Expect::End);
     // Another node's clock may have written timestamps that this leader would refuse.
-    if truth.newest().0 < truth.now.0 + 60_000 {
+    if truth.newest().0 < truth.now.0 + CLOCK_LEAD_MS_MAX {
         push(leader, "records with headers and timestamps of their own", ClientRequest::Timed, Expect::Appended);
     }
     if forgets(truth) {
@@ -262,6 +262,9 @@ pub(super) fn tasks_to_deny(truth: &Truth) -> VecDeque<Task> {
     .map(|(question, ask, expect)| Task { question, node: truth.leader, ask, expect })
     .into()
 }
+
+/// How far the examiner's timestamps may lie ahead of the leader's clock. The leader accepts an hour.
+const CLOCK_LEAD_MS_MAX: i64 = 60_000;
 
 /// The number of offsets from which the log is read.
 const READS: u64 = 5;

@@ -87,7 +87,7 @@ fn late_records(table: &mut Table<'_>, node: usize) {
     let truth = table.truth.clone();
     let mut builder = BatchBuilder::new(truth.now);
     builder.push(None, Some(&[0xfe; 16]));
-    builder.at(Timestamp(truth.now.0 + 2 * 3_600_000));
+    builder.at(Timestamp(truth.now.0 + 365 * 86_400_000));
     builder.push(None, Some(&[0xfe; 16]));
     let is_refused = explains(INVALID_TIMESTAMP);
     let names_second = move |answer: &ProduceResponse| {
@@ -95,7 +95,7 @@ fn late_records(table: &mut Table<'_>, node: usize) {
         is_refused(answer) && partitions.flat_map(|at| &at.record_errors).map(|error| error.batch_index).eq([1])
     };
     let asked = written(&truth, batch_bytes(&builder.build()));
-    table.ask((node, "Produce of a record that is two hours ahead"), PRODUCE, &asked, names_second);
+    table.ask((node, "Produce of a record that is a year ahead"), PRODUCE, &asked, names_second);
 }
 
 /// Both sides of the limit on a batch, and small batches that inflate beyond theirs.

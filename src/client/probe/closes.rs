@@ -11,7 +11,8 @@ use crate::client::probe::{Ending, Probe};
 use crate::protocol::Frame;
 use crate::record::Compression;
 
-/// The request for one node. Each needs a connection of its own, so the variant chooses one.
+/// The request for one node. Each needs a connection of its own, so the seed chooses one. Half of the seeds choose
+/// the refusal of a batch with `acks=0`, which is the only one that honest clients can get.
 pub fn closing(truth: &Truth, node: usize) -> Option<Probe> {
     let damaged = |question, damage: fn(&mut BytesMut)| {
         let body = written(truth, plain(Compression::None));

@@ -81,7 +81,8 @@ fn cluster(table: &mut Table<'_>, node: usize) {
         named && are_voters(&truth, brokers)
     };
     let ask = |kind: i8| DescribeClusterRequest::default().with_endpoint_type(kind);
-    table.ask((node, "DescribeCluster"), (Api::DescribeCluster, 1), &ask(1), is_right);
+    let api = (Api::DescribeCluster, table.truth.version_of(Api::DescribeCluster));
+    table.ask((node, "DescribeCluster"), api, &ask(1), is_right);
     let is_refused = |answer: &DescribeClusterResponse| answer.error_code == UNSUPPORTED_ENDPOINT_TYPE;
     let question = (node, "DescribeCluster of an unknown endpoint type");
     table.ask(question, (Api::DescribeCluster, 1), &ask(3), is_refused);

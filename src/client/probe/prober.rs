@@ -68,7 +68,15 @@ impl Prober {
         self.ask_next(now, out);
         // The wait that the request asks for does not count. A slow clock makes it longer.
         let took = took.saturating_sub(probe.wait * 5 / 4);
-        Some(Finding { question: probe.question, node: probe.node, took, lie: judged.err(), read: None })
+        Some(Finding {
+            question: probe.question,
+            node: probe.node,
+            took,
+            lie: judged.err(),
+            read: None,
+            flushed: None,
+            waits_for_resignation: false,
+        })
     }
 
     /// Sends more probes, unless the connection is lost.

@@ -48,14 +48,19 @@ pub fn newest(truth: &Truth) -> Option<Probe> {
 /// Searches that end inside the batch of [`timed`](crate::client::probe::batches::timed), which begins at `base`. Its second record is
 /// the newest of the log.
 pub fn inside_batch(truth: &Truth, base: i64) -> Vec<Probe> {
+    let newest = truth.newest().0 + 3;
+    let finds_second = || {
+        let is_second = lists(NONE, base + 1, truth.epoch);
+        move |answer: &ListOffsetsResponse| is_second(answer) && answer.topics[0].partitions[0].timestamp == newest
+    };
     let cases = [
-        ("ListOffsets since a time inside a batch", truth.newest().0 + 2),
+        ("ListOffsets since a time inside a batch", newest - 1),
         ("ListOffsets, the newest, inside a batch", NEWEST),
+        ("ListOffsets since the newest time", newest),
     ];
     all(truth, |table| {
         for (question, timestamp) in cases {
-            let asked = listed(truth, timestamp, truth.epoch);
-            table.ask((truth.leader, question), LIST, &asked, lists(NONE, base + 1, truth.epoch));
+            table.ask((truth.leader, question), LIST, &listed(truth, timestamp, truth.epoch), finds_second());
         }
     })
 }

@@ -1,7 +1,8 @@
 //! Both sides of the versions at which an API changes.
 //!
-//! Each run asks about topics by name and by id, and about zstd (KIP-516, KIP-110). It also sends each API in one version, which the
-//! variant chooses, and expects exactly the fields of that version. Fifteen consecutive seeds send all versions.
+//! Each run asks about topics by name and by id, and about zstd (KIP-516, KIP-110). It also sends the APIs of clients in one
+//! version each, which the seed chooses, and expects exactly the fields of that version. Fifteen consecutive seeds send all versions.
+//! Older versions of the quorum's APIs are sent by the nodes themselves, to [old voters](crate::protocol::old_voters).
 
 use std::ops::RangeFrom;
 
@@ -78,7 +79,7 @@ fn produce(table: &mut Table<'_>, node: usize) {
     };
     let unfit = write(&truth, version, altered(&plain(Compression::Zstd), 0, &7u64.to_be_bytes()));
     table.ask(
-        (node, "Produce of zstd with a base offset, in any version"),
+        (node, "Produce of zstd with a base offset, in the seed's version"),
         (Api::Produce, version),
         &unfit,
         is_refused,
@@ -93,7 +94,7 @@ fn produce(table: &mut Table<'_>, node: usize) {
         let endpoints = answer.node_endpoints.iter().map(|node| (node.node_id.0, &node.host[..], node.port));
         named.eq([redirection(&truth, version, 10..)]) && endpoints.eq(leader_at(&truth).filter(|_| version >= 10))
     };
-    table.ask((node, "Produce to a follower, in any version"), (Api::Produce, version), &asked, names_leader);
+    table.ask((node, "Produce to a follower, in the seed's version"), (Api::Produce, version), &asked, names_leader);
 }
 
 /// The start of the log comes with version 5, the name of the leader with 12, and its endpoint with 16 (KIP-951).
@@ -107,8 +108,13 @@ fn fetch(table: &mut Table<'_>, node: usize) {
             let mut partitions = answer.responses.iter().flat_map(|topic| &topic.partitions);
             brings_one(answer) && partitions.all(|at| (at.log_start_offset, at.high_watermark) == (start, end))
         };
-        table.ask((node, "Fetch in any version"), (Api::Fetch, version), &first, is_right);
-        return table.ask((node, "Fetch at the end, in any version"), (Api::Fetch, version), &at_end, fetched(NONE, 0));
+        table.ask((node, "Fetch in the seed's version"), (Api::Fetch, version), &first, is_right);
+        return table.ask(
+            (node, "Fetch at the end, in the seed's version"),
+            (Api::Fetch, version),
+            &at_end,
+            fetched(NONE, 0),
+        );
     }
     let names_leader = move |answer: &FetchResponse| {
         let partitions = answer.responses.iter().flat_map(|topic| &topic.partitions);
@@ -116,7 +122,7 @@ fn fetch(table: &mut Table<'_>, node: usize) {
         let endpoints = answer.node_endpoints.iter().map(|node| (node.node_id.0, &node.host[..], node.port));
         named.eq([redirection(&truth, version, 12..)]) && endpoints.eq(leader_at(&truth).filter(|_| version >= 16))
     };
-    table.ask((node, "Fetch from a follower, in any version"), (Api::Fetch, version), &first, names_leader);
+    table.ask((node, "Fetch from a follower, in the seed's version"), (Api::Fetch, version), &first, names_leader);
 }
 
 /// Epochs come with version 4, and each of the versions 7 to 9 adds a special timestamp.
@@ -128,9 +134,13 @@ fn list_offsets(table: &mut Table<'_>, node: usize) {
     let since =
         |first_version, answer| if version >= first_version { answer } else { lists(UNSUPPORTED_VERSION, -1, -1) };
     let mut cases = vec![
-        ("ListOffsets, the latest, in any version", LATEST, found(truth.end.as_i64(), truth.epoch)),
-        ("ListOffsets, the earliest on this disk, in any version", EARLIEST_LOCAL, since(8, found(0, first.epoch))),
-        ("ListOffsets of tiered storage, in any version", LATEST_TIERED, since(9, found(-1, -1))),
+        ("ListOffsets, the latest, in the seed's version", LATEST, found(truth.end.as_i64(), truth.epoch)),
+        (
+            "ListOffsets, the earliest on this disk, in the seed's version",
+            EARLIEST_LOCAL,
+            since(8, found(0, first.epoch)),
+        ),
+        ("ListOffsets of tiered storage, in the seed's version", LATEST_TIERED, since(9, found(-1, -1))),
     ];
     cases.extend(
         (version < 7)
@@ -153,9 +163,14 @@ fn metadata(table: &mut Table<'_>, node: usize) {
         }
     };
     let (api, empty) = ((Api::Metadata, version), MetadataRequest::default().with_topics(Some(Vec::new())));
-    table.ask((node, "Metadata of an empty list, in any version"), api, &empty, describes(usize::from(version == 0)));
+    table.ask(
+        (node, "Metadata of an empty list, in the seed's version"),
+        api,
+        &empty,
+        describes(usize::from(version == 0)),
+    );
     if version > 0 && node == truth.leader {
-        table.ask((node, "Metadata of all topics, in any version"), api, &empty.with_topics(None), describes(1));
+        table.ask((node, "Metadata of all topics, in the seed's version"), api, &empty.with_topics(None), describes(1));
     }
 }
 
@@ -167,7 +182,7 @@ fn offers(table: &mut Table<'_>, node: usize) {
     };
     if node == table.truth.leader {
         let api = (Api::ApiVersions, table.truth.version_of(Api::ApiVersions));
-        table.ask((node, "ApiVersions in any version"), api, &ApiVersionsRequest::default(), is_right);
+        table.ask((node, "ApiVersions in the seed's version"), api, &ApiVersionsRequest::default(), is_right);
     }
 }
 

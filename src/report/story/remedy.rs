@@ -29,6 +29,7 @@ const SENTENCES: &[(&str, &str)] = &[
         "two_votes",
         "node {node} refuses the second candidate of epoch {epoch}; if it has lost its votes, it recovers before it votes again",
     ),
+    ("vote_refused_without_reason", "node {node} grants its {what}"),
     ("pre_vote_for_shorter_log", "node {node} refuses the pre-vote, because the other log is behind its own"),
     ("votes_for_shorter_log", "node {node} refuses its vote, because the candidate's log is behind its own"),
     (
@@ -91,7 +92,7 @@ const SENTENCES: &[(&str, &str)] = &[
         "duplicate",
         "a leader refuses a batch only if it has not appended it, and answers the retry of an idempotent producer with the first offset",
     ),
-    ("refused_unfairly", "the node knows the producer's last sequence from its log, and accepts the next one"),
+    ("refused_unfairly", "the node accepts the request, or tells the client to try again"),
     ("two_leaders", "each voter votes once in epoch {epoch}, so only one candidate gets a majority"),
     ("durable_epoch_fell", "the quorum-state of node {node} stays at epoch {from_epoch}, until it gets a later one"),
     ("leader_changed", "node {node} keeps its leader until it enters a later epoch"),

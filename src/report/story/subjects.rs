@@ -80,7 +80,8 @@ pub fn of(details: &Details) -> Vec<Subject> {
         "no_leader" | "leader_not_followed" | "operations_unfinished" | "until_not_true" | "step_stuck" => {
             vec![Some(Subject::Roles)]
         }
-        "leader_changes_unexpected" => vec![Some(Subject::Leaders)],
+        "requests_without_pause" => vec![on_node(fetch), Some(Subject::Roles)],
+        "leader_changes_unexpected" | "request_forgotten" => vec![Some(Subject::Leaders)],
         "refused_unfairly" => vec![Some(Subject::Refusal)],
         "commits_older_epoch" => {
             let last = number("offset").and_then(|end| end.checked_sub(1));

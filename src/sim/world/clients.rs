@@ -188,6 +188,9 @@ impl World<'_> {
             return self.run_judge.see(&self.hosts, self.now, None, what);
         }
         if let Event::RefusedUnfairly { error } = event {
+            if error == errors::OFFSET_OUT_OF_RANGE && !self.keeps_offsets() {
+                return;
+            }
             let what = ObservedEvent::RefusedUnfairly { client: index, error: &errors::describe(error) };
             return self.run_judge.see(&self.hosts, self.now, None, what);
         }
@@ -239,6 +242,12 @@ impl World<'_> {
             self.clients.timers[index] = Some(at);
             self.queue.push(at, ScheduledEvent::ClientTimer { client: index as u32 });
         }
+    }
+
+    /// Whether an offset that a consumer has reached is never out of range. Faults beyond the budget may destroy its record, and a
+    /// leader with another core may answer before it learns that it was replaced.
+    fn keeps_offsets(&self) -> bool {
+        !self.plan.beyond_budget && !self.seats.are_taken()
     }
 }
 

@@ -12,6 +12,8 @@ use crate::sim::disk::Disk;
 use crate::sim::host::{client_listener, listener};
 use crate::sim::network::{Arrival, Packet};
 use crate::sim::world::World;
+use crate::sim::world::settle::prompt;
+use crate::sim::world::storage::FAST_READ;
 
 impl World<'_> {
     /// Lets the examiner send a set of requests. It knows the leader and the committed records.
@@ -22,7 +24,8 @@ impl World<'_> {
         // The limit also counts the examiner's connections. Without room, its requests would wait behind those of clients.
         // Hosts that have lost power send no close, so other nodes still count their old connections.
         let half_open = (0..self.hosts.len() as u32).map(|id| self.network.connections.half_open(HostId(id))).max();
-        let others = self.clients.len() + self.hosts.len() + half_open.unwrap_or(0);
+        // With a second listener, each node keeps another connection for its calls about listeners.
+        let others = self.clients.len() + self.hosts.len() * self.plan.settings.listeners + half_open.unwrap_or(0);
         // Later probes ask about batches of the first ones. If there was no room for those, there may be room now.
         let lacks_first = probes != ProbeSet::Calm && self.examiner.is_none();
         if lacks_first || others + CONNECTIONS_TO_LEADER > config.connections_max {
@@ -90,9 +93,18 @@ impl World<'_> {
     }
 
     fn found(&mut self, finding: Finding) {
-        let Finding { question, node, took, lie, read } = finding;
+        let Finding { question, node, took, lie, read, flushed, waits_for_resignation } = finding;
+        let host = &self.hosts[node];
+        let durable = host.marks.view().durable_end();
+        let is_early = flushed.is_some_and(|end| end > durable);
+        let lie =
+            lie.or_else(|| is_early.then(|| format!("it is acknowledged, but the durable log ends at {durable}")));
         let examined = Examined { question, node, took, lie };
-        let what = ObservedEvent::Examined { finding: Some(&examined), prompt: self.drills.answer_within(self.plan) };
+        // A search by time may read all segments one after another.
+        let reads = FAST_READ * host.disk.names.len() as u32;
+        let prompt =
+            if waits_for_resignation { self.drills.answer_within(self.plan) } else { prompt(self.plan) + reads };
+        let what = ObservedEvent::Examined { finding: Some(&examined), prompt };
         self.run_judge.see(&self.hosts, self.now, None, what);
         if let Some((from, batches, high_watermark)) = read {
             let what = ObservedEvent::Consumed { from, batches: &batches, high_watermark };
@@ -129,6 +141,16 @@ mod tests {
     use crate::outcome::Verdict;
     use crate::scenario::Scenario;
     use crate::sim::{RunOptions, run};
+
+    #[test]
+    fn connections_for_calls_about_listeners_leave_no_room_for_the_examiner() {
+        let text = r#"{
+            "about": "Many nodes with two listeners.", "version": 1, "voters": 3, "observers": 5, "duration": "1s",
+            "settings": { "listeners": 2, "connections_max": 16 }
+        }"#;
+        let scenario = Scenario::parse("listeners.json", text, &[]).unwrap_or_else(|error| panic!("{error}"));
+        assert_eq!(run(&scenario.draw(2, "listeners"), RunOptions::default()).outcome.verdict, Verdict::Passed);
+    }
 
     #[test]
     fn connections_of_nodes_that_lost_power_leave_no_room_for_the_examiner() {

@@ -11,7 +11,7 @@ use crate::ids::Epoch;
 use crate::node::Node;
 use crate::node::listeners::PAUSE_MAX;
 use crate::raft::RoleKind;
-use crate::scenario::plan::Plan;
+use crate::scenario::plan::{Plan, Settings};
 use crate::sim::HostId;
 use crate::sim::host::Host;
 use crate::sim::world::context::context;
@@ -216,8 +216,10 @@ impl World<'_> {
             // Clients still finish their work, and nodes copy the log. As long as clients get answers, or the slowest
             // node comes closer to the end of the log, there is progress, however much work it is.
             None => {
-                let answering = self.clients.answered().since(began) + self.clients.patience();
-                let copied = self.settle.lacked.1.since(began);
+                // A slow read may keep both waiting.
+                let answering =
+                    self.clients.answered().max(self.settle.read_until).since(began) + self.clients.patience();
+                let copied = self.settle.lacked.1.max(self.settle.read_until).since(began);
                 let copying = copied + (self.settle.round * 4).max(self.settle.quiet_for * 2);
                 answering.max(copying).max(self.settle.round * QUIET_WITHIN_ROUNDS + self.clients.patience())
             }
@@ -273,13 +275,13 @@ impl World<'_> {
         }
     }
 
-    /// The age of a request from the time of the faults that this node has not answered, long after the cluster became quiet.
-    pub(super) fn forgotten_for(&self, host: &Host) -> Option<Duration> {
+    /// The API and the age of a request from the time of the faults that this node has not answered, long after the cluster became quiet.
+    pub(super) fn forgotten_request(&self, host: &Host) -> Option<(&'static str, Duration)> {
         let (quiet_at, _) = self.settle.calm?;
-        let (since, began) = (host.node()?.oldest_request()?, host.clock.read(self.settle.began?).monotonic);
+        let ((since, api), began) = (host.node()?.oldest_request()?, host.clock.read(self.settle.began?).monotonic);
         let waited = host.clock.read(self.now).monotonic.since(since);
         let is_overdue = self.now.since(quiet_at) > self.plan.settings.fetch_max_wait * 2 + ANSWER_WITHIN;
-        (since < began && is_overdue).then_some(waited)
+        (since < began && is_overdue).then_some((api.offer().name, waited))
     }
 
     /// Whether the examiner still waits for answers. Each may take as long as the calm period, or half a second.
@@ -333,9 +335,15 @@ pub fn prompt(plan: &Plan) -> Duration {
 
 /// The latency of links after the faults.
 fn timely(plan: &Plan) -> (Duration, Duration) {
-    let timely = plan.settings.election_timeout / 20;
+    let timely = delay_max(&plan.settings);
     let (least, most) = plan.settings.latency;
     (least.min(timely), most.min(timely))
+}
+
+/// The longest delay of a link, and the longest sync, after the faults. An election needs several of each within its timeout, and the
+/// first request on a connection needs up to four round trips.
+pub fn delay_max(settings: &Settings) -> Duration {
+    (settings.election_timeout / 20).min(settings.request_timeout / 10).min(settings.fetch_timeout / 10)
 }
 
 /// The least limit for an answer. Reads and writes of files take time even if links and syncs take none.
@@ -379,6 +387,22 @@ mod tests {
         let settings = r#""fetch_max_wait": "262ms", "request_timeout": "366ms", "fetch_timeout": "533ms""#;
         assert!(is_checked(settings));
         assert!(!is_checked(&format!(r#"{settings}, "drift_ppm": 200000"#)));
+    }
+
+    #[test]
+    fn links_and_syncs_become_fast_enough_for_every_timeout() {
+        for settings in [
+            r#""latency": "300ms", "election_timeout": "10s", "old_voters": 1, "old_fetch_version": 13"#,
+            r#""latency": "300ms", "request_timeout": "20ms""#,
+            r#""sync": ["1ms", "300ms"], "election_timeout": "10s", "fetch_timeout": "200ms""#,
+        ] {
+            let text = format!(
+                r#"{{ "about": "Slow.", "version": 1, "voters": 3, "observers": 1, "duration": "1s", "settings": {{ {settings} }} }}"#
+            );
+            let scenario = Scenario::parse("slow.json", &text, &[]).unwrap();
+            let outcome = run(&scenario.draw(2, "slow"), RunOptions::default()).outcome;
+            assert_eq!(outcome.verdict, Verdict::Passed, "{settings}");
+        }
     }
 
     #[test]

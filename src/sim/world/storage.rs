@@ -12,6 +12,7 @@ use crate::scenario::FaultKind;
 use crate::sim::HostId;
 use crate::sim::audit::TRUNCATIONS_BETWEEN_AUDITS;
 use crate::sim::host::Deferred;
+use crate::sim::world::settle::delay_max;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::trace::EventKind;
 
@@ -44,7 +45,7 @@ impl World<'_> {
                 let mut takes = stream.between(least.as_nanos() as u64, most.as_nanos() as u64);
                 if is_calm {
                     // After the faults syncs are fast, so that an election that waits for several of them can succeed.
-                    takes = takes.min(self.plan.settings.election_timeout.as_nanos() as u64 / 20);
+                    takes = takes.min(delay_max(&self.plan.settings).as_nanos() as u64);
                 }
                 if slow > 0
                     && !is_calm
@@ -95,7 +96,8 @@ impl World<'_> {
                     self.maybe_audit(host, if has_recovered { 1 } else { TRUNCATIONS_BETWEEN_AUDITS });
                 }
                 self.node_step(host, Input::DiskDone { seq });
-                // Later appends cover what a truncation or a recovery has left in the files. The first operation syncs the recovered log.
+                // The judge sees the files now, because later appends would overwrite the mistakes of a truncation or a recovery.
+                // Operation 1 is the sync of the recovered log.
                 if has_cut_log || (seq == DiskSeq(1) && self.audits.chance(1, STARTS_BETWEEN_LOOKS)) {
                     self.show_files_of(host, IdleReason::Calm);
                 }
@@ -231,7 +233,7 @@ fn describe_op(op: &FileOp, path: impl Fn(FileName) -> String) -> String {
 }
 
 /// The longest read after the faults, and by default.
-const FAST_READ: Duration = Duration::from_micros(200);
+pub(super) const FAST_READ: Duration = Duration::from_micros(200);
 
-/// The mean number of starts between two after which the judge sees the node's files. It reads all of them.
+/// The judge sees a node's files after one start in this many, because it must read all of them.
 const STARTS_BETWEEN_LOOKS: u64 = 2;

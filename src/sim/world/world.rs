@@ -467,7 +467,7 @@ impl<'p> World<'p> {
     fn judge_end(&mut self) {
         let views: Vec<_> = self.hosts.iter().map(Host::view).collect();
         let disks: Vec<DiskView<'_>> = self.hosts.iter().map(|host| host.marks.view()).collect();
-        let done = |host: &Host| WorkDone { forgotten_for: self.forgotten_for(host), ..host.effort.done(self.plan) };
+        let done = |host: &Host| WorkDone { forgotten: self.forgotten_request(host), ..host.effort.done(self.plan) };
         let efforts: Vec<WorkDone> = self.hosts.iter().map(done).collect();
         let end = End {
             at: self.now,

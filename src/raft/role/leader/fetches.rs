@@ -64,16 +64,16 @@ impl Leader {
         match ctx.log.read(fetch.offset, ctx.log.end(), fetch.bytes_max(ctx)) {
             Slice::Batches(batches) => self.serve_batches(ctx, fetch, batches),
             Slice::Cold => {
-                // The progress does not wait for the disk. Below the high watermark the log does not know where batches begin, and
-                // it does not matter.
-                let end = ctx.log.boundary(fetch.offset).max(fetch.offset.min(ctx.committed));
+                // The fetch counts before the disk answers. An offset inside a committed batch may count as it is, because it
+                // cannot raise the high watermark.
+                let end = if fetch.offset <= ctx.committed { fetch.offset } else { ctx.log.boundary(fetch.offset) };
                 self.acknowledge(ctx, &fetch, end);
                 self.load(ctx, Loading::Fetch(fetch));
             }
         }
     }
 
-    /// The replica has all records below `end`. A fetch from inside a batch acknowledges no part of that batch.
+    /// The replica has all records below `end`.
     fn acknowledge(&mut self, ctx: &mut Context, fetch: &ParkedFetch, end: Offset) {
         if let Some(key) = fetch.replica {
             let index = self.find_or_track(ctx, key);
@@ -83,6 +83,7 @@ impl Leader {
     }
 
     fn serve_batches(&mut self, ctx: &mut Context, fetch: ParkedFetch, batches: Vec<RecordBatch>) {
+        // A fetch from inside a batch acknowledges no part of that batch.
         let end = batches.first().map_or(fetch.offset, |first| first.base_offset().min(fetch.offset));
         // Before the answer is made, so that it contains the new high watermark.
         self.acknowledge(ctx, &fetch, end);

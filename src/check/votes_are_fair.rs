@@ -1,0 +1,147 @@
+//! A voter grants no pre-vote to a log that is behind its own, and refuses no pre-vote or vote without a reason.
+//!
+//! A node that wins a pre-vote begins a new epoch. If it cannot win the election, too, it has only deposed a leader, or delayed a
+//! better candidate. A refusal without a reason costs the quorum an election timeout. These are the reasons:
+//!
+//! | refused | because |
+//! |---|---|
+//! | both | the other log is behind, or the voter has lost data (R11) |
+//! | a pre-vote | the voter knows a leader, which has not told it that it resigned |
+//! | a vote | the voter knows a leader, or has voted for another candidate |
+//!
+//! A candidate that repeats its request gets its vote again, because the first answer may be lost. The voter's log is that of its
+//! files. While these end elsewhere than the log in its memory, it is not judged.
+//!
+//! Source: KIP-595, KIP-996.
+
+use litemap::LiteMap;
+
+use crate::check::kinds::{Kind, Reports};
+use crate::check::{Detailed, Interests, Observation, ObservedEvent, Property, Seen, State};
+use crate::ids::Epoch;
+use crate::raft::message::{ErrorCode, Request, Response, ResponseBody, VoteRequest};
+use crate::raft::view::RoleKind;
+
+/// See the module.
+#[derive(Debug, Default)]
+pub struct VotesAreFair {
+    /// For each node, the last epoch whose leader has told its running process that it resigned.
+    resigned: LiteMap<usize, Epoch>,
+    judged: u64,
+}
+
+impl Property<Detailed> for VotesAreFair {
+    fn name(&self) -> &'static str {
+        "votes_are_fair"
+    }
+
+    fn statement(&self) -> &'static str {
+        "A voter grants no pre-vote to a log that is behind its own, and refuses no pre-vote or vote without a reason (KIP-595, KIP-996)."
+    }
+
+    fn interests(&self) -> Interests {
+        Interests::ELECTION_MESSAGE | Interests::STARTED
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        let node = seen.observation.node;
+        match seen.observation.what {
+            ObservedEvent::Started { .. } => self.resigned.retain(|&of, _| of != node),
+            ObservedEvent::Answered { response, .. } if response.error != ErrorCode::None => {}
+            ObservedEvent::Answered { request: Request::EndQuorumEpoch(end), .. } => {
+                self.resigned.insert(node, end.epoch);
+            }
+            ObservedEvent::Answered { request: Request::Vote(asked), response } => {
+                return self.judge(seen, asked, response).map_or(Ok(()), |kind| self.violated(seen, kind));
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn exercised(&self) -> u64 {
+        self.judged
+    }
+}
+
+impl VotesAreFair {
+    fn judge(&mut self, seen: &Seen<'_>, asked: &VoteRequest, response: &Response) -> Option<Kind> {
+        let Observation { node, disks, .. } = *seen.observation;
+        let (state, candidate_node, epoch) = (seen.state()?, asked.candidate?.id, asked.epoch);
+        let own = disks.of(node)?.log.last().map(|mark| (mark.epoch, mark.end)).unwrap_or_default();
+        let theirs = (asked.last_epoch?, asked.last_offset?);
+        if state.log_end != own.1 {
+            return None;
+        }
+        self.judged += 1;
+        if response.body == (ResponseBody::Vote { granted: true }) {
+            let (end_offsets, last_epochs) = ([theirs.1, own.1], [theirs.0, own.0]);
+            let kind = Kind::PreVoteForShorterLog { epoch, candidate_node, end_offsets, last_epochs };
+            return (asked.pre_vote && theirs < own).then_some(kind);
+        }
+        let has_reason = match asked.pre_vote {
+            true => response.leader.is_some() && self.resigned.get(&node) != Some(&epoch),
+            false => response.leader.is_some() || !is_free_for(&state, asked),
+        };
+        let what = if asked.pre_vote { "pre-vote" } else { "vote" };
+        let is_unfair = !has_reason && theirs >= own && !state.withholds_vote;
+        is_unfair.then_some(Kind::VoteRefusedWithoutReason { epoch, candidate_node, what })
+    }
+}
+
+/// Whether the voter can still vote for this candidate. Its answer may have waited for its disk, and left in a later state.
+fn is_free_for(voter: &State, asked: &VoteRequest) -> bool {
+    let is_waiting = matches!(voter.role, RoleKind::Unattached | RoleKind::Prospective);
+    voter.epoch == asked.epoch && is_waiting && voter.vote.is_none_or(|vote| Some(vote) == asked.candidate)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::Violation;
+    use crate::check::fixture::{Stage, answer, end, mark, vote};
+
+    /// Node 1 is unattached in epoch 4, and its log ends at 3 in epoch 2.
+    fn stage() -> Stage {
+        let mut stage = Stage::of(VotesAreFair::default(), 3);
+        stage.node(1).persist(4, None, None).write(&[mark(0, 3, 2)]).sync();
+        stage.is(1, RoleKind::Unattached, 4).unwrap();
+        stage
+    }
+
+    fn pre_vote(log: (u64, u32)) -> Request {
+        let Request::Vote(asked) = vote(2, 4, log) else { unreachable!("a vote") };
+        Request::Vote(VoteRequest { pre_vote: true, ..asked })
+    }
+
+    fn refuse(stage: &mut Stage, asked: &Request, leader: Option<u32>) -> Result<(), Violation> {
+        stage.answer(1, asked, &answer(4, leader, ResponseBody::Vote { granted: false }))
+    }
+
+    #[test]
+    fn a_pre_vote_for_a_log_that_is_behind() {
+        let grant = |log| stage().answer(1, &pre_vote(log), &answer(4, None, ResponseBody::Vote { granted: true }));
+        grant((3, 2)).unwrap();
+        grant((1, 3)).unwrap();
+        assert!(
+            grant((9, 1)).unwrap_err().message.contains("up to 9 in epoch 1, is behind its own, up to 3 in epoch 2")
+        );
+    }
+
+    #[test]
+    fn a_vote_is_refused_only_with_a_reason() {
+        refuse(&mut stage(), &vote(2, 4, (2, 2)), None).expect("the other log is behind");
+        refuse(&mut stage(), &vote(2, 4, (3, 2)), Some(0)).expect("the voter knows a leader");
+        assert!(
+            refuse(&mut stage(), &vote(2, 4, (3, 2)), None).unwrap_err().message.contains("refuses node 2 its vote")
+        );
+    }
+
+    #[test]
+    fn a_leader_that_has_resigned_is_no_reason() {
+        let mut stage = stage();
+        refuse(&mut stage, &pre_vote((3, 2)), Some(0)).unwrap();
+        stage.answer(1, &end(4, &[2, 1]), &answer(4, Some(0), ResponseBody::EndQuorumEpoch)).unwrap();
+        assert!(refuse(&mut stage, &pre_vote((3, 2)), Some(0)).unwrap_err().message.contains("its pre-vote"));
+    }
+}
