@@ -427,8 +427,10 @@ kinds! { on node;
     PreVoteForShorterLog "pre_vote_for_shorter_log" { epoch: Epoch, candidate_node: ReplicaId, end_offsets: [Offset; 2], last_epochs: [Epoch; 2] }
         ("node {node} grants a pre-vote in epoch {epoch} to node {candidate_node}, whose log, up to {} in epoch {}, is behind its own, up to {} in epoch {}",
          end_offsets[0], last_epochs[0], end_offsets[1], last_epochs[1])
+    CandidateEpochIgnored "candidate_epoch_ignored" { epoch: Epoch, candidate_node: ReplicaId, own_epoch: Epoch }
+        ("node {node} answers the request of node {candidate_node} for a vote in epoch {epoch}, and stays in epoch {own_epoch}")
     VoteRefusedWithoutReason "vote_refused_without_reason" { epoch: Epoch, candidate_node: ReplicaId, what: &'static str }
-        ("node {node} refuses node {candidate_node} its {what} of epoch {epoch}, although it has no leader, no other vote and no longer log")
+        ("node {node} refuses node {candidate_node} its {what} of epoch {epoch}, although that epoch has no leader, its vote is free, and its log is not ahead")
 
     // requests_keep_rules
     ConnectionsKept "connections_kept" { asked_node: usize, connections: usize }

@@ -6,11 +6,11 @@
 //! | refused | because |
 //! |---|---|
 //! | both | the other log is behind, or the voter has lost data (R11) |
-//! | a pre-vote | the voter knows a leader, which has not told it that it resigned |
-//! | a vote | the voter knows a leader, or has voted for another candidate |
+//! | a pre-vote | the voter knows a leader of that epoch, which has not told it that it resigned |
+//! | a vote | the voter knows a leader of that epoch, or has voted for another candidate |
 //!
-//! A candidate that repeats its request gets its vote again, because the first answer may be lost. The voter's log is that of its
-//! files. While these end elsewhere than the log in its memory, it is not judged.
+//! A voter first moves to the epoch of the request. A candidate that repeats its request gets its vote again, because the first
+//! answer may be lost. The voter's log is that of its files. While these end elsewhere than the log in its memory, it is not judged.
 //!
 //! Source: KIP-595, KIP-996.
 
@@ -27,6 +27,8 @@ use crate::raft::view::RoleKind;
 pub struct VotesAreFair {
     /// For each node, the last epoch whose leader has told its running process that it resigned.
     resigned: LiteMap<usize, Epoch>,
+    /// For each node, the last epoch in which it did not vote because it had lost data. A refusal may leave after the recovery.
+    withheld: LiteMap<usize, Epoch>,
     judged: u64,
 }
 
@@ -40,11 +42,14 @@ impl Property<Detailed> for VotesAreFair {
     }
 
     fn interests(&self) -> Interests {
-        Interests::ELECTION_MESSAGE | Interests::STARTED
+        Interests::ELECTION_MESSAGE | Interests::ELECTION | Interests::STARTED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
+        if let Some(state) = seen.state().filter(|state| state.withholds_vote) {
+            self.withheld.insert(node, state.epoch);
+        }
         match seen.observation.what {
             ObservedEvent::Started { .. } => self.resigned.retain(|&of, _| of != node),
             ObservedEvent::Answered { response, .. } if response.error != ErrorCode::None => {}
@@ -70,6 +75,9 @@ impl VotesAreFair {
         let (state, candidate_node, epoch) = (seen.state()?, asked.candidate?.id, asked.epoch);
         let own = disks.of(node)?.log.last().map(|mark| (mark.epoch, mark.end)).unwrap_or_default();
         let theirs = (asked.last_epoch?, asked.last_offset?);
+        if response.epoch < epoch {
+            return Some(Kind::CandidateEpochIgnored { epoch, candidate_node, own_epoch: response.epoch });
+        }
         if state.log_end != own.1 {
             return None;
         }
@@ -84,7 +92,7 @@ impl VotesAreFair {
             false => response.leader.is_some() || !is_free_for(&state, asked),
         };
         let what = if asked.pre_vote { "pre-vote" } else { "vote" };
-        let is_unfair = !has_reason && theirs >= own && !state.withholds_vote;
+        let is_unfair = !has_reason && theirs >= own && self.withheld.get(&node) < Some(&epoch);
         is_unfair.then_some(Kind::VoteRefusedWithoutReason { epoch, candidate_node, what })
     }
 }
@@ -132,9 +140,21 @@ mod tests {
     fn a_vote_is_refused_only_with_a_reason() {
         refuse(&mut stage(), &vote(2, 4, (2, 2)), None).expect("the other log is behind");
         refuse(&mut stage(), &vote(2, 4, (3, 2)), Some(0)).expect("the voter knows a leader");
+        assert!(refuse(&mut stage(), &vote(2, 5, (3, 2)), Some(0)).is_err(), "that leader's epoch is over");
         assert!(
             refuse(&mut stage(), &vote(2, 4, (3, 2)), None).unwrap_err().message.contains("refuses node 2 its vote")
         );
+    }
+
+    /// Seed 20400137 of `large_values`: the refusal waited for the disk.
+    #[test]
+    fn a_refusal_may_leave_after_the_recovery() {
+        let mut stage = stage();
+        for is_recovering in [true, false] {
+            stage.node(1).is_recovering = is_recovering;
+            stage.step(1).unwrap();
+        }
+        refuse(&mut stage, &vote(2, 4, (3, 2)), None).unwrap();
     }
 
     #[test]

@@ -23,7 +23,7 @@ use crate::client::examiner::tasks::{
     ClientRequest, Expect, Producer, Task, tasks, tasks_after, tasks_to_deny, tasks_without,
 };
 use crate::client::link::{ClientIdentity, Link, RequestPurpose};
-use crate::client::probe::batches::{MAX_TIMESTAMP, altered, timed};
+use crate::client::probe::batches::{LEADER_EPOCH, MAX_TIMESTAMP, altered, timed};
 use crate::client::probe::closes::closing;
 use crate::client::probe::partitions::{awaiting, racing, reads_of_least};
 use crate::client::probe::prober::{Prober, probes};
@@ -308,9 +308,12 @@ impl Examiner {
             ClientRequest::Hasty => {
                 Request::Produce { topic, records: encoded(None, 1), timeout: MOMENT, acks: Acks::All.code() }
             }
-            ClientRequest::Alone => {
-                Request::Produce { topic, records: encoded(None, 1), timeout: PATIENCE, acks: Acks::Leader.code() }
-            }
+            ClientRequest::Alone => Request::Produce {
+                topic,
+                records: encoded(None, 1),
+                timeout: Duration::ZERO,
+                acks: Acks::Leader.code(),
+            },
             ClientRequest::Tail { epoch } => Request::Tail { topic, leader_epoch: epoch },
         }
     }
@@ -437,11 +440,12 @@ impl Examiner {
     }
 }
 
-/// A batch whose values no workload uses.
+/// A batch whose values no workload uses. Its unused fields differ from those of the workloads: the leader epoch is the Java
+/// client's −1, and without a producer, epoch and sequence number are the 0 of kafkajs and Sarama.
 fn encoded(stamp: Option<ProducerStamp>, count: u32) -> Bytes {
-    let builder = BatchBuilder::new(Timestamp(0));
-    let builder = if let Some(stamp) = stamp { builder.producer(stamp) } else { builder };
-    filled(builder, count)
+    let stamp = stamp.unwrap_or(ProducerStamp { id: -1, epoch: 0, base_sequence: 0 });
+    let batch = filled(BatchBuilder::new(Timestamp(0)).producer(stamp), count);
+    altered(&batch, LEADER_EPOCH, &(-1i32).to_be_bytes())
 }
 
 fn filled(mut builder: BatchBuilder, count: u32) -> Bytes {

@@ -48,7 +48,7 @@ pub(super) enum ClientRequest {
     Timed,
     /// A record with `acks=all` and a very short timeout.
     Hasty,
-    /// A record with `acks=1`, which the leader alone acknowledges.
+    /// A record with `acks=1`, which the leader alone acknowledges. Its timeout of 0 limits only a wait for replication.
     Alone,
     /// A record with `acks=0`, and on the same connection one with `acks=all`.
     Behind,
@@ -137,6 +137,7 @@ pub(super) fn tasks(truth: &Truth) -> VecDeque<Task> {
         Expect::Error(OUT_OF_ORDER_SEQUENCE_NUMBER),
     );
     push(leader, "a new producer epoch", later(0), Expect::Appended);
+    push(leader, "a sequence number of the older epoch", later(5), Expect::Error(OUT_OF_ORDER_SEQUENCE_NUMBER));
     push(leader, "an older producer epoch", batch(7, 1), Expect::Error(INVALID_PRODUCER_EPOCH));
     push(leader, "a batch without a producer", plain, Expect::Appended);
     push(leader, "a batch behind one with acks=0", ClientRequest::Behind, Expect::Appended);

@@ -67,6 +67,12 @@ impl Truth {
         self.choose(&(offer.served_from..=offer.max).collect::<Vec<_>>())
     }
 
+    /// Whether the leader has certainly forgotten no producer: it remembers more of them than the log has records. Otherwise an
+    /// unknown producer may begin at any sequence number. (KIP-360.)
+    pub(in crate::client) fn knows_all_producers(&self) -> bool {
+        self.end.0 < self.producers_max as u64
+    }
+
     /// The largest timestamp in the log.
     pub(in crate::client) fn newest(&self) -> Timestamp {
         self.log.iter().map(|batch| batch.max_timestamp).max().unwrap_or(Timestamp(0))

@@ -37,6 +37,14 @@ fn unfit_writes(table: &mut Table<'_>, node: usize) {
     let forged = ControlRecord::LeaderChange { leader: ReplicaId(9), voters: vec![ReplicaId(9)], granting: Vec::new() };
     let control = batch_bytes(&BatchBuilder::control(Offset(0), Epoch(0), Timestamp(0), &[forged]));
     table.ask((node, "Produce of a control batch"), PRODUCE, &written(&truth, control), explains(INVALID_RECORD));
+    let mut both = written(&truth, Bytes::new());
+    let other = written(&truth, plain(Compression::None)).topic_data.remove(0).partition_data.remove(0);
+    both.topic_data[0].partition_data.push(other.with_index(1));
+    let refuses_both = |answer: &ProduceResponse| {
+        let partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
+        partitions.map(|at| at.error_code).eq([INVALID_RECORD, UNKNOWN_TOPIC_OR_PARTITION])
+    };
+    table.ask((node, "Produce of nothing, and of a record to another partition"), PRODUCE, &both, refuses_both);
     let late = written(&truth, plain(Compression::None)).with_timeout_ms(0);
     table.ask((node, "Produce with a timeout of 0"), PRODUCE, &late, refuses(REQUEST_TIMED_OUT));
 }
@@ -46,11 +54,6 @@ fn wrong_fields(table: &mut Table<'_>, node: usize) {
     let truth = table.truth.clone();
     let two = two_empty();
     let with = |at, bytes: &[u8]| altered(&two, at, bytes);
-    let stamped = |epoch, base_sequence| {
-        let mut builder = BatchBuilder::new(Timestamp(0)).producer(ProducerStamp { id: 0, epoch, base_sequence });
-        builder.push(None, Some(&[]));
-        batch_bytes(&builder.build())
-    };
     let counted = |count: u32| altered(&with(LAST_DELTA, &(count - 1).to_be_bytes()), COUNT, &count.to_be_bytes());
     // After its length, a record has attributes, two deltas, a key, a value and headers. Numbers are in zigzag: 1 is null.
     let record = |bytes: &[u8]| with_body(&plain(Compression::None), bytes);
@@ -73,10 +76,9 @@ fn wrong_fields(table: &mut Table<'_>, node: usize) {
         ("Produce of records that are not gzip", with(ATTRIBUTES + 1, &[1]), INVALID_RECORD),
         ("Produce of records that are not lz4", with(ATTRIBUTES + 1, &[3]), INVALID_RECORD),
     ];
-    // A leader that has forgotten a producer lets unknown ones begin at any number. (KIP-360.)
-    let knows_all = truth.end.0 < truth.producers_max as u64;
-    let gap =
-        knows_all.then(|| ("Produce of an unknown producer after a gap", stamped(0, 5), OUT_OF_ORDER_SEQUENCE_NUMBER));
+    let gap = truth
+        .knows_all_producers()
+        .then(|| ("Produce of an unknown producer after a gap", stamped(0, 5), OUT_OF_ORDER_SEQUENCE_NUMBER));
     for (question, records, error) in always.into_iter().chain([truth.choose(&in_turn)]).chain(gap) {
         table.ask((node, question), PRODUCE, &written(&truth, records), explains(error));
     }
@@ -128,10 +130,11 @@ fn large_batches(table: &mut Table<'_>, node: usize) {
     table.ask((node, question), PRODUCE, &written(&truth, records), explains(error));
 }
 
-/// Three records that are 1, 3 and 2 ms newer than all others in the log. The last one has two headers, of which one has no value.
+/// Three records that are 1, 3 and 2 ms newer than all others in the log. The first one is older than the batch
+/// itself. The last one has two headers, of which one has no value.
 pub fn timed(truth: &Truth) -> Bytes {
     const HEADERS: [u8; 9] = [4, 2, b'a', 2, b'b', 4, b'c', b'd', 1];
-    let mut builder = BatchBuilder::new(Timestamp(truth.newest().0 + 1));
+    let mut builder = BatchBuilder::new(Timestamp(truth.newest().0 + 2));
     for later in [1, 3, 2] {
         builder.at(Timestamp(truth.newest().0 + later));
         builder.push(None, Some(&[0xff; 16]));
@@ -167,6 +170,13 @@ fn with_body(batch: &[u8], body: &[u8]) -> Bytes {
     batch.into()
 }
 
+/// A batch of producer 0, an id that no node assigns.
+pub(super) fn stamped(epoch: i16, base_sequence: i32) -> Bytes {
+    let mut builder = BatchBuilder::new(Timestamp(0)).producer(ProducerStamp { id: 0, epoch, base_sequence });
+    builder.push(None, Some(&[]));
+    batch_bytes(&builder.build())
+}
+
 /// A batch of two records without content.
 fn two_empty() -> Bytes {
     let mut builder = BatchBuilder::new(Timestamp(0));
@@ -193,6 +203,8 @@ fn bomb(limit: usize) -> Bytes {
     batch.into()
 }
 
+/// Where the header has the leader epoch, which the checksum does not cover.
+pub const LEADER_EPOCH: usize = 12;
 /// Where the header has the attributes, two bytes. The second one names the codec.
 const ATTRIBUTES: usize = 21;
 /// Where the header has the offset of the last record, relative to the first.

@@ -7,11 +7,12 @@ use std::time::Duration;
 use kafka_protocol::messages::{FetchResponse, ListOffsetsResponse, ProduceResponse};
 
 use crate::client::examiner::Truth;
-use crate::client::probe::batches::plain;
-use crate::client::probe::partitions::{FETCH, PRODUCE, read, written};
+use crate::client::probe::batches::{plain, stamped};
+use crate::client::probe::partitions::{FETCH, PRODUCE, read, refuses, written};
 use crate::client::probe::prober::{one, one_is};
 use crate::client::probe::searches::{LIST, listed};
 use crate::client::probe::{Probe, elections, fetches};
+use crate::protocol::errors::{NOT_LEADER_OR_FOLLOWER, REQUEST_TIMED_OUT};
 use crate::protocol::special::LATEST;
 use crate::record::Compression;
 
@@ -28,7 +29,7 @@ pub fn waits(truth: &Truth, end: i64) -> Vec<VecDeque<Probe>> {
         let denies = |answer: &ProduceResponse| {
             // The next leader may commit the batch. Only this error leaves that open: any other is a refusal.
             let partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
-            partitions.map(|at| at.error_code).eq([crate::protocol::errors::REQUEST_TIMED_OUT])
+            partitions.map(|at| at.error_code).eq([REQUEST_TIMED_OUT])
         };
         let question = (node, "a batch that waits at a leader that is cut off");
         table.ask(question, PRODUCE, &written(truth, plain(Compression::None)), denies);
@@ -53,12 +54,30 @@ pub fn waits(truth: &Truth, end: i64) -> Vec<VecDeque<Probe>> {
     });
     let tails =
         [tail("ListOffsets at a leader that is cut off"), tail("ListOffsets at a leader that was cut off long ago")];
-    vec![
-        tails.into_iter().flatten().collect(),
-        consume.into_iter().collect(),
-        replicate.into_iter().flatten().collect(),
-        append.into_iter().collect(),
-    ]
+    let tails: VecDeque<Probe> = final_error(truth, end).into_iter().chain(tails.into_iter().flatten()).collect();
+    vec![tails, consume.into_iter().collect(), replicate.into_iter().flatten().collect(), append.into_iter().collect()]
+}
+
+/// A request that the leader's own log refuses for good. Another leader may have the missing records, so this one must wait for a
+/// majority, and then send the client there. Half of the seeds have no such request, so that a ListOffsets waits instead.
+fn final_error(truth: &Truth, end: i64) -> Option<Probe> {
+    let node = truth.leader;
+    let redirects = |answer: &FetchResponse| {
+        one_is(answer.responses.iter().flat_map(|topic| &topic.partitions), |at| {
+            at.error_code == NOT_LEADER_OR_FOLLOWER
+        })
+    };
+    one(truth, |table| match truth.variant % 4 {
+        0 => {
+            let beyond = read(truth, end + 1000).with_max_wait_ms(PATIENCE.as_millis() as i32);
+            table.ask((node, "Fetch beyond the end of a leader that is cut off"), FETCH, &beyond, redirects);
+        }
+        2 if truth.knows_all_producers() => {
+            let question = (node, "a batch after a gap, for a leader that is cut off");
+            table.ask(question, PRODUCE, &written(truth, stamped(0, 5)), refuses(NOT_LEADER_OR_FOLLOWER));
+        }
+        _ => {}
+    })
 }
 
 /// A voter's request, for a leader that serves no more clients.

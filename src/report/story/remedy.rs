@@ -29,6 +29,7 @@ const SENTENCES: &[(&str, &str)] = &[
         "two_votes",
         "node {node} refuses the second candidate of epoch {epoch}; if it has lost its votes, it recovers before it votes again",
     ),
+    ("candidate_epoch_ignored", "node {node} moves to epoch {epoch} before it answers"),
     ("vote_refused_without_reason", "node {node} grants its {what}"),
     ("pre_vote_for_shorter_log", "node {node} refuses the pre-vote, because the other log is behind its own"),
     ("votes_for_shorter_log", "node {node} refuses its vote, because the candidate's log is behind its own"),
