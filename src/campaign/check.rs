@@ -6,12 +6,12 @@ use std::path::Path;
 use std::sync::atomic::AtomicBool;
 use std::time::{Duration, Instant};
 
-use rustix::time::{ClockId, clock_gettime};
 use serde_json::Value;
 
 use crate::campaign::core_operation::{of_log, of_object};
 use crate::campaign::decisions::{Limits, decide_all};
 use crate::campaign::reading::{LoadError, Loaded, Watch, load};
+use crate::campaign::usage::{cpu_time, peak_rss_bytes};
 use crate::check::Details;
 use crate::history::engine::decide::Verdict as Decided;
 use crate::history::engine::decide::{Decision, Part, Refutation, by_search, core_of, earliest, parts};
@@ -505,19 +505,6 @@ fn refute(
     let conflict = Conflict { kind: core.kind(), key };
     let core = operations.iter().map(shown).collect();
     (Verdict::NotLinearizable { message, core, orders }, conflict)
-}
-
-/// The CPU time of this process so far.
-pub fn cpu_time() -> Duration {
-    let time = clock_gettime(ClockId::ProcessCPUTime);
-    Duration::new(time.tv_sec.unsigned_abs(), u32::try_from(time.tv_nsec).unwrap_or(0))
-}
-
-/// The most memory that this process has had. (proc(5): `VmHWM` of `/proc/self/status`, in units of 1024 bytes.)
-pub fn peak_rss_bytes() -> u64 {
-    let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
-    let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
-    line.and_then(|line| line.split_whitespace().next()?.parse::<u64>().ok()).map_or(0, |kilobytes| kilobytes * 1024)
 }
 
 /// Histories with fewer operations are decided on one thread.

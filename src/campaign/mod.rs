@@ -24,6 +24,7 @@ pub mod results;
 pub mod shrink;
 pub mod sweep;
 pub mod torture;
+pub mod usage;
 
 pub use known::Known;
 pub use library::{Library, LoadError, Named, play};

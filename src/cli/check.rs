@@ -8,7 +8,8 @@ use std::time::{Duration, Instant};
 
 use indicatif::{ProgressBar, ProgressStyle};
 
-use crate::campaign::check::{Checked, Unreadable, Verdict, check_file, peak_rss_bytes, verdict_of};
+use crate::campaign::check::{Checked, Unreadable, Verdict, check_file, verdict_of};
+use crate::campaign::usage::peak_rss_bytes;
 use crate::campaign::{evidence, initial_value};
 use crate::cli::deciding::Flags;
 use crate::cli::show;

@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use crate::campaign::build;
-use crate::campaign::check::{cpu_time, peak_rss_bytes};
 use crate::campaign::results;
+use crate::campaign::usage::{cpu_time, peak_rss_bytes};
 use crate::campaign::{Known, Named};
 use crate::check;
 use crate::cli::stdout::complain;
