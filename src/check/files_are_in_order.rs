@@ -422,7 +422,8 @@ mod tests {
             rest,
             segment_bytes,
             preallocate_bytes: 64,
-            recovery_point_bytes: segment_bytes,
+            // The limit matters only to the tests that write a recovery point.
+            recovery_point_bytes: if files.iter().any(|(file, _)| *file == POINT) { 300 } else { u64::MAX },
             owed: &owed,
         };
         let mut stage = Stage::of(FilesAreInOrder::default(), 1);
