@@ -10,7 +10,7 @@
 //! | a vote | the voter knows a leader of that epoch, or has voted for another candidate |
 //!
 //! A voter first moves to the epoch of the request. A candidate that repeats its request gets its vote again, because the first
-//! answer may be lost. The voter's log is that of its files. While these end elsewhere than the log in its memory, it is not judged.
+//! answer may be lost. The voter's log is that of its files. While a write or truncation waits for the disk, it is not judged.
 //!
 //! Source: KIP-595, KIP-996.
 
@@ -78,7 +78,7 @@ impl VotesAreFair {
         if response.epoch < epoch {
             return Some(Kind::CandidateEpochIgnored { epoch, candidate_node, own_epoch: response.epoch });
         }
-        if state.log_end != own.1 {
+        if state.log_end != own.1 || state.flushed != own.1 {
             return None;
         }
         self.judged += 1;
@@ -155,6 +155,15 @@ mod tests {
             stage.step(1).unwrap();
         }
         refuse(&mut stage, &vote(2, 4, (3, 2)), None).unwrap();
+    }
+
+    /// Seed 20700317 of `slow_disk`: as many records of a later epoch have replaced those of the files, but only in memory.
+    #[test]
+    fn files_that_wait_for_a_truncation_are_not_the_log() {
+        let mut stage = stage();
+        stage.node(1).flushed = Some(crate::ids::Offset::ZERO);
+        stage.step(1).unwrap();
+        refuse(&mut stage, &vote(2, 4, (2, 3)), None).unwrap();
     }
 
     #[test]

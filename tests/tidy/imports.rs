@@ -91,7 +91,7 @@ pub const CRATES: &[(&str, &str)] = &[
     // Sockets, signals, terminals; and the bare processes that a quorum is measured beside.
     ("mio", "server campaign/bench"),
     // What std lacks and a safe call has: allocating a file ahead, keepalive, SIGTERM, the CPU time of this process.
-    ("rustix", "server foreign campaign/bench campaign/check campaign/reading"),
+    ("rustix", "server foreign campaign/bench campaign/reading campaign/usage"),
     ("signal_hook", "server cli"),
     // The name of an address, which std does not look up.
     ("dns_lookup", "server/addresses"),
