@@ -26,7 +26,7 @@
 //! judges one moment, a *delta check* judges a change.
 //!
 //! **A violation is data**: a kind, such as `two_leaders`, and facts, together its [`Details`]. Only the table of all kinds,
-//! `kinds.rs`, makes the sentence from them. Programs read the details. A property of another crate may report a sentence
+//! `kinds/table.rs`, makes the sentence from them. Programs read the details. A property of another crate may report a sentence
 //! alone.
 
 mod acked_writes_survive;
