@@ -188,6 +188,8 @@ impl Replica {
         let can_follow = match &self.role {
             _ if is_later => true,
             Role::Unattached(_) | Role::Candidate(_) => true,
+            // A successor goes on with its campaign, whatever the leader has sent before it resigned.
+            Role::Prospective(prospective) if prospective.leader_resigned => false,
             // A prospective replica that knows its leader stays prospective until its pre-vote is lost. (KIP-996.)
             Role::Prospective(_) => known.is_none() || ctx.election.leader_endpoint.is_none(),
             Role::Follower(_) | Role::Leader(_) | Role::Resigned(_) => false,
