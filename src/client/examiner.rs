@@ -23,11 +23,12 @@ use crate::client::examiner::tasks::{
     ClientRequest, Expect, Producer, Task, tasks, tasks_after, tasks_to_deny, tasks_without,
 };
 use crate::client::link::{ClientIdentity, Link, RequestPurpose};
-use crate::client::probe::batches::{LEADER_EPOCH, MAX_TIMESTAMP, altered, timed};
+use crate::client::probe::Probe;
+use crate::client::probe::batches::{LEADER_EPOCH, MAX_TIMESTAMP, altered, timed, unframed};
 use crate::client::probe::closes::closing;
 use crate::client::probe::partitions::{awaiting, racing, reads_of_least};
 use crate::client::probe::prober::{Prober, probes};
-use crate::client::probe::searches::{inside_batch, newest};
+use crate::client::probe::searches::{from_slow_disk, inside_batch, newest};
 use crate::client::probe::versions::reads_of_zstd;
 use crate::client::probe::waits::{of_voter, waits};
 use crate::client::producer::Acks;
@@ -39,6 +40,7 @@ use crate::protocol::errors::*;
 use crate::record::{BatchBuilder, Compression, ProducerStamp, RecordBatch};
 use crate::time::{Instant, Timestamp};
 
+pub use flood::FLOOD_CLIENT;
 pub use truth::{StoredBatch, Truth};
 
 // Former names.
@@ -57,6 +59,8 @@ pub enum ProbeSet {
     LeaderCut(Duration),
     /// For a cluster that is quiet again after a drill, perhaps with another leader.
     Recovered,
+    /// For a leader whose disk reads more slowly than a request may wait.
+    SlowReads,
 }
 
 /// The result of a probe.
@@ -74,7 +78,7 @@ pub struct Finding {
     pub read: Option<(Offset, Vec<RecordBatch>, Offset)>,
     /// The offset up to which the node's log must be durable, because it has acknowledged a batch with `acks=1`.
     pub flushed: Option<Offset>,
-    /// Whether the probe waits at a leader that is cut off, until that leader resigns.
+    /// Whether the probe waits at a leader that is cut off, until that leader resigns, or for a disk that reads slowly.
     pub waits_for_resignation: bool,
 }
 
@@ -89,7 +93,7 @@ pub struct Examiner {
     lost: BTreeSet<usize>,
     /// Two more connections to each node, for the probes that are sent first. The last probe of the second one closes it.
     probers: Vec<Prober>,
-    /// Connections for requests that wait at a leader that is cut off. They are opened after the last task.
+    /// Connections for requests that wait at a leader that is cut off or reads slowly. They are opened after the last task.
     waiters: Vec<Prober>,
     /// Whether `waiters` are still to come.
     owes_waits: bool,
@@ -145,6 +149,10 @@ impl Examiner {
             ProbeSet::FollowerCut(away) => tasks_without(&self.truth, away),
             ProbeSet::LeaderCut(_) => tasks_to_deny(&self.truth),
             ProbeSet::Recovered => tasks_after(&self.truth),
+            ProbeSet::SlowReads => {
+                let search = from_slow_disk(&self.truth).into_iter().collect();
+                return self.add_waiter(search, out);
+            }
         };
         // A leader that stays for longer than a request waits answers it at its deadline, without an error. Clocks drift.
         self.owes_waits = matches!(set, ProbeSet::LeaderCut(resigns_within) if resigns_within < PATIENCE * 4 / 5);
@@ -264,10 +272,14 @@ impl Examiner {
         // The leader has appended two more records, which it cannot commit.
         let end = self.truth.end.as_i64() + 2;
         for probes in waits(&self.truth, end) {
-            let connection = connection(WAITERS_FROM + self.waiters.len());
-            out.push(Output::Connect { connection, endpoint: self.truth.nodes[self.truth.leader].clone() });
-            self.waiters.push(Prober::new(connection, probes));
+            self.add_waiter(probes, out);
         }
+    }
+
+    fn add_waiter(&mut self, probes: VecDeque<Probe>, out: &mut Vec<Output>) {
+        let connection = connection(WAITERS_FROM + self.waiters.len());
+        out.push(Output::Connect { connection, endpoint: self.truth.nodes[self.truth.leader].clone() });
+        self.waiters.push(Prober::new(connection, probes));
     }
 
     fn request(&self, ask: &ClientRequest) -> Request {
@@ -305,6 +317,7 @@ impl Examiner {
             }
             ClientRequest::Twice => produce(topic, encoded(Some(TWICE), 1)),
             ClientRequest::Timed => produce(topic, timed(&self.truth)),
+            ClientRequest::Unframed => produce(topic, unframed()),
             ClientRequest::Hasty => {
                 Request::Produce { topic, records: encoded(None, 1), timeout: MOMENT, acks: Acks::All.code() }
             }

@@ -42,7 +42,8 @@ impl Flood {
     pub fn step(&mut self, number: usize, input: &Input, topic: &str, out: &mut Vec<Output>) {
         match input {
             Input::Opened { connection } => {
-                let (topic, client) = (StrBytes::from_string(topic.to_owned()), StrBytes::from_static_str("flood"));
+                let (topic, client) =
+                    (StrBytes::from_string(topic.to_owned()), StrBytes::from_static_str(FLOOD_CLIENT));
                 let version = Api::Metadata.spoken().1;
                 let frame = wire::encode(&wire::Request::Metadata { topic }, version, number as i32, &client);
                 out.push(Output::Frame { connection: *connection, frame });
@@ -87,6 +88,9 @@ impl Flood {
 fn of(number: usize) -> ConnectionId {
     ConnectionId(ConnectionId::FIRST_OUTBOUND.0 + (FLOOD_FROM + number) as u64)
 }
+
+/// The client id of a flood's requests.
+pub const FLOOD_CLIENT: &str = "flood";
 
 /// The number of the first connection of a flood, among all connections of the examiner.
 pub(super) const FLOOD_FROM: usize = 1 << 16;

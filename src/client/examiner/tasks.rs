@@ -46,6 +46,8 @@ pub(super) enum ClientRequest {
     Twice,
     /// Three records with headers, and with timestamps that are later than all others and not in order.
     Timed,
+    /// A record with a key and no value, compressed as librdkafka and Sarama do it.
+    Unframed,
     /// A record with `acks=all` and a very short timeout.
     Hasty,
     /// A record with `acks=1`, which the leader alone acknowledges. Its timeout of 0 limits only a wait for replication.
@@ -139,6 +141,9 @@ pub(super) fn tasks(truth: &Truth) -> VecDeque<Task> {
     push(leader, "a new producer epoch", later(0), Expect::Appended);
     push(leader, "a sequence number of the older epoch", later(5), Expect::Error(OUT_OF_ORDER_SEQUENCE_NUMBER));
     push(leader, "an older producer epoch", batch(7, 1), Expect::Error(INVALID_PRODUCER_EPOCH));
+    let latest = ClientRequest::Produce { producer: Producer::Known, epoch: 2, sequence: 0, count: 1 };
+    push(leader, "the last batch again, but in a new producer epoch", latest, Expect::Appended);
+    push(leader, "a key without a value, in snappy without framing", ClientRequest::Unframed, Expect::Appended);
     push(leader, "a batch without a producer", plain, Expect::Appended);
     push(leader, "a batch behind one with acks=0", ClientRequest::Behind, Expect::Appended);
     let fetch = |from, epoch, bytes_max| ClientRequest::Fetch { from, epoch, bytes_max };
@@ -226,7 +231,7 @@ pub(super) fn tasks_after(truth: &Truth) -> VecDeque<Task> {
     let leader = truth.leader;
     let (producer, epoch, sequence, count) = match forgets(truth) {
         true => (Producer::Aged, 0, i32::MAX, 3),
-        false => (Producer::Known, 1, 0, 1),
+        false => (Producer::Known, 2, 0, 1),
     };
     let retry = ClientRequest::Produce { producer, epoch, sequence, count };
     push(leader, "a batch from before the drill", retry, Expect::Again);

@@ -148,6 +148,17 @@ pub fn timed(truth: &Truth) -> Bytes {
     with_body(&batch, &[&body[..], &HEADERS].concat())
 }
 
+/// A record with a key and no value. Its body is one raw block of snappy, without the framing of the Java client.
+pub fn unframed() -> Bytes {
+    let mut builder = BatchBuilder::new(Timestamp(0));
+    builder.push(Some(&[0xfe; 4]), None);
+    let batch = batch_bytes(&builder.build());
+    let record = &batch[HEADER_BYTES..];
+    // The inflated length, and the tag of a literal with that length.
+    let front = [record.len() as u8, (record.len() as u8 - 1) << 2];
+    altered(&with_body(&batch, &[&front, record].concat()), ATTRIBUTES + 1, &[Compression::Snappy as u8])
+}
+
 /// A batch with a value that no workload uses.
 pub(super) fn plain(compression: Compression) -> Bytes {
     let mut builder = BatchBuilder::new(Timestamp(0)).compression(compression);

@@ -15,10 +15,11 @@ use kafka_protocol::protocol::StrBytes;
 use uuid::Uuid;
 
 use crate::client::examiner::Truth;
+use crate::client::probe::Probe;
 use crate::client::probe::elections::{self, topic};
 use crate::client::probe::fetches::OBSERVER;
 use crate::client::probe::partitions::stranger;
-use crate::client::probe::prober::{Table, UNKNOWN_VERSION};
+use crate::client::probe::prober::{Table, UNKNOWN_VERSION, one, one_is};
 use crate::protocol::Api;
 use crate::protocol::errors::*;
 
@@ -199,4 +200,19 @@ fn absent(table: &mut Table<'_>, node: usize) {
     let is_refused = |answer: &ApiVersionsResponse| answer.error_code == UNSUPPORTED_VERSION;
     let body = ApiVersionsRequest::default();
     table.ask((node, "ApiVersions of a later version"), (Api::ApiVersions, UNKNOWN_VERSION), &body, is_refused);
+}
+
+/// DescribeQuorum at a leader that is cut off, and has appended records that it cannot commit. It may have stepped down already.
+pub(super) fn uncommitted_end(truth: &Truth) -> Option<Probe> {
+    let partitions = vec![quorum_request::PartitionData::default()];
+    let ours = quorum_request::TopicData::default().with_topic_name(topic(truth)).with_partitions(partitions);
+    let (body, end) = (DescribeQuorumRequest::default().with_topics(vec![ours]), truth.end.as_i64());
+    let is_right = move |answer: &DescribeQuorumResponse| {
+        let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
+        one_is(partitions, |at| {
+            at.error_code == NOT_LEADER_OR_FOLLOWER || (at.error_code, at.high_watermark) == (NONE, end)
+        })
+    };
+    let question = (truth.leader, "DescribeQuorum at a leader that is cut off");
+    one(truth, |table| table.ask(question, (Api::DescribeQuorum, 1), &body, is_right))
 }

@@ -65,6 +65,17 @@ pub fn inside_batch(truth: &Truth, base: i64) -> Vec<Probe> {
     })
 }
 
+/// A search for the first record, while the leader's disk reads more slowly than a request may wait. The leader may ask the client to
+/// try again, but must not say that there is no such record.
+pub fn from_slow_disk(truth: &Truth) -> Option<Probe> {
+    let is_first_or_busy = |answer: &ListOffsetsResponse| {
+        let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
+        one_is(partitions, |at| matches!((at.error_code, at.offset), (NONE, 0) | (OFFSET_NOT_AVAILABLE, -1)))
+    };
+    let question = (truth.leader, "ListOffsets since 1970, from a slow disk");
+    one(truth, |table| table.ask(question, LIST, &listed(truth, 0, truth.epoch), is_first_or_busy))
+}
+
 /// One partition with this error, offset and epoch.
 pub(super) fn lists(error: i16, offset: i64, epoch: i32) -> impl Fn(&ListOffsetsResponse) -> bool + 'static {
     move |answer| {

@@ -8,6 +8,7 @@ use kafka_protocol::messages::{FetchResponse, ListOffsetsResponse, ProduceRespon
 
 use crate::client::examiner::Truth;
 use crate::client::probe::batches::{plain, stamped};
+use crate::client::probe::descriptions::uncommitted_end;
 use crate::client::probe::partitions::{FETCH, PRODUCE, read, refuses, written};
 use crate::client::probe::prober::{one, one_is};
 use crate::client::probe::searches::{LIST, listed};
@@ -19,11 +20,11 @@ use crate::record::Compression;
 /// The requests, those of each connection in one list. The leader's log ends at `end`.
 pub fn waits(truth: &Truth, end: i64) -> Vec<VecDeque<Probe>> {
     let node = truth.leader;
-    let tail = |question| {
+    let tail = |question, timestamp| {
         let denies = |answer: &ListOffsetsResponse| {
             one_is(answer.topics.iter().flat_map(|topic| &topic.partitions), |at| at.error_code != 0)
         };
-        one(truth, |table| table.ask((node, question), LIST, &listed(truth, LATEST, -1), denies))
+        one(truth, |table| table.ask((node, question), LIST, &listed(truth, timestamp, -1), denies))
     };
     let append = one(truth, |table| {
         let denies = |answer: &ProduceResponse| {
@@ -52,10 +53,13 @@ pub fn waits(truth: &Truth, end: i64) -> Vec<VecDeque<Probe>> {
         let asked = fetches::patient(truth, from, PATIENCE);
         one(truth, |table| table.ask(question, fetches::FETCH, &asked, denies))
     });
-    let tails =
-        [tail("ListOffsets at a leader that is cut off"), tail("ListOffsets at a leader that was cut off long ago")];
+    let tails = [
+        tail("ListOffsets at a leader that is cut off", if truth.variant % 4 == 3 { 0 } else { LATEST }),
+        tail("ListOffsets at a leader that was cut off long ago", LATEST),
+    ];
     let tails: VecDeque<Probe> = final_error(truth, end).into_iter().chain(tails.into_iter().flatten()).collect();
-    vec![tails, consume.into_iter().collect(), replicate.into_iter().flatten().collect(), append.into_iter().collect()]
+    let alone = [consume, append, uncommitted_end(truth)].map(VecDeque::from_iter);
+    [tails, replicate.into_iter().flatten().collect()].into_iter().chain(alone).collect()
 }
 
 /// A request that the leader's own log refuses for good. Another leader may have the missing records, so this one must wait for a

@@ -7,7 +7,8 @@
 //!
 //! Clients can reach every node during a drill. Meanwhile the examiner sends requests that must succeed, and requests
 //! that must be refused. Afterwards links are healed, a stopped node starts again, and the cluster must become quiet
-//! again. Then the examiner asks the leader, which may be another one, about the time before the drill.
+//! again. Then the examiner asks the leader, which may be another one, about the time before the drill. If the scenario
+//! has slow reads, one more request then searches a log whose disk is slow again.
 
 use std::time::Duration;
 
@@ -30,6 +31,8 @@ pub struct Drills {
     stage: Stage,
     /// Whether the examiner has begun its last requests.
     is_examined: bool,
+    /// Whether reads take [`SLOW_READ`], for the examiner's very last request.
+    pub(super) reads_slowly: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,7 +57,7 @@ enum Kind {
 impl Drills {
     /// No drill has begun.
     pub fn new(decider: &Decider) -> Drills {
-        Drills { stream: decider.stream("drills"), stage: Stage::Before, is_examined: false }
+        Drills { stream: decider.stream("drills"), stage: Stage::Before, is_examined: false, reads_slowly: false }
     }
 
     /// Whether the drill has begun, so that later changes are its effects.
@@ -74,6 +77,7 @@ impl Drills {
     pub fn answer_within(&self, plan: &Plan) -> Duration {
         match self.stage {
             Stage::Cut { led: Some(_), .. } => resigns_within(plan) + prompt(plan),
+            _ if self.reads_slowly => SLOW_READ * 2 + prompt(plan),
             _ => prompt(plan),
         }
     }
@@ -132,10 +136,18 @@ impl World<'_> {
         }
     }
 
-    /// Lets the examiner send its last requests, to a cluster that has recovered from its drill. Returns false if it has.
+    /// Begins the examiner's next set of requests after the drill: first `Recovered`, then `SlowReads` if the scenario has slow reads.
+    /// Returns false if no set is left.
     pub(crate) fn begin_last_examination(&mut self) -> bool {
-        if std::mem::replace(&mut self.drills.is_examined, true) || self.seats.are_taken() {
+        if self.seats.are_taken() || self.drills.reads_slowly {
             return false;
+        }
+        if std::mem::replace(&mut self.drills.is_examined, true) {
+            self.drills.reads_slowly = self.plan.settings.read.1 >= SLOW_READ;
+            if self.drills.reads_slowly {
+                self.begin_examination(ProbeSet::SlowReads);
+            }
+            return self.drills.reads_slowly;
         }
         self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Drilled(Drill::Recovered));
         self.begin_examination(ProbeSet::Recovered);
@@ -231,6 +243,9 @@ pub(super) fn by_any_clock(duration: Duration, clocks: Clocks, plan: &Plan) -> D
         Clocks::Slow => duration + drift * 3 / 2,
     }
 }
+
+/// Longer than a request waits for a read from the disk.
+pub(super) const SLOW_READ: Duration = Duration::from_millis(600);
 
 /// The most election rounds that followers need.
 const ELECTIONS: u32 = 4;

@@ -134,7 +134,7 @@ fn stored_batches(disk: &Disk) -> Arc<[StoredBatch]> {
 }
 
 /// The most connections that the examiner has to a leader at once.
-const CONNECTIONS_TO_LEADER: usize = 8;
+const CONNECTIONS_TO_LEADER: usize = 9;
 
 #[cfg(test)]
 mod tests {

@@ -12,6 +12,7 @@ use crate::scenario::FaultKind;
 use crate::sim::HostId;
 use crate::sim::audit::TRUNCATIONS_BETWEEN_AUDITS;
 use crate::sim::host::Deferred;
+use crate::sim::world::drills::SLOW_READ;
 use crate::sim::world::settle::delay_max;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::trace::EventKind;
@@ -140,7 +141,11 @@ impl World<'_> {
         let state = &mut self.hosts[host.index()];
         let number = state.loads.begin(load, range);
         let drawn = Duration::from_nanos(state.stream.between(least.as_nanos() as u64, most.as_nanos() as u64));
-        let takes = if self.settle.has_begun() { drawn.min(FAST_READ) } else { drawn };
+        let takes = match () {
+            () if self.drills.reads_slowly => SLOW_READ,
+            () if self.settle.has_begun() => drawn.min(FAST_READ),
+            () => drawn,
+        };
         if takes > FAST_READ {
             self.settle.read_until = self.settle.read_until.max(self.now + takes);
             if state.stream.chance(1, 2) {
