@@ -131,6 +131,12 @@ pub enum Quirk {
     RefusedFetchRepeated "refused_fetch_repeated": "a replica repeats its fetch without a pause when the other node does not lead",
     WaitingLoadsForgotten "waiting_loads_forgotten": "a leader that resigns does not answer the requests that wait for its disk",
     RecoveryPointStays "recovery_point_stays": "a node does not advance its recovery point while it appends (R11)",
+    // Timers and waits.
+    VoteKeepsTimer "vote_keeps_timer": "a voter that grants its vote does not restart its election timer",
+    LaterEpochRestartsTimer "later_epoch_restarts_timer": "each later epoch restarts the election timer of a voter without a leader",
+    ResignationToldOnce "resignation_told_once": "a leader that has resigned stops telling the voters when the first one has answered",
+    FlushCommitsNothing "flush_commits_nothing": "a leader that flushes after its followers commits only at their next fetch",
+    WaitingRetriesNotWoken "waiting_retries_not_woken": "the retry of a batch is not answered when that batch is committed",
     Canary "canary": "fails for one seed in a hundred, to prove that failures are reported",
     // Kafka before 4.2.
     HarmlessHeartbeatsAll "harmless_heartbeats_all": "harmless: heartbeats go to all voters; must never fail",

@@ -3,20 +3,21 @@
 use std::time::Duration;
 
 use crate::check::{
-    BatchMark, Damage, Detailed, DiskView, Drill, DurabilityGap, End, Judge, MarkLog, Observation, ObservedEvent,
-    Property, Settle, Violation,
+    BatchMark, Damage, Detailed, DiskView, Drill, DurabilityGap, End, Judge, MarkLog, NodeSettings, Observation,
+    ObservedEvent, Property, Settle, Step, StepInput, Violation,
 };
 use crate::history::{ClientId, Invocation, Operation, Outcome};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::QuorumState;
 use crate::raft::message::{
-    BeginQuorumEpochRequest, EndQuorumEpochRequest, ErrorCode, Request, Response, ResponseBody, VoteRequest,
+    BeginQuorumEpochRequest, EndQuorumEpochRequest, ErrorCode, FetchRequest, Request, Response, ResponseBody,
+    SaidHighWatermark, VoteRequest,
 };
 use crate::raft::note::Note;
 use crate::raft::view::{RoleKind, View};
 use crate::raft::voters::{Voter, VoterSet};
 use crate::record::{BatchBuilder, RecordBatch};
-use crate::time::{Instant, Timestamp};
+use crate::time::{Instant, Now, Timestamp};
 
 /// Some nodes, all of them voters, and a judge of one property.
 #[derive(Debug)]
@@ -84,6 +85,39 @@ pub fn vote(candidate: u32, epoch: u32, (offset, last_epoch): (u64, u32)) -> Req
         pre_vote: false,
     })
 }
+
+/// A replica fetches in epoch 2, after a record of that epoch.
+pub fn fetch(replica: u32, offset: u64) -> Request {
+    Request::Fetch(FetchRequest {
+        replica: Some(key(replica)),
+        epoch: Epoch(2),
+        offset: Some(Offset(offset)),
+        last_epoch: Some(Epoch(2)),
+        high_watermark: SaidHighWatermark::Unsaid,
+        max_wait: Duration::ZERO,
+        max_bytes: 1,
+    })
+}
+
+/// A step at this millisecond of both clocks of a node, which is not paused and does not wait for its disk.
+pub fn step(millis: u64, input: StepInput<'_>) -> Step<'_> {
+    let now = Now { monotonic: Instant::ZERO + Duration::from_millis(millis), wall: Timestamp(millis as i64) };
+    Step { now, input, was_paused: false, is_writing: false, is_reading: false }
+}
+
+/// Three voters with Kafka's timeouts, and low limits.
+pub const SETTINGS: NodeSettings = NodeSettings {
+    voters: 3,
+    election_timeout: Duration::from_millis(1000),
+    fetch_timeout: Duration::from_millis(2000),
+    election_backoff_max: Duration::from_millis(1000),
+    request_timeout: Duration::from_millis(2000),
+    retry_backoff: Duration::from_millis(20),
+    load_timeout: Duration::from_millis(500),
+    connections_max: 2,
+    requests_in_flight_max: 2,
+    producers_max: 100,
+};
 
 /// A batch of an epoch with these values, one record each.
 pub fn batch(base: u64, epoch: u32, values: &[u64]) -> RecordBatch {
@@ -221,6 +255,27 @@ impl Stage {
     /// The node takes note of something.
     pub fn note(&mut self, node: usize, note: Note) -> Result<(), Violation> {
         self.see(node, ObservedEvent::Noted(&note))
+    }
+
+    /// The node's process starts at time 0 of its own clock, with [`SETTINGS`], and takes this role in epoch 2.
+    pub fn begins_as(&mut self, node: usize, role: RoleKind) -> Result<(), Violation> {
+        self.handle(node, 0, StepInput::Start(&SETTINGS))?;
+        self.becomes(node, role, 2)
+    }
+
+    /// The node is about to handle an input at this millisecond of its own clock. Its disk is idle.
+    pub fn handle(&mut self, node: usize, millis: u64, input: StepInput<'_>) -> Result<(), Violation> {
+        self.see(node, ObservedEvent::Step(&step(millis, input)))
+    }
+
+    /// The node changes its role in the current step. A follower follows node 0.
+    pub fn becomes(&mut self, node: usize, role: RoleKind, epoch: u32) -> Result<(), Violation> {
+        match role {
+            RoleKind::Leader => self.leads(node, epoch)?,
+            RoleKind::Follower => self.follows(node, 0, epoch)?,
+            _ => self.is(node, role, epoch)?,
+        }
+        self.note(node, Note::Became { role, epoch: Epoch(epoch), leader: self.nodes[node].leader })
     }
 
     /// A drill begins or ends.

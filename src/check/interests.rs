@@ -60,6 +60,12 @@ impl Interests {
     pub const ELECTION_MESSAGE: Interests = Interests(1 << 24);
     /// Something happened on a connection that a node has opened.
     pub const OUTBOUND: Interests = Interests(1 << 25);
+    /// A node is about to start, or to handle an input.
+    pub const STEP: Interests = Interests(1 << 26);
+    /// A node did something on a connection that another host has opened.
+    pub const INBOUND: Interests = Interests(1 << 27);
+    /// A leader showed the progress of the replicas.
+    pub const PROGRESS: Interests = Interests(1 << 28);
 
     /// The places of the kinds in the set, in order.
     #[inline]

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::check::acked_writes_survive::AckedWritesSurvive;
 use crate::check::answers_are_right::AnswersAreRight;
 use crate::check::canary::{Canary, CanaryProperty};
+use crate::check::clients_are_answered::ClientsAreAnswered;
 use crate::check::committed_is_durable_on_majority::CommittedIsDurableOnMajority;
 use crate::check::committed_stays::CommittedStays;
 use crate::check::completed_is_durable::CompletedIsDurable;
@@ -24,6 +25,7 @@ use crate::check::leader_emerges::LeaderEmerges;
 use crate::check::leader_is_stable::LeaderIsStable;
 use crate::check::leaders_are_elected::LeadersAreElected;
 use crate::check::leaders_are_heeded::LeadersAreHeeded;
+use crate::check::leaders_count_fetches::LeadersCountFetches;
 use crate::check::leadership_announced_once::LeadershipAnnouncedOnce;
 use crate::check::log_is_contiguous::LogIsContiguous;
 use crate::check::log_linearizable::LogLinearizable;
@@ -37,12 +39,14 @@ use crate::check::one_leader_per_epoch::OneLeaderPerEpoch;
 use crate::check::operations_finish::OperationsFinish;
 use crate::check::producers_in_order::ProducersInOrder;
 use crate::check::recovery_keeps_durable::RecoveryKeepsDurable;
+use crate::check::requests_are_timely::RequestsAreTimely;
 use crate::check::requests_keep_rules::RequestsKeepRules;
 use crate::check::restarts_keep_roles::RestartsKeepRoles;
 use crate::check::roles_are_valid::RolesAreValid;
 use crate::check::said_only_durable::SaidOnlyDurable;
 use crate::check::successors_are_ranked::SuccessorsAreRanked;
 use crate::check::tail_reads_linearizable::TailReadsLinearizable;
+use crate::check::timers_are_kept::TimersAreKept;
 use crate::check::undetailed::Undetailed;
 use crate::check::vote_uniqueness::VoteUniqueness;
 use crate::check::votes_are_earned_back::VotesAreEarnedBack;
@@ -186,6 +190,10 @@ fn every(canary: Canary) -> Vec<Box<dyn Property<Detailed>>> {
         Box::new(ProducersInOrder::default()),
         Box::new(KvLinearizable::default()),
         Box::new(HonestClientsAreServed::default()),
+        Box::new(ClientsAreAnswered::default()),
+        Box::new(LeadersCountFetches::default()),
+        Box::new(TimersAreKept::default()),
+        Box::new(RequestsAreTimely::default()),
         Box::new(LeaderEmerges::default()),
         Box::new(LeaderIsStable::default()),
         Box::new(CutOffFollowerDisturbsNobody::default()),

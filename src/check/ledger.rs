@@ -14,11 +14,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::{BatchMark, Damage, DiskView, Interests, MarkLog, Observation, ObservedEvent};
+use crate::check::{BatchMark, Damage, DiskView, Interests, MarkLog, NodeTime, Observation, ObservedEvent};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{Request, ResponseBody};
 use crate::raft::note::Note;
 use crate::raft::view::{RoleKind, View};
+use crate::time::Instant;
 
 /// The judge's knowledge of a run.
 #[derive(Debug, Default)]
@@ -56,6 +57,8 @@ pub struct Mirror {
     pub election: Election,
     /// Its durable quorum-state at the look before.
     pub election_before: Election,
+    /// Its own time, if the driver shows its steps.
+    pub time: NodeTime,
     /// The batches that were durable here before a durable fault took them, until the node has earned its vote back, or has learned
     /// that it is new: fetches that reported them may still be under way or remembered, and rightly.
     lost: MarkLog,
@@ -97,6 +100,10 @@ impl Ledger {
         self.fresh = self.committed.len();
         let node = observation.node;
         match observation.what {
+            ObservedEvent::Step(step) => {
+                self.mirror(node).time.enter(step);
+                Interests::STEP
+            }
             ObservedEvent::Stepped { view } => self.look(observation, &view),
             ObservedEvent::Started { view, .. } => {
                 let mirror = self.mirror(node);
@@ -139,6 +146,8 @@ impl Ledger {
             ObservedEvent::Closed => Interests::CLOSED,
             ObservedEvent::Shelved(_) => Interests::SHELVED,
             ObservedEvent::Outbound { .. } => Interests::OUTBOUND,
+            ObservedEvent::Inbound { .. } => Interests::INBOUND,
+            ObservedEvent::Progress(_) => Interests::PROGRESS,
         }
     }
 
@@ -212,10 +221,7 @@ impl Ledger {
     }
 
     fn mirror(&mut self, node: usize) -> &mut Mirror {
-        if self.nodes.len() <= node {
-            self.nodes.resize_with(node + 1, Mirror::default);
-        }
-        &mut self.nodes[node]
+        of_node(&mut self.nodes, node)
     }
 
     fn look(&mut self, observation: &Observation<'_>, view: &View<'_>) -> Interests {
@@ -296,6 +302,16 @@ impl Mirror {
         self.log.iter_from(self.kept)
     }
 
+    /// The time, by its own clock, since which its frames have certainly not waited for its disk (R5). A leader does not change its
+    /// quorum-state; any other node may be writing it whenever its disk is busy.
+    pub fn may_send_since(&self) -> Option<Instant> {
+        let is_written = |state: &State| (state.epoch, state.leader) == (self.election.epoch, self.election.leader);
+        match self.state.as_ref().is_some_and(|state| state.role == RoleKind::Leader && is_written(state)) {
+            true => Some(self.time.election_written_at),
+            false => self.time.disk_idle_since,
+        }
+    }
+
     fn take_in(&mut self, disk: &DiskView<'_>) -> Interests {
         if is_fresh(disk.damage, self.damage) {
             self.lost = self.log.clone();
@@ -316,6 +332,7 @@ impl Mirror {
         });
         if election != self.election {
             self.election = election;
+            self.time.election_written_at = self.time.now.monotonic;
             kinds = kinds | Interests::QUORUM_STATE;
         }
         kinds
@@ -371,6 +388,14 @@ impl State {
         }
         kinds
     }
+}
+
+/// The entry of a node in a list by dense number, which grows as needed.
+pub(super) fn of_node<T: Default>(entries: &mut Vec<T>, node: usize) -> &mut T {
+    if entries.len() <= node {
+        entries.resize_with(node + 1, T::default);
+    }
+    &mut entries[node]
 }
 
 /// The kind of a message that is not about a fetch.

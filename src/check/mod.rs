@@ -15,7 +15,9 @@
 //! 2. A node's dense number is its replica id.
 //! 3. [`DiskView`]s are made from file operations and the rules of power loss alone, never from a replica's cursors.
 //! 4. [`ObservedEvent::Down`] comes when a node goes down, before its disk is wiped.
-//! 5. After a violation the driver shows the judge nothing more, because the ledger may be wrong from then on.
+//! 5. A driver that shows [`ObservedEvent::Step`] does so before every step of that node, also before its start. Without it, timers and
+//!    waits are not judged.
+//! 6. After a violation the driver shows the judge nothing more, because the ledger may be wrong from then on.
 //!
 //! **Memory.** The ledger keeps a mark of 24 bytes for each committed batch, once for all nodes ([`MarkLog`]), with 16 bytes for
 //! the machines' digest behind it and 8 for the place of each value; a node's files add 4 bytes for each copy. Batches that are not
@@ -32,6 +34,7 @@
 mod acked_writes_survive;
 mod answers_are_right;
 mod canary;
+mod clients_are_answered;
 mod committed_is_durable_on_majority;
 mod committed_stays;
 mod completed_is_durable;
@@ -59,6 +62,7 @@ mod leader_emerges;
 mod leader_is_stable;
 mod leaders_are_elected;
 mod leaders_are_heeded;
+mod leaders_count_fetches;
 mod leadership_announced_once;
 mod ledger;
 mod log_is_contiguous;
@@ -74,12 +78,15 @@ mod one_leader_per_epoch;
 mod operations_finish;
 mod producers_in_order;
 mod recovery_keeps_durable;
+mod requests_are_timely;
 mod requests_keep_rules;
 mod restarts_keep_roles;
 mod roles_are_valid;
 mod said_only_durable;
+mod step;
 mod successors_are_ranked;
 mod tail_reads_linearizable;
+mod timers_are_kept;
 mod undetailed;
 mod vote_uniqueness;
 mod votes_are_earned_back;
@@ -95,6 +102,9 @@ pub use ledger::{Ledger, Mirror, State};
 pub use mark_log::MarkLog;
 pub use no_busy_loop::NO_BUSY_LOOP;
 pub use requests_keep_rules::Outbound;
+pub use step::{ClientRequest, ClientResponse, Inbound, NodeSettings, NodeTime, ResponseFrame, Step, StepInput};
+
+use ledger::of_node;
 
 use std::fmt;
 use std::time::Duration;
@@ -106,7 +116,7 @@ use crate::ids::{Epoch, Offset};
 use crate::log::{FileName, QuorumState, Recovered};
 use crate::raft::message::{Request, Response};
 use crate::raft::note::Note;
-use crate::raft::view::{RoleKind, View};
+use crate::raft::view::{Progress, RoleKind, View};
 use crate::record::RecordBatch;
 use crate::time::Instant;
 
@@ -130,6 +140,11 @@ pub const OF_SCENARIOS: [(&str, &str); 2] = [
     (UNTIL, "What the scenario waits for comes true in time."),
     (LEADER_CHANGES, "While faults last, leadership changes as often as the scenario expects."),
 ];
+
+/// The properties that judge single steps of a node. They end a run at the first deviation, long before it harms a client. So they do
+/// not judge a scenario that expects the violation of another property.
+pub const OF_STEPS: [&str; 4] =
+    ["clients_are_answered", "leaders_count_fetches", "timers_are_kept", "requests_are_timely"];
 
 /// A batch as it lies in a node's files: place, epoch and checksum of its content.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -251,6 +266,8 @@ impl Observation<'_> {
 /// An event that the judge sees.
 #[derive(Clone, Copy, Debug)]
 pub enum ObservedEvent<'a> {
+    /// A node is about to start, or to handle an input.
+    Step(&'a Step<'a>),
     /// A node started; `recovered` is what it read from its disk.
     Started {
         view: View<'a>,
@@ -280,6 +297,13 @@ pub enum ObservedEvent<'a> {
         connection: u64,
         what: Outbound<'a>,
     },
+    /// The node did something on a connection that another host has opened.
+    Inbound {
+        connection: u64,
+        what: Inbound<'a>,
+    },
+    /// The progress of the replicas, as this leader would report it now.
+    Progress(&'a [Progress]),
     /// The replica took note of something.
     Noted(&'a Note),
     /// The node has stopped of its own accord, as it was asked to; that it is down comes next.

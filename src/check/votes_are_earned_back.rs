@@ -7,6 +7,10 @@
 //!   supported another node. Otherwise v may vote twice in that epoch, or its leader still counts acknowledgements of
 //!   lost records.
 //!
+//! So the marker that v reads at a start names at least the last epoch in which v had supported another node. A voter without
+//! a quorum-state recovers above the highest epoch that the other voters have answered. And only a voter that has lost something
+//! reports that it withholds its vote.
+//!
 //! The property fails before a committed record is lost. The loss itself takes an election at the right moment, which
 //! most seeds never reach.
 //!
@@ -16,9 +20,11 @@
 use std::collections::BTreeSet;
 
 use crate::check::kinds::{Kind, Reports};
-use crate::check::{Damage, Detailed, Interests, MarkLog, ObservedEvent, Property, Seen};
+use crate::check::{Damage, Detailed, Interests, MarkLog, ObservedEvent, Outbound, Property, Seen, of_node};
 use crate::ids::Epoch;
-use crate::raft::message::{Request, ResponseBody};
+use crate::log::Recovered;
+use crate::raft::message::{ErrorCode, Request, ResponseBody};
+use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 
 /// See the module.
@@ -38,6 +44,8 @@ struct Voter {
     supported: Epoch,
     /// The disk's content before a loss, until the node votes again.
     lost: Option<Lost>,
+    /// While its process has no quorum-state: the connections of its unanswered questions, and the highest epoch in an answer.
+    inquiry: (Vec<u64>, Epoch),
 }
 
 #[derive(Debug)]
@@ -45,14 +53,13 @@ struct Lost {
     log: MarkLog,
     /// `Voter::supported` at the time of the loss, if the quorum-state was lost, too.
     supported: Option<Epoch>,
+    /// `Voter::supported` at the time of the first loss.
+    marker_least: Epoch,
 }
 
 impl VotesAreEarnedBack {
     fn voter(&mut self, node: usize) -> &mut Voter {
-        if self.nodes.len() <= node {
-            self.nodes.resize_with(node + 1, Voter::default);
-        }
-        &mut self.nodes[node]
+        of_node(&mut self.nodes, node)
     }
 
     fn on_look(&mut self, seen: &Seen<'_>) {
@@ -87,7 +94,51 @@ impl VotesAreEarnedBack {
                     lost.log = log.clone();
                 }
             }
-            None => voter.lost = Some(Lost { log: log.clone(), supported }),
+            None => voter.lost = Some(Lost { log: log.clone(), supported, marker_least: voter.supported }),
+        }
+    }
+
+    /// A voter without a quorum-state asks the other voters, and then raises its marker.
+    fn on_start(&mut self, seen: &Seen<'_>, recovered: &Recovered) -> Result<(), Detailed> {
+        self.voter(seen.observation.node).inquiry = Default::default();
+        let least = self.voter(seen.observation.node).lost.as_ref().map(|lost| lost.marker_least);
+        match (recovered.recovering.filter(|_| recovered.quorum.is_some()), least) {
+            (Some(marker_epoch), Some(lost_epoch)) if marker_epoch < lost_epoch => {
+                self.violated(seen, Kind::MarkerTooLow { marker_epoch, lost_epoch })
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn on_inquiry(&mut self, node: usize, connection: u64, what: Outbound<'_>) {
+        let (asked_on, highest) = &mut self.voter(node).inquiry;
+        let was_asked = asked_on.extract_if(.., |on| *on == connection).count() > 0;
+        match what {
+            Outbound::Sent { .. } => asked_on.push(connection),
+            Outbound::Received { response }
+                if was_asked
+                    && matches!(response.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch) =>
+            {
+                *highest = response.epoch.max(*highest);
+            }
+            _ => {}
+        }
+    }
+
+    fn on_note(&mut self, seen: &Seen<'_>, note: &Note) -> Result<(), Detailed> {
+        let marker_epoch = match *note {
+            Note::Recovering { above } => above,
+            Note::NewVoter => Epoch::ZERO,
+            Note::VoteWithheld { .. } if seen.state().is_some_and(|state| !state.withholds_vote) => {
+                return self.violated(seen, Kind::WithholdingInvented {});
+            }
+            _ => return Ok(()),
+        };
+        let (_, answered_epoch) = self.voter(seen.observation.node).inquiry;
+        if marker_epoch < answered_epoch {
+            self.violated(seen, Kind::AnsweredEpochIgnored { marker_epoch, answered_epoch })
+        } else {
+            Ok(())
         }
     }
 
@@ -123,13 +174,28 @@ impl Property<Detailed> for VotesAreEarnedBack {
     }
 
     fn interests(&self) -> Interests {
-        Interests::DOWN | Interests::ELECTION_MESSAGE | Interests::ELECTION | Interests::QUORUM_STATE
+        Interests::DOWN
+            | Interests::ELECTION_MESSAGE
+            | Interests::ELECTION
+            | Interests::QUORUM_STATE
+            | Interests::NOTED
+            | Interests::OUTBOUND
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         match seen.observation.what {
             ObservedEvent::Down { .. } => self.on_down(seen),
-            ObservedEvent::Stepped { .. } | ObservedEvent::Started { .. } => self.on_look(seen),
+            ObservedEvent::Stepped { .. } => self.on_look(seen),
+            ObservedEvent::Started { recovered, .. } => {
+                self.on_look(seen);
+                return self.on_start(seen, recovered);
+            }
+            ObservedEvent::Noted(note) => return self.on_note(seen, note),
+            ObservedEvent::Outbound { connection, what }
+                if seen.state().is_some_and(|state| state.withholds_vote && state.epoch == Epoch::ZERO) =>
+            {
+                self.on_inquiry(seen.observation.node, connection, what);
+            }
             ObservedEvent::Asked { request: Request::Vote(vote) } if !vote.pre_vote => {
                 return self.on_vote(seen, vote.epoch);
             }
@@ -152,7 +218,8 @@ impl Property<Detailed> for VotesAreEarnedBack {
 mod tests {
     use super::*;
     use crate::check::Violation;
-    use crate::check::fixture::{Stage, answer, mark, vote};
+    use crate::check::fixture::{Stage, answer, fetch, mark, vote};
+    use crate::raft::message::Response;
 
     const GRANTED: ResponseBody = ResponseBody::Vote { granted: true };
 
@@ -181,6 +248,52 @@ mod tests {
         stage.node(1).write(&[mark(0, 1, 1), mark(1, 4, 1)]).sync();
         grants(&mut stage).unwrap();
         assert_eq!(stage.exercised(), 1);
+    }
+
+    #[test]
+    fn a_marker_names_the_last_epoch_before_the_loss() {
+        let starts = |marker| {
+            let mut stage = Stage::of(VotesAreEarnedBack::default(), 3);
+            stage.node(1).persist(4, Some(0), None);
+            stage.follows(1, 0, 4).unwrap();
+            stage.node(1).damage = Damage::Rotten;
+            stage.down(1).unwrap();
+            let recovered = Recovered { recovering: Some(Epoch(marker)), ..stage.node(1).recovered() };
+            stage.start_with(1, &recovered)
+        };
+        starts(4).unwrap();
+        assert!(starts(3).unwrap_err().message.contains("took part in epoch 4 before its loss"));
+    }
+
+    #[test]
+    fn an_emptied_voter_recovers_above_every_epoch_that_it_has_heard() {
+        let recovers = |above| {
+            let mut stage = emptied();
+            stage.node(1).is_recovering = true;
+            stage.start(1).unwrap();
+            for (connection, epoch) in [(0, 5), (2, 3)] {
+                let sent = Outbound::Sent { request: &fetch(1, 0), version: 17, pause: Default::default() };
+                let response = &Response { error: ErrorCode::FencedLeaderEpoch, ..answer(epoch, None, GRANTED) };
+                for what in [sent, Outbound::Received { response }] {
+                    stage.see(1, ObservedEvent::Outbound { connection, what }).unwrap();
+                }
+            }
+            stage.note(1, Note::Recovering { above: Epoch(above) })
+        };
+        recovers(5).unwrap();
+        assert!(recovers(3).unwrap_err().message.ends_with("a voter has answered 5"));
+    }
+
+    #[test]
+    fn a_healthy_voter_does_not_report_that_it_withholds_its_vote() {
+        let reports = |is_recovering| {
+            let mut stage = Stage::of(VotesAreEarnedBack::default(), 3);
+            stage.node(1).is_recovering = is_recovering;
+            stage.step(1).unwrap();
+            stage.note(1, Note::VoteWithheld { above: None, silent: Vec::new() })
+        };
+        reports(true).unwrap();
+        assert!(reports(false).is_err());
     }
 
     #[test]

@@ -115,7 +115,7 @@ impl Replica {
                 follower.on_fetched(ctx, peer, offset, response)
             }
             (Role::Resigned(resigned), SentRequest::EndQuorumEpoch, ResponseBody::EndQuorumEpoch) => {
-                resigned.on_told(peer)
+                resigned.on_told(ctx, peer)
             }
             // A leader learns from fetches which voters know it.
             (Role::Leader(_), SentRequest::BeginQuorumEpoch, ResponseBody::BeginQuorumEpoch) => {}

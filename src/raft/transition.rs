@@ -124,8 +124,8 @@ fn follow(ctx: &Context, leader: ReplicaId) -> Role {
 fn become_unattached(role: &mut Role, ctx: &mut Context, epoch: Epoch, leader: Option<ReplicaId>) -> Role {
     let election_deadline = match (inherited_deadline(role), ctx.may_campaign()) {
         (_, false) => None,
-        (Some(deadline), true) => Some(deadline),
-        (None, true) => Some(ctx.random_election_deadline()),
+        (Some(deadline), true) if !ctx.quirks().has(Quirk::LaterEpochRestartsTimer) => Some(deadline),
+        (_, true) => Some(ctx.random_election_deadline()),
     };
     let vote = ctx.election.vote.filter(|_| epoch == ctx.election.epoch);
     ctx.election = Election { epoch, leader, leader_endpoint: None, vote };
@@ -187,6 +187,7 @@ fn vote(role: &mut Role, ctx: &mut Context, candidate: ReplicaKey) {
     assert!(!ctx.withholds_vote() || is_planted, "a replica that has forgotten its votes does not vote (R11)");
     let fresh = ctx.random_election_deadline();
     match role {
+        Role::Unattached(_) if ctx.quirks().has(Quirk::VoteKeepsTimer) => {}
         Role::Unattached(unattached) if ctx.may_campaign() => unattached.election_deadline = Some(fresh),
         Role::Unattached(_) => {}
         Role::Prospective(prospective) => prospective.election_deadline = fresh,

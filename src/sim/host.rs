@@ -213,7 +213,7 @@ impl WorkCounter {
             (self.steps, self.connects) = (0, 0);
         }
         // A process that continues handles the requests of its whole pause at this instant.
-        self.steps += u64::from(self.continued_at != Some(at));
+        self.steps += u64::from(!self.has_just_continued(at));
         self.was_idle = outputs == 0;
         self.effort.steps_in_busiest_second = self.effort.steps_in_busiest_second.max(self.steps);
     }
@@ -221,6 +221,11 @@ impl WorkCounter {
     /// The process continues after a pause.
     pub fn continues(&mut self, at: Instant) {
         self.continued_at = Some(at);
+    }
+
+    /// Whether the process has continued at this very moment.
+    pub fn has_just_continued(&self, at: Instant) -> bool {
+        self.continued_at == Some(at)
     }
 
     /// A leader has so many bytes of records in memory that are not durable yet.

@@ -19,6 +19,7 @@
 
 pub mod audit;
 mod backlog;
+mod client_frames;
 pub mod clock;
 pub mod connections;
 pub mod coverage;

@@ -11,7 +11,7 @@ use kraftbed::sim::{RunOptions, run};
 use crate::program::ROOT;
 
 /// A planted scenario and a seed that its property catches.
-pub const CAUGHT: [(&str, u64); 83] = [
+pub const CAUGHT: [(&str, u64); 88] = [
     ("acks_one_early", 2),
     ("acks_tell_next_offset", 1),
     ("acks_when_flushed", 1),
@@ -38,10 +38,12 @@ pub const CAUGHT: [(&str, u64); 83] = [
     ("failed_cas_sets", 1),
     ("fetch_trusts_epoch", 11),
     ("fetches_never_wait", 2),
+    ("flush_commits_nothing", 1),
     ("follower_grants_pre_votes", 2),
     ("gets_skip_tail", 34),
     ("inflates_without_limit", 2),
     ("last_successor_first", 1),
+    ("later_epoch_restarts_timer", 5),
     ("later_epoch_served", 2),
     ("leader_not_searched", 1),
     ("leader_speaks_before_durable", 1),
@@ -65,6 +67,7 @@ pub const CAUGHT: [(&str, u64); 83] = [
     ("recovers_without_high_watermark", 826),
     ("recovery_point_stays", 1),
     ("refused_fetch_repeated", 1),
+    ("resignation_told_once", 148),
     ("resigned_forever", 1),
     ("restarts_as_leader", 1),
     ("retries_as_somebody_else", 1),
@@ -87,12 +90,14 @@ pub const CAUGHT: [(&str, u64); 83] = [
     ("vote_answered_before_sync", 1),
     ("vote_ignores_log_epoch", 329),
     ("vote_ignores_log_length", 2),
+    ("vote_keeps_timer", 1),
     ("vote_not_written", 1),
     ("voters_wait_with_clients", 2),
     ("waiting_batches_forgotten", 5),
     ("waiting_loads_forgotten", 2),
     ("waiting_reads_forgotten", 19),
     ("waiting_reads_never_end", 2),
+    ("waiting_retries_not_woken", 1),
     ("waiting_tails_forgotten", 11),
     ("zstd_for_old_consumers", 2),
 ];

@@ -27,6 +27,12 @@ kinds! { on node;
         ("node {node} votes in epoch {epoch}, but has lost its votes up to epoch {lost_epoch}, and no leader was elected since")
     RecordsLost "voted_after_losing_records" { offset: Offset, record_epoch: Epoch }
         ("node {node} votes again without offset {offset} of epoch {record_epoch}, which is committed and was durable there")
+    MarkerTooLow "marker_too_low" { marker_epoch: Epoch, lost_epoch: Epoch }
+        ("node {node} recovers above epoch {marker_epoch} according to its marker, but it took part in epoch {lost_epoch} before its loss")
+    AnsweredEpochIgnored "answered_epoch_ignored" { marker_epoch: Epoch, answered_epoch: Epoch }
+        ("node {node} has no quorum-state, and takes {marker_epoch} for the highest epoch, although a voter has answered {answered_epoch}")
+    WithholdingInvented "withholding_invented" {}
+        ("node {node} reports that it withholds its vote, but it has nothing to recover")
 
     // leaders_are_elected
     LeadsAgain "leads_again_after_restart" { epoch: Epoch }
@@ -315,7 +321,8 @@ kinds! { on node;
     CandidateEpochIgnored "candidate_epoch_ignored" { epoch: Epoch, candidate_node: ReplicaId, own_epoch: Epoch }
         ("node {node} answers the request of node {candidate_node} for a vote in epoch {epoch}, and stays in epoch {own_epoch}")
     VoteRefusedWithoutReason "vote_refused_without_reason" { epoch: Epoch, candidate_node: ReplicaId, what: &'static str }
-        ("node {node} refuses node {candidate_node} its {what} of epoch {epoch}, although that epoch has no leader, its vote is free, and its log is not ahead")
+        ("node {node} refuses node {candidate_node} its {what} of epoch {epoch}, although no node leads that epoch, {}and its log is not ahead",
+         if *what == "vote" { "its vote is free, " } else { "" })
 
     // requests_keep_rules
     ConnectionsKept "connections_kept" { asked_node: usize, connections: usize }
@@ -326,6 +333,37 @@ kinds! { on node;
         ("node {node} sends node {asked_node} a request without {field}, although its version has that field")
     RequestsWithoutPause "requests_without_pause" { asked_node: usize, requests: u64 }
         ("node {node} sent node {asked_node} {requests} requests without a pause, although each answer was a refusal or a vote")
+
+    // requests_are_timely
+    RequestLate "request_late" { role: RoleKind, epoch: Epoch, request: &'static str, asked_node: Option<usize>, late: Duration }
+        ("node {node} is {} in epoch {epoch}, and its next {request}{} was due {late:?} ago", role.name(),
+         asked_node.map_or(String::new(), |to| format!(" to node {to}")))
+
+    // timers_are_kept
+    RoleEndsEarly "role_ends_early" { role: RoleKind, epoch: Epoch, early: Duration }
+        ("node {node} stops being {} in epoch {epoch} without a reason, {early:?} before its timer may fire", role.name())
+    RoleEndsLate "role_ends_late" { role: RoleKind, epoch: Epoch, late: Duration }
+        ("node {node} is still {} in epoch {epoch}, although that role had to end {late:?} ago", role.name())
+    ShutdownOverdue "shutdown_overdue" { late: Duration }
+        ("node {node} was asked to stop, and should have begun to close its log {late:?} ago")
+
+    // leaders_count_fetches
+    CommitMissed "commit_missed" { offset: Offset, epoch: Epoch, holders: usize, voters: usize }
+        ("node {node} leads epoch {epoch} and knows that {holders} of {voters} voters have offset {offset} on disk, but has not committed it")
+    ProgressWrong "progress_wrong" { voter_node: ReplicaId, field: &'static str, found: String, owed: String }
+        ("node {node} reports {found} as the {field} of node {voter_node}; according to that node's fetches it is {owed}")
+
+    // clients_are_answered
+    ResponseLate "response_late" { request: &'static str, late: Duration }
+        ("node {node} has not answered a client's {request}, although the answer was due {late:?} ago")
+    ResponseWrong "response_wrong" { request: &'static str, rule: &'static str, answer: String }
+        ("node {node} answers a client's {request} with {answer}; a correct node {rule}")
+    ConnectionNotRead "connection_not_read" { late: Duration }
+        ("node {node} has not read from a connection for {late:?}, although it has answered all requests on it")
+    ClientsWaitNeedlessly "clients_wait_needlessly" { waiting: usize, open: usize, allowed: usize }
+        ("node {node} has {open} open connections and may serve {allowed}, but {waiting} of them wait for their turn")
+    TooManyRequestsRead "too_many_requests_read" { allowed: usize }
+        ("node {node} reads a request from a connection that has {allowed} unanswered ones, which is the limit")
 
     // no_busy_loop
     IdleTicks "idle_ticks" { ticks: u64 }

@@ -196,7 +196,9 @@ impl Leader {
     pub fn on_flushed(&mut self, ctx: &mut Context) {
         self.disk_deadline = None;
         self.proposals.on_flushed(ctx);
-        self.update_high_watermark(ctx);
+        if ctx.is_only_voter() || !ctx.quirks().has(Quirk::FlushCommitsNothing) {
+            self.update_high_watermark(ctx);
+        }
     }
 
     /// Sends new records to the parked fetches. Records may travel before they are flushed, but do not count before.

@@ -54,7 +54,7 @@ impl Resigned {
     }
 
     /// A voter has acknowledged the resignation.
-    pub fn on_told(&mut self, from: Peer) {
-        self.untold.retain(|id| Peer::Replica(*id) != from);
+    pub fn on_told(&mut self, ctx: &Context, from: Peer) {
+        self.untold.retain(|id| Peer::Replica(*id) != from && !ctx.quirks().has(Quirk::ResignationToldOnce));
     }
 }

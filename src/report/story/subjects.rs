@@ -59,7 +59,7 @@ pub fn of(details: &Details) -> Vec<Subject> {
             vec![votes, on_node(loss)]
         }
         "voted_after_losing_records" => vec![record(number("offset"), number("record_epoch")), on_node(loss)],
-        "votes_without_its_votes" | "campaigns_without_its_votes" => vec![on_node(loss)],
+        "votes_without_its_votes" | "campaigns_without_its_votes" | "answered_epoch_ignored" => vec![on_node(loss)],
         "flushed_not_durable" | "fetch_not_durable" | "candidate_log_not_durable" => vec![on_node(unsynced)],
         "committed_on_minority" => vec![record(number("offset"), number("epoch")), on_node(unsynced)],
         "acknowledged_values_uncommitted" | "uncommitted_tail" | "consumer_told_uncommitted" => {
@@ -80,6 +80,11 @@ pub fn of(details: &Details) -> Vec<Subject> {
         "no_leader" | "leader_not_followed" | "operations_unfinished" | "until_not_true" | "step_stuck" => {
             vec![Some(Subject::Roles)]
         }
+        // A vote restarts the election timer.
+        "role_ends_early" | "role_ends_late" => vec![election(number("epoch")), Some(Subject::Roles)],
+        "request_late" | "shutdown_overdue" | "response_late" | "response_wrong" => vec![Some(Subject::Roles)],
+        "marker_too_low" => vec![election(number("lost_epoch")), on_node(loss)],
+        "progress_wrong" => vec![number("voter_node").map(fetch)],
         "requests_without_pause" => vec![on_node(fetch), Some(Subject::Roles)],
         "leader_changes_unexpected" | "request_forgotten" => vec![Some(Subject::Leaders)],
         "refused_unfairly" => vec![Some(Subject::Refusal)],

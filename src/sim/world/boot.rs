@@ -116,6 +116,7 @@ impl World<'_> {
         let (recovered, layout) = boot.recovery.expect("invariant: recovery has finished").finish();
         self.coverage.recovered(&recovered.cuts);
         let config = node_config(self.plan, host);
+        self.show_start(host, now, &config);
         let outputs = &mut self.outputs;
         let shown = recovered.clone();
         let node = catch_unwind(AssertUnwindSafe(|| Node::recover(config, recovered, layout, prng, now, outputs)));

@@ -7,12 +7,13 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
-use crate::check::{ObservedEvent, Outbound};
+use crate::check::{Inbound, ObservedEvent, Outbound};
 use crate::node::Input;
 use crate::node::peer_request::DecodedFrame;
 use crate::protocol::{ConnectionId, Frame, old_voters};
 use crate::scenario::plan::Settings;
 use crate::sim::HostId;
+use crate::sim::client_frames::ToClient;
 use crate::sim::network::{Arrival, Packet};
 use crate::sim::peer_requests::{PeerMessage, describe_answer, describe_request};
 use crate::sim::world::World;
@@ -96,6 +97,9 @@ impl World<'_> {
                 connection,
                 Outbound::Sent { request: &asked.request, version: asked.version, pause },
             );
+        }
+        if peer.is_some_and(|peer| peer.index() >= self.hosts.len()) {
+            self.show_inbound(host, connection, Inbound::Responded(&ToClient(&bytes)));
         }
         let to = peer.map_or(Place::World, |peer| self.place(peer));
         let place = self.place(host);

@@ -8,6 +8,7 @@
 //! | [`boot`] | starts of nodes: formatting, recovery, the first step |
 //! | [`clients`] | clients, and the answers that they get |
 //! | `frames` | packets that reach a host, and frames that leave a node |
+//! | `inputs` | the input of each step of a node, shown to the judge |
 //! | [`storage`] | disk operations, syncs that are slow or fail, reads |
 //! | [`nemesis`] | faults at random times |
 //! | [`awaited_role`], [`hits`] | faults that wait until a node has a certain role |
@@ -35,6 +36,7 @@ pub mod files_at_rest;
 mod frames;
 pub mod hits;
 pub mod impaired;
+mod inputs;
 pub mod nemesis;
 pub mod rot;
 pub mod script;

@@ -5,7 +5,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Duration;
 
 use crate::check::kinds::Kind;
-use crate::check::{self, Canary, Detailed, DiskView, End, NO_BUSY_LOOP, ObservedEvent, Outbound, WorkDone};
+use crate::check::{self, Canary, Detailed, DiskView, End, Inbound, NO_BUSY_LOOP, ObservedEvent, Outbound, WorkDone};
 use crate::client::Examiner;
 use crate::digest::Digest;
 use crate::ids::Epoch;
@@ -341,9 +341,11 @@ impl<'p> World<'p> {
 
     /// Gives a node an input, and carries out its outputs. A panic of the node is a violation like any other.
     pub(crate) fn node_step(&mut self, host: HostId, input: Input) {
-        let state = &mut self.hosts[host.index()];
-        let now = state.clock.read(self.now);
-        let State::Up(node) = &mut state.state else { return self.foreign_step(host, input) };
+        let now = self.hosts[host.index()].clock.read(self.now);
+        if self.hosts[host.index()].node().is_some() {
+            self.show_input(host, now, &input);
+        }
+        let State::Up(node) = &mut self.hosts[host.index()].state else { return self.foreign_step(host, input) };
         let outputs = &mut self.outputs;
         let result = catch_unwind(AssertUnwindSafe(|| node.step(now, input, outputs)));
         if let Err(panic) = result {
@@ -393,11 +395,16 @@ impl<'p> World<'p> {
                 Output::Close { connection } => {
                     self.peer_requests.closed(host, connection);
                     self.show_outbound(host, connection, Outbound::Closed);
+                    self.show_inbound(host, connection, Inbound::Closed);
                     self.network.close(context!(self), host, connection);
                 }
-                Output::Hold { connection } => self.network.hold(context!(self), host, connection, FlowControl::Hold),
+                Output::Hold { connection } => {
+                    self.show_inbound(host, connection, Inbound::Held);
+                    self.network.hold(context!(self), host, connection, FlowControl::Hold);
+                }
                 Output::Resume { connection } => {
-                    self.network.hold(context!(self), host, connection, FlowControl::Resume)
+                    self.show_inbound(host, connection, Inbound::Resumed);
+                    self.network.hold(context!(self), host, connection, FlowControl::Resume);
                 }
                 Output::File(op) => self.hosts[host.index()].disk.push(op, self.recorder.cause()),
                 Output::Load { load, range } => self.begin_load(host, load, range),
@@ -513,7 +520,9 @@ impl<'p> World<'p> {
 
 fn judge_options(plan: &Plan) -> check::Options {
     let sings = plan.quirks.has(Quirk::Canary) && Prng::new(plan.seed, Digest::of(b"canary")).chance(1, 100);
-    check::Options { waive: plan.waive.clone(), canary: if sings { Canary::Sings } else { Canary::Silent } }
+    let is_in_the_way = |name: &&str| plan.expect.violates.as_deref().is_some_and(|expected| expected != *name);
+    let waive = plan.waive.iter().cloned().chain(check::OF_STEPS.into_iter().filter(is_in_the_way).map(str::to_owned));
+    check::Options { waive: waive.collect(), canary: if sings { Canary::Sings } else { Canary::Silent } }
 }
 
 /// The message of a panic.

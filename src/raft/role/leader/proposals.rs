@@ -109,7 +109,7 @@ impl Proposals {
         }
         let waiting = &mut self.waiting;
         self.duplicates.retain(|&(end, ticket)| {
-            if end > high_watermark {
+            if end > high_watermark || ctx.quirks().has(Quirk::WaitingRetriesNotWoken) {
                 return true;
             }
             if let Some(proposal) = waiting.take(ticket) {

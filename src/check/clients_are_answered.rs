@@ -1,0 +1,472 @@
+//! A node answers each request of a client as soon as it can, and the answer fits the node's state.
+//!
+//! | request | is due |
+//! |---|---|
+//! | any at a node that does not lead; Metadata, ApiVersions, InitProducerId | at once |
+//! | Produce with `acks=all` | when its batch is committed, and at the latest a fetch timeout after its own timeout |
+//! | Fetch | when a record at its offset is committed, or its wait is over; later by the time of a read from the disk |
+//! | any that waits at a leader | when the leadership ends |
+//!
+//! Responses leave in the order of the requests, and wait while the quorum-state is written (R5). Only clients beyond
+//! `connections_max` wait for a free slot. A node stops reading from a connection with `requests_in_flight_max` unanswered requests,
+//! and continues when it has answered one. [`content`] has the rules for the answers.
+//!
+//! `answers_are_right` asks more kinds of questions, but only in a quiet cluster. This property judges the clients of the
+//! workload during the faults, at the node and by the node's clock.
+//!
+//! Source: Kafka's `DelayedProduce` and `DelayedFetch`.
+
+mod content;
+
+use std::collections::VecDeque;
+
+use litemap::LiteMap;
+
+use crate::check::kinds::{Kind, Reports};
+use crate::check::step::NEVER;
+use crate::check::{
+    ClientRequest, Detailed, Inbound, Interests, Mirror, NodeTime, ObservedEvent, Property, Seen, State, Step,
+    StepInput, of_node,
+};
+use crate::raft::message::Request;
+use crate::raft::note::Note;
+use crate::raft::view::RoleKind;
+use crate::record::RecordBatch;
+use crate::time::Instant;
+
+/// See the module.
+#[derive(Debug, Default)]
+pub struct ClientsAreAnswered {
+    /// By dense number.
+    nodes: Vec<Served>,
+    responses: u64,
+}
+
+/// The connections that other hosts have opened to one process. All instants are those of its own clock.
+#[derive(Debug, Default)]
+struct Served {
+    connections: LiteMap<u64, Connection>,
+    /// Nothing is due before this moment.
+    next_due: Instant,
+    /// When each replica has fetched last, by dense number. The first fetch of a connection does not count: it may be very old.
+    fetched: Vec<Instant>,
+    /// Whether the disk has failed to return records. A Fetch for them waits until its deadline.
+    has_unreadable: bool,
+}
+
+#[derive(Debug, Default)]
+struct Connection {
+    /// In the order of their arrival.
+    unanswered: VecDeque<Unanswered>,
+    /// Whether a request has arrived that the judge does not decode. Such a connection is not judged.
+    is_unjudged: bool,
+    /// Whether a Produce with `acks=0` has arrived. No response shows when the node is done with it.
+    has_silent: bool,
+    /// Whether a replica has fetched on it.
+    has_fetched: bool,
+    /// Since when the node does not read from it.
+    held_since: Option<Instant>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Unanswered {
+    request: ClientRequest,
+    arrived: Instant,
+    due: Instant,
+    /// For a Fetch, since when a record at its offset is committed.
+    has_records_since: Instant,
+    /// Whether the node had more connections than it serves. Then nothing is due.
+    waits_for_turn: bool,
+    /// The node's state at the arrival, as long as its role and epoch stay the same.
+    state: Option<State>,
+}
+
+impl Property<Detailed> for ClientsAreAnswered {
+    fn name(&self) -> &'static str {
+        "clients_are_answered"
+    }
+
+    fn statement(&self) -> &'static str {
+        "A node answers each request of a client as soon as it can, and the answer fits its role and its epoch (DelayedProduce, DelayedFetch)."
+    }
+
+    fn interests(&self) -> Interests {
+        Interests::STEP | Interests::INBOUND | Interests::ELECTION | Interests::APPLIED | Interests::NOTED
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        let node = seen.observation.node;
+        let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
+        let (served, now) = (of_node(&mut self.nodes, node), mirror.time.now.monotonic);
+        let mut judged = Ok(());
+        match (seen.observation.what, &mirror.state) {
+            (_, None) => *served = Served::default(),
+            (ObservedEvent::Step(step), Some(state)) => {
+                judged =
+                    served.judge_waits(mirror, step).and_then(|()| served.on_input(&mirror.time, state, step.input));
+            }
+            (ObservedEvent::Inbound { connection, what }, _) => {
+                self.responses += u64::from(matches!(what, Inbound::Responded(_)));
+                judged = served.on_inbound(mirror, connection, what);
+            }
+            (ObservedEvent::Applied { batches, .. }, Some(state)) if state.role == RoleKind::Leader => {
+                served.on_committed(&mirror.time, state, batches);
+            }
+            (ObservedEvent::Stepped { .. }, _) => served.on_role_changed(now),
+            (ObservedEvent::Noted(Note::Unreadable { .. }), _) => served.has_unreadable = true,
+            _ => {}
+        }
+        judged.or_else(|kind| self.violated(seen, kind))
+    }
+
+    fn exercised(&self) -> u64 {
+        self.responses
+    }
+}
+
+impl Served {
+    /// Looks for a response that should have left before this step, and for a connection that the node should read again.
+    fn judge_waits(&mut self, mirror: &Mirror, step: &Step<'_>) -> Result<(), Kind> {
+        let time = &mirror.time;
+        if time.now.monotonic <= self.next_due {
+            return Ok(());
+        }
+        let Some(may_send) = mirror.may_send_since() else { return Ok(()) };
+        let has_excuse = step.is_reading || self.has_unreadable;
+        self.next_due = NEVER;
+        for connection in self.connections.values() {
+            let due = match (connection.unanswered.front(), connection.held_since) {
+                (Some(first), _) => {
+                    let due = first.due.min(first.has_records_since);
+                    // A read from the disk that begins after a pause gets its whole timeout.
+                    let is_loading = step.is_reading && matches!(first.request, ClientRequest::Fetch { .. });
+                    let loaded_by =
+                        if is_loading { time.running_since + time.settings.load_timeout } else { Instant::ZERO };
+                    let owed = if has_excuse { first.due.max(loaded_by) } else { due };
+                    if let Some(late) = time.late_by(owed.max(may_send)) {
+                        return Err(Kind::ResponseLate { request: first.request.name(), late });
+                    }
+                    due
+                }
+                (None, Some(held)) if !connection.is_unjudged && !connection.has_silent => {
+                    if let Some(late) = time.late_by(held.max(may_send)) {
+                        return Err(Kind::ConnectionNotRead { late });
+                    }
+                    held
+                }
+                (None, _) => NEVER,
+            };
+            self.next_due = self.next_due.min(due);
+        }
+        Ok(())
+    }
+
+    fn on_input(&mut self, time: &NodeTime, state: &State, input: StepInput<'_>) -> Result<(), Kind> {
+        match input {
+            StepInput::Accepted { connection } => drop(self.connections.insert(connection, Connection::default())),
+            StepInput::Closed { connection } => drop(self.connections.remove(&connection)),
+            StepInput::ClientRequest { connection, request: Some(request) } => {
+                return self.on_request(time, state, connection, request);
+            }
+            StepInput::ClientRequest { connection, request: None } | StepInput::PeerRequest { connection, .. } => {
+                if let Some(connection) = self.connections.get_mut(&connection) {
+                    connection.is_unjudged = true;
+                    connection.unanswered.clear();
+                    if let StepInput::PeerRequest { request: Request::Fetch(fetch), .. } = input
+                        && std::mem::replace(&mut connection.has_fetched, true)
+                        && let Some(key) = fetch.replica
+                    {
+                        *of_node(&mut self.fetched, key.id.0 as usize) = time.now.monotonic;
+                    }
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn on_request(
+        &mut self,
+        time: &NodeTime,
+        state: &State,
+        connection: u64,
+        request: ClientRequest,
+    ) -> Result<(), Kind> {
+        let (settings, now) = (&time.settings, time.now.monotonic);
+        let waits_for_turn = self.connections.len() > settings.connections_max;
+        let Some(connection) = self.connections.get_mut(&connection).filter(|open| !open.is_unjudged) else {
+            return Ok(());
+        };
+        if connection.unanswered.len() >= settings.requests_in_flight_max {
+            return Err(Kind::TooManyRequestsRead { allowed: settings.requests_in_flight_max });
+        }
+        let mut has_records_since = NEVER;
+        let due = match request {
+            ClientRequest::Produce { acks: 0, .. } => {
+                connection.has_silent = true;
+                return Ok(());
+            }
+            _ if waits_for_turn => NEVER,
+            _ if state.role != RoleKind::Leader => now,
+            ClientRequest::Metadata | ClientRequest::ApiVersions | ClientRequest::InitProducerId => now,
+            // A refusal that the client takes as final waits up to a fetch timeout, until a majority confirms the leader (R10).
+            ClientRequest::Produce { acks: -1, timeout, .. } => now + timeout + settings.fetch_timeout,
+            ClientRequest::Fetch { from, wait_max, .. } if from > state.log_end => {
+                now + wait_max + settings.fetch_timeout
+            }
+            ClientRequest::Fetch { from, wait_max, .. } => {
+                has_records_since = if Some(from) < state.high_watermark { now } else { NEVER };
+                now + wait_max + settings.load_timeout
+            }
+            // These wait for the leader's disk, or for a majority, as long as the leadership lasts.
+            ClientRequest::Produce { .. } | ClientRequest::ListOffsets { .. } => NEVER,
+        };
+        let state = (!waits_for_turn).then_some(*state);
+        connection.unanswered.push_back(Unanswered {
+            request,
+            arrived: now,
+            due,
+            has_records_since,
+            waits_for_turn,
+            state,
+        });
+        self.next_due = self.next_due.min(due).min(has_records_since);
+        Ok(())
+    }
+
+    fn on_inbound(&mut self, mirror: &Mirror, number: u64, what: Inbound<'_>) -> Result<(), Kind> {
+        let now = mirror.time.now.monotonic;
+        let Some(connection) = self.connections.get_mut(&number) else { return Ok(()) };
+        match what {
+            Inbound::Held => {
+                (connection.held_since, self.next_due) = (Some(now), now);
+                return self.judge_turns(&mirror.time);
+            }
+            Inbound::Resumed => connection.held_since = None,
+            Inbound::Closed => drop(self.connections.remove(&number)),
+            Inbound::Responded(frame) => {
+                let Some(asked) = connection.unanswered.pop_front() else { return Ok(()) };
+                connection.held_since = connection.held_since.map(|_| now);
+                // The next response could not leave before this one.
+                if let Some(next) = connection.unanswered.front_mut() {
+                    (next.due, next.has_records_since) = (next.due.max(now), next.has_records_since.max(now));
+                }
+                if connection.held_since.is_some() || !connection.unanswered.is_empty() {
+                    self.next_due = now;
+                }
+                return frame
+                    .read(&asked.request)
+                    .map_or(Ok(()), |response| content::judge(mirror, &self.fetched, &asked, &response));
+            }
+        }
+        Ok(())
+    }
+
+    /// A node answers Metadata at once. So an unanswered Metadata on a held connection shows that this connection waits for a free slot.
+    fn judge_turns(&self, time: &NodeTime) -> Result<(), Kind> {
+        let waits = |connection: &&Connection| {
+            let is_metadata = |first: &Unanswered| first.request == ClientRequest::Metadata;
+            connection.held_since.is_some()
+                && !connection.has_silent
+                && connection.unanswered.front().is_some_and(is_metadata)
+        };
+        let (waiting, open) = (self.connections.values().filter(waits).count(), self.connections.len());
+        let allowed = time.settings.connections_max;
+        if waiting > open.saturating_sub(allowed) {
+            Err(Kind::ClientsWaitNeedlessly { waiting, open, allowed })
+        } else {
+            Ok(())
+        }
+    }
+
+    /// The leader has applied these batches, so they are committed. It serves no consumer before it knows its high watermark.
+    fn on_committed(&mut self, time: &NodeTime, leader: &State, batches: &[RecordBatch]) {
+        let now = time.now.monotonic;
+        // The retry of a producer that the leader has forgotten is appended again, and waits for that copy.
+        let knows_all = leader.log_end.0 <= time.settings.producers_max as u64;
+        let unique = || batches.iter().filter(|batch| knows_all || batch.producer().is_none());
+        for (_, connection) in self.connections.iter_mut() {
+            for asked in connection.unanswered.iter_mut().filter(|asked| !asked.waits_for_turn) {
+                match asked.request {
+                    ClientRequest::Fetch { from, .. }
+                        if Some(from) < leader.high_watermark
+                            && asked.state.is_some_and(|then| from <= then.log_end) =>
+                    {
+                        asked.has_records_since = asked.has_records_since.min(now);
+                    }
+                    // On a connection that is held, a retry may still wait for room in the log.
+                    ClientRequest::Produce { acks: -1, checksum, timestamp, .. } if connection.held_since.is_none() => {
+                        if unique()
+                            .any(|batch| (batch.header.crc, batch.header.base_timestamp) == (checksum, timestamp))
+                        {
+                            asked.due = asked.due.min(now);
+                        }
+                    }
+                    _ => continue,
+                }
+                self.next_due = self.next_due.min(asked.due).min(asked.has_records_since);
+            }
+        }
+    }
+
+    /// Requests wait only at a leader, so any change of the role or the epoch ends their wait.
+    fn on_role_changed(&mut self, now: Instant) {
+        let unanswered = self.connections.iter_mut().flat_map(|(_, connection)| &mut connection.unanswered);
+        for asked in unanswered.filter(|asked| !asked.waits_for_turn) {
+            (asked.due, asked.state) = (asked.due.min(now), None);
+        }
+        self.next_due = now;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+    use crate::check::fixture::{Stage, batch, fetch, mark, step};
+    use crate::check::{ClientResponse, Violation};
+    use crate::ids::{Epoch, Offset, ReplicaId};
+
+    const FETCH: ClientRequest =
+        ClientRequest::Fetch { epoch: Some(Epoch(2)), from: Offset(3), wait_max: Duration::from_millis(100) };
+
+    const FINE: ClientResponse = ClientResponse { error: 0, leader: None, high_watermark: Some(Offset(3)) };
+
+    /// Node 0 leads epoch 2 with high watermark 3, and gets these requests at time 10.
+    fn asked(requests: &[ClientRequest]) -> Result<Stage, Violation> {
+        let mut stage = Stage::of(ClientsAreAnswered::default(), 3);
+        stage.node(0).persist(2, Some(0), None).write(&[mark(0, 3, 2)]).sync().high_watermark(3);
+        stage.begins_as(0, RoleKind::Leader)?;
+        stage.handle(0, 5, StepInput::Accepted { connection: 1 })?;
+        for &request in requests {
+            stage.handle(0, 10, StepInput::ClientRequest { connection: 1, request: Some(request) })?;
+        }
+        Ok(stage)
+    }
+
+    fn answers(request: ClientRequest, response: ClientResponse) -> Result<(), Violation> {
+        asked(&[request])?.see(0, ObservedEvent::Inbound { connection: 1, what: Inbound::Responded(&response) })
+    }
+
+    fn produce(batch: &RecordBatch) -> ClientRequest {
+        let (checksum, timestamp) = (batch.header.crc, batch.header.base_timestamp);
+        ClientRequest::Produce { acks: -1, timeout: Duration::from_secs(1), checksum, timestamp }
+    }
+
+    /// The request waits, and the leader commits the batch with the value 7.
+    fn committed(request: ClientRequest) -> Stage {
+        let mut stage = asked(&[request]).unwrap();
+        stage.node(0).high_watermark(4);
+        stage.step(0).unwrap();
+        stage.see(0, ObservedEvent::Applied { batches: &[batch(3, 2, &[7])], end: Offset(4), machine: 0 }).unwrap();
+        stage
+    }
+
+    #[test]
+    fn a_commit_ends_the_wait_for_it() {
+        committed(produce(&batch(0, 0, &[8]))).handle(0, 20, StepInput::Tick).expect("another batch");
+        let message = committed(produce(&batch(0, 0, &[7]))).handle(0, 20, StepInput::Tick).unwrap_err().message;
+        assert_eq!(message, "node 0 has not answered a client's Produce, although the answer was due 10ms ago");
+        assert!(committed(FETCH).handle(0, 20, StepInput::Tick).is_err());
+        let reading = Step { is_reading: true, ..step(20, StepInput::Tick) };
+        committed(FETCH).see(0, ObservedEvent::Step(&reading)).expect("the records may come from the disk");
+    }
+
+    /// Seed 21600211 of `slow_reads`: a read of the records that the node had to apply as a follower ended in its leadership.
+    #[test]
+    fn a_new_leader_may_apply_records_that_it_does_not_serve_yet() {
+        let mut stage = asked(&[FETCH]).unwrap();
+        stage.node(0).high_watermark = None;
+        stage.step(0).unwrap();
+        stage.see(0, ObservedEvent::Applied { batches: &[batch(3, 1, &[7])], end: Offset(4), machine: 0 }).unwrap();
+        stage.handle(0, 20, StepInput::Tick).unwrap();
+    }
+
+    #[test]
+    fn a_read_that_begins_after_a_pause_gets_its_time() {
+        let mut stage = asked(&[FETCH]).unwrap();
+        stage.see(0, ObservedEvent::Step(&Step { was_paused: true, ..step(900, StepInput::Tick) })).unwrap();
+        let mut reads =
+            |millis| stage.see(0, ObservedEvent::Step(&Step { is_reading: true, ..step(millis, StepInput::Tick) }));
+        reads(1400).unwrap();
+        assert!(reads(1401).is_err());
+    }
+
+    #[test]
+    fn a_wait_ends_at_its_deadline_and_with_the_leadership() {
+        asked(&[FETCH]).unwrap().handle(0, 610, StepInput::Tick).unwrap();
+        assert!(asked(&[FETCH]).unwrap().handle(0, 611, StepInput::Tick).is_err());
+        let mut stage = asked(&[FETCH]).unwrap();
+        stage.becomes(0, RoleKind::Resigned, 2).unwrap();
+        assert!(stage.handle(0, 11, StepInput::Tick).is_err());
+    }
+
+    #[test]
+    fn a_connection_is_read_up_to_its_limit_and_again_afterwards() {
+        assert!(asked(&[FETCH; 3]).unwrap_err().message.contains("has 2 unanswered ones"));
+        let held = |requests| {
+            let mut stage = asked(requests)?;
+            stage.see(0, ObservedEvent::Inbound { connection: 1, what: Inbound::Held })?;
+            stage.handle(0, 20, StepInput::Tick)
+        };
+        held(&[FETCH; 2]).unwrap();
+        assert!(held(&[]).unwrap_err().message.contains("has not read from a connection"));
+    }
+
+    #[test]
+    fn only_a_client_beyond_the_limit_waits_for_its_turn() {
+        let waits = |open| {
+            let mut stage = asked(&[])?;
+            for connection in 2..=open {
+                stage.handle(0, 10, StepInput::Accepted { connection })?;
+            }
+            stage.handle(
+                0,
+                10,
+                StepInput::ClientRequest { connection: open, request: Some(ClientRequest::Metadata) },
+            )?;
+            stage.see(0, ObservedEvent::Inbound { connection: open, what: Inbound::Held })
+        };
+        waits(3).unwrap();
+        assert!(waits(2).unwrap_err().message.contains("has 2 open connections and may serve 2"));
+    }
+
+    #[test]
+    fn the_end_of_the_log_is_told_after_a_majority_has_fetched() {
+        let request = ClientRequest::ListOffsets { epoch: None };
+        assert!(answers(request, FINE).unwrap_err().message.contains("after fetches of 0 voters"));
+        let answers_after = |fetches| {
+            let mut stage = asked(&[request])?;
+            stage.handle(0, 11, StepInput::Accepted { connection: 2 })?;
+            for _ in 0..fetches {
+                stage.handle(0, 12, StepInput::PeerRequest { connection: 2, request: &fetch(1, 3) })?;
+            }
+            stage.see(0, ObservedEvent::Inbound { connection: 1, what: Inbound::Responded(&FINE) })
+        };
+        answers_after(2).unwrap();
+        assert!(answers_after(1).is_err(), "the first fetch of a connection may be older than the request");
+    }
+
+    #[test]
+    fn a_leader_answers_as_a_leader() {
+        answers(FETCH, FINE).unwrap();
+        for error in [6, 74, 75] {
+            assert!(answers(FETCH, ClientResponse { error, ..FINE }).is_err(), "error {error}");
+        }
+        assert!(answers(FETCH, ClientResponse { high_watermark: Some(Offset(2)), ..FINE }).is_err());
+        assert!(answers(produce(&batch(0, 0, &[7])), ClientResponse { error: 7, ..FINE }).is_err());
+    }
+
+    #[test]
+    fn metadata_names_the_durable_leader() {
+        let names = |error, epoch, leader: Option<u32>| {
+            let leader = Some((Epoch(epoch), leader.map(ReplicaId)));
+            answers(ClientRequest::Metadata, ClientResponse { error, leader, high_watermark: None })
+        };
+        names(0, 2, Some(0)).unwrap();
+        assert!(names(0, 3, Some(0)).unwrap_err().message.ends_with("that are on its disk"));
+        assert!(names(0, 2, None).unwrap_err().message.contains("LEADER_NOT_AVAILABLE"));
+        assert!(names(0, 1, Some(1)).unwrap_err().message.ends_with("that it knows"));
+    }
+}

@@ -1,0 +1,269 @@
+//! A node sends the requests of its role when they are due, and repeats them until they are answered.
+//!
+//! | role | sends | to | until |
+//! |---|---|---|---|
+//! | follower, unattached | Fetch | any node | the role ends |
+//! | prospective, candidate | Vote | every voter | that voter has answered, or the election is lost |
+//! | leader | BeginQuorumEpoch | every voter that has not fetched for half a fetch timeout | it fetches again |
+//! | resigned | EndQuorumEpoch | every voter | that voter has answered |
+//!
+//! The first request is due at once, and the next one after the retry backoff: counted from the response, from the loss of the
+//! connection, or from the request timeout. A leader looks for silent voters once in half a fetch timeout. An attempt to connect
+//! counts as a request. Nothing is due while a leader writes its quorum-state, while another node's disk is busy, or while a voter
+//! has no quorum-state.
+//!
+//! A request that is never repeated costs nothing on a healthy network. After a lost message it costs a whole timeout.
+//!
+//! Source: Kafka's `RequestManager`, and the `poll` of each state in `KafkaRaftClient`.
+
+use std::time::Duration;
+
+use litemap::LiteMap;
+
+use crate::check::kinds::{Kind, Reports};
+use crate::check::step::NEVER;
+use crate::check::{
+    Detailed, Interests, Mirror, NodeSettings, NodeTime, ObservedEvent, Outbound, Property, Seen, State, StepInput,
+    of_node,
+};
+use crate::raft::message::{ErrorCode, Request, Response, ResponseBody};
+use crate::raft::note::Note;
+use crate::raft::view::RoleKind;
+use crate::time::Instant;
+
+/// See the module.
+#[derive(Debug, Default)]
+pub struct RequestsAreTimely {
+    /// By dense number.
+    nodes: Vec<Requests>,
+    roles: u64,
+}
+
+/// The requests that one process owes. All instants are those of its own clock.
+#[derive(Debug, Default)]
+struct Requests {
+    /// The peer of each connection that the node has opened.
+    peers: LiteMap<u64, usize>,
+    /// One for each voter; only one while the node fetches.
+    owed: Vec<Owed>,
+    is_fetching: bool,
+    /// The longest wait before a request is repeated.
+    pause: Duration,
+    is_stopping: bool,
+}
+
+/// The next request to a peer.
+#[derive(Clone, Copy, Debug, Default)]
+struct Owed {
+    /// The node pauses from here on, and then sends the request.
+    pause_from: Instant,
+    /// No request is needed before this moment: the voter has fetched, or has given its final answer.
+    needless_until: Instant,
+    /// The connection of the unanswered request.
+    awaited_on: Option<u64>,
+    has_refused_vote: bool,
+}
+
+impl Property<Detailed> for RequestsAreTimely {
+    fn name(&self) -> &'static str {
+        "requests_are_timely"
+    }
+
+    fn statement(&self) -> &'static str {
+        "A node sends the requests of its role when they are due, and repeats them until they are answered (RequestManager)."
+    }
+
+    fn interests(&self) -> Interests {
+        Interests::STEP | Interests::NOTED | Interests::OUTBOUND
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        let node = seen.observation.node;
+        let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
+        let requests = of_node(&mut self.nodes, node);
+        match (seen.observation.what, mirror.state) {
+            (ObservedEvent::Step(_), None) => *requests = Requests::default(),
+            (ObservedEvent::Step(step), Some(state)) => {
+                if let Some(kind) = requests.overdue(mirror, &state) {
+                    return self.violated(seen, kind);
+                }
+                requests.on_input(&mirror.time, &state, step.input);
+            }
+            (ObservedEvent::Noted(&Note::Became { role, .. }), _) => {
+                self.roles += 1;
+                requests.begin_role(&mirror.time, node, role);
+            }
+            (ObservedEvent::Outbound { connection, what }, _) => requests.on_outbound(&mirror.time, connection, what),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn is_liveness(&self) -> bool {
+        true
+    }
+
+    fn exercised(&self) -> u64 {
+        self.roles
+    }
+}
+
+impl Requests {
+    fn begin_role(&mut self, time: &NodeTime, node: usize, role: RoleKind) {
+        let settings = &time.settings;
+        let owed = Owed { pause_from: time.now.monotonic, ..Owed::default() };
+        self.is_fetching =
+            matches!(role, RoleKind::Follower | RoleKind::Unattached) && (settings.voters > 1 || node > 0);
+        self.owed.clear();
+        self.owed.resize(if self.is_fetching { 1 } else { settings.voters }, owed);
+        if let Some(own) = self.owed.get_mut(node).filter(|_| !self.is_fetching) {
+            own.needless_until = NEVER;
+        }
+        let heartbeat = if role == RoleKind::Leader { heartbeat_period(settings) } else { Duration::ZERO };
+        self.pause = settings.retry_backoff + heartbeat;
+    }
+
+    /// The first request that the node should have sent by now.
+    fn overdue(&self, mirror: &Mirror, state: &State) -> Option<Kind> {
+        let time = &mirror.time;
+        let due = |owed: &Owed| (owed.pause_from + self.pause).max(owed.needless_until);
+        let (peer, owed) = self.owed.iter().enumerate().find(|(_, owed)| due(owed) < time.now.monotonic)?;
+        let late = time.late_by(due(owed).max(mirror.may_send_since()?.max(time.running_since) + self.pause))?;
+        let refusals = self.owed.iter().filter(|owed| owed.has_refused_vote).count();
+        let is_lost = self.is_stopping || refusals > time.settings.voters - time.settings.majority();
+        let request = match state.role {
+            RoleKind::Unattached if state.withholds_vote && state.epoch.0 == 0 => return None,
+            RoleKind::Follower | RoleKind::Unattached => "Fetch",
+            RoleKind::Prospective | RoleKind::Candidate if is_lost => return None,
+            RoleKind::Prospective | RoleKind::Candidate => "Vote",
+            RoleKind::Leader => "BeginQuorumEpoch",
+            RoleKind::Resigned => "EndQuorumEpoch",
+        };
+        let asked_node = (!self.is_fetching).then_some(peer);
+        Some(Kind::RequestLate { role: state.role, epoch: state.epoch, request, asked_node, late })
+    }
+
+    fn on_input(&mut self, time: &NodeTime, state: &State, input: StepInput<'_>) {
+        let now = time.now.monotonic;
+        match input {
+            StepInput::Shutdown { .. } => self.is_stopping = true,
+            StepInput::Closed { connection } => self.end_wait(connection, now),
+            StepInput::PeerResponse { connection, response } => {
+                self.end_wait(connection, now);
+                self.on_response(connection, response);
+            }
+            StepInput::PeerRequest { request: Request::Fetch(fetch), .. }
+                if state.role == RoleKind::Leader && fetch.epoch == state.epoch =>
+            {
+                if let Some(owed) = fetch.replica.and_then(|key| self.owed.get_mut(key.id.0 as usize)) {
+                    owed.needless_until = now + 2 * heartbeat_period(&time.settings);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// The request on this connection is answered or lost.
+    fn end_wait(&mut self, connection: u64, now: Instant) {
+        if let Some(owed) = self.owed.iter_mut().find(|owed| owed.awaited_on == Some(connection)) {
+            (owed.pause_from, owed.awaited_on) = (now, None);
+        }
+    }
+
+    /// An answer to a Vote or an EndQuorumEpoch is final, unless it is an error.
+    fn on_response(&mut self, connection: u64, response: &Response) {
+        let is_final = matches!(response.body, ResponseBody::Vote { .. } | ResponseBody::EndQuorumEpoch);
+        if is_final
+            && response.error == ErrorCode::None
+            && !self.is_fetching
+            && let Some(owed) = self.owed_on(connection)
+        {
+            owed.needless_until = NEVER;
+            owed.has_refused_vote |= response.body == ResponseBody::Vote { granted: false };
+        }
+    }
+
+    fn on_outbound(&mut self, time: &NodeTime, connection: u64, what: Outbound<'_>) {
+        let awaited_on = match what {
+            // This connection may carry the exchange of listeners and no Raft request. So its loss does not start the retry backoff.
+            Outbound::Opened { peer } => {
+                self.peers.insert(connection, peer);
+                None
+            }
+            Outbound::Sent { .. } => Some(connection),
+            Outbound::Received { .. } => return,
+            Outbound::Closed => {
+                self.peers.remove(&connection);
+                return;
+            }
+        };
+        if let Some(owed) = self.owed_on(connection) {
+            (owed.pause_from, owed.awaited_on) = (time.now.monotonic + time.settings.request_timeout, awaited_on);
+        }
+    }
+
+    fn owed_on(&mut self, connection: u64) -> Option<&mut Owed> {
+        let index = if self.is_fetching { 0 } else { *self.peers.get(&connection)? };
+        self.owed.get_mut(index)
+    }
+}
+
+/// (Kafka: `LeaderState.beginQuorumEpochTimeoutMs`.)
+fn heartbeat_period(settings: &NodeSettings) -> Duration {
+    (settings.fetch_timeout / 2).max(Duration::from_millis(1))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::Step;
+    use crate::check::fixture::{Stage, answer, end, fetch, step};
+
+    /// Node 0 takes this role, and sends a request to nodes 1 and 2, on the connections with these numbers.
+    fn stage(role: RoleKind) -> Stage {
+        let mut stage = Stage::of(RequestsAreTimely::default(), 3);
+        stage.begins_as(0, role).unwrap();
+        for peer in 1..3 {
+            let sent = Outbound::Sent { request: &end(2, &[]), version: 1, pause: Duration::ZERO };
+            for what in [Outbound::Opened { peer }, sent] {
+                stage.see(0, ObservedEvent::Outbound { connection: peer as u64, what }).unwrap();
+            }
+        }
+        stage
+    }
+
+    fn answers(stage: &mut Stage, connection: u64, body: ResponseBody) {
+        stage.handle(0, 10, StepInput::PeerResponse { connection, response: &answer(2, None, body) }).unwrap();
+    }
+
+    #[test]
+    fn a_resignation_is_repeated_to_a_voter_that_has_not_answered() {
+        let mut stage = stage(RoleKind::Resigned);
+        answers(&mut stage, 1, ResponseBody::EndQuorumEpoch);
+        stage.handle(0, 100, StepInput::Closed { connection: 2 }).unwrap();
+        stage.handle(0, 120, StepInput::Tick).unwrap();
+        let message = stage.handle(0, 150, StepInput::Tick).unwrap_err().message;
+        assert!(message.ends_with("its next EndQuorumEpoch to node 2 was due 30ms ago"), "{message}");
+    }
+
+    #[test]
+    fn a_request_is_repeated_after_its_timeout_unless_the_disk_is_busy() {
+        let busy = Step { is_writing: true, ..step(2100, StepInput::Tick) };
+        stage(RoleKind::Follower).see(0, ObservedEvent::Step(&busy)).unwrap();
+        assert!(stage(RoleKind::Follower).handle(0, 2100, StepInput::Tick).is_err());
+    }
+
+    #[test]
+    fn a_candidate_asks_until_the_election_is_decided() {
+        let mut stage = stage(RoleKind::Candidate);
+        answers(&mut stage, 1, ResponseBody::Vote { granted: false });
+        assert!(stage.handle(0, 2100, StepInput::Tick).unwrap_err().message.contains("Vote to node 2"));
+    }
+
+    #[test]
+    fn a_leader_calls_only_the_voters_that_do_not_fetch() {
+        let mut stage = stage(RoleKind::Leader);
+        stage.handle(0, 3000, StepInput::PeerRequest { connection: 9, request: &fetch(1, 0) }).unwrap();
+        assert!(stage.handle(0, 3100, StepInput::Tick).unwrap_err().message.contains("BeginQuorumEpoch to node 2"));
+    }
+}

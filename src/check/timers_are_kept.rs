@@ -1,0 +1,425 @@
+//! A voter keeps each role as long as its timers say, by its own clock: no shorter, and no longer.
+//!
+//! A timer that fires early disturbs a healthy leader or a candidate that is about to win. One that fires late makes an outage
+//! longer. Neither loses a record, and a leader is still elected in the end, so no other property notices.
+//!
+//! | role | ends by itself after | counted from |
+//! |---|---|---|
+//! | follower | the fetch timeout | the leader's last answer |
+//! | follower of a leader that has resigned | the wait for its place among the successors | the first EndQuorumEpoch |
+//! | unattached, prospective, candidate, resigned | one to two election timeouts | the start of the role, or its last vote |
+//! | leader | one and a half fetch timeouts | the last fetches of a majority, or the last write of a disk that hangs |
+//!
+//! A later epoch does not restart the timer of a voter without a leader. Otherwise a candidate that cannot win would keep the
+//! others from campaigning. The time in which a vote waits for the disk does not count. A prospective voter returns to its leader
+//! when it hears from it, unless that leader has resigned. A node that is asked to stop waits only if it has led, and only until
+//! the deadline.
+//!
+//! Source: Kafka's `QuorumState`; KIP-595 (the waits of successors); KIP-996 (check-quorum and pre-votes).
+
+use std::time::Duration;
+
+use crate::check::kinds::{Kind, Reports};
+use crate::check::step::NEVER;
+use crate::check::{
+    Detailed, Interests, Mirror, NodeSettings, NodeTime, ObservedEvent, Outbound, Property, Seen, StepInput, of_node,
+};
+use crate::ids::{Epoch, Offset};
+use crate::raft::message::{BeginQuorumEpochRequest, EndQuorumEpochRequest, ErrorCode, Request};
+use crate::raft::note::Note;
+use crate::raft::view::RoleKind;
+use crate::time::Instant;
+
+/// See the module.
+#[derive(Debug, Default)]
+pub struct TimersAreKept {
+    /// By dense number.
+    nodes: Vec<Timers>,
+    roles: u64,
+}
+
+/// The timers of one process. All instants are those of its own clock.
+#[derive(Debug, Default)]
+struct Timers {
+    /// `None` before its first role.
+    role: Option<(RoleKind, Epoch)>,
+    /// The role may end by itself from here on.
+    earliest: Instant,
+    /// The role must have ended by then.
+    latest: Instant,
+    /// Whether the leader of this epoch has told the node that it resigned.
+    is_leader_gone: bool,
+    /// The connection of a follower's unanswered Fetch.
+    fetching_on: Option<u64>,
+    /// For a leader, when each voter has fetched last. Its own entry is [`NEVER`].
+    fetched: Vec<Instant>,
+    /// The flushed end, and the time of the step in which it moved.
+    flushed: (Offset, Instant),
+    /// When the node must begin to close its log, once it is asked to stop.
+    stop_by: Option<Instant>,
+    step: CurrentStep,
+}
+
+/// The effect of the current step's input on the timers.
+#[derive(Clone, Copy, Debug, Default)]
+struct CurrentStep {
+    at: Instant,
+    /// [`Timers::earliest`] before the step. It stays if the input turns out not to count.
+    earliest_before: Instant,
+    /// The connection on which the leader's answer arrives.
+    answered_on: Option<u64>,
+    /// The epoch whose leader resigns, and when this successor must campaign.
+    resignation: Option<(Epoch, Instant)>,
+    /// Whether only the election timer may end a pre-vote in this step.
+    must_keep_pre_vote: bool,
+}
+
+impl Property<Detailed> for TimersAreKept {
+    fn name(&self) -> &'static str {
+        "timers_are_kept"
+    }
+
+    fn statement(&self) -> &'static str {
+        "A voter campaigns, steps down and stops when its timers say so, no earlier and no later (QuorumState, KIP-595, KIP-996)."
+    }
+
+    fn interests(&self) -> Interests {
+        Interests::STEP | Interests::NOTED | Interests::OUTBOUND
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        let node = seen.observation.node;
+        let Some(mirror) = seen.ledger.node(node).filter(|mirror| node < mirror.time.settings.voters) else {
+            return Ok(());
+        };
+        let timers = of_node(&mut self.nodes, node);
+        let judged = match seen.observation.what {
+            ObservedEvent::Step(step) => timers.on_step(mirror, node, step.input),
+            ObservedEvent::Noted(&Note::Became { role, epoch, .. }) => {
+                self.roles += 1;
+                timers.on_became(mirror, node, role, epoch)
+            }
+            ObservedEvent::Noted(note) => {
+                timers.on_note(&mirror.time, note);
+                Ok(())
+            }
+            ObservedEvent::Outbound { connection, what } => {
+                timers.on_outbound(connection, what);
+                Ok(())
+            }
+            _ => Ok(()),
+        };
+        judged.or_else(|kind| self.violated(seen, kind))
+    }
+
+    fn is_liveness(&self) -> bool {
+        true
+    }
+
+    fn exercised(&self) -> u64 {
+        self.roles
+    }
+}
+
+impl Timers {
+    fn on_step(&mut self, mirror: &Mirror, node: usize, input: StepInput<'_>) -> Result<(), Kind> {
+        let (time, now) = (&mirror.time, mirror.time.now.monotonic);
+        if let StepInput::Start(_) = input {
+            *self = Timers::default();
+        }
+        let (Some((role, epoch)), Some(state)) = (self.role, mirror.state) else { return Ok(()) };
+        if self.flushed.0 != state.flushed {
+            self.flushed = (state.flushed, self.step.at);
+        }
+        let has_voted = role == RoleKind::Candidate || (role == RoleKind::Unattached && state.vote.is_some());
+        if has_voted && (matches!(input, StepInput::DiskDone) || time.disk_idle_since.is_none()) {
+            self.latest = self.latest.max(now + 2 * time.settings.election_timeout);
+        }
+        if let Some(stop_by) = self.stop_by {
+            let late = time.disk_idle_since.and_then(|idle| time.late_by(stop_by.max(idle)));
+            return late.map_or(Ok(()), |late| Err(Kind::ShutdownOverdue { late }));
+        }
+        if let Some(late) = time.late_by(self.latest).filter(|_| !state.withholds_vote) {
+            return Err(Kind::RoleEndsLate { role, epoch, late });
+        }
+        self.step = CurrentStep { at: now, earliest_before: self.earliest, ..CurrentStep::default() };
+        self.on_input(time, node, (role, epoch), input);
+        Ok(())
+    }
+
+    fn on_input(&mut self, time: &NodeTime, node: usize, (role, epoch): (RoleKind, Epoch), input: StepInput<'_>) {
+        let (settings, now) = (&time.settings, time.now.monotonic);
+        match (role, input) {
+            (_, StepInput::Tick) => self.step.must_keep_pre_vote = true,
+            (RoleKind::Leader, StepInput::Resign) => self.step.earliest_before = now,
+            (_, StepInput::Shutdown { deadline }) => {
+                let has_successors = matches!(role, RoleKind::Leader | RoleKind::Resigned) && settings.voters > 1;
+                self.stop_by = Some(if has_successors { deadline } else { now });
+            }
+            // An answer of the leader postpones the campaign, unless the leader has resigned since.
+            (RoleKind::Follower, StepInput::PeerResponse { connection, response }) => {
+                let is_awaited = self.fetching_on.take_if(|on| *on == connection).is_some();
+                if response.error == ErrorCode::None && response.epoch == epoch && !self.is_leader_gone {
+                    self.latest = now + settings.fetch_timeout;
+                    self.earliest = if is_awaited { self.latest } else { self.earliest };
+                    self.step.answered_on = Some(connection);
+                }
+            }
+            (_, StepInput::PeerRequest { request, .. }) => self.on_request(time, node, (role, epoch), request),
+            _ => {}
+        }
+    }
+
+    fn on_request(&mut self, time: &NodeTime, node: usize, (role, epoch): (RoleKind, Epoch), request: &Request) {
+        let (settings, now) = (&time.settings, time.now.monotonic);
+        match (role, request) {
+            // Fetches of voters keep the leader in office.
+            (RoleKind::Leader, Request::Fetch(fetch)) if fetch.epoch == epoch => {
+                if let Some(fetched) = fetch.replica.and_then(|key| self.fetched.get_mut(key.id.0 as usize)) {
+                    *fetched = now;
+                    self.follow_majority(settings, now);
+                }
+            }
+            // A message of the leader that was sent before its resignation must not end the campaign of a successor.
+            (
+                RoleKind::Prospective,
+                Request::BeginQuorumEpoch(BeginQuorumEpochRequest { epoch: theirs, .. })
+                | Request::EndQuorumEpoch(EndQuorumEpochRequest { epoch: theirs, .. }),
+            ) if self.is_leader_gone && *theirs == epoch => self.step.must_keep_pre_vote = true,
+            // The leader is at work, and needs the fetches of this voter.
+            (RoleKind::Prospective, Request::BeginQuorumEpoch(begin)) if begin.epoch == epoch => self.latest = now,
+            (_, Request::EndQuorumEpoch(end)) if end.epoch >= epoch => {
+                self.step.resignation = Some((end.epoch, now + successor_wait(settings, end, node)));
+                if (role, epoch) == (RoleKind::Prospective, end.epoch) {
+                    self.latest = now;
+                }
+                self.heed_resignation();
+            }
+            _ => {}
+        }
+    }
+
+    fn on_became(&mut self, mirror: &Mirror, node: usize, role: RoleKind, epoch: Epoch) -> Result<(), Kind> {
+        let (time, now) = (&mirror.time, mirror.time.now.monotonic);
+        let before = self.role.replace((role, epoch));
+        if let Some((left, left_epoch)) = before
+            && let Some(early) = self.too_early_by(mirror, left, (role, epoch == left_epoch))
+        {
+            return Err(Kind::RoleEndsEarly { role: left, epoch: left_epoch, early });
+        }
+        let (settings, inherited) = (&time.settings, (self.earliest, self.latest));
+        self.restart_election_timer(time);
+        match (before.map(|(left, _)| left), role) {
+            (Some(RoleKind::Unattached | RoleKind::Candidate | RoleKind::Resigned), RoleKind::Unattached) => {
+                (self.earliest, self.latest) = inherited;
+            }
+            // The timer goes on, unless the pre-vote is lost.
+            (Some(RoleKind::Prospective), RoleKind::Unattached) => self.earliest = inherited.0,
+            (_, RoleKind::Follower) => {
+                (self.earliest, self.latest) = (now + settings.fetch_timeout, now + settings.fetch_timeout)
+            }
+            (_, RoleKind::Leader) => {
+                self.fetched = (0..settings.voters).map(|voter| if voter == node { NEVER } else { now }).collect();
+                self.follow_majority(settings, now);
+            }
+            _ => {}
+        }
+        self.is_leader_gone &= role == RoleKind::Prospective;
+        self.fetching_on = None;
+        self.step.answered_on = None;
+        self.heed_resignation();
+        Ok(())
+    }
+
+    /// How much too early the node leaves a role, if only a timer can make it take the new one.
+    fn too_early_by(
+        &self,
+        mirror: &Mirror,
+        left: RoleKind,
+        (role, is_same_epoch): (RoleKind, bool),
+    ) -> Option<Duration> {
+        let time = &mirror.time;
+        let due = match (left, role) {
+            // A lone voter campaigns as soon as it starts.
+            _ if self.stop_by.is_some() || time.settings.voters == 1 && role == RoleKind::Prospective => return None,
+            (_, RoleKind::Prospective) => self.earliest,
+            (RoleKind::Prospective, RoleKind::Follower | RoleKind::Unattached)
+                if is_same_epoch && self.step.must_keep_pre_vote =>
+            {
+                self.earliest
+            }
+            (RoleKind::Leader, RoleKind::Resigned) => {
+                let is_unflushed = mirror.state.is_some_and(|state| state.flushed < state.log_end);
+                let hangs_from = self.flushed.1 + check_quorum_timeout(&time.settings);
+                self.step.earliest_before.min(if is_unflushed { hangs_from } else { NEVER })
+            }
+            _ => return None,
+        };
+        time.early_by(due)
+    }
+
+    fn on_note(&mut self, time: &NodeTime, note: &Note) {
+        let role = self.role.map(|(role, _)| role);
+        match (role, note) {
+            // The candidate gets time to win. A voter that may vote again gets its first timer.
+            (Some(RoleKind::Unattached | RoleKind::Prospective), Note::Voted { .. })
+            | (Some(RoleKind::Unattached), Note::Recovered | Note::NewVoter) => self.restart_election_timer(time),
+            (_, Note::StaleAnswer | Note::Contradiction { .. }) => self.discount_answer(),
+            _ => {}
+        }
+    }
+
+    fn on_outbound(&mut self, connection: u64, what: Outbound<'_>) {
+        match what {
+            Outbound::Sent { request: Request::Fetch(_), .. } => self.fetching_on = Some(connection),
+            // The answer was a duplicate.
+            Outbound::Closed if self.step.answered_on == Some(connection) && self.fetching_on.is_none() => {
+                self.discount_answer();
+            }
+            _ => {}
+        }
+    }
+
+    fn restart_election_timer(&mut self, time: &NodeTime) {
+        let (now, timeout) = (time.now.monotonic, time.settings.election_timeout);
+        (self.earliest, self.latest) = (now + timeout, now + 2 * timeout);
+    }
+
+    /// The answer of this step does not postpone the campaign.
+    fn discount_answer(&mut self) {
+        if self.step.answered_on.take().is_some() {
+            self.earliest = self.step.earliest_before;
+        }
+    }
+
+    /// Sets the timer of a successor, if the node follows the leader that resigns in this step.
+    fn heed_resignation(&mut self) {
+        let follows = |(epoch, _): &mut (Epoch, Instant)| self.role == Some((RoleKind::Follower, *epoch));
+        let Some((_, due)) = self.step.resignation.take_if(follows) else { return };
+        let due = if self.is_leader_gone { due.min(self.latest) } else { due };
+        (self.earliest, self.latest, self.is_leader_gone) = (due, due, true);
+    }
+
+    /// Sets the leader's check-quorum timer after a fetch. Kafka restarts this timer each time that a majority has fetched since the last
+    /// restart. So the leader may stay for up to two timeouts after the oldest fetch of that majority.
+    fn follow_majority(&mut self, settings: &NodeSettings, now: Instant) {
+        let has_majority =
+            |since: &Instant| self.fetched.iter().filter(|&at| at >= since).count() >= settings.majority();
+        let heard = self.fetched.iter().copied().filter(has_majority).max().unwrap_or(NEVER);
+        let timeout = check_quorum_timeout(settings);
+        self.earliest = heard + timeout;
+        self.latest = if heard == NEVER { NEVER } else { (heard + 2 * timeout).min(now + timeout) };
+    }
+}
+
+/// (Kafka: `LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR`.)
+fn check_quorum_timeout(settings: &NodeSettings) -> Duration {
+    settings.fetch_timeout * 3 / 2
+}
+
+/// The first successor campaigns at once, the last one after half of the longest wait, and each one before it after half the wait of
+/// the next. (Kafka: `strictExponentialElectionBackoffMs`.)
+fn successor_wait(settings: &NodeSettings, end: &EndQuorumEpochRequest, node: usize) -> Duration {
+    let count = end.successors.len();
+    match end.successors.iter().position(|key| key.id.0 as usize == node).unwrap_or(count) {
+        0 => Duration::ZERO,
+        place => (place..count).fold(settings.election_backoff_max, |wait, _| wait / 2).max(Duration::from_millis(1)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::fixture::{Stage, answer, begin, end, fetch, key, step};
+    use crate::check::{Step, Violation};
+    use crate::raft::message::{FetchResponse, ResponseBody};
+
+    fn stage(role: RoleKind) -> Stage {
+        let mut stage = Stage::of(TimersAreKept::default(), 3);
+        stage.begins_as(1, role).unwrap();
+        stage
+    }
+
+    fn campaigns_at(mut stage: Stage, millis: u64) -> Result<(), Violation> {
+        stage.handle(1, millis, StepInput::Tick)?;
+        stage.becomes(1, RoleKind::Prospective, 2)
+    }
+
+    fn gets(mut stage: Stage, millis: u64, request: &Request) -> Stage {
+        stage.handle(1, millis, StepInput::PeerRequest { connection: 1, request }).unwrap();
+        stage
+    }
+
+    /// The follower's leader answers at this time.
+    fn answered(mut stage: Stage, millis: u64) -> Stage {
+        let what = Outbound::Sent { request: &fetch(1, 0), version: 17, pause: Duration::ZERO };
+        stage.see(1, ObservedEvent::Outbound { connection: 7, what }).unwrap();
+        let response = &answer(2, Some(0), ResponseBody::Fetch(FetchResponse::without_result(Offset::ZERO)));
+        stage.handle(1, millis, StepInput::PeerResponse { connection: 7, response }).unwrap();
+        stage
+    }
+
+    #[test]
+    fn a_follower_waits_one_fetch_timeout_after_the_last_answer() {
+        let campaigns = |millis| campaigns_at(answered(stage(RoleKind::Follower), 500), millis);
+        campaigns(2500).unwrap();
+        assert!(campaigns(2000).unwrap_err().message.contains("500ms before its timer may fire"));
+        assert!(campaigns(2600).unwrap_err().message.ends_with("had to end 100ms ago"));
+    }
+
+    #[test]
+    fn a_pause_excuses_a_late_timer() {
+        let paused = Step { was_paused: true, ..step(9000, StepInput::Tick) };
+        stage(RoleKind::Follower).see(1, ObservedEvent::Step(&paused)).unwrap();
+    }
+
+    #[test]
+    fn a_successor_waits_for_its_place_and_no_later_message_postpones_it() {
+        let told =
+            || answered(gets(gets(stage(RoleKind::Follower), 100, &end(2, &[2, 1])), 200, &end(2, &[2, 1])), 300);
+        campaigns_at(told(), 600).unwrap();
+        assert!(campaigns_at(told(), 400).is_err());
+        assert!(campaigns_at(told(), 700).is_err());
+    }
+
+    #[test]
+    fn a_vote_restarts_the_election_timer_and_a_later_epoch_does_not() {
+        let mut voted = gets(stage(RoleKind::Unattached), 900, &fetch(2, 0));
+        voted.note(1, Note::Voted { epoch: Epoch(2), candidate: key(2) }).unwrap();
+        assert!(campaigns_at(voted, 1500).is_err());
+        let mut later = gets(stage(RoleKind::Unattached), 900, &fetch(2, 0));
+        later.becomes(1, RoleKind::Unattached, 3).unwrap();
+        assert!(later.handle(1, 2001, StepInput::Tick).is_err());
+    }
+
+    #[test]
+    fn a_prospective_voter_returns_only_to_a_leader_that_has_not_resigned() {
+        assert!(gets(stage(RoleKind::Prospective), 100, &begin(0, 2)).handle(1, 101, StepInput::Tick).is_err());
+        let mut successor = gets(stage(RoleKind::Follower), 100, &end(2, &[1, 2]));
+        successor.becomes(1, RoleKind::Prospective, 2).unwrap();
+        assert!(gets(successor, 200, &begin(0, 2)).becomes(1, RoleKind::Follower, 2).is_err());
+    }
+
+    #[test]
+    fn a_leader_resigns_when_no_majority_has_fetched_or_when_it_is_asked() {
+        let resigns = |millis, input| {
+            let mut stage = gets(stage(RoleKind::Leader), 1000, &fetch(2, 0));
+            stage.handle(1, millis, input).and_then(|()| stage.becomes(1, RoleKind::Resigned, 2))
+        };
+        resigns(4000, StepInput::Tick).unwrap();
+        resigns(3000, StepInput::Resign).unwrap();
+        assert!(resigns(3000, StepInput::Tick).is_err());
+        assert!(resigns(4001, StepInput::Tick).is_err());
+    }
+
+    #[test]
+    fn only_a_leader_waits_before_it_stops() {
+        let still_runs = |role| {
+            let mut stage = stage(role);
+            stage.handle(1, 10, StepInput::Shutdown { deadline: Instant::ZERO + Duration::from_secs(1) }).unwrap();
+            stage.handle(1, 500, StepInput::Tick)
+        };
+        still_runs(RoleKind::Leader).unwrap();
+        assert!(still_runs(RoleKind::Follower).unwrap_err().message.contains("asked to stop"));
+    }
+}
