@@ -112,7 +112,8 @@ fn a_condition_that_does_not_come_true_can_be_made_smaller() {
         "about": "After its leader has resigned, the quorum goes on.", "version": 1, "voters": 1,
         "workload": [{ "clients": 1, "kind": "append", "rate": "10/s" }],
         "steps": [{ "when": { "high_watermark_over": 5 }, "do": { "resign": "leader" } }],
-        "until": { "high_watermark_gains": 10, "at_most": "10s" }
+        "until": { "high_watermark_gains": 10, "at_most": "10s" },
+        "waive": ["timers_are_kept"]
     }"#;
     std::fs::write(desk.folder.join("goes_on.json"), text).expect("a folder of its own");
     let answer = desk.call(&["shrink", "goes_on.json", "--plant", "resigned_forever"]);
