@@ -282,9 +282,6 @@ impl Served {
     /// The leader has applied these batches, so they are committed. It serves no consumer before it knows its high watermark.
     fn on_committed(&mut self, time: &NodeTime, leader: &State, batches: &[RecordBatch]) {
         let now = time.now.monotonic;
-        // The retry of a producer that the leader has forgotten is appended again, and waits for that copy.
-        let knows_all = leader.log_end.0 <= time.settings.producers_max as u64;
-        let unique = || batches.iter().filter(|batch| knows_all || batch.producer().is_none());
         for (_, connection) in self.connections.iter_mut() {
             for asked in connection.unanswered.iter_mut().filter(|asked| !asked.waits_for_turn) {
                 match asked.request {
@@ -296,9 +293,10 @@ impl Served {
                     }
                     // On a connection that is held, a retry may still wait for room in the log.
                     ClientRequest::Produce { acks: -1, checksum, timestamp, .. } if connection.held_since.is_none() => {
-                        if unique()
-                            .any(|batch| (batch.header.crc, batch.header.base_timestamp) == (checksum, timestamp))
-                        {
+                        let is_its = |batch: &&RecordBatch| {
+                            (batch.header.crc, batch.header.base_timestamp) == (checksum, timestamp)
+                        };
+                        if batches.iter().find(is_its).is_some_and(|batch| is_awaited(time, leader, asked, batch)) {
                             asked.due = asked.due.min(now);
                         }
                     }
@@ -319,6 +317,18 @@ impl Served {
     }
 }
 
+/// Whether a Produce of this batch certainly waits for this copy of it. The retry of a producer that the leader has forgotten is
+/// appended again. The retry of a batch that is not among the last five of its producer is refused, when a majority confirms the leader.
+fn is_awaited(time: &NodeTime, leader: &State, asked: &Unanswered, batch: &RecordBatch) -> bool {
+    let knows_producer = leader.log_end.0 <= time.settings.producers_max as u64;
+    let is_new = asked.state.is_some_and(|then| then.log_end <= batch.base_offset());
+    let is_remembered = leader.log_end < batch.end() + BATCHES_REMEMBERED;
+    batch.producer().is_none() || (knows_producer && (is_new || is_remembered))
+}
+
+/// (Kafka: `ProducerStateEntry.NUM_BATCHES_TO_RETAIN`.)
+const BATCHES_REMEMBERED: u64 = 5;
+
 #[cfg(test)]
 mod tests {
     use std::time::Duration;
@@ -327,6 +337,8 @@ mod tests {
     use crate::check::fixture::{Stage, batch, fetch, mark, step};
     use crate::check::{ClientResponse, Violation};
     use crate::ids::{Epoch, Offset, ReplicaId};
+    use crate::record::{BatchBuilder, ProducerStamp};
+    use crate::time::Timestamp;
 
     const FETCH: ClientRequest =
         ClientRequest::Fetch { epoch: Some(Epoch(2)), from: Offset(3), wait_max: Duration::from_millis(100) };
@@ -381,6 +393,25 @@ mod tests {
         stage.step(0).unwrap();
         stage.see(0, ObservedEvent::Applied { batches: &[batch(3, 1, &[7])], end: Offset(4), machine: 0 }).unwrap();
         stage.handle(0, 20, StepInput::Tick).unwrap();
+    }
+
+    /// Seed 22000684 of `slow_disk`: the producer had sent five later batches, because one of them was acknowledged.
+    #[test]
+    fn the_retry_of_a_batch_that_may_be_forgotten_is_not_due_at_its_commit() {
+        let waits = |log_end| {
+            let mut builder =
+                BatchBuilder::new(Timestamp(0)).producer(ProducerStamp { id: 1, epoch: 0, base_sequence: 0 });
+            builder.push(None, Some(b"value"));
+            let original = builder.build().stamped(Offset(3), Epoch(2));
+            let mut stage = asked(&[])?;
+            stage.node(0).write(&[mark(3, 4, 2), mark(4, log_end, 2)]);
+            stage.step(0)?;
+            stage.handle(0, 10, StepInput::ClientRequest { connection: 1, request: Some(produce(&original)) })?;
+            stage.see(0, ObservedEvent::Applied { batches: &[original], end: Offset(4), machine: 0 })?;
+            stage.handle(0, 20, StepInput::Tick)
+        };
+        assert!(waits(8).is_err());
+        waits(9).unwrap();
     }
 
     #[test]
