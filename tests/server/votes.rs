@@ -4,6 +4,8 @@ use std::fs;
 use std::path::Path;
 use std::process::{Command, Output};
 
+use kraftbed::record::Batches;
+
 use crate::quorum::{Quorum, Start, free_ports};
 use crate::{client, get, metric, numbers, produce, read_all, with_arguments};
 
@@ -339,6 +341,9 @@ fn a_node_that_was_given_up_gets_the_new_records_when_it_comes_back() {
         produce(&mut speaker, &numbers(number..number + 1));
     }
     let (given_up, epoch) = quorum.await_leader(0);
+    // The followers alone can commit the records, while the leader's own disk is still busy.
+    let segment = quorum.log_directory(given_up).join("__cluster_metadata-0/00000000000000000000.log");
+    quorum.wait_for("a batch in the leader's files", || Batches::of(&fs::read(&segment).ok()?.into()).next()?.ok());
     let lost = others(given_up);
     (1..=3).for_each(|id| quorum.kill(id));
     for id in lost {
