@@ -97,7 +97,7 @@ pub const CAUGHT: [(&str, u64); 88] = [
     ("waiting_loads_forgotten", 2),
     ("waiting_reads_forgotten", 19),
     ("waiting_reads_never_end", 2),
-    ("waiting_retries_not_woken", 1),
+    ("waiting_retries_not_woken", 5),
     ("waiting_tails_forgotten", 11),
     ("zstd_for_old_consumers", 2),
 ];
