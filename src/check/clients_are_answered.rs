@@ -168,21 +168,26 @@ impl Served {
             StepInput::ClientRequest { connection, request: Some(request) } => {
                 return self.on_request(time, state, connection, request);
             }
-            StepInput::ClientRequest { connection, request: None } | StepInput::PeerRequest { connection, .. } => {
-                if let Some(connection) = self.connections.get_mut(&connection) {
-                    connection.is_unjudged = true;
-                    connection.unanswered.clear();
-                    if let StepInput::PeerRequest { request: Request::Fetch(fetch), .. } = input
-                        && std::mem::replace(&mut connection.has_fetched, true)
-                        && let Some(key) = fetch.replica
-                    {
-                        *of_node(&mut self.fetched, key.id.0 as usize) = time.now.monotonic;
-                    }
-                }
+            StepInput::ClientRequest { connection, request: None } => {
+                let Some(connection) = self.connections.get_mut(&connection) else { return Ok(()) };
+                connection.is_unjudged = true;
+                connection.unanswered.clear();
             }
+            StepInput::PeerRequest { connection, request } => self.on_peer_request(time, connection, request),
             _ => {}
         }
         Ok(())
+    }
+
+    fn on_peer_request(&mut self, time: &NodeTime, connection: u64, request: &Request) {
+        let Some(connection) = self.connections.get_mut(&connection) else { return };
+        connection.is_unjudged = true;
+        if let Request::Fetch(fetch) = request
+            && std::mem::replace(&mut connection.has_fetched, true)
+            && let Some(key) = fetch.replica
+        {
+            *of_node(&mut self.fetched, key.id.0 as usize) = time.now.monotonic;
+        }
     }
 
     fn on_request(

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use crate::check::{
-    BatchMark, Damage, Detailed, DiskView, Drill, DurabilityGap, End, Judge, MarkLog, NodeSettings, Observation,
-    ObservedEvent, Property, Settle, Step, StepInput, Violation,
+    BatchMark, ClientRequest, ClientResponse, Damage, Detailed, DiskView, Drill, DurabilityGap, End, Judge, MarkLog,
+    NodeSettings, Observation, ObservedEvent, Property, ResponseFrame, Settle, Step, StepInput, Violation,
 };
 use crate::history::{ClientId, Invocation, Operation, Outcome};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
@@ -147,6 +147,12 @@ pub fn answer(epoch: u32, leader: Option<u32>, body: ResponseBody) -> Response {
 pub fn settled() -> End<'static> {
     let settle = Settle { began: Instant::ZERO, leader_within: Duration::from_secs(1) };
     End { settle: Some(settle), ..End::default() }
+}
+
+impl ResponseFrame for ClientResponse {
+    fn read(&self, _request: &ClientRequest) -> Option<ClientResponse> {
+        Some(*self)
+    }
 }
 
 impl Stage {

@@ -150,12 +150,6 @@ pub trait ResponseFrame: fmt::Debug {
     fn read(&self, request: &ClientRequest) -> Option<ClientResponse>;
 }
 
-impl ResponseFrame for ClientResponse {
-    fn read(&self, _request: &ClientRequest) -> Option<ClientResponse> {
-        Some(*self)
-    }
-}
-
 /// An action of a node on a connection that another host has opened.
 #[derive(Clone, Copy, Debug)]
 pub enum Inbound<'a> {

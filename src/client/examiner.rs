@@ -79,7 +79,7 @@ pub struct Finding {
     /// The offset up to which the node's log must be durable, because it has acknowledged a batch with `acks=1`.
     pub flushed: Option<Offset>,
     /// Whether the probe waits at a leader that is cut off, until that leader resigns, or for a disk that reads slowly.
-    pub waits_for_resignation: bool,
+    pub may_wait: bool,
 }
 
 /// The examiner of one run.
@@ -194,7 +194,7 @@ impl Examiner {
             }
             input if index >= WAITERS_FROM => {
                 let finding = self.waiters[index - WAITERS_FROM].step(now, input, out);
-                finding.map(|finding| Finding { waits_for_resignation: true, ..finding })
+                finding.map(|finding| Finding { may_wait: true, ..finding })
             }
             input if index >= self.links.len() => self.probers[index - self.links.len()].step(now, input, out),
             Input::Frame { frame, .. } => {
@@ -378,7 +378,7 @@ impl Examiner {
         };
         let took = took.saturating_sub(wait * 5 / 4);
         let (question, node) = task.map_or(("nothing", 0), |task| (task.question, task.node));
-        Finding { question, node, took, lie, read: None, flushed: None, waits_for_resignation: false }
+        Finding { question, node, took, lie, read: None, flushed: None, may_wait: false }
     }
 
     fn judge(&mut self, task: &Task, response: &Response) -> Result<(), String> {

@@ -77,7 +77,7 @@ pub fn decode_request<T: Decodable>(api: Api, shape: &Shape, version: i16, frame
 }
 
 /// Skips the header of a request up to its tagged fields. The client id is null, or text in any encoding.
-fn skip_client_id(fields: &mut Fields<'_>) -> Option<()> {
+pub(crate) fn skip_client_id(fields: &mut Fields<'_>) -> Option<()> {
     let _key_version_and_correlation = fields.i64()?;
     match fields.i16()? {
         -1 => Some(()),

@@ -10,15 +10,15 @@ use crate::check::{ClientRequest, ClientResponse, ResponseFrame};
 use crate::client::wire::{self, Hint, Response};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::protocol::Api;
+use crate::protocol::codec::{RequestStart, skip_client_id};
 use crate::protocol::fields::{Fields, NO_TAGS, NULL, ONE_ELEMENT};
 use crate::time::Timestamp;
 
 /// The request in a frame; `None` if no client of a workload sends such a frame.
 pub fn request(frame: &[u8]) -> Option<ClientRequest> {
-    let mut fields = Fields { rest: frame };
-    let (api, version, _correlation) = (Api::find(fields.i16()?)?, fields.i16()?, fields.i32()?);
-    let client_bytes = usize::try_from(fields.i16()?).ok()?;
-    fields.bytes(client_bytes)?;
+    let RequestStart { key, version, .. } = RequestStart::parse(frame).ok()?;
+    let (api, mut fields) = (Api::find(key)?, Fields { rest: frame });
+    skip_client_id(&mut fields)?;
     fields.expect(NO_TAGS)?;
     match api {
         Api::ApiVersions => Some(ClientRequest::ApiVersions),

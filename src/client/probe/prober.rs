@@ -75,7 +75,7 @@ impl Prober {
             lie: judged.err(),
             read: None,
             flushed: None,
-            waits_for_resignation: false,
+            may_wait: false,
         })
     }
 

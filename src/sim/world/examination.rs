@@ -93,7 +93,7 @@ impl World<'_> {
     }
 
     fn found(&mut self, finding: Finding) {
-        let Finding { question, node, took, lie, read, flushed, waits_for_resignation } = finding;
+        let Finding { question, node, took, lie, read, flushed, may_wait } = finding;
         let host = &self.hosts[node];
         let durable = host.marks.view().durable_end();
         let is_early = flushed.is_some_and(|end| end > durable);
@@ -102,8 +102,7 @@ impl World<'_> {
         let examined = Examined { question, node, took, lie };
         // A search by time may read all segments one after another.
         let reads = FAST_READ * host.disk.names.len() as u32;
-        let prompt =
-            if waits_for_resignation { self.drills.answer_within(self.plan) } else { prompt(self.plan) + reads };
+        let prompt = if may_wait { self.drills.answer_within(self.plan) } else { prompt(self.plan) + reads };
         let what = ObservedEvent::Examined { finding: Some(&examined), prompt };
         self.run_judge.see(&self.hosts, self.now, None, what);
         if let Some((from, batches, high_watermark)) = read {
