@@ -57,6 +57,8 @@ impl Process {
         let (socket, theirs) = UnixStream::pair()?;
         let input: OwnedFd = theirs.try_clone()?.into();
         let output: OwnedFd = theirs.into();
+        #[cfg(target_vendor = "apple")]
+        rustix::net::sockopt::set_socket_nosigpipe(&socket, true)?;
         socket.set_write_timeout(Some(patience))?;
         socket.set_read_timeout(Some(patience))?;
         let mut child = Command::new("sh")
@@ -109,7 +111,7 @@ impl Process {
     fn send(&mut self, mut line: &[u8]) -> std::io::Result<()> {
         let until = Instant::now() + self.patience;
         while !line.is_empty() {
-            match rustix::net::send(&self.socket, line, SendFlags::DONTWAIT | SendFlags::NOSIGNAL) {
+            match send_at_once(&self.socket, line) {
                 Ok(count) => line = &line[count..],
                 Err(Errno::AGAIN) if Instant::now() > until => return Err(ErrorKind::TimedOut.into()),
                 Err(Errno::AGAIN) => self.take_until_writable()?,
@@ -266,6 +268,21 @@ impl Drop for Process {
             self.kill();
         }
     }
+}
+
+/// Sends as much as the socket has room for. If the core has ended, the result is an error and not SIGPIPE.
+#[cfg(not(target_vendor = "apple"))]
+fn send_at_once(socket: &UnixStream, bytes: &[u8]) -> Result<usize, Errno> {
+    rustix::net::send(socket, bytes, SendFlags::DONTWAIT | SendFlags::NOSIGNAL)
+}
+
+/// The same for macOS, where the socket has both settings: `send` ignores `DONTWAIT`, and [`Process::spawn`] turns SIGPIPE off.
+#[cfg(target_vendor = "apple")]
+fn send_at_once(socket: &UnixStream, bytes: &[u8]) -> Result<usize, Errno> {
+    rustix::io::ioctl_fionbio(socket, true)?;
+    let sent = rustix::net::send(socket, bytes, SendFlags::empty());
+    rustix::io::ioctl_fionbio(socket, false)?;
+    sent
 }
 
 /// Keeps the end of what is written to standard error.

@@ -18,7 +18,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use bytes::{Bytes, BytesMut};
-use rustix::fs::{Advice, FallocateFlags, FlockOperation, fadvise, fallocate, fcntl_lock};
+use rustix::fs::{FallocateFlags, FlockOperation, fallocate, fcntl_lock};
 use rustix::io::{Errno, retry_on_intr};
 
 use crate::log::layout::Directory;
@@ -128,6 +128,7 @@ impl DataDirectory {
             FileOp::Sync { file } => {
                 let (path, begun) = (self.path(*file), self.clock.monotonic());
                 // fdatasync: it writes the length too when a reader needs it, and spares the journal the times.
+                // On macOS only F_FULLFSYNC empties the disk's cache. `sync_data` and `sync_all` use it; rustix's `fsync` does not.
                 let synced = &self.handle(*file)?.file;
                 synced.sync_data().map_err(|source| {
                     drop_cache(synced);
@@ -323,10 +324,15 @@ fn lock_out(lock: &File) -> Result<(), TryLockError> {
 
 /// Lets readers see what the disk has. After a failed sync, the kernel may keep the lost pages and count them as written.
 /// The next process would read them, and its own sync would succeed, although the next power loss takes them.
+#[cfg(not(target_vendor = "apple"))]
 fn drop_cache(file: &File) {
     // The node stops in any case, and reports the failed sync.
-    let _ = fadvise(file, 0, None, Advice::DontNeed);
+    let _ = rustix::fs::fadvise(file, 0, None, rustix::fs::Advice::DontNeed);
 }
+
+/// macOS has no `fadvise`, so the pages stay in the cache.
+#[cfg(target_vendor = "apple")]
+fn drop_cache(_: &File) {}
 
 /// Creates a directory, and those above it that are missing. Each is durable before the next one is created.
 fn create_directory(path: &Path) -> Result<(), FileError> {

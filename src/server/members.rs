@@ -27,7 +27,7 @@ use std::process::{Child, Command, ExitStatus, Stdio};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use rustix::process::{Pid, getppid, kill_process, set_parent_process_death_signal};
+use rustix::process::{Pid, getppid, kill_process};
 
 pub use rustix::process::Signal;
 
@@ -308,12 +308,25 @@ impl Drop for Members {
 
 /// Ends this process when its parent ends. A parent that is killed, or whose terminal is closed, can end nothing itself.
 pub fn end_with(parent: u32) -> io::Result<()> {
-    set_parent_process_death_signal(Some(Signal::KILL))?;
+    #[cfg(target_os = "linux")]
+    rustix::process::set_parent_process_death_signal(Some(Signal::KILL))?;
+    // Other systems have no such signal. They give an orphan another parent, which a thread can notice.
+    #[cfg(not(target_os = "linux"))]
+    std::thread::Builder::new().name("parent".into()).spawn(move || {
+        while is_child_of(parent) {
+            sleep(Duration::from_millis(100));
+        }
+        kill_process(rustix::process::getpid(), Signal::KILL)
+    })?;
     // It may have ended before.
-    match getppid().is_some_and(|found| found.as_raw_pid() == parent as i32) {
+    match is_child_of(parent) {
         true => Ok(()),
         false => Err(io::Error::other("the process that has started this node is gone")),
     }
+}
+
+fn is_child_of(parent: u32) -> bool {
+    getppid().is_some_and(|found| found.as_raw_pid() == parent as i32)
 }
 
 /// The voters of a quorum whose directories are made here are new.
