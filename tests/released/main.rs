@@ -1,0 +1,16 @@
+//! The public API of the releases. This test passes if it compiles.
+//!
+//! It names every public path, calls every function with arguments of the released types, matches every enum without
+//! `_`, takes every open struct apart without `..`, and implements every trait. So it stops compiling where a program of
+//! a user would.
+//!
+//! If it fails, do not edit it: undo the change, and wrap the released item. The first page of the crate says how.
+//! `generate.py` writes the modules for a new release.
+#![allow(warnings, clippy::all, reason = "the generated code is only compiled")]
+
+use std::fmt::Debug;
+
+use kraftbed::*;
+
+#[rustfmt::skip]
+mod at_5de6e88;
