@@ -10,6 +10,8 @@ mod coverage;
 mod determinism;
 #[path = "tidy/imports.rs"]
 mod imports;
+#[path = "tidy/old_paths.rs"]
+mod old_paths;
 #[path = "tidy/shape.rs"]
 mod shape;
 #[path = "tidy/source.rs"]
@@ -53,6 +55,11 @@ fn dependencies_stay_where_they_belong() {
 #[test]
 fn imports_across_modules_are_absolute() {
     obeyed(imports::plain_imports(&CRATE));
+}
+
+#[test]
+fn old_paths_are_only_for_other_programs() {
+    obeyed(old_paths::unused(&CRATE));
 }
 
 #[test]

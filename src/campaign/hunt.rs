@@ -7,9 +7,7 @@ use crate::campaign::library::Named;
 use crate::campaign::sweep::{Failure, SweepOptions, sweep};
 use crate::quirk::{Quirk, Quirks};
 
-// Former names.
-#[doc(hidden)]
-pub use crate::campaign::hunt::PlantResult as Catch;
+pub use crate::compat::campaign::hunt::*;
 
 /// How to hunt.
 #[derive(Debug)]

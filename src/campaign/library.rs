@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::campaign::results;
+use crate::campaign::store::results;
 use crate::check;
 use crate::encoding;
 use crate::foreign;

@@ -18,8 +18,8 @@ use std::time::{Duration, Instant};
 
 use crate::campaign::known::{Cured, Known, Tally};
 use crate::campaign::library::Named;
-use crate::campaign::results;
-use crate::campaign::results::WriteError;
+use crate::campaign::store::results;
+use crate::campaign::store::results::WriteError;
 use crate::check::{CORE, Details};
 use crate::foreign::{self, Tape, run, take_turns};
 use crate::outcome::{Exit, Outcome, Verdict};
@@ -30,7 +30,7 @@ use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::plan::Plan;
 use crate::scenario::{FaultKind, Scenario};
 use crate::sim::foreign::turns::in_turn;
-use crate::sim::recorder::Trace;
+use crate::sim::observe::recorder::Trace;
 use crate::sim::{Finished, RunOptions};
 
 /// The settings of a sweep.

@@ -4,7 +4,7 @@
 //! ([`Facts`](crate::check::Facts)). The sentence is for people, and may change. In every sentence `{node}` is the node on which the
 //! violation was seen.
 //!
-//! Contradictory answers to clients ([`Contradiction`](crate::check::contradiction::Contradiction)) are the exception: [`crate::history::engine`] has their kinds
+//! Contradictory answers to clients ([`Contradiction`](crate::check::clients::contradiction::Contradiction)) are the exception: [`crate::history::engine`] has their kinds
 //! and sentences, because it judges other histories as well.
 
 use std::fmt;

@@ -31,77 +31,35 @@
 //! `kinds/table.rs`, makes the sentence from them. Programs read the details. A property of another crate may report a sentence
 //! alone.
 
-mod acked_writes_survive;
-mod answers_are_right;
-mod canary;
-mod clients_are_answered;
-mod committed_is_durable_on_majority;
-mod committed_stays;
-mod completed_is_durable;
-mod consumers_see_committed;
-mod contradiction;
-mod cut_off_follower_disturbs_nobody;
-mod cut_off_leader_steps_down;
-mod epochs_and_votes_move_forward;
+pub(crate) mod clients;
+pub(crate) mod election;
 mod evidence;
 mod facts;
-mod files_are_in_order;
 #[cfg(test)]
 mod fixture;
-mod flushed_is_durable;
-mod handover_is_prompt;
-mod high_watermark_moves_forward;
-mod honest_clients_are_served;
 mod interests;
 mod judge;
 pub(crate) mod kinds;
-mod kv_linearizable;
-mod leader_change_is_true;
-mod leader_commits_own_epoch;
-mod leader_emerges;
-mod leader_is_stable;
-mod leaders_are_elected;
-mod leaders_are_heeded;
-mod leaders_count_fetches;
-mod leadership_announced_once;
 mod ledger;
-mod log_is_contiguous;
-mod log_linearizable;
-mod machines_agree;
+pub(crate) mod liveness;
 mod mark_log;
-mod memory_is_bounded;
-mod never_panics;
-mod no_busy_loop;
-mod nodes_catch_up;
-mod offset_and_epoch_identify_content;
-mod one_leader_per_epoch;
-mod operations_finish;
-mod producers_in_order;
-mod recovery_keeps_durable;
-mod requests_are_timely;
-mod requests_keep_rules;
-mod restarts_keep_roles;
-mod roles_are_valid;
-mod said_only_durable;
+pub(crate) mod process;
+pub(crate) mod replication;
 mod step;
-mod successors_are_ranked;
-mod tail_reads_linearizable;
-mod timers_are_kept;
+pub(crate) mod storage;
+pub(crate) mod timing;
 mod undetailed;
-mod vote_uniqueness;
-mod votes_are_earned_back;
-mod votes_are_fair;
 
-pub use canary::Canary;
+pub use crate::check::clients::kv_linearizable::KV_LINEARIZABLE;
+pub use crate::check::process::canary::Canary;
+pub use crate::check::process::no_busy_loop::NO_BUSY_LOOP;
+pub use crate::check::replication::requests_keep_rules::Outbound;
 pub use evidence::{Evidence, missing, unjudged};
 pub use facts::{Details, Fact, Facts};
 pub use interests::Interests;
 pub use judge::{Judge, Options, all, is_liveness};
-pub use kv_linearizable::KV_LINEARIZABLE;
 pub use ledger::{Ledger, Mirror, State};
 pub use mark_log::MarkLog;
-pub use no_busy_loop::NO_BUSY_LOOP;
-pub use requests_keep_rules::Outbound;
 pub use step::{ClientRequest, ClientResponse, Inbound, NodeSettings, NodeTime, ResponseFrame, Step, StepInput};
 
 use ledger::of_node;
@@ -120,11 +78,7 @@ use crate::raft::view::{Progress, RoleKind, View};
 use crate::record::RecordBatch;
 use crate::time::Instant;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::check::{
-    DurabilityGap as Lapse, FilesAtRest as Shelf, IdleReason as Rest, ObservedEvent as What, WorkDone as Effort,
-};
+pub use crate::compat::check::root::*;
 
 /// Judged by the runner of a scenario: the condition of its `until`, and those of its steps, come true in time.
 pub const UNTIL: &str = "until";

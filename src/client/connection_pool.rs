@@ -25,9 +25,7 @@ use crate::prng::Prng;
 use crate::protocol::{ConnectionId, Software};
 use crate::time::Instant;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::client::connection_pool::ConnectionPool as Contact;
+pub use crate::compat::client::connection_pool::*;
 
 /// The connections, and the known leader.
 #[derive(Clone, Debug)]

@@ -17,9 +17,7 @@ use crate::protocol::versions::highest_common;
 use crate::protocol::{Api, ConnectionId, Software, errors};
 use crate::time::Instant;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::client::link::{ClientIdentity as Voice, RequestPurpose as Call};
+pub use crate::compat::client::link::*;
 
 /// The purpose of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

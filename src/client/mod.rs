@@ -34,12 +34,10 @@ pub mod cluster;
 pub mod config;
 pub mod connection_pool;
 pub mod consume;
-pub mod examiner;
 pub mod link;
 pub mod objects;
 pub mod operation;
 pub mod outcome;
-mod probe;
 pub mod producer;
 pub mod producer_identity;
 pub mod quorum_info;
@@ -52,7 +50,6 @@ pub mod workload;
 
 pub use client::{Client, Event};
 pub use config::{Config, Delivery};
-pub use examiner::{Examiner, Finding, ProbeSet, Truth};
 pub use session::Session;
 pub use workload::{Audit, ClientWork, Kind, Reads, Workload};
 
@@ -62,12 +59,7 @@ use crate::ids::{Endpoint, Offset};
 use crate::protocol::{ConnectionId, Frame};
 use crate::record::RecordBatch;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::client::{
-    ClientWork as Brief, Completion as Told, Invocation as Ask, OperationId as AskId, ProbeSet as Paper,
-    connection_pool as contact,
-};
+pub use crate::compat::client::root::*;
 
 /// The id of one operation of a session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -25,9 +25,7 @@
 use crate::protocol::Software;
 use crate::protocol::errors::*;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::client::outcome::AttemptResult as Certain;
+pub use crate::compat::client::outcome::*;
 
 /// The result of an attempt, as far as the error code of its response tells.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -19,9 +19,7 @@ use crate::protocol::special::{LATEST, READ_COMMITTED};
 use crate::protocol::{Frame, Software, codec, schema};
 use crate::record::RecordBatch;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::protocol::{Api, errors::UNSUPPORTED_VERSION};
+pub use crate::compat::client::wire::*;
 
 /// A request of a session.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -28,9 +28,7 @@ use crate::time::Instant;
 /// The acknowledgements that a client wants.
 pub use crate::client::producer::Acks;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::client::workload::ClientWork as Brief;
+pub use crate::compat::client::workload::*;
 
 /// The kind of operations that a client invokes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -21,9 +21,7 @@ use memchr::memchr;
 use crate::foreign::Process;
 use crate::sim::foreign::{Rule, Trouble};
 
-// Former names.
-#[doc(hidden)]
-pub use crate::foreign::hub::WorldSlot as Seat;
+pub use crate::compat::foreign::hub::*;
 
 /// The process of a core, and the worlds that it plays for all threads.
 #[derive(Debug)]

@@ -11,6 +11,7 @@
 //! (`client::outcome`).
 
 pub mod engine;
+pub(crate) mod explain;
 pub mod format;
 pub mod model;
 pub mod objects;
@@ -24,9 +25,7 @@ use std::fmt;
 
 use crate::time::Instant;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::history::{Completion as Told, Invocation as Ask};
+pub use crate::compat::history::root::*;
 
 /// A client, by its number in the workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -21,9 +21,7 @@ use litemap::LiteMap;
 
 use crate::protocol::ConnectionId;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::node::connection_limiter::{ConnectionLimiter as Seats, RequestSource as Asker};
+pub use crate::compat::node::connection_limiter::*;
 
 /// The connections and their slots.
 #[derive(Debug)]

@@ -6,9 +6,7 @@ use litemap::LiteMap;
 
 use crate::protocol::Api;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::node::metrics::Metrics as Tally;
+pub use crate::compat::node::metrics::*;
 
 /// Counts since the node started.
 #[derive(Clone, Debug, Default)]

@@ -1,54 +1,32 @@
 //! A broker without I/O: a replica, the layout of its log and a state machine behind the Kafka API. The node only
 //! translates between them; all guarantees come from [`crate::raft`].
 
-pub mod answers;
-pub mod api;
 pub mod config;
 pub mod connection_limiter;
-pub mod coordinators;
-pub mod describe;
-pub mod errors;
-pub mod exchange;
-pub mod fetch;
-pub mod gateway;
-pub mod listener_calls;
-pub mod listeners;
 pub mod metrics;
-pub mod namesakes;
 pub mod node;
-pub mod offsets;
-pub mod partitions;
-pub mod peer_request;
-pub mod peers;
-pub mod produce;
-pub mod properties;
-pub mod replica_fetch;
+pub(crate) mod peer;
+pub(crate) mod serve;
 pub mod settings;
-pub mod times;
-pub mod translate;
 pub mod vote_right;
+pub(crate) mod wire;
 
 pub use config::Config;
-pub use gateway::Gateway;
 pub use node::Node;
-pub use properties::Properties;
+pub use settings::properties::Properties;
 pub use settings::{ServerConfig, SettingsError};
 
 use bytes::Bytes;
 
 use crate::ids::{Endpoint, Offset};
 use crate::log::{DiskSeq, FileRange, Gone, LoadId, QueuedOp};
-use crate::node::peer_request::DecodedFrame;
+use crate::node::wire::peer_request::DecodedFrame;
 use crate::protocol::{ConnectionId, Frame};
 use crate::raft::Note;
 use crate::record::RecordBatch;
 use crate::time::Instant;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::node::{
-    connection_limiter as seats, metrics as tally, peer_request as overhear, vote_right as standing,
-};
+pub use crate::compat::node::root::*;
 
 /// An input from the driver to a node.
 #[derive(Clone, Debug)]

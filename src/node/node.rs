@@ -1,7 +1,7 @@
 //! A node: takes frames, and emits frames and file operations.
 //!
-//! Each step passes its input on: a client's request to [`crate::node::api`], a peer's response to
-//! [`crate::node::peers`], and everything else to the replica. Then the node carries out the replica's effects. If one
+//! Each step passes its input on: a client's request to [`crate::node::serve::api`], a peer's response to
+//! [`crate::node::peer::peers`], and everything else to the replica. Then the node carries out the replica's effects. If one
 //! of them fails at once, for example a request that no common version can express, the replica learns of it in the
 //! same step.
 //!
@@ -25,15 +25,17 @@ use crate::log::{FileName, FileOp, Gone, Layout, LoadId, QueuedOp, Recovered, St
 use crate::machine::{KvMachine, LogMachine, MonotonicMachine, StateMachine};
 use crate::node::config::MachineKind;
 use crate::node::connection_limiter::{ConnectionLimiter, RequestSource};
-use crate::node::exchange::{Caller, Context, Handled, OutgoingResponse, PendingResponse};
-use crate::node::listeners::Listeners;
 use crate::node::metrics::Metrics;
-use crate::node::namesakes::Namesakes;
-use crate::node::peer_request::DecodedFrame;
-use crate::node::peers::{Body, PeerResponse, Peers};
-use crate::node::times::TimeIndex;
-use crate::node::translate::Names;
-use crate::node::{Config, Input, Output, api, errors};
+use crate::node::peer::duplicate_ids::Namesakes;
+use crate::node::peer::listeners::Listeners;
+use crate::node::peer::peers::{Body, PeerResponse, Peers};
+use crate::node::serve::api;
+use crate::node::serve::errors;
+use crate::node::serve::exchange::{Caller, Context, Handled, OutgoingResponse, PendingResponse};
+use crate::node::serve::times::TimeIndex;
+use crate::node::wire::peer_request::DecodedFrame;
+use crate::node::wire::translate::Names;
+use crate::node::{Config, Input, Output};
 use crate::prng::Prng;
 use crate::protocol::codec::{RequestStart, client_id};
 use crate::protocol::connection::Inbound;
@@ -205,12 +207,6 @@ impl Node {
     /// A voter for which two processes run, if the node has noticed one since the last call.
     pub fn take_namesake(&mut self) -> Option<ReplicaId> {
         self.namesakes.take()
-    }
-
-    /// The former name of [`Node::metrics`].
-    #[doc(hidden)]
-    pub fn tally(&self) -> &Metrics {
-        self.metrics()
     }
 
     /// The configuration.

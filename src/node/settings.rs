@@ -13,6 +13,7 @@
 mod keys;
 mod listeners;
 mod misread;
+pub(crate) mod properties;
 mod quorum;
 
 use std::fmt;
@@ -22,7 +23,7 @@ use std::time::Duration;
 use crate::ids::{Endpoint, Listener, ReplicaId, uuid_from_text};
 use crate::node::Config;
 use crate::node::config::MachineKind;
-use crate::node::properties::{Origin, Properties, Property};
+use crate::node::settings::properties::{Origin, Properties, Property};
 use crate::raft::{self, VoterSet};
 
 /// The configuration of a server and its node.

@@ -81,16 +81,6 @@ impl Api {
     pub const OF_SESSIONS: [Api; 6] =
         [Api::Produce, Api::Fetch, Api::ListOffsets, Api::Metadata, Api::ApiVersions, Api::InitProducerId];
 
-    /// The former name of [`Api::OF_SESSIONS`].
-    #[doc(hidden)]
-    pub const ALL: [Api; 6] = Api::OF_SESSIONS;
-
-    /// The former name of [`Api::spoken`].
-    #[doc(hidden)]
-    pub fn versions(self) -> (i16, i16) {
-        self.spoken()
-    }
-
     /// The API key in Kafka's protocol. (Kafka: `ApiKeys`.)
     pub fn key(self) -> i16 {
         self as i16

@@ -170,9 +170,7 @@ use crate::log::{DiskOp, DiskSeq, Gone, LoadId, SequenceError, Stored};
 use crate::record::RecordBatch;
 use crate::time::Instant;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::raft::TicketResponse as Answer;
+pub use crate::compat::raft::root::*;
 
 /// The id of a request that waits for a [`TicketResponse`]. The node chooses it; it is unique within an incarnation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

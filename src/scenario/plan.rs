@@ -9,9 +9,7 @@ use crate::quirk::Quirks;
 use crate::scenario::impairment::Impairment;
 use crate::scenario::{FaultKind, keys};
 
-// Former names.
-#[doc(hidden)]
-pub use crate::scenario::plan::{DefaultDraw as Otherwise, WatermarkScope as On};
+pub use crate::compat::scenario::plan::*;
 
 /// The plan of one run.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -11,9 +11,7 @@ use crate::scenario::fault::{Family, FaultKind, STRENGTHS};
 use crate::scenario::keys;
 use crate::scenario::reader::{Node, Reader};
 
-// Former names.
-#[doc(hidden)]
-pub use crate::scenario::swarm::ClusterTraits as Ground;
+pub use crate::compat::scenario::swarm::*;
 
 /// The traits of a cluster that decide which faults are possible.
 #[derive(Clone, Copy, Debug)]

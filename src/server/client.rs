@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use crate::client::{Completion, Config, Input, Invocation, OperationId, Output, Session};
 use crate::prng::Prng;
-use crate::server::addresses::Policy;
 use crate::server::clock::Clock;
-use crate::server::network::{Event, Limits, Network};
+use crate::server::net::addresses::Policy;
+use crate::server::net::network::{Event, Limits, Network};
 use crate::time::Instant;
 
 /// A session with its sockets.

@@ -6,7 +6,7 @@ use std::fmt;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
-use crate::node::properties::Properties;
+use crate::node::settings::properties::Properties;
 
 /// An unusable property, in the words of Kafka's exception.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -22,9 +22,9 @@ use crate::node::Node;
 use crate::node::metrics::Histogram;
 use crate::node::vote_right::why_no_vote;
 use crate::raft::view::{Progress, RoleKind, VoteRight};
-use crate::server::addresses::resolve;
 use crate::server::clock::Clock;
-use crate::server::limit_counters::LimitCounters;
+use crate::server::net::addresses::resolve;
+use crate::server::net::limit_counters::LimitCounters;
 use crate::server::vote_right_monitor::VoteRightMonitor;
 
 /// The requests of HTTP clients, until the node's thread answers them.

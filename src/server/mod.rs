@@ -28,32 +28,18 @@
 //! | [`client`], [`load`] | clients on sockets: one that waits for each answer, and the load tools |
 //! | [`signals`] | SIGTERM and Ctrl-C |
 
-pub mod addresses;
 pub mod admin;
-pub mod allow_vote;
-pub mod binding;
 pub mod client;
 pub mod client_config;
 pub mod clock;
-pub mod connection;
 pub mod console;
-pub mod disk;
+pub(crate) mod data;
 pub mod entropy;
-pub mod files;
-pub mod limit_counters;
 pub mod load;
-pub mod members;
 pub mod metrics;
-pub mod network;
-pub mod quorum;
-pub mod relay;
-pub mod release;
+pub(crate) mod net;
 pub mod run;
 pub mod signals;
-pub mod start;
-pub mod storage;
 pub mod vote_right_monitor;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::server::limit_counters as hits;
+pub use crate::compat::server::root::*;

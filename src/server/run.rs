@@ -15,24 +15,24 @@ use std::time::Duration;
 
 use crate::ids::{DirectoryId, Endpoint, Listener};
 use crate::log::{DiskSeq, FileRange, Gone, LoadId};
-use crate::node::properties::Properties;
 use crate::node::settings::ServerConfig;
+use crate::node::settings::properties::Properties;
 use crate::node::{Config, Input, Node, Output};
 use crate::protocol::ConnectionId;
 use crate::raft::note::Note;
-use crate::server::addresses::Policy;
-use crate::server::allow_vote;
-use crate::server::binding::{BindError, check_free, raise_descriptor_limit};
 use crate::server::clock::Clock;
 use crate::server::console::{Console, Level, Log};
-use crate::server::disk::Disk;
+use crate::server::data::allow_vote;
+use crate::server::data::disk::Disk;
+use crate::server::data::files::{DataDirectory, FileError};
+use crate::server::data::start::{StartError, start};
 use crate::server::entropy;
-use crate::server::files::{DataDirectory, FileError};
 use crate::server::load::myself::{Plan, SelfLoad};
 use crate::server::metrics::{Watched, Watchers};
-use crate::server::network::{Event, Limits, Network};
+use crate::server::net::addresses::Policy;
+use crate::server::net::binding::{BindError, check_free, raise_descriptor_limit};
+use crate::server::net::network::{Event, Limits, Network};
 use crate::server::signals::Signals;
-use crate::server::start::{StartError, start};
 use crate::server::vote_right_monitor::VoteRightMonitor;
 use crate::time::Instant;
 
@@ -126,10 +126,7 @@ pub fn serve(options: &Options) -> Result<(), ServeError> {
 }
 
 #[expect(clippy::disallowed_methods, reason = "the one file that is read before there is a data directory")]
-pub(in crate::server) fn read_properties(
-    file: &Path,
-    overrides: &[(String, String)],
-) -> Result<ServerConfig, ServeError> {
+pub(crate) fn read_properties(file: &Path, overrides: &[(String, String)]) -> Result<ServerConfig, ServeError> {
     let configuration = |reason: String| ServeError::Configuration(format!("{}: {reason}", file.display()));
     let bytes = std::fs::read(file).map_err(|error| configuration(error.to_string()))?;
     let mut properties = Properties::parse(&bytes).map_err(|error| configuration(error.to_string()))?;

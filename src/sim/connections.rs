@@ -16,9 +16,7 @@ use crate::sim::HostId;
 use crate::sim::network::Packet;
 use crate::time::Instant;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::sim::connections::Direction as Lane;
+pub use crate::compat::sim::connections::*;
 
 /// Connections by place.
 #[derive(Debug, Default)]
@@ -152,7 +150,7 @@ impl IndexMut<u32> for Connections {
 #[cfg(test)]
 mod tests {
     use crate::scenario::Scenario;
-    use crate::sim::recorder::Trace;
+    use crate::sim::observe::recorder::Trace;
     use crate::sim::world::World;
     use crate::time::Instant;
 

@@ -18,7 +18,7 @@ use crate::digest::Digest;
 use crate::prng::Prng;
 use crate::scenario::keys;
 use crate::scenario::plan::{Choice, Decisions, DefaultDraw, Plan};
-use crate::sim::recorder::Trace;
+use crate::sim::observe::recorder::Trace;
 
 /// Opens the streams of one run.
 #[derive(Clone, Debug)]

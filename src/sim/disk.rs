@@ -21,9 +21,7 @@ use crate::log::layout::Directory;
 use crate::log::{DiskSeq, FileName, FileOp, FileQueue, FileRange, Gone, QueuedOp};
 use crate::trace::EventId;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::sim::disk::CacheMismatch as Parted;
+pub use crate::compat::sim::disk::*;
 
 /// The number of a file on one disk; names come and go, and no file gets the number of another.
 pub type FileNumber = usize;

@@ -23,13 +23,11 @@ use crate::sim::decide::{Decider, Stream};
 use crate::sim::disk::Disk;
 use crate::sim::foreign::Foreign;
 use crate::sim::image::CrashModel;
-use crate::sim::marks::Marks;
 use crate::sim::network::HostState;
+use crate::sim::observe::marks::Marks;
 use crate::time::Instant;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::sim::host::{CrashMoment as Moment, Deferred as Waiting, PlannedCrash as Fall, WorkCounter as Toil};
+pub use crate::compat::sim::host::*;
 
 /// A machine with a node on it.
 #[derive(Debug)]

@@ -13,9 +13,7 @@ use crate::scenario::FaultKind;
 use crate::sim::decide::{Stream, pick};
 use crate::sim::disk::{Disk, File, FileNumber};
 
-// Former names.
-#[doc(hidden)]
-pub use crate::sim::image::CrashModel as Liberties;
+pub use crate::compat::sim::image::*;
 
 /// The bytes that a disk writes as a whole or not at all.
 pub const SECTOR_BYTES: usize = 512;
@@ -191,7 +189,7 @@ mod tests {
     use crate::scenario::Scenario;
     use crate::scenario::plan::DefaultDraw;
     use crate::sim::decide::Decider;
-    use crate::sim::recorder::Trace;
+    use crate::sim::observe::recorder::Trace;
 
     const LOG: FileName = FileName::Segment(crate::ids::Offset(0));
     const SECTOR: u64 = SECTOR_BYTES as u64;

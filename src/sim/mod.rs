@@ -17,38 +17,26 @@
 //! All random choices are made through [`decide`]. Each link, disk or clock has its own numbered sequence, and a
 //! scenario can replace single choices. A run's digest covers every event, so equal digests mean equal runs.
 
-pub mod audit;
 mod backlog;
-mod client_frames;
 pub mod clock;
 pub mod connections;
-pub mod coverage;
 pub mod decide;
 pub mod disk;
-pub mod fault_counts;
+pub(crate) mod ending;
+pub(crate) mod faults;
 pub mod foreign;
 pub mod host;
 pub mod image;
-pub mod marks;
 pub mod network;
-pub mod peer_requests;
+pub(crate) mod observe;
 pub mod queue;
-pub mod recorder;
 pub mod run;
-pub mod run_judge;
 pub mod world;
 
 pub use run::{Finished, RunOptions, not_run, run, run_while, run_with, take_turns};
 pub use world::{World, WorldSize};
 
-// Former names.
-#[doc(hidden)]
-pub use crate::sim::world::{
-    boot, clients, crashes as falls, drills, examination, files_at_rest as shelf, nemesis, rot, script, settle,
-    size as holdings, storage,
-};
-#[doc(hidden)]
-pub use crate::sim::{WorldSize as Holdings, fault_counts as doses, peer_requests as wiretap, run_judge as court};
+pub use crate::compat::sim::root::*;
 
 /// A host, by dense number: the nodes first, then the clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -11,25 +11,21 @@ use std::time::Duration;
 use bytes::Bytes;
 use litemap::LiteMap;
 
-use crate::node::peer_request::DecodedFrame;
+use crate::node::wire::peer_request::DecodedFrame;
 use crate::protocol::ConnectionId;
 use crate::scenario::FaultKind;
 use crate::scenario::plan::Plan;
 use crate::sim::HostId;
 use crate::sim::connections::{Connections, End};
 use crate::sim::decide::{Decider, Stream};
-use crate::sim::fault_counts::FaultCounts;
+use crate::sim::faults::fault_counts::FaultCounts;
+use crate::sim::faults::impaired::{Impaired, Link as LinkOf};
 use crate::sim::world::ScheduledEvent;
 use crate::sim::world::context::WorldContext;
-use crate::sim::world::impaired::{Impaired, Link as LinkOf};
 use crate::time::Instant;
 use crate::trace::EventId;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::sim::network::{FlowControl as Hold, HostState as Presence, Packet as Parcel};
-#[doc(hidden)]
-pub use crate::sim::world::context::WorldContext as Scene;
+pub use crate::compat::sim::network::*;
 
 /// A packet of one direction of a connection.
 #[derive(Clone, Debug)]

@@ -3,10 +3,11 @@
 use crate::history::Operation;
 use crate::outcome::{Outcome, Verdict};
 use crate::scenario::plan::{Decisions, Plan};
+use crate::sim::faults::enacted::EnactedAction;
 use crate::sim::foreign::turns::wait;
 use crate::sim::foreign::{Cores, Seats, Trouble};
-use crate::sim::recorder::Trace;
-use crate::sim::world::{EnactedAction, World};
+use crate::sim::observe::recorder::Trace;
+use crate::sim::world::World;
 use crate::time::Instant;
 
 /// The options of a run.

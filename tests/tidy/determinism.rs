@@ -6,7 +6,7 @@
 use crate::source::{Breach, Source, begins_with_word, has_word};
 
 /// Modules that meet the real world, the build script among them. All others are the deterministic zone.
-const DRIVERS: &[&str] = &["server", "foreign", "campaign", "cli", "main", "build"];
+const DRIVERS: &[&str] = &["server", "foreign", "usage", "recorded", "campaign", "lab", "cli", "main", "build"];
 
 /// Words that do not occur in the zone, and what to use in their place.
 const WORDS: &[(&str, &str)] = &[

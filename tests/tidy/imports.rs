@@ -11,6 +11,8 @@ const COMMON: &[&str] = &["ids", "digest", "encoding", "plain"];
 pub const MODULES: &[(&str, &str)] = &[
     // The build script.
     ("build", ""),
+    // Old paths lead to any module.
+    ("compat", "*"),
     ("ids", ""),
     ("digest", ""),
     ("encoding", ""),
@@ -26,26 +28,32 @@ pub const MODULES: &[(&str, &str)] = &[
     ("node", "time prng quirk record log protocol raft machine"),
     ("history", "time"),
     ("client", "time prng quirk record protocol machine history"),
+    ("examiner", "time prng quirk record protocol machine history client"),
     // A view names the voters; what a committed record asks for, its machine's command says.
     ("check", "time record log raft::view raft::message raft::note raft::voters machine history"),
     ("scenario", "time prng quirk check raft::config client::workload"),
     ("trace", "time log raft::view raft::message raft::note history scenario::fault"),
     ("outcome", "time quirk history check scenario trace"),
     ("report", "time quirk history check scenario trace outcome raft::view raft::note"),
-    ("sim", "time prng quirk record log protocol raft machine node history client check scenario trace outcome"),
+    (
+        "sim",
+        "time prng quirk record log protocol raft machine node history client examiner check scenario trace outcome",
+    ),
     // Metrics and lag are read off a view.
     ("server", "time prng quirk record log protocol raft::config raft::note raft::view machine node client history"),
     // Processes, which the simulator asks through a function from bytes to bytes.
     ("foreign", "check scenario outcome sim"),
+    ("usage", ""),
+    ("recorded", "time history check::Details outcome report usage"),
+    ("campaign", "time prng quirk raft history client check scenario trace outcome report sim foreign usage recorded"),
     (
-        "campaign",
-        "time prng quirk record log protocol raft machine node history client check scenario trace outcome report sim \
-         server foreign",
+        "lab",
+        "time prng quirk record log protocol raft machine node history client outcome report server recorded campaign::store",
     ),
     (
         "cli",
         "time prng quirk record log protocol raft machine node history client check scenario trace outcome report sim \
-         server foreign campaign",
+         server foreign usage recorded campaign lab",
     ),
 ];
 
@@ -63,20 +71,23 @@ pub const CRATES: &[(&str, &str)] = &[
     // Batches are checksummed; the simulator folds payloads into its digest by the same sum, which processors have built in.
     ("crc32c", "record sim"),
     // The codecs of compressed batches; histories may be gzipped too.
-    ("flate2", "record campaign/reading"),
+    ("flate2", "record recorded/reading"),
     ("miniz_oxide", "record"),
     ("snap", "record"),
     ("lz4_flex", "record"),
     ("ruzstd", "record"),
     // Message structs of the wire, and the type of their ids. Raft speaks no version.
-    ("kafka_protocol", "protocol node client"),
-    ("uuid", "node client"),
+    ("kafka_protocol", "protocol node client examiner sim/foreign/gateway"),
+    ("uuid", "node client examiner"),
     // Positions of keys in scenario files, which serde_json does not keep.
     ("jsonc_parser", "scenario"),
     // quorum-state is JSON on disk; the rest is what people and tools read.
-    ("serde_json", "log/quorum_state scenario trace report campaign cli sim/foreign foreign"),
+    ("serde_json", "log/quorum_state scenario trace report recorded campaign lab cli sim/foreign foreign"),
     // Results are types, and a broken file is told by the place of the error; the messages of other cores are types too.
-    ("serde", "report trace/timeline outcome check/facts campaign cli/verifiable_producer sim/foreign"),
+    (
+        "serde",
+        "report trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign",
+    ),
     ("serde_path_to_error", "report/schema/read"),
     // The bytes in those messages.
     ("base64", "sim/foreign"),
@@ -89,12 +100,12 @@ pub const CRATES: &[(&str, &str)] = &[
     // Tables whose hash and equality are the caller's: states of a search, texts. What is taken out of one is sorted.
     ("hashbrown", "history"),
     // Sockets, signals, terminals; and the bare processes that a quorum is measured beside.
-    ("mio", "server campaign/bench"),
+    ("mio", "server lab/bench"),
     // What std lacks and a safe call has: allocating a file ahead, keepalive, SIGTERM, the CPU time of this process.
-    ("rustix", "server foreign campaign/bench campaign/reading campaign/usage"),
+    ("rustix", "server foreign lab recorded/reading usage"),
     ("signal_hook", "server cli"),
     // The name of an address, which std does not look up.
-    ("dns_lookup", "server/addresses"),
+    ("dns_lookup", "server/net/addresses"),
     ("clap", "cli"),
     // Completions and manual pages, from what clap knows.
     ("clap_complete", "cli"),
@@ -122,7 +133,8 @@ pub fn modules(sources: &[Source]) -> Vec<Breach> {
                 let part = format!("{used}::{}", path.next().unwrap_or_default());
                 let is_allowed = used == module
                     || COMMON.contains(&used) && !COMMON.contains(&module)
-                    || allowed.split_whitespace().any(|name| name == used || name == part);
+                    || used == "compat" && line.starts_with("pub use ") && line.ends_with("::*;")
+                    || allowed.split_whitespace().any(|name| ["*", used, &part].contains(&name));
                 // A macro's path and a grouped import have laws of their own.
                 if !is_allowed && !used.is_empty() {
                     breaches.push(source.breach(number, LAW, format!("{module} may not use {part}")));

@@ -9,7 +9,7 @@ use crate::foreign;
 use crate::outcome::Verdict;
 use crate::scenario::plan::{Expect, Plan};
 use crate::scenario::{Scenario, ScenarioError};
-use crate::sim::recorder::Trace;
+use crate::sim::observe::recorder::Trace;
 use crate::sim::{Finished, RunOptions};
 
 /// How to make a failure smaller.

@@ -9,7 +9,7 @@ use crate::client::Kind;
 use crate::scenario::FaultKind;
 use crate::scenario::plan::{Action, Decisions, DefaultDraw, Moment, Plan, Reads, Settings, Step, Target, Trigger};
 use crate::scenario::settings::SETTINGS;
-use crate::sim::world::EnactedAction;
+use crate::sim::faults::enacted::EnactedAction;
 
 /// One kind of simplification.
 pub struct Pass {

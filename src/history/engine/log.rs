@@ -41,7 +41,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::history::engine::{gaps::Gaps, told};
+use crate::history::engine::gaps::Gaps;
+use crate::history::explain::told;
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome, value};
 use crate::time::Instant;
 

@@ -22,24 +22,21 @@
 pub mod bits;
 pub mod core;
 pub mod decide;
-mod elements;
 pub mod finished;
 pub mod gaps;
 pub mod locks;
 pub mod log;
 pub mod log_core;
-pub mod orders;
 pub mod producer;
 pub mod proof;
 pub mod queue;
 pub mod search;
 pub mod sets;
 pub mod sweep;
-mod texts;
-pub mod told;
 pub mod witness;
-pub mod words;
 pub mod zones;
+
+pub use crate::compat::history::engine::*;
 
 /// The time and memory that a decider may use for one part.
 #[derive(Clone, Copy)]

@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 
 use crate::history::engine::log::{Anomaly, Violation};
-use crate::history::engine::told;
+use crate::history::explain::told;
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome};
 
 /// Judges a finished history that the log monitor found legal.

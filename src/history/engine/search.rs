@@ -34,9 +34,7 @@ use crate::history::engine::bits::Bits;
 use crate::history::engine::{Budget, Exhausted};
 use crate::history::objects::{OPEN, mix};
 
-// Former names.
-#[doc(hidden)]
-pub use crate::history::engine::search::SearchCost as Effort;
+pub use crate::compat::history::engine_search::*;
 
 /// An operation as the search sees it.
 #[derive(Clone, Copy, Debug)]

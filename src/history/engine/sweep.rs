@@ -7,9 +7,7 @@
 
 use crate::history::objects::OPEN;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::history::engine::sweep::OperationKind as Deed;
+pub use crate::compat::history::engine_sweep::*;
 
 /// An operation on a log, with its answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

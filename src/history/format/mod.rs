@@ -57,9 +57,7 @@ pub use times::Order;
 use crate::history::objects::{Entry, OPEN, ObjectHistory};
 use crate::history::{Model, Operation, Outcome};
 
-// Former names.
-#[doc(hidden)]
-pub use crate::history::format::{ParseErrorKind as Wrong, parse_error as wrong};
+pub use crate::compat::history::format::*;
 
 /// How a file is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

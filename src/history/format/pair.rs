@@ -19,9 +19,7 @@ use crate::history::format::{Dialect, FailedCas, Hints, NilRead, elsewhere, lock
 use crate::history::objects::{Action, Clock, Entry, Failed, NIL, Name, Names, OPEN, ObjectHistory};
 use crate::history::{Model, Operation};
 
-// Former names.
-#[doc(hidden)]
-pub use crate::history::format::pair::Effect as Said;
+pub use crate::compat::history::format_pair::*;
 
 /// One event.
 #[derive(Clone, Copy, Debug)]

@@ -6,9 +6,7 @@ use crate::history::Model;
 use crate::history::engine::Exhausted;
 use crate::time::Instant;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::history::format::parse_error::ParseErrorKind as Wrong;
+pub use crate::compat::history::format_parse_error::*;
 
 /// A file that is no history, or not one that can be judged.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -15,9 +15,7 @@ use crate::history::format::parse_error::{Bad, ParseErrorKind};
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome};
 use crate::time::Instant;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::history::format::prefix::OperationKind as Deed;
+pub use crate::compat::history::format_prefix::*;
 
 /// The operations of such a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

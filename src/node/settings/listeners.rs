@@ -8,7 +8,7 @@
 use std::sync::Arc;
 
 use crate::ids::{Endpoint, Listener};
-use crate::node::properties::{Origin, Property};
+use crate::node::settings::properties::{Origin, Property};
 use crate::node::settings::quorum::Roles;
 use crate::node::settings::{Settings, SettingsError, endpoint, items, missing, wrong};
 

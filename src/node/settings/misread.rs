@@ -2,7 +2,7 @@
 //!
 //! A wrong number is refused. A wrong path or name is a path or a name, too: the node would start in another directory.
 
-use crate::node::properties::{Origin, Property};
+use crate::node::settings::properties::{Origin, Property};
 use crate::node::settings::{Settings, items};
 
 impl Settings<'_> {

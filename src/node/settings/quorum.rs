@@ -2,8 +2,8 @@
 //! vote.
 
 use crate::ids::{Endpoint, Listener, ReplicaId, ReplicaKey};
-use crate::node::properties::Property;
 use crate::node::settings::listeners::{Listening, is_everywhere};
+use crate::node::settings::properties::Property;
 use crate::node::settings::{Settings, SettingsError, endpoint, items, missing, replica_id, wrong};
 use crate::raft::{Voter, VoterSet};
 

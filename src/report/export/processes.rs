@@ -9,9 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome};
 use crate::trace::{Event, EventKind};
 
-// Former names.
-#[doc(hidden)]
-pub use crate::report::export::processes::OperationEvent as Moment;
+pub use crate::compat::report::export_processes::*;
 
 /// The kind of an operation's event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

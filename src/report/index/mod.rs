@@ -27,9 +27,7 @@ use crate::check::Details;
 use crate::outcome::Exit;
 use crate::report::schema::sweep::KnownViolation;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::report::index::{FailureGroup as Way, RunFailure as Trouble, SweepOrigin as Maker};
+pub use crate::compat::report::index::*;
 
 /// A sweep, or several joined.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

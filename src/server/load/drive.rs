@@ -13,10 +13,10 @@ use crate::ids::Endpoint;
 use crate::prng::Prng;
 use crate::protocol::ConnectionId;
 use crate::record::Shape;
-use crate::server::addresses::Policy;
 use crate::server::client::IDLE_MAX;
 use crate::server::clock::Clock;
-use crate::server::network::{Event, Limits, Network};
+use crate::server::net::addresses::Policy;
+use crate::server::net::network::{Event, Limits, Network};
 use crate::server::signals::Signals;
 use crate::time::{Instant, Now, Timestamp};
 

@@ -16,9 +16,7 @@ use crate::client::producer::{Acks, Ended, Fate};
 use crate::ids::Offset;
 use crate::record::{ProducerStamp, RecordBatch};
 
-// Former names.
-#[doc(hidden)]
-pub use crate::server::load::ledger::DeliveryGuarantee as Promise;
+pub use crate::compat::server::load_ledger::*;
 
 /// The batches of a run.
 #[derive(Clone, Debug, Default)]

@@ -27,9 +27,7 @@ use crate::server::load::stats::{Part, Stats};
 use crate::server::load::verifiable::outcome;
 use crate::time::Instant;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::server::load::perf::FollowUp as After;
+pub use crate::compat::server::load_perf::*;
 
 /// The settings of a test.
 #[derive(Clone, Debug)]

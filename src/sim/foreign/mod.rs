@@ -15,12 +15,13 @@
 //!   questions of several worlds can travel together.
 //! - A [`Foreign`] node keeps the facts that the core told, and the inputs and outputs that wait for the disk. Outputs
 //!   are carried out in order; those behind a sync wait until the disk is done, and so do all inputs.
-//! - Clients speak Kafka's protocol to every node. [`crate::node::Gateway`] makes appends and reads of it.
+//! - Clients speak Kafka's protocol to every node. [`crate::sim::foreign::gateway::Gateway`] makes appends and reads of it.
 //! - [`Seats`] say which nodes of a world are foreign. Properties that need facts which their cores do not tell are not
 //!   judged.
 
 pub mod blob;
 pub mod core;
+pub(crate) mod gateway;
 pub mod host;
 mod judging;
 pub mod messages;

@@ -6,10 +6,11 @@ use std::collections::{BTreeMap, VecDeque};
 use bytes::Bytes;
 
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
-use crate::node::{Config, Gateway, Input};
+use crate::node::{Config, Input};
 use crate::protocol::ConnectionId;
 use crate::raft::{Note, RoleKind, View, VoterSet};
 use crate::sim::HostId;
+use crate::sim::foreign::gateway::Gateway;
 use crate::sim::foreign::messages::{Fact, Facts, Output};
 use crate::time::Instant;
 

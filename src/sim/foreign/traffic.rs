@@ -3,16 +3,16 @@
 use bytes::Bytes;
 
 use crate::node;
-use crate::node::gateway::{Done, Errand};
 use crate::protocol::ConnectionId;
 use crate::sim::HostId;
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::Rule;
+use crate::sim::foreign::gateway::{Done, Errand};
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::Fields;
 use crate::sim::foreign::node::Peer;
 use crate::sim::network::Packet;
-use crate::sim::peer_requests::PeerMessage;
+use crate::sim::observe::peer_requests::PeerMessage;
 use crate::sim::world::World;
 use crate::sim::world::context::context;
 use crate::trace::EventKind;

@@ -17,7 +17,7 @@ use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::host::{client_listener, host_at};
 use crate::sim::network::{Arrival, Packet};
-use crate::sim::peer_requests::PeerMessage;
+use crate::sim::observe::peer_requests::PeerMessage;
 use crate::sim::world::context::context;
 use crate::sim::world::{CLIENTS_MAX, ScheduledEvent, World};
 use crate::time::Instant;

@@ -1,7 +1,7 @@
 //! The part of a world that its parts share while they act.
 
 use crate::scenario::Plan;
-use crate::sim::fault_counts::FaultCounts;
+use crate::sim::faults::fault_counts::FaultCounts;
 use crate::sim::queue::Queue;
 use crate::sim::world::ScheduledEvent;
 use crate::time::Instant;

@@ -9,13 +9,13 @@ use bytes::Bytes;
 
 use crate::check::{Inbound, ObservedEvent, Outbound};
 use crate::node::Input;
-use crate::node::peer_request::DecodedFrame;
+use crate::node::wire::peer_request::DecodedFrame;
 use crate::protocol::{ConnectionId, Frame, old_voters};
 use crate::scenario::plan::Settings;
 use crate::sim::HostId;
-use crate::sim::client_frames::ToClient;
 use crate::sim::network::{Arrival, Packet};
-use crate::sim::peer_requests::{PeerMessage, describe_answer, describe_request};
+use crate::sim::observe::client_frames::ToClient;
+use crate::sim::observe::peer_requests::{PeerMessage, describe_answer, describe_request};
 use crate::sim::world::World;
 use crate::sim::world::context::context;
 use crate::trace::{EventKind, Place};
@@ -140,7 +140,7 @@ mod tests {
     use crate::outcome::Verdict;
     use crate::raft::{Note, RoleKind};
     use crate::scenario::Scenario;
-    use crate::sim::recorder::Trace;
+    use crate::sim::observe::recorder::Trace;
     use crate::sim::{RunOptions, run};
     use crate::trace::EventKind;
 

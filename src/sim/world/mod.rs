@@ -24,33 +24,16 @@
 //! | [`size`] | counts of objects that must not accumulate |
 //! | [`context`] | the state that a part may use while it acts |
 
-pub mod awaited_role;
 pub mod boot;
 pub mod clients;
 pub mod context;
-pub mod crashes;
-pub mod drills;
-pub mod enacted;
-pub mod examination;
-pub mod files_at_rest;
 mod frames;
-pub mod hits;
-pub mod impaired;
-mod inputs;
-pub mod nemesis;
-pub mod rot;
-pub mod script;
-pub mod settle;
 pub mod size;
 pub mod storage;
-pub mod targets;
 pub mod world;
 
-pub use enacted::EnactedAction;
 pub use size::WorldSize;
 pub(crate) use world::panic_message;
 pub use world::{CLIENTS_MAX, ScheduledEvent, World};
 
-// Former names.
-#[doc(hidden)]
-pub use crate::sim::world::{ScheduledEvent as Happening, crashes as planned_crashes};
+pub use crate::compat::sim::world::*;

@@ -6,9 +6,7 @@
 
 use crate::sim::world::World;
 
-// Former names.
-#[doc(hidden)]
-pub use crate::sim::world::size::WorldSize as Holdings;
+pub use crate::compat::sim::world_size::*;
 
 /// The number of objects at one time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

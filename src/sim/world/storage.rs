@@ -10,10 +10,10 @@ use crate::log::{DiskSeq, FileName, FileOp, FileRange, LoadId, QueuedOp};
 use crate::node::Input;
 use crate::scenario::FaultKind;
 use crate::sim::HostId;
-use crate::sim::audit::TRUNCATIONS_BETWEEN_AUDITS;
+use crate::sim::ending::drills::SLOW_READ;
+use crate::sim::ending::settle::delay_max;
 use crate::sim::host::Deferred;
-use crate::sim::world::drills::SLOW_READ;
-use crate::sim::world::settle::delay_max;
+use crate::sim::observe::audit::TRUNCATIONS_BETWEEN_AUDITS;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::trace::EventKind;
 
@@ -238,7 +238,7 @@ fn describe_op(op: &FileOp, path: impl Fn(FileName) -> String) -> String {
 }
 
 /// The longest read after the faults, and by default.
-pub(super) const FAST_READ: Duration = Duration::from_micros(200);
+pub(crate) const FAST_READ: Duration = Duration::from_micros(200);
 
 /// The judge sees a node's files after one start in this many, because it must read all of them.
 const STARTS_BETWEEN_LOOKS: u64 = 2;

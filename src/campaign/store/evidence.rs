@@ -1,0 +1,112 @@
+//! The evidence of a failure as text: for terminals, `summary.txt`, build servers and the page of a sweep.
+//!
+//! The evidence is the story of the violation, or the last events if it has no story. If answers to clients contradict each other,
+//! the operations that conflict come first, as `check` shows them.
+
+use crate::campaign::store::results;
+use crate::check::{KV_LINEARIZABLE, Violation};
+use crate::history::objects::Clock;
+use crate::outcome::Verdict;
+use crate::plain;
+use crate::recorded::check::{CoreOperation, Verdict as Checked};
+use crate::report::story::{self, Story};
+use crate::scenario::plan::Plan;
+use crate::sim::Finished;
+use crate::time::Instant;
+use crate::trace::timeline;
+
+/// The evidence of a recorded run; empty without a violation.
+pub fn of_run(plan: &Plan, finished: &Finished) -> String {
+    let (Verdict::Violated(violation), trace) = (&finished.outcome.verdict, &finished.outcome.trace) else {
+        return String::new();
+    };
+    if trace.is_empty() {
+        return String::new();
+    }
+    let details = finished.outcome.details.as_ref();
+    let at_stake = details.and_then(|details| story::at_stake(details, trace));
+    let at_stake = at_stake.map_or(String::new(), |sentence| format!("what is at stake: {sentence}\n"));
+    let story = details.and_then(|details| Story::of(details, trace)).map(|story| story::text::lines(&story, trace));
+    at_stake
+        + &match (of_clients(plan, finished, violation), story) {
+            (Some(conflict), Some(story)) => format!("{conflict}\n{story}"),
+            (Some(told), None) | (None, Some(told)) => told,
+            (None, None) => {
+                let causes = timeline::last_causes(trace, CAUSES_SHOWN);
+                format!("the last events that led to it:\n\n{causes}")
+            }
+        }
+}
+
+/// The operations that conflict; `None` if the violation is of another kind.
+fn of_clients(plan: &Plan, finished: &Finished, violation: &Violation) -> Option<String> {
+    if !JUDGED_AT_THE_END.contains(&violation.property) {
+        return None;
+    }
+    let checked = results::checked(plan, &finished.history).ok()?;
+    let Checked::NotLinearizable { core, orders, .. } = &checked.verdict else { return None };
+    let (details, conflict) = (finished.outcome.details.as_ref()?, checked.details.as_ref()?);
+    if !details.is_same_conflict(conflict) {
+        return None;
+    }
+    Some(format!("the operations that conflict:\n\n{}\n", of_core(core, orders, Clock::Nanoseconds)))
+}
+
+/// The operations of a core, a line each, and why no order of them works, unless the message of the violation says so.
+pub fn of_core(core: &[CoreOperation], orders: &[String], clock: Clock) -> String {
+    let mut text = table(core, clock);
+    // The message of a violation already explains why two operations conflict.
+    if !orders.is_empty() && (core.len() > 2 || orders.len() > 1) {
+        text += "\n  no order works:";
+        text.extend(orders.iter().map(|order| format!("\n    {}", plain::line(order))));
+    }
+    text
+}
+
+fn table(core: &[CoreOperation], clock: Clock) -> String {
+    let mut rows = vec![["client", "f", "value", "invoked", "returned"].map(str::to_owned)];
+    rows.extend(core.iter().take(ROWS_MAX).map(|told| {
+        let returned = told.returned.map_or("never".to_owned(), |at| moment(at, clock));
+        [told.client.to_string(), told.f.to_owned(), short(&told.told), moment(told.invoked, clock), returned]
+    }));
+    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
+    let widths: Vec<usize> = (0..5).map(width).collect();
+    let line = |row: &[String; 5]| {
+        let cells = row.iter().zip(&widths).map(|(cell, &width)| format!("{cell:<width$}"));
+        plain::line(format!("  {}", cells.collect::<Vec<_>>().join("  ")).trim_end())
+    };
+    let mut lines: Vec<String> = rows.iter().map(line).collect();
+    if core.len() > ROWS_MAX {
+        lines.push(format!("  and {} more, all of them with --output json", core.len() - ROWS_MAX));
+    }
+    lines.join("\n")
+}
+
+/// A moment as sentences have it, without the preposition.
+fn moment(stamp: u64, clock: Clock) -> String {
+    match clock {
+        Clock::Nanoseconds => Instant(stamp).to_string(),
+        Clock::Lines => format!("line {stamp}"),
+        Clock::Events => format!("event {stamp}"),
+    }
+}
+
+/// A value, not longer than a terminal is wide.
+fn short(text: &str) -> String {
+    match text.char_indices().nth(VALUE_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}
+
+/// The properties that judge the answers to clients after a run.
+const JUDGED_AT_THE_END: [&str; 3] = [KV_LINEARIZABLE, "log_linearizable", "producers_in_order"];
+
+/// The number of events shown for a violation without a story.
+const CAUSES_SHOWN: usize = 8;
+
+/// Operations in a table.
+const ROWS_MAX: usize = 24;
+
+/// Characters of a value in a table.
+const VALUE_MAX: usize = 60;

@@ -1,0 +1,266 @@
+//! `kraftbed check HISTORY…`: are recorded histories linearizable?
+#![expect(clippy::disallowed_types, reason = "how long it takes is told")]
+
+use std::error::Error;
+use std::io::IsTerminal;
+use std::path::PathBuf;
+use std::time::{Duration, Instant};
+
+use indicatif::{ProgressBar, ProgressStyle};
+
+use crate::campaign::store::evidence;
+use crate::cli::histories::deciding::Flags;
+use crate::cli::shared::signals::Interrupted;
+use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
+use crate::cli::simulate::show;
+use crate::history::format::{ParseError, ParseErrorKind, Subject};
+use crate::history::objects::Clock;
+use crate::outcome::Exit;
+use crate::plain;
+use crate::recorded::check::{Checked, Unreadable, Verdict, check_file, verdict_of};
+use crate::recorded::initial_value;
+use crate::report::schema;
+use crate::report::schema::history::{CheckOutput, CheckTotal, HistoryVerdict, UnreadableFile};
+use crate::usage::peak_rss_bytes;
+
+/// Arguments of `check`.
+#[derive(Debug, clap::Args)]
+#[command(after_help = AFTER_HELP)]
+pub struct Arguments {
+    /// Files, gzipped or not; `-` is standard input.
+    #[arg(required = true, value_name = "HISTORY")]
+    files: Vec<PathBuf>,
+    #[command(flatten)]
+    flags: Flags,
+    /// One JSON object on stdout.
+    #[arg(long, value_parser = ["text", "json"], default_value = "text")]
+    output: String,
+}
+
+/// The results of all files.
+#[derive(Default)]
+struct Total {
+    linearizable: u64,
+    not_linearizable: u64,
+    undecided: u64,
+    /// The linearizable ones that have no answer that could be checked.
+    empty: u64,
+    operations: u64,
+    cpu: Duration,
+    /// The files that cannot be read, each with the reason.
+    unreadable: Vec<(String, Unreadable)>,
+    /// The number of files that were not read, because a signal came first.
+    unread: usize,
+    interrupted: Option<Exit>,
+}
+
+/// Runs it.
+pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    if arguments.files.iter().filter(|file| file.as_os_str() == "-").count() > 1 {
+        return Err("- is named twice: standard input can be read once".into());
+    }
+    let options = arguments.flags.options(u64::MAX);
+    let interrupted = Interrupted::catch()?;
+    let as_json = arguments.output == "json";
+    let (start, bar) = (Instant::now(), progress(arguments.files.len()));
+    let (mut total, mut histories, mut unsaid) = (Total::default(), Vec::new(), None);
+    for (number, file) in arguments.files.iter().enumerate() {
+        if interrupted.exit().is_some() {
+            total.unread = arguments.files.len() - number;
+            break;
+        }
+        let name = file.display().to_string();
+        let shown = plain::line(&name);
+        bar.set_message(shown.clone());
+        let hear = |done: usize, parts: usize| {
+            if parts > 1 {
+                bar.set_message(format!("{shown}: {done} of {parts} keys"));
+            }
+        };
+        let checked = check_file(file, &options, Some(interrupted.flag()), &hear);
+        bar.inc(1);
+        match checked {
+            Ok((subject, mut checked)) => {
+                let hint = initial_value::hint(&subject, &checked, &options.hints);
+                checked.notes.extend(hint);
+                total.count(&checked);
+                if as_json {
+                    histories.push(history_output(name, &checked));
+                } else {
+                    let text = text_of(&shown, &checked, clock_of(&subject));
+                    unsaid = unsaid.or(bar.suspend(|| say_lines(text)).err());
+                }
+            }
+            Err(error) => {
+                bar.suspend(|| complain(format_args!("kraftbed: {name}:{error}")));
+                total.unreadable.push((name, error));
+            }
+        }
+    }
+    bar.finish_and_clear();
+    total.interrupted = interrupted.exit();
+    let exit = total.exit();
+    let took = start.elapsed();
+    let said = match as_json {
+        true => say_lines(schema::pretty(&CheckOutput { histories, total: total.output(took) })),
+        false => total.say(took),
+    };
+    if exit == Exit::NothingSelected {
+        complain(
+            "kraftbed: nothing was checked: in no history was a read answered, or anything else that says what was there",
+        );
+    }
+    Ok(show::unless_unwritten(exit, unsaid.or(said.err())))
+}
+
+impl Total {
+    fn count(&mut self, checked: &Checked) {
+        match checked.verdict {
+            Verdict::Linearizable => self.linearizable += 1,
+            Verdict::NotLinearizable { .. } => self.not_linearizable += 1,
+            Verdict::Undecided { .. } => self.undecided += 1,
+        }
+        self.empty += u64::from(is_empty(checked));
+        self.operations += checked.operations;
+        self.cpu += checked.cpu;
+    }
+
+    fn histories(&self) -> u64 {
+        self.linearizable + self.not_linearizable + self.undecided
+    }
+
+    /// The exit code of the signal, if one came; otherwise that of the worst result, and a violation is the worst.
+    fn exit(&self) -> Exit {
+        if let Some(exit) = self.interrupted {
+            return exit;
+        }
+        match (self.not_linearizable, self.unreadable.len(), self.undecided) {
+            (1.., _, _) => Exit::Violated,
+            (_, 1.., _) => Exit::Usage,
+            (_, _, 1..) => Exit::Undecided,
+            _ if self.empty == self.linearizable => Exit::NothingSelected,
+            _ => Exit::Passed,
+        }
+    }
+
+    fn output(&self, took: Duration) -> CheckTotal {
+        let error = |(file, error): &(String, Unreadable)| {
+            let (line, column, message) = match error {
+                Unreadable::Load(error) => (None, None, error.to_string()),
+                Unreadable::Parse(error) => (Some(error.line), Some(error.column), error.wrong.to_string()),
+            };
+            UnreadableFile { column, file: file.clone(), line, message }
+        };
+        CheckTotal {
+            cpu_seconds: self.cpu.as_secs_f64(),
+            histories: self.histories(),
+            interrupted: self.interrupted.is_some(),
+            linearizable: self.linearizable,
+            not_linearizable: self.not_linearizable,
+            not_read: self.unread,
+            nothing_to_check: self.empty,
+            operations: self.operations,
+            peak_rss_bytes: peak_rss_bytes(),
+            seconds: took.as_secs_f64(),
+            undecided: self.undecided,
+            unreadable: self.unreadable.iter().map(error).collect(),
+        }
+    }
+
+    fn say(&self, took: Duration) -> Result<(), Unwritten> {
+        let unreadable = match self.unreadable.len() {
+            0 => String::new(),
+            count => format!(", {count} unreadable"),
+        };
+        let empty = match self.empty {
+            0 => String::new(),
+            count => format!(", {count} with nothing to check"),
+        };
+        let interrupted = match (self.interrupted, self.unread) {
+            (None, _) => String::new(),
+            (Some(_), unread) => format!("; interrupted, {unread} not read"),
+        };
+        say(format_args!(
+            "{}: {} linearizable, {} not linearizable, {} undecided{empty}{unreadable}; {} in {:.3} s{interrupted}",
+            counted(self.histories(), "history", "histories"),
+            self.linearizable - self.empty,
+            self.not_linearizable,
+            self.undecided,
+            counted(self.operations, "operation", "operations"),
+            took.as_secs_f64()
+        ))
+    }
+}
+
+fn counted(count: u64, one: &str, many: &str) -> String {
+    format!("{count} {}", if count == 1 { one } else { many })
+}
+
+/// Whether the history has no answer that could be checked.
+fn is_empty(checked: &Checked) -> bool {
+    checked.answers == 0 && checked.verdict == Verdict::Linearizable
+}
+
+/// The unit of a core's stamps: always time for a log.
+fn clock_of(subject: &Subject) -> Clock {
+    match &subject.objects {
+        Some(history) if subject.log_model.is_none() => history.clock,
+        _ => Clock::Nanoseconds,
+    }
+}
+
+/// One line for a history, and what conflicts below it.
+fn text_of(name: &str, checked: &Checked, clock: Clock) -> String {
+    let verdict = match &checked.verdict {
+        Verdict::Linearizable if is_empty(checked) => "nothing to check".to_owned(),
+        Verdict::Linearizable => "linearizable".to_owned(),
+        Verdict::NotLinearizable { .. } => "NOT linearizable".to_owned(),
+        Verdict::Undecided { why } => format!("UNDECIDED: {why}"),
+    };
+    let (model, operations) = (checked.model(), counted(checked.operations, "operation", "operations"));
+    let dialect = checked.dialect.as_ref().map_or(String::new(), |dialect| format!(" {dialect}"));
+    let took = checked.took.as_secs_f64() * 1000.0;
+    let format = checked.format();
+    let head = format_args!("{name}: {verdict} ({model}, {operations}, {took:.1} ms; {format}{dialect})");
+    let mut text = plain::line(head);
+    // Only the message about a violation names values.
+    let is_violated = matches!(checked.verdict, Verdict::NotLinearizable { .. });
+    let is_needed = |note: &&ParseError| is_violated || !matches!(note.wrong, ParseErrorKind::Renamed { .. });
+    text.extend(checked.notes.iter().filter(is_needed).map(|note| format!("\n  note: {name}:{}", plain::line(note))));
+    if let Verdict::NotLinearizable { message, core, orders } = &checked.verdict {
+        text += &format!("\n  {}\n{}", plain::line(message), evidence::of_core(core, orders, clock));
+    }
+    text
+}
+
+fn history_output(file: String, checked: &Checked) -> HistoryVerdict {
+    HistoryVerdict {
+        cpu_seconds: Some(checked.cpu.as_secs_f64()),
+        file: Some(file),
+        peak_rss_bytes: Some(checked.peak_rss_bytes),
+        seconds: Some(checked.took.as_secs_f64()),
+        ..verdict_of(checked)
+    }
+}
+
+fn progress(files: usize) -> ProgressBar {
+    if !std::io::stderr().is_terminal() {
+        return ProgressBar::hidden();
+    }
+    let style = ProgressStyle::with_template("{bar:30} {pos}/{len} {msg}  {elapsed}");
+    let bar = ProgressBar::new(files as u64).with_style(style.expect("invariant: the template is constant"));
+    bar.enable_steady_tick(TICK);
+    bar
+}
+
+const AFTER_HELP: &str = "\
+Reads Jepsen's and Knossos' EDN and the same in JSON, lines of a Jepsen log and history.txt, Porcupine's key-value maps, JSON lines
+as kraftbed writes them, and histories in eight columns: tests/histories/README.md shows how each is written, with examples.
+A note counts what was skipped in a file, and names the first line and column. A file without any operation cannot be read.
+A history in which no read was answered has nothing to check. It fails the command only if all others are like it.
+With --output json, the verdict on such a history is linearizable, and it counts both as that and as nothing_to_check.
+Exit codes: 0 all are linearizable, 1 one is not, 2 one cannot be read, 3 one is undecided, 4 none had anything to check, 130
+interrupted, with the verdicts so far.";
+
+/// How often a progress bar moves.
+const TICK: Duration = Duration::from_millis(200);

@@ -1,0 +1,327 @@
+//! `kraftbed bench`: a real quorum under fixed loads, beside the machine's limits.
+#![expect(clippy::disallowed_methods, reason = "results are files")]
+
+use std::error::Error;
+use std::fmt::Display;
+use std::fs;
+use std::io::IsTerminal;
+use std::ops::ControlFlow;
+use std::path::{Path, PathBuf};
+use std::process::ExitCode;
+use std::time::Duration;
+
+use indicatif::{ProgressBar, ProgressStyle};
+
+use crate::campaign::store::results;
+use crate::cli::servers::serve::key_and_value;
+use crate::cli::shared::signals::Interrupted;
+use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
+use crate::cli::simulate::show;
+use crate::lab::bench::compare::{Threshold, load_of, worse_rows};
+use crate::lab::bench::limits::Limits;
+use crate::lab::bench::{Checked, Load, Measured, Options, Row, bench, floor};
+use crate::outcome::Exit;
+use crate::recorded::check::Verdict;
+use crate::report::schema;
+use crate::report::schema::bench::{BenchResult, BenchRow, CheckedLoad, MachineLimits};
+use crate::scenario::text::parse_duration;
+use crate::server::clock::wall;
+
+/// Arguments of `bench`.
+#[derive(Debug, clap::Args)]
+pub struct Arguments {
+    /// Sizes of quorums.
+    #[arg(long, value_delimiter = ',', default_value = "3,1", value_parser = clap::value_parser!(u16).range(1..=9))]
+    nodes: Vec<u16>,
+    /// Bytes of a record's value.
+    #[arg(long, value_delimiter = ',', default_value = "10,100,1024", value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
+    record_bytes: Vec<u32>,
+    /// Records under way at a time, or RECORDS/CLIENTS. Fewer are under way if they need more than 1 GiB.
+    #[arg(long, value_delimiter = ',', default_value = "1,64,1000,16000,64/64,1000/250", value_parser = parse_load)]
+    in_flight: Vec<Load>,
+    /// How long each load is measured.
+    #[arg(long, default_value = "2s", value_parser = parse_time)]
+    time: Duration,
+    /// The number of measurements of each load, in turn with the floor. The medians count.
+    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=99))]
+    rounds: u32,
+    /// Bytes of a producer's batch (batch.size).
+    #[arg(long, default_value_t = 131_072)]
+    batch_bytes: u32,
+    /// Port of the first node; the others follow it, and metrics 100 above.
+    #[arg(long, default_value_t = 29_092, value_parser = clap::value_parser!(u16).range(1..=65_000))]
+    base_port: u16,
+    /// A property for every node; may be given several times.
+    #[arg(long = "override", value_name = "KEY=VALUE", value_parser = key_and_value)]
+    overrides: Vec<(String, String)>,
+    /// An earlier result. If the rate or the median time, beside those of the floor, is worse by more than the tolerance, the exit
+    /// code is 7.
+    #[arg(long, value_name = "FILE")]
+    compare: Option<PathBuf>,
+    /// The tolerance: how much worse a figure may be than in the earlier result.
+    #[arg(long, default_value = "10%", value_parser = parse_percent, requires = "compare")]
+    tolerance: f64,
+    /// A bound that every row must keep, such as 'p99<30ms' or 'throughput>1MB/s'; may be given several times.
+    #[arg(long, value_name = "BOUND", value_parser = Threshold::parse)]
+    threshold: Vec<Threshold>,
+    /// Write a history of each load, reads included, and check it; exit with 1 if no log could have given these answers. (It
+    /// takes some of the client's time.)
+    #[arg(long)]
+    check: bool,
+    /// One JSON object on stdout.
+    #[arg(long, value_parser = ["text", "json"], default_value = "text")]
+    output: String,
+}
+
+/// Arguments of one process of the floor.
+#[derive(Debug, clap::Args)]
+pub struct FloorArguments {
+    #[arg(value_parser = ["lead", "follow"])]
+    role: String,
+    #[arg(long)]
+    file: PathBuf,
+    #[arg(long, default_value_t = 0)]
+    port: u16,
+    #[arg(long, default_value_t = 1)]
+    nodes: u16,
+    #[arg(long, default_value_t = 5)]
+    frame_bytes: usize,
+}
+
+/// Runs one process of the floor.
+pub fn run_floor(arguments: &FloorArguments) -> ExitCode {
+    let done = match arguments.role.as_str() {
+        "lead" => floor::lead(&arguments.file, arguments.nodes, arguments.frame_bytes),
+        _ => floor::follow(arguments.port, &arguments.file),
+    };
+    match done {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(error) => {
+            complain(format_args!("kraftbed bench-floor: {}: {error}", arguments.file.display()));
+            ExitCode::FAILURE
+        }
+    }
+}
+
+/// Runs it.
+pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    let old = arguments.compare.as_deref().map(read_result).transpose()?;
+    let folder = show::results_root().join("bench");
+    let directory = std::path::absolute(folder.join(format!("data-{}", std::process::id())))?;
+    let options = Options {
+        nodes: arguments.nodes.clone(),
+        record_bytes: arguments.record_bytes.iter().map(|&bytes| bytes as usize).collect(),
+        loads: arguments.in_flight.clone(),
+        seconds: arguments.time,
+        rounds: arguments.rounds as usize,
+        batch_bytes: arguments.batch_bytes as usize,
+        base_port: arguments.base_port,
+        overrides: arguments.overrides.clone(),
+        directory: directory.clone(),
+        check: arguments.check,
+    };
+    let bar = progress();
+    let interrupted = Interrupted::catch()?;
+    let measured = bench(&options, |what, done, total| {
+        bar.set_length(total as u64);
+        bar.set_position(done as u64);
+        bar.set_message(what.to_owned());
+        if bar.is_hidden() {
+            complain(format_args!("{done}/{total} {what}"));
+        }
+        if interrupted.exit().is_some() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
+    });
+    bar.finish_and_clear();
+    // After an error, the logs of the nodes may say more.
+    match measured.as_ref().is_ok_and(|measured| measured.error.is_none()) {
+        true => _ = fs::remove_dir_all(&directory),
+        false => {
+            remove_data(&directory);
+            complain(format_args!("files: {}", directory.display()));
+        }
+    }
+    let measured = measured?;
+    let is_violated = measured.rows.iter().any(Row::is_violated);
+    let result = written(&measured);
+    let file = folder.join(format!("{}.json", wall().0));
+    let unwritten = results::put(&file, (schema::pretty(&result) + "\n").as_bytes()).err();
+
+    let mut misses: Vec<String> = Vec::new();
+    for threshold in &arguments.threshold {
+        let missed = threshold.missed_by(&result.rows);
+        complain(format_args!("{} {}", if missed.is_empty() { "✓" } else { "✗" }, threshold.text));
+        misses.extend(missed);
+    }
+    if let Some(old) = &old {
+        let worse = worse_rows(&result, old, arguments.tolerance);
+        // The measurements are shown all the same.
+        misses.extend(worse.unwrap_or_else(|reason| vec![format!("--compare: {reason}")]));
+    }
+    let said = match arguments.output.as_str() {
+        "json" => say_lines(schema::pretty(&result)),
+        _ => print(&result, unwritten.is_none().then_some(&*file)),
+    };
+    misses.iter().for_each(|miss| complain(format_args!("missed: {miss}")));
+    let exit = match (interrupted.exit(), misses.is_empty()) {
+        _ if is_violated => Exit::Violated,
+        (Some(exit), _) => exit,
+        (None, true) => Exit::Passed,
+        (None, false) => Exit::Missed,
+    };
+    let exit = show::unless_unwritten(exit, measured.error);
+    Ok(show::unless_unwritten(show::unless_unwritten(exit, unwritten), said.err()))
+}
+
+/// Removes the data of all nodes, such as `3-nodes/node-1`, because it may have filled the disk. Their logs stay.
+fn remove_data(directory: &Path) {
+    let folders = |of: &Path| -> Vec<PathBuf> {
+        let entries = fs::read_dir(of).into_iter().flatten().flatten();
+        let mut folders: Vec<PathBuf> = entries.map(|entry| entry.path()).filter(|path| path.is_dir()).collect();
+        folders.sort();
+        folders
+    };
+    for data in folders(directory).iter().flat_map(|quorum| folders(quorum)) {
+        let _ = fs::remove_dir_all(data);
+    }
+}
+
+fn progress() -> ProgressBar {
+    if !std::io::stderr().is_terminal() {
+        return ProgressBar::hidden();
+    }
+    let style = ProgressStyle::with_template("{bar:30} {pos}/{len} {msg}  {elapsed}");
+    ProgressBar::new(1).with_style(style.expect("invariant: the template is constant"))
+}
+
+fn read_result(path: &Path) -> Result<BenchResult, String> {
+    let wrong = |error: &dyn Display| format!("--compare {}: {error}", path.display());
+    let text = fs::read_to_string(path).map_err(|error| wrong(&error))?;
+    let value = serde_json::from_str(&text).map_err(|error| wrong(&error))?;
+    schema::read::read(&value).map_err(|misfit| wrong(&misfit))
+}
+
+fn written(measured: &Measured) -> BenchResult {
+    let &Limits { fdatasync_p50_us, fdatasync_per_second, loopback_round_trip_p50_us, sequential_write_mb_per_second } =
+        &measured.limits;
+    BenchResult {
+        floor: measured.floor.iter().map(row).collect(),
+        limits: MachineLimits {
+            fdatasync_p50_us,
+            fdatasync_per_second,
+            loopback_round_trip_p50_us,
+            sequential_write_mb_per_second,
+        },
+        partial: measured.is_partial,
+        rows: measured.rows.iter().map(row).collect(),
+        version: 1,
+    }
+}
+
+fn row(row: &Row) -> BenchRow {
+    BenchRow {
+        check: row.checked.as_ref().map(checked),
+        clients: row.load.clients,
+        cpu_seconds: row.cpu_seconds,
+        in_flight: row.load.in_flight,
+        max_us: Some(row.latencies.max_us),
+        mb_per_second: Some(row.mb_per_second()),
+        nodes: row.nodes,
+        p50_us: Some(row.latencies.p50_us),
+        p95_us: Some(row.latencies.p95_us),
+        p999_us: Some(row.latencies.p999_us),
+        p99_us: Some(row.latencies.p99_us),
+        record_bytes: row.record_bytes,
+        records: row.records,
+        records_per_request: row.records_per_request(),
+        records_per_second: Some(row.records_per_second()),
+        seconds: row.seconds,
+        syncs: row.syncs,
+    }
+}
+
+fn checked(Checked { operations, seconds, verdict }: &Checked) -> CheckedLoad {
+    let (word, message) = match verdict {
+        Verdict::Linearizable => ("linearizable", None),
+        Verdict::NotLinearizable { message, .. } => ("not_linearizable", Some(message)),
+        Verdict::Undecided { why } => ("undecided", Some(why)),
+    };
+    CheckedLoad { message: message.cloned(), operations: *operations, seconds: *seconds, verdict: word.to_owned() }
+}
+
+fn print(result: &BenchResult, file: Option<&Path>) -> Result<(), Unwritten> {
+    let limits = &result.limits;
+    say(format_args!(
+        "limits: fdatasync p50 {} us, {:.0}/s; loopback round trip p50 {} us; sequential write {:.0} MB/s",
+        limits.fdatasync_p50_us,
+        limits.fdatasync_per_second,
+        limits.loopback_round_trip_p50_us,
+        limits.sequential_write_mb_per_second
+    ))?;
+    say(format_args!(
+        "{:<42} {:>10} {:>8} {:>8} {:>8} {:>8} {:>8} {:>9} {:>8} {:>7} {:>6}  {:>10} {:>8} {:>6} {:>6}",
+        "load",
+        "records/s",
+        "MB/s",
+        "p50 us",
+        "p95 us",
+        "p99 us",
+        "p99.9 us",
+        "max us",
+        "rec/req",
+        "syncs/s",
+        "cpu",
+        "floor/s",
+        "its p50",
+        "rate",
+        "p50"
+    ))?;
+    for (row, floor) in result.rows.iter().zip(&result.floor) {
+        let (rate, floor_rate) = (row.records_per_second.unwrap_or(0.0), floor.records_per_second.unwrap_or(0.0));
+        let (p50, floor_p50) = (row.p50_us.unwrap_or(0), floor.p50_us.unwrap_or(0));
+        say(format_args!(
+            "{:<42} {:>10.0} {:>8.2} {:>8} {:>8} {:>8} {:>8} {:>9} {:>8.1} {:>7.0} {:>6.2}  {:>10.0} {:>8} {:>6.2} {:>6.2}",
+            load_of(row),
+            rate,
+            row.mb_per_second.unwrap_or(0.0),
+            p50,
+            row.p95_us.unwrap_or(0),
+            row.p99_us.unwrap_or(0),
+            row.p999_us.unwrap_or(0),
+            row.max_us.unwrap_or(0),
+            row.records_per_request,
+            row.syncs as f64 / row.seconds,
+            row.cpu_seconds / row.seconds,
+            floor_rate,
+            floor_p50,
+            rate / floor_rate,
+            p50 as f64 / floor_p50.max(1) as f64
+        ))?;
+    }
+    for row in &result.rows {
+        let Some(CheckedLoad { message, operations, seconds, verdict }) = &row.check else { continue };
+        let message = message.as_ref().map_or(String::new(), |message| format!(": {message}"));
+        say(format_args!("{}: {verdict}, {operations} operations checked in {seconds:.3} s{message}", load_of(row)))?;
+    }
+    say(format_args!("cpu is in cores, all processes together; the last two columns are shares of the floor"))?;
+    file.map_or(Ok(()), |file| say(format_args!("result: {}", file.display())))
+}
+
+fn parse_load(text: &str) -> Result<Load, String> {
+    let wrong = || format!("expected RECORDS or RECORDS/CLIENTS, found {text}");
+    let (records, clients) = text.split_once('/').unwrap_or((text, "1"));
+    let load =
+        Load { in_flight: records.parse().map_err(|_| wrong())?, clients: clients.parse().map_err(|_| wrong())? };
+    let is_sound = load.clients > 0 && load.clients <= 10_000 && load.in_flight >= u64::from(load.clients);
+    if is_sound { Ok(load) } else { Err(format!("expected at least one record for each client, found {text}")) }
+}
+
+fn parse_percent(text: &str) -> Result<f64, String> {
+    let number = text.strip_suffix('%').and_then(|number| number.trim().parse::<f64>().ok());
+    let share = number.filter(|number| (0.0..=1000.0).contains(number)).map(|number| number / 100.0);
+    share.ok_or_else(|| format!("expected a percentage such as 10%, found {text}"))
+}
+
+fn parse_time(text: &str) -> Result<Duration, String> {
+    let wrong = || format!("expected a duration such as 500ms or 2s, found {text}");
+    parse_duration(text).filter(|time| !time.is_zero()).ok_or_else(wrong)
+}

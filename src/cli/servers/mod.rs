@@ -1,0 +1,13 @@
+//! The commands for real nodes, most of them counterparts of Kafka's tools.
+
+pub mod allow_vote;
+pub mod bench;
+pub mod dump_log;
+pub mod names;
+pub mod producer_perf_test;
+pub mod producer_properties;
+pub mod quorum;
+pub mod serve;
+pub mod storage;
+pub mod torture;
+pub mod verifiable_producer;

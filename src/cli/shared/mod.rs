@@ -1,0 +1,7 @@
+//! Help, output, progress and signals, for all commands.
+
+pub mod examples;
+pub mod manual;
+pub(crate) mod progress;
+pub mod signals;
+pub mod stdout;

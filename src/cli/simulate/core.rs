@@ -1,0 +1,161 @@
+//! `kraftbed core check COMMAND`: tries an adapter for another core. `kraftbed core findings NAME`: looks for its known findings.
+
+use std::convert::Infallible;
+use std::error::Error;
+use std::path::{Path, PathBuf};
+
+use crate::campaign::findings::{Search, Searched, search};
+use crate::campaign::known::Cured;
+use crate::campaign::store::results;
+use crate::campaign::{Known, Library, Named};
+use crate::cli::shared::stdout::{complain, say, say_lines};
+use crate::cli::simulate::core_name;
+use crate::cli::simulate::known;
+use crate::cli::simulate::show;
+use crate::foreign;
+use crate::foreign::check::{Played, RuleResult, SEED, check};
+use crate::outcome::Exit;
+use crate::plain;
+use crate::scenario::Scenario;
+use crate::sim::foreign::Trouble;
+
+/// The arguments.
+#[derive(Debug, clap::Args)]
+pub struct Arguments {
+    #[command(subcommand)]
+    action: Action,
+}
+
+#[derive(Debug, clap::Subcommand)]
+enum Action {
+    /// Tries the rules of the protocol one by one, and says what to mend.
+    #[command(after_help = "\
+Exit codes: 0 all rules were kept, as far as they were tried; 1 a rule was broken, or a run failed; 2 the core does not start, or does
+not answer `hello`; 3 it does not answer later.")]
+    Check {
+        /// A command that speaks the protocol of src/foreign/README.md; or toy, etcd, kafka:VERSION.
+        #[arg(value_name = "COMMAND", value_parser = core_name::parse)]
+        core: String,
+        #[command(flatten)]
+        known: known::Arguments,
+    },
+    /// Looks for the known findings of a core in each of its versions, and prints a table in Markdown: after how many seeds each is
+    /// seen. Takes minutes.
+    #[command(after_help = "\
+Exit codes: 0 all is as listed; 1 a version shows a finding that its list lacks; 3 a run came to no verdict; 4 no findings are
+known; 7 a listed finding is gone.")]
+    Findings {
+        /// The core; with a version, such as kafka:4.3.1, only that one.
+        #[arg(default_value = "kafka")]
+        name: String,
+        /// Take the findings of this file, and look for them in the core that it names.
+        #[arg(long, value_name = "FILE")]
+        known: Option<PathBuf>,
+        /// Use the scenarios in this folder, not those in `scenarios` or in the program.
+        #[arg(long, value_name = "FOLDER")]
+        library: Option<PathBuf>,
+    },
+}
+
+/// Runs it.
+pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    match &arguments.action {
+        Action::Check { core, known } => run_check(core, known),
+        Action::Findings { name, known, library } => run_findings(name, known.as_deref(), library.as_deref()),
+    }
+}
+
+fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error>> {
+    let known = known.of_core(core)?;
+    let play_cured = |name: &'static str, scenario: Scenario, run: &dyn Fn(&Scenario) -> Played| {
+        let named = Named { name: name.to_owned(), path: name.to_owned(), scenario };
+        let cured = known.run(&named, |named| Ok::<_, Infallible>(Some(run(&named.scenario))));
+        let Ok(Some(Cured { made, found, .. })) = cured else { unreachable!("every run is made") };
+        (made, found.iter().map(|found| format!("{}: {}", plain::line(&found.name), found.message)).collect())
+    };
+    let (mut exit, mut unwritten, mut mistakes) = (Exit::Passed, None, 0);
+    match foreign::open(core, &|line| complain(format_args!("kraftbed: {line}"))) {
+        // The check finds a greeting that breaks a rule again, and says what to mend.
+        Ok(()) | Err(Trouble::Broken(..)) => {}
+        Err(silent) => return Err(silent.into()),
+    }
+    check(core, &play_cured, &mut |result| {
+        exit = match result {
+            RuleResult::Broken(..) | RuleResult::Failed { .. } => Exit::Violated,
+            RuleResult::Silent(_) if exit == Exit::Passed => Exit::Undecided,
+            RuleResult::Silent(_) | RuleResult::Kept(..) | RuleResult::Known { .. } => exit,
+        };
+        mistakes += u32::from(matches!(result, RuleResult::Broken(..) | RuleResult::Failed { .. }));
+        unwritten = unwritten.take().or(say_lines(result).err());
+        if let RuleResult::Failed { scenario, core, .. } = result {
+            let (program, core) = (show::program(), plain::word(core));
+            let line = format!("replay  {program} run {scenario} --seed {SEED} --core {core} --known none");
+            unwritten = unwritten.take().or(say(line).err());
+        }
+    })?;
+    let end = match exit {
+        Exit::Passed => "PASSED the core keeps the rules as far as they were tried".to_owned(),
+        Exit::Undecided => "UNDECIDED the core gave no answer".to_owned(),
+        _ => format!("FAILED {mistakes} to mend"),
+    };
+    unwritten.or(say(end).err()).map_or(Ok(exit), |error| Err(error.into()))
+}
+
+/// A finding that a list lacks is a violation, one that its core has lost is missed. The first of these that there is
+/// decides the exit code, whatever the order of the findings.
+fn run_findings(name: &str, known: Option<&Path>, library: Option<&Path>) -> Result<Exit, Box<dyn Error>> {
+    results::silence_panics();
+    let (family, version) = name.split_once(':').map_or((name, None), |(family, _)| (family, Some(name)));
+    let lists = match version.filter(|_| known.is_none()) {
+        Some(core) => vec![Known { core: Some(core.to_owned()), ..Known::choose(None, [core])? }],
+        None => Known::lists(known, family)?,
+    };
+    if lists.iter().all(|list| list.findings.is_empty()) {
+        complain(format_args!("kraftbed: no findings of {} are known", plain::line(name)));
+        return Ok(Exit::NothingSelected);
+    }
+    let cores: Vec<&str> = lists.iter().map(|list| list.core.as_deref().unwrap_or_default()).collect();
+    let found = search(&lists, &Library::choose(library), &|line| complain(format_args!("kraftbed: {line}")))?;
+    let versions: Vec<&str> =
+        cores.iter().map(|core| core.strip_prefix(family).unwrap_or(core).trim_start_matches(':')).collect();
+    say(format_args!("| finding | ticket | scenario | {} |", versions.join(" | ")))?;
+    say(format_args!("|{}", "---|".repeat(3 + versions.len())))?;
+    found.iter().try_for_each(|searched| say(row(searched)))?;
+    let (mut is_new, mut is_gone, mut is_undecided) = (false, false, false);
+    for searched in &found {
+        let (finding, shown_by) = (plain::line(&searched.finding.name), &searched.finding.shown_by);
+        let scenario = &shown_by.scenario;
+        for list in searched.unlisted() {
+            complain(format_args!("NEW {finding}: {} shows it, and its list lacks it", cores[list]));
+            is_new = true;
+        }
+        for list in searched.gone() {
+            let (core, seeds) = (cores[list], shown_by.seeds);
+            complain(format_args!("GONE {finding}: {seeds} runs of {scenario} with {core} should have shown it"));
+            is_gone = true;
+        }
+        for (core, search) in cores.iter().zip(&searched.searches) {
+            let Search::Undecided { seed, .. } = search else { continue };
+            complain(format_args!("UNDECIDED {finding}: no result for seed {seed} of {scenario} with {core}"));
+            is_undecided = true;
+        }
+    }
+    let exits = [(is_new, Exit::Violated), (is_gone, Exit::Missed), (is_undecided, Exit::Undecided)];
+    Ok(exits.into_iter().find(|(is_so, _)| *is_so).map_or(Exit::Passed, |(_, exit)| exit))
+}
+
+fn row(searched: &Searched) -> String {
+    let cell = |search: &Search| match search {
+        Search::Seen { seed } => seed.to_string(),
+        Search::NotSeen { seeds } => format!("not in {seeds}"),
+        Search::Undecided { seeds, .. } => format!("undecided in {seeds}"),
+    };
+    let (finding, cells) = (&searched.finding, searched.searches.iter().map(cell).collect::<Vec<_>>());
+    let name = plain::line(&finding.name);
+    format!(
+        "| `{name}` | {} | `{}` | {} |",
+        plain::line(finding.ticket()),
+        finding.shown_by.scenario,
+        cells.join(" | ")
+    )
+}

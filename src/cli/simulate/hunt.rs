@@ -1,0 +1,126 @@
+//! `kraftbed hunt`: plants every known bug in turn and shows what catches it, and how soon.
+
+use std::error::Error;
+use std::ffi::OsStr;
+use std::path::{Path, PathBuf};
+
+use crate::campaign::hunt::{HuntOptions, PlantResult, hunt};
+use crate::campaign::store::results;
+use crate::campaign::{Library, LoadError};
+use crate::cli::shared::signals::Interrupted;
+use crate::cli::shared::stdout::{say, say_lines};
+use crate::cli::simulate::environment;
+use crate::cli::simulate::show;
+use crate::outcome::Exit;
+use crate::quirk::Quirk;
+use crate::report::schema;
+use crate::report::schema::hunt::{HuntOutput, HuntedPlant};
+
+/// Arguments of `hunt`.
+#[derive(Debug, clap::Args)]
+pub struct Arguments {
+    /// Planted bugs. Without them, all.
+    #[arg(value_parser = show::parse_plant)]
+    plants: Vec<Quirk>,
+    /// Seeds of the standard scenario for each plant.
+    #[arg(long, default_value_t = 200)]
+    standard_seeds: u64,
+    /// The number of parallel runs. Without it, one for each processor.
+    #[arg(long, short = 'j', value_parser = show::parse_jobs, allow_hyphen_values = true)]
+    jobs: Option<usize>,
+    /// One JSON object on stdout.
+    #[arg(long, value_parser = ["text", "json"], default_value = "text")]
+    output: String,
+    /// Use the scenarios in this folder, not those in `scenarios` or in the program.
+    #[arg(long, alias = "scenarios", value_name = "FOLDER")]
+    library: Option<PathBuf>,
+}
+
+/// Runs it.
+pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    results::silence_panics();
+    let interrupted = Interrupted::catch()?;
+    let library = Library::choose_planted(arguments.library.as_deref());
+    let mut planted = library.planted()?;
+    if !arguments.plants.is_empty() {
+        planted.retain(|named| named.scenario.quirks().iter().any(|plant| arguments.plants.contains(&plant)));
+        let is_planted = |plant| planted.iter().any(|named| named.scenario.quirks().has(plant));
+        if let Some(plant) = arguments.plants.iter().find(|&&plant| !is_planted(plant)) {
+            return Err(format!("no planted scenario for {plant} is among {library}").into());
+        }
+    }
+    // The folder of `--library` may have no scenario of that name.
+    let standard = match library.find(STANDARD) {
+        Err(LoadError::Unknown { .. }) => Library::built_in().find(STANDARD),
+        found => found,
+    };
+    let standard = standard?.remove(0);
+    let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
+    let options = HuntOptions { planted, standard, standard_seeds: arguments.standard_seeds, jobs };
+    let as_json = arguments.output == "json";
+    if !as_json {
+        say(format_args!("{:<34} {:<10} {:<38} {:>6} {:>12}", "plant", "fate", "property", "seeds", "in standard"))?;
+    }
+    let mut catches = Vec::new();
+    for catch in hunt(&options, interrupted.flag()) {
+        if !as_json {
+            say(line(&catch))?;
+        }
+        catches.push(catch);
+    }
+    let unexpected = catches.iter().filter(|catch| !catch.is_as_expected()).count();
+    let also = catches.iter().filter(|catch| catch.standard.0 > 0).count();
+    let cut_short = interrupted.exit();
+    let told = match as_json {
+        true => schema::pretty(&HuntOutput {
+            partial: cut_short.is_some(),
+            plants: catches.iter().map(row).collect(),
+            unexpected,
+        }),
+        false => format!(
+            "{} plants, {unexpected} not as expected, {also} also caught in standard{}",
+            catches.len(),
+            if cut_short.is_some() { "; cut short" } else { "" }
+        ),
+    };
+    say_lines(told)?;
+    let exit = match (catches.len(), unexpected) {
+        (0, _) => Exit::NothingSelected,
+        (_, 0) => Exit::Passed,
+        _ => Exit::Missed,
+    };
+    Ok(cut_short.unwrap_or(exit))
+}
+
+fn line(catch: &PlantResult) -> String {
+    let fate = match (catch.is_caught, catch.plant.is_harmless()) {
+        (true, false) => "caught",
+        (false, true) => "harmless",
+        (true, true) => "ACCUSED",
+        (false, false) => "ESCAPED",
+    };
+    let seeds = catch.seeds_to_catch.map_or("-".to_owned(), |seeds| seeds.to_string());
+    let (failed, runs) = catch.standard;
+    let property = catch.property.as_deref().unwrap_or("-");
+    // A plant may have a second scenario, with a name of its own.
+    let name = Path::new(&catch.scenario).file_stem().map_or(catch.plant.name().into(), OsStr::to_string_lossy);
+    format!("{name:<34} {fate:<10} {property:<38} {seeds:>6} {:>12}", format!("{failed}/{runs}"))
+}
+
+fn row(catch: &PlantResult) -> HuntedPlant {
+    let (failed, runs) = catch.standard;
+    HuntedPlant {
+        as_expected: catch.is_as_expected(),
+        caught: catch.is_caught,
+        failed_in_standard: failed,
+        plant: catch.plant.name().to_owned(),
+        property: catch.property.clone(),
+        rate_in_standard: (runs > 0).then(|| failed as f64 / runs as f64),
+        runs_of_standard: runs,
+        scenario: catch.scenario.clone(),
+        seeds_to_catch: catch.seeds_to_catch,
+    }
+}
+
+/// The scenario in which every planted bug is tried, too.
+const STANDARD: &str = "standard";

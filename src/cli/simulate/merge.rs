@@ -1,0 +1,129 @@
+//! `kraftbed merge DIR…`: the indexes of shards joined into one.
+
+use std::error::Error;
+use std::path::{Path, PathBuf};
+
+use crate::campaign::store::index;
+use crate::campaign::store::results;
+use crate::campaign::store::results::WriteError;
+use crate::cli::shared::stdout::{Unwritten, complain, say};
+use crate::cli::simulate::show;
+use crate::outcome::Exit;
+use crate::report::index::join::join;
+use crate::report::index::{Index, Nondeterminism};
+use crate::report::junit;
+
+/// Arguments of `merge`.
+#[derive(Debug, clap::Args)]
+#[command(after_help = AFTER_HELP)]
+pub struct Arguments {
+    /// Folders with the sweep.json of a shard, in them or in their folder `sweep`.
+    #[arg(required = true, value_name = "DIR")]
+    shards: Vec<PathBuf>,
+    /// Where the joined sweep.json and index.html go.
+    #[arg(long, short = 'o', value_name = "FOLDER", default_value = "sim-results/sweep")]
+    output: PathBuf,
+    /// Exit with 7, not with 0, if a time limit cut a shard short.
+    #[arg(long)]
+    complete: bool,
+    /// Write a JUnit report, too.
+    #[arg(long, value_name = "FILE")]
+    junit: Option<PathBuf>,
+}
+
+/// Joins them; the end is that of one sweep of all their runs.
+pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    let mut parts = Vec::new();
+    let mut files = Vec::new();
+    let found: Vec<_> = arguments.shards.iter().map(|shard| (shard, index::find(shard))).collect();
+    let is_any = found.iter().any(|(_, file)| file.is_ok());
+    for (shard, file) in found {
+        // A job that was killed while it wrote has left a folder without a result. Its share is missing.
+        if let Err(why) = &file
+            && is_any
+            && shard.is_dir()
+        {
+            complain(format_args!("kraftbed: {why}; the others are joined"));
+            continue;
+        }
+        let file = file?;
+        parts.push((shard.display().to_string(), index::read(&file, &arguments.output)?));
+        files.push(file);
+    }
+    let joined = join(parts)?;
+    let written = [index::JSON, index::HTML].map(|file| arguments.output.join(file));
+    written.iter().try_for_each(|file| results::apart(file, &files))?;
+    if let Some(junit) = &arguments.junit {
+        results::apart(junit, &[&files[..], &written].concat())?;
+    }
+    let exit = match joined.exit() {
+        Exit::Passed if arguments.complete && joined.is_partial() => Exit::Missed,
+        exit => exit,
+    };
+    let unwritten = write(arguments, &joined, exit).err();
+    let page = arguments.output.join(index::HTML);
+    let said = print(&joined, exit, unwritten.is_none().then_some(&*page));
+    let exit = show::unless_unwritten(exit, unwritten);
+    Ok(show::unless_unwritten(exit, said.err()))
+}
+
+/// Prints the result, and where its page is.
+fn print(joined: &Index, exit: Exit, page: Option<&Path>) -> Result<(), Unwritten> {
+    for way in joined.ways().iter().filter(|way| !way.is_as_expected) {
+        let property = way.trouble.property.as_deref().unwrap_or_default();
+        say(format_args!("FAILED {property}: {}", way.trouble.message))?;
+        say(format_args!("replay: {}", way.trouble.replay))?;
+    }
+    say_undecided(joined)?;
+    for what in joined.never_exercised() {
+        say(format_args!("never exercised: {what}"))?;
+    }
+    for told in joined.escapes() {
+        say(format_args!("not caught: {told}"))?;
+    }
+    if let Some(missing) = joined.missing_words() {
+        say(format_args!("missing: {missing}"))?;
+    }
+    for share in joined.interrupted_shares() {
+        say(format_args!("interrupted: {share}"))?;
+    }
+    let failed = joined.failed();
+    let (runs, passed, undecided) = (joined.runs.len(), joined.count(Exit::Passed), joined.count(Exit::Undecided));
+    let caught = show::caught(joined.caught());
+    let cut = if joined.is_partial() { ", cut short" } else { "" };
+    let (shards, shares) = (joined.shards.len(), joined.shares());
+    say(format_args!(
+        "{runs} runs of {shards} of {shares} shares: {passed} passed, {failed} failed, {undecided} undecided{caught}{cut}"
+    ))?;
+    if let Some(page) = page {
+        say(format_args!("index: {}", page.display()))?;
+    }
+    say(format_args!("digest 0x{:016x}", joined.digest()))?;
+    say(exit.word().to_uppercase())
+}
+
+/// Writes the joined index, and JUnit's XML where it is asked for.
+fn write(arguments: &Arguments, joined: &Index, exit: Exit) -> Result<(), WriteError> {
+    let indexed = index::write(joined, &arguments.output);
+    match &arguments.junit {
+        None => indexed,
+        // The report may go to another disk.
+        Some(file) => results::put(file, junit::document(&junit::suites(joined, exit)).as_bytes()).and(indexed),
+    }
+}
+
+/// Says which seeds came out differently the second time, and the smallest one that is undecided.
+fn say_undecided(joined: &Index) -> Result<(), Unwritten> {
+    for Nondeterminism { scenario, seed, digests: (first, second) } in &joined.nondeterminism {
+        let (first, second) = (show::digest(*first), show::digest(*second));
+        say(format_args!("NONDETERMINISM {scenario} seed {seed}: digests {first} and {second}"))?;
+    }
+    let undecided = joined.runs.iter().filter(|run| run.exit == Exit::Undecided);
+    let Some(run) = undecided.min_by_key(|run| run.seed) else { return Ok(()) };
+    let (path, why) =
+        (&joined.scenarios[run.scenario].path, run.trouble.as_ref().map_or("", |trouble| &trouble.message));
+    say(format_args!("UNDECIDED {path} seed {}: {why}", run.seed))
+}
+
+const AFTER_HELP: &str = "\
+Exit codes: those of one sweep of all the runs; and 7 if all of them passed, but a share is missing or was interrupted.";

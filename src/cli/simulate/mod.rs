@@ -1,0 +1,17 @@
+//! The commands of the simulator, and the options and output that they share.
+
+pub mod core;
+pub(crate) mod core_name;
+pub mod environment;
+pub mod export;
+pub mod hunt;
+pub mod known;
+pub mod list;
+pub mod merge;
+pub mod origin;
+pub mod report;
+pub mod run;
+pub mod shards;
+pub mod show;
+pub mod shrink;
+pub mod sweep;

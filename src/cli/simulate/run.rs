@@ -1,0 +1,211 @@
+//! `kraftbed run SCENARIO [SEED]`: one simulated run; the drawn parameters first, the verdict last.
+#![expect(clippy::disallowed_types, reason = "commands have a clock")]
+
+use std::error::Error;
+use std::path::{Path, PathBuf};
+
+use crate::campaign::store::build;
+use crate::campaign::store::evidence;
+use crate::campaign::store::results;
+use crate::campaign::store::results::WriteError;
+use crate::campaign::sweep::plan_of;
+use crate::campaign::{Library, Named};
+use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
+use crate::cli::simulate::core_name;
+use crate::cli::simulate::environment;
+use crate::cli::simulate::known;
+use crate::cli::simulate::origin;
+use crate::cli::simulate::show;
+use crate::foreign;
+use crate::outcome::{Exit, Outcome, Verdict};
+use crate::quirk::{Quirk, Quirks};
+use crate::report::junit::{self, Case, Suite};
+use crate::report::schema;
+use crate::report::schema::run::RunOutput;
+use crate::scenario::plan::{Expect, Plan};
+use crate::scenario::text::parse_duration;
+use crate::sim::RunOptions;
+use crate::sim::observe::recorder::Trace;
+use crate::time::Instant;
+use crate::trace::timeline;
+
+/// Arguments of `run`.
+#[derive(Debug, clap::Args)]
+pub struct Arguments {
+    /// The name of a scenario, or the path of its file.
+    scenario: String,
+    /// The seed, as in `--seed`.
+    #[arg(value_name = "SEED", value_parser = show::parse_seed, allow_negative_numbers = true, conflicts_with = "seed")]
+    positional_seed: Option<u64>,
+    /// The seed: decimal, 0x…, or a git hash. 1 unless the scenario pins one.
+    #[arg(long, short = 's', value_parser = show::parse_seed, allow_hyphen_values = true)]
+    seed: Option<u64>,
+    /// Stop at this virtual time, such as 14.207s or 500ms. The result goes to the folder SEED-until.
+    #[arg(long, value_parser = parse_time, allow_hyphen_values = true)]
+    until: Option<Instant>,
+    /// Stop after this many events; the run is then undecided. [default: 100000000]
+    #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
+    events_max: Option<u64>,
+    /// The digest of the same run elsewhere. If this run has another one, the exit code is 6.
+    #[arg(long, value_name = "DIGEST", value_parser = show::parse_digest, conflicts_with = "until")]
+    expect_digest: Option<u64>,
+    #[command(flatten)]
+    origin: origin::Arguments,
+    /// Switch on a planted bug, in addition to that of the scenario.
+    #[arg(long, value_parser = show::parse_plant)]
+    plant: Vec<Quirk>,
+    #[command(flatten)]
+    core: core_name::Arguments,
+    #[command(flatten)]
+    known: known::Arguments,
+    /// Print every event.
+    #[arg(long)]
+    trace: bool,
+    /// Write a JUnit report, too.
+    #[arg(long, value_name = "FILE")]
+    junit: Option<PathBuf>,
+    /// One JSON object on stdout.
+    #[arg(long, value_parser = ["text", "json"], default_value = "text")]
+    output: String,
+    /// Use the scenarios in this folder, not those in `scenarios` or in the program.
+    #[arg(long, alias = "scenarios", value_name = "FOLDER")]
+    library: Option<PathBuf>,
+}
+
+/// Runs it.
+pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    results::silence_panics();
+    let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
+    let is_any = !found.is_empty();
+    arguments.core.play(&mut found)?;
+    let known = arguments.known.of(&found)?;
+    if found.is_empty() && is_any {
+        return Ok(Exit::NothingSelected);
+    }
+    let [named] = &found[..] else {
+        return Err(
+            format!("\"{}\" is a folder of {} scenarios; `run` takes one", arguments.scenario, found.len()).into()
+        );
+    };
+    arguments.origin.compare(named);
+    let seed = seed_of(arguments, named)?;
+    let quirks = arguments.plant.iter().copied().fold(Quirks::NONE, Quirks::with);
+    let plan = plan_of(named, seed, quirks);
+    let as_json = arguments.output == "json";
+    // The run is made and judged even if its output is on a full disk.
+    let mut unsaid = if as_json { None } else { say_lines(&plan).err() };
+    let began = std::time::Instant::now();
+    let (until, events_max) = (arguments.until, arguments.events_max);
+    let options = RunOptions { trace: Trace::Recorded, until, events_max };
+    let finished = foreign::run(&plan, options);
+    let replay = show::replay(named, seed, &arguments.plant, &known, events_max);
+    let (took, evidence) = (began.elapsed(), evidence::of_run(&plan, &finished));
+    let again = known::run_cured(&known, (named, seed, &arguments.plant), (&finished.outcome, options));
+    let cured = again.as_ref().map(|again| again.result.clone());
+    let told = (until, Some(replay.as_str()), cured.clone());
+    let folder = results::write_known(named, &show::results_root(), &plan, &finished, told);
+    let case = match &again {
+        Some(again) => Case::of(&again.outcome, &plan.expect, took, &again.result.replay, ""),
+        None => Case::of(&finished.outcome, &plan.expect, took, &replay, &evidence),
+    };
+    let digest = finished.outcome.digest;
+    let case = case.with_digests((arguments.expect_digest.unwrap_or(digest), digest));
+    let junit = arguments.junit.as_ref().map(|file| write_junit(file, named, &plan, case));
+    unsaid = unsaid.or(match as_json {
+        true => {
+            let output = show::run_output(&finished.outcome, &plan.expect, &replay);
+            say_lines(schema::pretty(&RunOutput { known: cured, ..output })).err()
+        }
+        false => {
+            let is_expected = finished.outcome.as_expected(&plan.expect) == Some(true);
+            let word = if again.is_some() { "KNOWN" } else { show::word_of(is_expected) };
+            let failure = show::failure(&finished.outcome, word, &evidence, &replay, folder.as_deref().ok());
+            let said = print(arguments, &finished.outcome, &failure, folder.as_deref().ok());
+            said.and_then(|()| say_escape(&finished.outcome, &plan.expect)).err()
+        }
+    });
+    if let Some(expected) = arguments.expect_digest.filter(|expected| *expected != digest) {
+        let (expected, found) = (show::digest(expected), show::digest(digest));
+        complain(format_args!("kraftbed: nondeterminism: digest {found} where {expected} is expected"));
+        return Ok(Exit::Nondeterminism);
+    }
+    if let Some(again) = again.as_ref().filter(|_| !as_json) {
+        unsaid = unsaid.or(say_lines(&again.text).err());
+    }
+    let exit = again.map_or_else(|| finished.outcome.exit_expecting(&plan.expect), |again| again.exit);
+    let exit = show::unless_unwritten(exit, folder.err().or(junit.and_then(Result::err)));
+    Ok(show::unless_unwritten(exit, unsaid))
+}
+
+/// Writes JUnit's report, which says what the exit code says.
+fn write_junit(file: &Path, named: &Named, plan: &Plan, case: Case) -> Result<(), WriteError> {
+    let suite = Suite { name: named.name.clone(), properties: properties(named, plan), cases: vec![case] };
+    results::put(file, junit::document(&[suite]).as_bytes())
+}
+
+/// The seed that was asked for, or that the scenario pins.
+fn seed_of(arguments: &Arguments, named: &Named) -> Result<u64, Box<dyn Error>> {
+    let asked = arguments.seed.or(arguments.positional_seed);
+    if let (Some(_), Some(pinned)) = (asked, named.scenario.seed()) {
+        return Err(format!("{} pins seed {pinned}; leave --seed out", named.path).into());
+    }
+    let chosen = match named.scenario.seed() {
+        None => environment::SEED.or_flag(asked, show::parse_seed)?,
+        pinned => pinned,
+    };
+    Ok(chosen.unwrap_or(1))
+}
+
+/// The properties of the run in a JUnit report.
+fn properties(named: &Named, plan: &Plan) -> Vec<(&'static str, String)> {
+    let core = (!plan.cores.is_empty()).then(|| ("core", plan.core_words()));
+    let properties = junit::properties(&named.path, named.scenario.hash(), build::name());
+    properties.into_iter().chain(core).collect()
+}
+
+fn print(arguments: &Arguments, outcome: &Outcome, failure: &str, folder: Option<&Path>) -> Result<(), Unwritten> {
+    if arguments.trace {
+        for event in &outcome.trace {
+            say(timeline::line(event))?;
+        }
+    }
+    let summary = format!(
+        "{} events, {} operations, {} leader change{}, {:.1} virtual seconds, digest {}",
+        outcome.events,
+        outcome.operations,
+        outcome.leader_changes,
+        if outcome.leader_changes == 1 { "" } else { "s" },
+        outcome.virtual_time.as_secs_f64(),
+        show::digest(outcome.digest),
+    );
+    if let (Some(folder), false) = (folder, matches!(outcome.verdict, Verdict::Violated(_))) {
+        say(format_args!("faults: {}", show::faults(outcome)))?;
+        say(format_args!("files: {} (`kraftbed report` makes a page of them)", folder.display()))?;
+    }
+    match &outcome.verdict {
+        Verdict::Passed if outcome.is_stopped => say(format_args!("PASSED until it was stopped: {summary}")),
+        Verdict::Passed => say(format_args!("PASSED {summary}")),
+        Verdict::Undecided(why) => {
+            say(format_args!("UNDECIDED {why}"))?;
+            say(summary)
+        }
+        Verdict::Violated(_) => say_lines(format_args!("{failure}{summary}")),
+    }
+}
+
+/// Says so if the run has not caught the planted bug of its scenario.
+fn say_escape(outcome: &Outcome, expect: &Expect) -> Result<(), Unwritten> {
+    let (Verdict::Passed, Some(property)) = (&outcome.verdict, &expect.violates) else { return Ok(()) };
+    let within = expect.seeds_to_catch();
+    say(format_args!("{property} has not caught the planted bug; it has {within} seeds for that"))
+}
+
+/// A virtual time: a duration since the start, in seconds where no unit is given.
+fn parse_time(text: &str) -> Result<Instant, String> {
+    let spelled = match text.ends_with(|last: char| last.is_ascii_digit()) {
+        true => format!("{text}s"),
+        false => text.to_owned(),
+    };
+    let wrong = || format!("\"{text}\" is no virtual time: expected a time such as 14.207s or 500ms");
+    parse_duration(&spelled).map(|since| Instant::ZERO + since).ok_or_else(wrong)
+}

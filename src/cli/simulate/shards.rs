@@ -1,0 +1,115 @@
+//! `sweep --partition`: a share of the runs, which engines that run many jobs at once can choose.
+
+use crate::cli::simulate::environment::value_of;
+use crate::report::index::json::SHARES_MAX;
+
+/// A share: `(m, n)` is the m-th of n, from 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Share {
+    pub share: (u64, u64),
+    /// Whether the engine chose it.
+    pub is_chosen: bool,
+}
+
+/// The variables in which an engine tells a job its number, and how many jobs there are.
+struct Engine {
+    name: &'static str,
+    number: &'static str,
+    /// `None` if the engine does not tell it.
+    count: Option<&'static str>,
+}
+
+/// All engines; the first whose number is set counts.
+const ENGINES: [Engine; 8] = [
+    Engine { name: "any engine", number: "KRAFTBED_SHARD", count: Some("KRAFTBED_SHARDS") },
+    Engine { name: "Slurm", number: "SLURM_ARRAY_TASK_ID", count: Some("SLURM_ARRAY_TASK_COUNT") },
+    Engine { name: "Kubernetes", number: "JOB_COMPLETION_INDEX", count: None },
+    Engine { name: "GitLab", number: "CI_NODE_INDEX", count: Some("CI_NODE_TOTAL") },
+    Engine { name: "CircleCI", number: "CIRCLE_NODE_INDEX", count: Some("CIRCLE_NODE_TOTAL") },
+    Engine { name: "Buildkite", number: "BUILDKITE_PARALLEL_JOB", count: Some("BUILDKITE_PARALLEL_JOB_COUNT") },
+    Engine { name: "AWS Batch", number: "AWS_BATCH_JOB_ARRAY_INDEX", count: Some("AWS_BATCH_JOB_ARRAY_SIZE") },
+    Engine { name: "Azure Pipelines", number: "SYSTEM_JOBPOSITIONINPHASE", count: Some("SYSTEM_TOTALJOBSINPHASE") },
+];
+
+/// Reads `slice:m/n`, `auto` or `auto/n`.
+pub fn parse(text: &str) -> Result<Share, String> {
+    parse_with(text, &value_of)
+}
+
+fn parse_with(text: &str, variable: &dyn Fn(&str) -> Option<String>) -> Result<Share, String> {
+    let wrong = || {
+        format!(
+            "\"{text}\" is no partition: expected slice:m/n with 1 ≤ m ≤ n ≤ {SHARES_MAX}, auto, or auto/n for n jobs"
+        )
+    };
+    let number = |text: &str| text.parse::<u64>().ok().filter(|number| (1..=SHARES_MAX).contains(number));
+    if let Some(slice) = text.strip_prefix("slice:") {
+        let (m, n) = slice.split_once('/').ok_or_else(wrong)?;
+        let share = number(m).zip(number(n)).filter(|(m, n)| m <= n).ok_or_else(wrong)?;
+        return Ok(Share { share, is_chosen: false });
+    }
+    let given = match text.strip_prefix("auto").ok_or_else(wrong)? {
+        "" => None,
+        count => Some(count.strip_prefix('/').and_then(number).ok_or_else(wrong)?),
+    };
+    choose(given, variable)
+}
+
+/// The share of this job. Numbers may begin with 0 or 1: either way each job gets another share, and a job that is repeated alone
+/// gets the same one again.
+fn choose(given: Option<u64>, variable: &dyn Fn(&str) -> Option<String>) -> Result<Share, String> {
+    let set = |engine: &&Engine| variable(engine.number).is_some();
+    let Some(engine) = ENGINES.iter().find(set) else {
+        let names: Vec<&str> = ENGINES.iter().map(|engine| engine.number).collect();
+        return Err(format!("auto needs a variable with the number of this job: one of {}", names.join(", ")));
+    };
+    let read = |name: &str| match variable(name) {
+        Some(value) => value.trim().parse::<u64>().map_err(|_| format!("{name} is {value:?}, expected a whole number")),
+        None => Err(format!("{} does not say how many jobs there are: write auto/n for n jobs", engine.name)),
+    };
+    let count = given.map_or_else(|| read(engine.count.unwrap_or_default()), Ok)?;
+    if !(1..=SHARES_MAX).contains(&count) {
+        return Err(format!("{count} jobs, expected 1 to {SHARES_MAX}"));
+    }
+    if engine.name == "Slurm" && given.is_none() {
+        let ends = read("SLURM_ARRAY_TASK_MIN").and_then(|least| Ok((least, read("SLURM_ARRAY_TASK_MAX")?)));
+        if ends.is_ok_and(|(least, most)| most.saturating_sub(least) + 1 != count) {
+            return Err("the numbers of the Slurm array have gaps: write auto/n for n jobs".to_owned());
+        }
+    }
+    Ok(Share { share: (read(engine.number)? % count + 1, count), is_chosen: true })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn share(text: &str, variables: &[(&str, &str)]) -> Result<(u64, u64), String> {
+        let value = |name: &str| variables.iter().find(|(known, _)| *known == name).map(|(_, value)| value.to_string());
+        parse_with(text, &value).map(|share| share.share)
+    }
+
+    #[test]
+    fn an_engine_chooses_a_different_share_for_each_job() {
+        assert_eq!(share("slice:2/4", &[]), Ok((2, 4)));
+        assert_eq!(share("auto/8", &[("JOB_COMPLETION_INDEX", "7")]), Ok((8, 8)));
+        let gitlab = |index| share("auto", &[("CI_NODE_INDEX", index), ("CI_NODE_TOTAL", "3")]);
+        assert_eq!([gitlab("1"), gitlab("2"), gitlab("3")], [Ok((2, 3)), Ok((3, 3)), Ok((1, 3))]);
+    }
+
+    #[test]
+    fn what_an_engine_does_not_say_is_asked_for() {
+        let told = |text, variables: &[(&str, &str)]| share(text, variables).expect_err("it is refused");
+        assert!(told("auto", &[]).contains("SLURM_ARRAY_TASK_ID"));
+        assert!(
+            told("auto", &[("JOB_COMPLETION_INDEX", "7")]).contains("Kubernetes does not say how many jobs there are")
+        );
+        let gaps = [("SLURM_ARRAY_TASK_ID", "9"), ("SLURM_ARRAY_TASK_COUNT", "2")];
+        let gaps = [&gaps[..], &[("SLURM_ARRAY_TASK_MIN", "1"), ("SLURM_ARRAY_TASK_MAX", "9")]].concat();
+        assert!(told("auto", &gaps).contains("gaps"));
+        assert_eq!(share("auto/10", &gaps), Ok((10, 10)));
+        for text in ["", "slice:0/4", "slice:5/4", "auto/0", "auto4", "half"] {
+            assert!(told(text, &[]).contains("is no partition"), "{text}");
+        }
+    }
+}

@@ -1,0 +1,196 @@
+//! Code that commands share: reading seeds, printing outcomes, and turning them into JSON.
+
+use std::fmt::Display;
+use std::os::unix::ffi::OsStrExt;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use crate::campaign::store::build;
+use crate::campaign::store::results;
+use crate::campaign::{Known, Named};
+use crate::check;
+use crate::cli::shared::stdout::complain;
+use crate::outcome::{Exit, Outcome, Verdict};
+use crate::plain;
+use crate::quirk::Quirk;
+use crate::report::schema::run::RunOutput;
+use crate::report::schema::{self, Hexadecimal};
+use crate::scenario::plan::Expect;
+use crate::usage::{cpu_time, peak_rss_bytes};
+
+/// Reads a seed: decimal, `0x…`, or a git hash, of which the first 64 bits count.
+pub fn parse_seed(text: &str) -> Result<u64, String> {
+    if let Some(digits) = text.strip_prefix("0x").or_else(|| text.strip_prefix("0X")) {
+        let wrong = || format!("\"{text}\" is no seed: expected 1 to 16 hexadecimal digits after 0x");
+        let is_hexadecimal = digits.bytes().all(|byte| byte.is_ascii_hexdigit());
+        return u64::from_str_radix(digits, 16).ok().filter(|_| is_hexadecimal).ok_or_else(wrong);
+    }
+    if text.len() == 40 && text.bytes().all(|byte| byte.is_ascii_hexdigit()) {
+        return u64::from_str_radix(&text[..16], 16).map_err(|error| error.to_string());
+    }
+    text.parse().map_err(|_| {
+        format!("\"{text}\" is no seed: expected a decimal number below 2^64, 0x and hexadecimal digits, or a git hash of 40 digits")
+    })
+}
+
+/// A digest as the last line of a run has it.
+pub fn parse_digest(text: &str) -> Result<u64, String> {
+    let digits = text.strip_prefix("0x").filter(|digits| digits.len() == 16);
+    let parsed = digits.and_then(|digits| u64::from_str_radix(digits, 16).ok());
+    parsed
+        .ok_or_else(|| format!("\"{text}\" is no digest: expected one as `run` prints it, such as 0x0123456789abcdef"))
+}
+
+/// Reads the name of a planted bug.
+pub fn parse_plant(text: &str) -> Result<Quirk, String> {
+    Quirk::parse(text).ok_or_else(|| {
+        let known: Vec<&str> = Quirk::ALL.iter().map(|quirk| quirk.name()).collect();
+        match crate::scenario::nearest(text, &known) {
+            Some(nearest) => format!("no plant is called \"{text}\"; did you mean \"{nearest}\"?"),
+            None => format!("no plant is called \"{text}\"; `kraftbed list plants` shows them"),
+        }
+    })
+}
+
+/// Reads a number of jobs.
+pub fn parse_jobs(text: &str) -> Result<usize, String> {
+    let wrong = || format!("\"{text}\" is no number of jobs: expected 1 to {JOBS_MAX}");
+    let jobs: usize = text.parse().map_err(|_| wrong())?;
+    match jobs {
+        0 => Err("at least one job is needed".to_owned()),
+        1..=JOBS_MAX => Ok(jobs),
+        _ => Err(wrong()),
+    }
+}
+
+/// As many as there are processors.
+pub fn default_jobs() -> usize {
+    std::thread::available_parallelism().map_or(1, usize::from)
+}
+
+/// The one line that replays a run. A scenario that pins its seed takes no other. By the commit and the hash of the scenario,
+/// `run` notices another build and another file. `known` is the list of findings that the run was judged with, and `events_max` the
+/// limit that it had.
+pub fn replay(named: &Named, seed: u64, plants: &[Quirk], known: &Known, events_max: Option<u64>) -> String {
+    let seed = match named.scenario.seed() {
+        None => format!(" --seed {seed}"),
+        Some(_) => String::new(),
+    };
+    let core = named.scenario.core().map_or(String::new(), |core| format!(" --core {}", plain::word(core)));
+    let known = known.asked.as_ref().map(|file| format!(" --known {}", plain::path_word(file.as_os_str().as_bytes())));
+    let plants: String = plants.iter().map(|plant| format!(" --plant {plant}")).collect();
+    let limit = events_max.map_or(String::new(), |most| format!(" --events-max {most}"));
+    format!(
+        "{} run {}{seed}{core}{}{plants}{limit}{} --scenario-hash {}",
+        program(),
+        plain::path_word(&named.path),
+        known.unwrap_or_default(),
+        build::argument(),
+        digest(named.scenario.hash())
+    )
+}
+
+/// This program as it was called, so that a printed line can be pasted into the shell it came from.
+#[expect(clippy::disallowed_methods, reason = "commands know how they were called")]
+pub fn program() -> String {
+    std::env::args_os().next().map_or("kraftbed".to_owned(), |program| plain::word(program.as_bytes()))
+}
+
+/// The word with which a violation begins.
+pub fn word_of(is_expected: bool) -> &'static str {
+    if is_expected { "CAUGHT as expected by" } else { "FAILED" }
+}
+
+/// The faults that a run has injected, with their numbers. A step may do nothing.
+pub fn faults(outcome: &Outcome) -> String {
+    let doses: Vec<String> = outcome.doses.iter().map(|(kind, count)| format!("{} ×{count}", kind.name())).collect();
+    if doses.is_empty() { "none".to_owned() } else { doses.join(", ") }
+}
+
+/// A violation for people: the word, the property, the message, the events that led to it, the files, the replay line.
+pub fn failure(outcome: &Outcome, word: &str, evidence: &str, replay: &str, folder: Option<&Path>) -> String {
+    let Verdict::Violated(violation) = &outcome.verdict else { return String::new() };
+    let property = violation.property;
+    let mut text = format!("{word} {property}: {} (at {})\n", plain::line(&violation.message), violation.at);
+    let mut rules = check::all().into_iter().chain(check::OF_SCENARIOS);
+    if let Some((_, statement)) = rules.find(|(name, _)| *name == property) {
+        text.push_str(&format!("the rule: {statement}\n"));
+    }
+    if !evidence.is_empty() {
+        text.push_str(evidence);
+        text.push('\n');
+    }
+    text.push_str(&format!("faults before it: {}\n", faults(outcome)));
+    if let Some(folder) = folder {
+        text.push_str(&format!("files: {}\n", plain::line(folder.display())));
+        text.push_str(&format!("page: {}\n", plain::line(folder.join(results::PAGE).display())));
+    }
+    text.push_str(&format!("replay: {replay}\n"));
+    text
+}
+
+/// The outcome of one run for programs.
+pub fn run_output(outcome: &Outcome, expect: &Expect, replay: &str) -> RunOutput {
+    let violation = match &outcome.verdict {
+        Verdict::Violated(violation) => Some(violation),
+        Verdict::Passed | Verdict::Undecided(_) => None,
+    };
+    RunOutput {
+        as_expected: outcome.as_expected(expect),
+        at_seconds: violation.map(|violation| seconds(Duration::from_nanos(violation.at.0))),
+        digest: Hexadecimal(outcome.digest),
+        events: outcome.events,
+        facts: schema::facts_of(outcome.details.as_ref()),
+        faults: outcome.doses.iter().map(|(kind, count)| (kind.name().to_owned(), *count)).collect(),
+        kind: schema::kind_of(outcome.details.as_ref()),
+        known: None,
+        leader_changes: outcome.leader_changes,
+        message: outcome.verdict.message().map(str::to_owned),
+        messages: outcome.messages,
+        operations: outcome.operations,
+        property: violation.map(|violation| violation.property.to_owned()),
+        replay: replay.to_owned(),
+        scenario: outcome.scenario.clone(),
+        seed: outcome.seed,
+        settled_in_seconds: outcome.settled_in.map(seconds),
+        signature: outcome.signature(),
+        stopped_early: outcome.is_stopped,
+        verdict: outcome.exit().word().to_owned(),
+        virtual_seconds: seconds(outcome.virtual_time),
+    }
+}
+
+/// Runs that caught a planted bug as their scenario says, for a line of counts.
+pub fn caught(runs: u64) -> String {
+    if runs == 0 { String::new() } else { format!(", {runs} caught a planted bug as expected") }
+}
+
+/// A digest as it is printed everywhere.
+pub fn digest(digest: u64) -> String {
+    format!("0x{digest:016x}")
+}
+
+/// Seconds with microseconds, for JSON.
+pub fn seconds(duration: Duration) -> f64 {
+    duration.as_micros() as f64 / 1e6
+}
+
+/// CPU time of this process, and its largest resident size in bytes; that is 0 where the system does not tell it.
+pub fn resources() -> (Duration, u64) {
+    (cpu_time(), peak_rss_bytes())
+}
+
+/// The exit code of a command whose results could not all be written: a finding takes precedence over the write error.
+pub fn unless_unwritten(exit: Exit, error: Option<impl Display>) -> Exit {
+    let Some(error) = error else { return exit };
+    complain(format_args!("kraftbed: {error}"));
+    if matches!(exit, Exit::Passed | Exit::NothingSelected) { Exit::Usage } else { exit }
+}
+
+/// Where results go.
+pub fn results_root() -> PathBuf {
+    PathBuf::from("sim-results")
+}
+
+/// The limit of `--jobs`.
+const JOBS_MAX: usize = 1024;

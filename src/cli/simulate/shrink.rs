@@ -1,0 +1,151 @@
+//! `kraftbed shrink SCENARIO --seed N`: the smallest scenario in which a run fails in the same way.
+
+use std::error::Error;
+use std::os::unix::ffi::OsStrExt;
+use std::path::{Path, PathBuf};
+
+use crate::campaign::shrink::simplifications::parts_in_words;
+use crate::campaign::shrink::{NotShrunk, Progress, ShrinkOptions, Shrunk, shrink};
+use crate::campaign::store::evidence;
+use crate::campaign::store::results;
+use crate::campaign::store::results::WriteError;
+use crate::campaign::sweep::plan_of;
+use crate::campaign::{Known, Library, Named};
+use crate::cli::shared::progress::ProgressLine;
+use crate::cli::shared::signals::Interrupted;
+use crate::cli::shared::stdout::{complain, say, say_lines};
+use crate::cli::simulate::core_name;
+use crate::cli::simulate::environment;
+use crate::cli::simulate::origin;
+use crate::cli::simulate::show;
+use crate::outcome::{Exit, Verdict};
+use crate::plain;
+use crate::quirk::{Quirk, Quirks};
+use crate::scenario::plan::Plan;
+
+/// Arguments of `shrink`.
+#[derive(Debug, clap::Args)]
+pub struct Arguments {
+    /// The name of a scenario, or the path of its file.
+    scenario: String,
+    /// The seed: decimal, 0x…, or a git hash. 1 unless the scenario pins one.
+    #[arg(long, short = 's', value_parser = show::parse_seed, allow_hyphen_values = true)]
+    seed: Option<u64>,
+    /// Switch on a planted bug, in addition to that of the scenario.
+    #[arg(long, value_parser = show::parse_plant)]
+    plant: Vec<Quirk>,
+    #[command(flatten)]
+    core: core_name::Arguments,
+    #[command(flatten)]
+    origin: origin::Arguments,
+    /// Where the smaller scenario goes. [default: smaller.json in the folder of the run's result]
+    #[arg(long, short = 'o', value_name = "FILE")]
+    file: Option<PathBuf>,
+    /// The number of parallel runs. Without it, one for each processor.
+    #[arg(long, short = 'j', value_parser = show::parse_jobs, allow_hyphen_values = true)]
+    jobs: Option<usize>,
+    /// End the search after this many events of all its runs. [default: 20000000, or 5000000 with another core than
+    /// kraftbed's; each is one to two minutes of a processor]
+    #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
+    events_max: Option<u64>,
+    /// Use the scenarios in this folder, not those in `scenarios` or in the program.
+    #[arg(long, value_name = "FOLDER")]
+    library: Option<PathBuf>,
+}
+
+/// Runs it.
+pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    results::silence_panics();
+    let interrupted = Interrupted::catch()?;
+    let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
+    arguments.core.play(&mut found)?;
+    let [named] = &found[..] else {
+        let scenario = &arguments.scenario;
+        return match found.len() {
+            0 => Err(format!("the core cannot play \"{scenario}\"").into()),
+            count => Err(format!("\"{scenario}\" stands for {count} scenarios; `shrink` takes one").into()),
+        };
+    };
+    arguments.origin.compare(named);
+    let chosen = match named.scenario.seed() {
+        Some(pinned) if arguments.seed.is_some_and(|seed| seed != pinned) => {
+            return Err(format!("{} pins seed {pinned}; leave --seed out", named.path).into());
+        }
+        None => environment::SEED.or_flag(arguments.seed, show::parse_seed)?,
+        pinned => pinned,
+    };
+    let plan = plan_of(named, chosen.unwrap_or(1), arguments.plant.iter().copied().fold(Quirks::NONE, Quirks::with));
+    let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
+    let options = ShrinkOptions { jobs, events_max: arguments.events_max.unwrap_or(events_max(&plan)) };
+    let shrunk = match search(&plan, &options, &interrupted) {
+        Ok(shrunk) => shrunk,
+        Err(NotShrunk::Passed(finished)) => {
+            let run = format!("{} with seed {}", named.path, plan.seed);
+            let Verdict::Undecided(why) = &finished.outcome.verdict else {
+                complain(format_args!("kraftbed: {run} does not fail"));
+                return Ok(Exit::NothingSelected);
+            };
+            complain(format_args!("kraftbed: {run} came to no verdict: {}", plain::line(why)));
+            return Ok(Exit::Undecided);
+        }
+        Err(NotShrunk::Unreadable(error)) => {
+            return Err(format!("this is a fault of kraftbed: it cannot read the smaller scenario: {error}").into());
+        }
+        Err(NotShrunk::Unstable(text)) => {
+            let cause =
+                if plan.cores.is_empty() { "a fault of kraftbed" } else { "a core that acts otherwise each time" };
+            say_lines(&text)?;
+            return Err(format!("this scenario did not fail the second time, which shows {cause}").into());
+        }
+    };
+    let replay = show::replay(named, plan.seed, &arguments.plant, &Known::default(), None);
+    let file = write(named, &plan, &shrunk, (&replay, arguments.file.as_deref()));
+    // The search took minutes, so its result is shown even if it cannot be written.
+    say_lines(&shrunk.text)?;
+    let file = file?;
+    let is_expected = shrunk.finished.outcome.as_expected(&shrunk.plan.expect) == Some(true);
+    let evidence = evidence::of_run(&shrunk.plan, &shrunk.finished);
+    say_lines(show::failure(&shrunk.finished.outcome, show::word_of(is_expected), &evidence, &replay_of(&file), None))?;
+    let (parts, runs) = (parts_in_words(&shrunk.plan), shrunk.progress.runs);
+    say(format_args!("left after {runs} runs: {parts}; file: {}", plain::line(file.display())))?;
+    if shrunk.progress.events >= options.events_max {
+        let longer = options.events_max.saturating_mul(4);
+        say(format_args!("the search ended at its limit; with --events-max {longer} it may find a smaller one"))?;
+    }
+    Ok(interrupted.exit().unwrap_or(Exit::Passed))
+}
+
+/// Makes the failure of a plan smaller, and shows how far the search is.
+pub fn search(plan: &Plan, options: &ShrinkOptions, interrupted: &Interrupted) -> Result<Shrunk, NotShrunk> {
+    let line = ProgressLine::new("{bar:32} {percent}% of the events  {msg}");
+    let shrunk = shrink(plan, options, interrupted.flag(), &|Progress { runs, events, parts }| {
+        let percent = events * 100 / options.events_max;
+        let message = format!("{runs} runs, {parts} parts left of {} seed {}", plain::line(&plan.name), plan.seed);
+        line.show((events, options.events_max), &format!("{percent}% of the events"), message);
+    });
+    line.clear();
+    shrunk
+}
+
+/// Writes the result of the original run, and the smaller scenario; the answer is its file.
+pub fn write(
+    named: &Named,
+    plan: &Plan,
+    shrunk: &Shrunk,
+    (replay, file): (&str, Option<&Path>),
+) -> Result<PathBuf, WriteError> {
+    let folder = results::write_of(named, &show::results_root(), plan, &shrunk.original, (None, Some(replay)))?;
+    let file = file.map_or_else(|| folder.join(results::SMALLER), Path::to_owned);
+    results::put(&file, shrunk.text.as_bytes())?;
+    Ok(file)
+}
+
+/// The line that runs a smaller scenario.
+pub fn replay_of(file: &Path) -> String {
+    format!("{} run {}", show::program(), plain::path_word(file.as_os_str().as_bytes()))
+}
+
+/// The events of one search, unless a flag says otherwise: one to two minutes of a processor.
+pub fn events_max(plan: &Plan) -> u64 {
+    if plan.cores.is_empty() { 20_000_000 } else { 5_000_000 }
+}

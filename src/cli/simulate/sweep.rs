@@ -1,0 +1,497 @@
+//! `kraftbed sweep SCENARIO… --seeds N`: many seeds over many scenarios, and a verdict.
+
+use std::collections::BTreeMap;
+use std::error::Error;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use crate::campaign::shrink::ShrinkOptions;
+use crate::campaign::store::evidence;
+use crate::campaign::store::index;
+use crate::campaign::store::results;
+use crate::campaign::store::results::WriteError;
+use crate::campaign::sweep::plan_of;
+use crate::campaign::{Failure, Library, Named, Progress, Sweep, SweepOptions, coverage, sweep};
+use crate::check;
+use crate::cli::shared::progress::ProgressLine;
+use crate::cli::shared::signals::Interrupted;
+use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
+use crate::cli::simulate::core_name;
+use crate::cli::simulate::environment;
+use crate::cli::simulate::known;
+use crate::cli::simulate::shards::{self, Share};
+use crate::cli::simulate::show;
+use crate::cli::simulate::shrink;
+use crate::foreign;
+use crate::outcome::Exit;
+use crate::plain;
+use crate::quirk::{Quirk, Quirks};
+use crate::report::index::Index;
+use crate::report::junit;
+use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
+use crate::report::schema::{self, Hexadecimal};
+
+/// Arguments of `sweep`.
+#[derive(Debug, clap::Args)]
+pub struct Arguments {
+    /// Scenarios: names, files or folders. Without them, all but those in `planted` and `cores`.
+    scenarios: Vec<String>,
+    /// The number of runs, spread evenly over the scenarios. [default: 1000]
+    #[arg(long, value_parser = parse_seeds, allow_hyphen_values = true)]
+    seeds: Option<u64>,
+    /// The first seed: decimal, 0x…, or a git hash. [default: 1]
+    #[arg(long, value_parser = show::parse_seed, allow_hyphen_values = true)]
+    seed_base: Option<u64>,
+    /// The number of parallel runs. Without it, one for each processor.
+    #[arg(long, short = 'j', value_parser = show::parse_jobs, allow_hyphen_values = true)]
+    jobs: Option<usize>,
+    /// Run only the m-th of n shares of the runs: slice:m/n. With auto, the variables of the engine say which job this is:
+    /// of Slurm, GitLab and others; of Kubernetes with auto/n, for n jobs.
+    #[arg(long, value_parser = shards::parse, default_value = "slice:1/1")]
+    partition: Share,
+    /// Begin no run after this time, such as 90s or 5m.
+    #[arg(long, value_parser = parse_limit, allow_hyphen_values = true)]
+    time_limit: Option<Duration>,
+    /// Stop a run after this many events; it is then undecided. [default: 100000000]
+    #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
+    events_max: Option<u64>,
+    /// Switch on a planted bug in every run.
+    #[arg(long, value_parser = show::parse_plant)]
+    plant: Vec<Quirk>,
+    #[command(flatten)]
+    core: core_name::Arguments,
+    #[command(flatten)]
+    known: known::Arguments,
+    /// Run this share of the seeds twice and compare: a ratio from 0 to 1. [default: 0.05; 1 without a ratio]
+    #[arg(long, num_args = 0..=1, default_missing_value = "1", value_parser = parse_ratio, value_name = "RATIO")]
+    check_determinism: Option<(u64, u64)>,
+    /// Which seeds' results to keep: the smallest of each failure, or all. `--keep` alone means all.
+    #[arg(long, num_args = 0..=1, value_parser = ["failures", "all"], default_value = "failures", default_missing_value = "all")]
+    keep: String,
+    /// Look for the smallest scenario that fails like the smallest seed of each failure, and write it to its folder.
+    #[arg(long)]
+    shrink: bool,
+    /// Where sweep.json and index.html go. [default: sim-results/sweep, and with --partition auto sim-results/shards/M-of-N]
+    #[arg(long, value_name = "FOLDER")]
+    index: Option<PathBuf>,
+    /// Begin no run after this many failures.
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
+    max_fail: Option<u64>,
+    /// Exit with 7, not with 0, if a time limit cut the sweep short.
+    #[arg(long)]
+    complete: bool,
+    /// Write a JUnit report, too.
+    #[arg(long, value_name = "FILE")]
+    junit: Option<PathBuf>,
+    /// One JSON object on stdout.
+    #[arg(long, value_parser = ["text", "json"], default_value = "text")]
+    output: String,
+    /// Use the scenarios in this folder, not those in `scenarios` or in the program.
+    #[arg(long, value_name = "FOLDER")]
+    library: Option<PathBuf>,
+}
+
+/// Runs it.
+pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    results::silence_panics();
+    let interrupted = Interrupted::catch()?;
+    let options = options(arguments)?;
+    if options.scenarios.is_empty() || options.seeds == 0 {
+        let why = match options.seeds {
+            0 => "0 seeds are asked for".to_owned(),
+            _ => format!("no scenario is in {}", arguments.scenarios.join(", ")),
+        };
+        complain(format_args!("kraftbed: nothing to run: {why}"));
+        return Ok(Exit::NothingSelected);
+    }
+    let index_folder = arguments.index.clone().unwrap_or_else(|| match arguments.partition {
+        // The jobs may share a folder.
+        Share { share: (m, n), is_chosen: true } => show::results_root().join("shards").join(format!("{m}-of-{n}")),
+        Share { .. } => show::results_root().join(index::SWEEP),
+    });
+    if let Some(junit) = &arguments.junit {
+        results::apart(junit, &[index::JSON, index::HTML].map(|file| index_folder.join(file)))?;
+    }
+    if options.partition.1 > 1 {
+        // If this job is killed, `merge` must miss its share, and not take the result of an earlier sweep for it.
+        index::remove(&index_folder)?;
+    }
+    // The sweep is made even if its output is on a full disk.
+    let unannounced = if arguments.output == "text" { announce(arguments, &options).err() } else { None };
+    let line = ProgressLine::new("{bar:32} {pos}/{len} seeds  {msg}");
+    let mut result = sweep(&options, interrupted.flag(), &|progress| report(&line, progress));
+    line.clear();
+    // The speed of the sweep does not include the time to write results and to make failures smaller.
+    let (cpu, _) = show::resources();
+    if let Some((path, seed)) = &result.panicked {
+        complain(format_args!("kraftbed: the run of {path} with seed {seed} panicked; the other results follow"));
+    }
+    let unwritten = result.unwritten.take();
+    let (folders, mut unkept) = keep(&options, &result);
+    let index = index_of(&index_folder, &options, &result, &folders);
+    // A folder that cannot be written ends the sweep early, which no limit asked for.
+    let must_be_complete = arguments.complete || unwritten.is_some();
+    let exit = || match interrupted.exit() {
+        Some(exit) => exit,
+        None if result.panicked.is_some() => Exit::Panicked,
+        None if must_be_complete && result.partial && index.exit() == Exit::Passed => Exit::Missed,
+        None => index.exit(),
+    };
+    let unindexed = write(arguments, &index_folder, &index, exit()).err();
+    // The search takes minutes. If the job is killed meanwhile, the result of the sweep is there.
+    if arguments.shrink && unkept.is_none() {
+        unkept = make_smaller(&options, &result, &folders, &interrupted).err();
+    }
+    // A signal may have come meanwhile.
+    let exit = exit();
+    let said = match arguments.output.as_str() {
+        "json" => say_lines(schema::pretty(&output(&result, &options, (exit, cpu)))),
+        _ => {
+            let unjudged = unjudged(&options, &index.maker.unjudged);
+            let hints = index.escapes().into_iter().chain(unjudged).chain(hints(arguments, &options));
+            let hints: Vec<String> = hints.collect();
+            print_sweep(&result, &options, &folders, (&hints, exit, cpu))
+        }
+    };
+    let exit = show::unless_unwritten(exit, unwritten.or(unkept).or(unindexed));
+    Ok(show::unless_unwritten(exit, unannounced.or(said.err())))
+}
+
+/// Says how many runs of which scenarios follow.
+fn announce(arguments: &Arguments, options: &SweepOptions) -> Result<(), Unwritten> {
+    let library = Library::choose(arguments.library.as_deref()).to_string();
+    let are_files =
+        !arguments.scenarios.is_empty() && arguments.scenarios.iter().all(|named| Path::new(named).exists());
+    let named = arguments.scenarios.join(" ");
+    let from = match () {
+        () if named.is_empty() => library,
+        () if are_files => named,
+        () => format!("{named}, from {library}"),
+    };
+    say(format_args!("{} runs of {from}", options.seeds))
+}
+
+fn index_of(folder: &Path, options: &SweepOptions, result: &Sweep, folders: &[Option<PathBuf>]) -> Index {
+    let plants: Vec<Quirk> = options.quirks.iter().collect();
+    let mut index = index::of(result, options, &|named, seed| {
+        show::replay(&result.known.played(named, seed), seed, &plants, &options.known, options.events_max)
+    });
+    // As in the index, unexpected failures replace expected ones with the same signature.
+    let failures = result.failures.iter().zip(folders).rev();
+    let folders = failures.filter_map(|(failure, folder)| Some((failure.signature.clone(), folder.clone()?))).collect();
+    index::name_folders(&mut index, &folders, folder);
+    index
+}
+
+/// Writes the index, and JUnit's XML where it is asked for.
+fn write(arguments: &Arguments, folder: &Path, index: &Index, exit: Exit) -> Result<(), WriteError> {
+    let indexed = index::write(index, folder);
+    match &arguments.junit {
+        None => indexed,
+        // The report may go to another disk.
+        Some(file) => results::put(file, junit::document(&junit::suites(index, exit)).as_bytes()).and(indexed),
+    }
+}
+
+fn options(arguments: &Arguments) -> Result<SweepOptions, Box<dyn Error>> {
+    let library = Library::choose(arguments.library.as_deref());
+    let mut scenarios: Vec<Named> = Vec::new();
+    for wanted in &arguments.scenarios {
+        for found in library.find(wanted)? {
+            // The index knows scenarios by their paths. A folder and a scenario in it may both be asked for.
+            if scenarios.iter().all(|named| named.path != found.path) {
+                scenarios.push(found);
+            }
+        }
+    }
+    if arguments.scenarios.is_empty() {
+        scenarios = library.sound()?;
+    }
+    arguments.core.play(&mut scenarios)?;
+    let known = arguments.known.of(&scenarios)?;
+    let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?;
+    let seed_base = environment::SEED.or_flag(arguments.seed_base, show::parse_seed)?;
+    let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?;
+    let check_determinism = environment::CHECK_DETERMINISM.or_flag(arguments.check_determinism, parse_ratio)?;
+    Ok(SweepOptions {
+        scenarios,
+        seeds: seeds.unwrap_or(1000),
+        seed_base: seed_base.unwrap_or(1),
+        jobs: jobs.unwrap_or_else(show::default_jobs),
+        partition: arguments.partition.share,
+        failures_max: arguments.max_fail,
+        time_limit: environment::TIME_LIMIT.or_flag(arguments.time_limit, parse_limit)?,
+        events_max: arguments.events_max,
+        quirks: arguments.plant.iter().copied().fold(Quirks::NONE, Quirks::with),
+        known,
+        check_determinism: check_determinism.unwrap_or((5, 100)),
+        keep_all_below: (arguments.keep == "all").then(show::results_root),
+    })
+}
+
+/// Writes the folders of failures. Where one cannot be written, the others are not tried.
+fn keep(options: &SweepOptions, result: &Sweep) -> (Vec<Option<PathBuf>>, Option<WriteError>) {
+    let mut folders = Vec::new();
+    let mut unwritten = None;
+    for failure in &result.failures {
+        let folder = failure.finished.as_ref().filter(|_| unwritten.is_none()).map(|finished| {
+            let plan = plan_of(&failure.named, failure.seed, options.quirks);
+            let replay = replay(failure, options);
+            results::write_of(&failure.named, &show::results_root(), &plan, finished, (None, Some(&replay)))
+        });
+        match folder {
+            None => folders.push(None),
+            Some(Ok(folder)) => folders.push(Some(folder)),
+            Some(Err(error)) => {
+                folders.push(None);
+                unwritten = Some(error);
+            }
+        }
+    }
+    (folders, unwritten)
+}
+
+/// Writes a smaller scenario into the folder of each failure.
+fn make_smaller(
+    options: &SweepOptions,
+    result: &Sweep,
+    folders: &[Option<PathBuf>],
+    interrupted: &Interrupted,
+) -> Result<(), WriteError> {
+    for (failure, folder) in result.failures.iter().zip(folders) {
+        let Some(folder) = folder.as_ref().filter(|_| interrupted.exit().is_none()) else { continue };
+        let plan = plan_of(&failure.named, failure.seed, options.quirks);
+        let search = ShrinkOptions { jobs: options.jobs, events_max: shrink::events_max(&plan) };
+        let Ok(shrunk) = shrink::search(&plan, &search, interrupted) else { continue };
+        results::put(&folder.join(results::SMALLER), shrunk.text.as_bytes())?;
+    }
+    Ok(())
+}
+
+/// The scenarios that are made for the bugs of this sweep, as far as they are not part of it.
+fn hints(arguments: &Arguments, options: &SweepOptions) -> Vec<String> {
+    if arguments.plant.is_empty() {
+        return Vec::new();
+    }
+    let planted = Library::choose(arguments.library.as_deref()).planted().unwrap_or_default();
+    let made_for = |plant: &Quirk| {
+        let is_for = |named: &&Named| named.scenario.quirks().iter().any(|quirk| quirk == *plant);
+        planted.iter().find(is_for).map(|named| (named.path.clone(), *plant))
+    };
+    let is_new = |(path, _): &(String, Quirk)| options.scenarios.iter().all(|named| named.path != *path);
+    let found = arguments.plant.iter().filter_map(made_for).filter(is_new);
+    found.map(|(path, plant)| format!("nothing failed; {path} is made for {plant}")).collect()
+}
+
+/// The properties that the core of a sweep leaves unjudged: a line for all that lack the same.
+fn unjudged(options: &SweepOptions, properties: &[String]) -> Vec<String> {
+    let foreign = options.scenarios.iter().find(|named| named.scenario.cores().next().is_some());
+    let shown = foreign.and_then(|named| foreign::evidence(&plan_of(named, options.seed_base, options.quirks)));
+    let mut by_reason = BTreeMap::<Vec<&str>, Vec<&str>>::new();
+    for property in properties {
+        let missing = shown.map_or(Vec::new(), |shown| check::missing(property, shown));
+        by_reason.entry(missing).or_default().push(property);
+    }
+    let line = |(missing, properties): (Vec<&str>, Vec<&str>)| match missing.is_empty() {
+        true => format!("not judged: {}", properties.join(", ")),
+        false => format!("not judged without {}: {}", missing.join(" and "), properties.join(", ")),
+    };
+    by_reason.into_iter().map(line).collect()
+}
+
+fn print_sweep(
+    result: &Sweep,
+    options: &SweepOptions,
+    folders: &[Option<PathBuf>],
+    (hints, exit, cpu): (&[String], Exit, Duration),
+) -> Result<(), Unwritten> {
+    for (failure, folder) in result.failures.iter().zip(folders) {
+        say_lines(failure_text(failure, result.runs, folder.as_deref(), options))?;
+    }
+    if let Some((scenario, seed, first, second)) = &result.nondeterminism {
+        say(format_args!(
+            "NONDETERMINISM {scenario} seed {seed}: digests {} and {}",
+            show::digest(*first),
+            show::digest(*second)
+        ))?;
+    }
+    if let Some((seed, path, why)) = &result.first_undecided {
+        say(format_args!("UNDECIDED {path} seed {seed}: {why}; of {} such runs the smallest seed", result.undecided))?;
+    }
+    known::say_seen(result, options)?;
+    for what in coverage::missing(result, options) {
+        say(format_args!("never exercised: {what}"))?;
+    }
+    for (what, why) in coverage::silent(result, options) {
+        say(format_args!("never exercised, as in most sweeps: {what}: {why}"))?;
+    }
+    let per_cpu = |count: u64| count as f64 / cpu.as_secs_f64().max(1e-9);
+    say(format_args!(
+        "{} runs: {} passed, {} failed{}, {} undecided{}{}",
+        result.runs,
+        result.passed,
+        result.failed,
+        match result.failures.iter().filter(|failure| !failure.is_as_expected).count() {
+            0 => String::new(),
+            1 => " in one way".to_owned(),
+            ways => format!(" in {ways} ways"),
+        },
+        result.undecided,
+        show::caught(result.caught),
+        if result.partial { ", cut short" } else { "" },
+    ))?;
+    say(format_args!(
+        "{} events, {} messages, {} operations, {:.1} virtual hours in {:.1} s; {:.0} events and {:.1} seeds per CPU-second",
+        result.events,
+        result.messages,
+        result.operations,
+        result.virtual_time.as_secs_f64() / 3600.0,
+        result.wall.as_secs_f64(),
+        per_cpu(result.events),
+        per_cpu(result.runs),
+    ))?;
+    let doses: Vec<String> = result.doses.iter().map(|(kind, count)| format!("{} {count}", kind.name())).collect();
+    say(format_args!("faults: {}", if doses.is_empty() { "none".to_owned() } else { doses.join(", ") }))?;
+    if let Some([p50, p99, most]) = settle_times(result) {
+        say(format_args!("from the end of faults to quiet: p50 {p50:.2} s, p99 {p99:.2} s, most {most:.2} s"))?;
+    }
+    say(format_args!("digest {}", show::digest(result.digest)))?;
+    for hint in hints.iter().filter(|_| result.failed == 0) {
+        say(hint)?;
+    }
+    say(exit.word().to_uppercase())
+}
+
+fn failure_text(failure: &Failure, runs: u64, folder: Option<&Path>, options: &SweepOptions) -> String {
+    let replay = replay(failure, options);
+    let told = match &failure.finished {
+        Some(finished) => {
+            let plan = plan_of(&failure.named, failure.seed, options.quirks);
+            show::failure(
+                &finished.outcome,
+                show::word_of(failure.is_as_expected),
+                &evidence::of_run(&plan, finished),
+                &replay,
+                folder,
+            )
+        }
+        None => {
+            let word = show::word_of(failure.is_as_expected);
+            format!("{word} {}\nreplay: {replay}\n", plain::line(&failure.signature))
+        }
+    };
+    let scenarios = match failure.runs_of.len() {
+        1 => format!("of {}", plain::line(&failure.named.name)),
+        several => format!("in {several} scenarios"),
+    };
+    let (count, seed) = (failure.count, failure.seed);
+    let smaller = folder.map(|folder| folder.join(results::SMALLER)).filter(|file| file.exists());
+    let smaller = smaller.map_or(String::new(), |file| format!("smaller: {}\n", shrink::replay_of(&file)));
+    format!("{told}{smaller}{count} of {runs} runs fail this way, {scenarios}; seed {seed} is the smallest\n")
+}
+
+fn replay(failure: &Failure, options: &SweepOptions) -> String {
+    let plants: Vec<Quirk> = options.quirks.iter().collect();
+    show::replay(&failure.named, failure.seed, &plants, &options.known, options.events_max)
+}
+
+fn settle_times(result: &Sweep) -> Option<[f64; 3]> {
+    let mut times = result.settle_times.clone();
+    times.sort();
+    let at = |percent: usize| times[(times.len() - 1) * percent / 100].as_secs_f64();
+    (!times.is_empty()).then(|| [at(50), at(99), at(100)])
+}
+
+fn output(result: &Sweep, options: &SweepOptions, (exit, cpu): (Exit, Duration)) -> SweepOutput {
+    let (_, peak) = show::resources();
+    let failure = |failure: &Failure| FailureOutput {
+        as_expected: failure.is_as_expected,
+        count: failure.count,
+        facts: schema::facts_of(failure.details.as_ref()),
+        kind: schema::kind_of(failure.details.as_ref()),
+        property: failure.property.clone(),
+        replay: replay(failure, options),
+        runs_of: failure.runs_of.clone(),
+        scenario: failure.named.name.clone(),
+        seed: failure.seed,
+        signature: failure.signature.clone(),
+    };
+    let undecided = |(seed, scenario, why): &(u64, String, String)| UndecidedRun {
+        scenario: scenario.clone(),
+        seed: *seed,
+        why: why.clone(),
+    };
+    let nondeterminism = |(scenario, seed, first, second): &(String, u64, u64, u64)| NondeterminismLine {
+        digests: [Hexadecimal(*first), Hexadecimal(*second)],
+        scenario: scenario.clone(),
+        seed: *seed,
+    };
+    let cpu_seconds = cpu.as_secs_f64().max(1e-9);
+    SweepOutput {
+        as_expected: result.caught,
+        cpu_seconds: show::seconds(cpu),
+        digest: Hexadecimal(result.digest),
+        events: result.events,
+        events_per_cpu_second: result.events as f64 / cpu_seconds,
+        exercised: result.exercised.clone(),
+        failed: result.failed,
+        failures: result.failures.iter().map(failure).collect(),
+        first_undecided: result.first_undecided.as_ref().map(undecided),
+        gone: options
+            .known
+            .gone(&result.known, &options.scenarios, &result.runs_of)
+            .into_iter()
+            .map(|finding| finding.name.clone())
+            .collect(),
+        known: known::seen(result, options),
+        messages: result.messages,
+        never_exercised: coverage::missing(result, options),
+        nondeterminism: result.nondeterminism.iter().map(nondeterminism).collect(),
+        operations: result.operations,
+        partial: result.partial,
+        passed: result.passed,
+        peak_rss_bytes: peak,
+        runs: result.runs,
+        seeds_per_cpu_second: result.runs as f64 / cpu_seconds,
+        undecided: result.undecided,
+        verdict: exit.word().to_owned(),
+        virtual_seconds: show::seconds(result.virtual_time),
+        wall_seconds: show::seconds(result.wall),
+    }
+}
+
+/// How far a sweep is, how fast, and how many seeds failed.
+fn report(line: &ProgressLine, progress: &Progress) {
+    let seeds = progress.done as f64 / line.seconds();
+    let hours = progress.virtual_time.as_secs_f64() / 3600.0 / line.seconds();
+    let rate = |number: f64| if number < 10.0 { format!("{number:.1}") } else { format!("{number:.0}") };
+    let message = format!("{} seeds/s  {} virtual hours/s  {} failed", rate(seeds), rate(hours), progress.failed);
+    line.show((progress.done, progress.total), &format!("{}/{} seeds", progress.done, progress.total), message);
+}
+
+fn parse_seeds(text: &str) -> Result<u64, String> {
+    text.parse().map_err(|_| format!("\"{text}\" is no number of seeds: expected 0 to {}", u64::MAX))
+}
+
+fn parse_limit(text: &str) -> Result<Duration, String> {
+    let wrong = || format!("\"{text}\" is no time limit: expected a number and ms, s, m or h");
+    crate::scenario::text::parse_duration(text).ok_or_else(wrong)
+}
+
+/// A ratio from 0 to 1 as numerator and denominator.
+fn parse_ratio(text: &str) -> Result<(u64, u64), String> {
+    let wrong = || format!("\"{text}\" is no ratio: expected a number from 0 to 1, such as 0.05");
+    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
+    if fraction.len() > 6 {
+        return Err(wrong());
+    }
+    let whole: u64 = whole.parse().map_err(|_| wrong())?;
+    let millionths: u64 = format!("{fraction:0<6}").parse().map_err(|_| wrong())?;
+    match whole {
+        0 => Ok((millionths, MILLION)),
+        1 if millionths == 0 => Ok((MILLION, MILLION)),
+        _ => Err(wrong()),
+    }
+}
+
+const MILLION: u64 = 1_000_000;

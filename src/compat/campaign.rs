@@ -1,0 +1,54 @@
+//! Old paths in `campaign`.
+
+pub(crate) mod bench_measured_quorum {
+    #[doc(hidden)]
+    pub use crate::lab::bench::measured_quorum::MeasuredQuorum as Rig;
+}
+
+pub(crate) mod bench {
+    #[doc(hidden)]
+    pub use crate::lab::bench::measured_quorum as rig;
+}
+
+pub(crate) mod hunt {
+    #[doc(hidden)]
+    pub use crate::campaign::hunt::PlantResult as Catch;
+}
+
+pub(crate) mod place {
+    #[doc(hidden)]
+    pub use crate::campaign::store::place::remove as empty;
+}
+
+pub(crate) mod torture_load {
+    #[doc(hidden)]
+    pub use crate::lab::torture::load::LoadResult as Told;
+}
+
+pub(crate) mod torture {
+    #[doc(hidden)]
+    pub use crate::lab::torture::{RoundError as Trouble, round_error as trouble};
+}
+
+pub(crate) mod torture_round_error {
+    #[doc(hidden)]
+    pub use crate::lab::torture::round_error::RoundError as Trouble;
+}
+
+pub(crate) mod root {
+    pub use crate::campaign::store::build;
+    pub use crate::campaign::store::evidence;
+    pub use crate::campaign::store::index;
+    pub use crate::campaign::store::place;
+    pub use crate::campaign::store::results;
+    pub use crate::lab::bench;
+    pub use crate::lab::torture;
+    pub mod usage {
+        pub use crate::usage::*;
+    }
+    pub use crate::recorded::check;
+    pub use crate::recorded::core_operation;
+    pub use crate::recorded::decisions;
+    pub use crate::recorded::initial_value;
+    pub use crate::recorded::reading;
+}

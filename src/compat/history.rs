@@ -1,0 +1,47 @@
+//! Old paths in `history`.
+
+pub(crate) mod engine_orders {
+    #[doc(hidden)]
+    pub use crate::history::explain::orders::{ObjectState as Held, UnusableReason as Useless};
+}
+
+pub(crate) mod engine_search {
+    #[doc(hidden)]
+    pub use crate::history::engine::search::SearchCost as Effort;
+}
+
+pub(crate) mod engine_sweep {
+    #[doc(hidden)]
+    pub use crate::history::engine::sweep::OperationKind as Deed;
+}
+
+pub(crate) mod format {
+    #[doc(hidden)]
+    pub use crate::history::format::{ParseErrorKind as Wrong, parse_error as wrong};
+}
+
+pub(crate) mod format_pair {
+    #[doc(hidden)]
+    pub use crate::history::format::pair::Effect as Said;
+}
+
+pub(crate) mod format_parse_error {
+    #[doc(hidden)]
+    pub use crate::history::format::parse_error::ParseErrorKind as Wrong;
+}
+
+pub(crate) mod format_prefix {
+    #[doc(hidden)]
+    pub use crate::history::format::prefix::OperationKind as Deed;
+}
+
+pub(crate) mod root {
+    #[doc(hidden)]
+    pub use crate::history::{Completion as Told, Invocation as Ask};
+}
+
+pub(crate) mod engine {
+    pub use crate::history::explain::orders;
+    pub use crate::history::explain::told;
+    pub use crate::history::explain::words;
+}

@@ -1,0 +1,19 @@
+//! Old paths of released items. Nothing else in the crate uses them, and `tests/tidy` checks that.
+//!
+//! There is one file for each top-level module. In it, `root` has the old names of that module, and `a_b` those of its
+//! submodule `a::b`. The module imports its block with one line: `pub use crate::compat::sim::host::*;`. Names that have a
+//! public successor are hidden from the documentation.
+
+pub(crate) mod campaign;
+pub(crate) mod check;
+pub(crate) mod cli;
+pub(crate) mod client;
+pub(crate) mod foreign;
+pub(crate) mod history;
+pub(crate) mod node;
+mod protocol;
+pub(crate) mod raft;
+pub(crate) mod report;
+pub(crate) mod scenario;
+pub(crate) mod server;
+pub(crate) mod sim;

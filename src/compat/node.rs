@@ -1,0 +1,71 @@
+//! Old paths in `node`.
+
+pub(crate) mod connection_limiter {
+    #[doc(hidden)]
+    pub use crate::node::connection_limiter::{ConnectionLimiter as Seats, RequestSource as Asker};
+}
+
+pub(crate) mod exchange {
+    #[doc(hidden)]
+    pub use crate::node::serve::exchange::{Handled as Served, OutgoingResponse as Reply, PendingResponse as Question};
+}
+
+pub(crate) mod metrics {
+    #[doc(hidden)]
+    pub use crate::node::metrics::Metrics as Tally;
+}
+
+pub(crate) mod root {
+    pub use crate::sim::foreign::gateway::Gateway;
+    pub mod gateway {
+        pub use crate::sim::foreign::gateway::*;
+    }
+    pub mod properties {
+        pub use crate::node::settings::properties::*;
+    }
+    pub use crate::node::peer::duplicate_ids as namesakes;
+    pub use crate::node::peer::listener_calls;
+    pub use crate::node::peer::listeners;
+    pub use crate::node::peer::peers;
+    pub use crate::node::serve::api;
+    pub use crate::node::serve::coordinators;
+    pub use crate::node::serve::describe;
+    pub use crate::node::serve::errors;
+    pub use crate::node::serve::exchange;
+    pub use crate::node::serve::fetch;
+    pub use crate::node::serve::offsets;
+    pub use crate::node::serve::partitions;
+    pub use crate::node::serve::produce;
+    pub use crate::node::serve::times;
+    pub use crate::node::wire::answers;
+    pub use crate::node::wire::peer_request;
+    #[doc(hidden)]
+    pub use crate::node::wire::peer_request as overhear;
+    pub use crate::node::wire::replica_fetch;
+    pub use crate::node::wire::translate;
+    #[doc(hidden)]
+    pub use crate::node::{connection_limiter as seats, metrics as tally, vote_right as standing};
+}
+
+pub(crate) mod partitions {
+    #[doc(hidden)]
+    pub use crate::node::serve::partitions::deadline_after as wait;
+}
+
+pub(crate) mod peer_request {
+    #[doc(hidden)]
+    pub use crate::node::wire::peer_request::PeerRequest as Overheard;
+}
+
+pub(crate) mod peers {
+    #[doc(hidden)]
+    pub use crate::node::peer::peers::PeerResponse as Outcome;
+}
+
+impl crate::node::Node {
+    /// The former name of [`Self::metrics`].
+    #[doc(hidden)]
+    pub fn tally(&self) -> &crate::node::metrics::Metrics {
+        self.metrics()
+    }
+}

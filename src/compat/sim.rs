@@ -1,0 +1,118 @@
+//! Old paths in `sim`.
+
+pub(crate) mod connections {
+    #[doc(hidden)]
+    pub use crate::sim::connections::Direction as Lane;
+}
+
+pub(crate) mod disk {
+    #[doc(hidden)]
+    pub use crate::sim::disk::CacheMismatch as Parted;
+}
+
+pub(crate) mod fault_counts {
+    #[doc(hidden)]
+    pub use crate::sim::faults::fault_counts::FaultCounts as Doses;
+}
+
+pub(crate) mod host {
+    #[doc(hidden)]
+    pub use crate::sim::host::{CrashMoment as Moment, Deferred as Waiting, PlannedCrash as Fall, WorkCounter as Toil};
+}
+
+pub(crate) mod image {
+    #[doc(hidden)]
+    pub use crate::sim::image::CrashModel as Liberties;
+}
+
+pub(crate) mod marks {
+    #[doc(hidden)]
+    pub use crate::sim::observe::marks::DamagePoint as Rotten;
+}
+
+pub(crate) mod root {
+    #[doc(hidden)]
+    pub use crate::sim::WorldSize as Holdings;
+    #[doc(hidden)]
+    pub use crate::sim::ending::drills;
+    #[doc(hidden)]
+    pub use crate::sim::ending::examination;
+    #[doc(hidden)]
+    pub use crate::sim::ending::files_at_rest as shelf;
+    #[doc(hidden)]
+    pub use crate::sim::ending::settle;
+    #[doc(hidden)]
+    pub use crate::sim::faults::crashes as falls;
+    pub use crate::sim::faults::fault_counts;
+    #[doc(hidden)]
+    pub use crate::sim::faults::fault_counts as doses;
+    #[doc(hidden)]
+    pub use crate::sim::faults::nemesis;
+    #[doc(hidden)]
+    pub use crate::sim::faults::rot;
+    #[doc(hidden)]
+    pub use crate::sim::faults::script;
+    pub use crate::sim::observe::audit;
+    pub use crate::sim::observe::coverage;
+    pub use crate::sim::observe::marks;
+    pub use crate::sim::observe::peer_requests;
+    #[doc(hidden)]
+    pub use crate::sim::observe::peer_requests as wiretap;
+    pub use crate::sim::observe::recorder;
+    pub use crate::sim::observe::run_judge;
+    #[doc(hidden)]
+    pub use crate::sim::observe::run_judge as court;
+    #[doc(hidden)]
+    pub use crate::sim::world::{boot, clients, size as holdings, storage};
+}
+
+pub(crate) mod network {
+    #[doc(hidden)]
+    pub use crate::sim::network::{FlowControl as Hold, HostState as Presence, Packet as Parcel};
+    #[doc(hidden)]
+    pub use crate::sim::world::context::WorldContext as Scene;
+}
+
+pub(crate) mod peer_requests {
+    #[doc(hidden)]
+    pub use crate::sim::observe::peer_requests::{PeerMessage as Heard, PeerRequests as Wiretap};
+}
+
+pub(crate) mod run_judge {
+    #[doc(hidden)]
+    pub use crate::sim::observe::run_judge::RunJudge as Court;
+}
+
+pub(crate) mod world {
+    pub use crate::sim::ending::drills;
+    pub use crate::sim::ending::examination;
+    pub use crate::sim::ending::files_at_rest;
+    pub use crate::sim::ending::settle;
+    pub use crate::sim::faults::awaited_role;
+    pub use crate::sim::faults::crashes;
+    #[doc(hidden)]
+    pub use crate::sim::faults::crashes as planned_crashes;
+    pub use crate::sim::faults::enacted;
+    pub use crate::sim::faults::enacted::EnactedAction;
+    pub use crate::sim::faults::hits;
+    pub use crate::sim::faults::impaired;
+    pub use crate::sim::faults::nemesis;
+    pub use crate::sim::faults::rot;
+    pub use crate::sim::faults::script;
+    pub use crate::sim::faults::targets;
+    #[doc(hidden)]
+    pub use crate::sim::world::ScheduledEvent as Happening;
+}
+
+pub(crate) mod world_size {
+    #[doc(hidden)]
+    pub use crate::sim::world::size::WorldSize as Holdings;
+}
+
+impl crate::sim::faults::fault_counts::FaultCounts {
+    /// The former name of [`Self::count`].
+    #[doc(hidden)]
+    pub fn give(&mut self, kind: crate::scenario::FaultKind) {
+        self.count(kind);
+    }
+}

@@ -1,0 +1,88 @@
+//! The state of a quiet cluster, from which the examiner knows the correct answers.
+//!
+//! The driver takes it from its own records and from the leader's files.
+
+use std::sync::Arc;
+
+use crate::ids::{Endpoint, Offset};
+use crate::protocol::Api;
+use crate::time::Timestamp;
+
+/// The true state of the quiet cluster.
+#[derive(Clone, Debug)]
+pub struct Truth {
+    /// The endpoint of every node, by id; voters come first.
+    pub nodes: Vec<Endpoint>,
+    /// The endpoint of every node for its peers, by id.
+    pub peers: Vec<Endpoint>,
+    /// The number of voters. These are the brokers that clients see.
+    pub voters: usize,
+    /// The leader's node id.
+    pub leader: usize,
+    /// The leader's epoch.
+    pub epoch: i32,
+    /// The end of the log, all of it committed.
+    pub end: Offset,
+    /// The topic's name.
+    pub topic: String,
+    /// The topic's id.
+    pub topic_id: [u8; 16],
+    /// The cluster's id.
+    pub cluster: String,
+    /// The most bytes to which a producer's batch may inflate.
+    pub inflated_bytes_max: usize,
+    /// The most bytes of a producer's batch.
+    pub batch_bytes_max: usize,
+    /// The most connections that a node serves at once.
+    pub connections_max: usize,
+    /// The most producers that a node remembers.
+    pub producers_max: usize,
+    /// The batches in the leader's files.
+    pub log: Arc<[StoredBatch]>,
+    /// The leader's wall clock.
+    pub now: Timestamp,
+    /// Chooses among probes that would be too many for each run, such as one for every version of an API. Consecutive numbers
+    /// choose all of them in turn.
+    pub variant: u64,
+}
+
+/// The header of a batch in the log.
+#[derive(Clone, Copy, Debug)]
+pub struct StoredBatch {
+    pub base: Offset,
+    pub end: Offset,
+    pub epoch: i32,
+    pub max_timestamp: Timestamp,
+}
+
+impl Truth {
+    /// The one of these that the variant chooses.
+    pub(crate) fn choose<T: Clone>(&self, among: &[T]) -> T {
+        among[(self.variant % among.len() as u64) as usize].clone()
+    }
+
+    /// The version of this API that the variant chooses, among all that nodes serve.
+    pub(crate) fn version_of(&self, api: Api) -> i16 {
+        let offer = api.offer();
+        self.choose(&(offer.served_from..=offer.max).collect::<Vec<_>>())
+    }
+
+    /// Whether the leader has certainly forgotten no producer: it remembers more of them than the log has records. Otherwise an
+    /// unknown producer may begin at any sequence number. (KIP-360.)
+    pub(crate) fn knows_all_producers(&self) -> bool {
+        self.end.0 < self.producers_max as u64
+    }
+
+    /// The largest timestamp in the log.
+    pub(crate) fn newest(&self) -> Timestamp {
+        self.log.iter().map(|batch| batch.max_timestamp).max().unwrap_or(Timestamp(0))
+    }
+
+    /// Whether the leader listens here, to clients or to its peers.
+    pub(crate) fn leads_at(&self, host: &str, port: i32) -> bool {
+        [&self.nodes, &self.peers].iter().any(|known| {
+            let at = &known[self.leader];
+            *at.host == *host && i32::from(at.port) == port
+        })
+    }
+}

@@ -1,0 +1,231 @@
+//! Batches that no log may contain. (Kafka: `LogValidator`, `ProduceRequest.validateRecords`.)
+//!
+//! A leader that appends one of them passes it on to every consumer, which then fails or reads wrong offsets.
+
+use bytes::{Bytes, BytesMut};
+use kafka_protocol::messages::{ProduceResponse, TransactionalId};
+use kafka_protocol::protocol::StrBytes;
+
+use crate::client::wire::batch_bytes;
+use crate::examiner::examiner::Truth;
+use crate::examiner::probe::partitions::{PRODUCE, explains, refuses, written};
+use crate::examiner::probe::prober::Table;
+use crate::ids::{Epoch, Offset, ReplicaId};
+use crate::protocol::errors::*;
+use crate::record::{BatchBuilder, Compression, ControlRecord, HEADER_BYTES, ProducerStamp, seal_again};
+use crate::time::Timestamp;
+
+/// Adds the probes for one node. Only the leader could append these batches.
+pub(super) fn ask(table: &mut Table<'_>, node: usize) {
+    if node == table.truth.leader {
+        unfit_writes(table, node);
+        wrong_fields(table, node);
+        late_records(table, node);
+        large_batches(table, node);
+    }
+}
+
+fn unfit_writes(table: &mut Table<'_>, node: usize) {
+    let truth = table.truth.clone();
+    let transaction = TransactionalId(StrBytes::from_static_str("transaction"));
+    let transactional = written(&truth, plain(Compression::None)).with_transactional_id(Some(transaction));
+    table.ask((node, "Produce in a transaction"), PRODUCE, &transactional, explains(INVALID_RECORD));
+    table.ask((node, "Produce of nothing"), PRODUCE, &written(&truth, Bytes::new()), explains(INVALID_RECORD));
+    let mut two = BytesMut::from(&plain(Compression::None)[..]);
+    two.extend_from_slice(&plain(Compression::None));
+    table.ask((node, "Produce of two batches"), PRODUCE, &written(&truth, two.freeze()), explains(INVALID_RECORD));
+    let forged = ControlRecord::LeaderChange { leader: ReplicaId(9), voters: vec![ReplicaId(9)], granting: Vec::new() };
+    let control = batch_bytes(&BatchBuilder::control(Offset(0), Epoch(0), Timestamp(0), &[forged]));
+    table.ask((node, "Produce of a control batch"), PRODUCE, &written(&truth, control), explains(INVALID_RECORD));
+    let mut both = written(&truth, Bytes::new());
+    let other = written(&truth, plain(Compression::None)).topic_data.remove(0).partition_data.remove(0);
+    both.topic_data[0].partition_data.push(other.with_index(1));
+    let refuses_both = |answer: &ProduceResponse| {
+        let partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
+        partitions.map(|at| at.error_code).eq([INVALID_RECORD, UNKNOWN_TOPIC_OR_PARTITION])
+    };
+    table.ask((node, "Produce of nothing, and of a record to another partition"), PRODUCE, &both, refuses_both);
+    let late = written(&truth, plain(Compression::None)).with_timeout_ms(0);
+    table.ask((node, "Produce with a timeout of 0"), PRODUCE, &late, refuses(REQUEST_TIMED_OUT));
+}
+
+/// Batches with a right checksum, and one wrong field in the header or in a record.
+fn wrong_fields(table: &mut Table<'_>, node: usize) {
+    let truth = table.truth.clone();
+    let two = two_empty();
+    let with = |at, bytes: &[u8]| altered(&two, at, bytes);
+    let counted = |count: u32| altered(&with(LAST_DELTA, &(count - 1).to_be_bytes()), COUNT, &count.to_be_bytes());
+    // After its length, a record has attributes, two deltas, a key, a value and headers. Numbers are in zigzag: 1 is null.
+    let record = |bytes: &[u8]| with_body(&plain(Compression::None), bytes);
+    let always = [
+        ("Produce of records with a gap", with(DELTA_OF_SECOND, &[4]), INVALID_RECORD),
+        ("Produce of fewer records than offsets", with(LAST_DELTA, &5u32.to_be_bytes()), INVALID_RECORD),
+    ];
+    let in_turn = [
+        ("Produce of fewer records than the header counts", counted(3), INVALID_RECORD),
+        ("Produce of more records than the header counts", counted(1), INVALID_RECORD),
+        ("Produce of a batch without records", altered(&record(&[]), COUNT, &[0; 4]), INVALID_RECORD),
+        ("Produce of a batch with a base offset", with(0, &7u64.to_be_bytes()), INVALID_RECORD),
+        ("Produce of a transactional batch", with(ATTRIBUTES + 1, &[0x10]), TRANSACTIONAL_ID_AUTHORIZATION_FAILED),
+        ("Produce of an unknown codec", with(ATTRIBUTES + 1, &[5]), UNSUPPORTED_COMPRESSION_TYPE),
+        ("Produce of a producer without a sequence number", stamped(0, -1), INVALID_RECORD),
+        ("Produce of a negative producer epoch", stamped(-2, 0), INVALID_PRODUCER_EPOCH),
+        ("Produce of a header without a key", record(&[16, 0, 0, 0, 1, 1, 2, 1, 1]), INVALID_RECORD),
+        ("Produce of a record that is longer than its fields", record(&[14, 0, 0, 0, 1, 1, 0, 0]), INVALID_RECORD),
+        ("Produce of a value that is longer than its batch", record(&[12, 0, 0, 0, 1, 100, 0]), INVALID_RECORD),
+        ("Produce of records that are not gzip", with(ATTRIBUTES + 1, &[1]), INVALID_RECORD),
+        ("Produce of records that are not lz4", with(ATTRIBUTES + 1, &[3]), INVALID_RECORD),
+    ];
+    let gap = truth
+        .knows_all_producers()
+        .then(|| ("Produce of an unknown producer after a gap", stamped(0, 5), OUT_OF_ORDER_SEQUENCE_NUMBER));
+    for (question, records, error) in always.into_iter().chain([truth.choose(&in_turn)]).chain(gap) {
+        table.ask((node, question), PRODUCE, &written(&truth, records), explains(error));
+    }
+}
+
+/// A record from the future would keep Kafka from deleting its segment. The response says which record it is. (KIP-467.)
+fn late_records(table: &mut Table<'_>, node: usize) {
+    let truth = table.truth.clone();
+    let mut builder = BatchBuilder::new(truth.now);
+    builder.push(None, Some(&[0xfe; 16]));
+    builder.at(Timestamp(truth.now.0 + 365 * 86_400_000));
+    builder.push(None, Some(&[0xfe; 16]));
+    let is_refused = explains(INVALID_TIMESTAMP);
+    let names_second = move |answer: &ProduceResponse| {
+        let partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
+        is_refused(answer) && partitions.flat_map(|at| &at.record_errors).map(|error| error.batch_index).eq([1])
+    };
+    let asked = written(&truth, batch_bytes(&builder.build()));
+    table.ask((node, "Produce of a record that is a year ahead"), PRODUCE, &asked, names_second);
+}
+
+/// Both sides of the limit on a batch, and small batches that inflate beyond theirs.
+fn large_batches(table: &mut Table<'_>, node: usize) {
+    let truth = table.truth.clone();
+    let inflating = "Produce of a batch that inflates beyond the limit";
+    table.ask(
+        (node, inflating),
+        PRODUCE,
+        &written(&truth, bomb(truth.inflated_bytes_max)),
+        explains(MESSAGE_TOO_LARGE),
+    );
+    if truth.inflated_bytes_max > LARGE_BYTES_MAX {
+        return;
+    }
+    let zeros = |bytes: usize| Bytes::from(vec![0; bytes]);
+    let compressed = |codec| {
+        let mut builder = BatchBuilder::new(Timestamp(0)).compression(codec);
+        builder.push(None, Some(&zeros(truth.inflated_bytes_max)));
+        (inflating, batch_bytes(&builder.build()), MESSAGE_TOO_LARGE)
+    };
+    let (question, records, error) = match truth.variant % 7 {
+        0 => ("Produce of one byte more than the limit", zeros(truth.batch_bytes_max + 1), MESSAGE_TOO_LARGE),
+        1 => ("Produce of zeros up to the limit", zeros(truth.batch_bytes_max), INVALID_RECORD),
+        2 => compressed(Compression::Gzip),
+        3 => compressed(Compression::Snappy),
+        4 => compressed(Compression::Lz4),
+        _ => return,
+    };
+    table.ask((node, question), PRODUCE, &written(&truth, records), explains(error));
+}
+
+/// Three records that are 1, 3 and 2 ms newer than all others in the log. The first one is older than the batch
+/// itself. The last one has two headers, of which one has no value.
+pub fn timed(truth: &Truth) -> Bytes {
+    const HEADERS: [u8; 9] = [4, 2, b'a', 2, b'b', 4, b'c', b'd', 1];
+    let mut builder = BatchBuilder::new(Timestamp(truth.newest().0 + 2));
+    for later in [1, 3, 2] {
+        builder.at(Timestamp(truth.newest().0 + later));
+        builder.push(None, Some(&[0xff; 16]));
+    }
+    let batch = batch_bytes(&builder.build());
+    let mut body = batch[HEADER_BYTES..].to_vec();
+    // The records are equally long. Each begins with its length, and ends with its number of headers.
+    let last = body.len() / 3 * 2;
+    body[last] += 2 * (HEADERS.len() as u8 - 1);
+    body.pop();
+    with_body(&batch, &[&body[..], &HEADERS].concat())
+}
+
+/// A record with a key and no value. Its body is one raw block of snappy, without the framing of the Java client.
+pub fn unframed() -> Bytes {
+    let mut builder = BatchBuilder::new(Timestamp(0));
+    builder.push(Some(&[0xfe; 4]), None);
+    let batch = batch_bytes(&builder.build());
+    let record = &batch[HEADER_BYTES..];
+    // The inflated length, and the tag of a literal with that length.
+    let front = [record.len() as u8, (record.len() as u8 - 1) << 2];
+    altered(&with_body(&batch, &[&front, record].concat()), ATTRIBUTES + 1, &[Compression::Snappy as u8])
+}
+
+/// A batch with a value that no workload uses.
+pub(super) fn plain(compression: Compression) -> Bytes {
+    let mut builder = BatchBuilder::new(Timestamp(0)).compression(compression);
+    builder.push(None, Some(&[0xfe; 16]));
+    batch_bytes(&builder.build())
+}
+
+/// A batch with other bytes at one place, and the right checksum.
+pub fn altered(batch: &[u8], at: usize, with: &[u8]) -> Bytes {
+    let mut batch = batch.to_vec();
+    batch[at..at + with.len()].copy_from_slice(with);
+    seal_again(&mut batch);
+    batch.into()
+}
+
+/// The header of a batch with other records, and the right length and checksum.
+fn with_body(batch: &[u8], body: &[u8]) -> Bytes {
+    let mut batch = [&batch[..HEADER_BYTES], body].concat();
+    seal_again(&mut batch);
+    batch.into()
+}
+
+/// A batch of producer 0, an id that no node assigns.
+pub(super) fn stamped(epoch: i16, base_sequence: i32) -> Bytes {
+    let mut builder = BatchBuilder::new(Timestamp(0)).producer(ProducerStamp { id: 0, epoch, base_sequence });
+    builder.push(None, Some(&[]));
+    batch_bytes(&builder.build())
+}
+
+/// A batch of two records without content.
+fn two_empty() -> Bytes {
+    let mut builder = BatchBuilder::new(Timestamp(0));
+    builder.push(None, Some(&[]));
+    builder.push(None, Some(&[]));
+    batch_bytes(&builder.build())
+}
+
+/// A small batch whose zstd body says a few times: 128 KiB of this byte.
+fn bomb(limit: usize) -> Bytes {
+    const MAGIC_AND_WINDOW: [u8; 6] = [0x28, 0xb5, 0x2f, 0xfd, 0, 0x38];
+    const BLOCK_BYTES: u32 = 128 << 10;
+    let mut batch = plain(Compression::None)[..HEADER_BYTES].to_vec();
+    batch[ATTRIBUTES + 1] = Compression::Zstd as u8;
+    batch.extend(MAGIC_AND_WINDOW);
+    let blocks = limit as u32 / BLOCK_BYTES + 1;
+    for block in 1..=blocks {
+        // One bit says whether it is the last, and two that one byte is repeated.
+        let header = BLOCK_BYTES << 3 | 1 << 1 | u32::from(block == blocks);
+        batch.extend(&header.to_le_bytes()[..3]);
+        batch.push(0xff);
+    }
+    seal_again(&mut batch);
+    batch.into()
+}
+
+/// Where the header has the leader epoch, which the checksum does not cover.
+pub const LEADER_EPOCH: usize = 12;
+/// Where the header has the attributes, two bytes. The second one names the codec.
+const ATTRIBUTES: usize = 21;
+/// Where the header has the offset of the last record, relative to the first.
+const LAST_DELTA: usize = 23;
+/// Where the header has the largest timestamp of the records.
+pub const MAX_TIMESTAMP: usize = 35;
+/// Where the header has the number of records.
+const COUNT: usize = 57;
+/// Where the second of two empty records has its offset: after the header, a record of 7 bytes, a length, attributes and a timestamp.
+const DELTA_OF_SECOND: usize = HEADER_BYTES + 7 + 3;
+
+/// The largest limit that the probes reach with real bytes, because each run pays for them.
+const LARGE_BYTES_MAX: usize = 128 << 10;

@@ -1,0 +1,218 @@
+//! Descriptions of the cluster, and requests for features that do not exist. (Kafka: `KafkaApis`, `ControllerApis`.)
+
+use kafka_protocol::messages::describe_quorum_request as quorum_request;
+use kafka_protocol::messages::describe_quorum_response::ReplicaState;
+use kafka_protocol::messages::metadata_request::MetadataRequestTopic;
+use kafka_protocol::messages::offset_fetch_request::OffsetFetchRequestTopic;
+use kafka_protocol::messages::update_raft_voter_request as update_request;
+use kafka_protocol::messages::{
+    ApiVersionsRequest, ApiVersionsResponse, BrokerId, DescribeClusterRequest, DescribeClusterResponse,
+    DescribeQuorumRequest, DescribeQuorumResponse, FindCoordinatorRequest, FindCoordinatorResponse,
+    InitProducerIdRequest, InitProducerIdResponse, MetadataRequest, MetadataResponse, OffsetFetchRequest,
+    OffsetFetchResponse, TransactionalId, UpdateRaftVoterRequest, UpdateRaftVoterResponse,
+};
+use kafka_protocol::protocol::StrBytes;
+use uuid::Uuid;
+
+use crate::examiner::examiner::Truth;
+use crate::examiner::probe::Probe;
+use crate::examiner::probe::elections::{self, topic};
+use crate::examiner::probe::fetches::OBSERVER;
+use crate::examiner::probe::partitions::stranger;
+use crate::examiner::probe::prober::{Table, UNKNOWN_VERSION, one, one_is};
+use crate::protocol::Api;
+use crate::protocol::errors::*;
+
+/// Adds the probes for one node.
+pub(super) fn ask(table: &mut Table<'_>, node: usize) {
+    metadata(table, node);
+    cluster(table, node);
+    absent(table, node);
+    listeners(table, node);
+    // This probe must be the last. A follower answers it, and then closes the connection so that the tool tries another
+    // node.
+    quorum(table, node);
+}
+
+/// Whether these are the voters with their endpoints.
+fn are_voters(truth: &Truth, brokers: impl Iterator<Item = (i32, String, i32)>) -> bool {
+    let mut found: Vec<_> = brokers.collect();
+    found.sort();
+    let nodes = truth.nodes[..truth.voters].iter().enumerate();
+    found.into_iter().eq(nodes.map(|(id, at)| (id as i32, at.host.to_string(), i32::from(at.port))))
+}
+
+fn metadata(table: &mut Table<'_>, node: usize) {
+    let truth = table.truth.clone();
+    let ours = MetadataRequestTopic::default().with_name(Some(topic(&truth)));
+    let unknown = MetadataRequestTopic::default().with_name(Some(stranger()));
+    let unidentified = MetadataRequestTopic::default().with_name(None).with_topic_id(Uuid::from_bytes([7; 16]));
+    let body = MetadataRequest::default().with_topics(Some(vec![ours, unknown, unidentified]));
+    let voters: Vec<BrokerId> = (0..truth.voters as i32).map(BrokerId).collect();
+    // Newer clients fetch by this id.
+    let identity = (Some(topic(&truth)), Uuid::from_bytes(truth.topic_id));
+    let is_right = move |answer: &MetadataResponse| {
+        let brokers = answer.brokers.iter().map(|at| (at.node_id.0, at.host.to_string(), at.port));
+        let errors: Vec<i16> = answer.topics.iter().map(|topic| topic.error_code).collect();
+        let leader = BrokerId(truth.leader as i32);
+        let is_ours = answer.topics.first().is_some_and(|topic| {
+            let [at] = &topic.partitions[..] else { return false };
+            let led = (at.error_code, at.leader_id, at.leader_epoch) == (0, leader, truth.epoch);
+            // Every voter is in sync.
+            let is_named = (&topic.name, topic.topic_id) == (&identity.0, identity.1);
+            led && is_named && at.replica_nodes == voters && at.isr_nodes == voters
+        });
+        let named = (answer.controller_id, answer.cluster_id.as_deref()) == (leader, Some(&truth.cluster[..]));
+        let is_nameless = answer.topics.last().is_some_and(|topic| topic.name.is_none());
+        is_ours
+            && named
+            && is_nameless
+            && errors == [0, UNKNOWN_TOPIC_OR_PARTITION, UNKNOWN_TOPIC_ID]
+            && are_voters(&truth, brokers)
+    };
+    table.ask((node, "Metadata of known and unknown topics"), (Api::Metadata, 12), &body, is_right);
+}
+
+fn cluster(table: &mut Table<'_>, node: usize) {
+    let truth = table.truth.clone();
+    let leader = BrokerId(truth.leader as i32);
+    let is_right = move |answer: &DescribeClusterResponse| {
+        let brokers = answer.brokers.iter().map(|at| (at.broker_id.0, at.host.to_string(), at.port));
+        let named = (answer.error_code, answer.controller_id, &answer.cluster_id[..]) == (0, leader, &truth.cluster);
+        named && are_voters(&truth, brokers)
+    };
+    let ask = |kind: i8| DescribeClusterRequest::default().with_endpoint_type(kind);
+    let api = (Api::DescribeCluster, table.truth.version_of(Api::DescribeCluster));
+    table.ask((node, "DescribeCluster"), api, &ask(1), is_right);
+    let is_refused = |answer: &DescribeClusterResponse| answer.error_code == UNSUPPORTED_ENDPOINT_TYPE;
+    let question = (node, "DescribeCluster of an unknown endpoint type");
+    table.ask(question, (Api::DescribeCluster, 1), &ask(3), is_refused);
+}
+
+/// Only the leader knows the positions of the replicas. In a quiet cluster they are all at the end of the log.
+fn quorum(table: &mut Table<'_>, node: usize) {
+    let truth = table.truth.clone();
+    let asked = |name, index| {
+        let partition = quorum_request::PartitionData::default().with_partition_index(index);
+        quorum_request::TopicData::default().with_topic_name(name).with_partitions(vec![partition])
+    };
+    let unknown = truth.choose(&[asked(stranger(), 0), asked(topic(&truth), 1)]);
+    let body = DescribeQuorumRequest::default().with_topics(vec![asked(topic(&truth), 0), unknown]);
+    // Times come with version 1, and the voters' listeners with 2.
+    let version = truth.version_of(Api::DescribeQuorum);
+    let described = if version >= 2 { truth.voters } else { 0 };
+    let (leader, end) = (truth.leader, truth.end.as_i64());
+    let ids = move |rows: &[ReplicaState]| -> Vec<i32> { rows.iter().map(|row| row.replica_id.0).collect() };
+    let is_right = move |answer: &DescribeQuorumResponse| {
+        let found: Vec<_> = answer.topics.iter().flat_map(|topic| &topic.partitions).collect();
+        let [ours, unknown] = found[..] else { return false };
+        let named = (ours.leader_id.0, ours.leader_epoch) == (leader as i32, truth.epoch);
+        let is_named = named && unknown.error_code == UNKNOWN_TOPIC_OR_PARTITION && answer.nodes.len() == described;
+        if node != leader {
+            return is_named && ours.error_code == NOT_LEADER_OR_FOLLOWER && ours.current_voters.is_empty();
+        }
+        let is_at_end = |row: &ReplicaState| {
+            let has_times = row.last_fetch_timestamp != -1 && row.last_caught_up_timestamp != -1;
+            // A wall clock that jumps back does not lower the time at which the replica was caught up.
+            let is_caught_up = row.last_caught_up_timestamp >= row.last_fetch_timestamp;
+            row.log_end_offset == end && has_times == (version >= 1) && is_caught_up
+        };
+        let observers = (truth.voters as i32..truth.nodes.len() as i32).chain([OBSERVER.0]);
+        // A node that lost its directory is a new observer with the same id. The leader remembers the old one for a
+        // while.
+        let mut observing = ids(&ours.observers);
+        observing.dedup();
+        let has_all = |id: &i32| ours.observers.iter().any(|row| row.replica_id.0 == *id && is_at_end(row));
+        is_named
+            && (ours.error_code, ours.high_watermark) == (0, end)
+            && ids(&ours.current_voters).into_iter().eq(0..truth.voters as i32)
+            && ours.current_voters.iter().all(is_at_end)
+            && ours.current_voters[leader].replica_directory_id.is_nil() == (version < 2)
+            && observing.iter().all(has_all)
+            && observers.eq(observing)
+    };
+    table.ask((node, "DescribeQuorum"), (Api::DescribeQuorum, version), &body, is_right);
+}
+
+/// Reports of listeners that the node must refuse, because it would send clients there. (Kafka: `UpdateVoterHandler`.)
+fn listeners(table: &mut Table<'_>, node: usize) {
+    let truth = table.truth.clone();
+    let name = StrBytes::from_static_str("ELSEWHERE");
+    let listener = update_request::Listener::default().with_name(name.clone()).with_host(name).with_port(1);
+    let report = || {
+        UpdateRaftVoterRequest::default()
+            .with_cluster_id(Some(elections::cluster(&truth)))
+            .with_current_leader_epoch(truth.epoch)
+            .with_listeners(vec![listener.clone()])
+    };
+    let at_leader = |error| if node == truth.leader { error } else { NOT_LEADER_OR_FOLLOWER };
+    let foreign = Some(StrBytes::from_static_str(elections::FOREIGN));
+    let (question, body, error) = truth.choose(&[
+        ("UpdateRaftVoter of another cluster", report().with_cluster_id(foreign), INCONSISTENT_CLUSTER_ID),
+        ("UpdateRaftVoter of an older epoch", report().with_current_leader_epoch(truth.epoch - 1), FENCED_LEADER_EPOCH),
+        ("UpdateRaftVoter of a later epoch", report().with_current_leader_epoch(truth.epoch + 1), UNKNOWN_LEADER_EPOCH),
+        ("UpdateRaftVoter without listeners", report().with_listeners(Vec::new()), at_leader(INVALID_REQUEST)),
+        ("UpdateRaftVoter of an observer", report().with_voter_id(OBSERVER.0), at_leader(VOTER_NOT_FOUND)),
+    ]);
+    let named = (error, truth.leader as i32, truth.epoch);
+    let is_refused = move |answer: &UpdateRaftVoterResponse| {
+        (answer.error_code, answer.current_leader.leader_id.0, answer.current_leader.leader_epoch) == named
+    };
+    table.ask((node, question), (Api::UpdateRaftVoter, 0), &body, is_refused);
+}
+
+/// There are no consumer groups, no transactions, and only the versions that ApiVersions lists.
+fn absent(table: &mut Table<'_>, node: usize) {
+    let key = StrBytes::from_static_str("key");
+    let (leader, at) = (table.truth.leader as i32, table.truth.nodes[table.truth.leader].clone());
+    let is_found = move |answer: &FindCoordinatorResponse| {
+        let found = (answer.error_code, answer.node_id.0, &answer.host[..], answer.port);
+        found == (0, leader, &*at.host, i32::from(at.port))
+    };
+    let group = FindCoordinatorRequest::default().with_key(key.clone());
+    let (found_in, refused_in) = table.truth.choose(&[(2, 1), (3, 0)]);
+    table.ask((node, "FindCoordinator of a group"), (Api::FindCoordinator, found_in), &group, is_found);
+    let is_refused = |answer: &FindCoordinatorResponse| answer.error_code == GROUP_AUTHORIZATION_FAILED;
+    table.ask((node, "FindCoordinator before version 2"), (Api::FindCoordinator, refused_in), &group, is_refused);
+    let is_refused = |answer: &FindCoordinatorResponse| {
+        let coordinators = answer.coordinators.iter().map(|coordinator| coordinator.error_code);
+        coordinators.eq([CLUSTER_AUTHORIZATION_FAILED])
+    };
+    let transaction = FindCoordinatorRequest::default().with_key_type(1).with_coordinator_keys(vec![key]);
+    table.ask((node, "FindCoordinator of a transaction"), (Api::FindCoordinator, 4), &transaction, is_refused);
+    let transaction = TransactionalId(StrBytes::from_static_str("transaction"));
+    let body = InitProducerIdRequest::default().with_transactional_id(Some(transaction));
+    let is_refused = |answer: &InitProducerIdResponse| answer.error_code == INVALID_REQUEST;
+    let api = (Api::InitProducerId, table.truth.version_of(Api::InitProducerId));
+    table.ask((node, "InitProducerId of a transaction"), api, &body, is_refused);
+    let ours = OffsetFetchRequestTopic::default().with_name(topic(table.truth)).with_partition_indexes(vec![0]);
+    let has_none = |answer: &OffsetFetchResponse| {
+        let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
+        answer.error_code == NONE && partitions.map(|at| (at.error_code, at.committed_offset)).eq([(NONE, -1)])
+    };
+    let api = (Api::OffsetFetch, table.truth.version_of(Api::OffsetFetch));
+    table.ask(
+        (node, "OffsetFetch of a group"),
+        api,
+        &OffsetFetchRequest::default().with_topics(Some(vec![ours])),
+        has_none,
+    );
+    let is_refused = |answer: &ApiVersionsResponse| answer.error_code == UNSUPPORTED_VERSION;
+    let body = ApiVersionsRequest::default();
+    table.ask((node, "ApiVersions of a later version"), (Api::ApiVersions, UNKNOWN_VERSION), &body, is_refused);
+}
+
+/// DescribeQuorum at a leader that is cut off, and has appended records that it cannot commit. It may have stepped down already.
+pub(super) fn uncommitted_end(truth: &Truth) -> Option<Probe> {
+    let partitions = vec![quorum_request::PartitionData::default()];
+    let ours = quorum_request::TopicData::default().with_topic_name(topic(truth)).with_partitions(partitions);
+    let (body, end) = (DescribeQuorumRequest::default().with_topics(vec![ours]), truth.end.as_i64());
+    let is_right = move |answer: &DescribeQuorumResponse| {
+        let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
+        one_is(partitions, |at| {
+            at.error_code == NOT_LEADER_OR_FOLLOWER || (at.error_code, at.high_watermark) == (NONE, end)
+        })
+    };
+    let question = (truth.leader, "DescribeQuorum at a leader that is cut off");
+    one(truth, |table| table.ask(question, (Api::DescribeQuorum, 1), &body, is_right))
+}

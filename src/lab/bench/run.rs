@@ -1,0 +1,72 @@
+//! All loads in turn, each beside its floor.
+
+use std::fs;
+use std::ops::ControlFlow;
+
+use crate::lab::bench::floor::Floor;
+use crate::lab::bench::measured_quorum::MeasuredQuorum;
+use crate::lab::bench::{BenchError, Measured, Options, Row, limits};
+use crate::lab::members::system;
+
+/// Measures all loads. `say` gets the name of the next one, the number of those done, and of all. It may end the bench.
+pub fn bench(
+    options: &Options,
+    mut say: impl FnMut(&str, usize, usize) -> ControlFlow<()>,
+) -> Result<Measured, BenchError> {
+    let _ = say("limits of the machine", 0, 1);
+    fs::create_dir_all(&options.directory).map_err(|source| system(options.directory.display().to_string(), source))?;
+    let mut measured = Measured {
+        limits: limits::measure(&options.directory)?,
+        rows: Vec::new(),
+        floor: Vec::new(),
+        is_partial: false,
+        error: None,
+    };
+    match measure_all(options, &mut say, &mut measured) {
+        // The measurements so far took minutes, so they are kept.
+        Err(error) if !measured.rows.is_empty() => {
+            Ok(Measured { is_partial: true, error: Some(error.to_string()), ..measured })
+        }
+        ended => ended.map(|()| measured),
+    }
+}
+
+fn measure_all(
+    options: &Options,
+    say: &mut impl FnMut(&str, usize, usize) -> ControlFlow<()>,
+    measured: &mut Measured,
+) -> Result<(), BenchError> {
+    let total = options.nodes.len() * options.record_bytes.len() * options.loads.len();
+    for &nodes in &options.nodes {
+        let mut quorum = MeasuredQuorum::start(options, nodes)?;
+        for &record_bytes in &options.record_bytes {
+            for &load in &options.loads {
+                let what =
+                    format!("{nodes} nodes, {record_bytes} B, {} in flight, {} clients", load.in_flight, load.clients);
+                if say(&what, measured.rows.len(), total).is_break() {
+                    measured.is_partial = true;
+                    return Ok(());
+                }
+                let floor =
+                    Floor { nodes, record_bytes, load, seconds: options.seconds, directory: &options.directory };
+                let (mut rows, mut floors) = (Vec::new(), Vec::new());
+                for _ in 0..options.rounds {
+                    floors.push(floor.measure()?);
+                    rows.push(quorum.measure(options, record_bytes, load)?);
+                }
+                measured.floor.push(median(floors));
+                measured.rows.push(median(rows));
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The row with the median rate. If any history was not linearizable, the row says so.
+fn median(mut rows: Vec<Row>) -> Row {
+    let violated = rows.iter().find(|row| row.is_violated()).and_then(|row| row.checked.clone());
+    rows.sort_by(|one, other| one.records_per_second().total_cmp(&other.records_per_second()));
+    let middle = rows.len() / 2;
+    let row = rows.swap_remove(middle);
+    Row { checked: violated.or(row.checked), ..row }
+}

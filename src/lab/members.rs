@@ -1,0 +1,412 @@
+//! Nodes of a local quorum, each a process of its own: this program as `serve`.
+//!
+//! Everything stays in one directory, so that a quorum can be looked at, started again on its data, or taken apart by
+//! hand:
+//!
+//! ```text
+//!  DIR/node-1.properties   what `serve` was given          DIR/node-1.log   what it said on stdout and stderr
+//!  DIR/node-1/             its log.dirs
+//! ```
+//!
+//! Where none of the nodes has data yet, the quorum begins here, and its directories say that their voters are new. A node
+//! that comes back without its data later may have voted: it asks the others first, as any node does.
+//!
+//! Nodes run in process groups of their own: a Ctrl-C in the terminal reaches only the command that has started them.
+//!
+//! **Invariants**
+//! - no process outlives the value, nor the process that has started it, however they end;
+//! - a process that has ended is reported once, by [`Members::ended`] or [`Members::await_end`].
+
+#![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "real processes, files and time")]
+
+use std::fs::{self, File};
+use std::io;
+use std::os::unix::process::CommandExt;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, ExitStatus, Stdio};
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+use rustix::process::{Pid, getppid, kill_process};
+
+pub use rustix::process::Signal;
+
+use crate::ids::Endpoint;
+use crate::log::checkpoint::escape;
+use crate::server::admin;
+use crate::server::data::start::begin_quorum;
+use crate::server::run::{ServeError, read_properties};
+
+pub use crate::compat::server::members::*;
+
+/// The settings of a quorum.
+#[derive(Clone, Debug)]
+pub struct Plan {
+    /// How many nodes, with ids from 1.
+    pub nodes: u16,
+    /// Port of node 1; the others follow it.
+    pub base_port: u16,
+    /// The addresses that clients and other nodes connect to, in the order of the nodes; the nodes' own ports if there are
+    /// none.
+    pub advertised: Vec<Endpoint>,
+    /// Port on which node 1 serves metrics, if any does; the others follow it.
+    pub metrics_base_port: Option<u16>,
+    /// Where everything is kept.
+    pub directory: PathBuf,
+    /// Properties for every node, after the generated ones.
+    pub overrides: Vec<(String, String)>,
+}
+
+/// Something that the operating system refused.
+#[derive(Debug)]
+pub struct SystemError {
+    /// The action that failed.
+    pub what: String,
+    /// Its answer.
+    pub source: io::Error,
+}
+
+/// A node whose process has ended.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ExitedNode {
+    /// Its id.
+    pub node: u16,
+    pub status: ExitStatus,
+    /// The last line that it said.
+    pub last_line: String,
+}
+
+/// The nodes of one quorum.
+#[derive(Debug)]
+pub struct Members {
+    plan: Plan,
+    program: PathBuf,
+    /// By id, from 1.
+    processes: Vec<Option<Child>>,
+}
+
+impl Plan {
+    /// `host:port,…` of all nodes, as clients are told.
+    pub fn bootstrap(&self) -> String {
+        let endpoints: Vec<String> = self.clients_endpoints().iter().map(Endpoint::to_string).collect();
+        endpoints.join(",")
+    }
+
+    /// Where clients find the nodes, in the order of their ids.
+    pub fn clients_endpoints(&self) -> Vec<Endpoint> {
+        match self.advertised.is_empty() {
+            true => self.ids().map(|node| self.endpoint(node)).collect(),
+            false => self.advertised.clone(),
+        }
+    }
+
+    /// Where a node listens.
+    pub fn endpoint(&self, node: u16) -> Endpoint {
+        Endpoint::new("localhost", self.base_port + node - 1)
+    }
+
+    /// Where a node serves metrics.
+    pub fn metrics(&self, node: u16) -> Option<Endpoint> {
+        self.metrics_base_port.map(|port| Endpoint::new("localhost", port + node - 1))
+    }
+
+    /// A node's `log.dirs`.
+    pub fn log_directory(&self, node: u16) -> PathBuf {
+        self.directory.join(format!("node-{node}"))
+    }
+
+    /// A node's properties file.
+    pub fn properties_file(&self, node: u16) -> PathBuf {
+        self.directory.join(format!("node-{node}.properties"))
+    }
+
+    /// The file that receives a node's output.
+    pub fn said_file(&self, node: u16) -> PathBuf {
+        self.directory.join(format!("node-{node}.log"))
+    }
+
+    /// The nodes.
+    pub fn ids(&self) -> impl Iterator<Item = u16> + use<> {
+        1..=self.nodes
+    }
+
+    fn properties(&self, node: u16) -> String {
+        // Nodes tell clients of each other what stands here.
+        let voters: Vec<String> =
+            self.ids().zip(self.clients_endpoints()).map(|(node, at)| format!("{node}@{at}")).collect();
+        let directory = self.log_directory(node).display().to_string();
+        // A comma splits log.dirs, but not metadata.log.dir. That one takes precedence over a log.dirs among the overrides.
+        let key = if directory.contains(',') { "metadata.log.dir" } else { "log.dirs" };
+        let mut text = format!(
+            "# Written by kraftbed.\nnode.id={node}\nlisteners=PLAINTEXT://{}\ncontroller.quorum.voters={}\n{key}={}\n",
+            self.endpoint(node),
+            voters.join(","),
+            escape(&directory)
+        );
+        if let Some(advertised) = self.advertised.get(usize::from(node) - 1) {
+            text += &format!("advertised.listeners=PLAINTEXT://{advertised}\n");
+        }
+        for (key, value) in &self.overrides {
+            // A key has blanks only within it.
+            text += &format!("{}={}\n", escape(key).replace(' ', "\\ "), escape(value));
+        }
+        text
+    }
+}
+
+impl Members {
+    /// Directories and properties of a quorum, none of whose nodes runs yet.
+    pub fn prepare(plan: Plan) -> Result<Members, SystemError> {
+        let program = std::env::current_exe().map_err(|source| system("find this program", source))?;
+        // The properties file would name another directory, because it can hold only UTF-8.
+        if plan.directory.to_str().is_none() {
+            let why = io::Error::new(io::ErrorKind::InvalidInput, "expected a path in UTF-8, as properties need it");
+            return Err(system(shown(&plan.directory), why));
+        }
+        fs::create_dir_all(&plan.directory).map_err(|source| system(shown(&plan.directory), source))?;
+        for node in plan.ids() {
+            let file = plan.properties_file(node);
+            fs::write(&file, plan.properties(node)).map_err(|source| system(shown(&file), source))?;
+        }
+        // The node itself reports errors in its properties or its directory.
+        let _ = vouch(&plan);
+        let processes = plan.ids().map(|_| None).collect();
+        Ok(Members { plan, program, processes })
+    }
+
+    /// The settings of this quorum.
+    pub fn plan(&self) -> &Plan {
+        &self.plan
+    }
+
+    /// Starts a node that does not run; the process's id. The node ends with the thread that calls this.
+    pub fn launch(&mut self, node: u16) -> Result<u32, SystemError> {
+        assert!(!self.is_running(node), "node {node} runs already");
+        let said = self.plan.said_file(node);
+        let log = File::options().append(true).create(true).open(&said);
+        let log = log.and_then(|log| Ok((log.try_clone()?, log)));
+        let (out, err) = log.map_err(|source| system(shown(&said), source))?;
+        let mut command = Command::new(&self.program);
+        command.arg("serve").arg(self.plan.properties_file(node));
+        command.args(["--parent", &std::process::id().to_string()]);
+        if let Some(metrics) = self.plan.metrics(node) {
+            command.args(["--metrics", &metrics.to_string()]);
+        }
+        command.stdin(Stdio::null()).stdout(out).stderr(err).process_group(0);
+        let process = command.spawn().map_err(|source| system(shown(&self.program), source))?;
+        let id = process.id();
+        *self.slot(node) = Some(process);
+        Ok(id)
+    }
+
+    /// Whether a node has been started and has not been reported as ended.
+    pub fn is_running(&self, node: u16) -> bool {
+        self.processes[usize::from(node) - 1].is_some()
+    }
+
+    /// The nodes that run.
+    pub fn running(&self) -> Vec<u16> {
+        self.plan.ids().filter(|&node| self.is_running(node)).collect()
+    }
+
+    /// The id of a node's process, while it runs.
+    pub fn process_id(&self, node: u16) -> Option<u32> {
+        self.processes[usize::from(node) - 1].as_ref().map(Child::id)
+    }
+
+    /// Memory that a node which runs holds at this moment; 0 where the system has no `/proc`.
+    pub fn resident_bytes(&self, node: u16) -> u64 {
+        let id = self.process_id(node).expect("invariant: the node runs");
+        let status = fs::read_to_string(format!("/proc/{id}/status")).unwrap_or_default();
+        let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"));
+        let kibibytes = line.and_then(|rest| rest.trim().strip_suffix(" kB")?.parse::<u64>().ok());
+        kibibytes.unwrap_or(0) << 10
+    }
+
+    /// Sends a signal to a node that runs.
+    pub fn signal(&self, node: u16, signal: Signal) {
+        let id = self.process_id(node).and_then(|id| Pid::from_raw(id as i32));
+        if let Some(id) = id {
+            // A process that has just ended cannot be asked for anything any more, and will be reported.
+            let _ = kill_process(id, signal);
+        }
+    }
+
+    /// Ends a node at once, and waits until it is gone.
+    pub fn kill(&mut self, node: u16) {
+        if let Some(mut process) = self.slot(node).take() {
+            let _ = process.kill();
+            let _ = process.wait();
+        }
+    }
+
+    /// Waits for a node that was asked to stop.
+    pub fn await_end(&mut self, node: u16, within: Duration) -> Option<ExitStatus> {
+        let end = Instant::now() + within;
+        loop {
+            let process = self.slot(node).as_mut()?;
+            if let Ok(Some(status)) = process.try_wait() {
+                *self.slot(node) = None;
+                return Some(status);
+            }
+            if Instant::now() > end {
+                return None;
+            }
+            sleep(END_POLL);
+        }
+    }
+
+    /// Nodes that have ended since this was asked last.
+    pub fn ended(&mut self) -> Vec<ExitedNode> {
+        let mut all = Vec::new();
+        for node in self.plan.ids() {
+            let Some(process) = self.slot(node) else { continue };
+            if let Ok(Some(status)) = process.try_wait() {
+                *self.slot(node) = None;
+                all.push(ExitedNode { node, status, last_line: self.last_line(node) });
+            }
+        }
+        all
+    }
+
+    /// The last line that a node has said.
+    pub fn last_line(&self, node: u16) -> String {
+        let said = fs::read(self.plan.said_file(node)).unwrap_or_default();
+        last_words(&String::from_utf8_lossy(&said)).to_owned()
+    }
+
+    /// Removes everything that a node that does not run has stored.
+    pub fn wipe(&self, node: u16) -> Result<(), SystemError> {
+        assert!(!self.is_running(node), "node {node} must not run while its directory is wiped");
+        let directory = self.plan.log_directory(node);
+        fs::remove_dir_all(&directory).map_err(|source| system(shown(&directory), source))
+    }
+
+    /// The leader and its epoch, according to the nodes among `nodes` that run. The answer with the newest epoch wins; a node that
+    /// is cut off knows only older ones.
+    pub fn leader(&self, nodes: &[u16]) -> Option<(i32, u16)> {
+        let running = nodes.iter().copied().filter(|&node| self.is_running(node));
+        let told = running.filter_map(|node| admin::leader(&self.plan.endpoint(node)).ok());
+        let newest = told.filter_map(|(leader, epoch)| Some((epoch, leader?))).max();
+        newest.and_then(|(epoch, leader)| Some((epoch, u16::try_from(leader).ok()?)))
+    }
+
+    fn slot(&mut self, node: u16) -> &mut Option<Child> {
+        &mut self.processes[usize::from(node) - 1]
+    }
+}
+
+impl Drop for Members {
+    fn drop(&mut self) {
+        for node in self.plan.ids() {
+            self.kill(node);
+        }
+    }
+}
+
+/// Ends this process when its parent ends. A parent that is killed, or whose terminal is closed, can end nothing itself.
+pub fn end_with(parent: u32) -> io::Result<()> {
+    #[cfg(target_os = "linux")]
+    rustix::process::set_parent_process_death_signal(Some(Signal::KILL))?;
+    // Other systems have no such signal. They give an orphan another parent, which a thread can notice.
+    #[cfg(not(target_os = "linux"))]
+    std::thread::Builder::new().name("parent".into()).spawn(move || {
+        while is_child_of(parent) {
+            sleep(Duration::from_millis(100));
+        }
+        kill_process(rustix::process::getpid(), Signal::KILL)
+    })?;
+    // It may have ended before.
+    match is_child_of(parent) {
+        true => Ok(()),
+        false => Err(io::Error::other("the process that has started this node is gone")),
+    }
+}
+
+fn is_child_of(parent: u32) -> bool {
+    getppid().is_some_and(|found| found.as_raw_pid() == parent as i32)
+}
+
+/// The voters of a quorum whose directories are made here are new.
+fn vouch(plan: &Plan) -> Result<(), ServeError> {
+    let configs = plan.ids().map(|node| read_properties(&plan.properties_file(node), &[]));
+    Ok(begin_quorum(&configs.collect::<Result<Vec<_>, _>>()?)?)
+}
+
+/// The last line of a log, or after a panic its message, although notes of Rust and a backtrace may follow. Of several panics, the
+/// first one is the cause of the others.
+fn last_words(said: &str) -> &str {
+    let (mut message, mut first) = ("", None);
+    // Lines of the log begin with their time.
+    for line in said.lines().rev().take_while(|line| !line.starts_with('[')) {
+        if line.starts_with("thread '") && line.contains(" panicked at ") {
+            first = Some(message);
+        }
+        message = line;
+    }
+    first.or(said.lines().last()).unwrap_or_default()
+}
+
+fn shown(path: &Path) -> String {
+    path.display().to_string()
+}
+
+/// The error for a failed action.
+pub fn system(what: impl Into<String>, source: io::Error) -> SystemError {
+    SystemError { what: what.into(), source }
+}
+
+impl std::fmt::Display for SystemError {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{}: {}", self.what, self.source)
+    }
+}
+
+impl std::error::Error for SystemError {}
+
+/// How often a process that was asked to stop is looked at.
+const END_POLL: Duration = Duration::from_millis(10);
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::node::{Properties, ServerConfig};
+
+    #[test]
+    fn a_property_is_read_as_it_was_given() {
+        let hostile = " it's é\nnode.id=9\\ #\u{1b}[31m😀, ";
+        let overrides = vec![("cluster.id".to_owned(), hostile.to_owned()), (format!("a b{hostile}"), String::new())];
+        let directory = PathBuf::from(format!("/tmp/{hostile}"));
+        let plan = Plan { nodes: 1, base_port: 9, advertised: vec![], metrics_base_port: None, directory, overrides };
+        let read = Properties::parse(plan.properties(1).as_bytes()).expect("well-formed");
+        let value = |key: &str| read.find(key).map(|property| property.value.clone());
+        assert_eq!(value("cluster.id").as_deref(), Some(hostile));
+        assert_eq!(value(&format!("a b{hostile}")).as_deref(), Some(""));
+        let config = ServerConfig::of(&read).expect("a configuration");
+        assert_eq!(config.log_dir, plan.log_directory(1).display().to_string());
+        assert_eq!(value("node.id").as_deref(), Some("1"));
+    }
+
+    #[test]
+    fn the_last_words_of_a_panic_are_its_message() {
+        let log = "[2026-12-23 08:39:53,221] INFO [KafkaRaftServer id=1] started\n";
+        let panic = "\nthread 'main' (7) panicked at src/raft/gate.rs:1:9:\ninvariant: it is written\n";
+        let note = "note: run with `RUST_BACKTRACE=1` environment variable to display a backtrace\n";
+        assert_eq!(last_words(&[log, panic, note].concat()), "invariant: it is written");
+        let other =
+            "\nthread 'main' (8) panicked at src/server/disk.rs:1:9:\nthe disk thread must not end before the disk\n";
+        assert_eq!(last_words(&[log, panic, note, other].concat()), "invariant: it is written");
+        assert_eq!(last_words(&[panic, note, log].concat()), log.trim_end(), "it was started again");
+        assert_eq!(last_words(&[log, "Exiting: the disk is full\n"].concat()), "Exiting: the disk is full");
+        assert_eq!(last_words(""), "");
+    }
+
+    #[test]
+    fn an_override_moves_the_data() {
+        let overrides = vec![("log.dirs".to_owned(), "/data".to_owned())];
+        let directory = PathBuf::from("/tmp/q");
+        let plan = Plan { nodes: 1, base_port: 9, advertised: vec![], metrics_base_port: None, directory, overrides };
+        let read = Properties::parse(plan.properties(1).as_bytes()).expect("well-formed");
+        assert_eq!(ServerConfig::of(&read).expect("a configuration").log_dir, "/data");
+    }
+}

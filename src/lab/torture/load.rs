@@ -1,0 +1,189 @@
+//! The load of a round: producers that go on while a fault is injected, and a ledger of the answers to them.
+
+use std::io;
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::mpsc::{Receiver, RecvTimeoutError, Sender, channel};
+use std::thread::{self, JoinHandle};
+use std::time::Duration;
+
+use crate::client::producer::{Ended, Fate, Refused, Settings};
+use crate::prng::Prng;
+use crate::server::clock::Clock;
+use crate::server::load::drive::Drive;
+use crate::server::load::ledger::Ledger;
+use crate::server::load::pace::Pace;
+use crate::server::load::payload::{Keys, Payloads, Source};
+use crate::time::Instant;
+
+pub use crate::compat::campaign::torture_load::*;
+
+/// The settings of the load.
+#[derive(Clone, Debug)]
+pub struct Plan {
+    /// The producers' settings.
+    pub settings: Settings,
+    /// Producers, each with connections of its own.
+    pub clients: u32,
+    /// Records a second, all of them together.
+    pub rate: u64,
+    /// Bytes of a value, at least 16.
+    pub value_bytes: usize,
+    /// The seed of what the producers draw.
+    pub seed: u64,
+}
+
+/// The answers to all producers together.
+#[derive(Clone, Debug, Default)]
+pub struct LoadResult {
+    /// Every batch, by its checksum.
+    pub ledger: Ledger,
+    /// Records acknowledged.
+    pub acked: u64,
+    /// Records refused.
+    pub failed: u64,
+    /// Records with an unknown outcome.
+    pub open: u64,
+}
+
+/// A load under way.
+#[derive(Debug)]
+pub struct Load {
+    clock: Clock,
+    is_over: Arc<AtomicBool>,
+    acks: Receiver<Ack>,
+    thread: JoinHandle<io::Result<LoadResult>>,
+}
+
+/// A batch was acknowledged.
+#[derive(Clone, Copy, Debug)]
+struct Ack {
+    pushed: Instant,
+    at: Instant,
+}
+
+impl Load {
+    /// Begins.
+    pub fn start(plan: Plan) -> io::Result<Load> {
+        let drive = Drive::new(&plan.settings, plan.clients, Prng::new(plan.seed, 1))?;
+        let (clock, is_over, (sender, acks)) = (drive.clock(), Arc::new(AtomicBool::new(false)), channel());
+        let flag = Arc::clone(&is_over);
+        let thread = thread::Builder::new()
+            .name("kraftbed-load".into())
+            .spawn(move || Worker::new(&plan, drive, sender).work(&flag))?;
+        Ok(Load { clock, is_over, acks, thread })
+    }
+
+    /// This moment, on the load's clock.
+    pub fn now(&self) -> Instant {
+        self.clock.monotonic()
+    }
+
+    /// How long after `since` the first batch was acknowledged that was pushed after it, if that happens in time: an
+    /// acknowledgement of something older may have been on its way already.
+    pub fn next_ack(&self, since: Instant, within: Duration) -> Option<Duration> {
+        let end = since + within;
+        loop {
+            match self.acks.recv_timeout(self.clock.until(end)) {
+                Ok(ack) if ack.pushed >= since => return Some(ack.at.since(since)),
+                Ok(_) => {}
+                Err(RecvTimeoutError::Timeout | RecvTimeoutError::Disconnected) => return None,
+            }
+        }
+    }
+
+    /// Sends nothing new, waits until every batch has ended, and returns the answers.
+    pub fn finish(self) -> io::Result<LoadResult> {
+        self.is_over.store(true, Ordering::Relaxed);
+        self.thread.join().expect("the load must not panic")
+    }
+}
+
+struct Worker {
+    drive: Drive,
+    producers: Vec<LoadProducer>,
+    acks: Sender<Ack>,
+    result: LoadResult,
+    start: Instant,
+}
+
+/// One producer's records.
+struct LoadProducer {
+    payloads: Payloads,
+    pace: Pace,
+    pushed: u64,
+}
+
+impl Worker {
+    fn new(plan: &Plan, drive: Drive, acks: Sender<Ack>) -> Worker {
+        let pace = Pace::PerSecond(plan.rate as f64).part(plan.clients as usize);
+        // A batch is found again by its checksum, so no two values may be equal: each names who wrote it.
+        let source = Source::Named(plan.value_bytes);
+        let producers = (0..plan.clients).map(|client| {
+            let payloads = Payloads::new(source.clone(), Keys::None, plan.seed, client, plan.clients);
+            LoadProducer { payloads, pace, pushed: 0 }
+        });
+        Worker { start: drive.now(), producers: producers.collect(), drive, acks, result: LoadResult::default() }
+    }
+
+    fn work(mut self, is_over: &AtomicBool) -> io::Result<LoadResult> {
+        let mut is_flushing = false;
+        loop {
+            if is_over.load(Ordering::Relaxed) {
+                if !is_flushing {
+                    is_flushing = true;
+                    self.drive.flush();
+                }
+            } else {
+                (0..self.producers.len()).for_each(|client| self.push(client));
+            }
+            self.drive.turn(TURN)?;
+            let now = self.drive.now();
+            while let Some((client, ended)) = self.drive.next_ended() {
+                self.on_ended(client, &ended, now);
+            }
+            if is_flushing && self.drive.is_idle() {
+                return Ok(self.result);
+            }
+        }
+    }
+
+    /// Pushes what is due.
+    fn push(&mut self, client: usize) {
+        let now = self.drive.now();
+        let timestamp = self.drive.timestamp(now);
+        let producer = &mut self.producers[client];
+        let due = producer.pace.due_by(self.start, now).min(producer.pushed + BURST_RECORDS);
+        while producer.pushed < due {
+            let (shape, write) = producer.payloads.next(timestamp);
+            match self.drive.push(client, now, &shape, write) {
+                Ok(()) => {}
+                // The record is due again when there is room.
+                Err(Refused::Full | Refused::TooLarge { .. }) => return,
+            }
+            producer.payloads.advance();
+            producer.pushed += 1;
+        }
+    }
+
+    fn on_ended(&mut self, client: usize, ended: &Ended, now: Instant) {
+        self.result.ledger.note(client, ended);
+        let records = u64::from(ended.records);
+        match ended.fate {
+            Fate::Acked { .. } => {
+                self.result.acked += records;
+                let pushed = ended.runs.first().map_or(Instant::ZERO, |run| run.at);
+                // The receiver is gone if the round no longer waits for acknowledgements.
+                let _ = self.acks.send(Ack { pushed, at: now });
+            }
+            Fate::Failed { .. } => self.result.failed += records,
+            Fate::Open { .. } => self.result.open += records,
+        }
+    }
+}
+
+/// How long a turn may wait: the grain of the pace.
+const TURN: Duration = Duration::from_millis(1);
+
+/// The most records that one client pushes in a turn: a client that was blocked for seconds catches up over some turns.
+const BURST_RECORDS: u64 = 500;

@@ -1,0 +1,401 @@
+//! One round: load, fault, recovery, quiet, comparison.
+//!
+//! **Invariants**
+//! - a round begins and ends with all nodes running and caught up;
+//! - a node is wiped only with three nodes or more, and the next one only when it has all records again and votes.
+
+#![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "a real quorum takes real time")]
+
+use std::io;
+use std::net::{Ipv4Addr, SocketAddr};
+use std::thread::sleep;
+use std::time::{Duration, Instant};
+
+use crate::client::producer::{Idempotence, Settings};
+use crate::client::quorum_info::QuorumInfo;
+use crate::ids::Offset;
+use crate::lab::members::{ExitedNode, Members, Plan, Signal, system};
+use crate::lab::relay::Relay;
+use crate::lab::torture::load::{self, Load, LoadResult};
+use crate::lab::torture::strangers::Strangers;
+use crate::lab::torture::{Fault, Options, RoundError, disks};
+use crate::prng::Prng;
+use crate::server::admin;
+use crate::server::clock::Clock;
+use crate::server::load::ledger::{DeliveryGuarantee, Ledger};
+use crate::server::load::reading::{ReadError, Reader};
+
+/// A quorum that is tortured.
+#[derive(Debug)]
+pub struct Torture {
+    options: Options,
+    members: Members,
+    /// One in front of each node, in their order. Clients connect only to these.
+    relays: Vec<Relay>,
+}
+
+/// The draws of a round, and its result.
+#[derive(Clone, Debug)]
+pub struct Round {
+    /// Its number, from 1.
+    pub number: u64,
+    pub fault: Fault,
+    /// The node it struck; the first of them, if several.
+    pub victim: u16,
+    /// How long after the load began.
+    pub after: Duration,
+    /// How often an acknowledged record may be there.
+    pub promise: DeliveryGuarantee,
+    /// Producers.
+    pub clients: u32,
+    /// Records a second.
+    pub rate: u64,
+    pub value_bytes: usize,
+    /// From the fault to the first acknowledgement of something that was sent after it; among strangers the longest wait
+    /// for one.
+    pub next_ack: Duration,
+    /// Records acknowledged, refused, and with an unknown fate.
+    pub records: [u64; 3],
+    /// Where the log ended when it was compared.
+    pub end: Offset,
+}
+
+impl Torture {
+    /// Starts the quorum.
+    pub fn start(options: Options) -> Result<Torture, RoundError> {
+        assert!(!options.faults.is_empty(), "nothing would be done");
+        let refused = |source: io::Error| system("make a relay", source);
+        let mut relays = Vec::new();
+        for node in 0..options.nodes {
+            let port = options.base_port + node;
+            relays.push(Relay::start(SocketAddr::from((Ipv4Addr::LOCALHOST, port))).map_err(refused)?);
+        }
+        let plan = Plan {
+            nodes: options.nodes,
+            base_port: options.base_port,
+            advertised: relays.iter().map(Relay::endpoint).collect(),
+            metrics_base_port: None,
+            directory: options.directory.clone(),
+            overrides: options.overrides.clone(),
+        };
+        let mut members = Members::prepare(plan)?;
+        for node in members.plan().ids() {
+            members.launch(node)?;
+        }
+        Ok(Torture { options, members, relays })
+    }
+
+    /// The processes.
+    pub fn members(&self) -> &Members {
+        &self.members
+    }
+
+    /// Runs round `number`. `tell` gets its draws before the load begins.
+    pub fn round(&mut self, number: u64, tell: impl FnMut(&Round)) -> Result<Round, RoundError> {
+        self.make_round(number, tell).map_err(|error| match error {
+            // Without the nodes that have ended, there may be no progress.
+            RoundError::NoAck { .. } => self.dead_node().unwrap_or(error),
+            error => error,
+        })
+    }
+
+    fn make_round(&mut self, number: u64, mut tell: impl FnMut(&Round)) -> Result<Round, RoundError> {
+        let quiet = self.await_quiet()?;
+        let mut round = self.draw(number, quiet.leader);
+        tell(&round);
+        let settings = self.settings(&round);
+        let from = Offset(quiet.high_watermark as u64);
+        let mut prng = Prng::new(self.options.seed, number << 1 | 1);
+        let load = Load::start(load::Plan {
+            settings: settings.clone(),
+            clients: round.clients,
+            rate: round.rate,
+            value_bytes: round.value_bytes,
+            seed: prng.word(),
+        });
+        let load = load.map_err(|source| system("start the load", source))?;
+        load.next_ack(load.now(), ACK_WITHIN).ok_or(RoundError::NoAck { within: ACK_WITHIN })?;
+        sleep(round.after);
+        round.next_ack = self.inject(&round, &load, &mut prng)?;
+        sleep(Duration::from_millis(prng.range(100..600)));
+        let told = load.finish().map_err(|source| system("run the load", source))?;
+        round.records = [told.acked, told.failed, told.open];
+        let quiet = self.await_quiet()?;
+        round.end = Offset(quiet.high_watermark as u64);
+        self.compare(&round, &settings, told, from)?;
+        Ok(round)
+    }
+
+    fn draw(&self, number: u64, leader: i32) -> Round {
+        let mut prng = Prng::new(self.options.seed, number << 1);
+        let faults = &self.options.faults;
+        let mut ticket = prng.below(faults.iter().map(|fault| fault.weight()).sum());
+        let drawn = faults.iter().find(|fault| match ticket.checked_sub(fault.weight()) {
+            Some(rest) => {
+                ticket = rest;
+                false
+            }
+            None => true,
+        });
+        let fault = *drawn.expect("invariant: the ticket lies below the sum");
+        let leads = |node: u16| i32::from(node) == leader;
+        let followers: Vec<u16> = self.members.plan().ids().filter(|&node| !leads(node)).collect();
+        let victim = match fault {
+            Fault::KillFollower => *prng.pick(&followers),
+            Fault::Wipe => prng.range(1..u64::from(self.options.nodes) + 1) as u16,
+            _ => u16::try_from(leader).expect("invariant: ids of nodes are small"),
+        };
+        Round {
+            number,
+            fault,
+            victim,
+            after: Duration::from_millis(prng.range(50..1500)),
+            promise: if prng.chance(2, 3) { DeliveryGuarantee::ExactlyOnce } else { DeliveryGuarantee::AtLeastOnce },
+            clients: prng.range(1..5) as u32,
+            rate: *prng.pick(&[100, 1_000, 5_000, 20_000]),
+            value_bytes: *prng.pick(&[16, 100, 1_000]),
+            next_ack: Duration::ZERO,
+            records: [0; 3],
+            end: Offset::ZERO,
+        }
+    }
+
+    fn settings(&self, round: &Round) -> Settings {
+        let plan = self.members.plan();
+        let mut settings = Settings::new(plan.clients_endpoints(), "kraftbed-torture", TOPIC);
+        settings.idempotence = match round.promise {
+            DeliveryGuarantee::ExactlyOnce => Idempotence::On,
+            DeliveryGuarantee::AtLeastOnce => Idempotence::Off,
+        };
+        settings.request_timeout = round.fault.request_timeout();
+        settings
+    }
+
+    /// Injects the fault of the round, and undoes it. Returns how long the load waited for an acknowledgement.
+    fn inject(&mut self, round: &Round, load: &Load, prng: &mut Prng) -> Result<Duration, RoundError> {
+        let since = load.now();
+        let ack = || load.next_ack(since, ACK_WITHIN).ok_or(RoundError::NoAck { within: ACK_WITHIN });
+        let pause = Duration::from_millis(prng.below(1500));
+        let victim = round.victim;
+        match round.fault {
+            Fault::KillLeader | Fault::KillFollower => {
+                self.members.kill(victim);
+                // While a lone voter is down, there are no acknowledgements.
+                let waited = if self.options.nodes > 2 { Some(ack()?) } else { None };
+                sleep(pause);
+                self.members.launch(victim)?;
+                waited.map_or_else(ack, Ok)
+            }
+            Fault::StopLeader => {
+                self.members.signal(victim, Signal::STOP);
+                let waited = ack();
+                sleep(pause);
+                self.members.signal(victim, Signal::CONT);
+                waited
+            }
+            Fault::Wipe => {
+                let before = self.epoch()?;
+                self.members.kill(victim);
+                self.members.wipe(victim)?;
+                self.members.launch(victim)?;
+                let waited = ack()?;
+                self.await_return(before)?;
+                Ok(waited)
+            }
+            Fault::RollingRestart => {
+                let mut nodes: Vec<u16> = self.members.plan().ids().collect();
+                prng.shuffle(&mut nodes);
+                for node in nodes {
+                    self.restart(node)?;
+                    self.await_quiet()?;
+                }
+                ack()
+            }
+            Fault::KillAll => {
+                for node in self.members.plan().ids() {
+                    self.members.signal(node, Signal::KILL);
+                }
+                for node in self.members.plan().ids() {
+                    self.members.kill(node);
+                }
+                for node in self.members.plan().ids() {
+                    self.members.launch(node)?;
+                }
+                ack()
+            }
+            Fault::CutConnections => {
+                for _ in 0..prng.range(1..6) {
+                    self.relays.iter().for_each(Relay::cut);
+                    sleep(Duration::from_millis(prng.range(20..300)));
+                }
+                ack()
+            }
+            Fault::Strangers => self.let_strangers_in(load, prng),
+        }
+    }
+
+    /// Lets strangers attack the nodes for some seconds. Returns the longest wait of the load for an acknowledgement.
+    fn let_strangers_in(&mut self, load: &Load, prng: &mut Prng) -> Result<Duration, RoundError> {
+        let ports = self.members.plan().ids().map(|node| self.members.plan().endpoint(node).port).collect();
+        let strangers = Strangers::send(ports, prng.word()).map_err(|source| system("send strangers", source))?;
+        let end = Instant::now() + Duration::from_millis(prng.range(3000..8000));
+        let mut longest = Duration::ZERO;
+        while Instant::now() < end {
+            let waited = load.next_ack(load.now(), ACK_WITHIN).ok_or(RoundError::NoAck { within: ACK_WITHIN })?;
+            longest = longest.max(waited);
+            sleep(POLL);
+        }
+        drop(strangers);
+        for node in self.members.running() {
+            let mebibytes = self.members.resident_bytes(node) >> 20;
+            if mebibytes > MEBIBYTES_MAX {
+                return Err(RoundError::Swollen { node, mebibytes, owed: MEBIBYTES_MAX });
+            }
+        }
+        Ok(longest)
+    }
+
+    /// Asks a node to stop, and starts it again.
+    fn restart(&mut self, node: u16) -> Result<(), RoundError> {
+        self.members.signal(node, Signal::TERM);
+        match self.members.await_end(node, STOP_WITHIN) {
+            Some(status) if status.success() => {}
+            Some(status) => {
+                let how = format!("{status}: {}", self.members.last_line(node));
+                return Err(RoundError::BadEnd { node, how });
+            }
+            None => {
+                return Err(RoundError::BadEnd { node, how: format!("it still runs after {STOP_WITHIN:?}") });
+            }
+        }
+        self.members.launch(node)?;
+        Ok(())
+    }
+
+    /// The newest epoch that has a leader.
+    fn epoch(&self) -> Result<i32, RoundError> {
+        let newest = self.members.leader(&self.members.running()).map(|(epoch, _)| epoch);
+        newest.ok_or_else(|| RoundError::NoQuiet { what: "no node leads".into() })
+    }
+
+    /// Waits until a wiped node has everything again. The leader of the epoch in which it was wiped still counts what the
+    /// node had: only a later one knows.
+    fn await_return(&mut self, before: i32) -> Result<(), RoundError> {
+        let end = Instant::now() + QUIET_WITHIN;
+        while self.await_quiet()?.epoch <= before {
+            if Instant::now() > end {
+                return Err(RoundError::NoQuiet { what: format!("epoch {before} does not end") });
+            }
+            sleep(POLL);
+        }
+        Ok(())
+    }
+
+    /// Waits until a node leads and all others have fetched everything that is committed.
+    fn await_quiet(&mut self) -> Result<QuorumInfo, RoundError> {
+        let end = Instant::now() + QUIET_WITHIN;
+        loop {
+            if let Some(died) = self.dead_node() {
+                return Err(died);
+            }
+            let what = match self.describe() {
+                Ok(info) => match laggard(&info) {
+                    None => return Ok(info),
+                    Some(what) => what,
+                },
+                Err(what) => what,
+            };
+            if Instant::now() > end {
+                return Err(RoundError::NoQuiet { what });
+            }
+            sleep(POLL);
+        }
+    }
+
+    /// A node that should run, and has ended.
+    fn dead_node(&mut self) -> Option<RoundError> {
+        let ExitedNode { node, status, last_line } = self.members.ended().into_iter().next()?;
+        Some(RoundError::Died { node, status, last_line })
+    }
+
+    /// The leader's own view of the quorum.
+    fn describe(&self) -> Result<QuorumInfo, String> {
+        let (_, leader) = self.members.leader(&self.members.running()).ok_or("no node leads")?;
+        admin::quorum(&self.members.plan().endpoint(leader)).map_err(|error| error.to_string())
+    }
+
+    /// Compares the acknowledgements with the log: as a client reads it, and in every node's files.
+    fn compare(&self, round: &Round, settings: &Settings, told: LoadResult, from: Offset) -> Result<(), RoundError> {
+        let unreadable = |error: ReadError| RoundError::Unreadable { what: error.to_string() };
+        let reader = Reader::new(settings, Prng::new(self.options.seed, 0), Clock::start());
+        let mut reader = reader.map_err(|source| system("make a consumer", source))?;
+        let mut read = told.ledger.clone();
+        reader
+            .read(from, round.end, |fetched| {
+                for batch in fetched.batches.iter().filter(|batch| !batch.is_control() && batch.base_offset() >= from) {
+                    read.find(batch, round.promise);
+                }
+            })
+            .map_err(unreadable)?;
+        judge(read, "read by a client")?;
+        let mut first = None;
+        for node in self.members.plan().ids() {
+            let batches = disks::batches(&self.members.plan().log_directory(node), from, round.end)?;
+            let mut ledger = told.ledger.clone();
+            let data = batches.iter().filter(|batch| !batch.is_control());
+            data.for_each(|batch| ledger.find(batch, round.promise));
+            judge(ledger, &format!("in the files of node {node}"))?;
+            match &first {
+                None => first = Some(batches),
+                Some(first) => {
+                    if let Some(what) = disks::difference(first, &batches, round.end) {
+                        let place = format!("in the files of node 1 and of node {node}");
+                        return Err(RoundError::Wrong { place, what });
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+fn judge(ledger: Ledger, place: &str) -> Result<(), RoundError> {
+    let report = ledger.close();
+    if report.is_clean() {
+        return Ok(());
+    }
+    Err(RoundError::Wrong { place: place.to_owned(), what: report.to_string() })
+}
+
+/// Names a replica that has not fetched everything yet. An unknown high watermark counts as not fetched.
+fn laggard(info: &QuorumInfo) -> Option<String> {
+    if info.high_watermark < 0 {
+        return Some(format!("leader {} does not know the high watermark", info.leader));
+    }
+    let end = info.voters.iter().find(|voter| voter.id == info.leader).map_or(-1, |leader| leader.end);
+    match info.voters.iter().find(|voter| voter.end < end) {
+        Some(voter) => Some(format!("node {} is at {}, the log ends at {end}", voter.id, voter.end)),
+        None if info.high_watermark < end => {
+            Some(format!("{} is committed, the log ends at {end}", info.high_watermark))
+        }
+        None => None,
+    }
+}
+
+/// The topic of all records.
+const TOPIC: &str = "__cluster_metadata";
+
+/// How long the first acknowledgement may take.
+const ACK_WITHIN: Duration = Duration::from_secs(60);
+
+/// The most memory that a node may use, whatever its clients ask.
+const MEBIBYTES_MAX: u64 = 200;
+
+/// How long a quorum may take to come to rest.
+const QUIET_WITHIN: Duration = Duration::from_secs(60);
+
+/// How long a node may take to stop when asked to.
+const STOP_WITHIN: Duration = Duration::from_secs(30);
+
+/// How often the quorum is looked at.
+const POLL: Duration = Duration::from_millis(20);

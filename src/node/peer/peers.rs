@@ -1,0 +1,360 @@
+//! The connections that this node opens to other nodes: one for each destination, with one request at a time.
+//!
+//! The replica emits `Send`. This file finds or opens the connection, negotiates versions, and returns the outcome to
+//! the replica as a `Response`. If a destination has not answered the previous request, the new one replaces it, and
+//! the connection of the old one is closed. So a Vote never waits behind a parked Fetch, and R10 can compare
+//! connections.
+//!
+//! Requests about listeners ([`crate::node::peer::listeners`]) have their own connection to the leader, because the replica's
+//! connection nearly always carries a parked Fetch.
+//!
+//! **Invariants**
+//! - A connection carries at most one unanswered request.
+//! - Correlation ids ascend from a number that is drawn at each start, so a late response to an earlier incarnation
+//!   matches no request.
+
+use std::rc::Rc;
+
+use bytes::Bytes;
+use kafka_protocol::messages::{ApiVersionsRequest, ApiVersionsResponse};
+use kafka_protocol::protocol::StrBytes;
+
+use crate::ids::Endpoint;
+use crate::node::Output;
+use crate::node::peer::listener_calls;
+use crate::node::wire::answers;
+use crate::node::wire::peer_request::DecodedFrame;
+use crate::node::wire::translate;
+use crate::node::wire::translate::Names;
+use crate::protocol::connection::{Common, Outbound};
+use crate::protocol::errors::UNSUPPORTED_VERSION;
+use crate::protocol::{Api, ConnectionId, Frame, codec, schema};
+use crate::raft::{CallError, CallId, Destination, ErrorCode, Request, Response};
+use crate::record::DecodeError;
+
+pub use crate::compat::node::peers::*;
+
+/// A request to another node.
+#[derive(Debug)]
+pub enum Body {
+    Replica(CallId, Request),
+    /// About listeners.
+    Listeners(listener_calls::ListenerRequest),
+}
+
+/// The outcome of a request.
+#[derive(Debug)]
+pub enum PeerResponse {
+    /// Of a request from the replica.
+    Replica(CallId, Result<Response, CallError>),
+    /// Of a request about listeners.
+    Listeners(Result<listener_calls::ListenerResponse, CallError>),
+}
+
+/// The destinations that this node has sent requests to, with their connections.
+#[derive(Debug)]
+pub struct Peers {
+    peers: Vec<Peer>,
+    next_connection: ConnectionId,
+    correlation: i32,
+}
+
+#[derive(Debug)]
+struct Peer {
+    to: Destination,
+    is_for_listeners: bool,
+    link: Option<(ConnectionId, Outbound)>,
+    call: Option<Call>,
+}
+
+#[derive(Debug)]
+struct Call {
+    body: Body,
+    /// The version and the correlation id, once the request is sent.
+    sent: Option<(i16, i32)>,
+}
+
+impl Peers {
+    /// No connections yet. `correlation` is random, so that two incarnations do not use the same numbers.
+    pub fn new(correlation: i32) -> Peers {
+        Peers { peers: Vec::new(), next_connection: ConnectionId::FIRST_OUTBOUND, correlation }
+    }
+
+    /// Sends a request, at once or as soon as its connection is ready.
+    pub fn send(&mut self, to: Destination, body: Body, names: &Names, out: &mut Vec<Output>) -> Option<PeerResponse> {
+        let index = self.find_or_add(&to, matches!(body, Body::Listeners(_)));
+        let peer = &mut self.peers[index];
+        // A connection that was opened for an earlier request, and is not ready since then, may never be.
+        let is_superseding = peer.call.is_some();
+        let is_replaced = |state: &Outbound| is_superseding || !matches!(state, Outbound::Ready(_));
+        if let Some((connection, _)) =
+            peer.link.take_if(|(_, state)| is_replaced(state) || peer.to.endpoint != to.endpoint)
+        {
+            out.push(Output::Close { connection });
+        }
+        peer.to = to;
+        peer.call = Some(Call { body, sent: None });
+        match peer.link {
+            None => {
+                let connection = self.next_connection;
+                self.next_connection = ConnectionId(connection.0 + 1);
+                peer.link = Some((connection, Outbound::Connecting));
+                out.push(Output::Connect { connection, endpoint: peer.to.endpoint.clone() });
+                None
+            }
+            Some((connection, Outbound::Ready(common))) => self.dispatch(index, connection, common, names, out),
+            Some(_) => None,
+        }
+    }
+
+    /// Drops requests that still wait for a connection although the replica no longer awaits them. Their content was
+    /// true when the replica emitted them, but may be wrong by the time they would leave.
+    pub fn forget_unsent(&mut self, is_awaited: impl Fn(CallId) -> bool) {
+        for peer in &mut self.peers {
+            let is_over = |call: &Call| matches!(call.body, Body::Replica(id, _) if !is_awaited(id));
+            peer.call.take_if(|call| call.sent.is_none() && is_over(call));
+        }
+    }
+
+    /// Closes the connection for calls about listeners, if there is one.
+    pub fn leave_listeners(&mut self, out: &mut Vec<Output>) {
+        let Some(peer) = self.peers.iter_mut().find(|peer| peer.is_for_listeners) else { return };
+        peer.call = None;
+        if let Some((connection, _)) = peer.link.take() {
+            out.push(Output::Close { connection });
+        }
+    }
+
+    /// A connection is open: asks for the supported versions.
+    pub fn on_opened(&mut self, connection: ConnectionId, names: &Names, out: &mut Vec<Output>) {
+        let Some(index) = self.carrier(connection) else { return };
+        self.negotiate(index, connection, API_VERSIONS_VERSION, names, out);
+    }
+
+    /// A connection is lost, and with it the request that it carried or was opened for.
+    pub fn on_closed(&mut self, connection: ConnectionId) -> Option<PeerResponse> {
+        let index = self.carrier(connection)?;
+        self.fail(index)
+    }
+
+    /// Handles a frame on a connection that this node opened. An unexpected or malformed frame closes the connection.
+    pub fn on_frame(
+        &mut self,
+        connection: ConnectionId,
+        frame: Bytes,
+        decoded: Option<DecodedFrame>,
+        names: &Names,
+        out: &mut Vec<Output>,
+    ) -> Option<PeerResponse> {
+        let index = self.carrier(connection)?;
+        let (_, state) = self.peers[index].link.as_ref()?;
+        let understood = match *state {
+            Outbound::Connecting => None,
+            Outbound::Negotiating { version, correlation } => {
+                self.on_versions(index, connection, (version, correlation), frame, names, out)
+            }
+            Outbound::Ready(_) => self.on_answer(index, frame, decoded, names).map(Some),
+        };
+        if let Some(Some(PeerResponse::Replica(_, Ok(response)))) = &understood {
+            out.extend(complaint(&self.peers[index].to.endpoint, names, response.error));
+        }
+        understood.unwrap_or_else(|| {
+            out.push(Output::Close { connection });
+            self.fail(index)
+        })
+    }
+
+    /// Handles the ApiVersions response. `None` if the frame is no such response.
+    fn on_versions(
+        &mut self,
+        index: usize,
+        connection: ConnectionId,
+        asked: (i16, i32),
+        frame: Bytes,
+        names: &Names,
+        out: &mut Vec<Output>,
+    ) -> Option<Option<PeerResponse>> {
+        let (version, correlation) = asked;
+        let rest = after_correlation(&frame, correlation)?;
+        let shape = &schema::API_VERSIONS_RESPONSE;
+        let theirs: ApiVersionsResponse = codec::decode_response(Api::ApiVersions, shape, version, rest).ok()?;
+        match theirs.error_code {
+            0 => {
+                let common = Common::of(&theirs);
+                self.peers[index].link = Some((connection, Outbound::Ready(common)));
+                let is_waiting = self.peers[index].call.is_some();
+                Some(is_waiting.then(|| self.dispatch(index, connection, common, names, out)).flatten())
+            }
+            UNSUPPORTED_VERSION if version > 0 => {
+                let range = theirs.api_keys.iter().find(|range| range.api_key == Api::ApiVersions.key());
+                let lower = range.map_or(0, |range| range.max_version).clamp(0, version - 1);
+                self.negotiate(index, connection, lower, names, out);
+                Some(None)
+            }
+            _ => None,
+        }
+    }
+
+    /// Handles the response to the current request. `None` if the frame is no such response.
+    fn on_answer(
+        &mut self,
+        index: usize,
+        frame: Bytes,
+        decoded: Option<DecodedFrame>,
+        names: &Names,
+    ) -> Option<PeerResponse> {
+        let peer = &mut self.peers[index];
+        let call = peer.call.as_ref()?;
+        let (version, correlation) = call.sent?;
+        let rest = after_correlation(&frame, correlation)?;
+        let outcome = match (&call.body, decoded) {
+            (Body::Replica(id, _), Some(DecodedFrame::Response(response))) => {
+                PeerResponse::Replica(*id, Ok(Rc::unwrap_or_clone(response)))
+            }
+            (body, _) => body.answered(version, rest, names).ok()?,
+        };
+        peer.call = None;
+        Some(outcome)
+    }
+
+    fn negotiate(
+        &mut self,
+        index: usize,
+        connection: ConnectionId,
+        version: i16,
+        names: &Names,
+        out: &mut Vec<Output>,
+    ) {
+        let correlation = self.next_correlation();
+        let body = match version {
+            ..=2 => ApiVersionsRequest::default(),
+            _ => ApiVersionsRequest::default()
+                .with_client_software_name(StrBytes::from_static_str(env!("CARGO_PKG_NAME")))
+                .with_client_software_version(StrBytes::from_static_str(env!("CARGO_PKG_VERSION"))),
+        };
+        let frame = codec::encode_request(Api::ApiVersions, version, correlation, &names.client, &body);
+        self.peers[index].link = Some((connection, Outbound::Negotiating { version, correlation }));
+        out.push(Output::Frame { connection, frame });
+    }
+
+    /// Sends the waiting request, or reports that no common version can express it.
+    fn dispatch(
+        &mut self,
+        index: usize,
+        connection: ConnectionId,
+        common: Common,
+        names: &Names,
+        out: &mut Vec<Output>,
+    ) -> Option<PeerResponse> {
+        let correlation = self.next_correlation();
+        let peer = &mut self.peers[index];
+        let call = peer.call.as_mut().expect("invariant: only a waiting call is dispatched");
+        let version = common.version(call.body.api());
+        let frame = version.and_then(|version| call.body.encode(version, correlation, names));
+        match (version, frame) {
+            (Some(version), Some(frame)) => {
+                call.sent = Some((version, correlation));
+                out.push(Output::Frame { connection, frame });
+                None
+            }
+            _ => {
+                let call = peer.call.take().expect("invariant: the call was there a moment ago");
+                Some(call.body.failed(CallError::Unsupported))
+            }
+        }
+    }
+
+    /// Forgets the connection. Its current request fails.
+    fn fail(&mut self, index: usize) -> Option<PeerResponse> {
+        let peer = &mut self.peers[index];
+        peer.link = None;
+        peer.call.take().map(|call| call.body.failed(CallError::Disconnected))
+    }
+
+    fn carrier(&self, connection: ConnectionId) -> Option<usize> {
+        self.peers.iter().position(|peer| peer.link.as_ref().is_some_and(|(link, _)| *link == connection))
+    }
+
+    /// Replicas are identified by their id, whatever their address; bootstrap servers by their address. At most one
+    /// connection is for listeners: the one to the leader.
+    fn find_or_add(&mut self, to: &Destination, is_for_listeners: bool) -> usize {
+        let known = self.peers.iter().position(|peer| match (peer.to.replica, to.replica) {
+            _ if peer.is_for_listeners || is_for_listeners => peer.is_for_listeners == is_for_listeners,
+            (Some(known), Some(wanted)) => known.id == wanted.id,
+            (None, None) => peer.to.endpoint == to.endpoint,
+            _ => false,
+        });
+        known.unwrap_or_else(|| {
+            self.peers.push(Peer { to: to.clone(), is_for_listeners, link: None, call: None });
+            self.peers.len() - 1
+        })
+    }
+
+    fn next_correlation(&mut self) -> i32 {
+        self.correlation = self.correlation.wrapping_add(1) & i32::MAX;
+        self.correlation
+    }
+}
+
+impl Body {
+    fn api(&self) -> Api {
+        match self {
+            Body::Replica(_, request) => translate::api_of(request),
+            Body::Listeners(call) => call.api(),
+        }
+    }
+
+    /// The request as a frame; `None` if the version cannot express it.
+    fn encode(&self, version: i16, correlation: i32, names: &Names) -> Option<Frame> {
+        match self {
+            Body::Replica(_, request) => translate::call(request, version, correlation, names),
+            Body::Listeners(call) => Some(call.encode(version, correlation, names)),
+        }
+    }
+
+    fn answered(&self, version: i16, rest: Bytes, names: &Names) -> Result<PeerResponse, DecodeError> {
+        match self {
+            Body::Replica(id, request) => {
+                let (api, epoch) = (translate::api_of(request), translate::epoch_of(request));
+                Ok(PeerResponse::Replica(*id, Ok(answers::answer(api, version, rest, epoch, names)?)))
+            }
+            Body::Listeners(call) => Ok(PeerResponse::Listeners(Ok(call.read(version, rest)?))),
+        }
+    }
+
+    fn failed(self, error: CallError) -> PeerResponse {
+        match self {
+            Body::Replica(id, _) => PeerResponse::Replica(id, Err(error)),
+            Body::Listeners(_) => PeerResponse::Listeners(Err(error)),
+        }
+    }
+}
+
+/// The first version to try. Voters that ask each other for supported features need version 4.
+const API_VERSIONS_VERSION: i16 = 4;
+
+/// The log line for an error that does not go away by itself. The node repeats its request for ever, and only this line
+/// says why it gets no records.
+fn complaint(peer: &Endpoint, names: &Names, error: ErrorCode) -> Option<Output> {
+    let (about, line) = match error {
+        ErrorCode::InconsistentClusterId => {
+            let line = format!(
+                "{peer} belongs to another cluster than this node ({}). If this node is new, empty its log directory, and start \
+                 it with the cluster.id of the others",
+                &*names.cluster
+            );
+            ("refused by peers", line)
+        }
+        ErrorCode::OffsetOutOfRange => {
+            let line = format!("the log of {peer} begins after a snapshot of Kafka, so it must be copied by hand");
+            ("log start", line)
+        }
+        _ => return None,
+    };
+    Some(Output::Complaint { about, line })
+}
+
+fn after_correlation(frame: &Bytes, expected: i32) -> Option<Bytes> {
+    let found = i32::from_be_bytes(*frame.first_chunk()?);
+    (found == expected).then(|| frame.slice(4..))
+}

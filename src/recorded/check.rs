@@ -1,0 +1,591 @@
+//! `check`: histories from files, each decided in its parts, on several threads, under a budget.
+#![expect(clippy::disallowed_types, reason = "files are read and budgets are in real time")]
+
+use std::fmt;
+use std::path::Path;
+use std::sync::atomic::AtomicBool;
+use std::time::{Duration, Instant};
+
+use serde_json::Value;
+
+use crate::check::Details;
+use crate::history::engine::decide::Verdict as Decided;
+use crate::history::engine::decide::{Decision, Part, Refutation, by_search, core_of, earliest, parts};
+use crate::history::engine::{Budget, Exhausted, finished, log};
+use crate::history::explain::orders;
+use crate::history::explain::told;
+use crate::history::explain::words;
+use crate::history::explain::words::Explanation;
+use crate::history::format::{Allowance, Dialect, Format, Hints, ParseError, Subject, format_of, import_within};
+use crate::history::model::Start;
+use crate::history::objects::{Entry, NIL, ObjectHistory};
+use crate::history::{Completion, Invocation, Model, Operation, Outcome};
+use crate::recorded::core_operation::{of_log, of_object};
+use crate::recorded::decisions::{Limits, decide_all};
+use crate::recorded::reading::{LoadError, Loaded, Watch, load};
+use crate::report::schema::history::{self as written, HistoryVerdict};
+use crate::report::schema::{facts_of, kind_of};
+use crate::usage::{cpu_time, peak_rss_bytes};
+
+/// How to check.
+#[derive(Clone, Debug)]
+pub struct Options {
+    /// The meaning of the files' words, as the user gave it.
+    pub hints: Hints,
+    /// How long one history may take.
+    pub time_max: Option<Duration>,
+    /// Bytes that one history may take: its text unpacked, what is read from it, and the states that searches keep.
+    pub bytes_max: u64,
+    /// Operations that the search of one part may try.
+    pub steps_max: u64,
+    /// Threads.
+    pub jobs: usize,
+}
+
+/// A history that was checked.
+#[derive(Clone, Debug)]
+pub struct Checked {
+    /// The format of the file; `None` if it was not read far enough to know.
+    pub format: Option<Format>,
+    /// The models of its operations.
+    pub models: Vec<Model>,
+    /// The dialect in which it was read.
+    pub dialect: Option<Dialect>,
+    /// The number of operations.
+    pub operations: u64,
+    /// The number of answers on which the verdict rests. If it is 0, nothing was checked.
+    pub answers: u64,
+    /// Parts of the file that were skipped, and words with more than one possible meaning, each with its place.
+    pub notes: Vec<ParseError>,
+    pub verdict: Verdict,
+    /// The conflict as data.
+    pub details: Option<Details>,
+    /// How long reading and deciding took.
+    pub took: Duration,
+    /// CPU time of all threads.
+    pub cpu: Duration,
+    /// The most memory that this process has had until the end of it.
+    pub peak_rss_bytes: u64,
+}
+
+/// The verdict on a history.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Verdict {
+    /// There is an order that explains every answer.
+    Linearizable,
+    /// There is none. The operations of `core` conflict, and each sentence of `orders` says why an order of them fails.
+    NotLinearizable { message: String, core: Vec<CoreOperation>, orders: Vec<String> },
+    /// The budget was exhausted.
+    Undecided { why: String },
+}
+
+/// An operation of a core: the few operations whose answers contradict each other. (Not a Raft core, as in `foreign`.)
+#[derive(Clone, Debug, PartialEq)]
+pub struct CoreOperation {
+    /// Its index in [`Subject::log`], or in [`ObjectHistory::entries`] if that log is empty. `None` if a file also has
+    /// operations on keys by other programs, which the log cannot hold.
+    pub index: Option<usize>,
+    pub client: u64,
+    /// The operation's name.
+    pub f: &'static str,
+    /// The value, or values.
+    pub value: Value,
+    /// The value for people. A long answer is summarised.
+    pub told: String,
+    /// When, on the history's clock.
+    pub invoked: u64,
+    /// When it was answered.
+    pub returned: Option<u64>,
+}
+
+/// A file that is no history.
+#[derive(Debug)]
+pub enum Unreadable {
+    /// It cannot be read.
+    Load(LoadError),
+    /// It cannot be understood.
+    Parse(ParseError),
+}
+
+impl CoreOperation {
+    fn written(&self) -> written::CoreOperation {
+        written::CoreOperation {
+            client: self.client,
+            f: self.f.to_owned(),
+            index: self.index,
+            invoked: self.invoked,
+            returned: self.returned,
+            told: self.told.clone(),
+            value: self.value.clone(),
+        }
+    }
+}
+
+impl Checked {
+    /// The model, in a word.
+    pub fn model(&self) -> String {
+        match self.models[..] {
+            [] => "unknown".to_owned(),
+            _ => self.models.iter().map(|model| model.name()).collect::<Vec<_>>().join("+"),
+        }
+    }
+
+    /// How it was written, in a word.
+    pub fn format(&self) -> &'static str {
+        self.format.map_or("unknown", Format::name)
+    }
+
+    fn blank(format: Option<Format>) -> Checked {
+        Checked {
+            format,
+            models: Vec::new(),
+            dialect: None,
+            operations: 0,
+            answers: 0,
+            notes: Vec::new(),
+            verdict: Verdict::Linearizable,
+            details: None,
+            took: Duration::ZERO,
+            cpu: Duration::ZERO,
+            peak_rss_bytes: 0,
+        }
+    }
+
+    /// The result for a file that was not read to its end.
+    fn unread(format: Option<Format>, why: Exhausted, reached: &str) -> Checked {
+        let why = format!("{} exhausted in reading, {reached}", why.name());
+        Checked { verdict: Verdict::Undecided { why }, ..Checked::blank(format) }
+    }
+
+    fn measured(self, watch: &Watch<'_>, cpu: Duration) -> Checked {
+        let verdict = match (self.verdict, watch.is_interrupted()) {
+            (Verdict::Undecided { .. }, true) => Verdict::Undecided { why: "interrupted".to_owned() },
+            (verdict, _) => verdict,
+        };
+        let (took, cpu) = (watch.elapsed(), cpu_time().saturating_sub(cpu));
+        Checked { verdict, took, cpu, peak_rss_bytes: peak_rss_bytes(), ..self }
+    }
+}
+
+impl fmt::Display for Unreadable {
+    /// The text after the name of the file.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Unreadable::Load(error) => write!(f, " {error}"),
+            Unreadable::Parse(error) => error.fmt(f),
+        }
+    }
+}
+
+impl std::error::Error for Unreadable {}
+
+/// The result for programs.
+pub fn verdict_of(checked: &Checked) -> HistoryVerdict {
+    let (verdict, message, core, orders) = match &checked.verdict {
+        Verdict::Linearizable => ("linearizable", None, &[][..], &[][..]),
+        Verdict::NotLinearizable { message, core, orders } => {
+            ("not_linearizable", Some(message), &core[..], &orders[..])
+        }
+        Verdict::Undecided { why } => ("undecided", Some(why), &[][..], &[][..]),
+    };
+    HistoryVerdict {
+        answers: checked.answers,
+        core: core.iter().map(CoreOperation::written).collect(),
+        dialect: checked.dialect.as_ref().map(ToString::to_string),
+        facts: facts_of(checked.details.as_ref()),
+        format: checked.format().to_owned(),
+        kind: kind_of(checked.details.as_ref()),
+        message: message.cloned(),
+        model: checked.model(),
+        notes: checked.notes.iter().map(ToString::to_string).collect(),
+        operations: checked.operations,
+        orders: orders.to_vec(),
+        verdict: verdict.to_owned(),
+        ..HistoryVerdict::default()
+    }
+}
+
+/// [`verdict_of`] as a value of JSON.
+pub fn facts(checked: &Checked) -> Value {
+    serde_json::to_value(verdict_of(checked)).expect("invariant: names are keys")
+}
+
+/// Checks one history. `hear` is called with the number of its parts that are decided, and the number of all.
+pub fn check(bytes: &[u8], options: &Options, hear: &(dyn Fn(usize, usize) + Sync)) -> Result<Checked, Unreadable> {
+    let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
+    let (_, checked) = read_and_decide(bytes, options, &watch, hear).map_err(Unreadable::Parse)?;
+    Ok(checked.measured(&watch, cpu))
+}
+
+/// Checks the history of a simulated run. Its clients know that what failed did not happen, so no failed operation is offered as an
+/// explanation.
+pub fn check_simulated(bytes: &[u8], options: &Options) -> Result<Checked, Unreadable> {
+    let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
+    let forget_failed = |subject: &mut Subject| subject.objects.iter_mut().for_each(|history| history.failed.clear());
+    let (_, checked) =
+        read_and_decide_of(bytes, options, &watch, &|_, _| (), forget_failed).map_err(Unreadable::Parse)?;
+    Ok(checked.measured(&watch, cpu))
+}
+
+/// Reads a file and checks what is in it, until a signal comes; also what was read.
+pub fn check_file(
+    file: &Path,
+    options: &Options,
+    interrupted: Option<&AtomicBool>,
+    hear: &(dyn Fn(usize, usize) + Sync),
+) -> Result<(Subject, Checked), Unreadable> {
+    let (watch, cpu) = (Watch::new(options.time_max, interrupted), cpu_time());
+    let (subject, checked) = match load(file, options.bytes_max, &watch).map_err(Unreadable::Load)? {
+        Loaded::Whole(bytes) => read_and_decide(bytes, options, &watch, hear).map_err(Unreadable::Parse)?,
+        Loaded::Part { bytes, why } => {
+            let reached = format!("after {} bytes", bytes.len());
+            (Subject::default(), Checked::unread(options.hints.format.or_else(|| format_of(&bytes)), why, &reached))
+        }
+    };
+    Ok((subject, checked.measured(&watch, cpu)))
+}
+
+fn read_and_decide(
+    bytes: impl AsRef<[u8]>,
+    options: &Options,
+    watch: &Watch<'_>,
+    hear: &(dyn Fn(usize, usize) + Sync),
+) -> Result<(Subject, Checked), ParseError> {
+    read_and_decide_of(bytes, options, watch, hear, |_| ())
+}
+
+/// The same, after a change of what was read.
+fn read_and_decide_of(
+    bytes: impl AsRef<[u8]>,
+    options: &Options,
+    watch: &Watch<'_>,
+    hear: &(dyn Fn(usize, usize) + Sync),
+    change: impl FnOnce(&mut Subject),
+) -> Result<(Subject, Checked), ParseError> {
+    let is_over = || watch.is_over();
+    let mut imported = match import_within(bytes.as_ref(), &options.hints, &Allowance::new(options.bytes_max, &is_over))
+    {
+        Ok(imported) => imported,
+        Err(error) => {
+            let why = error.exhausted().ok_or(error.clone())?;
+            let reached = format!("at line {}", error.line);
+            let format = options.hints.format.or_else(|| format_of(bytes.as_ref()));
+            return Ok((Subject::default(), Checked::unread(format, why, &reached)));
+        }
+    };
+    // Searches may need the memory of the text.
+    drop(bytes);
+    let left = Options { bytes_max: options.bytes_max.saturating_sub(imported.kept_bytes), ..options.clone() };
+    change(&mut imported.subject);
+    let (verdict, conflict) = verdict(&imported.subject, &left, watch, hear);
+    let details = conflict.map(|conflict| conflict.details(&verdict));
+    let checked = Checked {
+        models: imported.models(),
+        dialect: imported.dialect.clone(),
+        operations: imported.operations,
+        answers: imported.answers(),
+        notes: imported.notes,
+        verdict,
+        details,
+        ..Checked::blank(Some(imported.format))
+    };
+    Ok((imported.subject, checked))
+}
+
+/// The longest order of the operations in the refuted part: a sentence about it, and its last operations. `None` if the
+/// search does not finish within its budget, or a signal comes.
+pub fn reached(
+    subject: &Subject,
+    core: &[CoreOperation],
+    options: &Options,
+    interrupted: &AtomicBool,
+) -> Option<(String, Vec<CoreOperation>)> {
+    let Some(history) = subject.objects.as_ref().filter(|_| subject.log.is_empty()) else {
+        let end = core.last()?.returned?;
+        let is_before = |operation: &&Operation| operation.returned.is_some_and(|at| at.0 < end);
+        let before = subject.log.iter().filter(is_before).count();
+        let is_in_order = subject.log_model == Some(Model::Log) && log::check(&until(&subject.log, end)).is_ok();
+        return is_in_order
+            .then(|| (format!("The {before} answers before the last of these can be one log's."), vec![]));
+    };
+    let first = history.entries.get(core.first()?.index?)?;
+    let part = parts(history).into_iter().find(|part| part.entries.contains(first))?;
+    let watch = Watch::new(Some(REACHED_WITHIN), Some(interrupted));
+    let budget = Budget { steps_max: CORE_STEPS, bytes_max: options.bytes_max, is_over: &|| watch.is_over() };
+    let Decided::NotLinearizable(Refutation { blocked: Some(blocked), prefix, .. }) =
+        by_search(history, &part.entries, Start::Holds(history.initial), &budget).verdict
+    else {
+        return None;
+    };
+    let (count, all, last) = (prefix.len(), part.entries.len(), words::describe(history, &blocked));
+    let sentence = format!("The longest order has {count} of {all} operations and does not get past {last}.");
+    let shown = &prefix[count.saturating_sub(PREFIX_SHOWN)..];
+    Some((sentence, shown.iter().map(|entry| of_object(history, entry)).collect()))
+}
+
+/// The part of a log's history before that moment.
+fn until(history: &[Operation], end: u64) -> Vec<Operation> {
+    let known = |operation: &Operation| {
+        let is_append = matches!(operation.ask, Invocation::Append { .. });
+        let open = || Operation { outcome: Outcome::Open, returned: None, ..operation.clone() };
+        match operation.returned.is_some_and(|at| at.0 < end) {
+            true => Some(operation.clone()),
+            false => is_append.then(open),
+        }
+    };
+    history.iter().filter_map(known).collect()
+}
+
+/// The conflict, without its operations.
+struct Conflict {
+    kind: &'static str,
+    key: Option<String>,
+}
+
+impl Conflict {
+    fn details(self, verdict: &Verdict) -> Details {
+        let core = if let Verdict::NotLinearizable { core, .. } = verdict { &core[..] } else { &[] };
+        Details::of_conflict(self.kind, self.key, core.iter().filter_map(|of| of.index).collect())
+    }
+}
+
+/// Decides the log first, because that is quick. If it is violated, the operations on keys need not be decided.
+fn verdict(
+    subject: &Subject,
+    options: &Options,
+    watch: &Watch<'_>,
+    hear: &(dyn Fn(usize, usize) + Sync),
+) -> (Verdict, Option<Conflict>) {
+    let of_log = match subject.log_model {
+        Some(model) => log_within(&subject.log, model, options, watch),
+        None => (Verdict::Linearizable, None),
+    };
+    let Some(history) = subject.objects.as_ref().filter(|_| of_log.1.is_none()) else {
+        return of_log;
+    };
+    let (verdict, conflict) = objects(history, options, watch, hear);
+    match verdict {
+        Verdict::NotLinearizable { message, mut core, orders } if !subject.log.is_empty() => {
+            let places = places_in_log(&subject.log, history);
+            core.iter_mut().for_each(|of| of.index = of.index.and_then(|index| places.get(index).copied()));
+            (Verdict::NotLinearizable { message, core, orders }, conflict)
+        }
+        Verdict::Linearizable => of_log,
+        verdict => (verdict, conflict),
+    }
+}
+
+/// The verdict on a log. Without enough memory and time for the whole log it is undecided, because a log has no parts.
+fn log_within(
+    history: &[Operation],
+    model: Model,
+    options: &Options,
+    watch: &Watch<'_>,
+) -> (Verdict, Option<Conflict>) {
+    let values = |operation: &Operation| match (&operation.ask, &operation.outcome) {
+        (Invocation::Append { values }, _) => values.len(),
+        (_, Outcome::Ok(Completion::Read { values, .. })) => values.len(),
+        _ => 0,
+    };
+    let bytes = history.len() * BYTES_PER_OPERATION + history.iter().map(values).sum::<usize>() * BYTES_PER_VALUE;
+    let why = match () {
+        () if watch.is_over() => Exhausted::Time,
+        () if bytes as u64 > options.bytes_max => Exhausted::Memory,
+        () => match finished::check_within(history, model, &|| watch.is_over()) {
+            Some(judged) => return log_told(history, judged),
+            None => Exhausted::Time,
+        },
+    };
+    (Verdict::Undecided { why: format!("{} exhausted on {} operations", why.name(), history.len()) }, None)
+}
+
+/// The index in the log of each entry of the history by key. Both come from the same lines, but the history is sorted by the
+/// time of the call, and lacks some operations. Empty if the history has operations from other lines, too.
+fn places_in_log(log: &[Operation], history: &ObjectHistory) -> Vec<usize> {
+    let of = |are_failed_compared: bool| {
+        let is_kept = |operation: &Operation| match operation.outcome {
+            Outcome::Ok(_) => true,
+            // A compare-and-set that failed may count as one that was refused.
+            Outcome::Failed => are_failed_compared && matches!(operation.ask, Invocation::Cas { .. }),
+            Outcome::Open => !matches!(operation.ask, Invocation::Get { .. }),
+        };
+        let of_keys = |&place: &usize| log[place].ask.key().is_some() && is_kept(&log[place]);
+        let mut places: Vec<usize> = (0..log.len()).filter(of_keys).collect();
+        places.sort_by_key(|&place| log[place].invoked);
+        places
+    };
+    [of(false), of(true)].into_iter().find(|places| places.len() == history.entries.len()).unwrap_or_default()
+}
+
+/// The verdict on operations of one log.
+pub fn log(history: &[Operation], model: Model) -> Verdict {
+    log_told(history, finished::check(history, model)).0
+}
+
+fn log_told(history: &[Operation], judged: Result<(), log::Violation>) -> (Verdict, Option<Conflict>) {
+    match judged {
+        Ok(()) => (Verdict::Linearizable, None),
+        Err(violation) => {
+            let core: Vec<&Operation> = violation.operations.iter().map(|&index| &history[index]).collect();
+            let told = told::of_log(&core);
+            let core =
+                violation.operations.iter().zip(told).map(|(&index, told)| of_log(history, index, told)).collect();
+            let conflict = Conflict { kind: violation.anomaly.kind(), key: None };
+            (Verdict::NotLinearizable { message: violation.message, core, orders: Vec::new() }, Some(conflict))
+        }
+    }
+}
+
+fn objects(
+    history: &ObjectHistory,
+    options: &Options,
+    watch: &Watch<'_>,
+    hear: &(dyn Fn(usize, usize) + Sync),
+) -> (Verdict, Option<Conflict>) {
+    let parts = parts(history);
+    let is_over = || watch.is_over();
+    let threads = if history.entries.len() < ALONE_MAX { 1 } else { options.jobs };
+    let (steps_max, bytes_max) = (options.steps_max, options.bytes_max);
+    let limits = Limits { steps_max, bytes_max, threads, is_over: &is_over, hear };
+    let decisions = decide_all(history, &parts, &limits);
+    if let Some(Decision { verdict: Decided::NotLinearizable(refutation), .. }) = decisions.last() {
+        let (verdict, conflict) = refute(history, &parts, (decisions.len() - 1, refutation), options, watch);
+        return (verdict, Some(conflict));
+    }
+    let undecided = decisions.iter().zip(&parts).filter_map(|(decision, part)| match decision.verdict {
+        Decided::Undecided(why) => Some((part, why.name())),
+        _ => None,
+    });
+    let undecided: Vec<(&Part, &str)> = undecided.collect();
+    let verdict = match undecided.first() {
+        None => Verdict::Linearizable,
+        Some((part, why)) => {
+            let key = match part.key.0 {
+                NIL => String::new(),
+                key => format!(" of key {}", history.keys.text(key)),
+            };
+            let others = match undecided.len() - 1 {
+                0 => String::new(),
+                others => format!(", and of {others} other keys"),
+            };
+            let count = part.entries.len();
+            Verdict::Undecided { why: format!("{why} exhausted on {count} operations{key}{others}") }
+        }
+    };
+    (verdict, None)
+}
+
+/// Looks for the first unexplained answer and the smallest core, with a budget of its own, because the verdict is certain.
+fn refute(
+    history: &ObjectHistory,
+    parts: &[Part],
+    known: (usize, &Refutation),
+    options: &Options,
+    watch: &Watch<'_>,
+) -> (Verdict, Conflict) {
+    let start = Instant::now();
+    let time_max = options.time_max.unwrap_or(CORE_WITHIN).min(CORE_WITHIN);
+    let is_over = || start.elapsed() >= time_max || watch.is_interrupted();
+    let budget = Budget { steps_max: CORE_STEPS, bytes_max: options.bytes_max, is_over: &is_over };
+    let (first, refutation) = earliest(history, parts, known, &budget);
+    let core = core_of(history, &refutation, &budget);
+    let Explanation { sentence: mut message, operations, elements } =
+        words::explain(history, &parts[first].entries, &core);
+    if !core.is_minimal {
+        message += "; fewer of them may do: the budget ended before all were tried";
+    }
+    let ends = orders::dead_ends(history, &core);
+    let mut orders: Vec<String> = ends.iter().take(ORDERS_SHOWN).map(|end| words::dead_end(history, end)).collect();
+    if ends.len() > ORDERS_SHOWN {
+        orders.push(format!("and {} orders more", ends.len() - ORDERS_SHOWN));
+    }
+    let shown = |entry: &Entry| {
+        let shown = of_object(history, entry);
+        CoreOperation { told: words::long_answer(history, entry, &elements).unwrap_or(shown.told), ..shown }
+    };
+    let key = parts[first].key.0;
+    let key = (key != NIL).then(|| history.keys.text(key).to_owned());
+    let conflict = Conflict { kind: core.kind(), key };
+    let core = operations.iter().map(shown).collect();
+    (Verdict::NotLinearizable { message, core, orders }, conflict)
+}
+
+/// Histories with fewer operations are decided on one thread.
+const ALONE_MAX: usize = 5_000;
+
+/// The steps of each search on the way to a core.
+const CORE_STEPS: u64 = 1_000_000;
+
+/// The number of orders of a core that are explained: those that get furthest.
+const ORDERS_SHOWN: usize = 8;
+
+/// The number of operations that are shown of the longest order: its last ones.
+const PREFIX_SHOWN: usize = 3;
+
+/// How long the search for the longest order may take.
+const REACHED_WITHIN: Duration = Duration::from_secs(2);
+
+/// How long shrinking may take.
+const CORE_WITHIN: Duration = Duration::from_secs(10);
+
+/// Bytes that the deciders of logs keep for an operation, by measurement.
+const BYTES_PER_OPERATION: usize = 128;
+
+/// And of each value that it appended or read.
+const BYTES_PER_VALUE: usize = 48;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn core(model: Model, lines: &[&str]) -> (Vec<Operation>, Vec<CoreOperation>) {
+        let hints = Hints { model: Some(model), ..Hints::default() };
+        let options = Options { hints, time_max: None, bytes_max: 1 << 20, steps_max: 1_000, jobs: 1 };
+        let (text, watch) = (lines.join("\n"), Watch::new(None, None));
+        let (subject, checked) = read_and_decide(text.as_bytes(), &options, &watch, &|_, _| ()).expect("a history");
+        match checked.verdict {
+            Verdict::NotLinearizable { core, .. } => (subject.log, core),
+            other => panic!("{other:?}"),
+        }
+    }
+
+    fn indexes(core: &[CoreOperation]) -> Vec<Option<usize>> {
+        core.iter().map(|of| of.index).collect()
+    }
+
+    #[test]
+    fn operations_at_equal_times_have_their_own_numbers() {
+        let lines = [
+            r#"{"client":1,"invoked":10,"returned":40,"f":"append","values":[7],"outcome":"open"}"#,
+            r#"{"client":1,"invoked":10,"returned":40,"f":"append","values":["c1-0"],"outcome":"ok","offset":2}"#,
+            r#"{"client":1,"invoked":10,"returned":40,"f":"append","values":["c1-1"],"outcome":"ok","offset":1}"#,
+        ];
+        assert_eq!(indexes(&core(Model::Producer, &lines).1), [Some(1), Some(2)]);
+    }
+
+    /// Kraftbed's own puts have offsets. A page must not show the gets of other histories without their puts.
+    #[test]
+    fn operations_by_key_of_others_are_numbered_among_themselves() {
+        let lines = [
+            r#"{"client":1,"invoked":10,"returned":20,"f":"put","key":1,"value":5,"outcome":"ok"}"#,
+            r#"{"client":1,"invoked":30,"returned":40,"f":"put","key":1,"value":6,"outcome":"ok"}"#,
+            r#"{"client":2,"invoked":50,"returned":60,"f":"get","key":1,"value":5,"outcome":"ok"}"#,
+        ];
+        let (log, core) = core(Model::Kv, &lines);
+        assert_eq!((log.len(), indexes(&core)), (0, vec![Some(1), Some(2)]));
+    }
+
+    /// Operations that the history by key lacks are still in the log.
+    #[test]
+    fn operations_by_key_have_their_places_in_the_log() {
+        let lines = [
+            r#"{"client":1,"invoked":5,"f":"get","key":0,"outcome":"open"}"#,
+            r#"{"client":1,"invoked":5,"returned":9,"f":"cas","key":0,"from":1,"to":2,"outcome":"failed"}"#,
+            r#"{"client":1,"invoked":5,"returned":9,"f":"put","key":0,"value":1,"outcome":"ok","offset":1}"#,
+            r#"{"client":2,"invoked":10,"returned":12,"f":"put","key":0,"value":2,"outcome":"ok","offset":2}"#,
+            r#"{"client":2,"invoked":20,"returned":22,"f":"get","key":0,"value":1,"outcome":"ok"}"#,
+        ];
+        let (log, core) = core(Model::Kv, &lines);
+        assert_eq!((log.len(), indexes(&core)), (5, vec![Some(3), Some(4)]));
+    }
+}

@@ -1,0 +1,131 @@
+//! An operation that conflicts with others, as results show it: the invocation and its answer, as JSON and for people.
+
+use serde::Serialize;
+use serde_json::Value;
+
+use crate::history::objects::{Action, Entry, NIL, Name, OPEN, ObjectHistory};
+use crate::history::{Completion, Invocation, Model, Operation, Outcome, value};
+use crate::recorded::check::CoreOperation;
+
+/// An operation on an object, as results show it.
+pub fn of_object(history: &ObjectHistory, entry: &Entry) -> CoreOperation {
+    let is_text = history.model == Model::Kv && history.entries.iter().any(|entry| entry.action == Action::Append);
+    let name = |name: Name| match history.values.text(name) {
+        text if is_text && name != NIL => Value::from(text),
+        text => plain(text),
+    };
+    let is_kv = history.model == Model::Kv;
+    let (f, value) = match entry.action {
+        Action::Read if is_kv => ("get", name(entry.a)),
+        Action::Read => ("read", name(entry.a)),
+        Action::Write if is_kv => ("put", name(entry.a)),
+        Action::Write => ("write", name(entry.a)),
+        Action::Cas => ("cas", vec![name(entry.a), name(entry.b)].into()),
+        Action::Refused => ("refused cas", name(entry.a)),
+        Action::Append => ("append", name(entry.a)),
+        Action::Insert if history.model == Model::Set => ("add", name(entry.a)),
+        Action::Insert => ("enqueue", name(entry.a)),
+        Action::Remove => ("dequeue", name(entry.a)),
+        Action::Take | Action::Empty => ("dequeue", Value::Null),
+        Action::Discard => ("remove", name(entry.a)),
+        Action::Contains => ("contains", vec![name(entry.a), true.into()].into()),
+        Action::Lacks => ("contains", vec![name(entry.a), false.into()].into()),
+        Action::Elements => ("read", history.lists[entry.a as usize].iter().map(|&element| name(element)).collect()),
+        Action::Acquire => ("acquire", Value::Null),
+        Action::Release => ("release", Value::Null),
+    };
+    let value = match entry.key {
+        NIL => value,
+        key => vec![plain(history.keys.text(key)), value].into(),
+    };
+    let stamp = |position: u32| history.stamps.get(position as usize).copied().unwrap_or(u64::from(position));
+    let returned = (entry.ret != OPEN).then(|| stamp(entry.ret));
+    let told = value.to_string();
+    let index = history.entries.binary_search_by_key(&entry.call, |entry| entry.call).ok();
+    CoreOperation { index, client: u64::from(entry.process), f, value, told, invoked: stamp(entry.call), returned }
+}
+
+/// An operation on a log, as results show it.
+pub fn of_log(history: &[Operation], index: usize, told: String) -> CoreOperation {
+    let Operation { client, ask, invoked, returned, outcome } = &history[index];
+    let (f, asked) = match ask {
+        Invocation::Append { values } => ("append", Asked::Values(values.iter().copied().map(value::name).collect())),
+        Invocation::Tail => ("tail", Asked::Nothing),
+        Invocation::Read { from } => ("read", Asked::Number(*from)),
+        Invocation::Get { key } => ("get", Asked::Number(u64::from(*key))),
+        Invocation::Put { key, value } => ("put", Asked::Put(*key, value::word(*value))),
+        Invocation::Cas { key, from, to } => ("cas", Asked::Cas(*key, (from.map(value::word), value::word(*to)))),
+    };
+    let answered = match outcome {
+        Outcome::Ok(Completion::Appended { offset }) => Answered::Appended { offset: *offset, values: asked },
+        Outcome::Ok(Completion::Tail { end }) => Answered::Tail { end: *end },
+        Outcome::Ok(Completion::Read { values, next }) => {
+            let values = values.iter().map(|&(offset, value)| (offset, value::name(value))).collect();
+            Answered::Read { from: asked, next: *next, values }
+        }
+        Outcome::Ok(Completion::Unreadable { reason }) => Answered::Unreadable { asked, unreadable: reason },
+        Outcome::Ok(Completion::Got { value }) => Answered::Got { key: asked, value: value.map(value::word) },
+        Outcome::Ok(Completion::Put { offset }) => Answered::Put { asked, offset: *offset },
+        Outcome::Ok(Completion::Compared { offset, found }) => {
+            Answered::Compared { asked, found: found.map(value::word), offset: *offset }
+        }
+        Outcome::Failed => Answered::Failed { asked, failed: true },
+        Outcome::Open => Answered::Open { asked, open: true },
+    };
+    let value = serde_json::to_value(answered).expect("invariant: names are keys");
+    let (client, invoked, returned) = (u64::from(client.0), invoked.0, returned.map(|at| at.0));
+    CoreOperation { index: Some(index), client, f, value, told, invoked, returned }
+}
+
+/// An operation on a log.
+#[derive(Serialize)]
+#[serde(untagged)]
+enum Asked {
+    /// To append these values.
+    Values(Vec<String>),
+    /// Where the log ends.
+    Nothing,
+    /// To read from this offset, or what this key holds.
+    Number(u64),
+    /// That the key holds this value.
+    Put(u32, String),
+    /// That the key holds the second value if it holds the first.
+    Cas(u32, (Option<String>, String)),
+}
+
+/// An operation on a log with its answer.
+#[derive(Serialize)]
+#[serde(untagged)]
+enum Answered<'a> {
+    /// The values are in the log, the first at this offset.
+    Appended { offset: u64, values: Asked },
+    /// The log ends here.
+    Tail { end: u64 },
+    /// Offsets and values up to `next`.
+    Read { from: Asked, next: u64, values: Vec<(u64, String)> },
+    /// An answer that no log could have given.
+    Unreadable { asked: Asked, unreadable: &'a str },
+    /// The key holds this value, or none.
+    Got { key: Asked, value: Option<String> },
+    /// The put is in the log, at this offset.
+    Put { asked: Asked, offset: u64 },
+    /// The compare-and-set is in the log, at this offset, and found this value.
+    Compared { asked: Asked, found: Option<String>, offset: u64 },
+    /// It did not happen.
+    Failed { asked: Asked, failed: bool },
+    /// Its outcome is unknown.
+    Open { asked: Asked, open: bool },
+}
+
+/// A value as JSON would have it.
+fn plain(text: &str) -> Value {
+    match text {
+        "nil" => Value::Null,
+        "true" => Value::Bool(true),
+        "false" => Value::Bool(false),
+        _ => match text.parse::<i64>() {
+            Ok(number) => number.into(),
+            Err(_) => text.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(text).into(),
+        },
+    }
+}

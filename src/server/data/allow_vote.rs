@@ -1,0 +1,246 @@
+//! `storage allow-vote`: lets a node vote although the nodes that it waits for will never answer.
+//!
+//! A voter without its quorum-state waits for all other voters. A voter that has lost data waits for a leader that has
+//! it. If those nodes can never start again, the wait never ends. Then the operator may decide that the quorum goes on
+//! with the records that are left. The command changes the directory of a stopped node.
+//!
+//! **Such a node waits longer before it campaigns.** Otherwise records can be lost needlessly: (1) The disks of nodes 1
+//! and 2 are lost, node 3 has every record; (2) the operator lets both vote, as their logs suggest; (3) node 1
+//! campaigns first, with an empty log, and node 2 votes for it; (4) node 3 follows, and truncates the only copy. So the
+//! command leaves a file, `FILE`, in the directory. A node that starts with it has a longer election timeout, and removes
+//! the file when it has all records of a leader.
+//!
+//! **The clock gives such a node its next epoch.** A node that was given up may have led epochs that this one does not know, and
+//! may come back after all. No epoch may be used twice: (1) node 3 leads epoch 1, and its machine fails; (2) nodes 1 and 2, with
+//! empty logs, are allowed to vote, lead epoch 1 again, and acknowledge records; (3) node 3 comes back and wins epoch 2 with its
+//! longer log. The others copy only what is behind the end of their own logs, because both logs have the same epoch there. So the
+//! logs differ, and no node notices. A fixed number of skipped epochs does not prevent that if a quorum needs this command a second
+//! time: an empty directory would lead to the same epochs again.
+
+#![expect(clippy::disallowed_methods, reason = "a marker in a real directory, and the place of this program")]
+
+use std::fmt;
+use std::fs;
+use std::io;
+use std::os::unix::ffi::OsStrExt;
+use std::path::{Path, PathBuf};
+
+use crate::ids::{Epoch, ReplicaId};
+use crate::log::layout::Directory;
+use crate::log::{DiskOp, DiskSeq, FileName, FileOp, QuorumState};
+use crate::node::Node;
+use crate::plain;
+use crate::raft::note::Note;
+use crate::server::clock::wall;
+use crate::server::data::files::DataDirectory;
+use crate::server::data::start::{StartError, check_owner, owner, recover};
+use crate::server::data::storage::proof_of_use;
+use crate::server::run::{ServeError, read_properties};
+use crate::time::Timestamp;
+
+/// Whether the user accepts that records may be lost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DataLossConsent {
+    /// Not yet: nothing is changed.
+    Missing,
+    /// `--accept-data-loss`.
+    Given,
+}
+
+/// The result of [`allow`]; `Display` is the text for the user.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Allowed {
+    /// The node may vote already, or is no voter: nothing was changed.
+    Needless { node: ReplicaId },
+    /// The node is the only voter and has no records: it votes as soon as it starts. Nothing was changed.
+    New { node: ReplicaId },
+    /// Nothing was changed: the user has not accepted that records may be lost. `command` accepts it.
+    Asked { node: ReplicaId, command: String },
+    /// The node may vote from its next start on.
+    Done { node: ReplicaId },
+}
+
+/// Lets the node of a properties file vote, if the user accepts that records may be lost.
+pub fn allow(file: &Path, overrides: &[(String, String)], consent: DataLossConsent) -> Result<Allowed, ServeError> {
+    let mut config = read_properties(file, overrides)?;
+    let node = config.node.raft.id;
+    let root = Path::new(&config.log_dir);
+    // A directory that this user may not read is reported when it is opened.
+    if !root.join(FileName::MetaProperties.to_string()).try_exists().unwrap_or(true) {
+        let why =
+            format!("{} has no meta.properties: there is nothing to allow before the first start", root.display());
+        return Err(ServeError::Configuration(why));
+    }
+    let mut directory = DataDirectory::open(root).map_err(StartError::File)?;
+    let has = |files: &[(FileName, u64)], wanted| files.iter().any(|(file, _)| *file == wanted);
+    let files = directory.list().map_err(StartError::File)?;
+    let voters = &config.node.raft.voters;
+    let is_voter = voters.find(node).is_some();
+    // An observer in a later epoch than the voters would get no records.
+    if !is_voter || has(&files, FileName::QuorumState) && !has(&files, FileName::Recovering) {
+        return Ok(Allowed::Needless { node });
+    }
+    let is_alone = voters.len() == 1;
+    if is_alone && proof_of_use(&files).is_none() {
+        return Ok(Allowed::New { node });
+    }
+    if consent == DataLossConsent::Missing {
+        return Ok(Allowed::Asked { node, command: format!("{} {ACCEPT}", command(file, overrides)) });
+    }
+    if let Some(meta) = owner(&directory).map_err(StartError::File)? {
+        if !config.names_cluster {
+            config.node.cluster_id = meta.cluster_id.clone();
+        }
+        check_owner(&config.node, None, &meta)?;
+    }
+    let (recovered, mut layout) = recover(&config.node, config.segment_bytes, &mut directory)?;
+    // This file is durable first: a crash must not leave a node that may vote and campaigns without the longer wait.
+    fs::write(root.join(FILE), TEXT).map_err(ServeError::System)?;
+    directory.perform(&FileOp::SyncDirectory(Directory::Root)).map_err(StartError::File)?;
+    let in_log = recovered.epochs.last().map(|entry| entry.epoch);
+    // Without the file, recovery may have made a state, which has such an epoch already.
+    let in_file = recovered.quorum.filter(|_| has(&files, FileName::QuorumState)).map(|state| state.epoch);
+    let known = in_log.max(recovered.recovering).max(in_file);
+    // The node must also forget its leader. Otherwise it would campaign after the fetch timeout, which is as short as for others.
+    let state = after_unknown_epochs(known.unwrap_or_default());
+    let mut operations = Vec::new();
+    layout.plan(DiskSeq(1), DiskOp::QuorumState(state), &mut operations);
+    layout.plan(DiskSeq(2), DiskOp::Recovering(None), &mut operations);
+    for operation in &operations {
+        directory.perform(operation).map_err(StartError::File)?;
+    }
+    Ok(Allowed::Done { node })
+}
+
+impl fmt::Display for Allowed {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Allowed::Needless { node } => write!(f, "Node {node} needs no permission to vote: nothing was changed."),
+            Allowed::New { node } => write!(
+                f,
+                "Node {node} is the only voter, and its directory is new: it votes as soon as it starts, and there is no record \
+                 to lose. Nothing was changed."
+            ),
+            Allowed::Asked { node, command } => write!(
+                f,
+                "Node {node} does not vote, because it is new or has lost data. {STAKES}\n\
+                 Nothing was changed. First start this node and every other one that can start, and wait a minute: \
+                 it may then vote by itself.\n\
+                 If it does not, and all others run or can never start again, stop this node and run\n  {command}"
+            ),
+            Allowed::Done { node } => write!(
+                f,
+                "Node {node} may vote. Start it. If another node's log says that it does not vote, let that node vote in the same \
+                 way. Expect a leader about ten seconds later. From then on, do not stop another node, nor replace its disk, \
+                 before `quorum describe --replication` shows no lag for this one."
+            ),
+        }
+    }
+}
+
+/// The quorum-state of a voter that goes on without nodes that may have used later epochs than the last one that it knows.
+pub(in crate::server) fn after_unknown_epochs(known: Epoch) -> QuorumState {
+    QuorumState { epoch: unused_epoch(known, wall()), ..QuorumState::NEW_VOTER }
+}
+
+/// An epoch that no node of the quorum has used: the time in units of ten seconds. If the known epoch is later, the clock is wrong,
+/// and a million epochs are skipped.
+fn unused_epoch(known: Epoch, now: Timestamp) -> Epoch {
+    let by_clock = u32::try_from(now.0 / MILLIS_PER_EPOCH).unwrap_or_default();
+    // A clock that was never set counts from 1970.
+    let is_right = by_clock > known.0.max(EPOCHS_SKIPPED);
+    let epoch = if is_right { by_clock } else { known.0 + EPOCHS_SKIPPED };
+    Epoch(epoch.min(i32::MAX as u32))
+}
+
+/// The command that lets this node vote, as a shell takes it. It asks before it changes anything.
+pub fn command(file: &Path, overrides: &[(String, String)]) -> String {
+    let program = std::env::current_exe().unwrap_or_else(|_| PathBuf::from("kraftbed"));
+    let file = std::path::absolute(file).unwrap_or_else(|_| file.into());
+    // Linux adds this to the path of a program that was replaced while it runs.
+    let program = program.as_os_str().as_bytes();
+    let program = plain::word(program.strip_suffix(b" (deleted)").unwrap_or(program));
+    let overrides: String =
+        overrides.iter().map(|(key, value)| format!(" --override {}", plain::word(format!("{key}={value}")))).collect();
+    format!("{program} storage allow-vote --config {}{overrides}", plain::word(file.as_os_str().as_bytes()))
+}
+
+/// The same for a node that uses this log directory. The command means it in any working directory, also if the configuration has a
+/// relative path.
+pub(in crate::server) fn command_for_any_folder(file: &Path, overrides: &[(String, String)], root: &Path) -> String {
+    let absolute = if root.is_relative() { std::path::absolute(root).ok() } else { None };
+    let absolute = absolute.and_then(|root| Some(("metadata.log.dir".to_owned(), root.to_str()?.to_owned())));
+    command(file, &overrides.iter().cloned().chain(absolute).collect::<Vec<_>>())
+}
+
+/// Whether the node of this directory was allowed to vote, and has not had a leader's records since.
+pub(in crate::server) fn was_allowed(root: &Path) -> bool {
+    root.join(FILE).exists()
+}
+
+/// Removes `FILE` once this node's log has a record of its leader's epoch, and with it all earlier ones. Returns
+/// whether it did.
+pub(in crate::server) fn on_note(root: &Path, note: &Note, node: &Node) -> io::Result<bool> {
+    let view = node.replica().view();
+    let has_all = matches!(note, Note::HighWatermark { .. }) && view.leader.is_some() && view.last_epoch == view.epoch;
+    if has_all {
+        fs::remove_file(root.join(FILE))?;
+    }
+    Ok(has_all)
+}
+
+const STAKES: &str = "If it votes now, the quorum goes on without the nodes that are down: acknowledged records that only they hold are \
+    lost, even if those nodes come back later.";
+
+/// The flag by which the user accepts the loss.
+const ACCEPT: &str = "--accept-data-loss";
+
+/// The file in `log.dirs` that marks a node which was allowed to vote and may lack records that others have.
+const FILE: &str = "vote-allowed";
+
+/// The content of `FILE`.
+const TEXT: &str =
+    "This node was allowed to vote by `storage allow-vote`. It removes this file when it has a leader's records.\n";
+
+/// No quorum elects leaders faster than this for long, and the 31 bits of an epoch last until the year 2650.
+const MILLIS_PER_EPOCH: i64 = 10_000;
+
+/// How many epochs are skipped if the clock is wrong.
+const EPOCHS_SKIPPED: u32 = 1 << 20;
+
+/// The factor by which the election timeout of such a node is longer.
+pub(in crate::server) const TIMEOUT_FACTOR: u32 = 5;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_second_loss_leads_to_later_epochs() {
+        // Both times, the directory is empty.
+        let lost_at = |millis: i64| unused_epoch(Epoch::ZERO, Timestamp(millis));
+        let (first, a_day_later) = (lost_at(1_800_000_000_000), lost_at(1_800_086_400_000));
+        assert_eq!((first, a_day_later), (Epoch(180_000_000), Epoch(180_008_640)));
+        for millis in [0, 600_000] {
+            let epoch = unused_epoch(Epoch(7), Timestamp(millis));
+            assert_eq!(epoch, Epoch(7 + EPOCHS_SKIPPED), "the clock is wrong");
+        }
+    }
+
+    #[test]
+    fn a_command_can_be_pasted() {
+        let overrides = [("log.dirs".to_owned(), "/tmp/it's here".to_owned())];
+        let command = command(Path::new("/etc/a b.properties"), &overrides);
+        let expected = " storage allow-vote --config '/etc/a b.properties' --override 'log.dirs=/tmp/it'\\''s here'";
+        assert!(command.ends_with(expected), "{command}");
+    }
+
+    #[test]
+    fn a_command_can_be_pasted_in_any_folder() {
+        let command = |root: &str| command_for_any_folder(Path::new("/n.properties"), &[], Path::new(root));
+        let data = std::path::absolute("data").expect("a working directory");
+        let expected = plain::word(format!("metadata.log.dir={}", data.display()));
+        assert!(command("data").ends_with(&format!(" --override {expected}")), "{}", command("data"));
+        assert!(command("/data").ends_with(" --config /n.properties"), "{}", command("/data"));
+    }
+}

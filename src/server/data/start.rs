@@ -1,0 +1,533 @@
+//! From a configuration and a data directory to a node: format when empty, check that the two belong together, and recover.
+
+use std::collections::BTreeSet;
+use std::fmt;
+use std::io;
+use std::net::IpAddr;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId};
+use crate::log::checkpoint::{read_meta, read_recovery_point};
+use crate::log::recovery::RecoveryOptions;
+use crate::log::{
+    Demand, FileName, FileRange, Layout, MetaProperties, QuorumState, Recovered, Recovery, RecoveryError,
+};
+use crate::node::settings::ServerConfig;
+use crate::node::{Config, Node, Output};
+use crate::prng::Prng;
+use crate::quirk::Quirk;
+use crate::record::{ControlRecord, VoterRecord};
+use crate::server::clock::Clock;
+use crate::server::console::{Console, Level};
+use crate::server::data::allow_vote;
+use crate::server::data::files::{DataDirectory, FileError, has_log_besides};
+use crate::server::entropy;
+use crate::server::net::addresses::host_name;
+
+/// Why a node does not start.
+#[derive(Debug)]
+pub enum StartError {
+    /// A planted bug is configured; those belong to the simulator.
+    Planted(Quirk),
+    /// The directory belongs to another node.
+    OtherNode { found: ReplicaId, configured: ReplicaId },
+    /// The directory belongs to another cluster.
+    OtherCluster { found: String, configured: String },
+    /// The directory has another id than the one asked for.
+    OtherDirectory { found: DirectoryId, configured: DirectoryId },
+    /// Another directory of `log.dirs` has a log.
+    OtherLog { found: String, configured: String },
+    /// Several voters were added or removed since this voter last wrote its quorum-state, which is this file. `is_alone`: it is
+    /// the only voter that is left.
+    OtherVoters { found: String, configured: String, file: PathBuf, is_alone: bool },
+    /// A file of the log is missing, and the log goes on at offset `next`.
+    MissingFile { file: FileName, next: Offset },
+    /// The bytes found cannot be trusted.
+    Recovery(RecoveryError),
+    /// A file operation failed.
+    File(FileError),
+    /// The operating system gives no randomness.
+    Randomness(io::Error),
+}
+
+/// Starts a node on a directory. An empty directory is formatted first, with this directory id or with a random one.
+/// The node's first outputs go to `out`.
+pub fn start(
+    mut config: ServerConfig,
+    directory_id: Option<DirectoryId>,
+    directory: &mut DataDirectory,
+    console: &Console,
+    clock: &Clock,
+    out: &mut Vec<Output>,
+) -> Result<Node, StartError> {
+    name_host(&mut config, console);
+    let ServerConfig { node: mut config, log_dir, other_log_dirs, segment_bytes, names_cluster, .. } = config;
+    if let Some(quirk) = Quirk::ALL.into_iter().find(|&quirk| config.raft.quirks.has(quirk)) {
+        return Err(StartError::Planted(quirk));
+    }
+    // Where directories were given in another order, an empty first one would be formatted, and the node would forget what
+    // it has voted for. (Kafka: `KafkaRaftServer.initializeLogDirs`.)
+    if let Some(found) = other_log_dirs.into_iter().find(|dir| has_log_besides(directory, Path::new(dir))) {
+        return Err(StartError::OtherLog { found, configured: log_dir });
+    }
+    let id = directory_id.map_or_else(random_directory_id, Ok)?;
+    if trace_of_use(directory)?.is_none() {
+        let meta = format(&config, id, directory)?;
+        let (root, id) = (directory.root().display(), &meta.directory_id);
+        console.log(
+            Level::Info,
+            "StorageTool",
+            format_args!("Formatted {root} with cluster.id {} directory.id {id}", meta.cluster_id),
+        );
+        if !names_cluster && !is_on_one_machine(hosts(&config)) {
+            console.log(Level::Warn, "StorageTool", SHARED_CLUSTER_ID);
+        }
+    }
+    complete(id, directory, console)?;
+    // Before recovery, which removes damaged records: they may be those of another node.
+    if let Some(meta) = owner(directory)? {
+        if !names_cluster {
+            config.cluster_id = meta.cluster_id.clone();
+        }
+        check_owner(&config, directory_id, &meta)?;
+    }
+    announce_reading(directory, console)?;
+    let (recovered, mut layout) = recover(&config, segment_bytes, directory)?;
+    record_loss(&recovered, &mut layout, directory)?;
+    let before = recovered.quorum.as_ref().map_or(&[][..], |file| &file.voters);
+    let now_voters: Vec<ReplicaId> = config.raft.voters.iter().map(|voter| voter.key.id).collect();
+    // An observer elects no leader, so it may start after any number of changes.
+    if config.raft.voters.find(config.raft.id).is_some() && changes(before, &now_voters) > 1 {
+        let (found, configured) = (named(before), named(&now_voters));
+        let file = directory.root().join(FileName::QuorumState.to_string());
+        return Err(StartError::OtherVoters { found, configured, file, is_alone: now_voters.len() == 1 });
+    }
+    if let Some(what) = other_voters(before, &now_voters) {
+        console.log(Level::Warn, "RaftManager", what);
+    }
+    report(&recovered, directory, console);
+    if let Some(what) = voters_in_log(&recovered, &config) {
+        console.log(Level::Warn, "RaftManager", what);
+    }
+    let mut prng = entropy::prng().map_err(StartError::Randomness)?;
+    config.raft.fetch_timeout = staggered(config.raft.fetch_timeout, &mut prng);
+    // The node's thread itself reads the files. If it read for several clients in a row, followers would wait too long, and
+    // give up their leader.
+    config.raft.loads_max = 1;
+    config.raft.load_bytes_max = LOAD_BYTES_MAX;
+    if allow_vote::was_allowed(directory.root()) {
+        config.raft.election_timeout = config.raft.election_timeout.saturating_mul(allow_vote::TIMEOUT_FACTOR);
+    }
+    // Reading the log may take minutes. They must not count for the timers: the node would campaign at once.
+    Ok(Node::recover(config, recovered, layout, prng, clock.now(), out))
+}
+
+/// Remembers that synced data was lost. After a new loss, the replica moves to an epoch without a leader, and it must not do so again
+/// at each start.
+fn record_loss(recovered: &Recovered, layout: &mut Layout, directory: &mut DataDirectory) -> Result<(), FileError> {
+    let operations = recovered.recovering.map_or_else(Vec::new, |above| layout.record_loss(above));
+    operations.iter().try_for_each(|operation| directory.perform(operation))
+}
+
+/// Listeners without a host are advertised under the name of this machine, as Kafka does.
+fn name_host(config: &mut ServerConfig, console: &Console) {
+    if !config.needs_host_name() {
+        return;
+    }
+    let found = host_name();
+    let host = found.as_deref().unwrap_or("localhost");
+    match found {
+        Some(_) => {
+            console.log(Level::Info, "ListenerInfo", format_args!("Listeners without a host are advertised at {host}"))
+        }
+        None => {
+            let why = "the name of this machine has no address: clients elsewhere need advertised.listeners";
+            console.log(Level::Warn, "ListenerInfo", why);
+        }
+    }
+    config.name_host(host);
+}
+
+/// Gives a directory an id that has none: Kafka 3.3 to 3.6 formatted such.
+fn complete(id: DirectoryId, directory: &mut DataDirectory, console: &Console) -> Result<(), StartError> {
+    let meta = FileRange { file: FileName::MetaProperties, at: 0, length: META_BYTES_MAX };
+    let operations = directory.read(meta)?.and_then(|meta| Layout::complete(&meta, id));
+    for operation in operations.iter().flatten() {
+        directory.perform(operation)?;
+    }
+    if operations.is_some() {
+        let root = directory.root().display();
+        console.log(Level::Info, "StorageTool", format_args!("{root} had no directory.id and is given {id}"));
+    }
+    Ok(())
+}
+
+/// A timeout that is this node's own, up to a tenth longer than the configured one.
+///
+/// Followers of a leader that dies have had its last answer within the same millisecond. If their patience ended alike they would
+/// vote for themselves at the same moment, and the election would have to be held again after a second or two. (Kafka's do.
+/// In the simulator delays and clocks tell them apart, or deliberately do not.)
+fn staggered(timeout: Duration, prng: &mut Prng) -> Duration {
+    let tenth = u64::try_from(timeout.as_nanos()).unwrap_or(u64::MAX) / 10;
+    timeout.saturating_add(Duration::from_nanos(prng.below(tenth.max(1))))
+}
+
+/// Makes an empty directory that of this node. (Kafka's test server formats by itself; so does this one.)
+pub(in crate::server) fn format(
+    config: &Config,
+    id: DirectoryId,
+    directory: &mut DataDirectory,
+) -> Result<MetaProperties, StartError> {
+    let meta = meta_of(config, id);
+    for operation in Layout::format(&meta, config.topic_id) {
+        directory.perform(&operation)?;
+    }
+    Ok(meta)
+}
+
+/// Reads and repairs until recovery knows what there is.
+pub(in crate::server) fn recover(
+    config: &Config,
+    segment_bytes: u64,
+    directory: &mut DataDirectory,
+) -> Result<(Recovered, Layout), StartError> {
+    let is_only_voter = config.raft.voters.len() == 1 && config.raft.voters.find(config.raft.id).is_some();
+    let options = RecoveryOptions {
+        topic_id: config.topic_id,
+        tail_bytes_max: config.raft.log_tail_bytes_max,
+        producers_max: config.raft.producers_max,
+        segment_bytes,
+        preallocate_bytes: PREALLOCATE_BYTES,
+        is_only_voter,
+    };
+    let mut recovery = Recovery::new(&directory.list()?, options);
+    loop {
+        match recovery.demand()? {
+            Demand::Read(range) => recovery.supply(directory.read(range)?.unwrap_or_default()),
+            Demand::File(operation) => {
+                // Recovery would remove the later files. If an operator has compressed the same file on all nodes, no node would have
+                // their records then.
+                if let Some((from, next)) = recovery.missing_file() {
+                    return Err(StartError::MissingFile { file: FileName::Segment(from), next });
+                }
+                directory.perform(&operation)?;
+            }
+            Demand::Finished => break,
+        }
+    }
+    let (mut recovered, layout) = recovery.finish();
+    // Without its quorum-state, a voter that is left alone does not know in which epochs the others have led.
+    if is_only_voter && recovered.quorum.is_none() {
+        recovered.quorum = recovered.epochs.last().map(|last| allow_vote::after_unknown_epochs(last.epoch));
+    }
+    Ok((recovered, layout))
+}
+
+/// The hosts of the quorum.
+fn hosts(config: &Config) -> impl Iterator<Item = &str> {
+    let voters = &config.raft.voters;
+    let listed = voters.iter().filter_map(move |voter| voters.endpoint(voter.key.id));
+    config.raft.bootstrap.iter().chain(listed).map(|endpoint| &*endpoint.host)
+}
+
+/// Whether all nodes of a quorum are on this machine, as those of the examples are. They need no `cluster.id`.
+fn is_on_one_machine<'h>(mut hosts: impl Iterator<Item = &'h str>) -> bool {
+    hosts.all(|host| host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback()))
+}
+
+/// A long log takes minutes, in which the node answers no request.
+fn announce_reading(directory: &DataDirectory, console: &Console) -> Result<(), StartError> {
+    let is_segment = |(file, _): &(FileName, u64)| matches!(file, FileName::Segment(_));
+    let bytes: u64 = directory.list()?.into_iter().filter(is_segment).map(|(_, length)| length).sum();
+    if bytes > 0 {
+        console.log(Level::Info, "LogRecovery", format_args!("Reading the whole log: {bytes} bytes"));
+    }
+    Ok(())
+}
+
+/// How many voters were added or removed since the last start. After one change, each majority of the new voters shares a node with
+/// each majority of the old ones. After more, the new voters may elect a leader that lacks acknowledged records. (Kafka accepts no
+/// change at all: `QuorumState.initialize`.)
+fn changes(before: &[ReplicaId], now: &[ReplicaId]) -> usize {
+    let before: BTreeSet<ReplicaId> = before.iter().copied().collect();
+    let now: BTreeSet<ReplicaId> = now.iter().copied().collect();
+    if before.is_empty() || now.is_empty() { 0 } else { before.symmetric_difference(&now).count() }
+}
+
+/// The warning if the quorum has other voters than at the last start.
+fn other_voters(before: &[ReplicaId], now: &[ReplicaId]) -> Option<String> {
+    (changes(before, now) > 0).then(|| {
+        format!(
+            "The voters were {} when this node last wrote its quorum-state, and are {} now. Records can be lost unless all \
+             nodes start with the same voters, and one is added or removed at a time",
+            named(before),
+            named(now)
+        )
+    })
+}
+
+fn named(voters: &[ReplicaId]) -> String {
+    let voters: BTreeSet<ReplicaId> = voters.iter().copied().collect();
+    voters.iter().map(ReplicaId::to_string).collect::<Vec<_>>().join(", ")
+}
+
+/// The content of `meta.properties`; `None` if it cannot be read, which recovery reports.
+pub(in crate::server) fn owner(directory: &DataDirectory) -> Result<Option<MetaProperties>, FileError> {
+    let meta = directory.read(FileRange { file: FileName::MetaProperties, at: 0, length: META_BYTES_MAX })?;
+    Ok(meta.and_then(|meta| read_meta(&meta).ok()))
+}
+
+/// A directory copied to another node would vote twice.
+pub(in crate::server) fn check_owner(
+    config: &Config,
+    id: Option<DirectoryId>,
+    meta: &MetaProperties,
+) -> Result<(), StartError> {
+    if meta.node_id != config.raft.id {
+        return Err(StartError::OtherNode { found: meta.node_id, configured: config.raft.id });
+    }
+    if meta.cluster_id != config.cluster_id {
+        return Err(StartError::OtherCluster {
+            found: meta.cluster_id.to_string(),
+            configured: config.cluster_id.to_string(),
+        });
+    }
+    if let Some(configured) = id.filter(|id| *id != meta.directory_id) {
+        return Err(StartError::OtherDirectory { found: meta.directory_id, configured });
+    }
+    Ok(())
+}
+
+/// The warning if the log names other voters than the configuration, or other addresses. Kafka's dynamic quorums write both into the
+/// log, and those count. A broker with bootstrap servers has no configured voters.
+fn voters_in_log(recovered: &Recovered, config: &Config) -> Option<String> {
+    let configured = &config.raft.voters;
+    if configured.is_empty() {
+        return None;
+    }
+    let voters = recovered.controls.iter().rev().find_map(|(_, control)| match control {
+        ControlRecord::Voters(voters) => Some(voters),
+        _ => None,
+    })?;
+    let at = |voter: &VoterRecord| voter.endpoints.first().map(|listener| listener.endpoint.clone());
+    let is_same = voters.len() == configured.len()
+        && voters.iter().all(|voter| configured.endpoint(voter.id) == at(voter).as_ref());
+    let named = voters.iter().filter_map(|voter| Some(format!("{}@{}", voter.id, at(voter)?)));
+    (!is_same).then(|| {
+        format!(
+            "The log comes from a dynamic quorum of Kafka, and names the voters itself: {}. This list counts instead of the \
+             configured one, so the nodes must listen at these addresses",
+            named.collect::<Vec<_>>().join(",")
+        )
+    })
+}
+
+fn report(recovered: &Recovered, directory: &DataDirectory, console: &Console) {
+    for cut in &recovered.cuts {
+        let level = if cut.below_recovery_point { Level::Error } else { Level::Warn };
+        console.log(
+            level,
+            "LogRecovery",
+            format_args!(
+                "Cut {} at byte {}: {}. The log ends at offset {} ({} bytes removed, reserved space included)",
+                cut.file, cut.at, cut.reason, cut.end, cut.bytes
+            ),
+        );
+    }
+    let (start, flushed, end) = (recovered.start, recovered.flushed, recovered.end);
+    let root = directory.root().display();
+    console.log(
+        Level::Info,
+        "LogRecovery",
+        format_args!("Recovered {root}: log from offset {start} to {end}, recovery point {flushed}"),
+    );
+}
+
+/// A file which shows that a node has run on a directory, or that the directory was formatted. Leftovers without data do not
+/// count: those of an interrupted formatting, and files that say that they hold nothing.
+pub(crate) fn trace_of_use(directory: &DataDirectory) -> Result<Option<FileName>, FileError> {
+    for (file, length) in directory.list()? {
+        let text = || directory.read(FileRange { file, at: 0, length: META_BYTES_MAX }).map(Option::unwrap_or_default);
+        let is_leftover = match file {
+            FileName::Temporary(_) | FileName::PartitionMetadata | FileName::Index(_) | FileName::TimeIndex(_) => true,
+            FileName::QuorumState => {
+                QuorumState::parse(&text()?).is_ok_and(|state| state.epoch == Epoch::ZERO && state.vote.is_none())
+            }
+            FileName::RecoveryPoint => {
+                read_recovery_point(&text()?).is_ok_and(|point| point.unwrap_or_default() == Offset::ZERO)
+            }
+            FileName::LeaderEpochCheckpoint => text()?.trim_ascii() == b"0\n0",
+            _ => length == 0,
+        };
+        if !is_leftover {
+            return Ok(Some(file));
+        }
+    }
+    Ok(None)
+}
+
+/// Formats the directories of a quorum that begins. If none of them was ever used, its voters are new, and need not hear
+/// all others before they vote; otherwise nothing is touched.
+pub(crate) fn begin_quorum(configs: &[ServerConfig]) -> Result<(), StartError> {
+    let directories = configs.iter().map(|config| DataDirectory::open(Path::new(&config.log_dir)));
+    let mut directories = directories.collect::<Result<Vec<_>, _>>()?;
+    for directory in &directories {
+        if trace_of_use(directory)?.is_some() {
+            return Ok(());
+        }
+    }
+    for (directory, config) in directories.iter_mut().zip(configs) {
+        let meta = meta_of(&config.node, random_directory_id()?);
+        for operation in Layout::format_new_voter(&meta, config.node.topic_id) {
+            directory.perform(&operation)?;
+        }
+    }
+    Ok(())
+}
+
+fn meta_of(config: &Config, id: DirectoryId) -> MetaProperties {
+    MetaProperties { cluster_id: config.cluster_id.clone(), node_id: config.raft.id, directory_id: id }
+}
+
+/// A random UUID whose text a shell takes for no flag. (Kafka: `Uuid.randomUuid`.)
+pub(in crate::server) fn random_directory_id() -> Result<DirectoryId, StartError> {
+    loop {
+        let mut uuid: [u8; 16] = entropy::bytes().map_err(StartError::Randomness)?;
+        // RFC 4122, 4.4: version 4, variant 1.
+        uuid[6] = (uuid[6] & 0x0f) | 0x40;
+        uuid[8] = (uuid[8] & 0x3f) | 0x80;
+        let id = DirectoryId(uuid);
+        if !id.to_text().starts_with('-') {
+            return Ok(id);
+        }
+    }
+}
+
+impl fmt::Display for StartError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            StartError::Planted(quirk) => {
+                write!(f, "the planted bug {quirk} is for the simulator; a server runs without")
+            }
+            StartError::OtherNode { found, configured } => {
+                write!(f, "the log directory belongs to node {found}, but this node is configured as {configured}")
+            }
+            StartError::OtherCluster { found, configured } => {
+                write!(f, "the log directory belongs to cluster {found}, but cluster.id is {configured}")
+            }
+            StartError::OtherDirectory { found, configured } => {
+                write!(f, "the log directory has id {found}, but --replica-directory-id is {configured}")
+            }
+            StartError::OtherLog { found, configured } => {
+                write!(
+                    f,
+                    "there is a log in {found}, but the configuration has it in {configured} (metadata.log.dir, or the \
+                     first of log.dirs)"
+                )
+            }
+            StartError::OtherVoters { found, configured, file, is_alone } => {
+                // Voters without a quorum-state ask each other before they vote. If the others are new, all of them find that
+                // there was no election, and elect a leader without records.
+                let way_out = match is_alone {
+                    true => "To go on with the records that this node has",
+                    false => "If the other voters already have a leader, and only then",
+                };
+                write!(
+                    f,
+                    "the voters were {found} when this node last wrote its quorum-state, and are {configured} now. \
+                     Acknowledged records can be lost if more than one voter is added or removed at a time: change one, start \
+                     all nodes, and wait for a leader before the next change. {way_out}, delete {}",
+                    file.display()
+                )
+            }
+            StartError::MissingFile { file, next } => {
+                write!(
+                    f,
+                    "{file} is missing, but the log goes on at offset {next}. If the file was moved, compressed or emptied, put it \
+                     back. If it is lost, and another voter runs, start this node with an empty log directory, so that it copies the \
+                     log from there. Keep the old directory until it votes again. If no voter has the file, never empty all \
+                     directories, because that begins a new log. Copy them, and delete {}: this node then goes on with the records \
+                     before the missing ones, and removes all later ones",
+                    FileName::RecoveryPoint
+                )
+            }
+            StartError::Recovery(error) => write!(f, "cannot recover the log directory: {error}"),
+            StartError::File(error) => error.fmt(f),
+            StartError::Randomness(error) => write!(f, "the operating system gives no random bytes: {error}"),
+        }
+    }
+}
+
+impl std::error::Error for StartError {}
+
+impl From<FileError> for StartError {
+    fn from(error: FileError) -> StartError {
+        StartError::File(error)
+    }
+}
+
+impl From<RecoveryError> for StartError {
+    fn from(error: RecoveryError) -> StartError {
+        StartError::Recovery(error)
+    }
+}
+
+/// The warning if a node is formatted without a `cluster.id`. All such nodes have the same one.
+const SHARED_CLUSTER_ID: &str = "cluster.id is not set. All quorums without one accept each other's nodes: a node that joins the \
+    wrong quorum can replace all its records. Give each quorum a cluster.id of its own";
+
+/// No `meta.properties` is longer.
+const META_BYTES_MAX: u64 = 1 << 16;
+
+/// The most bytes of one read of the log, 2 MiB. A disk that reads 20 MB in a second needs a tenth of a second for them, in which
+/// the node answers no follower. Consumers may ask for 50 MiB.
+const LOAD_BYTES_MAX: usize = 2 << 20;
+
+/// Space reserved ahead of the log's end, 16 MiB.
+const PREALLOCATE_BYTES: u64 = 16 << 20;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn patience_is_a_node_s_own_and_at_most_a_tenth_longer() {
+        let (most, least) = (Duration::from_millis(2200), Duration::from_millis(2000));
+        let mut drawn: Vec<Duration> = (0..50).map(|seed| staggered(least, &mut Prng::new(seed, 0))).collect();
+        assert!(drawn.iter().all(|timeout| (least..most).contains(timeout)));
+        drawn.sort();
+        drawn.dedup();
+        assert_eq!(drawn.len(), 50);
+        assert_eq!(staggered(Duration::ZERO, &mut Prng::new(1, 0)), Duration::ZERO);
+    }
+
+    #[test]
+    fn other_voters_than_before_are_named() {
+        let ids = |ids: &[u32]| ids.iter().copied().map(ReplicaId).collect::<Vec<_>>();
+        let told = other_voters(&ids(&[1, 2, 3]), &ids(&[1])).expect("a warning");
+        assert!(told.starts_with("The voters were 1, 2, 3 when this node"), "{told}");
+        assert_eq!(other_voters(&ids(&[3, 1, 2]), &ids(&[1, 2, 3])), None);
+        assert_eq!(other_voters(&[], &ids(&[1])), None, "a new voter's file names none");
+        assert_eq!(changes(&ids(&[1, 2, 3]), &ids(&[1, 2, 3, 4])), 1);
+        assert_eq!(changes(&ids(&[1, 2, 3]), &ids(&[1, 2, 4])), 2, "one is removed, and another one added");
+    }
+
+    #[test]
+    fn a_quorum_on_one_machine_is_recognised() {
+        assert!(is_on_one_machine(["localhost", "127.0.0.1", "::1"].into_iter()));
+        assert!(!is_on_one_machine(["localhost", "kafka-1"].into_iter()));
+        assert!(!is_on_one_machine(["10.0.0.1"].into_iter()));
+    }
+
+    #[test]
+    fn only_a_lone_voter_goes_on_without_a_leader() {
+        let told = |configured: &str, is_alone| {
+            let (found, configured, file) = ("1, 2, 3".to_owned(), configured.to_owned(), PathBuf::from("state"));
+            StartError::OtherVoters { found, configured, file, is_alone }.to_string()
+        };
+        assert!(told("1", true).ends_with(" To go on with the records that this node has, delete state"));
+        let several = told("1, 2, 4", false);
+        assert!(several.ends_with(" already have a leader, and only then, delete state"), "{several}");
+    }
+}

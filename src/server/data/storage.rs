@@ -1,0 +1,286 @@
+//! The commands `format` and `info` of `kafka-storage.sh`, for a data directory without a running node.
+//!
+//! A node formats an empty directory by itself; formatting ahead gives the cluster an id of one's own and finds mistakes
+//! of configuration before anything listens. (Kafka: `StorageTool`, `Formatter`.)
+
+#![expect(clippy::disallowed_methods, reason = "directories are looked at before they are opened")]
+
+use std::fmt::{self, Write};
+use std::io;
+use std::path::{Path, PathBuf};
+
+use crate::ids::{DirectoryId, ReplicaId};
+use crate::log::{FileName, FileOp, Layout, MetaProperties};
+use crate::node::Config;
+use crate::node::settings::ServerConfig;
+use crate::node::settings::properties::Properties;
+use crate::plain;
+use crate::server::data::files::{DataDirectory, FileError};
+use crate::server::data::release::Bootstrap;
+use crate::server::data::start::{self, StartError};
+use crate::server::run::{ServeError, read_properties};
+
+/// Why a directory is not formatted.
+#[derive(Debug)]
+pub enum StorageError {
+    /// The configuration cannot be read or is wrong.
+    Configuration(ServeError),
+    /// The cluster id is blank, as from a shell variable that is not set.
+    BlankClusterId,
+    /// The requested feature or version does not exist.
+    Unsupported(String),
+    /// The directory is formatted already, and that was not to be ignored.
+    Formatted { directory: PathBuf },
+    /// The directory belongs to another cluster or node.
+    Other { file: PathBuf, what: &'static str, expected: String, found: String },
+    /// The node is not among the voters, so it cannot be a new voter.
+    NoVoter { node: ReplicaId },
+    /// The directory shows that its node has run.
+    Used { directory: PathBuf, file: FileName },
+    /// A file cannot be read.
+    Read { file: PathBuf, why: String },
+    /// The directory could not be written.
+    Start(StartError),
+}
+
+impl fmt::Display for StorageError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            StorageError::Configuration(error) => error.fmt(f),
+            StorageError::BlankClusterId => f.write_str("The cluster ID is blank."),
+            StorageError::Unsupported(why) => f.write_str(why),
+            StorageError::Formatted { directory } => write!(
+                f,
+                "Log directory {} is already formatted. Use --ignore-formatted to ignore this directory and format the \
+                 others.",
+                directory.display()
+            ),
+            StorageError::Other { file, what, expected, found } => {
+                write!(f, "Invalid {what} in: {}. Expected {expected}, but read {found}", file.display())
+            }
+            StorageError::NoVoter { node } => {
+                write!(f, "Node {node} is not among the voters, so --new-voter is not for it.")
+            }
+            StorageError::Used { directory, file } => write!(
+                f,
+                "The voter of {} is not new: {file} is there. If the directory is formatted, start the node; if not, format it \
+                 without --new-voter.",
+                directory.display()
+            ),
+            StorageError::Read { file, why } => write!(f, "{}: {why}", file.display()),
+            StorageError::Start(error) => error.fmt(f),
+        }
+    }
+}
+
+impl std::error::Error for StorageError {}
+
+impl From<FileError> for StorageError {
+    fn from(error: FileError) -> StorageError {
+        StorageError::Start(error.into())
+    }
+}
+
+/// The treatment of a directory that is formatted already.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Formatted {
+    /// It is an error.
+    Refuse,
+    /// It stays as it is.
+    Ignore,
+}
+
+/// Whether the voter is new.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Voter {
+    /// It may have voted before, so the node asks the other voters before it votes.
+    Unknown,
+    /// It has never voted, as the user vouches.
+    New,
+}
+
+/// How to format.
+#[derive(Clone, Debug)]
+pub struct FormatOptions {
+    /// The cluster's id: any text, though Kafka's own are UUIDs.
+    pub cluster_id: String,
+    /// The treatment of a directory that is formatted already.
+    pub formatted: Formatted,
+    /// Whether the user vouches for the voter.
+    pub voter: Voter,
+    /// The versions to name.
+    pub bootstrap: Bootstrap,
+}
+
+/// Reads a properties file once, because it may be a pipe. `warn` gets the warnings that `serve` would log.
+fn configuration(
+    file: &Path,
+    overrides: &[(String, String)],
+    warn: &dyn Fn(&str),
+) -> Result<ServerConfig, StorageError> {
+    let config = read_properties(file, overrides).map_err(StorageError::Configuration)?;
+    config.warnings.iter().for_each(|warning| warn(warning));
+    Ok(config)
+}
+
+/// Formats the directory that a properties file names. The text is for stdout.
+pub fn format(file: &Path, wishes: &FormatOptions, warn: &dyn Fn(&str)) -> Result<String, StorageError> {
+    let cluster_id = wishes.cluster_id.trim();
+    if cluster_id.is_empty() {
+        return Err(StorageError::BlankClusterId);
+    }
+    let overrides = [("cluster.id".to_owned(), cluster_id.to_owned())];
+    let config = configuration(file, &overrides, warn)?;
+    let (root, node) = (Path::new(&config.log_dir), &config.node);
+    if wishes.voter == Voter::New && node.raft.voters.find(node.raft.id).is_none() {
+        return Err(StorageError::NoVoter { node: node.raft.id });
+    }
+    if let Some(meta) = read_meta(root)? {
+        check_owner(root, &meta, node)?;
+        return match (wishes.voter, wishes.formatted) {
+            (Voter::New, _) => vouch(root),
+            (Voter::Unknown, Formatted::Refuse) => Err(StorageError::Formatted { directory: root.into() }),
+            (Voter::Unknown, Formatted::Ignore) => Ok("All of the log directories are already formatted.".into()),
+        };
+    }
+    let directory_id = start::random_directory_id().map_err(StorageError::Start)?;
+    let mut directory = DataDirectory::open(root)?;
+    // Without its meta.properties, a directory may still hold votes, and those of a new voter would replace them.
+    if wishes.voter == Voter::New
+        && let Some(file) = start::trace_of_use(&directory)?
+    {
+        return Err(StorageError::Used { directory: root.into(), file });
+    }
+    perform(&mut directory, &operations(node, directory_id, wishes.voter))?;
+    let (bootstrap, root) = (&wishes.bootstrap, plain::line(root.display()));
+    let formatting = format!("Formatting metadata directory {root} with metadata.version {}.", bootstrap.release());
+    Ok(format!("Bootstrap metadata: {bootstrap}\n{formatting}"))
+}
+
+fn operations(node: &Config, directory_id: DirectoryId, voter: Voter) -> Vec<FileOp> {
+    let meta = MetaProperties { cluster_id: node.cluster_id.clone(), node_id: node.raft.id, directory_id };
+    match voter {
+        Voter::Unknown => Layout::format(&meta, node.topic_id),
+        Voter::New => Layout::format_new_voter(&meta, node.topic_id),
+    }
+}
+
+fn perform(directory: &mut DataDirectory, operations: &[FileOp]) -> Result<(), FileError> {
+    operations.iter().try_for_each(|operation| directory.perform(operation))
+}
+
+fn check_owner(root: &Path, meta: &Properties, node: &Config) -> Result<(), StorageError> {
+    let expected = [("cluster.id", node.cluster_id.to_string()), ("node.id", node.raft.id.to_string())];
+    for (what, expected) in expected {
+        let found = meta.find(what).map(|property| property.value.trim().to_owned());
+        if let Some(found) = found.filter(|found| *found != expected) {
+            return Err(StorageError::Other { file: root.join(META), what, expected, found });
+        }
+    }
+    Ok(())
+}
+
+/// Vouches for the voter of a directory that is formatted and was never used.
+fn vouch(root: &Path) -> Result<String, StorageError> {
+    let mut directory = DataDirectory::open(root)?;
+    if let Some(file) = proof_of_use(&directory.list()?) {
+        return Err(StorageError::Used { directory: root.into(), file });
+    }
+    perform(&mut directory, &Layout::vouch_for_new_voter())?;
+    Ok(format!("The voter of {} is declared new.", root.display()))
+}
+
+/// A file which shows that a node has run on the directory with these files and sizes.
+pub(in crate::server) fn proof_of_use(files: &[(FileName, u64)]) -> Option<FileName> {
+    let is_proof = |(file, bytes): &&(FileName, u64)| match file {
+        FileName::QuorumState | FileName::Recovering | FileName::Snapshot(_) => true,
+        FileName::Segment(_) => *bytes > 0,
+        _ => false,
+    };
+    files.iter().find(is_proof).map(|(file, _)| *file)
+}
+
+/// The content of the directory that a properties file names.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Info {
+    /// Directories that exist.
+    pub found: Vec<String>,
+    /// The content of `meta.properties`, keys sorted.
+    pub metadata: Option<String>,
+    /// The problems found, a sentence each.
+    pub problems: Vec<String>,
+}
+
+/// Looks at the directory that a properties file names.
+pub fn info(file: &Path, warn: &dyn Fn(&str)) -> Result<Info, StorageError> {
+    let config = configuration(file, &[], warn)?;
+    let root = Path::new(&config.log_dir);
+    let mut info = Info::default();
+    if !root.is_dir() {
+        let what = if root.exists() { "is not a directory" } else { "does not exist" };
+        info.problems.push(format!("{} {what}", root.display()));
+        return Ok(info);
+    }
+    info.found.push(root.display().to_string());
+    match read_meta(root)? {
+        None => info.problems.push(format!("{} is not formatted.", root.display())),
+        Some(meta) => {
+            let version = meta.find("version").map_or("0", |version| version.value.trim());
+            if version != "0" && version != "1" {
+                let why = format!("Unknown meta.properties version number {version}");
+                info.problems.push(format!("Error loading {}: {why}", root.join(META).display()));
+                return Ok(info);
+            }
+            if version == "0" {
+                info.problems.push(LEGACY.to_owned());
+            }
+            let pairs = META_KEYS.iter().filter_map(|key| Some(format!("{key}={}", meta.find(key)?.value.trim())));
+            info.metadata = Some(format!("{{{}}}", pairs.collect::<Vec<_>>().join(", ")));
+        }
+    }
+    Ok(info)
+}
+
+impl fmt::Display for Info {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        // Names and values are others' texts, and each of them is one line.
+        let mut text = String::new();
+        if !self.found.is_empty() {
+            let _ = writeln!(text, "Found log directory:\n  {}\n", listed(&self.found));
+        }
+        if let Some(metadata) = &self.metadata {
+            let _ = writeln!(text, "Found metadata: {}\n", plain::line(metadata));
+        }
+        if !self.problems.is_empty() {
+            let _ = writeln!(text, "Found problem:\n  {}\n", listed(&self.problems));
+        }
+        f.write_str(&text)
+    }
+}
+
+fn listed(lines: &[String]) -> String {
+    lines.iter().map(plain::line).collect::<Vec<_>>().join("\n  ")
+}
+
+/// A random UUID in Kafka's text form, for a cluster or a directory.
+pub fn random_uuid() -> Result<String, StorageError> {
+    start::random_directory_id().map(|id| id.to_text()).map_err(StorageError::Start)
+}
+
+fn read_meta(root: &Path) -> Result<Option<Properties>, StorageError> {
+    let file = root.join(META);
+    let read = match std::fs::read(&file) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
+        read => read.map_err(|error| error.to_string()),
+    };
+    let parsed = read.and_then(|bytes| Properties::parse(&bytes).map_err(|error| error.to_string()));
+    parsed.map(Some).map_err(|why| StorageError::Read { file, why })
+}
+
+/// The file that makes a directory a formatted one.
+const META: &str = "meta.properties";
+/// The possible keys, in the order in which they are printed.
+const META_KEYS: [&str; 5] = ["broker.id", "cluster.id", "directory.id", "node.id", "version"];
+/// Kafka's words about a directory that was formatted for a cluster with ZooKeeper.
+const LEGACY: &str = "The kafka configuration file appears to be for a cluster in KRaft mode, but the directories are formatted \
+    for legacy mode.";

@@ -1,0 +1,292 @@
+//! Drills: one request to a quiet cluster, or one fault in it, with a known correct reaction.
+//!
+//! Every run that reaches its calm period ends with a drill, drawn from its seed:
+//! - the leader is asked to *resign*, or to *stop*: its successor must take over at once;
+//! - one follower is *cut off* from all other nodes for two fetch timeouts: no other node may change;
+//! - the leader is *cut off* from all other voters: it must resign, and the others must elect another.
+//!
+//! Clients can reach every node during a drill. Meanwhile the examiner sends requests that must succeed, and requests
+//! that must be refused. Afterwards links are healed, a stopped node starts again, and the cluster must become quiet
+//! again. Then the examiner asks the leader, which may be another one, about the time before the drill. If the scenario
+//! has slow reads, one more request then searches a log whose disk is slow again.
+
+use std::time::Duration;
+
+use crate::check::{Drill, Handover, ObservedEvent};
+use crate::examiner::ProbeSet;
+use crate::ids::Epoch;
+use crate::node::Input;
+use crate::raft::RoleKind;
+use crate::scenario::plan::Plan;
+use crate::sim::HostId;
+use crate::sim::decide::{Decider, Stream};
+use crate::sim::ending::settle::prompt;
+use crate::sim::world::World;
+use crate::time::Instant;
+
+/// The drill of a run, and its progress.
+#[derive(Debug)]
+pub struct Drills {
+    stream: Stream,
+    stage: Stage,
+    /// Whether the examiner has begun its last requests.
+    is_examined: bool,
+    /// Whether reads take [`SLOW_READ`], for the examiner's very last request.
+    pub(crate) reads_slowly: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    /// No drill has begun.
+    Before,
+    /// A node is cut off, at the latest until this time. `led` is the epoch that it led.
+    Cut { node: HostId, until: Instant, led: Option<Epoch> },
+    /// The drill is over, and the cluster must become quiet again.
+    Over { since: Instant },
+}
+
+/// The drills. The first is the neutral draw.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Kind {
+    Resign,
+    Stop,
+    CutFollower,
+    CutLeader,
+}
+
+impl Drills {
+    /// No drill has begun.
+    pub fn new(decider: &Decider) -> Drills {
+        Drills { stream: decider.stream("drills"), stage: Stage::Before, is_examined: false, reads_slowly: false }
+    }
+
+    /// Whether the drill has begun, so that later changes are its effects.
+    pub fn have_begun(&self) -> bool {
+        self.stage != Stage::Before
+    }
+
+    /// The end of the drill.
+    pub fn over_since(&self) -> Option<Instant> {
+        match self.stage {
+            Stage::Over { since } => Some(since),
+            Stage::Before | Stage::Cut { .. } => None,
+        }
+    }
+
+    /// The limit for an answer. A leader that is cut off refuses requests only when it resigns.
+    pub fn answer_within(&self, plan: &Plan) -> Duration {
+        match self.stage {
+            Stage::Cut { led: Some(_), .. } => resigns_within(plan) + prompt(plan),
+            _ if self.reads_slowly => SLOW_READ * 2 + prompt(plan),
+            _ => prompt(plan),
+        }
+    }
+}
+
+impl World<'_> {
+    /// Draws a drill and begins it. A single voter has no other node to cut off or to lead next, and other cores than
+    /// kraftbed's need not react as expected.
+    pub(crate) fn begin_drill(&mut self, leader: HostId) {
+        self.drills.stage = Stage::Over { since: self.now };
+        let Some(epoch) = self.hosts[leader.index()].view().map(|view| view.epoch) else { return };
+        if self.seats.are_taken() {
+            return;
+        }
+        let kinds: &[Kind] = match self.plan.voters {
+            1 => return,
+            2 => &[Kind::Resign, Kind::Stop],
+            // Without a pre-vote, a follower that is cut off begins new epochs.
+            _ if self.plan.settings.old_voters > 0 => &[Kind::Resign, Kind::Stop, Kind::CutLeader],
+            _ => &[Kind::Resign, Kind::Stop, Kind::CutFollower, Kind::CutLeader],
+        };
+        match kinds[self.drills.stream.index(kinds.len())] {
+            Kind::Resign => self.hand_over(leader, epoch, None),
+            Kind::Stop => self.hand_over(leader, epoch, Some(self.plan.settings.fetch_timeout * 2)),
+            Kind::CutFollower => self.cut_off_follower(leader),
+            Kind::CutLeader => self.cut_off_leader(leader, epoch),
+        }
+    }
+
+    /// Asks the leader to resign, or to stop within a time.
+    fn hand_over(&mut self, leader: HostId, epoch: Epoch, stop_within: Option<Duration>) {
+        let settings = &self.plan.settings;
+        // The second successor waits this long, each later one twice as long as the one before.
+        let second_waits = settings.election_backoff_max / 2u32.pow(self.plan.voters - 2);
+        // A leader that resigns and does not stop ends its epoch after an election timeout, and campaigns as well.
+        let others_wait = match stop_within {
+            Some(_) => second_waits,
+            None => second_waits.min(settings.election_timeout),
+        };
+        // A successor may have restarted since the leader last sent it a request. The first message on the old connection
+        // then fails, and the leader sends the second one after its back-off.
+        let told_again_after = by_any_clock(settings.retry_backoff, Clocks::Slow, self.plan);
+        let handover = Handover {
+            epoch,
+            stops: stop_within.map(|_| leader.index()),
+            prompt: prompt(self.plan) * 2 + told_again_after,
+            alone_for: by_any_clock(others_wait, Clocks::Fast, self.plan),
+            elected_within: elected_within(self.plan),
+        };
+        self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::HandedOver(handover));
+        let asked = if stop_within.is_some() { "stop" } else { "resign" };
+        self.fault(None, || format!("n{} is asked to {asked}, in a quiet cluster", leader.0));
+        match stop_within {
+            Some(within) => self.shut_down(leader, within),
+            None => self.node_step(leader, Input::Resign),
+        }
+    }
+
+    /// Begins the examiner's next set of requests after the drill: first `Recovered`, then `SlowReads` if the scenario has slow reads.
+    /// Returns false if no set is left.
+    pub(crate) fn begin_last_examination(&mut self) -> bool {
+        if self.seats.are_taken() || self.drills.reads_slowly {
+            return false;
+        }
+        if std::mem::replace(&mut self.drills.is_examined, true) {
+            self.drills.reads_slowly = self.plan.settings.read.1 >= SLOW_READ;
+            if self.drills.reads_slowly {
+                self.begin_examination(ProbeSet::SlowReads);
+            }
+            return self.drills.reads_slowly;
+        }
+        self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Drilled(Drill::Recovered));
+        self.begin_examination(ProbeSet::Recovered);
+        true
+    }
+
+    fn cut_off_follower(&mut self, leader: HostId) {
+        let others: Vec<HostId> = (0..self.plan.voters).map(HostId).filter(|&voter| voter != leader).collect();
+        let node = others[self.drills.stream.index(others.len())];
+        self.cut_off(node, self.plan.settings.fetch_timeout * 2, None);
+        self.run_judge.see(
+            &self.hosts,
+            self.now,
+            None,
+            ObservedEvent::Drilled(Drill::FollowerCut { node: node.index() }),
+        );
+        self.begin_examination(ProbeSet::FollowerCut(node.index()));
+    }
+
+    fn cut_off_leader(&mut self, leader: HostId, epoch: Epoch) {
+        let (resigns_within, elected_within) = (resigns_within(self.plan), elected_within(self.plan));
+        let drill = Drill::LeaderCut { node: leader.index(), epoch, resigns_within, elected_within };
+        self.cut_off(leader, resigns_within.max(elected_within) + prompt(self.plan), Some(epoch));
+        self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Drilled(drill));
+        self.begin_examination(ProbeSet::LeaderCut(resigns_within));
+    }
+
+    fn cut_off(&mut self, node: HostId, at_most: Duration, led: Option<Epoch>) {
+        self.fault(None, || format!("n{} is cut off from a quiet cluster", node.0));
+        for (from, to) in self.cut_links(node, led) {
+            self.network.cut(from, to);
+        }
+        self.drills.stage = Stage::Cut { node, until: self.now + at_most, led };
+    }
+
+    /// Whether a node is still cut off. It is reconnected when its time is over. A leader is reconnected earlier, when
+    /// it has resigned and another node leads.
+    pub(crate) fn drill_lasts(&mut self) -> bool {
+        let Stage::Cut { node, until, led } = self.drills.stage else { return false };
+        let has_another = led.is_some_and(|before| {
+            let leads = |view: &crate::raft::View<'_>| view.role == RoleKind::Leader;
+            let is_succeeded = |view: &crate::raft::View<'_>| leads(view) && view.epoch > before;
+            self.hosts.iter().filter_map(|host| host.view()).any(|view| is_succeeded(&view))
+                && !self.hosts[node.index()].view().is_some_and(|view| leads(&view))
+        });
+        let has_answers = self.examiner.as_ref().is_none_or(|examiner| examiner.is_done());
+        if self.now < until && !(has_another && has_answers) {
+            return true;
+        }
+        for (from, to) in self.cut_links(node, led) {
+            self.mend(from, to);
+        }
+        self.fault(None, || format!("n{} is reconnected", node.0));
+        self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Drilled(Drill::Healed));
+        self.drills.stage = Stage::Over { since: self.now };
+        false
+    }
+
+    /// Both directions of the links that are cut. Observers go on fetching from a leader, because their fetches must not keep it in
+    /// office.
+    fn cut_links(&self, node: HostId, led: Option<Epoch>) -> Vec<(HostId, HostId)> {
+        let is_cut = |other: &HostId| *other != node && (led.is_none() || other.0 < self.plan.voters);
+        let others = self.hosts.iter().map(|host| host.id).filter(is_cut);
+        others.flat_map(|other| [(node, other), (other, node)]).collect()
+    }
+}
+
+/// Check-quorum gives a leader one and a half fetch timeouts after the last fetch. (Kafka:
+/// `LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR`.)
+fn resigns_within(plan: &Plan) -> Duration {
+    by_any_clock(plan.settings.fetch_timeout * 3 / 2, Clocks::Slow, plan) + prompt(plan)
+}
+
+/// A follower reaches its fetch timeout, and the election may need several rounds.
+fn elected_within(plan: &Plan) -> Duration {
+    let rounds = plan.settings.election_timeout * 2 * ELECTIONS;
+    by_any_clock(plan.settings.fetch_timeout + rounds, Clocks::Slow, plan) + prompt(plan)
+}
+
+/// The clock of the node that measures a duration.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Clocks {
+    Fast,
+    Slow,
+}
+
+/// The shortest or longest true time in which a node's clock measures this duration.
+pub(crate) fn by_any_clock(duration: Duration, clocks: Clocks, plan: &Plan) -> Duration {
+    let drift = duration * plan.settings.drift_ppm / 1_000_000;
+    match clocks {
+        Clocks::Fast => duration.saturating_sub(drift),
+        // A slow clock needs more than its drift to make up for it.
+        Clocks::Slow => duration + drift * 3 / 2,
+    }
+}
+
+/// Longer than a request waits for a read from the disk.
+pub(crate) const SLOW_READ: Duration = Duration::from_millis(600);
+
+/// The most election rounds that followers need.
+const ELECTIONS: u32 = 4;
+
+#[cfg(test)]
+mod tests {
+    use crate::outcome::Verdict;
+    use crate::scenario::Scenario;
+    use crate::sim::{RunOptions, run};
+
+    /// Runs the first seeds of a scenario. About half of them end with a handover.
+    fn all_pass(text: &str) {
+        let scenario = Scenario::parse("handover.json", text, &[]).expect("a scenario");
+        for seed in 1..=12 {
+            let outcome = run(&scenario.draw(seed, "handover"), RunOptions::default()).outcome;
+            assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed} of {text}");
+        }
+    }
+
+    #[test]
+    fn a_leader_that_resigned_may_campaign_before_the_second_successor() {
+        all_pass(
+            r#"{
+                "about": "Voters that wait longer for their turn than for an election.", "version": 1, "voters": 4,
+                "settings": { "election_timeout": "100ms" }, "duration": "2s"
+            }"#,
+        );
+    }
+
+    #[test]
+    fn a_successor_that_has_restarted_may_be_told_twice() {
+        all_pass(
+            r#"{
+                "about": "The leader does not notice that its followers restart.", "version": 1, "voters": 3,
+                "settings": { "latency": "200us", "sync": "200us" },
+                "steps": [
+                    { "after": "3s", "do": { "crash": "followers" } },
+                    { "after": "30ms", "do": { "restart": "all" } }
+                ],
+                "duration": "5s"
+            }"#,
+        );
+    }
+}

@@ -1,0 +1,176 @@
+//! The examination of a quiet cluster: the examiner is one more client, and reports its findings to the judge.
+
+use std::sync::Arc;
+
+use crate::check::{Examined, ObservedEvent};
+use crate::client::Input;
+use crate::examiner::Examiner;
+use crate::examiner::Finding;
+use crate::examiner::ProbeSet;
+use crate::examiner::Truth;
+use crate::examiner::examiner::StoredBatch;
+use crate::log::{FileName, FileRange};
+use crate::record::Batches;
+use crate::sim::HostId;
+use crate::sim::disk::Disk;
+use crate::sim::ending::settle::prompt;
+use crate::sim::host::{client_listener, listener};
+use crate::sim::network::{Arrival, Packet};
+use crate::sim::world::World;
+use crate::sim::world::storage::FAST_READ;
+
+impl World<'_> {
+    /// Lets the examiner send a set of requests. It knows the leader and the committed records.
+    pub(crate) fn begin_examination(&mut self, probes: ProbeSet) {
+        let Some(leader) = self.leader().filter(|_| !self.seats.are_taken()) else { return };
+        let Some(view) = self.hosts[leader.index()].view() else { return };
+        let Some(config) = self.hosts[leader.index()].node().map(|node| node.config()) else { return };
+        // The limit also counts the examiner's connections. Without room, its requests would wait behind those of clients.
+        // Hosts that have lost power send no close, so other nodes still count their old connections.
+        let half_open = (0..self.hosts.len() as u32).map(|id| self.network.connections.half_open(HostId(id))).max();
+        // With a second listener, each node keeps another connection for its calls about listeners.
+        let others = self.clients.len() + self.hosts.len() * self.plan.settings.listeners + half_open.unwrap_or(0);
+        // Later probes ask about batches of the first ones. If there was no room for those, there may be room now.
+        let lacks_first = probes != ProbeSet::Calm && self.examiner.is_none();
+        if lacks_first || others + CONNECTIONS_TO_LEADER > config.connections_max {
+            let what = ObservedEvent::Examined { finding: None, prompt: self.drills.answer_within(self.plan) };
+            return self.run_judge.see(&self.hosts, self.now, None, what);
+        }
+        let truth = Truth {
+            nodes: (0..self.hosts.len() as u32).map(|id| client_listener(self.plan, HostId(id)).endpoint).collect(),
+            peers: (0..self.hosts.len() as u32).map(|id| listener(HostId(id)).endpoint).collect(),
+            voters: self.plan.voters as usize,
+            leader: leader.index(),
+            epoch: view.epoch.as_i32(),
+            end: self.run_judge.judge().ledger().committed_end(),
+            topic: config.topic.to_string(),
+            topic_id: config.topic_id,
+            cluster: config.cluster_id.to_string(),
+            inflated_bytes_max: config.inflated_bytes_max,
+            batch_bytes_max: config.raft.batch_bytes_max,
+            connections_max: config.connections_max,
+            producers_max: config.raft.producers_max,
+            // Only the first probes ask about the log.
+            log: if probes == ProbeSet::Calm {
+                stored_batches(&self.hosts[leader.index()].disk)
+            } else {
+                Arc::default()
+            },
+            now: self.hosts[leader.index()].clock.read(self.now).wall,
+            variant: self.plan.seed,
+        };
+        let mut outputs = Vec::new();
+        let examiner = self.examiner.get_or_insert_with(|| Examiner::new(truth.clone()));
+        if !examiner.is_done() {
+            // An answer is missing, which the judge reports.
+            return;
+        }
+        examiner.begin(self.now, truth, probes, &mut outputs);
+        self.settle.examined_at = self.now;
+        let host = self.examiner_host();
+        outputs.into_iter().for_each(|output| self.client_output(host, output));
+    }
+
+    /// Delivers a packet to the examiner.
+    pub(crate) fn deliver_to_examiner(&mut self, arrival: Arrival) {
+        let connection = arrival.connection;
+        let input = match arrival.parcel {
+            Packet::Syn => return,
+            Packet::Accepted => Input::Opened { connection },
+            Packet::Frame { bytes, .. } => Input::Frame { connection, frame: bytes },
+            Packet::Closed => Input::Closed { connection },
+        };
+        let Some(examiner) = &mut self.examiner else { return };
+        let mut outputs = Vec::new();
+        let finding = examiner.step(self.now, input, &mut outputs);
+        let is_done = examiner.is_done();
+        let host = self.examiner_host();
+        outputs.into_iter().for_each(|output| self.client_output(host, output));
+        if let Some(finding) = finding {
+            self.settle.examined_at = self.now;
+            self.found(finding);
+        }
+        if is_done {
+            let prompt = self.drills.answer_within(self.plan);
+            self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Examined { finding: None, prompt });
+        }
+    }
+
+    fn found(&mut self, finding: Finding) {
+        let Finding { question, node, took, lie, read, flushed, may_wait } = finding;
+        let host = &self.hosts[node];
+        let durable = host.marks.view().durable_end();
+        let is_early = flushed.is_some_and(|end| end > durable);
+        let lie =
+            lie.or_else(|| is_early.then(|| format!("it is acknowledged, but the durable log ends at {durable}")));
+        let examined = Examined { question, node, took, lie };
+        // A search by time may read all segments one after another.
+        let reads = FAST_READ * host.disk.names.len() as u32;
+        let prompt = if may_wait { self.drills.answer_within(self.plan) } else { prompt(self.plan) + reads };
+        let what = ObservedEvent::Examined { finding: Some(&examined), prompt };
+        self.run_judge.see(&self.hosts, self.now, None, what);
+        if let Some((from, batches, high_watermark)) = read {
+            let what = ObservedEvent::Consumed { from, batches: &batches, high_watermark };
+            self.run_judge.see(&self.hosts, self.now, None, what);
+        }
+    }
+
+    /// The examiner's host, after the last client.
+    fn examiner_host(&self) -> HostId {
+        HostId((self.hosts.len() + self.clients.len()) as u32)
+    }
+}
+
+/// The batches in the segments of a disk.
+fn stored_batches(disk: &Disk) -> Arc<[StoredBatch]> {
+    let mut stored = Vec::new();
+    for (file, length) in disk.listing().into_iter().filter(|(file, _)| matches!(file, FileName::Segment(_))) {
+        let bytes = disk.read(FileRange { file, at: 0, length });
+        stored.extend(Batches::of(&bytes).map_while(Result::ok).map(|batch| StoredBatch {
+            base: batch.base_offset(),
+            end: batch.end(),
+            epoch: batch.leader_epoch().as_i32(),
+            max_timestamp: batch.header.max_timestamp,
+        }));
+    }
+    stored.into()
+}
+
+/// The most connections that the examiner has to a leader at once.
+const CONNECTIONS_TO_LEADER: usize = 9;
+
+#[cfg(test)]
+mod tests {
+    use crate::outcome::Verdict;
+    use crate::scenario::Scenario;
+    use crate::sim::{RunOptions, run};
+
+    #[test]
+    fn connections_for_calls_about_listeners_leave_no_room_for_the_examiner() {
+        let text = r#"{
+            "about": "Many nodes with two listeners.", "version": 1, "voters": 3, "observers": 5, "duration": "1s",
+            "settings": { "listeners": 2, "connections_max": 16 }
+        }"#;
+        let scenario = Scenario::parse("listeners.json", text, &[]).unwrap_or_else(|error| panic!("{error}"));
+        assert_eq!(run(&scenario.draw(2, "listeners"), RunOptions::default()).outcome.verdict, Verdict::Passed);
+    }
+
+    #[test]
+    fn connections_of_nodes_that_lost_power_leave_no_room_for_the_examiner() {
+        let crash = r#"{ "after": "1s", "do": { "crash": "followers", "lasting": "50ms" } }"#;
+        let text = format!(
+            r#"{{
+                "about": "Followers lose power again and again.", "version": 1, "voters": 3, "duration": "10s",
+                "settings": {{ "connections_max": 16 }},
+                "workload": [{{ "clients": 1, "kind": "append", "rate": "10/s" }}],
+                "steps": [{{ "after": "2s", "do": "heal" }}, {}]
+            }}"#,
+            [crash; 7].join(", ")
+        );
+        let scenario = Scenario::parse("power.json", &text, &[]).unwrap_or_else(|error| panic!("{error}"));
+        for seed in 1..=24 {
+            let outcome = run(&scenario.draw(seed, "power"), RunOptions::default()).outcome;
+            assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed}");
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! Faults that wait until a node has a certain role.
+//!
+//! Nodes are leaders or followers nearly all the time, so a fault at a random time hardly ever hits a candidate or a leader
+//! that resigns. So the nemesis lets some faults wait for a role. The less often this kind of fault has hit a role in an
+//! earlier sweep ([`crate::sim::faults::hits`]), the more often it waits for that role.
+
+use std::time::Duration;
+
+use crate::raft::RoleKind;
+use crate::scenario::FaultKind;
+use crate::sim::HostId;
+use crate::sim::decide::Stream;
+use crate::sim::faults::hits::HITS;
+use crate::sim::faults::nemesis::FaultEnd;
+use crate::sim::world::World;
+
+/// A fault that hits the next node that gets this role.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct WaitingFault {
+    /// The turn of the nemesis in which it was drawn.
+    turn: u64,
+    kind: FaultKind,
+    role: RoleKind,
+}
+
+impl WaitingFault {
+    /// Decides whether the fault of this turn waits, and for which role: one decision, 0 for a fault that hits at once.
+    pub fn draw(turn: u64, kind: FaultKind, stream: &mut Stream) -> Option<WaitingFault> {
+        let (_, hits) = HITS.iter().find(|(known, _)| *known == kind)?;
+        let weights = hits.map(|hits| HITS_MAX / (hits + 1) + 1);
+        let total: u64 = weights.iter().sum();
+        stream.turn_to(|| format!("role {turn}"));
+        let choice = stream.decide(0, |prng| {
+            if !prng.chance(1, 3) {
+                return 0;
+            }
+            let mut left = prng.below(total);
+            let is_before = |weight: &&u64| {
+                let is_before = left >= **weight;
+                left = left.saturating_sub(**weight);
+                is_before
+            };
+            weights.iter().take_while(is_before).count() as u64 + 1
+        });
+        stream.turn_to(|| format!("fault {turn}"));
+        let role = *RoleKind::ALL.get(choice.checked_sub(1)? as usize)?;
+        Some(WaitingFault { turn, kind, role })
+    }
+}
+
+impl World<'_> {
+    /// Lets the waiting fault hit this node soon, if it waits for this role.
+    pub(crate) fn hit_in_role(&mut self, host: HostId, role: RoleKind) {
+        let Some(fault) = self.nemesis.waiting.take_if(|waiting| waiting.role == role) else { return };
+        let most = self.plan.settings.latency.1.max(SOON_MIN);
+        self.nemesis.stream.turn_to(|| format!("role {}", fault.turn));
+        let after = self.nemesis.stream.between(0, most.as_nanos() as u64);
+        self.nemesis.return_to_last_turn();
+        let incarnation = self.hosts[host.index()].incarnation;
+        self.end_after(Duration::from_nanos(after), FaultEnd::Hit { host, incarnation, fault });
+    }
+
+    /// Injects a fault that has waited, into the node that it has waited for.
+    pub(crate) fn hit(&mut self, host: HostId, fault: WaitingFault) {
+        self.nemesis.stream.turn_to(|| format!("fault {}", fault.turn));
+        self.nemesis.chosen = Some(host);
+        self.inject(fault.kind);
+        self.nemesis.chosen = None;
+        self.nemesis.return_to_last_turn();
+    }
+}
+
+/// Above this number of hits all roles count as equally frequent.
+const HITS_MAX: u64 = 100_000;
+
+/// The shortest time within which a fault hits a node that has got the role.
+const SOON_MIN: Duration = Duration::from_millis(1);

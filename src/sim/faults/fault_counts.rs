@@ -1,0 +1,57 @@
+//! Counts the faults that took effect.
+
+use std::collections::BTreeMap;
+
+use crate::scenario::FaultKind;
+
+pub use crate::compat::sim::fault_counts::*;
+
+/// How many faults of each kind happened in one run.
+#[derive(Clone, Debug, Default)]
+pub struct FaultCounts {
+    counts: [u64; FaultKind::ALL.len()],
+    /// Descriptions of the faults of this step, if the run is recorded.
+    told: Option<Vec<(FaultKind, String)>>,
+}
+
+impl FaultCounts {
+    /// No faults so far. `is_recorded` says whether descriptions are kept.
+    pub fn new(is_recorded: bool) -> FaultCounts {
+        FaultCounts { told: is_recorded.then(Vec::new), ..FaultCounts::default() }
+    }
+
+    /// Counts a fault that no other event of the trace shows, and describes it.
+    pub fn count_and_tell(&mut self, kind: FaultKind, what: impl FnOnce() -> String) {
+        self.count(kind);
+        if self.told.is_some() {
+            self.tell(kind, what);
+        }
+    }
+
+    /// Cold, so that descriptions take no room in the code of runs that are not recorded.
+    #[cold]
+    #[inline(never)]
+    fn tell(&mut self, kind: FaultKind, what: impl FnOnce() -> String) {
+        self.told.get_or_insert_default().push((kind, what()));
+    }
+
+    /// The descriptions since the last call.
+    pub fn take_told(&mut self) -> Vec<(FaultKind, String)> {
+        self.told.as_mut().map(std::mem::take).unwrap_or_default()
+    }
+
+    /// Counts a fault of this kind.
+    pub fn count(&mut self, kind: FaultKind) {
+        self.counts[kind as usize] += 1;
+    }
+
+    /// The number of faults of this kind.
+    pub fn of(&self, kind: FaultKind) -> u64 {
+        self.counts[kind as usize]
+    }
+
+    /// All kinds that took effect, with their numbers.
+    pub fn to_map(&self) -> BTreeMap<FaultKind, u64> {
+        FaultKind::ALL.into_iter().map(|kind| (kind, self.of(kind))).filter(|&(_, count)| count > 0).collect()
+    }
+}

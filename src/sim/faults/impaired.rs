@@ -1,0 +1,325 @@
+//! Faults that a step puts on single nodes and links, from their beginning to their end.
+//!
+//! Each has the effect of the swarm's fault of the same kind, such as a slow sync or a lost frame, and each effect
+//! counts as a fault. A node that stops because of its disk starts again after a while, and stops again until the fault
+//! has ended.
+//!
+//! **Invariant.** A node or link has at most one impairment of each kind: a new one replaces the old one.
+
+use std::time::Duration;
+
+use crate::log::FileOp;
+use crate::scenario::FaultKind;
+use crate::scenario::impairment::Impairment;
+use crate::scenario::plan::{Action, Target};
+use crate::scenario::text::show_duration;
+use crate::sim::HostId;
+use crate::sim::faults::enacted::nodes;
+use crate::sim::host::State;
+use crate::sim::network::Network;
+use crate::sim::world::context::context;
+use crate::sim::world::storage::is_sync;
+use crate::sim::world::{ScheduledEvent, World};
+
+/// The impairments of one world, or of its network.
+#[derive(Debug)]
+pub struct Impaired<T> {
+    all: Vec<Held<T>>,
+}
+
+/// An impairment of one node or link.
+#[derive(Clone, Copy, Debug)]
+pub struct Held<T> {
+    /// The number of the action that began it.
+    number: u32,
+    on: T,
+    impairment: Impairment,
+    /// The drift of the node's clocks before.
+    drift_ppm_before: i64,
+}
+
+/// A link, the smaller id first.
+pub type Link = (HostId, HostId);
+
+impl<T> Default for Impaired<T> {
+    fn default() -> Impaired<T> {
+        Impaired { all: Vec::new() }
+    }
+}
+
+impl<T: Copy + PartialEq> Impaired<T> {
+    /// The impairment of that kind on a node or link.
+    fn of(&self, kind: FaultKind, on: T) -> Option<Impairment> {
+        let held = self.all.iter().find(|held| held.impairment.kind == kind && held.on == on);
+        held.map(|held| held.impairment)
+    }
+
+    /// Removes and returns those that end.
+    fn take(&mut self, ends: impl Fn(&Held<T>) -> bool) -> Vec<Held<T>> {
+        let (over, rest) = std::mem::take(&mut self.all).into_iter().partition(ends);
+        self.all = rest;
+        over
+    }
+}
+
+impl World<'_> {
+    /// Carries out an action that impairs or heals.
+    pub(crate) fn act_on_impairments(&mut self, action: &Action) {
+        match action {
+            Action::Impair { impairment, nodes } => {
+                let hosts = self.resolve(nodes, &[]);
+                self.impair(impairment, &hosts);
+            }
+            Action::ImpairLinks { impairment, links } => self.impair_links(impairment, links),
+            Action::Heal => {
+                self.fault(None, || "all links healed".to_owned());
+                self.enact(|| Action::Heal);
+                self.mend_links(|_| true);
+                self.end_impairments();
+            }
+            Action::HealNodes(target) => {
+                let hosts = self.resolve(target, &[]);
+                let named = self.named(&hosts);
+                self.fault(None, || format!("all links of {named} healed"));
+                self.enact(|| Action::HealNodes(nodes(&hosts)));
+                self.mend_links(|host| hosts.contains(&host));
+                self.end_on_nodes(|held| hosts.contains(&held.on));
+                self.end_on_links(|held| hosts.contains(&held.on.0) || hosts.contains(&held.on.1));
+            }
+            _ => unreachable!("{action:?} impairs nothing"),
+        }
+    }
+
+    /// Puts a fault on nodes.
+    pub(crate) fn impair(&mut self, impairment: &Impairment, hosts: &[HostId]) {
+        let number = self.begin_impairment(impairment);
+        let kind = impairment.kind;
+        self.enact(|| Action::Impair { impairment: *impairment, nodes: nodes(hosts) });
+        for &host in hosts {
+            self.end_on_nodes(|held| held.on == host && held.impairment.kind == kind);
+            let drift_ppm_before = self.hosts[host.index()].clock.drift_ppm();
+            self.impaired.all.push(Held { number, on: host, impairment: *impairment, drift_ppm_before });
+            self.fault(Some(kind), || in_words(impairment, &format!("n{}", host.0)));
+            match kind {
+                FaultKind::Drift => self.drift(host, impairment.by.0),
+                FaultKind::Jump => self.hosts[host.index()].clock.jump(impairment.by.0),
+                _ => continue,
+            }
+            self.fault_counts.count(kind);
+        }
+    }
+
+    fn impair_links(&mut self, impairment: &Impairment, links: &[(Target, Target)]) {
+        let number = self.begin_impairment(impairment);
+        let kind = impairment.kind;
+        let mut named = Vec::new();
+        for pair in links {
+            let [some, others] = self.resolve_pair(pair, &mut named);
+            let pairs = some.iter().flat_map(|&one| others.iter().map(move |&other| (one.min(other), one.max(other))));
+            let pairs: Vec<Link> = pairs.filter(|(one, other)| one != other).collect();
+            self.end_on_links(|held| held.impairment.kind == kind && pairs.contains(&held.on));
+            let (these, those) = (self.named(&some), self.named(&others));
+            if pairs.is_empty() {
+                let what = format!("{} between {these} and {those}: there is no such link", kind.name());
+                self.fault(None, || what);
+                continue;
+            }
+            let links = || vec![(nodes(&some), nodes(&others))];
+            self.enact(|| Action::ImpairLinks { impairment: *impairment, links: links() });
+            self.fault(Some(kind), || in_words(impairment, &format!("{these} and {those}")));
+            for on in pairs {
+                self.network.impaired.take(|held| held.impairment.kind == kind && held.on == on);
+                self.network.impaired.all.push(Held { number, on, impairment: *impairment, drift_ppm_before: 0 });
+            }
+        }
+    }
+
+    /// Numbers an impairment and schedules its end.
+    fn begin_impairment(&mut self, impairment: &Impairment) -> u32 {
+        let number = self.impairments;
+        self.impairments += 1;
+        if let Some(lasting) = impairment.lasting {
+            self.queue.push(self.now + lasting, ScheduledEvent::Lasted { number });
+        }
+        number
+    }
+
+    /// The time of an impairment is over, unless it was healed before.
+    pub(crate) fn impairment_has_lasted(&mut self, number: u32) {
+        self.end_on_nodes(|held| held.number == number);
+        self.end_on_links(|held| held.number == number);
+    }
+
+    /// Ends every impairment.
+    pub(crate) fn end_impairments(&mut self) {
+        self.end_on_nodes(|_| true);
+        self.end_on_links(|_| true);
+    }
+
+    fn end_on_nodes(&mut self, ends: impl Fn(&Held<HostId>) -> bool) {
+        for Held { on: host, impairment, drift_ppm_before, .. } in self.impaired.take(ends) {
+            match impairment.kind {
+                FaultKind::Drift => self.drift(host, drift_ppm_before),
+                FaultKind::Jump => self.hosts[host.index()].clock.jump(-impairment.by.0),
+                FaultKind::SlowSync => self.end_slow_sync(host),
+                _ => {}
+            }
+            self.fault(None, || format!("{} on n{} ends", impairment.kind.name(), host.0));
+        }
+    }
+
+    fn end_on_links(&mut self, ends: impl Fn(&Held<Link>) -> bool) {
+        for Held { on: (one, other), impairment, .. } in self.network.impaired.take(ends) {
+            self.fault(None, || format!("{} between n{} and n{} ends", impairment.kind.name(), one.0, other.0));
+        }
+    }
+
+    /// Changes the drift of a node's clocks, and its timer with it.
+    fn drift(&mut self, host: HostId, ppm: i64) {
+        let state = &mut self.hosts[host.index()];
+        state.clock.drift(self.now, ppm);
+        state.timer = None;
+        self.arm_timer(host);
+    }
+
+    /// Completes the sync under way, unless it ends soon. Otherwise a disk that hangs for minutes would go on hanging
+    /// after the end of its fault.
+    fn end_slow_sync(&mut self, host: HostId) {
+        let soon = self.now + self.plan.settings.election_timeout;
+        let state = &mut self.hosts[host.index()];
+        if state.disk.current.is_none() || state.disk_due <= soon {
+            return;
+        }
+        state.disk_due = self.now;
+        let incarnation = state.incarnation;
+        let event = match state.state {
+            State::Booting(_) => ScheduledEvent::Boot { host, incarnation },
+            _ => ScheduledEvent::Disk { host, incarnation },
+        };
+        self.queue.push(self.now, event);
+    }
+
+    fn mend_links(&mut self, is_healed: impl Fn(HostId) -> bool) {
+        self.nemesis.forget_cuts(&is_healed);
+        self.network.mend_all(context!(self), |from, to| is_healed(from) || is_healed(to));
+    }
+
+    /// The nanoseconds by which an impairment prolongs a sync of this node.
+    pub(crate) fn impairment_slows_sync(&mut self, host: HostId) -> u64 {
+        let Some(Impairment { by: (least, most), .. }) = self.impaired.of(FaultKind::SlowSync, host) else { return 0 };
+        let more = self.hosts[host.index()].stream.between(least as u64, most as u64);
+        let what = || format!("a sync of n{} takes {:?} longer", host.0, Duration::from_nanos(more));
+        self.fault_counts.count_and_tell(FaultKind::SlowSync, what);
+        more
+    }
+
+    /// Whether an impairment of its disk makes this operation fail. Then the node stops, as a real one does (R9).
+    pub(crate) fn impairment_fails(&mut self, host: HostId, op: &FileOp) -> bool {
+        if self.impaired.of(FaultKind::DiskFull, host).is_some() && self.hosts[host.index()].disk.needs_space(op) {
+            self.fault_counts.count(FaultKind::DiskFull);
+            self.fault(Some(FaultKind::DiskFull), || format!("n{} stops: its disk is full", host.0));
+            self.kill(host);
+        } else if self.impaired.of(FaultKind::FailedSync, host).is_some() && is_sync(op) {
+            self.fail_sync(host);
+        } else {
+            return false;
+        }
+        // The node may have been asked to stop by a step, which keeps it down.
+        if !self.script.keeps_down(host) {
+            self.restart_later(host);
+        }
+        true
+    }
+}
+
+impl Network {
+    /// The nanoseconds by which an impairment of this kind delays a frame.
+    pub(in crate::sim) fn impairment_delays(&mut self, kind: FaultKind, from: HostId, to: HostId) -> Option<u64> {
+        let Impairment { by: (least, most), odds, .. } = self.impaired.of(kind, (from.min(to), from.max(to)))?;
+        let (least, most) = (least as u64, most as u64);
+        let stream = self.stream(from, to);
+        match kind {
+            FaultKind::Jitter => Some(stream.between(least, most)).filter(|&more| more > 0),
+            _ => stream.maybe(odds, least, most),
+        }
+    }
+
+    /// The most by which a step delays each frame of this link.
+    pub(in crate::sim) fn longest_jitter(&self, from: HostId, to: HostId) -> Duration {
+        let jitter = self.impaired.of(FaultKind::Jitter, (from.min(to), from.max(to)));
+        jitter.map_or(Duration::ZERO, |jitter| Duration::from_nanos(jitter.by.1 as u64))
+    }
+
+    /// Whether an impairment of that kind hits a frame.
+    pub(in crate::sim) fn impairment_hits(&mut self, kind: FaultKind, from: HostId, to: HostId) -> bool {
+        let Some(Impairment { odds, .. }) = self.impaired.of(kind, (from.min(to), from.max(to))) else { return false };
+        self.stream(from, to).chance(odds.0, odds.1)
+    }
+}
+
+/// An impairment in words, of a node or of the link between two.
+fn in_words(impairment: &Impairment, victim: &str) -> String {
+    let (size, (hit, all)) = (impairment.size(), impairment.odds);
+    let some_frames = format!("{hit} in {all} frames between {victim}");
+    let what = match impairment.kind {
+        FaultKind::SlowSync => format!("each sync of {victim} takes {size} longer"),
+        FaultKind::FailedSync => format!("each sync of {victim} fails"),
+        FaultKind::DiskFull => format!("the disk of {victim} is full"),
+        FaultKind::Drift => format!("the clocks of {victim} drift by {size}"),
+        FaultKind::Jump => format!("the wall clock of {victim} jumps by {size}"),
+        FaultKind::Jitter => format!("each frame between {victim} takes {size} longer"),
+        FaultKind::Stall => format!("{some_frames} take {size} longer"),
+        FaultKind::Reset => format!("{some_frames} reset their connection"),
+        FaultKind::Drop => format!("{some_frames} are lost"),
+        FaultKind::Duplicate => format!("{some_frames} arrive twice"),
+        FaultKind::Reorder => format!("{some_frames} are overtaken"),
+        other => unreachable!("{other:?} does not last"),
+    };
+    let lasting = impairment.lasting.map(|lasting| format!(", for {}", show_duration(lasting)));
+    what + &lasting.unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::Scenario;
+    use crate::sim::observe::recorder::Trace;
+    use crate::time::Instant;
+
+    const TEXT: &str = r#"{
+        "about": "One clock runs fast, another jumps.", "version": 1, "voters": 3,
+        "steps": [
+            { "at": "1s", "do": [{ "drift": 0, "by": "100ms/s" }, { "jump": 1, "by": "-5s", "lasting": "2s" }] },
+            { "at": "5s", "do": { "drift": 0, "by": "-100ms/s" } },
+            { "at": "7s", "do": { "heal": 0 } }
+        ],
+        "duration": "10s"
+    }"#;
+
+    #[test]
+    fn only_the_clocks_that_a_step_names_are_wrong_and_only_as_long_as_it_says() {
+        let plan = Scenario::parse("clocks.json", TEXT, &[]).expect("the text above is a scenario").draw(1, "clocks");
+        let mut world = World::new(&plan, Trace::Digest);
+        world.begin();
+        let mut wrong_at = |seconds| {
+            let at = Instant::ZERO + Duration::from_secs(seconds);
+            while world.step(Some(at)) {}
+            let clocks = world.hosts.iter().map(|host| host.clock.read(at));
+            let healthy = crate::sim::clock::Clock::default().read(at);
+            let wrong = clocks.map(|now| {
+                let monotonic_ms = (now.monotonic.0 as i64 - at.0 as i64) / 1_000_000;
+                (monotonic_ms, now.wall.0 - healthy.wall.0)
+            });
+            wrong.collect::<Vec<_>>()
+        };
+        let near = |found: Vec<(i64, i64)>, expected: [(i64, i64); 3]| {
+            let is_near = |one: i64, other: i64| (one - other).abs() <= 10;
+            let mut pairs = found.iter().zip(&expected);
+            assert!(pairs.all(|(f, e)| is_near(f.0, e.0) && is_near(f.1, e.1)), "{found:?}, not {expected:?}");
+        };
+        near(wrong_at(2), [(100, 100), (0, -5_000), (0, 0)]);
+        near(wrong_at(4), [(300, 300), (0, 0), (0, 0)]);
+        near(wrong_at(6), [(300, 300), (0, 0), (0, 0)]);
+        near(wrong_at(9), [(200, 200), (0, 0), (0, 0)]);
+    }
+}

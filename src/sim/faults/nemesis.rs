@@ -1,0 +1,555 @@
+//! Injects faults at random times.
+//!
+//! The plan says which kinds of fault are on, and how strong. Links and disks draw some kinds themselves, for each
+//! message or operation. The nemesis injects the others, one after another, and ends them. It limits wipes and rot, so
+//! that a correct quorum survives them. Some faults [wait for a role](crate::sim::faults::awaited_role) that is seldom hit.
+//!
+//! The stream `nemesis` draws the kind of fault of each turn (or none) and the pause after it. The stream `fault k`
+//! draws the details of turn `k`, and `restart n` the time at which node `n` starts again. So a scenario can remove one
+//! fault without changing the others.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use crate::check::Damage;
+use crate::node::Input;
+use crate::scenario::FaultKind;
+use crate::scenario::impairment::Impairment;
+use crate::scenario::plan::{Action, Plan, Target};
+use crate::sim::HostId;
+use crate::sim::decide::{Decider, Stream, pick};
+use crate::sim::faults::awaited_role::WaitingFault;
+use crate::sim::faults::enacted::{dies_in_recovery, of_clock, of_crash, timed};
+use crate::sim::host::{CrashMoment, PlannedCrash, PlannedRestart};
+use crate::sim::image::unsynced_sectors;
+use crate::sim::world::context::context;
+use crate::sim::world::{ScheduledEvent, World};
+
+/// The state of the nemesis.
+#[derive(Debug)]
+pub struct Nemesis {
+    pub(super) stream: Stream,
+    turns: u64,
+    /// The kinds that are injected here, each as often as it is strong.
+    kinds: Vec<FaultKind>,
+    /// Mean time between two faults.
+    period: Duration,
+    /// The ends and consequences of the faults under way, by number.
+    ends: BTreeMap<u32, FaultEnd>,
+    ends_scheduled: u32,
+    /// A fault that waits until a node has a certain role.
+    pub(super) waiting: Option<WaitingFault>,
+    /// The node that the next fault hits; without it, the fault chooses one.
+    pub(super) chosen: Option<HostId>,
+    is_over: bool,
+}
+
+/// The end or a later part of a fault.
+#[derive(Clone, Debug)]
+pub(super) enum FaultEnd {
+    /// Heal these links.
+    Heal(Vec<(HostId, HostId)>),
+    /// A power loss soon after a kill.
+    PowerLoss(HostId),
+    /// A fault that has waited for the role of this node, if the process is still the same.
+    Hit { host: HostId, incarnation: u32, fault: WaitingFault },
+    /// A crash during a sync, if the process is still the same.
+    Crash { host: HostId, incarnation: u32, kind: FaultKind, restart: PlannedRestart },
+}
+
+impl Nemesis {
+    /// The nemesis of a plan.
+    pub fn new(plan: &Plan, decider: &Decider) -> Nemesis {
+        let mut stream = decider.stream("nemesis");
+        let injected = plan.faults.iter().filter(|(kind, _)| is_injected_here(plan, **kind));
+        let kinds: Vec<FaultKind> = injected.flat_map(|(&kind, &strength)| vec![kind; usize::from(strength)]).collect();
+        let timeout = plan.settings.fetch_timeout.as_nanos() as u64;
+        let period = Duration::from_nanos(stream.pause(timeout / 2, timeout * 4));
+        let (ends, waiting, chosen) = (BTreeMap::new(), None, None);
+        Nemesis { stream, turns: 0, kinds, period, ends, ends_scheduled: 0, waiting, chosen, is_over: false }
+    }
+
+    /// The number of faults under way.
+    pub fn under_way(&self) -> usize {
+        self.ends.len()
+    }
+
+    /// Continues with the draws of the last turn.
+    pub(super) fn return_to_last_turn(&mut self) {
+        let turn = self.turns.saturating_sub(1);
+        self.stream.turn_to(|| format!("fault {turn}"));
+    }
+
+    /// Forgets the ends of cuts that a step has healed. Each would heal a later cut of its link.
+    pub(super) fn forget_cuts(&mut self, is_healed: impl Fn(HostId) -> bool) {
+        for end in self.ends.values_mut() {
+            if let FaultEnd::Heal(links) = end {
+                links.retain(|&(from, to)| !is_healed(from) && !is_healed(to));
+            }
+        }
+    }
+
+    /// No more faults.
+    pub fn stop(&mut self) {
+        self.is_over = true;
+        self.waiting = None;
+    }
+}
+
+impl World<'_> {
+    /// Injects the faults that last for the whole run, and schedules the first of the others.
+    pub(crate) fn begin_nemesis(&mut self) {
+        for host in 0..self.hosts.len() {
+            if self.hosts[host].clock.drifts() {
+                self.fault_counts.count_and_tell(FaultKind::Drift, || format!("the clock of n{host} drifts"));
+                let ppm = self.hosts[host].clock.drift_ppm();
+                self.enact(|| of_clock(FaultKind::Drift, host, ppm));
+            }
+            if self.plan.faults.contains_key(&FaultKind::Offset) {
+                let offset = self.nemesis.stream.around_zero(OFFSET_MS_MAX);
+                self.move_wall_clock(FaultKind::Offset, host, offset);
+            }
+        }
+        if !self.nemesis.kinds.is_empty() {
+            self.queue.push(self.now + self.nemesis.period, ScheduledEvent::Nemesis);
+        }
+    }
+
+    /// Injects one fault, and schedules the next.
+    pub(crate) fn nemesis_acts(&mut self) {
+        if self.nemesis.is_over {
+            return;
+        }
+        let nemesis = &mut self.nemesis;
+        let turn = nemesis.turns;
+        nemesis.turns += 1;
+        nemesis.stream.turn_to(|| "nemesis".to_owned());
+        let drawn = nemesis.stream.some_index(nemesis.kinds.len());
+        nemesis.stream.turn_to(|| format!("fault {turn}"));
+        if let Some(index) = drawn {
+            let kind = nemesis.kinds[index];
+            match WaitingFault::draw(turn, kind, &mut nemesis.stream) {
+                Some(waiting) => nemesis.waiting = Some(waiting),
+                None => self.inject(kind),
+            }
+        }
+        let nemesis = &mut self.nemesis;
+        nemesis.stream.turn_to(|| "nemesis".to_owned());
+        let wait = Duration::from_nanos(nemesis.stream.pause(1_000_000, 2 * nemesis.period.as_nanos() as u64));
+        nemesis.stream.turn_to(|| format!("fault {turn}"));
+        self.queue.push(self.now + wait, ScheduledEvent::Nemesis);
+    }
+
+    /// Carries out what was scheduled for the end of a fault.
+    pub(crate) fn nemesis_ends(&mut self, number: u32) {
+        match self.nemesis.ends.remove(&number) {
+            // After the faults all links are healed already, and later cuts belong to a drill.
+            Some(FaultEnd::Heal(links)) if !self.nemesis.is_over && !links.is_empty() => {
+                self.fault(None, || format!("{} links healed: {}", links.len(), list(&links)));
+                for (from, to) in links {
+                    self.mend(from, to);
+                }
+            }
+            Some(FaultEnd::PowerLoss(host)) if self.hosts[host.index()].is_started() && !self.nemesis.is_over => {
+                self.inject_power_loss(&[host]);
+            }
+            Some(FaultEnd::Crash { host, incarnation, kind, restart })
+                if self.hosts[host.index()].incarnation == incarnation && !self.nemesis.is_over =>
+            {
+                match (restart, kind) {
+                    (PlannedRestart::Drawn, FaultKind::Power) => self.inject_power_loss(&[host]),
+                    (PlannedRestart::Drawn, _) => self.kill_and_restart(host),
+                    (PlannedRestart::ByStep, _) => self.step_crashes(kind, host, None),
+                    (PlannedRestart::After(lasting), _) => self.step_crashes(kind, host, Some(lasting)),
+                }
+            }
+            Some(FaultEnd::Hit { host, incarnation, fault })
+                if self.hosts[host.index()].incarnation == incarnation && !self.nemesis.is_over =>
+            {
+                self.hit(host, fault);
+            }
+            Some(FaultEnd::Heal(_) | FaultEnd::PowerLoss(_) | FaultEnd::Crash { .. } | FaultEnd::Hit { .. }) | None => {
+            }
+        }
+    }
+
+    pub(super) fn inject(&mut self, kind: FaultKind) {
+        match kind {
+            FaultKind::Cut | FaultKind::CutOneWay => self.inject_cut(kind),
+            FaultKind::Isolate => self.inject_isolation(),
+            FaultKind::Reset => self.inject_reset(),
+            FaultKind::Kill => self.inject_crash(kind),
+            FaultKind::Torn | FaultKind::LostSectors => self.inject_torn_write(),
+            FaultKind::Power => {
+                let all: Vec<HostId> = self.hosts.iter().map(|host| host.id).collect();
+                match self.nemesis.stream.chance(1, 6) {
+                    true => self.inject_power_loss(&all),
+                    false => self.inject_crash(kind),
+                }
+            }
+            FaultKind::KillInRecovery => self.inject_kill_in_recovery(),
+            FaultKind::Pause => self.inject_pause(),
+            FaultKind::Wipe => self.inject_wipe(),
+            FaultKind::Rot => self.inject_rot(),
+            FaultKind::Shutdown => self.inject_shutdown(),
+            FaultKind::Resign => self.inject_resignation(),
+            FaultKind::Jump => self.inject_jump(),
+            FaultKind::DiskFull => self.inject_full_disk(),
+            ambient => unreachable!("{ambient:?} is not injected by the nemesis"),
+        }
+    }
+
+    /// The node that a fault hits: a running one, and in half of the cases the leader.
+    fn victim(&mut self, kind: FaultKind) -> Option<HostId> {
+        let victim = self.nemesis.chosen.take().or_else(|| self.draw_victim())?;
+        if let Some(role) = self.hosts[victim.index()].role() {
+            self.coverage.hit(kind, role);
+        }
+        Some(victim)
+    }
+
+    fn draw_victim(&mut self) -> Option<HostId> {
+        let leader = self.leader();
+        if self.nemesis.stream.chance(1, 2) && leader.is_some() {
+            return leader;
+        }
+        let running: Vec<HostId> = self.hosts.iter().filter(|host| host.is_started()).map(|host| host.id).collect();
+        let minority = (self.plan.voters as usize).div_ceil(2).saturating_sub(1);
+        let down = self.hosts.len() - running.len();
+        if running.is_empty() || (down > minority && !self.nemesis.stream.chance(1, 5)) {
+            return None;
+        }
+        Some(running[self.nemesis.stream.index(running.len())])
+    }
+
+    fn inject_cut(&mut self, kind: FaultKind) {
+        let hosts = self.hosts.len() + self.clients.len();
+        let sides = self.draw_sides(kind, hosts);
+        let mut links = Vec::new();
+        for from in 0..hosts {
+            for to in 0..hosts {
+                let crosses = match kind {
+                    FaultKind::CutOneWay => sides[from] && !sides[to],
+                    _ => sides[from] != sides[to],
+                };
+                let is_client_pair = from.max(to) >= self.hosts.len() && kind == FaultKind::CutOneWay;
+                if crosses && !is_client_pair {
+                    links.push((HostId(from as u32), HostId(to as u32)));
+                }
+            }
+        }
+        self.cut_and_heal(kind, links);
+    }
+
+    /// Divides the nodes for a cut. A cut in one direction often separates one node from all others: a leader that
+    /// receives nothing still believes that it leads, and a leader that sends nothing is replaced while it still
+    /// receives every fetch.
+    fn draw_sides(&mut self, kind: FaultKind, hosts: usize) -> Vec<bool> {
+        let is_lone = kind == FaultKind::CutOneWay && self.nemesis.stream.chance(1, 2);
+        let lone = if is_lone { self.victim(kind) } else { None };
+        let Some(lone) = lone else {
+            return (0..hosts).map(|_| self.nemesis.stream.chance(1, 2)).collect();
+        };
+        let is_mute = self.nemesis.stream.chance(1, 3);
+        (0..hosts).map(|host| (host == lone.index()) == is_mute).collect()
+    }
+
+    fn inject_isolation(&mut self) {
+        let Some(victim) = self.victim(FaultKind::Isolate) else { return };
+        let others = (0..self.hosts.len() as u32).map(HostId).filter(|&other| other != victim);
+        let links = others.flat_map(|other| [(victim, other), (other, victim)]).collect();
+        self.cut_and_heal(FaultKind::Isolate, links);
+    }
+
+    fn cut_and_heal(&mut self, kind: FaultKind, links: Vec<(HostId, HostId)>) {
+        if links.is_empty() {
+            return;
+        }
+        self.fault_counts.count(kind);
+        // Most cuts last about as long as check-quorum takes. Some are much longer, to reveal a node that never
+        // notices.
+        let halves = if self.nemesis.stream.chance(1, 4) { 16 } else { 3 };
+        let lasts = self.random_duration(halves);
+        self.fault(Some(kind), || format!("{} links cut for {lasts:?}: {}", links.len(), list(&links)));
+        for &(from, to) in &links {
+            self.network.cut(from, to);
+        }
+        self.enact_cut(&links, Some(lasts));
+        self.heal_after(lasts, links);
+    }
+
+    /// Schedules the end of a cut.
+    pub(crate) fn heal_after(&mut self, wait: Duration, links: Vec<(HostId, HostId)>) {
+        self.end_after(wait, FaultEnd::Heal(links));
+    }
+
+    pub(crate) fn mend(&mut self, from: HostId, to: HostId) {
+        self.network.mend(context!(self), from, to);
+    }
+
+    fn inject_reset(&mut self) {
+        let stream = &mut self.nemesis.stream;
+        if self.network.reset_one(context!(self), |standing| stream.index(standing)) {
+            self.fault_counts.count(FaultKind::Reset);
+            self.fault(Some(FaultKind::Reset), || "a connection is reset".to_owned());
+        }
+    }
+
+    /// Kills a node or cuts its power, at once or during its next sync. Bugs in recovery concern bytes that are written
+    /// but not synced, and mostly there are few.
+    fn inject_crash(&mut self, kind: FaultKind) {
+        let Some(host) = self.victim(kind) else { return };
+        let state = &mut self.hosts[host.index()];
+        if state.is_up() && !state.is_paused && self.nemesis.stream.chance(1, 2) {
+            let (moment, restart) = (CrashMoment::AnySync, PlannedRestart::Drawn);
+            state.falls_in_sync = Some(PlannedCrash { kind, moment, restart });
+            return;
+        }
+        match kind {
+            FaultKind::Power => self.inject_power_loss(&[host]),
+            _ => self.kill_and_restart(host),
+        }
+    }
+
+    /// Cuts a node's power during a sync of several sectors. At a random time a power loss hardly ever tears a batch,
+    /// because the unsynced bytes mostly lie in one sector.
+    fn inject_torn_write(&mut self) {
+        let Some(host) = self.victim(FaultKind::Torn) else { return };
+        // Two sectors may be one batch. More are unsynced only if batches have gathered behind a slow sync.
+        let sectors = self.nemesis.stream.between(2, TORN_SECTORS_MAX) as usize;
+        let state = &mut self.hosts[host.index()];
+        if state.is_up() {
+            let (moment, restart) = (CrashMoment::Tearing { sectors }, PlannedRestart::Drawn);
+            state.falls_in_sync = Some(PlannedCrash { kind: FaultKind::Power, moment, restart });
+        }
+    }
+
+    /// A sync has begun, and will take this long. A planned crash may have waited for it.
+    pub(crate) fn sync_begins(&mut self, host: HostId, takes: Duration) {
+        let state = &mut self.hosts[host.index()];
+        let is_moment = |planned: &mut PlannedCrash| match planned.moment {
+            CrashMoment::AnySync => true,
+            CrashMoment::Tearing { sectors } => unsynced_sectors(&state.disk) >= sectors,
+        };
+        let Some(PlannedCrash { kind, restart, .. }) = state.falls_in_sync.take_if(is_moment) else { return };
+        let incarnation = state.incarnation;
+        let within = Duration::from_nanos(self.nemesis.stream.between(0, takes.as_nanos() as u64));
+        self.end_after(within, FaultEnd::Crash { host, incarnation, kind, restart });
+    }
+
+    fn kill_and_restart(&mut self, victim: HostId) {
+        self.fault_counts.count(FaultKind::Kill);
+        self.fault(Some(FaultKind::Kill), || format!("n{} killed", victim.0));
+        self.kill(victim);
+        let lasting = self.restart_later(victim);
+        self.enact(|| of_crash(FaultKind::Kill, victim, Some(lasting)));
+        if self.plan.faults.contains_key(&FaultKind::Power) && self.nemesis.stream.chance(1, 2) {
+            let soon = self.random_duration(1);
+            self.end_after(soon, FaultEnd::PowerLoss(victim));
+        }
+    }
+
+    fn inject_power_loss(&mut self, hosts: &[HostId]) {
+        for &host in hosts {
+            if self.hosts[host.index()].is_started() {
+                self.fault_counts.count(FaultKind::Power);
+                self.fault(Some(FaultKind::Power), || format!("n{} loses power", host.0));
+                self.power_off(host);
+                let lasting = self.restart_later(host);
+                self.enact(|| of_crash(FaultKind::Power, host, Some(lasting)));
+            }
+        }
+    }
+
+    fn inject_kill_in_recovery(&mut self) {
+        let Some(victim) = self.victim(FaultKind::KillInRecovery) else { return };
+        let after = self.nemesis.stream.between(0, 6);
+        self.fault(Some(FaultKind::KillInRecovery), || format!("n{} killed, and again while it recovers", victim.0));
+        self.kill(victim);
+        self.hosts[victim.index()].dies_in_boot_after = Some((after, FaultKind::Kill));
+        let lasting = self.restart_later(victim);
+        self.enact(|| dies_in_recovery(FaultKind::Kill, victim));
+        self.enact(|| of_crash(FaultKind::Kill, victim, Some(lasting)));
+    }
+
+    fn inject_pause(&mut self) {
+        let Some(victim) = self.victim(FaultKind::Pause) else { return };
+        if self.hosts[victim.index()].is_paused || !self.hosts[victim.index()].is_up() {
+            return;
+        }
+        self.fault_counts.count(FaultKind::Pause);
+        let lasts = self.random_duration(3);
+        self.fault(Some(FaultKind::Pause), || format!("n{} is paused for {lasts:?}", victim.0));
+        self.enact(|| Action::Pause { target: Target::Id(victim.0), lasting: Some(lasts) });
+        self.pause(victim, Some(lasts));
+    }
+
+    /// Replaces a voter's disk, unless that could lose committed records.
+    fn inject_wipe(&mut self) {
+        let all_up = self.hosts.iter().all(|host| host.is_up() && host.marks.damage == Damage::None);
+        if !self.may_wipe(HostId(0)) || !all_up {
+            return;
+        }
+        let victim = HostId(self.nemesis.stream.index(self.plan.voters as usize) as u32);
+        self.fault_counts.count(FaultKind::Wipe);
+        self.fault(Some(FaultKind::Wipe), || format!("n{} loses its disk", victim.0));
+        self.enact(|| Action::Wipe(Target::Id(victim.0)));
+        self.wipe(victim);
+    }
+
+    /// Damages synced bytes of a voter, unless that could lose committed records.
+    fn inject_rot(&mut self) {
+        let Some(victim) = self.victim(FaultKind::Rot) else { return };
+        if self.rot(victim) {
+            let lasting = self.restart_later(victim);
+            self.enact(|| timed(Action::Rot(Target::Id(victim.0)), Some(lasting)));
+        }
+    }
+
+    /// Whether this disk may be lost: there are three voters or more, and none of them is wiped or recovering.
+    pub(crate) fn may_wipe(&self, victim: HostId) -> bool {
+        let voters = self.plan.voters as usize;
+        let is_harmed = self.hosts[..voters].iter().any(|host| host.marks.damage != Damage::None);
+        let has_room = voters >= 3 && !is_harmed;
+        has_room || victim.index() >= voters || self.plan.beyond_budget
+    }
+
+    /// Kills a node, replaces its disk by an empty one, and starts it again later.
+    pub(crate) fn wipe(&mut self, victim: HostId) {
+        if self.hosts[victim.index()].is_started() {
+            self.kill(victim);
+        }
+        self.wipe_disk(victim);
+        self.restart_later(victim);
+    }
+
+    fn inject_shutdown(&mut self) {
+        let Some(victim) = self.victim(FaultKind::Shutdown) else { return };
+        if !self.hosts[victim.index()].is_up() || self.hosts[victim.index()].is_paused {
+            return;
+        }
+        self.fault_counts.count(FaultKind::Shutdown);
+        self.fault(Some(FaultKind::Shutdown), || format!("n{} is asked to stop", victim.0));
+        let within = Duration::from_millis(500);
+        self.enact(|| Action::Shutdown { target: Target::Id(victim.0), within });
+        self.shut_down(victim, within);
+    }
+
+    /// Asks a node to stop.
+    pub(crate) fn shut_down(&mut self, host: HostId, within: Duration) {
+        let deadline = self.hosts[host.index()].clock.read(self.now).monotonic + within;
+        self.node_step(host, Input::Shutdown { deadline });
+    }
+
+    /// A node has stopped. It starts again later, unless a step keeps it down.
+    pub(crate) fn stopped_gracefully(&mut self, host: HostId) {
+        if !self.script.keeps_down(host) {
+            self.restart_later(host);
+        }
+    }
+
+    fn inject_resignation(&mut self) {
+        let Some(leader) = self.leader().filter(|leader| !self.hosts[leader.index()].is_paused) else { return };
+        self.fault_counts.count(FaultKind::Resign);
+        self.fault(Some(FaultKind::Resign), || format!("n{} is asked to resign", leader.0));
+        self.enact(|| Action::Resign(Target::Id(leader.0)));
+        self.node_step(leader, Input::Resign);
+    }
+
+    fn inject_full_disk(&mut self) {
+        let Some(victim) = self.victim(FaultKind::DiskFull) else { return };
+        let lasting = Some(self.random_duration(3));
+        self.impair(&Impairment { kind: FaultKind::DiskFull, by: (0, 0), odds: (1, 1), lasting }, &[victim]);
+    }
+
+    fn inject_jump(&mut self) {
+        let host = self.nemesis.stream.index(self.hosts.len());
+        let by = self.nemesis.stream.around_zero(JUMP_MS_MAX);
+        self.move_wall_clock(FaultKind::Jump, host, by);
+    }
+
+    fn move_wall_clock(&mut self, kind: FaultKind, host: usize, by: i64) {
+        if by != 0 {
+            self.fault_counts.count(kind);
+            self.fault(Some(kind), || format!("the wall clock of n{host} moves by {by} ms"));
+            self.enact(|| of_clock(FaultKind::Jump, host, by));
+            self.hosts[host].clock.jump(by);
+        }
+    }
+
+    /// Schedules the start of a host that is down, and returns the time until then.
+    pub(crate) fn restart_later(&mut self, host: HostId) -> Duration {
+        let soon = 50_000_000;
+        let late = self.plan.settings.fetch_timeout.as_nanos() as u64;
+        let stream = &mut self.nemesis.stream;
+        stream.turn_to(|| format!("restart {}", host.0));
+        let after = stream.decide(DURATION_NANOS_MIN, |prng| match prng.chance(1, 2) {
+            true => pick(prng, DURATION_NANOS_MIN, soon),
+            false => pick(prng, DURATION_NANOS_MIN, late),
+        });
+        let after = Duration::from_nanos(after.clamp(DURATION_NANOS_MIN, late.max(soon)));
+        self.nemesis.return_to_last_turn();
+        let incarnation = self.hosts[host.index()].incarnation;
+        self.queue.push(self.now + after, ScheduledEvent::Restart { host, incarnation });
+        after
+    }
+
+    pub(crate) fn restart(&mut self, host: HostId, incarnation: u32) {
+        let state = &self.hosts[host.index()];
+        if state.incarnation == incarnation && !state.is_started() {
+            self.enact_restart(host);
+            self.start(host);
+        }
+    }
+
+    pub(crate) fn continue_if(&mut self, host: HostId, incarnation: u32) {
+        let state = &self.hosts[host.index()];
+        if state.incarnation == incarnation && state.continues_at == Some(self.now) {
+            self.go_on(host);
+        }
+    }
+
+    /// A random duration, up to this many halves of a fetch timeout.
+    fn random_duration(&mut self, halves: u32) -> Duration {
+        let most = self.plan.settings.fetch_timeout * halves / 2;
+        Duration::from_nanos(self.nemesis.stream.between(DURATION_NANOS_MIN, most.as_nanos() as u64))
+    }
+
+    pub(super) fn end_after(&mut self, wait: Duration, end: FaultEnd) {
+        let number = self.nemesis.ends_scheduled;
+        self.nemesis.ends_scheduled += 1;
+        self.nemesis.ends.insert(number, end);
+        self.queue.push(self.now + wait, ScheduledEvent::Relief { number });
+    }
+}
+
+/// Whether the nemesis injects this kind of fault. Torn batches need power losses, and a scenario with steps decides
+/// itself when these happen, unless it allows them at any time.
+fn is_injected_here(plan: &Plan, kind: FaultKind) -> bool {
+    use FaultKind as F;
+    match kind {
+        F::Torn | F::LostSectors => plan.steps.is_empty() || plan.faults.contains_key(&F::Power),
+        F::Cut | F::CutOneWay | F::Isolate | F::Reset => true,
+        F::Kill | F::Power | F::KillInRecovery | F::Pause | F::Shutdown => true,
+        F::Wipe | F::Rot | F::Resign | F::Jump | F::DiskFull => true,
+        F::Stall | F::Jitter | F::Drop | F::Duplicate | F::Reorder => false,
+        F::LostEntries | F::SlowSync | F::FailedSync | F::Drift | F::Offset => false,
+    }
+}
+
+fn list(links: &[(HostId, HostId)]) -> String {
+    let named: Vec<String> = links.iter().take(12).map(|(from, to)| format!("{}>{}", from.0, to.0)).collect();
+    named.join(" ")
+}
+
+/// The most unsynced sectors for which a planned power loss waits.
+const TORN_SECTORS_MAX: u64 = 3;
+
+/// The shortest duration of a fault, in nanoseconds.
+const DURATION_NANOS_MIN: u64 = 1_000_000;
+
+/// The largest error of a wall clock at the start, in milliseconds: an hour.
+const OFFSET_MS_MAX: u32 = 3_600_000;
+
+/// The largest jump of a wall clock, in milliseconds: a minute.
+const JUMP_MS_MAX: u32 = 60_000;

@@ -1,0 +1,512 @@
+//! The steps of a scenario: each waits for its condition, then names nodes, then acts.
+
+use std::time::Duration;
+
+use crate::check::kinds::Kind;
+use crate::ids::{Epoch, Offset};
+use crate::node::Input;
+use crate::scenario::FaultKind;
+use crate::scenario::plan::{Action, Condition, LeaderIs, Moment, Plan, Step, Target, Trigger, WatermarkScope};
+use crate::sim::HostId;
+use crate::sim::decide::{Decider, Stream};
+use crate::sim::faults::enacted::{dies_in_recovery, of_crash, timed};
+use crate::sim::faults::targets::leaves_out_named;
+use crate::sim::host::{CrashMoment, PlannedCrash, PlannedRestart, State};
+use crate::sim::world::{ScheduledEvent, World};
+use crate::time::Instant;
+use crate::trace::words;
+
+/// The progress of the steps.
+#[derive(Debug)]
+pub struct Script {
+    pub(super) stream: Stream,
+    /// The next step.
+    next: usize,
+    steps: usize,
+    armed: Armed,
+    /// The nodes that steps have named.
+    pub(super) names: Vec<(String, Vec<HostId>)>,
+    /// Nodes that stay down until a step starts them.
+    down: Vec<HostId>,
+    /// The largest high watermark that each node has reached.
+    high_watermarks: Vec<Offset>,
+    /// The largest log end that any node has reached.
+    log_end: Offset,
+    /// The epoch in which a node with another core first knew a committed record. The judge may not be able to read its log.
+    first_commit: Option<Epoch>,
+}
+
+/// The values at the time of the previous step, with which conditions are compared.
+#[derive(Clone, Copy, Debug, Default)]
+struct Armed {
+    at: Instant,
+    high_watermark: Offset,
+    log_end: Offset,
+}
+
+impl Script {
+    /// The script of a plan, before its first step.
+    pub fn new(plan: &Plan, decider: &Decider) -> Script {
+        let nodes = (plan.voters + plan.observers) as usize;
+        Script {
+            stream: decider.stream("script"),
+            next: 0,
+            steps: plan.steps.len(),
+            armed: Armed::default(),
+            names: Vec::new(),
+            down: Vec::new(),
+            high_watermarks: vec![Offset::ZERO; nodes],
+            log_end: Offset::ZERO,
+            first_commit: None,
+        }
+    }
+
+    /// Whether all steps are done.
+    pub fn is_done(&self) -> bool {
+        self.next >= self.steps
+    }
+
+    /// Whether this node stays down until a step starts it.
+    pub fn keeps_down(&self, host: HostId) -> bool {
+        self.down.contains(&host)
+    }
+
+    /// A node has started, by a step or by itself. Only a later step can keep it down after its next fault.
+    pub fn on_started(&mut self, host: HostId) {
+        self.down.retain(|&down| down != host);
+    }
+
+    /// Lets every node start again by itself, because the faults are over.
+    pub fn keep_none_down(&mut self) {
+        self.down.clear();
+    }
+
+    /// The progress, for messages.
+    pub fn status(&self) -> String {
+        let largest = self.largest();
+        format!(
+            "{} of {} steps done, largest high watermark {largest}, log end {}",
+            self.next, self.steps, self.log_end
+        )
+    }
+
+    /// Records the high watermark and the log end of a node.
+    pub fn reached(&mut self, host: HostId, high_watermark: Option<Offset>, log_end: Offset) {
+        let largest = &mut self.high_watermarks[host.index()];
+        *largest = (*largest).max(high_watermark.unwrap_or_default());
+        self.log_end = self.log_end.max(log_end);
+    }
+
+    /// A node with another core knows a committed record in this epoch.
+    pub fn knows_commit(&mut self, epoch: Epoch) {
+        self.first_commit.get_or_insert(epoch);
+    }
+
+    /// The first of these epochs.
+    pub fn first_commit(&self) -> Option<Epoch> {
+        self.first_commit
+    }
+
+    fn largest(&self) -> Offset {
+        self.high_watermarks.iter().copied().max().unwrap_or_default()
+    }
+
+    fn arm(&self, at: Instant) -> Armed {
+        Armed { at, high_watermark: self.largest(), log_end: self.log_end }
+    }
+}
+
+impl World<'_> {
+    /// Carries out every step that is due.
+    pub(crate) fn script_acts(&mut self) {
+        if self.settle.has_begun() {
+            return;
+        }
+        while let Some(step) = self.plan.steps.get(self.script.next) {
+            if !self.is_due(step) {
+                // A step can be late by the interval of the checks, and the runs of stored seeds depend on that. Only a time
+                // with a fraction of a millisecond, and without a condition, is met exactly.
+                let time = self.time_of(&step.trigger);
+                let is_exact = step.trigger.when.is_none() && !time.0.is_multiple_of(1_000_000);
+                let next = if is_exact { time } else { self.now + SCRIPT_POLL };
+                self.queue.push(next, ScheduledEvent::Script);
+                return;
+            }
+            let first = self.script.names.len();
+            // `any` and `rest` leave out the nodes that have another name, so their turn comes last.
+            let mut bind: Vec<(usize, &(String, Target))> = step.bind.iter().enumerate().collect();
+            bind.sort_by_key(|(index, (_, target))| leaves_out_named(target, &step.bind[..*index]));
+            for (_, (name, target)) in bind {
+                let taken: Vec<HostId> =
+                    self.script.names[first..].iter().flat_map(|(_, hosts)| hosts.clone()).collect();
+                let hosts = self.resolve(target, &taken);
+                self.script.names.push((name.clone(), hosts));
+            }
+            for action in &step.actions {
+                self.act(action);
+            }
+            self.script.next += 1;
+            self.script.armed = self.script.arm(self.now);
+        }
+    }
+
+    /// Whether `until` holds; `None` if the plan has none. It counts from the last step on.
+    pub(crate) fn until_holds(&self) -> Option<bool> {
+        let until = self.plan.until.as_ref()?;
+        Some(self.script.is_done() && self.holds(until, self.script.armed))
+    }
+
+    /// A violation if the next step has waited too long for its condition.
+    pub(crate) fn script_is_stuck(&self) -> Option<Kind> {
+        let trigger = &self.plan.steps.get(self.script.next)?.trigger;
+        let could_fire = (self.script.armed.at + trigger.after.unwrap_or_default())
+            .max(Instant::ZERO + trigger.at.unwrap_or_default().max(self.plan.duration));
+        let is_late = self.now.since(Instant::ZERO) >= could_fire.since(Instant::ZERO) + STEP_PATIENCE;
+        let (step, status) = (self.script.next + 1, || self.script.status());
+        is_late.then(|| Kind::StepStuck { step, owed: STEP_PATIENCE, status: status() })
+    }
+
+    /// The time for which a step waits, if it waits for one.
+    fn time_of(&self, trigger: &Trigger) -> Instant {
+        let after = self.script.armed.at + trigger.after.unwrap_or_default();
+        after.max(Instant::ZERO + trigger.at.unwrap_or_default())
+    }
+
+    fn is_due(&self, step: &Step) -> bool {
+        let armed = self.script.armed;
+        let trigger = &step.trigger;
+        self.now >= self.time_of(trigger) && trigger.when.as_ref().is_none_or(|condition| self.holds(condition, armed))
+    }
+
+    fn holds(&self, condition: &Condition, armed: Armed) -> bool {
+        let over = |least: Offset| self.high_watermark_is(&condition.on, |high_watermark| high_watermark > least);
+        let at_least = |least: Offset| self.high_watermark_is(&condition.on, |high_watermark| high_watermark >= least);
+        condition.high_watermark_over.is_none_or(|least| over(Offset(least)))
+            && condition.high_watermark_gains.is_none_or(|gain| at_least(armed.high_watermark + gain))
+            && condition.high_watermark_times.is_none_or(|times| at_least(Offset(armed.log_end.0 * times)))
+            && condition.high_watermark_ahead_of.as_ref().is_none_or(|target| {
+                let hosts = self.resolve_exactly(target);
+                let ahead_of = hosts.iter().map(|host| self.high_watermark_of(*host)).max().unwrap_or_default();
+                over(ahead_of)
+            })
+            && condition.leader.as_ref().is_none_or(|leader| self.leader_is(leader))
+            && condition.elapsed.is_none_or(|elapsed| self.now.since(armed.at) >= elapsed)
+    }
+
+    fn high_watermark_is(&self, on: &WatermarkScope, holds: impl Fn(Offset) -> bool) -> bool {
+        let all: Vec<HostId> = self.hosts.iter().map(|host| host.id).collect();
+        match on {
+            WatermarkScope::Any => holds(self.script.largest()),
+            // If all nodes are down, or none leads, the condition would hold for none, and so at once.
+            WatermarkScope::All => {
+                let mut started = all.iter().filter(|host| self.hosts[host.index()].is_started()).peekable();
+                started.peek().is_some() && started.all(|&host| holds(self.high_watermark_of(host)))
+            }
+            WatermarkScope::Target(Target::Leader) => {
+                self.leader().is_some_and(|leader| holds(self.high_watermark_of(leader)))
+            }
+            WatermarkScope::Majority => {
+                let voters = all.iter().filter(|host| host.0 < self.plan.voters);
+                voters.filter(|&&host| holds(self.high_watermark_of(host))).count() > self.plan.voters as usize / 2
+            }
+            WatermarkScope::Target(target) => {
+                self.resolve_exactly(target).into_iter().all(|host| holds(self.high_watermark_of(host)))
+            }
+        }
+    }
+
+    /// The high watermark of a node; if it is down, the last one.
+    fn high_watermark_of(&self, host: HostId) -> Offset {
+        match self.hosts[host.index()].view() {
+            Some(view) => view.high_watermark.unwrap_or_default(),
+            None => self.script.high_watermarks[host.index()],
+        }
+    }
+
+    fn leader_is(&self, leader: &LeaderIs) -> bool {
+        match leader {
+            LeaderIs::Agreed => {
+                let Some(agreed) = self.leader() else { return false };
+                let mut views = self.hosts.iter().filter_map(|host| host.view());
+                let epoch = self.hosts[agreed.index()].view().map(|view| view.epoch);
+                views.all(|view| view.leader.map(|id| id.0) == Some(agreed.0) && Some(view.epoch) == epoch)
+            }
+            LeaderIs::One(target) => {
+                let hosts = self.resolve_exactly(target);
+                self.leader().is_some_and(|leader| hosts.contains(&leader))
+            }
+            LeaderIs::Not(target) => {
+                let hosts = self.resolve_exactly(target);
+                self.leader().is_some_and(|leader| !hosts.contains(&leader))
+            }
+        }
+    }
+
+    fn act(&mut self, action: &Action) {
+        match action {
+            Action::OneOf(actions) => {
+                let drawn = self.script.stream.index(actions.len());
+                self.act(&actions[drawn]);
+            }
+            Action::Impair { .. } | Action::ImpairLinks { .. } | Action::Heal | Action::HealNodes(_) => {
+                self.act_on_impairments(action);
+            }
+            Action::Partition(_) | Action::Cut(_) | Action::CutOneWay(_) | Action::Isolate(_) => {
+                let links = self.act_cut(action);
+                self.enact_cut(&links, None);
+            }
+            Action::Timed { action, during, lasting } => self.act_timed(action, *during, *lasting),
+            Action::Crash(target)
+            | Action::Kill(target)
+            | Action::Restart(target)
+            | Action::Wipe(target)
+            | Action::Rot(target)
+            | Action::Resign(target) => {
+                for host in self.resolve(target, &[]) {
+                    self.act_on(action, host);
+                }
+            }
+            Action::Shutdown { target, within } => {
+                for host in self.resolve(target, &[]) {
+                    if self.hosts[host.index()].is_paused {
+                        continue;
+                    }
+                    self.enact(|| Action::Shutdown { target: Target::Id(host.0), within: *within });
+                    if !self.hosts[host.index()].is_started() {
+                        // As after a second kill, this step decides when the node starts.
+                        self.hosts[host.index()].incarnation += 1;
+                        self.stays_down(host, None);
+                        continue;
+                    }
+                    self.fault_counts.count(FaultKind::Shutdown);
+                    self.script.down.push(host);
+                    self.fault(Some(FaultKind::Shutdown), || format!("n{} is asked to stop", host.0));
+                    match self.hosts[host.index()].state {
+                        // The process still reads its log, and ends at once.
+                        State::Booting(_) => self.kill(host),
+                        _ => self.shut_down(host, *within),
+                    }
+                }
+            }
+            Action::Pause { target, lasting } => {
+                for host in self.resolve(target, &[]) {
+                    self.act_pause(host, *lasting);
+                }
+            }
+        }
+    }
+
+    fn act_on(&mut self, action: &Action, host: HostId) {
+        let is_started = self.hosts[host.index()].is_started();
+        match action {
+            Action::Crash(_) => self.step_crashes(FaultKind::Power, host, None),
+            Action::Kill(_) => self.step_crashes(FaultKind::Kill, host, None),
+            Action::Restart(_) => {
+                self.enact(|| Action::Restart(Target::Id(host.0)));
+                self.script.down.retain(|&down| down != host);
+                self.go_on(host);
+                if !is_started {
+                    self.fault(None, || format!("n{} started", host.0));
+                    self.start(host);
+                }
+            }
+            Action::Wipe(_) if !self.may_wipe(host) => {
+                self.fault(None, || format!("n{} keeps its disk: no more durable faults are allowed", host.0));
+            }
+            Action::Wipe(_) => {
+                self.fault_counts.count(FaultKind::Wipe);
+                self.fault(Some(FaultKind::Wipe), || format!("n{} loses its disk", host.0));
+                self.enact(|| Action::Wipe(Target::Id(host.0)));
+                self.wipe(host);
+            }
+            Action::Rot(_) => self.step_rots(host, None),
+            Action::Resign(_) if self.leader() == Some(host) && !self.hosts[host.index()].is_paused => {
+                self.fault_counts.count(FaultKind::Resign);
+                self.fault(Some(FaultKind::Resign), || format!("n{} is asked to resign", host.0));
+                self.enact(|| Action::Resign(Target::Id(host.0)));
+                self.node_step(host, Input::Resign);
+            }
+            _ => {}
+        }
+    }
+
+    /// Ends the process of a node, by a kill or a power loss. It starts again after this time, or when a step starts it.
+    pub(crate) fn step_crashes(&mut self, kind: FaultKind, host: HostId, lasting: Option<Duration>) {
+        self.enact(|| of_crash(kind, host, lasting));
+        let state = &mut self.hosts[host.index()];
+        // A power loss also takes what a killed process has left in the cache.
+        if !state.is_started() && (kind != FaultKind::Power || matches!(state.state, State::Dark)) {
+            // The node is down already. This step decides when it starts, so the start that is scheduled is cancelled.
+            state.incarnation += 1;
+            return self.stays_down(host, lasting);
+        }
+        self.fault_counts.count(kind);
+        match kind {
+            FaultKind::Power => {
+                self.fault(Some(kind), || format!("n{} loses power", host.0));
+                self.power_off(host);
+            }
+            _ => {
+                self.fault(Some(kind), || format!("n{} killed", host.0));
+                self.kill(host);
+            }
+        }
+        self.stays_down(host, lasting);
+    }
+
+    fn step_rots(&mut self, host: HostId, lasting: Option<Duration>) {
+        if !self.rot(host) {
+            let is_voter = host.0 < self.plan.voters;
+            let why = match self.hosts[host.index()].is_started() {
+                false => "it is down",
+                true if !is_voter => "it is no voter",
+                true => "no more durable faults are allowed, or there is no recovery point",
+            };
+            return self.fault(None, || format!("n{} keeps its data: {why}", host.0));
+        }
+        self.enact(|| timed(Action::Rot(Target::Id(host.0)), lasting));
+        self.stays_down(host, lasting);
+    }
+
+    /// A node that has just gone down starts again after this time, or when a step starts it.
+    fn stays_down(&mut self, host: HostId, lasting: Option<Duration>) {
+        self.script.down.retain(|&down| down != host);
+        match lasting {
+            None => self.script.down.push(host),
+            Some(lasting) => {
+                let incarnation = self.hosts[host.index()].incarnation;
+                self.queue.push(self.now + lasting, ScheduledEvent::Restart { host, incarnation });
+            }
+        }
+    }
+
+    /// Carries out an action that waits for a moment, or whose effect ends after a time.
+    fn act_timed(&mut self, action: &Action, during: Option<Moment>, lasting: Option<Duration>) {
+        let (target, kind) = match action {
+            Action::Kill(target) => (target, FaultKind::Kill),
+            Action::Crash(target) => (target, FaultKind::Power),
+            Action::Rot(target) => {
+                return self.resolve(target, &[]).into_iter().for_each(|host| self.step_rots(host, lasting));
+            }
+            cut => {
+                let links = self.act_cut(cut);
+                self.enact_cut(&links, lasting);
+                return self.heal_after(lasting.unwrap_or_default(), links);
+            }
+        };
+        for host in self.resolve(target, &[]) {
+            match during {
+                None => self.step_crashes(kind, host, lasting),
+                Some(Moment::Sync) => {
+                    let restart = lasting.map_or(PlannedRestart::ByStep, PlannedRestart::After);
+                    let planned = PlannedCrash { kind, moment: CrashMoment::AnySync, restart };
+                    self.hosts[host.index()].falls_in_sync = Some(planned);
+                }
+                Some(Moment::Recovery) => {
+                    self.enact(|| dies_in_recovery(kind, host));
+                    self.hosts[host.index()].dies_in_boot_after = Some((0, kind));
+                }
+            }
+        }
+    }
+
+    fn act_pause(&mut self, host: HostId, lasting: Option<Duration>) {
+        if !self.hosts[host.index()].is_started() {
+            return self.fault(None, || format!("n{} is not paused: it is down", host.0));
+        }
+        self.fault_counts.count(FaultKind::Pause);
+        self.fault(Some(FaultKind::Pause), || format!("n{} is paused", host.0));
+        self.enact(|| Action::Pause { target: Target::Id(host.0), lasting });
+        self.pause(host, lasting);
+    }
+
+    /// Cuts links, and returns them.
+    fn act_cut(&mut self, action: &Action) -> Vec<(HostId, HostId)> {
+        match action {
+            Action::Partition(groups) => self.act_partition(groups),
+            Action::Cut(pairs) => {
+                let (mut links, mut named) = (Vec::new(), Vec::new());
+                for pair in pairs {
+                    let [some, others] = self.resolve_pair(pair, &mut named);
+                    links.extend(self.cut_between(FaultKind::Cut, &some, &others));
+                }
+                links
+            }
+            Action::CutOneWay(pairs) => {
+                let (mut links, mut named) = (Vec::new(), Vec::new());
+                for pair in pairs {
+                    let [from, to] = self.resolve_pair(pair, &mut named);
+                    links.extend(self.cut_one_way(&from, &to));
+                }
+                links
+            }
+            Action::Isolate(target) => {
+                let mut links = Vec::new();
+                for host in self.resolve(target, &[]) {
+                    let others: Vec<HostId> =
+                        self.hosts.iter().map(|other| other.id).filter(|&other| other != host).collect();
+                    links.extend(self.cut_between(FaultKind::Isolate, &[host], &others));
+                }
+                links
+            }
+            _ => unreachable!("{action:?} cuts no link"),
+        }
+    }
+
+    fn act_partition(&mut self, groups: &[Target]) -> Vec<(HostId, HostId)> {
+        let mut named: Vec<HostId> = Vec::new();
+        let mut resolved: Vec<Vec<HostId>> = Vec::new();
+        for group in groups {
+            let hosts: Vec<HostId> =
+                self.resolve(group, &named).into_iter().filter(|host| !named.contains(host)).collect();
+            named.extend(&hosts);
+            resolved.push(hosts);
+        }
+        let mut links = Vec::new();
+        for (index, group) in resolved.iter().enumerate() {
+            for other in &resolved[index + 1..] {
+                links.extend(self.cut_between(FaultKind::Cut, group, other));
+            }
+        }
+        links
+    }
+
+    /// The names of hosts in the trace.
+    pub(crate) fn named(&self, hosts: &[HostId]) -> String {
+        let names: Vec<String> = hosts.iter().map(|&host| words::place(self.place(host))).collect();
+        if names.is_empty() { "no node".to_owned() } else { names.join(" ") }
+    }
+
+    fn cut_between(&mut self, kind: FaultKind, some: &[HostId], others: &[HostId]) -> Vec<(HostId, HostId)> {
+        let (these, those) = (self.named(some), self.named(others));
+        let pairs = some.iter().flat_map(|&one| others.iter().map(move |&other| (one, other)));
+        let links = pairs.flat_map(|(one, other)| [(one, other), (other, one)]).collect();
+        self.cut(kind, links, format!("cut between {these} and {those}"))
+    }
+
+    fn cut_one_way(&mut self, from: &[HostId], to: &[HostId]) -> Vec<(HostId, HostId)> {
+        let (these, those) = (self.named(from), self.named(to));
+        let links = from.iter().flat_map(|&from| to.iter().map(move |&to| (from, to))).collect();
+        self.cut(FaultKind::CutOneWay, links, format!("cut one way: {these} to {those}"))
+    }
+
+    /// Cuts links, and returns them. If a target is no node, there may be no link. Then no fault is counted.
+    fn cut(&mut self, kind: FaultKind, mut links: Vec<(HostId, HostId)>, what: String) -> Vec<(HostId, HostId)> {
+        // Clients have no links with each other, and no host has one with itself.
+        links.retain(|(from, to)| from != to && from.index().min(to.index()) < self.hosts.len());
+        if links.is_empty() {
+            self.fault(None, || format!("{what}: there is no such link"));
+            return links;
+        }
+        self.fault_counts.count(kind);
+        self.fault(Some(kind), || what);
+        links.iter().for_each(|&(from, to)| self.network.cut(from, to));
+        links
+    }
+}
+
+/// The longest wait of a step for its condition, after its time has come and the time of faults is over.
+const STEP_PATIENCE: Duration = Duration::from_secs(600);
+
+/// The interval of the checks of conditions.
+const SCRIPT_POLL: Duration = Duration::from_millis(2);

@@ -1,0 +1,424 @@
+//! Serves Kafka clients for a node whose Raft core can only append and read.
+//!
+//! The simulator's clients speak Kafka's protocol to every node. If a node runs another core than kraftbed's, its gateway
+//! answers requests about the cluster itself. It turns each Produce, Fetch and ListOffsets into an [`Errand`] for the
+//! core, and the core's result into a response.
+//!
+//! A core may also write entries of its own into its log. Their offsets are filled with control batches, because consumers
+//! expect no gaps. Each offset has its own batch, so that every reader gets a record in the same batch.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use kafka_protocol::messages::api_versions_response::ApiVersion;
+use kafka_protocol::messages::metadata_response::{
+    MetadataResponseBroker, MetadataResponsePartition, MetadataResponseTopic,
+};
+use kafka_protocol::messages::{
+    ApiVersionsResponse, BrokerId, FetchRequest, FetchResponse, InitProducerIdResponse, ListOffsetsResponse,
+    MetadataResponse, ProduceRequest, ProduceResponse, TopicName, fetch_response, list_offsets_response,
+    produce_response,
+};
+use kafka_protocol::protocol::Encodable;
+
+use crate::ids::{Endpoint, Epoch, Offset, ReplicaId};
+use crate::node::Output;
+use crate::node::serve::api;
+use crate::node::serve::errors;
+use crate::node::wire::translate;
+use crate::protocol::codec::RequestStart;
+use crate::protocol::connection::{Inbound, Slot};
+use crate::protocol::{Api, ConnectionId, Frame, Software, codec, schema};
+use crate::record::{BatchBuilder, ControlRecord, RecordBatch};
+use crate::time::Timestamp;
+
+/// The connections of a node's clients, and the errands under way.
+#[derive(Debug)]
+pub struct Gateway {
+    id: ReplicaId,
+    /// The endpoints of all nodes. The index is the node's id.
+    nodes: Vec<Endpoint>,
+    topic: TopicName,
+    inbound: BTreeMap<ConnectionId, Inbound>,
+    /// The requests that wait for the core, by the numbers of their errands.
+    waiting: BTreeMap<u64, Waiting>,
+    /// The number of the last errand.
+    errands: u64,
+}
+
+/// A request of the gateway to the core, on behalf of a client.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Errand {
+    /// Append this record.
+    Append { value: Bytes },
+    /// Read at most `limit` committed records from this offset on.
+    Read { from: Offset, limit: u64 },
+}
+
+/// The core's result of an errand.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Done {
+    /// The record is committed at this offset.
+    Appended { at: Offset },
+    /// These records are committed, in the order of their offsets. If they are fewer than the limit, there are no others
+    /// below `end`.
+    Read { records: Vec<(Offset, Bytes)>, end: Offset },
+    /// The errand failed. The code is one of Maelstrom's.
+    Failed { code: u32 },
+}
+
+/// A client's request that waits for the core.
+#[derive(Debug)]
+struct Waiting {
+    connection: ConnectionId,
+    slot: Slot,
+    start: RequestStart,
+    api: Api,
+    /// The requested offset of a Fetch; 0 for other requests.
+    from: Offset,
+    /// Whether this is a Produce with `acks=0`, which gets no response.
+    is_silent: bool,
+}
+
+impl Gateway {
+    /// The gateway of node `id`. `nodes` are the endpoints of all nodes, in the order of their ids.
+    pub fn new(id: ReplicaId, nodes: Vec<Endpoint>, topic: &str) -> Gateway {
+        let topic = TopicName(translate::text(topic));
+        Gateway { id, nodes, topic, inbound: BTreeMap::new(), waiting: BTreeMap::new(), errands: 0 }
+    }
+
+    /// Handles a new connection of a client.
+    pub fn on_opened(&mut self, connection: ConnectionId) {
+        self.inbound.insert(connection, Inbound::new(0));
+    }
+
+    /// Forgets a lost connection. Its requests may still take effect.
+    pub fn on_closed(&mut self, connection: ConnectionId) {
+        self.inbound.remove(&connection);
+    }
+
+    /// Whether this is an open connection of a client.
+    pub fn has(&self, connection: ConnectionId) -> bool {
+        self.inbound.contains_key(&connection)
+    }
+
+    /// Handles a frame of a client. Returns the errand for the core, with its number, unless the gateway can answer the
+    /// request itself. `leader` is the leader that the node knows. An unsupported request closes its connection.
+    pub fn on_frame(
+        &mut self,
+        connection: ConnectionId,
+        frame: &Bytes,
+        leader: Option<(ReplicaId, Epoch)>,
+        out: &mut Vec<Output>,
+    ) -> Option<(u64, Errand)> {
+        let inbound = self.inbound.get_mut(&connection)?;
+        let start = RequestStart::parse(frame).ok();
+        let known = start.and_then(|start| Some((start, Api::find(start.key)?)));
+        let Some((start, api)) = known.filter(|(start, api)| serves(*api, start.version)) else {
+            self.on_closed(connection);
+            out.push(Output::Close { connection });
+            return None;
+        };
+        let slot = inbound.open_slot();
+        let produce = (api == Api::Produce).then(|| produce_of(&start, frame)).flatten();
+        let is_silent = produce.as_ref().is_some_and(|asked| asked.acks == 0);
+        let errand = match api {
+            Api::Produce => produce.as_ref().and_then(value_of).map(|value| (Offset::ZERO, Errand::Append { value })),
+            Api::Fetch => position_of(&start, frame).map(|from| (from, Errand::Read { from, limit: RECORDS_MAX })),
+            Api::ListOffsets => Some((Offset::ZERO, Errand::Read { from: Offset::ZERO, limit: 0 })),
+            _ => None,
+        };
+        if let Some((from, errand)) = errand {
+            self.errands += 1;
+            self.waiting.insert(self.errands, Waiting { connection, slot, start, api, from, is_silent });
+            return Some((self.errands, errand));
+        }
+        if is_silent {
+            self.refuse_silently(connection, out);
+            return None;
+        }
+        let frame = match api {
+            Api::ApiVersions if start.version > Api::ApiVersions.offer().max => {
+                api::unknown_api_versions(start.correlation)
+            }
+            Api::ApiVersions => respond(api, &start, &versions()),
+            Api::Metadata => respond(api, &start, &self.metadata(leader)),
+            Api::InitProducerId => {
+                let refused = InitProducerIdResponse::default().with_error_code(errors::INVALID_REQUEST);
+                respond(api, &start, &refused)
+            }
+            _ => refusal(api, &start, &self.topic, errors::INVALID_RECORD),
+        };
+        self.answer(connection, slot, Some(frame), out);
+        None
+    }
+
+    /// Checks that a log can have this result. A core with a bug may name any offset.
+    pub fn check(&self, number: u64, done: &Done) -> Result<(), String> {
+        match done {
+            Done::Appended { at } => check_offset(*at),
+            Done::Read { records, end } => {
+                check_offset(*end)?;
+                let fetch = self.waiting.get(&number).filter(|waiting| waiting.api == Api::Fetch);
+                fetch.map_or(Ok(()), |fetch| check_read(fetch.from, records, *end))
+            }
+            Done::Failed { .. } => Ok(()),
+        }
+    }
+
+    /// Answers the request for which the core has carried out an errand. Returns false if no errand with this number is
+    /// under way, or if the result does not fit it.
+    pub fn on_done(&mut self, number: u64, done: Done, out: &mut Vec<Output>) -> bool {
+        let Some(waiting) = self.waiting.remove(&number) else { return false };
+        let Waiting { connection, slot, start, api, from, is_silent } = waiting;
+        if is_silent && self.has(connection) {
+            match done {
+                Done::Appended { .. } => self.answer(connection, slot, None, out),
+                Done::Failed { .. } => self.refuse_silently(connection, out),
+                Done::Read { .. } => return false,
+            }
+            return true;
+        }
+        let frame = match (api, done) {
+            (Api::Produce, Done::Appended { at }) => respond(api, &start, &produced(&self.topic, at, errors::NONE)),
+            (Api::Fetch, Done::Read { records, end }) => {
+                let batches = batches(from, &records, end);
+                let response = fetched(&self.topic, errors::NONE, end.as_i64());
+                codec::encode_fetch_response(start.version, start.correlation, &response, Some((0, 0)), &batches)
+            }
+            (Api::ListOffsets, Done::Read { end, .. }) => {
+                respond(api, &start, &listed(&self.topic, errors::NONE, end.as_i64()))
+            }
+            (_, Done::Failed { code }) => refusal(api, &start, &self.topic, error_of(code)),
+            // The result does not fit the request.
+            (_, Done::Appended { .. } | Done::Read { .. }) => return false,
+        };
+        self.answer(connection, slot, Some(frame), out);
+        true
+    }
+
+    /// Refuses a Produce with `acks=0`. There is no response, so only a closed connection tells the client.
+    fn refuse_silently(&mut self, connection: ConnectionId, out: &mut Vec<Output>) {
+        self.on_closed(connection);
+        out.push(Output::Close { connection });
+    }
+
+    fn answer(&mut self, connection: ConnectionId, slot: Slot, frame: Option<Frame>, out: &mut Vec<Output>) {
+        let Some(inbound) = self.inbound.get_mut(&connection) else { return };
+        inbound.answer(slot, frame);
+        while let Some(frame) = inbound.next_frame() {
+            out.push(Output::Frame { connection, frame });
+        }
+    }
+
+    fn metadata(&self, leader: Option<(ReplicaId, Epoch)>) -> MetadataResponse {
+        let brokers = (0..).zip(&self.nodes).map(|(id, endpoint)| {
+            let broker = MetadataResponseBroker::default().with_node_id(BrokerId(id));
+            broker.with_host(translate::text(&endpoint.host)).with_port(i32::from(endpoint.port))
+        });
+        let error = if leader.is_some() { errors::NONE } else { errors::LEADER_NOT_AVAILABLE };
+        let (leader, epoch) = leader.map_or((-1, -1), |(leader, epoch)| (leader.as_i32(), epoch.as_i32()));
+        let partition = MetadataResponsePartition::default()
+            .with_error_code(error)
+            .with_leader_id(BrokerId(leader))
+            .with_leader_epoch(epoch);
+        let topic =
+            MetadataResponseTopic::default().with_name(Some(self.topic.clone())).with_partitions(vec![partition]);
+        MetadataResponse::default()
+            .with_brokers(brokers.collect())
+            .with_controller_id(BrokerId(self.id.as_i32()))
+            .with_topics(vec![topic])
+    }
+}
+
+fn serves(api: Api, version: i16) -> bool {
+    api == Api::ApiVersions || VERSIONS.contains(&(api, version))
+}
+
+fn versions() -> ApiVersionsResponse {
+    let range = |api: Api, least: i16, most: i16| {
+        ApiVersion::default().with_api_key(api.key()).with_min_version(least).with_max_version(most)
+    };
+    let own = Api::ApiVersions.offer();
+    let ranges = VERSIONS.iter().map(|&(api, version)| range(api, version, version));
+    let ranges = ranges.chain([range(own.api, own.min, own.max)]).collect();
+    Software::sign(ApiVersionsResponse::default().with_api_keys(ranges))
+}
+
+fn respond<T: Encodable>(api: Api, start: &RequestStart, body: &T) -> Frame {
+    codec::encode_response(api, start.version, start.correlation, body)
+}
+
+fn produce_of(start: &RequestStart, frame: &Bytes) -> Option<ProduceRequest> {
+    codec::decode_request(Api::Produce, &schema::PRODUCE_REQUEST, start.version, frame).ok()
+}
+
+/// The value of the record in a Produce; `None` unless there is exactly one record.
+fn value_of(asked: &ProduceRequest) -> Option<Bytes> {
+    let records = asked.topic_data.first()?.partition_data.first()?.records.clone()?;
+    let batch = RecordBatch::parse_produced(&records).ok()?;
+    let mut values = Vec::new();
+    batch.each_value(|_, value| values.push(Bytes::copy_from_slice(value.unwrap_or_default()))).ok()?;
+    values.pop().filter(|_| values.is_empty())
+}
+
+/// The offset that a Fetch asks for.
+fn position_of(start: &RequestStart, frame: &Bytes) -> Option<Offset> {
+    let asked: FetchRequest = codec::decode_request(Api::Fetch, &schema::FETCH_REQUEST, start.version, frame).ok()?;
+    Offset::from_i64(asked.topics.first()?.partitions.first()?.fetch_offset)
+}
+
+fn check_offset(at: Offset) -> Result<(), String> {
+    match at.0 < INTEGERS_END {
+        true => Ok(()),
+        false => Err(format!("offset {at}, where all integers are below 2^53")),
+    }
+}
+
+/// Checks that the records begin at `from` or later and are in the order of the log, and that their gaps are small enough
+/// for [`batches`].
+fn check_read(from: Offset, records: &[(Offset, Bytes)], end: Offset) -> Result<(), String> {
+    let mut next = from;
+    for &(at, _) in records {
+        check_offset(at)?;
+        if at < next {
+            return Err(format!("`read_ok` has a record at offset {at}, where the next one is at {next} or later"));
+        }
+        next = at + 1;
+    }
+    let end = if records.len() as u64 >= RECORDS_MAX { next } else { end };
+    match end.0.saturating_sub(from.0 + records.len() as u64) > GAPS_MAX {
+        true => Err(format!("`read_ok` has only {} records from offset {from} up to {end}", records.len())),
+        false => Ok(()),
+    }
+}
+
+/// One batch for each offset from `from` up to `end`, or up to the last record if that is the limit.
+fn batches(from: Offset, records: &[(Offset, Bytes)], end: Offset) -> Vec<RecordBatch> {
+    let is_cut = records.len() as u64 >= RECORDS_MAX;
+    let end = if is_cut { records.last().map_or(end, |(last, _)| *last + 1) } else { end };
+    let mut records = records.iter().peekable();
+    let batch = |at: u64| match records.next_if(|(offset, _)| offset.0 == at) {
+        Some((offset, value)) => {
+            let mut builder = BatchBuilder::new(Timestamp(0));
+            builder.push(None, Some(value));
+            builder.build().stamped(*offset, Epoch::ZERO)
+        }
+        None => BatchBuilder::control(Offset(at), Epoch::ZERO, Timestamp(0), &[ControlRecord::SnapshotFooter]),
+    };
+    (from.0..end.0).map(batch).collect()
+}
+
+fn refusal(api: Api, start: &RequestStart, topic: &TopicName, error: i16) -> Frame {
+    match api {
+        Api::Produce => respond(api, start, &produced(topic, Offset::ZERO, error)),
+        Api::Fetch => {
+            let response = fetched(topic, error, -1);
+            codec::encode_fetch_response(start.version, start.correlation, &response, None, &[])
+        }
+        _ => respond(api, start, &listed(topic, error, -1)),
+    }
+}
+
+fn produced(topic: &TopicName, at: Offset, error: i16) -> ProduceResponse {
+    let base = if error == errors::NONE { at.as_i64() } else { -1 };
+    let partition = produce_response::PartitionProduceResponse::default().with_error_code(error).with_base_offset(base);
+    let topic = produce_response::TopicProduceResponse::default().with_name(topic.clone());
+    ProduceResponse::default().with_responses(vec![topic.with_partition_responses(vec![partition])])
+}
+
+fn fetched(topic: &TopicName, error: i16, high_watermark: i64) -> FetchResponse {
+    let partition = fetch_response::PartitionData::default()
+        .with_error_code(error)
+        .with_high_watermark(high_watermark)
+        .with_last_stable_offset(high_watermark)
+        .with_aborted_transactions(Some(Vec::new()));
+    let topic = fetch_response::FetchableTopicResponse::default().with_topic(topic.clone());
+    FetchResponse::default().with_responses(vec![topic.with_partitions(vec![partition])])
+}
+
+fn listed(topic: &TopicName, error: i16, end: i64) -> ListOffsetsResponse {
+    let partition = list_offsets_response::ListOffsetsPartitionResponse::default()
+        .with_error_code(error)
+        .with_timestamp(-1)
+        .with_offset(end);
+    let topic = list_offsets_response::ListOffsetsTopicResponse::default().with_name(topic.clone());
+    ListOffsetsResponse::default().with_topics(vec![topic.with_partitions(vec![partition])])
+}
+
+/// Kafka's error code for one of Maelstrom's. If the outcome is unknown, this is REQUEST_TIMED_OUT, the only error that
+/// leaves it open.
+fn error_of(code: u32) -> i16 {
+    match code {
+        10 => errors::UNSUPPORTED_VERSION,
+        // After both, the client may try again. An error such as INVALID_RECORD would blame the client.
+        11 | 14 => errors::NOT_LEADER_OR_FOLLOWER,
+        _ => errors::REQUEST_TIMED_OUT,
+    }
+}
+
+/// The only version of each API that is served. In these versions, requests name topics by name and not by id.
+const VERSIONS: &[(Api, i16)] =
+    &[(Api::Produce, 8), (Api::Fetch, 11), (Api::ListOffsets, 5), (Api::Metadata, 8), (Api::InitProducerId, 1)];
+
+/// The most records in the response to a Fetch.
+const RECORDS_MAX: u64 = 256;
+
+/// The most offsets without a record in the range of a Fetch, 65,536.
+const GAPS_MAX: u64 = 1 << 16;
+
+/// The integers in a core's messages are below this one.
+const INTEGERS_END: u64 = 1 << 53;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use kafka_protocol::messages::produce_request::{PartitionProduceData, TopicProduceData};
+
+    /// The errand and the outputs of a gateway for a Produce with this number of records. It accepts only one record.
+    fn produce(records: usize, acks: i16) -> (Option<(u64, Errand)>, Vec<Output>) {
+        let mut gateway = Gateway::new(ReplicaId(0), Vec::new(), "log");
+        gateway.on_opened(ConnectionId(7));
+        let mut builder = BatchBuilder::new(Timestamp(0));
+        (0..records).for_each(|_| builder.push(None, Some(b"value")));
+        let mut parts = Vec::new();
+        builder.build().gather(&mut parts);
+        let batch = PartitionProduceData::default().with_records(Some(parts.concat().into()));
+        let topic = TopicProduceData::default().with_name(gateway.topic.clone()).with_partition_data(vec![batch]);
+        let request = ProduceRequest::default().with_acks(acks).with_topic_data(vec![topic]);
+        let frame = codec::encode_request(Api::Produce, 8, 1, &translate::text("client"), &request).into_payload();
+        let mut out = Vec::new();
+        (gateway.on_frame(ConnectionId(7), &frame, None, &mut out), out)
+    }
+
+    #[test]
+    fn a_refused_produce_closes_the_connection_only_with_acks_0() {
+        let (errand, out) = produce(2, 1);
+        assert_eq!(errand, None);
+        assert!(matches!(&out[..], [Output::Frame { connection: ConnectionId(7), .. }]), "{out:?}");
+
+        let (errand, out) = produce(2, 0);
+        assert_eq!(errand, None);
+        assert!(matches!(&out[..], [Output::Close { connection: ConnectionId(7) }]), "{out:?}");
+    }
+
+    #[test]
+    fn impossible_results_of_a_read_are_refused() {
+        let read = |offsets: &[u64], end: u64| {
+            let records: Vec<_> = offsets.iter().map(|&at| (Offset(at), Bytes::new())).collect();
+            check_read(Offset(3), &records, Offset(end))
+        };
+        assert_eq!(read(&[3, 5], 9), Ok(()));
+        assert_eq!(read(&[], 2), Ok(()), "a node that is behind has no records at this offset");
+        for (offsets, end) in [(vec![2, 3], 9), (vec![5, 4], 9), (vec![u64::MAX], 9), (vec![], u64::from(u32::MAX))] {
+            assert!(read(&offsets, end).is_err(), "{offsets:?} up to {end}");
+        }
+    }
+
+    #[test]
+    fn a_produce_with_one_record_becomes_an_errand_for_the_core() {
+        let (errand, out) = produce(1, 0);
+        assert_eq!(errand, Some((1, Errand::Append { value: Bytes::from_static(b"value") })));
+        assert!(out.is_empty(), "{out:?}");
+    }
+}

@@ -1,0 +1,120 @@
+//! Audits: at random times the recovery code reads a copy of a disk as a power loss would leave it, and the judge
+//! checks the result.
+//!
+//! An audit continues where the last one of that disk ended. It leaves out the segments that an earlier audit has read,
+//! as long as nothing has truncated or damaged them since ([`Marks::on_audited`]). The copy then looks like the
+//! directory of a node whose log begins at a snapshot, which recovery supports. So an audit costs as much as the newest
+//! segments, however long the log is. Starts of nodes read everything.
+//!
+//! [`Marks::on_audited`]: crate::sim::observe::marks::Marks::on_audited
+
+use std::iter;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use crate::check::ObservedEvent;
+use crate::ids::Offset;
+use crate::log::checkpoint::{read_epochs, write_epochs};
+use crate::log::recovery::{Demand, RecoveryOptions};
+use crate::log::{EpochIndex, EpochStart, FileName, Recovered, Recovery};
+use crate::sim::HostId;
+use crate::sim::disk::Disk;
+use crate::sim::host::crash_model;
+use crate::sim::image::imagine;
+use crate::sim::world::{World, panic_message};
+
+impl World<'_> {
+    /// Audits the disk of a node, once in so many calls.
+    pub(crate) fn maybe_audit(&mut self, host: HostId, once_in: u64) {
+        if !self.audits.chance(1, once_in) {
+            return;
+        }
+        let state = &self.hosts[host.index()];
+        let from = state.marks.audit_from();
+        let mut image = imagine(&state.disk, from, crash_model(self.plan), &mut self.audits);
+        if !image.names.contains_key(&FileName::MetaProperties) {
+            return;
+        }
+        if from > Offset::ZERO {
+            trim_epochs(&mut image, from);
+        }
+        match recover_copy(image, state.recovery_options(self.plan)) {
+            Ok(recovered) => {
+                let what = ObservedEvent::Audited { recovered: &recovered };
+                self.run_judge.see(&self.hosts, self.now, Some(host), what);
+                self.hosts[host.index()].marks.on_audited();
+            }
+            Err(message) => self.node_panicked(host, &message),
+        }
+    }
+}
+
+/// Lets the epoch checkpoint begin where the log does, as it is after a snapshot. One that cannot be read stays as it is.
+fn trim_epochs(image: &mut Disk, from: Offset) {
+    let Some(&number) = image.names.get(&FileName::LeaderEpochCheckpoint) else { return };
+    let Ok(epochs) = read_epochs(&image.files[number].cache) else { return };
+    let Some(epoch) = epochs.epoch_at(from) else { return };
+    let later = epochs.entries().iter().copied().filter(|entry| entry.start > from);
+    let kept = iter::once(EpochStart { epoch, start: from }).chain(later).collect();
+    let trimmed = EpochIndex::from_entries(kept).expect("invariant: the end of an index ascends as the index does");
+    image.files[number].settle(write_epochs(&trimmed).into_bytes());
+}
+
+/// The real recovery, run to its end over a copy of a disk.
+fn recover_copy(mut disk: Disk, options: RecoveryOptions) -> Result<Recovered, String> {
+    let recovered = catch_unwind(AssertUnwindSafe(|| {
+        let mut recovery = Recovery::new(&disk.listing(), options);
+        loop {
+            match recovery.demand() {
+                Ok(Demand::Read(range)) => recovery.supply(disk.read(range)),
+                Ok(Demand::File(op)) => disk.carry_out(&op),
+                Ok(Demand::Finished) => return Ok(recovery.finish().0),
+                Err(error) => return Err(format!("after a power loss the node would refuse to start: {error}")),
+            }
+        }
+    }));
+    recovered.unwrap_or_else(|panic| Err(panic_message(&*panic)))
+}
+
+/// The mean number of rises of a high watermark between two audits. Each audit reads the newest segments, so they must
+/// be rare.
+pub(crate) const COMMITS_BETWEEN_AUDITS: u64 = 100;
+
+/// The mean number of truncations between two audits. The traces of a truncation on disk are soon covered by newer records.
+pub(crate) const TRUNCATIONS_BETWEEN_AUDITS: u64 = 4;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::Scenario;
+    use crate::sim::image::CrashModel;
+    use crate::sim::observe::recorder::Trace;
+    use crate::time::Instant;
+
+    /// However long the log gets, an audit reads its newest segments only, and finds in them what a whole one does.
+    #[test]
+    fn an_audit_goes_on_where_the_last_one_ended() {
+        let text = r#"{
+            "about": "A log of many segments.", "version": 1, "voters": 3, "duration": "60s",
+            "settings": { "segment_bytes": 16384 },
+            "workload": [{ "clients": 2, "kind": "append", "rate": "50/s" }],
+            "faults": { "torn": "strong", "lost_sectors": "strong" }
+        }"#;
+        let plan = Scenario::parse("audits.json", text, &[]).expect("a scenario").draw(1, "audits");
+        let mut world = World::new(&plan, Trace::Digest);
+        world.begin();
+        while world.step(Some(Instant(60_000_000_000))) {}
+        for host in &world.hosts {
+            let from = host.marks.audit_from();
+            let mut recover = |from: Offset| {
+                let mut image = imagine(&host.disk, from, CrashModel::default(), &mut world.audits);
+                trim_epochs(&mut image, from);
+                recover_copy(image, host.recovery_options(&plan)).expect("the directory is sound")
+            };
+            let (whole, newest) = (recover(Offset::ZERO), recover(from));
+            assert!(newest.tail.len() * 4 < whole.tail.len(), "{} of {}", newest.tail.len(), whole.tail.len());
+            assert_eq!((newest.start, newest.end, newest.flushed), (from, whole.end, whole.flushed.max(from)));
+            assert_eq!((newest.cuts, newest.recovering), (whole.cuts, whole.recovering));
+            assert!(whole.tail.ends_with(&newest.tail));
+        }
+    }
+}

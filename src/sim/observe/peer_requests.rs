@@ -1,0 +1,171 @@
+//! Reads the messages between replicas, so that the judge relies on the frames and not on the replicas.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use bytes::Bytes;
+use litemap::LiteMap;
+
+use crate::node::wire::peer_request::{self, DecodedFrame, PeerRequest};
+use crate::node::wire::translate::Names;
+use crate::protocol::ConnectionId;
+use crate::raft::message::{FetchResponse, Fetched, Request, Response, ResponseBody};
+use crate::sim::HostId;
+
+pub use crate::compat::sim::peer_requests::*;
+
+/// The requests that were delivered and wait for their answers.
+#[derive(Debug)]
+pub struct PeerRequests {
+    names: Names,
+    waiting: LiteMap<(HostId, ConnectionId), VecDeque<Rc<PeerRequest>>>,
+}
+
+/// The content of a frame that leaves a node.
+#[derive(Clone, Debug)]
+pub enum PeerMessage {
+    Asked(Rc<PeerRequest>),
+    Answered(Rc<PeerRequest>, Rc<Response>),
+    /// Something between a node and a client, or the negotiation of versions.
+    Nothing,
+}
+
+impl PeerRequests {
+    /// Requests between the nodes of a quorum of these names.
+    pub fn new(names: Names) -> PeerRequests {
+        PeerRequests { names, waiting: LiteMap::new() }
+    }
+
+    /// A frame leaves a node.
+    pub fn hear(&mut self, host: HostId, connection: ConnectionId, frame: &Bytes) -> PeerMessage {
+        if connection.is_outbound() {
+            return peer_request::request(frame, &self.names)
+                .map_or(PeerMessage::Nothing, |asked| PeerMessage::Asked(Rc::new(asked)));
+        }
+        let Some(waiting) = self.waiting.get_mut(&(host, connection)) else { return PeerMessage::Nothing };
+        let Some(asked) = waiting.front().cloned() else { return PeerMessage::Nothing };
+        match peer_request::answer(frame, &asked, &self.names) {
+            Some(response) => {
+                waiting.pop_front();
+                PeerMessage::Answered(asked, Rc::new(response))
+            }
+            None => PeerMessage::Nothing,
+        }
+    }
+
+    /// A request of a replica reaches a node.
+    pub fn delivered(&mut self, host: HostId, connection: ConnectionId, asked: Rc<PeerRequest>) {
+        self.waiting.entry((host, connection)).or_default().push_back(asked);
+    }
+
+    /// The number of requests that wait for their answers.
+    pub fn waiting(&self) -> usize {
+        self.waiting.values().map(VecDeque::len).sum()
+    }
+
+    /// Forgets the connections of a node that went down.
+    pub fn forget(&mut self, host: HostId) {
+        self.waiting.retain(|&(of, _), _| of != host);
+    }
+
+    /// A connection is gone.
+    pub fn closed(&mut self, host: HostId, connection: ConnectionId) {
+        self.waiting.remove(&(host, connection));
+    }
+}
+
+impl PeerMessage {
+    /// For the trace: `Fetch 5@3`, `Vote granted`, or what the frame's header says.
+    pub fn describe(&self, frame: &[u8]) -> String {
+        match self {
+            PeerMessage::Asked(asked) => describe_request(&asked.request),
+            PeerMessage::Answered(asked, response) => describe_response(&asked.request, response),
+            PeerMessage::Nothing => {
+                let text = text_of(frame).or_else(|| peer_request::describe(frame));
+                text.unwrap_or_else(|| describe_answer(frame))
+            }
+        }
+    }
+
+    /// The content for the receiver of the frame.
+    pub fn into_decoded(self) -> Option<DecodedFrame> {
+        match self {
+            PeerMessage::Asked(asked) => Some(DecodedFrame::Request(asked)),
+            PeerMessage::Answered(_, response) => Some(DecodedFrame::Response(response)),
+            PeerMessage::Nothing => None,
+        }
+    }
+}
+
+/// For the trace: a response, whose frame names the number of its request, and not its API.
+pub fn describe_answer(frame: &[u8]) -> String {
+    let of_request = || match frame.first_chunk() {
+        Some(number) => format!("answer to #{}, {} bytes", i32::from_be_bytes(*number), frame.len()),
+        None => format!("{} bytes", frame.len()),
+    };
+    text_of(frame).unwrap_or_else(of_request)
+}
+
+/// A message in text form, which other cores may send, cut to the length of a line.
+fn text_of(frame: &[u8]) -> Option<String> {
+    let text = std::str::from_utf8(frame).ok()?;
+    let is_text = !text.is_empty() && !text.contains(char::is_control);
+    is_text.then(|| match text.char_indices().nth(TEXT_CHARS_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    })
+}
+
+/// A request as golden scripts write it.
+pub fn describe_request(request: &Request) -> String {
+    let or_dash = |number: Option<u64>| number.map_or("-".to_owned(), |number| number.to_string());
+    match request {
+        Request::Vote(vote) => {
+            let kind = if vote.pre_vote { "PreVote" } else { "Vote" };
+            let (end, epoch) =
+                (vote.last_offset.map(|offset| offset.0), vote.last_epoch.map(|epoch| u64::from(epoch.0)));
+            format!("{kind}@{} {}@{}", vote.epoch, or_dash(end), or_dash(epoch))
+        }
+        Request::BeginQuorumEpoch(begin) => format!("BeginQuorumEpoch@{}", begin.epoch),
+        Request::EndQuorumEpoch(end) => format!("EndQuorumEpoch@{}", end.epoch),
+        Request::Fetch(fetch) => {
+            let (end, epoch) = (fetch.offset.map(|offset| offset.0), fetch.last_epoch.map(|epoch| u64::from(epoch.0)));
+            format!("Fetch@{} {}@{}", fetch.epoch, or_dash(end), or_dash(epoch))
+        }
+    }
+}
+
+fn describe_response(request: &Request, response: &Response) -> String {
+    let name = match request {
+        Request::Vote(vote) if vote.pre_vote => "PreVote",
+        Request::Vote(_) => "Vote",
+        Request::BeginQuorumEpoch(_) => "BeginQuorumEpoch",
+        Request::EndQuorumEpoch(_) => "EndQuorumEpoch",
+        Request::Fetch(_) => "Fetch",
+    };
+    let error = if response.error.code() == 0 { String::new() } else { format!(" {:?}", response.error) };
+    format!("{name}@{}{error}{}", response.epoch, describe_body(&response.body))
+}
+
+fn describe_body(body: &ResponseBody) -> String {
+    match body {
+        ResponseBody::Vote { granted: true } => " granted".to_owned(),
+        ResponseBody::Vote { granted: false } => " refused".to_owned(),
+        ResponseBody::BeginQuorumEpoch | ResponseBody::EndQuorumEpoch => String::new(),
+        ResponseBody::Fetch(FetchResponse { high_watermark, found, .. }) => {
+            let high_watermark = high_watermark.map_or("-".to_owned(), |offset| offset.to_string());
+            let found = match found {
+                Fetched::Records(batches) => match (batches.first(), batches.last()) {
+                    (Some(first), Some(last)) => format!("{}..{}", first.base_offset(), last.end()),
+                    _ => "nothing".to_owned(),
+                },
+                Fetched::Diverging { epoch, end } => format!("diverging {end}@{epoch}"),
+                Fetched::Snapshot(id) => format!("snapshot {}@{}", id.end, id.epoch),
+            };
+            format!(" {found} hw={high_watermark}")
+        }
+    }
+}
+
+/// The most characters of a message that are shown.
+const TEXT_CHARS_MAX: usize = 60;

@@ -1,0 +1,92 @@
+//! Passes the events of a run to the judge, with the state of the disks at that time.
+
+use crate::check::{Detailed, Details, DiskView, Disks, End, Judge, Observation, ObservedEvent, Options, Violation};
+use crate::outcome::Verdict;
+use crate::sim::HostId;
+use crate::sim::host::Host;
+use crate::time::Instant;
+
+pub use crate::compat::sim::run_judge::*;
+
+/// The judge, and the first violation it found.
+#[derive(Debug)]
+pub struct RunJudge {
+    judge: Judge,
+    found: Option<Detailed>,
+    /// Why the run is undecided, if it is.
+    undecided: Option<String>,
+}
+
+impl RunJudge {
+    /// A judge that has seen no event.
+    pub fn new(options: &Options) -> RunJudge {
+        RunJudge { judge: Judge::new(options), found: None, undecided: None }
+    }
+
+    /// Shows the judge what happened on a host, or on none.
+    pub fn see(&mut self, hosts: &[Host], at: Instant, host: Option<HostId>, what: ObservedEvent<'_>) {
+        if self.found.is_some() {
+            return;
+        }
+        let node = host.map_or(Observation::NO_NODE, HostId::index);
+        let incarnation = hosts.get(node).map_or(0, |host| host.starts.saturating_sub(1));
+        let observation = Observation { at, node, incarnation, disks: &HostDisks(hosts), what };
+        self.found = self.judge.observe_in_detail(&observation);
+    }
+
+    /// Reports a violation that the simulator itself has found.
+    pub fn accuse(&mut self, found: Detailed) {
+        self.found.get_or_insert(found);
+    }
+
+    /// Ends the run as undecided.
+    pub fn give_up(&mut self, why: String) {
+        self.undecided.get_or_insert(why);
+    }
+
+    /// Whether the run is decided, so that later events are not judged.
+    pub fn is_over(&self) -> bool {
+        self.found.is_some() || self.undecided.is_some()
+    }
+
+    /// Judges the end, unless a violation has ended the run already.
+    pub fn close(&mut self, end: &End<'_>) {
+        if self.found.is_none() {
+            self.found = self.judge.finish_in_detail(end);
+        }
+    }
+
+    /// The first violation.
+    pub fn violation(&self) -> Option<&Violation> {
+        self.found.as_ref().map(|found| &found.violation)
+    }
+
+    /// The violation as data.
+    pub fn details(&self) -> Option<&Details> {
+        self.found.as_ref()?.details.as_ref()
+    }
+
+    /// The verdict on the run.
+    pub fn verdict(&self) -> Verdict {
+        match (self.violation(), self.undecided.clone().or_else(|| self.judge.undecided())) {
+            (Some(violation), _) => Verdict::Violated(violation.clone()),
+            (None, Some(why)) => Verdict::Undecided(why),
+            (None, None) => Verdict::Passed,
+        }
+    }
+
+    /// The judge.
+    pub fn judge(&self) -> &Judge {
+        &self.judge
+    }
+}
+
+/// The disks of the hosts, as the judge sees them.
+#[derive(Debug)]
+struct HostDisks<'a>(&'a [Host]);
+
+impl Disks for HostDisks<'_> {
+    fn of(&self, node: usize) -> Option<DiskView<'_>> {
+        self.0.get(node).map(|host| host.marks.view())
+    }
+}
