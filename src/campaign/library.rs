@@ -16,7 +16,7 @@ use crate::encoding;
 use crate::foreign;
 use crate::scenario::plan::Plan;
 use crate::scenario::{Scenario, ScenarioError};
-use crate::sim::foreign::Trouble;
+use crate::sim::foreign::CoreError;
 
 /// A scenario and the file it came from.
 #[derive(Clone, Debug)]
@@ -32,7 +32,7 @@ pub struct Named {
 /// Starts the cores that play these scenarios, so that one which cannot is refused before anything is run. `core` plays the
 /// nodes to which a scenario gives none. Scenarios that their cores cannot play are taken out. `tell` is called with a line for
 /// each of them, and for a core that must be built first.
-pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str)) -> Result<(), Trouble> {
+pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str)) -> Result<(), CoreError> {
     if let Some(core) = core {
         scenarios.iter_mut().for_each(|named| named.scenario.set_core(core));
     }

@@ -1,4 +1,11 @@
-//! Old paths in `sim`.
+//! Old paths and names in `sim`.
+
+use crate::scenario::Plan;
+use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
+use crate::sim::network::Network;
+use crate::sim::observe::recorder::Trace;
+use crate::sim::world::context::WorldContext;
+use crate::sim::{HostId, World};
 
 pub(crate) mod connections {
     #[doc(hidden)]
@@ -109,10 +116,70 @@ pub(crate) mod world_size {
     pub use crate::sim::world::size::WorldSize as Holdings;
 }
 
+pub(crate) mod foreign {
+    #[doc(hidden)]
+    pub use crate::sim::foreign::assignment::{self as seats, ForeignNodes as Seats};
+    #[doc(hidden)]
+    pub use crate::sim::foreign::core::CoreError as Trouble;
+}
+
+pub(crate) mod foreign_assignment {
+    #[doc(hidden)]
+    pub use crate::sim::foreign::assignment::ForeignNodes as Seats;
+}
+
+pub(crate) mod foreign_core {
+    #[doc(hidden)]
+    pub use crate::sim::foreign::core::CoreError as Trouble;
+}
+
+pub(crate) mod foreign_gateway {
+    #[doc(hidden)]
+    pub use crate::sim::foreign::gateway::CoreRequest as Errand;
+}
+
 impl crate::sim::faults::fault_counts::FaultCounts {
     /// The former name of [`Self::count`].
     #[doc(hidden)]
     pub fn give(&mut self, kind: crate::scenario::FaultKind) {
         self.count(kind);
+    }
+}
+
+impl Network {
+    /// The former name of [`Self::heal`].
+    #[doc(hidden)]
+    pub fn mend(&mut self, world: &mut WorldContext<'_>, from: HostId, to: HostId) {
+        self.heal(world, from, to);
+    }
+
+    /// The former name of [`Self::heal_all`].
+    #[doc(hidden)]
+    pub fn mend_all(&mut self, world: &mut WorldContext<'_>, is_healed: impl Fn(HostId, HostId) -> bool) {
+        self.heal_all(world, is_healed);
+    }
+}
+
+impl<'p> World<'p> {
+    /// The former name of [`Self::with_foreign_nodes`].
+    #[doc(hidden)]
+    pub fn with_seats(plan: &'p Plan, trace: Trace, foreign_nodes: ForeignNodes<'p>) -> World<'p> {
+        World::with_foreign_nodes(plan, trace, foreign_nodes)
+    }
+}
+
+impl ForeignNodes<'_> {
+    /// The former name of [`Self::has_any`].
+    #[doc(hidden)]
+    pub fn are_taken(&self) -> bool {
+        self.has_any()
+    }
+}
+
+impl Cores {
+    /// The former name of [`Self::error`].
+    #[doc(hidden)]
+    pub fn trouble(&self) -> Option<&CoreError> {
+        self.error()
     }
 }

@@ -19,7 +19,7 @@ use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 
 use crate::digest::Digest;
-use crate::sim::foreign::Trouble;
+use crate::sim::foreign::CoreError;
 use crate::sim::foreign::core::split_settings;
 
 /// Their names.
@@ -41,9 +41,9 @@ struct BuiltIn {
 
 /// The command of a core that comes with kraftbed, which is built if necessary. Any other text is a command already.
 /// `tell` is called before something is built.
-pub fn command(core: &str, tell: &dyn Fn(&str)) -> Result<String, Trouble> {
+pub fn command(core: &str, tell: &dyn Fn(&str)) -> Result<String, CoreError> {
     let Some(built_in) = BuiltIn::find(core) else { return Ok(core.to_owned()) };
-    let cannot = |why: String| Trouble::Silent(format!("the core {core} cannot be built: {why}"));
+    let cannot = |why: String| CoreError::Silent(format!("the core {core} cannot be built: {why}"));
     let sources: Vec<(&str, &str)> = SOURCES
         .iter()
         .filter_map(|(path, text)| Some((path.strip_prefix(built_in.folder)?.strip_prefix('/')?, *text)))

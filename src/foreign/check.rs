@@ -1,4 +1,4 @@
-//! Tries an adapter rule by rule, and says what to mend.
+//! Tries an adapter rule by rule, and says what to fix.
 //!
 //! The core first plays two runs, one without faults and one with ten kinds of faults, as far as it can take them. Then
 //! other processes get the same messages: at another time, with pauses, and for two worlds at a time. The answers must
@@ -22,7 +22,7 @@ use crate::scenario::Scenario;
 use crate::sim::RunOptions;
 use crate::sim::foreign::core::split_settings;
 use crate::sim::foreign::turns::wait;
-use crate::sim::foreign::{Rule, Trouble};
+use crate::sim::foreign::{CoreError, Rule};
 
 /// The result for one rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,10 +41,10 @@ pub enum RuleResult {
 }
 
 impl RuleResult {
-    fn of(trouble: &Trouble) -> RuleResult {
-        match trouble {
-            Trouble::Silent(why) => RuleResult::Silent(why.clone()),
-            Trouble::Broken(..) => RuleResult::Broken(trouble.to_string()),
+    fn of(error: &CoreError) -> RuleResult {
+        match error {
+            CoreError::Silent(why) => RuleResult::Silent(why.clone()),
+            CoreError::Broken(..) => RuleResult::Broken(error.to_string()),
         }
     }
 }
@@ -80,10 +80,10 @@ impl Borrow<Outcome> for Played {
 pub type PlayCured<'c> = &'c dyn Fn(&'static str, Scenario, &dyn Fn(&Scenario) -> Played) -> (Played, Vec<String>);
 
 /// Tries a core and reports each result. After a broken rule, only the rules are tried that do not depend on it.
-pub fn check(core: &str, play_cured: PlayCured<'_>, report: &mut dyn FnMut(&RuleResult)) -> Result<(), Trouble> {
+pub fn check(core: &str, play_cured: PlayCured<'_>, report: &mut dyn FnMut(&RuleResult)) -> Result<(), CoreError> {
     let command = &built_in::command(split_settings(core).0, &|_| ())?;
-    if let Err(trouble) = unasked(command) {
-        report(&RuleResult::of(&trouble));
+    if let Err(error) = unasked(command) {
+        report(&RuleResult::of(&error));
         return Ok(());
     }
     let mut lines = Vec::new();
@@ -110,7 +110,7 @@ pub fn check(core: &str, play_cured: PlayCured<'_>, report: &mut dyn FnMut(&Rule
     Ok(())
 }
 
-type Trial = fn(&str, &Tape) -> Result<(), Trouble>;
+type Trial = fn(&str, &Tape) -> Result<(), CoreError>;
 
 /// Trials that compare what a core answers with what it answered before.
 const TRIALS: &[(Rule, &str, Trial)] = &[
@@ -124,7 +124,7 @@ const TRIALS: &[(Rule, &str, Trial)] = &[
 fn report_trial(
     (rule, how): (Rule, &'static str),
     report: &mut dyn FnMut(&RuleResult),
-    trial: impl FnOnce() -> Result<(), Trouble>,
+    trial: impl FnOnce() -> Result<(), CoreError>,
 ) -> bool {
     let tried = trial();
     report(&tried.as_ref().map_or_else(RuleResult::of, |()| RuleResult::Kept(rule, how)));
@@ -165,28 +165,28 @@ fn rule_of(message: &str) -> Option<Rule> {
     RULES.into_iter().find(|rule| message.starts_with(&rule.to_string()))
 }
 
-fn greeted(command: &str) -> Result<Process, Trouble> {
+fn greeted(command: &str) -> Result<Process, CoreError> {
     let mut process = Process::start(command, PATIENCE)?;
     process.exchange(br#"[{"type":"hello","protocol":1}]"#)?;
     Ok(process)
 }
 
-fn replay(process: &mut Process, tape: &Tape, rule: Rule) -> Result<(), Trouble> {
+fn replay(process: &mut Process, tape: &Tape, rule: Rule) -> Result<(), CoreError> {
     tape.lines.iter().try_for_each(|(asked, answer)| compare(rule, asked, answer, &process.exchange(asked)?))
 }
 
 /// Fails if the process writes more than the answer to `hello`.
-fn unasked(command: &str) -> Result<(), Trouble> {
+fn unasked(command: &str) -> Result<(), CoreError> {
     let mut process = greeted(command)?;
     std::thread::sleep(PAUSE * 5);
     process.expect_silence()
 }
 
-fn in_another_process(command: &str, tape: &Tape) -> Result<(), Trouble> {
+fn in_another_process(command: &str, tape: &Tape) -> Result<(), CoreError> {
     replay(&mut greeted(command)?, tape, Rule::SameAnswers)
 }
 
-fn in_a_pause(command: &str, tape: &Tape) -> Result<(), Trouble> {
+fn in_a_pause(command: &str, tape: &Tape) -> Result<(), CoreError> {
     let mut process = greeted(command)?;
     for (asked, _) in tape.lines.iter().take(FEW) {
         process.exchange(asked)?;
@@ -197,7 +197,7 @@ fn in_a_pause(command: &str, tape: &Tape) -> Result<(), Trouble> {
 }
 
 /// With pauses at the beginning, and now and then.
-fn slowly(command: &str, tape: &Tape) -> Result<(), Trouble> {
+fn slowly(command: &str, tape: &Tape) -> Result<(), CoreError> {
     let mut process = greeted(command)?;
     std::thread::sleep(PAUSE * 10);
     for (index, (asked, answer)) in tape.lines.iter().enumerate() {
@@ -210,14 +210,14 @@ fn slowly(command: &str, tape: &Tape) -> Result<(), Trouble> {
 }
 
 /// The same nodes again, in the same process: nothing of their first lives may be left.
-fn twice(command: &str, tape: &Tape) -> Result<(), Trouble> {
+fn twice(command: &str, tape: &Tape) -> Result<(), CoreError> {
     let mut process = greeted(command)?;
     replay(&mut process, tape, Rule::SameAnswers)?;
     replay(&mut process, tape, Rule::FilesAreOutputs)
 }
 
 /// Each message twice in one line, for two worlds.
-fn in_two_worlds(command: &str, tape: &Tape) -> Result<(), Trouble> {
+fn in_two_worlds(command: &str, tape: &Tape) -> Result<(), CoreError> {
     let mut process = greeted(command)?;
     for (asked, answer) in &tape.lines {
         let one = only(asked);
@@ -233,7 +233,7 @@ fn in_two_worlds(command: &str, tape: &Tape) -> Result<(), Trouble> {
     Ok(())
 }
 
-fn with_unknown_fields(command: &str, tape: &Tape) -> Result<(), Trouble> {
+fn with_unknown_fields(command: &str, tape: &Tape) -> Result<(), CoreError> {
     let mut process = greeted(command)?;
     for (asked, answer) in tape.lines.iter().take(FEW) {
         let mut message = only(asked);
@@ -251,7 +251,7 @@ fn with_unknown_fields(command: &str, tape: &Tape) -> Result<(), Trouble> {
     }
 }
 
-fn to_its_end(command: &str) -> Result<(), Trouble> {
+fn to_its_end(command: &str) -> Result<(), CoreError> {
     match greeted(command)?.end() {
         Some(status) if status.success() => Ok(()),
         Some(status) => {

@@ -19,7 +19,7 @@ use std::task::Poll;
 use memchr::memchr;
 
 use crate::foreign::Process;
-use crate::sim::foreign::{Rule, Trouble};
+use crate::sim::foreign::{CoreError, Rule};
 
 pub use crate::compat::foreign::hub::*;
 
@@ -56,7 +56,7 @@ struct Questions {
     /// The worlds that ask them, in the same order.
     asking: Vec<u32>,
     /// By world: the answer that its run has not taken yet.
-    answers: Vec<Option<Result<Vec<u8>, Trouble>>>,
+    answers: Vec<Option<Result<Vec<u8>, CoreError>>>,
 }
 
 /// The place of one world in a process.
@@ -170,7 +170,7 @@ impl WorldSlot {
     }
 
     /// Greets the core. It is greeted only once, however many worlds it plays.
-    pub fn greet(&self, line: &[u8]) -> Result<Vec<u8>, Trouble> {
+    pub fn greet(&self, line: &[u8]) -> Result<Vec<u8>, CoreError> {
         let mut worlds = self.hub.process.worlds();
         if let Some(greeting) = &worlds.greeting {
             return Ok(greeting.clone());
@@ -181,7 +181,7 @@ impl WorldSlot {
     }
 
     /// Asks a question, the line of one message. The first call only keeps it, and a later one returns the answer.
-    pub fn ask(&self, line: &[u8]) -> Poll<Result<Vec<u8>, Trouble>> {
+    pub fn ask(&self, line: &[u8]) -> Poll<Result<Vec<u8>, CoreError>> {
         if !self.is_playing.replace(true) {
             self.hub.process.worlds().run_begins();
         }
@@ -234,17 +234,17 @@ impl Questions {
         });
         match answers {
             Ok(answers) => asking.iter().zip(answers).for_each(|(&world, answer)| self.answer(world, Ok(answer))),
-            Err(trouble) => asking.iter().for_each(|&world| self.answer(world, Err(trouble.clone()))),
+            Err(error) => asking.iter().for_each(|&world| self.answer(world, Err(error.clone()))),
         }
     }
 
-    fn answer(&mut self, world: u32, answer: Result<Vec<u8>, Trouble>) {
+    fn answer(&mut self, world: u32, answer: Result<Vec<u8>, CoreError>) {
         self.answers[world as usize] = Some(answer);
     }
 }
 
 /// The elements of a JSON array, each as an array of its own, without the spaces that may stand between them.
-fn split(line: &[u8], expected: usize) -> Result<Vec<Vec<u8>>, Trouble> {
+fn split(line: &[u8], expected: usize) -> Result<Vec<Vec<u8>>, CoreError> {
     let (mut found, mut depth, mut begin, mut at) = (Vec::with_capacity(expected), 0_u32, 1, 0);
     while at < line.len() {
         match line[at] {

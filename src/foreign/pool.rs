@@ -14,7 +14,7 @@ use std::thread::LocalKey;
 use crate::foreign::hub::{Hub, SharedProcess, WorldSlot};
 use crate::foreign::runs::PATIENCE;
 use crate::foreign::{Process, built_in};
-use crate::sim::foreign::Trouble;
+use crate::sim::foreign::CoreError;
 
 /// The process that a run gets.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -45,7 +45,7 @@ thread_local! {
 }
 
 /// A place in a process of this core, which is started if none fits.
-pub fn take(core: &str, choice: Choice) -> Result<(Rc<Hub>, WorldSlot), Trouble> {
+pub fn take(core: &str, choice: Choice) -> Result<(Rc<Hub>, WorldSlot), CoreError> {
     let own = OWN.with_borrow(|hubs| hubs.get(core).cloned());
     let hub = match choice {
         Choice::Any => match own {
@@ -96,7 +96,7 @@ pub fn retire(hubs: &[Rc<Hub>]) {
 }
 
 /// The first process that fits, or else a new one. Until the guard is dropped, no other thread finds one.
-fn find(core: &str, fits: impl Fn(&Arc<SharedProcess>) -> bool) -> Result<(Arc<SharedProcess>, Started), Trouble> {
+fn find(core: &str, fits: impl Fn(&Arc<SharedProcess>) -> bool) -> Result<(Arc<SharedProcess>, Started), CoreError> {
     let mut started = STARTED.lock().unwrap_or_else(PoisonError::into_inner);
     started.retain(|(_, process)| process.upgrade().is_some_and(|process| !process.is_retired()));
     let mut of_core = started.iter().filter(|(name, _)| name == core).filter_map(|(_, process)| process.upgrade());
@@ -109,7 +109,7 @@ fn find(core: &str, fits: impl Fn(&Arc<SharedProcess>) -> bool) -> Result<(Arc<S
     Ok((process, started))
 }
 
-fn start(core: &str) -> Result<Arc<SharedProcess>, Trouble> {
+fn start(core: &str) -> Result<Arc<SharedProcess>, CoreError> {
     Ok(SharedProcess::new(Process::start(&built_in::command(core, &|_| ())?, PATIENCE)?))
 }
 

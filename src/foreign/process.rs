@@ -21,7 +21,7 @@ use rustix::process::{Pid, Signal, kill_process_group};
 
 use crate::foreign::built_in::BUILT_IN;
 use crate::sim::foreign::core::shown;
-use crate::sim::foreign::{Rule, Trouble};
+use crate::sim::foreign::{CoreError, Rule};
 
 /// The running process of a core. When this is dropped, the process's input ends. If it still runs after that, it is
 /// killed.
@@ -48,8 +48,8 @@ struct Log {
 
 impl Process {
     /// Starts a command as a shell does.
-    pub fn start(command: &str, patience: Duration) -> Result<Process, Trouble> {
-        let refused = |error| Trouble::Silent(format!("the core {command:?} cannot be started: {error}"));
+    pub fn start(command: &str, patience: Duration) -> Result<Process, CoreError> {
+        let refused = |error| CoreError::Silent(format!("the core {command:?} cannot be started: {error}"));
         Process::spawn(command, patience).map_err(refused)
     }
 
@@ -85,7 +85,7 @@ impl Process {
     }
 
     /// Gives a line to the core and waits for its answer.
-    pub fn exchange(&mut self, line: &[u8]) -> Result<Vec<u8>, Trouble> {
+    pub fn exchange(&mut self, line: &[u8]) -> Result<Vec<u8>, CoreError> {
         self.expect_silence()?;
         let mut whole = Vec::with_capacity(line.len() + 1);
         whole.extend_from_slice(line);
@@ -157,7 +157,7 @@ impl Process {
     }
 
     /// Fails if the core has written anything since its last answer.
-    pub fn expect_silence(&mut self) -> Result<(), Trouble> {
+    pub fn expect_silence(&mut self) -> Result<(), CoreError> {
         let mut more = [0; 512];
         let flags = RecvFlags::DONTWAIT;
         if let Ok((count, _)) = rustix::net::recv(&self.socket, &mut more, flags) {
@@ -169,7 +169,7 @@ impl Process {
         }
     }
 
-    fn answer(&mut self, asked: &[u8]) -> Result<Vec<u8>, Trouble> {
+    fn answer(&mut self, asked: &[u8]) -> Result<Vec<u8>, CoreError> {
         let until = Instant::now() + self.patience;
         if let Some(end) = memchr(b'\n', &self.buffer) {
             let rest = self.buffer.split_off(end + 1);
@@ -199,25 +199,25 @@ impl Process {
     }
 
     /// Kills a core that is late.
-    fn give_up(&mut self, asked: &[u8], what: &str) -> Trouble {
+    fn give_up(&mut self, asked: &[u8], what: &str) -> CoreError {
         self.kill();
         let within = self.patience;
         // Most languages keep what is written to a pipe until there is much of it.
         let hint = if self.has_answered { "" } else { "; does it flush standard output after each line?" };
-        Trouble::Silent(format!("the core {what} within {within:?}; it was asked {}{hint}", shown(asked)))
+        CoreError::Silent(format!("the core {what} within {within:?}; it was asked {}{hint}", shown(asked)))
     }
 
     /// Explains how a core has ended that should still run.
-    fn explain_end(&mut self, asked: &[u8]) -> Trouble {
+    fn explain_end(&mut self, asked: &[u8]) -> CoreError {
         let end = match self.wait(GRACE) {
             // A shell ends so if it finds no such command, or may not run it.
             Some(status) if !self.has_answered && matches!(status.code(), Some(126 | 127)) => {
                 let why = self.last_words().unwrap_or_else(|| status.to_string());
-                return Trouble::Silent(format!("the core cannot be started: {why}; kraftbed itself has {BUILT_IN}"));
+                return CoreError::Silent(format!("the core cannot be started: {why}; kraftbed itself has {BUILT_IN}"));
             }
             Some(status) if is_killed(status) => {
                 let why = "the core was killed from outside, as the kernel does when memory runs out";
-                return Trouble::Silent(format!("{why}; it was asked {}", shown(asked)));
+                return CoreError::Silent(format!("{why}; it was asked {}", shown(asked)));
             }
             Some(status) => format!("the core has ended ({status})"),
             None => "the core has closed its standard output".to_owned(),
@@ -364,7 +364,7 @@ const LOG_BYTES_MAX: usize = 256 << 10;
 mod tests {
     use super::*;
 
-    fn ask_twice(command: &str, patience: Duration) -> Result<Vec<u8>, Trouble> {
+    fn ask_twice(command: &str, patience: Duration) -> Result<Vec<u8>, CoreError> {
         let mut process = Process::start(command, patience).expect("there is a shell");
         process.exchange(b"one")?;
         process.exchange(b"two")
@@ -402,8 +402,8 @@ mod tests {
     #[test]
     fn a_core_that_answers_without_reading_is_quoted() {
         let mut process = Process::start("yes", Duration::from_secs(10)).expect("there is a shell");
-        let trouble = process.exchange(&vec![b'x'; 4 << 20]).unwrap_err().to_string();
-        assert!(trouble.starts_with("rule 1, speak when asked: "), "{trouble}");
+        let error = process.exchange(&vec![b'x'; 4 << 20]).unwrap_err().to_string();
+        assert!(error.starts_with("rule 1, speak when asked: "), "{error}");
     }
 
     #[test]
@@ -412,20 +412,20 @@ mod tests {
         let mut process = Process::start(command, PATIENCE).expect("there is a shell");
         process.exchange(b"one").expect("an answer");
         // The second line comes some time after the first.
-        let trouble = (0..3000).find_map(|_| {
+        let error = (0..3000).find_map(|_| {
             std::thread::sleep(POLL);
             process.expect_silence().err()
         });
-        let trouble = trouble.expect("a second line").to_string();
-        assert_eq!(trouble, "rule 1, speak when asked: nothing was asked; it says and more\n");
+        let error = error.expect("a second line").to_string();
+        assert_eq!(error, "rule 1, speak when asked: nothing was asked; it says and more\n");
     }
 
     #[test]
     fn a_core_that_ends_leaves_its_last_words() {
         let command = "read line; echo $line; read line; echo no idea >&2; exit 3";
-        let trouble = ask_twice(command, PATIENCE).unwrap_err();
+        let error = ask_twice(command, PATIENCE).unwrap_err();
         let expected = "the core has ended (exit status: 3); it was asked two; its last words: no idea";
-        assert_eq!(trouble, Rule::SpeakWhenAsked.broken(expected));
+        assert_eq!(error, Rule::SpeakWhenAsked.broken(expected));
     }
 
     #[test]
@@ -459,14 +459,14 @@ mod tests {
     #[test]
     fn a_core_that_was_killed_is_no_finding() {
         let command = "read line; echo $line; read line; kill -9 $$";
-        let trouble = ask_twice(command, PATIENCE).unwrap_err();
-        assert!(matches!(&trouble, Trouble::Silent(why) if why.contains("killed from outside")), "{trouble}");
+        let error = ask_twice(command, PATIENCE).unwrap_err();
+        assert!(matches!(&error, CoreError::Silent(why) if why.contains("killed from outside")), "{error}");
     }
 
     #[test]
     fn a_core_that_hangs_is_no_finding() {
-        let trouble = ask_twice("read line; echo $line; sleep 60", Duration::from_secs(3)).unwrap_err();
+        let error = ask_twice("read line; echo $line; sleep 60", Duration::from_secs(3)).unwrap_err();
         let expected = "the core has not answered within 3s; it was asked two";
-        assert_eq!(trouble, Trouble::Silent(expected.into()));
+        assert_eq!(error, CoreError::Silent(expected.into()));
     }
 }

@@ -15,7 +15,7 @@ use crate::foreign::tape::Tape;
 use crate::scenario::plan::Plan;
 use crate::sim::foreign::core::split_settings;
 use crate::sim::foreign::turns::wait;
-use crate::sim::foreign::{Core, Cores, Trouble};
+use crate::sim::foreign::{Core, CoreError, Cores};
 use crate::sim::{self, Finished, RunOptions};
 
 /// Runs a plan to its end, with the cores that it names.
@@ -44,11 +44,11 @@ pub async fn take_turns(
         let _turn = if choice == Choice::Alone { Some(AloneTurn::wait().await) } else { None };
         let mut team = match Team::take(plan, choice, tape) {
             Ok(team) => team,
-            Err(trouble) => return sim::not_run(plan, trouble),
+            Err(error) => return sim::not_run(plan, error),
         };
         let mut finished = sim::take_turns(plan, options, &mut team.cores, is_wanted).await;
         finished.core_log = team.hubs.iter().map(|hub| hub.take_log()).collect();
-        if team.cores.trouble().is_none() {
+        if team.cores.error().is_none() {
             return finished;
         }
         pool::retire(&team.hubs);
@@ -63,7 +63,7 @@ pub async fn take_turns(
 
 /// Starts a core, so that one which cannot be started can be refused before anything is run. The next run of this
 /// thread uses it. `tell` is called when it must be built first.
-pub fn open(core: &str, tell: &dyn Fn(&str)) -> Result<(), Trouble> {
+pub fn open(core: &str, tell: &dyn Fn(&str)) -> Result<(), CoreError> {
     let core = split_settings(core).0;
     built_in::command(core, tell)?;
     begin(core, Choice::Any, &Rc::default()).map(|_| ())
@@ -122,7 +122,7 @@ struct Team {
 }
 
 impl Team {
-    fn take(plan: &Plan, choice: Choice, tape: &Rc<RefCell<Tape>>) -> Result<Team, Trouble> {
+    fn take(plan: &Plan, choice: Choice, tape: &Rc<RefCell<Tape>>) -> Result<Team, CoreError> {
         // Settings are told at the start of a node, so one process plays with and without them.
         let commands: BTreeSet<&str> = plan.cores.values().map(|core| split_settings(core).0).collect();
         let (mut cores, mut hubs) = (Vec::new(), Vec::new());
@@ -141,7 +141,7 @@ impl Team {
 }
 
 /// A core for one run.
-fn begin(core: &str, choice: Choice, tape: &Rc<RefCell<Tape>>) -> Result<(Core, Rc<Hub>), Trouble> {
+fn begin(core: &str, choice: Choice, tape: &Rc<RefCell<Tape>>) -> Result<(Core, Rc<Hub>), CoreError> {
     let (hub, slot) = pool::take(core, choice)?;
     let tape = Rc::clone(tape);
     // The greeting belongs to no run.
@@ -155,9 +155,9 @@ fn begin(core: &str, choice: Choice, tape: &Rc<RefCell<Tape>>) -> Result<(Core, 
     }));
     match opened {
         Ok(core) => Ok((core, hub)),
-        Err(trouble) => {
+        Err(error) => {
             pool::retire(&[hub]);
-            Err(trouble)
+            Err(error)
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The messages and answers of a run, so that another run can be compared with it line by line.
 
 use crate::sim::foreign::core::{difference, shown};
-use crate::sim::foreign::{Rule, Trouble};
+use crate::sim::foreign::{CoreError, Rule};
 
 /// The lines of a run, in order. By default it keeps none.
 #[derive(Clone, Debug, Default)]
@@ -50,7 +50,7 @@ impl Tape {
     }
 
     /// A line was asked and answered.
-    pub fn note(&mut self, asked: &[u8], answer: &[u8]) -> Result<(), Trouble> {
+    pub fn note(&mut self, asked: &[u8], answer: &[u8]) -> Result<(), CoreError> {
         let next = match &mut self.mode {
             Mode::Off => return Ok(()),
             Mode::Record => {
@@ -69,7 +69,7 @@ impl Tape {
 }
 
 /// Two answers to the same line must be the same, or a core breaks this rule.
-pub fn compare(rule: Rule, asked: &[u8], expected: &[u8], answer: &[u8]) -> Result<(), Trouble> {
+pub fn compare(rule: Rule, asked: &[u8], expected: &[u8], answer: &[u8]) -> Result<(), CoreError> {
     if expected == answer {
         return Ok(());
     }

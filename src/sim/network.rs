@@ -233,7 +233,7 @@ impl Network {
     }
 
     /// Heals one cut.
-    pub fn mend(&mut self, world: &mut WorldContext<'_>, from: HostId, to: HostId) {
+    pub fn heal(&mut self, world: &mut WorldContext<'_>, from: HostId, to: HostId) {
         let link = self.link_index(from, to);
         self.links[link].cuts = self.links[link].cuts.saturating_sub(1);
         if self.links[link].cuts == 0 {
@@ -242,11 +242,11 @@ impl Network {
     }
 
     /// Heals all cuts of these links.
-    pub fn mend_all(&mut self, world: &mut WorldContext<'_>, is_mended: impl Fn(HostId, HostId) -> bool) {
+    pub fn heal_all(&mut self, world: &mut WorldContext<'_>, is_healed: impl Fn(HostId, HostId) -> bool) {
         let hosts = self.hosts as u32;
         for (from, to) in (0..hosts).flat_map(|from| (0..hosts).map(move |to| (HostId(from), HostId(to)))) {
             let link = self.link_index(from, to);
-            if is_mended(from, to) && std::mem::take(&mut self.links[link].cuts) > 0 {
+            if is_healed(from, to) && std::mem::take(&mut self.links[link].cuts) > 0 {
                 self.unblock_link(world, from, to);
             }
         }

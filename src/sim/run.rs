@@ -5,7 +5,7 @@ use crate::outcome::{Outcome, Verdict};
 use crate::scenario::plan::{Decisions, Plan};
 use crate::sim::faults::enacted::EnactedAction;
 use crate::sim::foreign::turns::wait;
-use crate::sim::foreign::{Cores, Seats, Trouble};
+use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
 use crate::sim::observe::recorder::Trace;
 use crate::sim::world::World;
 use crate::time::Instant;
@@ -49,7 +49,7 @@ pub fn run_while(plan: &Plan, options: RunOptions, is_wanted: impl Fn() -> bool)
     // Kraftbed's own nodes would play instead, and their verdict would say nothing about that core.
     if let Some(core) = plan.cores.values().next() {
         let why = format!("the core {core:?} was not started: `kraftbed::foreign::run` runs plans with other cores");
-        return not_run(plan, Trouble::Silent(why));
+        return not_run(plan, CoreError::Silent(why));
     }
     wait(run_world(World::new(plan, options.trace), options, is_wanted))
 }
@@ -63,16 +63,17 @@ pub fn run_with(plan: &Plan, options: RunOptions, cores: &mut Cores, is_wanted: 
 pub async fn take_turns(plan: &Plan, options: RunOptions, cores: &mut Cores, is_wanted: impl Fn() -> bool) -> Finished {
     let plan = cores.fit(plan);
     if let Some(why) = cores.refuse(&plan) {
-        return not_run(&plan, Trouble::Silent(why));
+        return not_run(&plan, CoreError::Silent(why));
     }
     let nodes = (plan.voters + plan.observers) as usize;
-    run_world(World::with_seats(&plan, options.trace, Seats::new(cores, nodes)), options, is_wanted).await
+    run_world(World::with_foreign_nodes(&plan, options.trace, ForeignNodes::new(cores, nodes)), options, is_wanted)
+        .await
 }
 
 /// The result of a run that could not begin because of its cores.
-pub fn not_run(plan: &Plan, trouble: Trouble) -> Finished {
+pub fn not_run(plan: &Plan, error: CoreError) -> Finished {
     let mut world = World::new(plan, Trace::Digest);
-    world.accuse_core(None, trouble);
+    world.accuse_core(None, error);
     world.finish()
 }
 
@@ -80,8 +81,8 @@ async fn run_world(mut world: World<'_>, options: RunOptions, is_wanted: impl Fn
     world.begin();
     let most = options.events_max.unwrap_or(EVENTS_MAX);
     loop {
-        if world.seats.have_questions() {
-            world.hear_cores().await;
+        if world.foreign_nodes.have_questions() {
+            world.await_answers().await;
         }
         let goes_on = world.events < most && (!world.events.is_multiple_of(EVENTS_BETWEEN_CALLS) || is_wanted());
         if !goes_on || !world.step(options.until) {

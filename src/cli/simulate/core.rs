@@ -17,7 +17,7 @@ use crate::foreign::check::{Played, RuleResult, SEED, check};
 use crate::outcome::Exit;
 use crate::plain;
 use crate::scenario::Scenario;
-use crate::sim::foreign::Trouble;
+use crate::sim::foreign::CoreError;
 
 /// The arguments.
 #[derive(Debug, clap::Args)]
@@ -76,7 +76,7 @@ fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error
     let (mut exit, mut unwritten, mut mistakes) = (Exit::Passed, None, 0);
     match foreign::open(core, &|line| complain(format_args!("kraftbed: {line}"))) {
         // The check finds a greeting that breaks a rule again, and says what to mend.
-        Ok(()) | Err(Trouble::Broken(..)) => {}
+        Ok(()) | Err(CoreError::Broken(..)) => {}
         Err(silent) => return Err(silent.into()),
     }
     check(core, &play_cured, &mut |result| {

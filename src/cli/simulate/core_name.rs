@@ -4,7 +4,7 @@ use crate::campaign::{Known, Named, play};
 use crate::cli::shared::stdout::complain;
 use crate::foreign::built_in;
 use crate::scenario::nearest;
-use crate::sim::foreign::Trouble;
+use crate::sim::foreign::CoreError;
 use crate::sim::foreign::core::{split_settings, with_setting};
 
 /// The core that plays the nodes.
@@ -19,7 +19,7 @@ pub struct Arguments {
 
 impl Arguments {
     /// Starts the cores that play these scenarios. Takes out the scenarios that they cannot play, and says so.
-    pub fn play(&self, scenarios: &mut Vec<Named>) -> Result<(), Trouble> {
+    pub fn play(&self, scenarios: &mut Vec<Named>) -> Result<(), CoreError> {
         play(scenarios, self.core.as_deref(), &|line| complain(format_args!("kraftbed: {line}")))
     }
 }

@@ -89,7 +89,7 @@ impl World<'_> {
     pub(crate) fn begin_drill(&mut self, leader: HostId) {
         self.drills.stage = Stage::Over { since: self.now };
         let Some(epoch) = self.hosts[leader.index()].view().map(|view| view.epoch) else { return };
-        if self.seats.are_taken() {
+        if self.foreign_nodes.has_any() {
             return;
         }
         let kinds: &[Kind] = match self.plan.voters {
@@ -139,7 +139,7 @@ impl World<'_> {
     /// Begins the examiner's next set of requests after the drill: first `Recovered`, then `SlowReads` if the scenario has slow reads.
     /// Returns false if no set is left.
     pub(crate) fn begin_last_examination(&mut self) -> bool {
-        if self.seats.are_taken() || self.drills.reads_slowly {
+        if self.foreign_nodes.has_any() || self.drills.reads_slowly {
             return false;
         }
         if std::mem::replace(&mut self.drills.is_examined, true) {
@@ -198,7 +198,7 @@ impl World<'_> {
             return true;
         }
         for (from, to) in self.cut_links(node, led) {
-            self.mend(from, to);
+            self.heal(from, to);
         }
         self.fault(None, || format!("n{} is reconnected", node.0));
         self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Drilled(Drill::Healed));

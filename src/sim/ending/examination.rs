@@ -22,7 +22,7 @@ use crate::sim::world::storage::FAST_READ;
 impl World<'_> {
     /// Lets the examiner send a set of requests. It knows the leader and the committed records.
     pub(crate) fn begin_examination(&mut self, probes: ProbeSet) {
-        let Some(leader) = self.leader().filter(|_| !self.seats.are_taken()) else { return };
+        let Some(leader) = self.leader().filter(|_| !self.foreign_nodes.has_any()) else { return };
         let Some(view) = self.hosts[leader.index()].view() else { return };
         let Some(config) = self.hosts[leader.index()].node().map(|node| node.config()) else { return };
         // The limit also counts the examiner's connections. Without room, its requests would wait behind those of clients.

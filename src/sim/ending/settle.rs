@@ -173,7 +173,7 @@ impl World<'_> {
         self.nemesis.stop();
         self.script.keep_none_down();
         self.network.calm(timely(self.plan));
-        self.network.mend_all(context!(self), |_, _| true);
+        self.network.heal_all(context!(self), |_, _| true);
         self.end_impairments();
         for id in 0..self.hosts.len() as u32 {
             let host = HostId(id);
@@ -304,7 +304,7 @@ impl World<'_> {
         if !self.clients.are_done() || self.network.has_late_packets(self.now) || self.now < self.settle.read_until {
             return false;
         }
-        let evidence = self.seats.evidence;
+        let evidence = self.foreign_nodes.evidence;
         if !evidence.has(Evidence::ROLE | Evidence::EPOCH | Evidence::LEADER) {
             return self.hosts.iter().all(Host::is_up);
         }

@@ -74,7 +74,7 @@ impl World<'_> {
             Action::Heal => {
                 self.fault(None, || "all links healed".to_owned());
                 self.enact(|| Action::Heal);
-                self.mend_links(|_| true);
+                self.heal_links(|_| true);
                 self.end_impairments();
             }
             Action::HealNodes(target) => {
@@ -82,7 +82,7 @@ impl World<'_> {
                 let named = self.named(&hosts);
                 self.fault(None, || format!("all links of {named} healed"));
                 self.enact(|| Action::HealNodes(nodes(&hosts)));
-                self.mend_links(|host| hosts.contains(&host));
+                self.heal_links(|host| hosts.contains(&host));
                 self.end_on_nodes(|held| hosts.contains(&held.on));
                 self.end_on_links(|held| hosts.contains(&held.on.0) || hosts.contains(&held.on.1));
             }
@@ -199,9 +199,9 @@ impl World<'_> {
         self.queue.push(self.now, event);
     }
 
-    fn mend_links(&mut self, is_healed: impl Fn(HostId) -> bool) {
+    fn heal_links(&mut self, is_healed: impl Fn(HostId) -> bool) {
         self.nemesis.forget_cuts(&is_healed);
-        self.network.mend_all(context!(self), |from, to| is_healed(from) || is_healed(to));
+        self.network.heal_all(context!(self), |from, to| is_healed(from) || is_healed(to));
     }
 
     /// The nanoseconds by which an impairment prolongs a sync of this node.

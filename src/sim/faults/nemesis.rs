@@ -147,7 +147,7 @@ impl World<'_> {
             Some(FaultEnd::Heal(links)) if !self.nemesis.is_over && !links.is_empty() => {
                 self.fault(None, || format!("{} links healed: {}", links.len(), list(&links)));
                 for (from, to) in links {
-                    self.mend(from, to);
+                    self.heal(from, to);
                 }
             }
             Some(FaultEnd::PowerLoss(host)) if self.hosts[host.index()].is_started() && !self.nemesis.is_over => {
@@ -283,8 +283,8 @@ impl World<'_> {
         self.end_after(wait, FaultEnd::Heal(links));
     }
 
-    pub(crate) fn mend(&mut self, from: HostId, to: HostId) {
-        self.network.mend(context!(self), from, to);
+    pub(crate) fn heal(&mut self, from: HostId, to: HostId) {
+        self.network.heal(context!(self), from, to);
     }
 
     fn inject_reset(&mut self) {

@@ -10,9 +10,11 @@ use crate::sim::foreign::messages::{Answer, Fields, Hello, Message, PROTOCOL};
 use crate::sim::foreign::reader;
 use crate::sim::foreign::turns::wait;
 
+pub use crate::compat::sim::foreign_core::*;
+
 /// Gives a line to a core and returns its answer, both without the end of the line. While the answer is `Pending`,
 /// other runs have their turn, and then the pipe is called with the same line again.
-pub type Pipe = Box<dyn FnMut(&[u8]) -> Poll<Result<Vec<u8>, Trouble>>>;
+pub type Pipe = Box<dyn FnMut(&[u8]) -> Poll<Result<Vec<u8>, CoreError>>>;
 
 /// A rule of the protocol, by its number in `src/foreign/README.md`. [`Rule::demand`] has them in words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,9 +50,9 @@ impl Rule {
         }
     }
 
-    /// The trouble with a core that breaks it.
-    pub fn broken(self, what: impl fmt::Display) -> Trouble {
-        Trouble::Broken(self, what.to_string())
+    /// The error of a core that breaks it.
+    pub fn broken(self, what: impl fmt::Display) -> CoreError {
+        CoreError::Broken(self, what.to_string())
     }
 }
 
@@ -62,23 +64,23 @@ impl fmt::Display for Rule {
 
 /// Why a core gives no answer that can be used.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Trouble {
+pub enum CoreError {
     /// It took too long. Whether an answer would have come is not known.
     Silent(String),
     /// It broke a rule of the protocol. A core that has ended breaks the first.
     Broken(Rule, String),
 }
 
-impl fmt::Display for Trouble {
+impl fmt::Display for CoreError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Trouble::Silent(why) => f.write_str(why),
-            Trouble::Broken(rule, what) => write!(f, "{rule}: {what}"),
+            CoreError::Silent(why) => f.write_str(why),
+            CoreError::Broken(rule, what) => write!(f, "{rule}: {what}"),
         }
     }
 }
 
-impl std::error::Error for Trouble {}
+impl std::error::Error for CoreError {}
 
 /// A core that has said what it is. It plays all nodes of a run that have this core, one run after another.
 pub struct Core {
@@ -95,7 +97,7 @@ impl fmt::Debug for Core {
 
 impl Core {
     /// Asks the program what it is.
-    pub fn open(mut pipe: Pipe) -> Result<Core, Trouble> {
+    pub fn open(mut pipe: Pipe) -> Result<Core, CoreError> {
         let line = Message { kind: "hello", to: None, fields: Fields::Hello { protocol: PROTOCOL } }.line();
         let answer = wait(poll_fn(|_| pipe(&line)))?;
         let hello: Hello = read(&line, &answer)?;
@@ -115,7 +117,7 @@ impl Core {
     }
 
     /// Asks, and returns the answer with the checksum of its line.
-    pub async fn ask(&mut self, line: Vec<u8>) -> Result<(Answer, u32), Trouble> {
+    pub async fn ask(&mut self, line: Vec<u8>) -> Result<(Answer, u32), CoreError> {
         self.line = line;
         let line = poll_fn(|_| (self.pipe)(&self.line)).await?;
         let answer = reader::answer(&line).map_or_else(|| read(&self.line, &line), Ok)?;
@@ -127,8 +129,8 @@ impl Core {
         Ok((answer, crc32c::crc32c(&line)))
     }
 
-    /// A trouble that was found in the answer to the last message.
-    pub fn broken(&self, rule: Rule, what: &str) -> Trouble {
+    /// An error that was found in the answer to the last message.
+    pub fn broken(&self, rule: Rule, what: &str) -> CoreError {
         rule.broken(format!("{what}; the core was asked {}", shown(&self.line)))
     }
 }
@@ -161,7 +163,7 @@ pub fn with_setting(core: &str, setting: &str) -> String {
 }
 
 /// Reads the one answer that a line must hold.
-fn read<T: DeserializeOwned>(asked: &[u8], line: &[u8]) -> Result<T, Trouble> {
+fn read<T: DeserializeOwned>(asked: &[u8], line: &[u8]) -> Result<T, CoreError> {
     let wrong = |rule: Rule, what: String| {
         rule.broken(format!("{what}; the core was asked {} and answered {}", shown(asked), shown(line)))
     };

@@ -1,7 +1,7 @@
 //! Serves Kafka clients for a node whose Raft core can only append and read.
 //!
 //! The simulator's clients speak Kafka's protocol to every node. If a node runs another core than kraftbed's, its gateway
-//! answers requests about the cluster itself. It turns each Produce, Fetch and ListOffsets into an [`Errand`] for the
+//! answers requests about the cluster itself. It turns each Produce, Fetch and ListOffsets into a [`CoreRequest`] for the
 //! core, and the core's result into a response.
 //!
 //! A core may also write entries of its own into its log. Their offsets are filled with control batches, because consumers
@@ -32,7 +32,9 @@ use crate::protocol::{Api, ConnectionId, Frame, Software, codec, schema};
 use crate::record::{BatchBuilder, ControlRecord, RecordBatch};
 use crate::time::Timestamp;
 
-/// The connections of a node's clients, and the errands under way.
+pub use crate::compat::sim::foreign_gateway::*;
+
+/// The connections of a node's clients, and the requests to its core that are under way.
 #[derive(Debug)]
 pub struct Gateway {
     id: ReplicaId,
@@ -40,22 +42,22 @@ pub struct Gateway {
     nodes: Vec<Endpoint>,
     topic: TopicName,
     inbound: BTreeMap<ConnectionId, Inbound>,
-    /// The requests that wait for the core, by the numbers of their errands.
+    /// The clients' requests that wait for the core, by the number of the request to the core.
     waiting: BTreeMap<u64, Waiting>,
-    /// The number of the last errand.
-    errands: u64,
+    /// The number of the last request to the core.
+    core_requests: u64,
 }
 
 /// A request of the gateway to the core, on behalf of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Errand {
+pub enum CoreRequest {
     /// Append this record.
     Append { value: Bytes },
     /// Read at most `limit` committed records from this offset on.
     Read { from: Offset, limit: u64 },
 }
 
-/// The core's result of an errand.
+/// The core's result of a [`CoreRequest`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Done {
     /// The record is committed at this offset.
@@ -63,7 +65,7 @@ pub enum Done {
     /// These records are committed, in the order of their offsets. If they are fewer than the limit, there are no others
     /// below `end`.
     Read { records: Vec<(Offset, Bytes)>, end: Offset },
-    /// The errand failed. The code is one of Maelstrom's.
+    /// The request failed. The code is one of Maelstrom's.
     Failed { code: u32 },
 }
 
@@ -84,7 +86,7 @@ impl Gateway {
     /// The gateway of node `id`. `nodes` are the endpoints of all nodes, in the order of their ids.
     pub fn new(id: ReplicaId, nodes: Vec<Endpoint>, topic: &str) -> Gateway {
         let topic = TopicName(translate::text(topic));
-        Gateway { id, nodes, topic, inbound: BTreeMap::new(), waiting: BTreeMap::new(), errands: 0 }
+        Gateway { id, nodes, topic, inbound: BTreeMap::new(), waiting: BTreeMap::new(), core_requests: 0 }
     }
 
     /// Handles a new connection of a client.
@@ -102,7 +104,7 @@ impl Gateway {
         self.inbound.contains_key(&connection)
     }
 
-    /// Handles a frame of a client. Returns the errand for the core, with its number, unless the gateway can answer the
+    /// Handles a frame of a client. Returns the request for the core, with its number, unless the gateway can answer the
     /// request itself. `leader` is the leader that the node knows. An unsupported request closes its connection.
     pub fn on_frame(
         &mut self,
@@ -110,7 +112,7 @@ impl Gateway {
         frame: &Bytes,
         leader: Option<(ReplicaId, Epoch)>,
         out: &mut Vec<Output>,
-    ) -> Option<(u64, Errand)> {
+    ) -> Option<(u64, CoreRequest)> {
         let inbound = self.inbound.get_mut(&connection)?;
         let start = RequestStart::parse(frame).ok();
         let known = start.and_then(|start| Some((start, Api::find(start.key)?)));
@@ -122,16 +124,18 @@ impl Gateway {
         let slot = inbound.open_slot();
         let produce = (api == Api::Produce).then(|| produce_of(&start, frame)).flatten();
         let is_silent = produce.as_ref().is_some_and(|asked| asked.acks == 0);
-        let errand = match api {
-            Api::Produce => produce.as_ref().and_then(value_of).map(|value| (Offset::ZERO, Errand::Append { value })),
-            Api::Fetch => position_of(&start, frame).map(|from| (from, Errand::Read { from, limit: RECORDS_MAX })),
-            Api::ListOffsets => Some((Offset::ZERO, Errand::Read { from: Offset::ZERO, limit: 0 })),
+        let core_request = match api {
+            Api::Produce => {
+                produce.as_ref().and_then(value_of).map(|value| (Offset::ZERO, CoreRequest::Append { value }))
+            }
+            Api::Fetch => position_of(&start, frame).map(|from| (from, CoreRequest::Read { from, limit: RECORDS_MAX })),
+            Api::ListOffsets => Some((Offset::ZERO, CoreRequest::Read { from: Offset::ZERO, limit: 0 })),
             _ => None,
         };
-        if let Some((from, errand)) = errand {
-            self.errands += 1;
-            self.waiting.insert(self.errands, Waiting { connection, slot, start, api, from, is_silent });
-            return Some((self.errands, errand));
+        if let Some((from, core_request)) = core_request {
+            self.core_requests += 1;
+            self.waiting.insert(self.core_requests, Waiting { connection, slot, start, api, from, is_silent });
+            return Some((self.core_requests, core_request));
         }
         if is_silent {
             self.refuse_silently(connection, out);
@@ -166,7 +170,7 @@ impl Gateway {
         }
     }
 
-    /// Answers the request for which the core has carried out an errand. Returns false if no errand with this number is
+    /// Answers the client whose request the core has carried out. Returns false if no request with this number is
     /// under way, or if the result does not fit it.
     pub fn on_done(&mut self, number: u64, done: Done, out: &mut Vec<Output>) -> bool {
         let Some(waiting) = self.waiting.remove(&number) else { return false };
@@ -375,8 +379,8 @@ mod tests {
     use super::*;
     use kafka_protocol::messages::produce_request::{PartitionProduceData, TopicProduceData};
 
-    /// The errand and the outputs of a gateway for a Produce with this number of records. It accepts only one record.
-    fn produce(records: usize, acks: i16) -> (Option<(u64, Errand)>, Vec<Output>) {
+    /// The request to the core and the outputs of a gateway for a Produce with this number of records. It accepts only one record.
+    fn produce(records: usize, acks: i16) -> (Option<(u64, CoreRequest)>, Vec<Output>) {
         let mut gateway = Gateway::new(ReplicaId(0), Vec::new(), "log");
         gateway.on_opened(ConnectionId(7));
         let mut builder = BatchBuilder::new(Timestamp(0));
@@ -393,12 +397,12 @@ mod tests {
 
     #[test]
     fn a_refused_produce_closes_the_connection_only_with_acks_0() {
-        let (errand, out) = produce(2, 1);
-        assert_eq!(errand, None);
+        let (core_request, out) = produce(2, 1);
+        assert_eq!(core_request, None);
         assert!(matches!(&out[..], [Output::Frame { connection: ConnectionId(7), .. }]), "{out:?}");
 
-        let (errand, out) = produce(2, 0);
-        assert_eq!(errand, None);
+        let (core_request, out) = produce(2, 0);
+        assert_eq!(core_request, None);
         assert!(matches!(&out[..], [Output::Close { connection: ConnectionId(7) }]), "{out:?}");
     }
 
@@ -416,9 +420,9 @@ mod tests {
     }
 
     #[test]
-    fn a_produce_with_one_record_becomes_an_errand_for_the_core() {
-        let (errand, out) = produce(1, 0);
-        assert_eq!(errand, Some((1, Errand::Append { value: Bytes::from_static(b"value") })));
+    fn a_produce_with_one_record_becomes_a_request_for_the_core() {
+        let (core_request, out) = produce(1, 0);
+        assert_eq!(core_request, Some((1, CoreRequest::Append { value: Bytes::from_static(b"value") })));
         assert!(out.is_empty(), "{out:?}");
     }
 }

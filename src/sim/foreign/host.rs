@@ -12,13 +12,13 @@ use crate::node::Input;
 use crate::protocol::{ConnectionId, Frame};
 use crate::scenario::FaultKind;
 use crate::sim::HostId;
+use crate::sim::foreign::assignment::{Question, WORLD, settings};
 use crate::sim::foreign::blob::Blob;
-use crate::sim::foreign::core::{Rule, Trouble};
+use crate::sim::foreign::core::{CoreError, Rule};
 use crate::sim::foreign::gateway::Done;
 use crate::sim::foreign::gateway::Gateway;
 use crate::sim::foreign::messages::{Address, Answer, Fields, Format, Message, Output, Records, Start};
 use crate::sim::foreign::node::{Foreign, ToldRecords};
-use crate::sim::foreign::seats::{Question, WORLD, settings};
 use crate::sim::host::{State, host_at, listener, node_config};
 use crate::sim::world::World;
 use crate::sim::world::context::context;
@@ -51,12 +51,12 @@ impl World<'_> {
         let gateway = Gateway::new(config.raft.id, nodes, &config.topic);
         let state = &mut self.hosts[host.index()];
         let mut node = Foreign::new(&config, gateway);
-        let hello = self.seats.hello(host);
+        let hello = self.foreign_nodes.hello(host);
         node.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
         node.told = hello.filter(|hello| hello.records == Records::New).map(|_| ToldRecords::default());
         state.state = State::Foreign(Box::new(node));
         let contents = state.disk.names.iter().map(|(&file, &number)| {
-            (self.seats.name(host, file), Blob(Bytes::copy_from_slice(&state.disk.files[number].cache)))
+            (self.foreign_nodes.name(host, file), Blob(Bytes::copy_from_slice(&state.disk.files[number].cache)))
         });
         let start = Start {
             seed: state.incarnation_prng(plan).word() >> 11,
@@ -73,7 +73,7 @@ impl World<'_> {
         self.mark(u64::from(host.0), 5, u64::from(incarnation));
         let place = self.place(host);
         self.recorder.begin(self.now, place, || EventKind::Started { incarnation, what });
-        self.tell(host, "start", Fields::Start(Box::new(start)));
+        self.send_to_core(host, "start", Fields::Start(Box::new(start)));
     }
 
     /// Gives an input to the node's process, or keeps it while the process waits for its disk or its core.
@@ -85,7 +85,7 @@ impl World<'_> {
         };
         match self.foreign(host) {
             Some(node) if node.is_busy() => node.inbox.push_back((input, from)),
-            Some(_) => self.foreign_hears(host, input, from),
+            Some(_) => self.on_foreign_input(host, input, from),
             None => {}
         }
     }
@@ -95,24 +95,24 @@ impl World<'_> {
         let Some(node) = self.foreign(host) else { return };
         node.is_blocked = false;
         let behind = std::mem::take(&mut node.behind);
-        self.obey(host, behind);
-        self.hear_inbox(host);
+        self.execute_foreign(host, behind);
+        self.drain_inbox(host);
     }
 
-    fn hear_inbox(&mut self, host: HostId) {
+    fn drain_inbox(&mut self, host: HostId) {
         while let Some(node) = self.foreign(host).filter(|node| !node.is_busy())
             && let Some((input, from)) = node.inbox.pop_front()
         {
-            self.foreign_hears(host, input, from);
+            self.on_foreign_input(host, input, from);
         }
     }
 
-    fn foreign_hears(&mut self, host: HostId, input: Input, from: Option<HostId>) {
+    fn on_foreign_input(&mut self, host: HostId, input: Input, from: Option<HostId>) {
         let is_client = from.is_some_and(|from| from.index() >= self.hosts.len());
-        let is_kafka = self.seats.hello(host).is_some_and(|hello| hello.wire == Format::Kafka);
+        let is_kafka = self.foreign_nodes.hello(host).is_some_and(|hello| hello.wire == Format::Kafka);
         let Some(node) = self.foreign(host) else { return };
         match input {
-            Input::Tick => self.tell(host, "tick", Fields::Nothing {}),
+            Input::Tick => self.send_to_core(host, "tick", Fields::Nothing {}),
             Input::PeerFrame { .. } => unreachable!("only kraftbed's own node gets decoded frames"),
             Input::Opened { connection, .. } if is_client => node.gateway.on_opened(connection),
             Input::Frame { connection, frame } if node.gateway.has(connection) => {
@@ -120,24 +120,24 @@ impl World<'_> {
             }
             Input::Closed { connection } if node.gateway.has(connection) => node.gateway.on_closed(connection),
             Input::Opened { connection, .. } if is_kafka => {
-                self.tell(host, "opened", Fields::Connection { connection: number_of(connection) });
+                self.send_to_core(host, "opened", Fields::Connection { connection: number_of(connection) });
             }
             Input::Frame { connection, frame } if is_kafka => {
                 let connection = number_of(connection);
-                self.tell(host, "frame", Fields::Frame { connection, bytes: Blob(frame) });
+                self.send_to_core(host, "frame", Fields::Frame { connection, bytes: Blob(frame) });
             }
             Input::Closed { connection } if is_kafka => {
-                self.tell(host, "closed", Fields::Connection { connection: number_of(connection) });
+                self.send_to_core(host, "closed", Fields::Connection { connection: number_of(connection) });
             }
             Input::Opened { connection, .. } => self.peer_opened(host, connection),
             Input::Frame { frame, .. } => {
                 let Some(from) = from else { return };
-                self.tell(host, "message", Fields::Message { src: from.0, bytes: Blob(frame) });
+                self.send_to_core(host, "message", Fields::Message { src: from.0, bytes: Blob(frame) });
             }
             Input::Closed { connection } => node.peers.retain(|_, peer| peer.connection != connection),
-            Input::Resign => self.tell(host, "resign", Fields::Nothing {}),
+            Input::Resign => self.send_to_core(host, "resign", Fields::Nothing {}),
             Input::Shutdown { .. } if self.can(host, FaultKind::Shutdown) => {
-                self.tell(host, "shutdown", Fields::Nothing {});
+                self.send_to_core(host, "shutdown", Fields::Nothing {});
             }
             // A process that does not handle the signal dies of it.
             Input::Shutdown { .. } => {
@@ -149,29 +149,29 @@ impl World<'_> {
     }
 
     /// Asks the node's core. The answer comes when the current event is over, before the next one.
-    pub(super) fn tell(&mut self, host: HostId, kind: &'static str, fields: Fields<'_>) {
+    pub(super) fn send_to_core(&mut self, host: HostId, kind: &'static str, fields: Fields<'_>) {
         let state = &self.hosts[host.index()];
         let (now, incarnation) = (state.clock.read(self.now).monotonic.0 / NANOS_PER_MILLI, state.incarnation);
         let to = Some(Address { world: WORLD, node: Some(host.0), now: Some(now) });
-        self.seats.ask((host, incarnation), now, &Message { kind, to, fields });
+        self.foreign_nodes.ask((host, incarnation), now, &Message { kind, to, fields });
         if let Some(node) = self.foreign(host) {
             node.is_asked = true;
         }
     }
 
     /// Carries out the answers to the questions of the last event, and to the questions that follow from these answers.
-    pub(crate) async fn hear_cores(&mut self) {
-        while let Some((question, answer)) = self.seats.next_answer().await {
-            self.hear(question, answer);
+    pub(crate) async fn await_answers(&mut self) {
+        while let Some((question, answer)) = self.foreign_nodes.next_answer().await {
+            self.on_answer(question, answer);
         }
         self.record_faults();
     }
 
-    fn hear(&mut self, question: Question, answer: Result<(Answer, u32), Trouble>) {
+    fn on_answer(&mut self, question: Question, answer: Result<(Answer, u32), CoreError>) {
         let Question { host, incarnation, kind, now, .. } = question;
         let (answer, checksum) = match answer {
             Ok(answer) => answer,
-            Err(trouble) => return self.accuse_core(Some(host), trouble),
+            Err(error) => return self.accuse_core(Some(host), error),
         };
         self.mark(u64::from(host.0), 8, u64::from(checksum));
         if kind == "kill" {
@@ -196,12 +196,12 @@ impl World<'_> {
         let Some(node) = self.foreign(host) else { return };
         node.is_asked = false;
         node.next = answer.next.map(|next| Instant(next.max(earliest).saturating_mul(NANOS_PER_MILLI)));
-        self.obey(host, answer.outputs.into());
-        self.hear_inbox(host);
+        self.execute_foreign(host, answer.outputs.into());
+        self.drain_inbox(host);
     }
 
     /// Carries outputs out, in order, up to the next sync.
-    fn obey(&mut self, host: HostId, mut outputs: VecDeque<Output>) {
+    fn execute_foreign(&mut self, host: HostId, mut outputs: VecDeque<Output>) {
         while let Some(output) = outputs.pop_front() {
             match self.carry_out_foreign(host, output) {
                 Ok(Next::Output) => {}
@@ -326,7 +326,7 @@ impl World<'_> {
                 Rule::ReferencesExist,
                 format!("no file can be called {name:?}: a name has 1 to {NAME_BYTES_MAX} bytes without `/`"),
             )),
-            false => Ok(self.seats.file(host, name)),
+            false => Ok(self.foreign_nodes.file(host, name)),
         }
     }
 
@@ -338,20 +338,20 @@ impl World<'_> {
 
     /// The process of a foreign node is gone: its core forgets it.
     pub(crate) fn forget_foreign(&mut self, host: HostId) {
-        if self.seats.is_alive(host) {
-            self.tell(host, "kill", Fields::Nothing {});
+        if self.foreign_nodes.is_alive(host) {
+            self.send_to_core(host, "kill", Fields::Nothing {});
         }
     }
 
     /// Tells all cores that the run is over.
     pub(crate) async fn end_foreign(&mut self) {
-        if let Err(trouble) = self.seats.end().await {
-            self.accuse_core(None, trouble);
+        if let Err(error) = self.foreign_nodes.end().await {
+            self.accuse_core(None, error);
         }
     }
 
     fn can(&self, host: HostId, kind: FaultKind) -> bool {
-        self.seats.hello(host).is_some_and(|hello| hello.faults.contains(&kind))
+        self.foreign_nodes.hello(host).is_some_and(|hello| hello.faults.contains(&kind))
     }
 
     pub(super) fn foreign(&mut self, host: HostId) -> Option<&mut Foreign> {

@@ -7,7 +7,7 @@ use crate::log::epochs::EpochIndex;
 use crate::log::producers::ProducerTable;
 use crate::log::{MetaProperties, Recovered};
 use crate::sim::HostId;
-use crate::sim::foreign::core::{Rule, Trouble};
+use crate::sim::foreign::core::{CoreError, Rule};
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::Facts;
 use crate::sim::world::World;
@@ -17,7 +17,7 @@ impl World<'_> {
     pub(super) fn learn(&mut self, host: HostId, facts: Facts) -> Result<(), Breach> {
         let node = self.foreign(host).expect("invariant: only a process has outputs");
         if !node.has_facts
-            && let Some(hello) = self.seats.hello(host)
+            && let Some(hello) = self.foreign_nodes.hello(host)
             && let Some(missing) = hello.view.iter().find(|fact| !facts.tell(**fact))
         {
             return Err((
@@ -62,7 +62,7 @@ impl World<'_> {
 
     /// Records a node's role and epoch, and the end of its log if the node tells it.
     pub(crate) fn record_state(&mut self, host: HostId) {
-        let (place, is_end_told) = (self.place(host), self.seats.is_log_end_told(host));
+        let (place, is_end_told) = (self.place(host), self.foreign_nodes.is_log_end_told(host));
         let Some(view) = self.hosts[host.index()].view() else { return };
         self.recorder.record(self.now, place, || {
             let end = if is_end_told { format!(" end={}", view.log_end) } else { String::new() };
@@ -71,16 +71,16 @@ impl World<'_> {
     }
 
     pub(super) fn breaks_rule(&mut self, host: HostId, rule: Rule, what: &str) {
-        let trouble = self.seats.breaks(host, rule, what);
-        self.accuse_core(Some(host), trouble);
+        let error = self.foreign_nodes.breaks(host, rule, what);
+        self.accuse_core(Some(host), error);
     }
 
     /// Ends the run because of a core.
-    pub(crate) fn accuse_core(&mut self, host: Option<HostId>, trouble: Trouble) {
-        match &trouble {
-            Trouble::Silent(why) => self.run_judge.give_up(why.clone()),
-            Trouble::Broken(rule, _) => {
-                let kind = Kind::CoreBroken { rule: rule.demand(), trouble: trouble.to_string() };
+    pub(crate) fn accuse_core(&mut self, host: Option<HostId>, error: CoreError) {
+        match &error {
+            CoreError::Silent(why) => self.run_judge.give_up(why.clone()),
+            CoreError::Broken(rule, _) => {
+                let kind = Kind::CoreBroken { rule: rule.demand(), trouble: error.to_string() };
                 self.run_judge.accuse(kind.violation(CORE, self.now, host.map(HostId::index)));
             }
         }

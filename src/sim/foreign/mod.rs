@@ -16,9 +16,10 @@
 //! - A [`Foreign`] node keeps the facts that the core told, and the inputs and outputs that wait for the disk. Outputs
 //!   are carried out in order; those behind a sync wait until the disk is done, and so do all inputs.
 //! - Clients speak Kafka's protocol to every node. [`crate::sim::foreign::gateway::Gateway`] makes appends and reads of it.
-//! - [`Seats`] say which nodes of a world are foreign. Properties that need facts which their cores do not tell are not
-//!   judged.
+//! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
+//!   not judged.
 
+pub mod assignment;
 pub mod blob;
 pub mod core;
 pub(crate) mod gateway;
@@ -27,10 +28,11 @@ mod judging;
 pub mod messages;
 pub mod node;
 pub mod reader;
-pub mod seats;
 mod traffic;
 pub mod turns;
 
-pub use core::{Core, Pipe, Rule, Trouble};
+pub use assignment::{Cores, ForeignNodes};
+pub use core::{Core, CoreError, Pipe, Rule};
 pub use node::Foreign;
-pub use seats::{Cores, Seats};
+
+pub use crate::compat::sim::foreign::*;

@@ -7,7 +7,7 @@ use crate::protocol::ConnectionId;
 use crate::sim::HostId;
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::Rule;
-use crate::sim::foreign::gateway::{Done, Errand};
+use crate::sim::foreign::gateway::{CoreRequest, Done};
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::Fields;
 use crate::sim::foreign::node::Peer;
@@ -64,21 +64,21 @@ impl World<'_> {
     }
 
     pub(super) fn client_asks(&mut self, host: HostId, connection: ConnectionId, frame: &Bytes) {
-        let told = self.seats.hello(host).map(|hello| hello.view.clone()).unwrap_or_default();
+        let told = self.foreign_nodes.hello(host).map(|hello| hello.view.clone()).unwrap_or_default();
         let Some(node) = self.foreign(host) else { return };
         let leader = node.leader(&told);
         let mut replies = Vec::new();
-        let errand = node.gateway.on_frame(connection, frame, leader, &mut replies);
-        if let (Some((msg_id, Errand::Read { from, limit })), Some(told)) = (&errand, &mut node.told) {
+        let request = node.gateway.on_frame(connection, frame, leader, &mut replies);
+        if let (Some((msg_id, CoreRequest::Read { from, limit })), Some(told)) = (&request, &mut node.told) {
             told.asked(*msg_id, *from, *limit);
         }
         self.reply(host, replies);
-        match errand {
-            Some((msg_id, Errand::Append { value })) => {
-                self.tell(host, "append", Fields::Append { msg_id, value: Blob(value) });
+        match request {
+            Some((msg_id, CoreRequest::Append { value })) => {
+                self.send_to_core(host, "append", Fields::Append { msg_id, value: Blob(value) });
             }
-            Some((msg_id, Errand::Read { from, limit })) => {
-                self.tell(host, "read", Fields::Read { msg_id, offset: from.0, limit });
+            Some((msg_id, CoreRequest::Read { from, limit })) => {
+                self.send_to_core(host, "read", Fields::Read { msg_id, offset: from.0, limit });
             }
             None => {}
         }

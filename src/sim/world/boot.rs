@@ -18,7 +18,7 @@ impl World<'_> {
     /// Starts the process of a node.
     pub(crate) fn start(&mut self, host: HostId) {
         self.script.on_started(host);
-        if self.seats.hello(host).is_some() {
+        if self.foreign_nodes.hello(host).is_some() {
             return self.start_foreign(host);
         }
         let plan = self.plan;

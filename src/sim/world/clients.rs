@@ -247,7 +247,7 @@ impl World<'_> {
     /// Whether an offset that a consumer has reached is never out of range. Faults beyond the budget may destroy its record, and a
     /// leader with another core may answer before it learns that it was replaced.
     fn keeps_offsets(&self) -> bool {
-        !self.plan.beyond_budget && !self.seats.are_taken()
+        !self.plan.beyond_budget && !self.foreign_nodes.has_any()
     }
 }
 

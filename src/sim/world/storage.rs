@@ -115,8 +115,8 @@ impl World<'_> {
         state.marks.share(self.run_judge.judge().ledger().committed());
         self.mark(u64::from(host.0), 3, op_digest(op));
         let place = self.place(host);
-        let (seats, recorder) = (&self.seats, &mut self.recorder);
-        let what = || describe_op(op, |file| seats.path(host, file));
+        let (foreign_nodes, recorder) = (&self.foreign_nodes, &mut self.recorder);
+        let what = || describe_op(op, |file| foreign_nodes.path(host, file));
         recorder.begin(self.now, place, || EventKind::Disk { what: what() });
     }
 

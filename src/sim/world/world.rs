@@ -26,7 +26,7 @@ use crate::sim::faults::fault_counts::FaultCounts;
 use crate::sim::faults::impaired::Impaired;
 use crate::sim::faults::nemesis::Nemesis;
 use crate::sim::faults::script::Script;
-use crate::sim::foreign::Seats;
+use crate::sim::foreign::ForeignNodes;
 use crate::sim::host::{Host, State, host_at, node_config};
 use crate::sim::network::{FlowControl, HostState, Network};
 use crate::sim::observe::audit::COMMITS_BETWEEN_AUDITS;
@@ -110,17 +110,17 @@ pub struct World<'p> {
     pub(crate) roles: Vec<Option<RoleKind>>,
     /// The epoch and the node of each leader that was elected before the drill.
     pub(crate) leaders: Vec<(u32, u32)>,
-    pub(crate) seats: Seats<'p>,
+    pub(crate) foreign_nodes: ForeignNodes<'p>,
 }
 
 impl<'p> World<'p> {
     /// A world at time zero: machines with empty disks, switched off.
     pub fn new(plan: &'p Plan, trace: Trace) -> World<'p> {
-        World::with_seats(plan, trace, Seats::none())
+        World::with_foreign_nodes(plan, trace, ForeignNodes::none())
     }
 
     /// The same, with other cores on some nodes.
-    pub fn with_seats(plan: &'p Plan, trace: Trace, seats: Seats<'p>) -> World<'p> {
+    pub fn with_foreign_nodes(plan: &'p Plan, trace: Trace, foreign_nodes: ForeignNodes<'p>) -> World<'p> {
         let nodes = (plan.voters + plan.observers) as usize;
         assert!(nodes <= NODES_MAX, "a world holds at most {NODES_MAX} nodes");
         let decider = Decider::new(plan, trace);
@@ -153,7 +153,7 @@ impl<'p> World<'p> {
             outputs: Vec::with_capacity(32),
             roles: vec![None; nodes],
             leaders: Vec::new(),
-            seats,
+            foreign_nodes,
         }
     }
 
@@ -216,9 +216,9 @@ impl<'p> World<'p> {
             self.recorder.record(self.now, place, || EventKind::Violated { property, message });
         }
         self.hosts.iter().filter_map(Host::node).for_each(|node| self.coverage.ended(node));
-        let seats = &self.seats;
+        let foreign_nodes = &self.foreign_nodes;
         let contents = |Host { id, disk, .. }: Host| {
-            disk.into_files().into_iter().map(|(file, bytes)| (seats.path(id, file), bytes)).collect()
+            disk.into_files().into_iter().map(|(file, bytes)| (foreign_nodes.path(id, file), bytes)).collect()
         };
         let disks = std::mem::take(&mut self.hosts).into_iter().map(contents).collect();
         let outcome = Outcome {
@@ -479,7 +479,7 @@ impl<'p> World<'p> {
         let end = End {
             at: self.now,
             views: &views,
-            disks: if self.seats.evidence.has(check::Evidence::FILES) { &disks } else { &[] },
+            disks: if self.foreign_nodes.evidence.has(check::Evidence::FILES) { &disks } else { &[] },
             history: self.clients.history(),
             settle: self.settle.for_judge(),
             unfinished: self.clients.unfinished(),

@@ -8,8 +8,10 @@ use crate::log::FileName;
 use crate::scenario::FaultKind;
 use crate::scenario::plan::{Action, Moment, Plan, Target, Work};
 use crate::sim::HostId;
-use crate::sim::foreign::core::{Core, Rule, Trouble, split_settings};
+use crate::sim::foreign::core::{Core, CoreError, Rule, split_settings};
 use crate::sim::foreign::messages::{self, Address, Answer, Fact, Fields, Format, Hello, Message, Operation, Setting};
+
+pub use crate::compat::sim::foreign_assignment::*;
 
 /// The foreign cores of a run, and which node has which.
 #[derive(Debug)]
@@ -17,12 +19,12 @@ pub struct Cores {
     cores: Vec<Core>,
     /// By node: the index of its core; `None` for our own.
     of: Vec<Option<usize>>,
-    trouble: Option<Trouble>,
+    error: Option<CoreError>,
 }
 
 /// The foreign nodes of a world, with their cores, the names of their files, and the questions to their cores.
 #[derive(Debug)]
-pub struct Seats<'c> {
+pub struct ForeignNodes<'c> {
     cores: Option<&'c mut Cores>,
     /// The evidence that all nodes of the world provide.
     pub evidence: Evidence,
@@ -53,12 +55,12 @@ impl Cores {
     /// `of` names the core of each node by its index; `None` is our own.
     pub fn new(cores: Vec<Core>, of: Vec<Option<usize>>) -> Cores {
         assert!(of.iter().flatten().all(|&core| core < cores.len()), "a node has a core that is not there");
-        Cores { cores, of, trouble: None }
+        Cores { cores, of, error: None }
     }
 
     /// The error that ended the run early. These cores must not be used again.
-    pub fn trouble(&self) -> Option<&Trouble> {
-        self.trouble.as_ref()
+    pub fn error(&self) -> Option<&CoreError> {
+        self.error.as_ref()
     }
 
     /// The evidence that all nodes provide to the judge.
@@ -138,24 +140,24 @@ impl Cores {
 
     /// The cores that play nodes.
     fn hellos(&self) -> impl Iterator<Item = &Hello> {
-        let seated = |index: &usize| self.of.contains(&Some(*index));
-        (0..self.cores.len()).filter(seated).map(|index| self.cores[index].hello())
+        let plays = |index: &usize| self.of.contains(&Some(*index));
+        (0..self.cores.len()).filter(plays).map(|index| self.cores[index].hello())
     }
 
-    async fn ask(&mut self, core: usize, line: Vec<u8>) -> Result<(Answer, u32), Trouble> {
-        if let Some(trouble) = &self.trouble {
-            return Err(trouble.clone());
+    async fn ask(&mut self, core: usize, line: Vec<u8>) -> Result<(Answer, u32), CoreError> {
+        if let Some(error) = &self.error {
+            return Err(error.clone());
         }
         let answer = self.cores[core].ask(line).await;
-        self.trouble = answer.as_ref().err().cloned();
+        self.error = answer.as_ref().err().cloned();
         answer
     }
 }
 
-impl<'c> Seats<'c> {
+impl<'c> ForeignNodes<'c> {
     /// No foreign node.
-    pub fn none() -> Seats<'c> {
-        Seats {
+    pub fn none() -> ForeignNodes<'c> {
+        ForeignNodes {
             cores: None,
             evidence: Evidence::ALL,
             files: Vec::new(),
@@ -164,11 +166,11 @@ impl<'c> Seats<'c> {
         }
     }
 
-    /// The seats of a world of so many nodes. It has fewer than there are cores if its observers were left out.
-    pub fn new(cores: &'c mut Cores, nodes: usize) -> Seats<'c> {
+    /// The foreign nodes of a world with this many nodes. `cores` assigns more nodes if the observers were left out.
+    pub fn new(cores: &'c mut Cores, nodes: usize) -> ForeignNodes<'c> {
         assert!(cores.of.len() >= nodes, "every node has a core, ours or another");
         let evidence = cores.evidence();
-        Seats { cores: Some(cores), evidence, files: vec![Vec::new(); nodes], ..Seats::none() }
+        ForeignNodes { cores: Some(cores), evidence, files: vec![Vec::new(); nodes], ..ForeignNodes::none() }
     }
 
     /// The core's description of itself; `None` for kraftbed's own nodes.
@@ -183,7 +185,7 @@ impl<'c> Seats<'c> {
     }
 
     /// Whether there is a foreign node.
-    pub fn are_taken(&self) -> bool {
+    pub fn has_any(&self) -> bool {
         self.cores.is_some()
     }
 
@@ -205,7 +207,7 @@ impl<'c> Seats<'c> {
     }
 
     /// The first question that has no answer yet, with the answer and the checksum of its line.
-    pub async fn next_answer(&mut self) -> Option<(Question, Result<(Answer, u32), Trouble>)> {
+    pub async fn next_answer(&mut self) -> Option<(Question, Result<(Answer, u32), CoreError>)> {
         let mut question = self.questions.pop_front()?;
         let cores = self.cores.as_mut().expect("invariant: only foreign nodes ask");
         let answer = cores.ask(question.core, std::mem::take(&mut question.line)).await;
@@ -213,11 +215,11 @@ impl<'c> Seats<'c> {
     }
 
     /// A core has broken a rule; it is asked nothing more.
-    pub fn breaks(&mut self, host: HostId, rule: Rule, what: &str) -> Trouble {
+    pub fn breaks(&mut self, host: HostId, rule: Rule, what: &str) -> CoreError {
         let cores = self.cores.as_mut().expect("invariant: only foreign nodes break rules");
         let core = cores.of[host.index()].expect("invariant: only foreign nodes break rules");
-        let trouble = cores.cores[core].broken(rule, what);
-        cores.trouble.get_or_insert(trouble).clone()
+        let error = cores.cores[core].broken(rule, what);
+        cores.error.get_or_insert(error).clone()
     }
 
     /// Whether the core has a process of this node.
@@ -226,7 +228,7 @@ impl<'c> Seats<'c> {
     }
 
     /// Tells every core that the run is over.
-    pub async fn end(&mut self) -> Result<(), Trouble> {
+    pub async fn end(&mut self) -> Result<(), CoreError> {
         let Some(cores) = &mut self.cores else { return Ok(()) };
         let to = Some(Address { world: WORLD, node: None, now: None });
         for core in 0..cores.cores.len() {
