@@ -9,3 +9,19 @@ pub(crate) mod index {
     #[doc(hidden)]
     pub use crate::report::index::{FailureGroup as Way, RunFailure as Trouble, SweepOrigin as Maker};
 }
+
+pub(crate) mod story_chapters {
+    use crate::report::story::past;
+    use crate::trace::Place;
+
+    /// Whether a place is the node of this number.
+    pub fn is_node(place: Place, node: u64) -> bool {
+        past::is_node(place, node)
+    }
+
+    /// Whether the text of a fault says that the node `name` loses data: `n2 loses its disk`.
+    pub fn loses_data(what: &str, name: &str) -> bool {
+        let node = name.strip_prefix('n').and_then(|digits| digits.parse().ok());
+        node.is_some_and(|node| past::loses_data(what, node))
+    }
+}

@@ -83,6 +83,7 @@ pub(crate) mod network {
 pub(crate) mod peer_requests {
     #[doc(hidden)]
     pub use crate::sim::observe::peer_requests::{PeerMessage as Heard, PeerRequests as Wiretap};
+    pub use crate::trace::phrase::request as describe_request;
 }
 
 pub(crate) mod run_judge {

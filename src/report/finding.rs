@@ -16,7 +16,7 @@ use crate::report::result::{Core, Summary};
 use crate::report::story::{self, Moment, Story};
 use crate::report::{Ending, Finding, Operation, Prefix};
 use crate::trace::words;
-use crate::trace::{Event, EventKind, Place};
+use crate::trace::{Event, EventKind, Place, phrase};
 
 /// The finding of a run, from its results. `history` has the operations of its clients.
 pub fn of_run(summary: &Summary, core: Option<&Core>, events: &[Event], history: &[history::Operation]) -> Finding {
@@ -161,9 +161,7 @@ fn matters(kind: &EventKind) -> bool {
 /// Whether something happened on one of these places, or was done to it: `n2 loses power`.
 fn is_on(event: &Event, places: &BTreeSet<Place>) -> bool {
     match &event.kind {
-        EventKind::Fault { what, .. } => {
-            places.iter().any(|place| what.split(' ').any(|word| word == words::place(*place)))
-        }
+        EventKind::Fault { what, .. } => places.iter().any(|place| phrase::mentions(what, &words::place(*place))),
         _ => places.contains(&event.place),
     }
 }

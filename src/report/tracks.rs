@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
+use crate::trace::phrase::{self, Fetch, NodeFault};
 use crate::trace::{Event, EventKind, Place};
 
 /// Something that a node has at every moment.
@@ -93,8 +94,8 @@ impl Tracks {
                     set(field, value);
                 }
                 // Another core than ours tells it later.
-                if let Some(end) = number_after(what, "ends at ") {
-                    set(Field::End, end);
+                if let Some(end) = phrase::log_end_at_start(what) {
+                    set(Field::End, end.0 as i64);
                 }
             }
             EventKind::Down { .. } => {
@@ -106,8 +107,8 @@ impl Tracks {
                 }
             }
             EventKind::State { what } => {
-                if let Some(end) = number_after(what, "end=") {
-                    set(Field::End, end);
+                if let Some(end) = phrase::log_end_in_state(what) {
+                    set(Field::End, end.0 as i64);
                 }
             }
             EventKind::Sent { what, .. } => self.on_fetch(row, node, what),
@@ -143,27 +144,20 @@ impl Tracks {
 
     /// A follower asks from its end on, `Fetch@4 98@4`; a leader's answer ends at or below its own, `Fetch@4 98..99 hw=98`.
     fn on_fetch(&mut self, row: usize, node: u32, what: &str) {
-        let Some((_, said)) = what.strip_prefix("Fetch@").and_then(|rest| rest.split_once(' ')) else { return };
-        let range = said.split(' ').next().unwrap_or_default();
-        if let Some((_, end)) = range.split_once("..") {
-            if let (Ok(end), true) = (end.parse(), self.last(node, Field::Role) == RoleKind::Leader as i64) {
-                self.reaches(row, node, end);
+        match Fetch::parse(what) {
+            Some(Fetch::Request { from: Some(end) }) => self.set(row, node, Field::End, end.0 as i64),
+            Some(Fetch::Response { end: Some(end) }) if self.last(node, Field::Role) == RoleKind::Leader as i64 => {
+                self.reaches(row, node, end.0 as i64);
             }
-        } else if let Some(end) = range.split_once('@').and_then(|(end, _)| end.parse().ok()) {
-            self.set(row, node, Field::End, end);
+            _ => {}
         }
     }
 
     fn on_world(&mut self, row: usize, kind: &EventKind) {
         let EventKind::Fault { what, .. } = kind else { return };
-        let Some((node, said)) = what.split_once(' ') else { return };
-        let Some(node) = node.strip_prefix('n').and_then(|digits| digits.parse().ok()) else { return };
-        match said {
-            // "goes on" and "stands still" are in results of commit 50809fa.
-            "continues" | "goes on" => self.set(row, node, Field::Paused, 0),
-            said if said.starts_with("is paused") || said.starts_with("stands still") => {
-                self.set(row, node, Field::Paused, 1);
-            }
+        match NodeFault::parse(what) {
+            Some((node, NodeFault::Pause)) => self.set(row, node, Field::Paused, 1),
+            Some((node, NodeFault::PauseEnd)) => self.set(row, node, Field::Paused, 0),
             _ => {}
         }
     }
@@ -188,12 +182,6 @@ impl Tracks {
             _ => track.push((row, value)),
         }
     }
-}
-
-fn number_after(text: &str, before: &str) -> Option<i64> {
-    let rest = &text[text.find(before)? + before.len()..];
-    let end = rest.find(|c: char| !c.is_ascii_digit()).unwrap_or(rest.len());
-    rest[..end].parse().ok()
 }
 
 #[cfg(test)]

@@ -2,9 +2,10 @@
 //!
 //! A trace is a list of [`Event`]s, ascending by number. Every event but the first ones names its cause, so that a reader
 //! can walk back from a violation to its beginnings ([`timeline`]). A sweep keeps only digests, and runs a failing seed
-//! again to record its trace.
+//! again to record its trace. `phrase` writes and parses the texts of events from which reports take facts.
 
 pub mod codec;
+pub(crate) mod phrase;
 pub mod timeline;
 pub mod words;
 

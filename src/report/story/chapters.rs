@@ -1,10 +1,12 @@
 //! The chapters of a story: the events of each subject, with a sentence for each event.
 
-use crate::report::story::past::Past;
+use crate::report::story::past::{self, Past};
 use crate::report::story::subjects::Subject;
 use crate::report::story::{Moment, Weight};
 use crate::report::story::{clients, elections, records};
 use crate::trace::{EventKind, Place, words};
+
+pub use crate::compat::report::story_chapters::*;
 
 /// The moments of a subject.
 pub fn of(past: &Past<'_>, subject: &Subject) -> Vec<Moment> {
@@ -53,7 +55,6 @@ pub fn violation(past: &Past<'_>) -> Moment {
 
 /// The restarts of a node and its losses of data, between two of its moments.
 pub fn restarts(past: &Past<'_>, node: u32, (first, last): (usize, usize)) -> Vec<Moment> {
-    let name = words::place(Place::Node(node));
     let mut told = Vec::new();
     let mut end = "";
     for (row, event) in past.events.iter().enumerate().take(last).skip(first) {
@@ -62,7 +63,7 @@ pub fn restarts(past: &Past<'_>, node: u32, (first, last): (usize, usize)) -> Ve
             EventKind::Started { what, .. } if event.place == Place::Node(node) => {
                 told.push(Moment::new(Weight::Around, row, format!("starts again ({end}): {what}")));
             }
-            EventKind::Fault { what, .. } if loses_data(what, &name) => {
+            EventKind::Fault { what, .. } if past::loses_data(what, node.into()) => {
                 told.push(Moment::new(Weight::Helpful, row, what.clone()));
             }
             _ => {}
@@ -71,24 +72,13 @@ pub fn restarts(past: &Past<'_>, node: u32, (first, last): (usize, usize)) -> Ve
     told
 }
 
-/// Whether a fault removed synced data from the node `name`, or unsynced writes other than the last ones: `n2 loses its disk`.
-pub fn loses_data(what: &str, name: &str) -> bool {
-    let lost = what.strip_prefix(name).and_then(|rest| rest.strip_prefix(" loses "));
-    lost.is_some_and(|lost| lost != "power")
-}
-
 /// The last event of a node that was not a tick, and the last tick.
 fn idle(past: &Past<'_>, of: u64) -> Vec<Moment> {
-    let of_node = || past.events.iter().enumerate().filter(|(_, event)| is_node(event.place, of));
+    let of_node = || past.events.iter().enumerate().filter(|(_, event)| past::is_node(event.place, of));
     let Some((tick, _)) = of_node().rfind(|(_, event)| event.kind == EventKind::Tick) else { return Vec::new() };
     let active = of_node().rfind(|&(row, event)| row < tick && event.kind != EventKind::Tick);
     let since = active.map_or(0, |(row, _)| row);
     let ticks = of_node().filter(|&(row, event)| row > since && event.kind == EventKind::Tick).count();
     let last = active.map(|(row, event)| Moment::essential(row, words::event(event)));
     last.into_iter().chain([Moment::essential(tick, format!("has ticked {ticks} times since"))]).collect()
-}
-
-/// Whether a place is the node of this number.
-pub fn is_node(place: Place, node: u64) -> bool {
-    matches!(place, Place::Node(of) if u64::from(of) == node)
 }

@@ -7,7 +7,7 @@ use crate::report::story::past::Past;
 use crate::report::story::records::record;
 use crate::report::story::{Moment, Weight};
 use crate::report::tracks::{Field, ROLES};
-use crate::trace::{Event, EventKind, Place, words};
+use crate::trace::{Event, EventKind, Place, phrase, words};
 
 /// The question whose answer is wrong or late, the answer, and the notes that the asked node took in between.
 pub fn question(past: &Past<'_>) -> Vec<Moment> {
@@ -17,10 +17,12 @@ pub fn question(past: &Past<'_>) -> Vec<Moment> {
     });
     let Some((arrived, node)) = arrival else { return Vec::new() };
     let answered = past.cause(arrived).unwrap_or(arrived);
-    let (client, number) = (past.events[arrived].place, number_of(&past.events[answered]));
+    let EventKind::Sent { what: answer, .. } = &past.events[answered].kind else { return Vec::new() };
+    let Some(correlation) = phrase::response_correlation(answer) else { return Vec::new() };
+    let client = past.events[arrived].place;
     let is_question = |event: &Event| match &event.kind {
         EventKind::Sent { to, what } => {
-            event.place == client && *to == Place::Node(node) && number.is_some_and(|number| what.ends_with(number))
+            event.place == client && *to == Place::Node(node) && phrase::request_correlation(what) == Some(correlation)
         }
         _ => false,
     };
@@ -32,12 +34,6 @@ pub fn question(past: &Past<'_>) -> Vec<Moment> {
     let took = past.events[arrived].at.since(past.events[asked].at);
     told.push(Moment::essential(arrived, format!("is answered by {}, after {took:?}", state(past, node, answered))));
     told
-}
-
-/// The number of the request in the words of an answer: `#48` in `answer to #48, 102 bytes`.
-fn number_of(answer: &Event) -> Option<&str> {
-    let EventKind::Sent { what, .. } = &answer.kind else { return None };
-    what.strip_prefix("answer to ")?.split(',').next()
 }
 
 /// The refusal of a request, the last time that the refusing node became leader, and the last time that its log diverged.

@@ -5,6 +5,7 @@ use crate::raft::view::RoleKind;
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight};
 use crate::report::tracks::Field;
+use crate::trace::phrase::NodeFault;
 use crate::trace::{Event, EventKind, Place, words};
 
 /// The candidates of an epoch, the votes of other nodes, and the leaders.
@@ -69,8 +70,9 @@ pub fn votes(past: &Past<'_>, of: u64, epoch: u64) -> Vec<Moment> {
 
 /// The last drill, which is one request to a quiet cluster or one fault in it, and the changes of roles since.
 pub fn drill(past: &Past<'_>) -> Vec<Moment> {
+    let is_drill = |what: &str| NodeFault::parse(what).is_some_and(|(_, fault)| fault.is_drill());
     let drilled = |event: &Event| match &event.kind {
-        EventKind::Fault { kind: None, what } if what.ends_with("quiet cluster") => Some(what.clone()),
+        EventKind::Fault { kind: None, what } if is_drill(what) => Some(what.clone()),
         _ => None,
     };
     let Some((begin, what)) =

@@ -6,6 +6,7 @@ use crate::history::Operation;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::tracks::{Field, Track, tracks};
+use crate::trace::phrase::NodeFault;
 use crate::trace::{Event, EventKind, Place};
 
 /// The events before a violation, and the violation.
@@ -98,4 +99,14 @@ impl<'e> Past<'e> {
     pub fn causes(&self, row: usize) -> impl Iterator<Item = usize> {
         std::iter::successors(self.cause(row), |&row| self.cause(row))
     }
+}
+
+/// Whether a place is the node of this number.
+pub(crate) fn is_node(place: Place, node: u64) -> bool {
+    matches!(place, Place::Node(of) if u64::from(of) == node)
+}
+
+/// Whether the text of a fault says that this node loses data: `n2 loses its disk`.
+pub(crate) fn loses_data(what: &str, node: u64) -> bool {
+    NodeFault::parse(what).is_some_and(|(hit, fault)| u64::from(hit) == node && fault.loses_data())
 }

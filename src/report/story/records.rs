@@ -1,10 +1,11 @@
 //! The moments of records and logs: appended, copied, committed, not synced, lost.
 
+use crate::ids::Offset;
 use crate::raft::note::Note;
-use crate::report::story::chapters::{is_node, loses_data};
-use crate::report::story::past::Past;
+use crate::report::story::past::{Past, is_node, loses_data};
 use crate::report::story::{Moment, Weight};
 use crate::report::tracks::Field;
+use crate::trace::phrase::{DownCause, Fetch, SegmentOp};
 use crate::trace::{Event, EventKind, words};
 
 /// The node that wrote the record, the nodes that copied or lost it, and its commit.
@@ -46,8 +47,7 @@ pub fn record(past: &Past<'_>, offset: u64, epoch: u64) -> Vec<Moment> {
 /// The last loss of a node's data, the start after it, and the recovery. Without a loss in the trace, the last start.
 pub fn loss(past: &Past<'_>, of: u64) -> Vec<Moment> {
     let rows = || past.events.iter().enumerate().filter(|(_, event)| is_node(event.place, of));
-    let name = format!("n{of}");
-    let is_loss = |event: &Event| matches!(&event.kind, EventKind::Fault { what, .. } if loses_data(what, &name));
+    let is_loss = |event: &Event| matches!(&event.kind, EventKind::Fault { what, .. } if loses_data(what, of));
     let lost = past.events.iter().rposition(is_loss);
     let is_start = |event: &Event| matches!(event.kind, EventKind::Started { .. });
     let start = match lost {
@@ -67,15 +67,15 @@ pub fn loss(past: &Past<'_>, of: u64) -> Vec<Moment> {
 
 /// The first write to a node's log after its last sync or power loss.
 pub fn unsynced(past: &Past<'_>, of: u64) -> Vec<Moment> {
-    let is_on_log = |what: &str, operation| what.starts_with(operation) && what.contains(".log");
     let rows = || past.events.iter().enumerate().filter(|(_, event)| is_node(event.place, of));
     let is_settled = |kind: &EventKind| match kind {
-        EventKind::Disk { what } => is_on_log(what, "sync "),
-        EventKind::Down { what } => what.contains("power"),
+        EventKind::Disk { what } => SegmentOp::parse(what) == Some(SegmentOp::Sync),
+        EventKind::Down { what } => DownCause::parse(what) == Some(DownCause::PowerLost),
         _ => false,
     };
     let synced = rows().rfind(|(_, event)| is_settled(&event.kind)).map_or(0, |(row, _)| row);
-    let is_write = |kind: &EventKind| matches!(kind, EventKind::Disk { what } if is_on_log(what, "write "));
+    let is_write =
+        |kind: &EventKind| matches!(kind, EventKind::Disk { what } if SegmentOp::parse(what) == Some(SegmentOp::Write));
     let written = rows().find(|(row, event)| *row > synced && is_write(&event.kind));
     let what = "writes to its log, and has not synced it since";
     written.into_iter().map(|(row, _)| Moment::essential(row, what.into())).collect()
@@ -83,10 +83,8 @@ pub fn unsynced(past: &Past<'_>, of: u64) -> Vec<Moment> {
 
 /// The last time that a node shortened its log.
 pub fn cut(past: &Past<'_>, of: u64) -> Vec<Moment> {
-    let is_cut = |what: &str| {
-        (what.starts_with("truncate ") || what.starts_with("remove ")) && what.ends_with(".log")
-            || what.contains(".log ") && what.starts_with("truncate ")
-    };
+    // A node removes a segment only when it truncates its log.
+    let is_cut = |what: &str| matches!(SegmentOp::parse(what), Some(SegmentOp::Truncate | SegmentOp::Remove));
     let row = past
         .events
         .iter()
@@ -98,9 +96,7 @@ pub fn cut(past: &Past<'_>, of: u64) -> Vec<Moment> {
 
 /// The last Fetch of a node; if the offset is known, the last one from there.
 pub fn fetch(past: &Past<'_>, of: u64, offset: Option<u64>) -> Vec<Moment> {
-    // `Fetch@4 98@4`
-    let from = |what: &str| what.split(' ').nth(1)?.split_once('@')?.0.parse::<u64>().ok();
-    let is_meant = |what: &str| !is_answer(what) && (offset.is_none() || from(what) == offset);
+    let is_meant = |fetch| matches!(fetch, Fetch::Request { from } if offset.is_none() || from == offset.map(Offset));
     let is_fetch = |event: &Event| is_node(event.place, of) && sent_fetch(event).is_some_and(is_meant);
     let row = past.events.iter().rposition(is_fetch);
     row.into_iter().map(|row| Moment::essential(row, words::event(&past.events[row]))).collect()
@@ -109,20 +105,13 @@ pub fn fetch(past: &Past<'_>, of: u64, offset: Option<u64>) -> Vec<Moment> {
 /// The last answer to a Fetch of a node.
 pub fn fetched(past: &Past<'_>, of: u64) -> Vec<Moment> {
     let is_to = |event: &Event| matches!(event.kind, EventKind::Sent { to, .. } if is_node(to, of));
-    let is_fetched = |event: &Event| is_to(event) && sent_fetch(event).is_some_and(is_answer);
+    let is_fetched = |event: &Event| is_to(event) && matches!(sent_fetch(event), Some(Fetch::Response { .. }));
     let row = past.events.iter().rposition(is_fetched);
     row.into_iter().map(|row| Moment::essential(row, words::event(&past.events[row]))).collect()
 }
 
-/// The words of a Fetch between nodes, or of the answer to one.
-fn sent_fetch(event: &Event) -> Option<&str> {
-    match &event.kind {
-        EventKind::Sent { what, .. } if what.starts_with("Fetch@") => Some(what),
-        _ => None,
-    }
-}
-
-/// Whether these are the words of an answer: only answers contain the high watermark.
-fn is_answer(fetch: &str) -> bool {
-    fetch.contains(" hw=")
+/// The Fetch between nodes, or the answer to one, that this event sends.
+fn sent_fetch(event: &Event) -> Option<Fetch> {
+    let EventKind::Sent { what, .. } = &event.kind else { return None };
+    Fetch::parse(what)
 }

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use crate::plain;
 use crate::report::story::Story;
 use crate::report::story::beliefs::Belief;
-use crate::trace::{Event, Place, words};
+use crate::trace::{Event, Place, phrase, words};
 
 /// The story in lines; `events` is the trace from which it was made.
 pub fn lines(story: &Story, events: &[Event]) -> String {
@@ -13,8 +13,8 @@ pub fn lines(story: &Story, events: &[Event]) -> String {
     let rows = story.moments.iter().map(|moment| {
         let event = &events[moment.row];
         // A fault that hits one node stands beside the name of this node.
-        let (place, what) = match moment.what.split_once(' ') {
-            Some((node, what)) if event.place == Place::World && node.starts_with('n') => (node.to_owned(), what),
+        let (place, what) = match phrase::split_node(&moment.what) {
+            Some((node, what)) if event.place == Place::World => (words::place(Place::Node(node)), what),
             _ => (words::place(event.place), moment.what.as_str()),
         };
         [event.at.to_string(), place, plain::line(what)]

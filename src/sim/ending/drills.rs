@@ -23,6 +23,7 @@ use crate::sim::decide::{Decider, Stream};
 use crate::sim::ending::settle::prompt;
 use crate::sim::world::World;
 use crate::time::Instant;
+use crate::trace::phrase::NodeFault;
 
 /// The drill of a run, and its progress.
 #[derive(Debug)]
@@ -128,8 +129,8 @@ impl World<'_> {
             elected_within: elected_within(self.plan),
         };
         self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::HandedOver(handover));
-        let asked = if stop_within.is_some() { "stop" } else { "resign" };
-        self.fault(None, || format!("n{} is asked to {asked}, in a quiet cluster", leader.0));
+        let drill = if stop_within.is_some() { NodeFault::StopDrill } else { NodeFault::ResignDrill };
+        self.fault(None, || drill.on(leader.0));
         match stop_within {
             Some(within) => self.shut_down(leader, within),
             None => self.node_step(leader, Input::Resign),
@@ -176,7 +177,7 @@ impl World<'_> {
     }
 
     fn cut_off(&mut self, node: HostId, at_most: Duration, led: Option<Epoch>) {
-        self.fault(None, || format!("n{} is cut off from a quiet cluster", node.0));
+        self.fault(None, || NodeFault::IsolationDrill.on(node.0));
         for (from, to) in self.cut_links(node, led) {
             self.network.cut(from, to);
         }

@@ -11,6 +11,7 @@ use crate::sim::network::HostState;
 use crate::sim::world::context::context;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::trace::EventKind;
+use crate::trace::phrase::{DownCause, NodeFault};
 
 impl World<'_> {
     /// Kills the process. Its files keep everything that it wrote.
@@ -31,9 +32,7 @@ impl World<'_> {
         let loss = lose_power(&mut state.disk, crash_model, &mut state.stream);
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
         for kind in loss.kinds {
-            self.fault_counts.count_and_tell(kind, || {
-                format!("n{} loses unsynced data, and not in the order of the writes", host.0)
-            });
+            self.fault_counts.count_and_tell(kind, || NodeFault::UnorderedLoss.on(host.0));
         }
         self.went_down(host, HostState::Dark);
     }
@@ -73,8 +72,8 @@ impl World<'_> {
         self.mark(u64::from(host.0), 6, presence as u64);
         let place = self.place(host);
         let power = presence == HostState::Dark;
-        let what = if power { "power lost" } else { "process ended" };
-        self.recorder.record(self.now, place, || EventKind::Down { what: what.to_owned() });
+        let cause = if power { DownCause::PowerLost } else { DownCause::ProcessEnded };
+        self.recorder.record(self.now, place, || EventKind::Down { what: cause.text().to_owned() });
         self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Down { power });
     }
 
@@ -102,7 +101,7 @@ impl World<'_> {
             return;
         }
         let incarnation = state.incarnation;
-        self.fault(None, || format!("n{} continues", host.0));
+        self.fault(None, || NodeFault::PauseEnd.on(host.0));
         let state = &mut self.hosts[host.index()];
         state.effort.continues(self.now);
         for waiting in std::mem::take(&mut state.waiting) {

@@ -24,6 +24,7 @@ use crate::sim::host::{CrashMoment, PlannedCrash, PlannedRestart};
 use crate::sim::image::unsynced_sectors;
 use crate::sim::world::context::context;
 use crate::sim::world::{ScheduledEvent, World};
+use crate::trace::phrase::NodeFault;
 
 /// The state of the nemesis.
 #[derive(Debug)]
@@ -353,7 +354,7 @@ impl World<'_> {
         for &host in hosts {
             if self.hosts[host.index()].is_started() {
                 self.fault_counts.count(FaultKind::Power);
-                self.fault(Some(FaultKind::Power), || format!("n{} loses power", host.0));
+                self.fault(Some(FaultKind::Power), || NodeFault::PowerLoss.on(host.0));
                 self.power_off(host);
                 let lasting = self.restart_later(host);
                 self.enact(|| of_crash(FaultKind::Power, host, Some(lasting)));
@@ -379,7 +380,7 @@ impl World<'_> {
         }
         self.fault_counts.count(FaultKind::Pause);
         let lasts = self.random_duration(3);
-        self.fault(Some(FaultKind::Pause), || format!("n{} is paused for {lasts:?}", victim.0));
+        self.fault(Some(FaultKind::Pause), || NodeFault::Pause.lasting(victim.0, lasts));
         self.enact(|| Action::Pause { target: Target::Id(victim.0), lasting: Some(lasts) });
         self.pause(victim, Some(lasts));
     }
@@ -392,7 +393,7 @@ impl World<'_> {
         }
         let victim = HostId(self.nemesis.stream.index(self.plan.voters as usize) as u32);
         self.fault_counts.count(FaultKind::Wipe);
-        self.fault(Some(FaultKind::Wipe), || format!("n{} loses its disk", victim.0));
+        self.fault(Some(FaultKind::Wipe), || NodeFault::DiskLoss.on(victim.0));
         self.enact(|| Action::Wipe(Target::Id(victim.0)));
         self.wipe(victim);
     }

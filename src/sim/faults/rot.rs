@@ -13,6 +13,7 @@ use crate::sim::disk::Disk;
 use crate::sim::image::SECTOR_BYTES;
 use crate::sim::observe::marks::{DamagePoint, Marks};
 use crate::sim::world::World;
+use crate::trace::phrase::NodeFault;
 
 /// The kinds of damage to synced bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,7 +71,7 @@ impl World<'_> {
             state.marks.damage = Damage::Wiped;
         }
         self.fault_counts.count(FaultKind::Rot);
-        self.fault(Some(FaultKind::Rot), || format!("n{} loses power and synced bytes: {corruption:?}", victim.0));
+        self.fault(Some(FaultKind::Rot), || NodeFault::Corruption.detailed(victim.0, format!("{corruption:?}")));
         self.see_damage(victim);
         true
     }

@@ -14,6 +14,7 @@ use crate::sim::faults::targets::leaves_out_named;
 use crate::sim::host::{CrashMoment, PlannedCrash, PlannedRestart, State};
 use crate::sim::world::{ScheduledEvent, World};
 use crate::time::Instant;
+use crate::trace::phrase::NodeFault;
 use crate::trace::words;
 
 /// The progress of the steps.
@@ -315,7 +316,7 @@ impl World<'_> {
             }
             Action::Wipe(_) => {
                 self.fault_counts.count(FaultKind::Wipe);
-                self.fault(Some(FaultKind::Wipe), || format!("n{} loses its disk", host.0));
+                self.fault(Some(FaultKind::Wipe), || NodeFault::DiskLoss.on(host.0));
                 self.enact(|| Action::Wipe(Target::Id(host.0)));
                 self.wipe(host);
             }
@@ -343,7 +344,7 @@ impl World<'_> {
         self.fault_counts.count(kind);
         match kind {
             FaultKind::Power => {
-                self.fault(Some(kind), || format!("n{} loses power", host.0));
+                self.fault(Some(kind), || NodeFault::PowerLoss.on(host.0));
                 self.power_off(host);
             }
             _ => {
@@ -415,7 +416,7 @@ impl World<'_> {
             return self.fault(None, || format!("n{} is not paused: it is down", host.0));
         }
         self.fault_counts.count(FaultKind::Pause);
-        self.fault(Some(FaultKind::Pause), || format!("n{} is paused", host.0));
+        self.fault(Some(FaultKind::Pause), || NodeFault::Pause.on(host.0));
         self.enact(|| Action::Pause { target: Target::Id(host.0), lasting });
         self.pause(host, lasting);
     }

@@ -11,7 +11,7 @@ use crate::sim::foreign::core::{CoreError, Rule};
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::Facts;
 use crate::sim::world::World;
-use crate::trace::EventKind;
+use crate::trace::{EventKind, phrase};
 
 impl World<'_> {
     pub(super) fn learn(&mut self, host: HostId, facts: Facts) -> Result<(), Breach> {
@@ -64,9 +64,8 @@ impl World<'_> {
     pub(crate) fn record_state(&mut self, host: HostId) {
         let (place, is_end_told) = (self.place(host), self.foreign_nodes.is_log_end_told(host));
         let Some(view) = self.hosts[host.index()].view() else { return };
-        self.recorder.record(self.now, place, || {
-            let end = if is_end_told { format!(" end={}", view.log_end) } else { String::new() };
-            EventKind::State { what: format!("{}@{}{end}", view.role.name(), view.epoch) }
+        self.recorder.record(self.now, place, || EventKind::State {
+            what: phrase::state(view.role, view.epoch, is_end_told.then_some(view.log_end)),
         });
     }
 

@@ -9,8 +9,9 @@ use litemap::LiteMap;
 use crate::node::wire::peer_request::{self, DecodedFrame, PeerRequest};
 use crate::node::wire::translate::Names;
 use crate::protocol::ConnectionId;
-use crate::raft::message::{FetchResponse, Fetched, Request, Response, ResponseBody};
+use crate::raft::message::Response;
 use crate::sim::HostId;
+use crate::trace::phrase;
 
 pub use crate::compat::sim::peer_requests::*;
 
@@ -78,8 +79,8 @@ impl PeerMessage {
     /// For the trace: `Fetch 5@3`, `Vote granted`, or what the frame's header says.
     pub fn describe(&self, frame: &[u8]) -> String {
         match self {
-            PeerMessage::Asked(asked) => describe_request(&asked.request),
-            PeerMessage::Answered(asked, response) => describe_response(&asked.request, response),
+            PeerMessage::Asked(asked) => phrase::request(&asked.request),
+            PeerMessage::Answered(asked, response) => phrase::response(&asked.request, response),
             PeerMessage::Nothing => {
                 let text = text_of(frame).or_else(|| peer_request::describe(frame));
                 text.unwrap_or_else(|| describe_answer(frame))
@@ -100,7 +101,7 @@ impl PeerMessage {
 /// For the trace: a response, whose frame names the number of its request, and not its API.
 pub fn describe_answer(frame: &[u8]) -> String {
     let of_request = || match frame.first_chunk() {
-        Some(number) => format!("answer to #{}, {} bytes", i32::from_be_bytes(*number), frame.len()),
+        Some(number) => phrase::unread_response(i32::from_be_bytes(*number), frame.len()),
         None => format!("{} bytes", frame.len()),
     };
     text_of(frame).unwrap_or_else(of_request)
@@ -114,57 +115,6 @@ fn text_of(frame: &[u8]) -> Option<String> {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),
     })
-}
-
-/// A request as golden scripts write it.
-pub fn describe_request(request: &Request) -> String {
-    let or_dash = |number: Option<u64>| number.map_or("-".to_owned(), |number| number.to_string());
-    match request {
-        Request::Vote(vote) => {
-            let kind = if vote.pre_vote { "PreVote" } else { "Vote" };
-            let (end, epoch) =
-                (vote.last_offset.map(|offset| offset.0), vote.last_epoch.map(|epoch| u64::from(epoch.0)));
-            format!("{kind}@{} {}@{}", vote.epoch, or_dash(end), or_dash(epoch))
-        }
-        Request::BeginQuorumEpoch(begin) => format!("BeginQuorumEpoch@{}", begin.epoch),
-        Request::EndQuorumEpoch(end) => format!("EndQuorumEpoch@{}", end.epoch),
-        Request::Fetch(fetch) => {
-            let (end, epoch) = (fetch.offset.map(|offset| offset.0), fetch.last_epoch.map(|epoch| u64::from(epoch.0)));
-            format!("Fetch@{} {}@{}", fetch.epoch, or_dash(end), or_dash(epoch))
-        }
-    }
-}
-
-fn describe_response(request: &Request, response: &Response) -> String {
-    let name = match request {
-        Request::Vote(vote) if vote.pre_vote => "PreVote",
-        Request::Vote(_) => "Vote",
-        Request::BeginQuorumEpoch(_) => "BeginQuorumEpoch",
-        Request::EndQuorumEpoch(_) => "EndQuorumEpoch",
-        Request::Fetch(_) => "Fetch",
-    };
-    let error = if response.error.code() == 0 { String::new() } else { format!(" {:?}", response.error) };
-    format!("{name}@{}{error}{}", response.epoch, describe_body(&response.body))
-}
-
-fn describe_body(body: &ResponseBody) -> String {
-    match body {
-        ResponseBody::Vote { granted: true } => " granted".to_owned(),
-        ResponseBody::Vote { granted: false } => " refused".to_owned(),
-        ResponseBody::BeginQuorumEpoch | ResponseBody::EndQuorumEpoch => String::new(),
-        ResponseBody::Fetch(FetchResponse { high_watermark, found, .. }) => {
-            let high_watermark = high_watermark.map_or("-".to_owned(), |offset| offset.to_string());
-            let found = match found {
-                Fetched::Records(batches) => match (batches.first(), batches.last()) {
-                    (Some(first), Some(last)) => format!("{}..{}", first.base_offset(), last.end()),
-                    _ => "nothing".to_owned(),
-                },
-                Fetched::Diverging { epoch, end } => format!("diverging {end}@{epoch}"),
-                Fetched::Snapshot(id) => format!("snapshot {}@{}", id.end, id.epoch),
-            };
-            format!(" {found} hw={high_watermark}")
-        }
-    }
 }
 
 /// The most characters of a message that are shown.

@@ -12,7 +12,7 @@ use crate::scenario::FaultKind;
 use crate::sim::HostId;
 use crate::sim::host::{Deferred, State, node_config};
 use crate::sim::world::{ScheduledEvent, World, panic_message};
-use crate::trace::EventKind;
+use crate::trace::{EventKind, phrase};
 
 impl World<'_> {
     /// Starts the process of a node.
@@ -130,7 +130,7 @@ impl World<'_> {
         let place = self.place(host);
         let incarnation = self.hosts[host.index()].starts - 1;
         let end = shown.end;
-        self.recorder.begin(self.now, place, || EventKind::Started { incarnation, what: format!("log ends at {end}") });
+        self.recorder.begin(self.now, place, || EventKind::Started { incarnation, what: phrase::start(end) });
         if let Some(view) = self.hosts[host.index()].view() {
             let what = ObservedEvent::Started { view, recovered: &shown };
             self.run_judge.see(&self.hosts, self.now, Some(host), what);

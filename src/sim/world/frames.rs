@@ -15,10 +15,10 @@ use crate::scenario::plan::Settings;
 use crate::sim::HostId;
 use crate::sim::network::{Arrival, Packet};
 use crate::sim::observe::client_frames::ToClient;
-use crate::sim::observe::peer_requests::{PeerMessage, describe_answer, describe_request};
+use crate::sim::observe::peer_requests::{PeerMessage, describe_answer};
 use crate::sim::world::World;
 use crate::sim::world::context::context;
-use crate::trace::{EventKind, Place};
+use crate::trace::{EventKind, Place, phrase};
 
 impl World<'_> {
     /// Passes a packet to its node or client.
@@ -32,7 +32,7 @@ impl World<'_> {
         if let Packet::Frame { bytes, sent, decoded } = &arrival.parcel {
             self.recorder.caused_by(*sent);
             let described = || match decoded {
-                Some(DecodedFrame::Request(asked)) => describe_request(&asked.request),
+                Some(DecodedFrame::Request(asked)) => phrase::request(&asked.request),
                 _ if arrival.connection.is_outbound() => describe_answer(bytes),
                 _ => PeerMessage::Nothing.describe(bytes),
             };

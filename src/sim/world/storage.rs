@@ -2,8 +2,6 @@
 
 use std::time::Duration;
 
-use bytes::Bytes;
-
 use crate::check::{Damage, IdleReason};
 use crate::digest::Digest;
 use crate::log::{DiskSeq, FileName, FileOp, FileRange, LoadId, QueuedOp};
@@ -15,7 +13,7 @@ use crate::sim::ending::settle::delay_max;
 use crate::sim::host::Deferred;
 use crate::sim::observe::audit::TRUNCATIONS_BETWEEN_AUDITS;
 use crate::sim::world::{ScheduledEvent, World};
-use crate::trace::EventKind;
+use crate::trace::{EventKind, phrase};
 
 impl World<'_> {
     pub(crate) fn kick_disk(&mut self, host: HostId) {
@@ -116,7 +114,7 @@ impl World<'_> {
         self.mark(u64::from(host.0), 3, op_digest(op));
         let place = self.place(host);
         let (foreign_nodes, recorder) = (&self.foreign_nodes, &mut self.recorder);
-        let what = || describe_op(op, |file| foreign_nodes.path(host, file));
+        let what = || phrase::file_op(op, |file| foreign_nodes.path(host, file));
         recorder.begin(self.now, place, || EventKind::Disk { what: what() });
     }
 
@@ -219,21 +217,6 @@ fn file_word(file: FileName) -> u64 {
         FileName::LeaderEpochCheckpoint => 10,
         FileName::Snapshot(id) => id.end.0 << 4 | 11,
         FileName::Numbered(number) => u64::from(number) << 4 | 12,
-    }
-}
-
-/// The description of an operation in the trace.
-fn describe_op(op: &FileOp, path: impl Fn(FileName) -> String) -> String {
-    match *op {
-        FileOp::Write { file, at, ref bytes } => {
-            format!("write {} {at}+{}", path(file), bytes.iter().map(Bytes::len).sum::<usize>())
-        }
-        FileOp::Preallocate { file, length } => format!("reserve {} {length}", path(file)),
-        FileOp::Truncate { file, length } => format!("truncate {} {length}", path(file)),
-        FileOp::Sync { file } => format!("sync {}", path(file)),
-        FileOp::SyncDirectory(directory) => format!("sync directory {directory:?}"),
-        FileOp::Rename { from, to } => format!("rename {} {}", path(from), path(to)),
-        FileOp::Remove { file } => format!("remove {}", path(file)),
     }
 }
 
