@@ -43,6 +43,8 @@ mod namespaces;
 mod programs;
 #[path = "support/quorum.rs"]
 mod quorum;
+#[path = "support/shell.rs"]
+mod shell;
 #[path = "clients/stage.rs"]
 mod stage;
 #[path = "clients/tools.rs"]

@@ -9,6 +9,8 @@ mod folder;
 mod kafka_files;
 #[path = "support/quorum.rs"]
 mod quorum;
+#[path = "support/shell.rs"]
+mod shell;
 
 #[path = "server/load.rs"]
 mod load;

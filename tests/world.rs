@@ -12,14 +12,10 @@ mod decisions;
 mod determinism;
 #[path = "world/embed.rs"]
 mod embed;
-#[path = "world/findings.rs"]
-mod findings;
 #[path = "support/folder.rs"]
 mod folder;
 #[path = "world/foreign.rs"]
 mod foreign;
-#[path = "world/installed.rs"]
-mod installed;
 #[path = "world/library.rs"]
 mod library;
 #[path = "world/memory.rs"]
@@ -30,7 +26,7 @@ mod namesakes;
 mod outputs;
 #[path = "world/plants.rs"]
 mod plants;
-#[path = "world/program.rs"]
+#[path = "support/program.rs"]
 mod program;
 #[path = "world/progress.rs"]
 mod progress;
@@ -38,13 +34,19 @@ mod progress;
 mod reading;
 #[path = "world/readme.rs"]
 mod readme;
+#[path = "support/sample.rs"]
+mod sample;
 #[path = "world/scenarios.rs"]
 mod scenarios;
+#[path = "support/shell.rs"]
+mod shell;
 #[path = "world/shrink.rs"]
 mod shrink;
 #[path = "world/steps.rs"]
 mod steps;
 #[path = "world/stories.rs"]
 mod stories;
+#[path = "support/swarm.rs"]
+mod swarm;
 #[path = "world/texts.rs"]
 mod texts;

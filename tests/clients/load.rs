@@ -8,6 +8,8 @@ use std::time::{Duration, Instant};
 
 use libtest_mimic::Failed;
 
+use crate::shell;
+
 /// What a client says of one record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Told {
@@ -142,7 +144,7 @@ impl Load {
         drop(self.stdin.take());
         drop(self.feeding.take());
         if self.end == End::Term {
-            Command::new("kill").arg(self.process.id().to_string()).status()?;
+            shell::kill().arg(self.process.id().to_string()).status()?;
         }
         let limit = Instant::now() + PATIENCE;
         let status = loop {

@@ -8,6 +8,7 @@ use std::time::{Duration, Instant};
 
 use crate::folder;
 use crate::quorum::{Quorum, free_ports};
+use crate::shell;
 
 /// Runs the program, and what it printed with how it ended.
 fn run(arguments: &[&str]) -> (String, String, Option<i32>) {
@@ -389,7 +390,7 @@ fn one_command_starts_a_quorum_and_stops_it() {
             line.starts_with("bootstrap.servers=") || line.contains(" died, ")
         });
         let is_up = last.is_some_and(|line| line.starts_with("bootstrap.servers="));
-        Command::new("kill").arg(process.id().to_string()).status().expect("kill(1) exists");
+        shell::kill().arg(process.id().to_string()).status().expect("a shell starts");
         let stopped = lines.map(|line| line.expect("text")).filter(|line| line.ends_with(" stopped, exit status: 0"));
         let (stopped, status) = (stopped.count(), process.wait().expect("the process is ours"));
         if is_up {

@@ -9,6 +9,7 @@ use serde_json::Value;
 
 use crate::folder;
 use crate::quorum::{Quorum, Start, free_ports};
+use crate::shell;
 
 const TOPIC: [&str; 2] = ["--topic", "__cluster_metadata"];
 
@@ -219,7 +220,7 @@ fn a_signal_ends_a_verifiable_producer_with_its_sum() {
     let mut lines = BufReader::new(process.stdout.take().expect("a pipe")).lines();
     let first_acked = lines.find(|line| line.as_ref().is_ok_and(|line| line.contains("producer_send_success")));
     assert!(first_acked.is_some(), "a record is acknowledged");
-    let sent = Command::new("kill").arg(process.id().to_string()).status().expect("kill(1) exists");
+    let sent = shell::kill().arg(process.id().to_string()).status().expect("a shell starts");
     assert!(sent.success(), "the process is ours");
     let rest: Vec<String> = lines.map(|line| line.expect("text")).collect();
     assert_eq!(process.wait().expect("the process is ours").code(), Some(0), "{rest:#?}");

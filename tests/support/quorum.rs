@@ -10,7 +10,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::folder;
+use crate::{folder, shell};
 
 /// Some nodes with ids from 1.
 #[derive(Debug)]
@@ -151,8 +151,8 @@ impl Quorum {
     /// Sends a signal, by its name without SIG.
     pub fn signal(&self, id: usize, name: &str) {
         let process = self.nodes[id - 1].process.as_ref().expect("the node runs");
-        let sent = Command::new("kill").args(["-s", name, &process.id().to_string()]).status();
-        assert!(sent.expect("kill(1) exists").success(), "the process is ours");
+        let sent = shell::kill().args(["-s", name, &process.id().to_string()]).status();
+        assert!(sent.expect("a shell starts").success(), "the process is ours");
     }
 
     /// Waits until a node ends, and how it did.

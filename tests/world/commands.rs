@@ -8,6 +8,7 @@ use std::process::{Command, Stdio};
 use serde_json::Value;
 
 use crate::program::{Answer, Desk, FAILS, ROOT};
+use crate::shell;
 
 fn keys_of(value: &Value) -> Vec<&str> {
     value.as_object().expect("an object").keys().map(String::as_str).collect()
@@ -507,7 +508,7 @@ fn an_interrupted_hunt_keeps_what_it_found() {
     let mut hunt = desk.command(&words).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("it starts");
     let mut told = BufReader::new(hunt.stdout.take().expect("piped")).lines();
     assert!(told.next().expect("a line").expect("text").starts_with("plant "));
-    let kill = Command::new("kill").args(["-TERM", &hunt.id().to_string()]).status().expect("kill is there");
+    let kill = shell::kill().args(["-TERM", &hunt.id().to_string()]).status().expect("a shell starts");
     assert!(kill.success());
     let rest: Vec<String> = told.map_while(Result::ok).collect();
     assert_eq!(hunt.wait().expect("it ends").code(), Some(143), "{rest:?}");
@@ -570,7 +571,7 @@ fn an_interrupted_sweep_keeps_what_it_found() {
     assert!(progress.next().expect("a line").expect("text").contains("/1000000 seeds"));
     // `timeout` sends each signal twice, too.
     let process = sweep.id().to_string();
-    let kill = Command::new("kill").args(["-INT", &process, &process]).status().expect("kill is there");
+    let kill = shell::kill().args(["-INT", &process, &process]).status().expect("a shell starts");
     assert!(kill.success());
     let rest: Vec<String> = progress.map_while(Result::ok).collect();
     let output = sweep.wait_with_output().expect("it ends");

@@ -1,25 +1,14 @@
 //! The proof of determinism: one scenario and one seed have one digest, wherever and however they are run.
 
-use std::process::Command;
 use std::sync::atomic::AtomicBool;
 
-use kraftbed::campaign::{Library, SweepOptions, sweep};
+use kraftbed::campaign::{SweepOptions, sweep};
 use kraftbed::quirk::{Quirk, Quirks};
 use kraftbed::sim::recorder::Trace;
-use kraftbed::sim::{RunOptions, run};
 
-use crate::program::{Answer, Desk, ROOT};
+use crate::program::Desk;
+use crate::sample::{SAMPLE, digest_here};
 use crate::scenarios::options;
-
-/// Scenario and seed: every family of faults, datagrams, one voter, many clients.
-const SAMPLE: [(&str, u64); 5] =
-    [("standard", 3), ("disk_faults", 5), ("datagrams", 2), ("single_voter", 9), ("clock_faults", 4)];
-
-fn digest_here(name: &str, seed: u64, trace: Trace) -> String {
-    let named = Library::new(format!("{ROOT}/scenarios")).find(name).expect("it ships").remove(0);
-    let finished = run(&named.scenario.draw(seed, name), RunOptions { trace, ..RunOptions::default() });
-    format!("0x{:016x}", finished.outcome.digest)
-}
 
 #[test]
 fn a_seed_has_one_digest_in_one_process_recorded_or_not() {
@@ -35,24 +24,6 @@ fn a_seed_has_one_digest_in_two_processes() {
     let desk = Desk::new("two_processes");
     for (name, seed) in SAMPLE {
         let there = desk.json(&["run", name, "--seed", &seed.to_string()], 0);
-        assert_eq!(there["digest"], digest_here(name, seed, Trace::Digest), "{name} seed {seed}");
-    }
-}
-
-/// Overflow, assertions and optimization must not be what a run depends on. The release build is the README's.
-#[test]
-fn a_seed_has_one_digest_in_debug_and_in_release() {
-    let desk = Desk::new("release");
-    let manifest = format!("{ROOT}/Cargo.toml");
-    for (name, seed) in SAMPLE {
-        let cargo = Command::new(env!("CARGO"))
-            .args(["run", "--release", "--quiet", "--manifest-path", &manifest, "--"])
-            .args(["run", name, "--seed", &seed.to_string(), "--output", "json"])
-            .current_dir(&desk.folder)
-            .output();
-        let answer = Answer::of(cargo.expect("cargo starts"));
-        assert_eq!(answer.code, 0, "{name} seed {seed}: {}", answer.stderr);
-        let there: serde_json::Value = serde_json::from_str(&answer.stdout).expect("one JSON object");
         assert_eq!(there["digest"], digest_here(name, seed, Trace::Digest), "{name} seed {seed}");
     }
 }

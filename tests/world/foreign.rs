@@ -13,16 +13,7 @@ use kraftbed::sim::{Finished, RunOptions, run_with};
 use kraftbed::trace::{Event, EventKind};
 
 use crate::program::{Desk, ROOT};
-
-pub const SCENARIO: &str = r#"{
-    "about": "Three voters and two clients, for eight seconds, under every family of faults.",
-    "version": 1,
-    "voters": 3,
-    "settings": { "election_timeout": "300ms", "fetch_timeout": "600ms", "request_timeout": "600ms" },
-    "workload": [{ "clients": 2, "kind": "append", "rate": "10/s" }],
-    "faults": { "swarm": ["network", "disk", "process", "clock"] },
-    "duration": "8s"
-}"#;
+use crate::swarm::SCENARIO;
 
 fn toy(flags: &str) -> String {
     format!("python3 {} {flags}", word(format!("{ROOT}/src/foreign/toy/toy.py"))).trim_end().to_owned()

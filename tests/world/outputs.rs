@@ -3,11 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufRead, BufReader};
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 use serde_json::Value;
 
 use crate::program::{Desk, FAILS};
+use crate::shell;
 
 fn json(desk: &Desk, path: &str) -> Value {
     serde_json::from_str(&text(desk, path)).expect("JSON")
@@ -162,7 +163,7 @@ fn a_share_that_was_interrupted_has_not_passed() {
     let mut sweep = desk.command(&words).stderr(Stdio::piped()).stdout(Stdio::null()).spawn().expect("it starts");
     let mut progress = BufReader::new(sweep.stderr.take().expect("piped")).lines();
     assert!(progress.next().expect("a line").expect("text").contains("/1000000 seeds"));
-    assert!(Command::new("kill").args(["-TERM", &sweep.id().to_string()]).status().expect("kill is there").success());
+    assert!(shell::kill().args(["-TERM", &sweep.id().to_string()]).status().expect("a shell starts").success());
     progress.for_each(drop);
     assert_eq!(sweep.wait().expect("it ends").code(), Some(143));
     assert!(text(&desk, "shard.xml").contains("errors=\"1\""), "most runs are missing");

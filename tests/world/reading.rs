@@ -9,6 +9,7 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 
 use crate::program::{Answer, Desk, ROOT};
+use crate::shell;
 
 fn fixture(name: &str) -> String {
     format!("{ROOT}/tests/histories/{name}")
@@ -118,7 +119,7 @@ fn what_was_decided_is_told_when_a_signal_comes() {
     out.read_line(&mut told).expect("a line");
     // A pipe can be opened for writing once it has a reader.
     let pipe = std::fs::OpenOptions::new().write(true).open(desk.folder.join("pipe")).expect("a pipe");
-    let kill = Command::new("kill").args(["-INT", &child.id().to_string()]).status().expect("a shell's tool");
+    let kill = shell::kill().args(["-INT", &child.id().to_string()]).status().expect("a shell starts");
     assert!(kill.success());
     out.read_to_string(&mut told).expect("text");
     drop(pipe);
@@ -136,7 +137,7 @@ fn a_page_that_a_signal_cut_short_says_so() {
     let child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the built program starts");
     // It can be opened for writing once it has a reader.
     let pipe = std::fs::OpenOptions::new().write(true).open(desk.folder.join("pipe")).expect("a pipe");
-    let kill = Command::new("kill").args(["-INT", &child.id().to_string()]).status().expect("a shell's tool");
+    let kill = shell::kill().args(["-INT", &child.id().to_string()]).status().expect("a shell starts");
     assert!(kill.success());
     let answer = Answer::of(child.wait_with_output().expect("it ends"));
     drop(pipe);

@@ -4,6 +4,9 @@
 //! run; with `KRAFTBED_REQUIRE_CLIENTS=1` they fail.
 #![expect(clippy::disallowed_methods, reason = "cores are built with other programs")]
 
+#[path = "support/swarm.rs"]
+mod swarm;
+
 use std::convert::Infallible;
 use std::io::Write;
 use std::path::Path;
@@ -18,8 +21,9 @@ use kraftbed::sim::RunOptions;
 use kraftbed::sim::recorder::Trace;
 use kraftbed::trace::{EventKind, Place};
 
-use crate::foreign::SCENARIO;
-use crate::program::ROOT;
+use swarm::SCENARIO;
+
+const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
 const KAFKA: &str = "kafka:4.3.1";
 

@@ -25,7 +25,7 @@ impl Installed {
         let folder = root.join("empty");
         std::fs::create_dir_all(&folder).expect("the build's folder for tests can be written");
         let mut install = cargo(&["install", "--debug", "--locked", "--no-track", "--force"], &all.join("target"));
-        for setting in ["opt-level=0", "debug=false", "package.'*'.opt-level=0"] {
+        for setting in ["opt-level=0", "incremental=false"] {
             install.arg("--config").arg(format!("profile.dev.{setting}"));
         }
         install.arg("--root").arg(&root).args(source).current_dir(&folder);
