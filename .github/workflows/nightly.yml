@@ -1,0 +1,75 @@
+# A sweep in shards, with new seeds each night. sim-results/README.md explains it under "On many machines".
+name: nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+env:
+  SEEDS: 100000
+
+jobs:
+  # All jobs use one program, because `merge` refuses shards of different programs.
+  build:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+      - run: cargo build --release --locked
+      - uses: actions/upload-artifact@v4
+        with:
+          name: program
+          path: target/release/kraftbed
+
+  sweep:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15]
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: program
+      # An artifact does not keep the permissions of its files.
+      - run: chmod +x kraftbed
+      # A job that is run again keeps its run number, and so its seeds.
+      - run: ./kraftbed sweep --seeds "$SEEDS" --seed-base "$((GITHUB_RUN_NUMBER * SEEDS))" --partition auto
+        env:
+          KRAFTBED_SHARD: ${{ strategy.job-index }}
+          KRAFTBED_SHARDS: ${{ strategy.job-total }}
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: shard-${{ strategy.job-index }}
+          path: sim-results
+          overwrite: true
+
+  merge:
+    needs: [build, sweep]
+    if: always() && needs.build.result == 'success'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: program
+      - run: chmod +x kraftbed
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: shard-*
+          path: sim-results
+          merge-multiple: true
+      - run: ./kraftbed merge sim-results/shards/* --complete -o sim-results/sweep
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: sweep
+          path: sim-results/sweep
+          overwrite: true
