@@ -1,9 +1,5 @@
 //! The result of a run: verdict, signature, exit code.
 
-pub(crate) mod older;
-
-pub use older::{signature, signature_of};
-
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -13,6 +9,8 @@ use crate::check::{Details, Violation, is_liveness};
 use crate::scenario::FaultKind;
 use crate::scenario::plan::Expect;
 use crate::trace::Event;
+
+pub use crate::compat::outcome::root::*;
 
 /// How a run was judged.
 #[derive(Clone, Debug, PartialEq, Eq)]

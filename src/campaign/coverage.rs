@@ -11,12 +11,12 @@ use std::collections::BTreeSet;
 use crate::campaign::library::Named;
 use crate::campaign::marks::{DEMANDED, RARE};
 use crate::campaign::sweep::{Sweep, SweepOptions, plan_of};
-use crate::check;
+use crate::check::{self, ExercisedBy};
 use crate::client::workload::Acks;
 use crate::quirk::{Quirk, Quirks};
 use crate::raft::RoleKind;
 use crate::scenario::FaultKind;
-use crate::scenario::plan::Plan;
+use crate::scenario::plan::{Plan, Reads, Work};
 
 /// Everything that the runs of these scenarios should reach, by the names that [`Sweep::exercised`] counts.
 ///
@@ -30,10 +30,9 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
         let (mut faults, mut properties) = (BTreeSet::new(), BTreeSet::new());
         for plan in &drawn {
             faults.extend(plan.faults.keys().copied());
-            let judged = check::all().into_iter().map(|(property, _)| property);
-            let judged = judged.filter(|&property| plan.quirks.has(Quirk::Canary) || property != "canary");
-            let due = judged.filter(|property| !is_waived(&plan.waive, property) && !is_idle(&plan.workload, property));
-            properties.extend(due.map(|property| format!("property:{property}")));
+            let due = check::descriptions()
+                .filter(|property| !is_waived(&plan.waive, property.name) && exercises(plan, property.exercised_by));
+            properties.extend(due.map(|property| format!("property:{}", property.name)));
         }
         // With the default size, most runs end before a node writes a recovery point, and only bytes below one can rot.
         if !drawn.iter().any(|plan| plan.settings.recovery_point_bytes <= RECOVERY_POINT_BYTES_SMALL)
@@ -117,19 +116,19 @@ fn fills_files_and_memory(plan: &Plan) -> bool {
     plan.settings.segment_bytes <= SEGMENT_BYTES_SMALL && plan.settings.log_tail_bytes <= LOG_TAIL_BYTES_SMALL
 }
 
-/// Whether the clients of this workload do nothing that the property judges.
-fn is_idle(workload: &[crate::scenario::plan::Work], property: &str) -> bool {
-    use crate::scenario::plan::Reads;
-    let reads = |wanted: &[Reads]| workload.iter().any(|work| wanted.contains(&work.reads));
-    match property {
-        "tail_reads_linearizable" => workload.iter().all(|work| work.kind.is_about_keys() || work.reads != Reads::Tail),
-        "consumers_see_committed" => !reads(&[Reads::Tail, Reads::Committed]),
-        "kv_linearizable" => !workload.iter().any(|work| work.kind.is_about_keys()),
-        "log_linearizable" => workload.iter().all(|work| work.kind.is_about_keys()),
-        "producers_in_order" => workload.iter().all(|work| work.kind.is_about_keys() || work.acks == Acks::None),
-        "acked_writes_survive" => workload.iter().all(|work| work.acks == Acks::None),
-        "honest_clients_are_served" => workload.is_empty(),
-        _ => false,
+/// Whether the plan contains what exercises a property.
+fn exercises(plan: &Plan, needed: ExercisedBy) -> bool {
+    let any = |fits: fn(&Work) -> bool| plan.workload.iter().any(fits);
+    match needed {
+        ExercisedBy::AnyPlan => true,
+        ExercisedBy::AnyClient => !plan.workload.is_empty(),
+        ExercisedBy::Appends => any(|work| !work.kind.is_about_keys()),
+        ExercisedBy::AcknowledgedAppends => any(|work| !work.kind.is_about_keys() && work.acks != Acks::None),
+        ExercisedBy::AcknowledgedWrites => any(|work| work.acks != Acks::None),
+        ExercisedBy::TailReads => any(|work| !work.kind.is_about_keys() && work.reads == Reads::Tail),
+        ExercisedBy::LogReads => any(|work| matches!(work.reads, Reads::Tail | Reads::Committed)),
+        ExercisedBy::KeyOperations => any(|work| work.kind.is_about_keys()),
+        ExercisedBy::CanaryPlant => plan.quirks.has(Quirk::Canary),
     }
 }
 

@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
+use crate::check::built_in::boxed;
 use crate::check::{
-    BatchMark, ClientRequest, ClientResponse, Damage, Detailed, DiskView, Drill, DurabilityGap, End, Judge, MarkLog,
-    NodeSettings, Observation, ObservedEvent, Property, ResponseFrame, Settle, Step, StepInput, Violation,
+    BatchMark, BuiltIn, ClientRequest, ClientResponse, Damage, DiskView, Drill, DurabilityGap, End, Judge, MarkLog,
+    NodeSettings, Observation, ObservedEvent, ResponseFrame, Settle, Step, StepInput, Violation,
 };
 use crate::history::{ClientId, Invocation, Operation, Outcome};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
@@ -157,7 +158,7 @@ impl ResponseFrame for ClientResponse {
 
 impl Stage {
     /// Three voters with the same committed log. Node 0 leads epoch 2, and the others follow it.
-    pub fn led(property: impl Property<Detailed> + 'static) -> Stage {
+    pub fn led(property: impl BuiltIn) -> Stage {
         let mut stage = Stage::of(property, 3);
         for node in 0..3 {
             stage.node(node).write(&[mark(0, 3, 2)]).sync().high_watermark(3);
@@ -169,12 +170,11 @@ impl Stage {
     }
 
     /// A stage of so many voters.
-    pub fn of(property: impl Property<Detailed> + 'static, voters: u32) -> Stage {
-        let name = property.name();
+    pub fn of<P: BuiltIn>(property: P, voters: u32) -> Stage {
         let member = |id| Voter { key: key(id), endpoints: vec![] };
         Stage {
-            judge: Judge::of_detailed(vec![Box::new(property)]),
-            name,
+            judge: Judge::of_detailed(vec![boxed(property)]),
+            name: P::DESCRIPTION.name,
             nodes: (0..voters).map(Actor::new).collect(),
             voters: VoterSet::new((0..voters).map(member).collect()),
             at: Instant::ZERO,

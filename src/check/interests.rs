@@ -4,7 +4,7 @@ use std::ops::BitOr;
 
 /// A set of kinds of observation, or of kinds of change that a look at a node can reveal.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Interests(u32);
+pub struct Interests(u64);
 
 impl Interests {
     /// Nothing: a property that judges only the end.
@@ -67,10 +67,13 @@ impl Interests {
     /// A leader showed the progress of the replicas.
     pub const PROGRESS: Interests = Interests(1 << 28);
 
+    /// The number of kinds that a set has room for.
+    pub(super) const KINDS_MAX: usize = u64::BITS as usize;
+
     /// The places of the kinds in the set, in order.
     #[inline]
     pub fn places(self) -> impl Iterator<Item = usize> {
-        places(u64::from(self.0))
+        places(self.0)
     }
 
     /// Whether the two sets share a kind.

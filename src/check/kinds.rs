@@ -1,111 +1,73 @@
-//! The kinds of violation, their facts, and the sentence about each.
+//! The kinds of violation: one table for each folder of properties, and one row for each kind.
+//!
+//! ```text
+//! EpochFell "epoch_fell" { from_epoch: Epoch, to_epoch: Epoch }     the variant, the word and the facts
+//!     ("node {node}: epoch {from_epoch} fell to {to_epoch}")        the message, as the arguments of `format!`
+//!     [remedy: "node {node} stays in epoch {from_epoch}"]           optional sentences for reports
+//! ```
 //!
 //! The word of a kind never changes, because groups of failures and other programs rely on it. Its facts are data
-//! ([`Facts`](crate::check::Facts)). The sentence is for people, and may change. In every sentence `{node}` is the node on which the
-//! violation was seen.
+//! ([`Facts`](crate::check::Facts)). The sentences are for people, and may change. In every sentence `{node}` is the node on which
+//! the violation was seen.
 //!
-//! Contradictory answers to clients ([`Contradiction`](crate::check::clients::contradiction::Contradiction)) are the exception: [`crate::history::engine`] has their kinds
-//! and sentences, because it judges other histories as well.
+//! Contradictory answers to clients are the exception: [`crate::history::engine`] has their kinds and messages, because it judges
+//! other histories as well.
 
-use std::fmt;
-
-use crate::check::facts::{Details, Fact, Known};
-use crate::check::{Detailed, End, Observation, Property, Seen, Violation};
-use crate::history::value;
-use crate::time::Instant;
-
-pub use table::Kind;
-
-/// How a property says what it found.
-pub trait Reports: Property<Detailed> {
-    /// The violation of this property by an observation.
-    #[cold]
-    fn violated(&self, seen: &Seen<'_>, kind: Kind) -> Result<(), Detailed> {
-        let Observation { at, node, .. } = *seen.observation;
-        Err(kind.violation(self.name(), at, (node != Observation::NO_NODE).then_some(node)))
-    }
-
-    /// The violation of this property at the end of a run, on a node if it belongs to one.
-    fn violated_in_the_end(&self, end: &End<'_>, node: Option<usize>, kind: Kind) -> Result<(), Detailed> {
-        Err(kind.violation(self.name(), end.at, node))
-    }
-}
-
-impl<P: Property<Detailed> + ?Sized> Reports for P {}
-
-impl Kind {
-    /// The violation of a property by this.
-    pub fn violation(&self, property: &'static str, at: Instant, node: Option<usize>) -> Detailed {
-        let facts = self.facts().with("node", node.known());
-        let message = self.sentence(node.unwrap_or(Observation::NO_NODE));
-        let details = Some(Details { kind: self.word().to_owned(), facts });
-        Detailed { violation: Violation { property, message, at, node }, details }
-    }
-}
-
-macro_rules! kinds {
-    (on $node:ident; $($name:ident $word:literal { $($fact:ident: $type:ty),* } ($($sentence:tt)+))*) => {
-        /// The kinds of violation.
-        #[derive(Clone, Debug, PartialEq, Eq)]
-        pub enum Kind {
-            $($name { $($fact: $type),* },)*
-        }
-
-        impl Kind {
-            /// Its word.
-            pub fn word(&self) -> &'static str {
-                match self {
-                    $(Kind::$name { .. } => $word,)*
-                }
-            }
-
-            pub(super) fn facts(&self) -> Facts {
-                match self {
-                    $(Kind::$name { $($fact),* } => Facts::default()$(.with(stringify!($fact), $fact.known()))*,)*
-                }
-            }
-
-            #[expect(unused_variables, reason = "some facts are for programs alone")]
-            pub(super) fn sentence(&self, $node: usize) -> String {
-                match self {
-                    $(Kind::$name { $($fact),* } => format!($($sentence)+),)*
-                }
-            }
-
-            #[cfg(test)]
-            pub(super) const WORDS: &[&str] = &[$($word),*];
-        }
-    };
-}
-
-// After the macro, which it uses.
+pub(crate) mod clients;
+pub(crate) mod driver;
+pub(crate) mod election;
+pub(crate) mod liveness;
+pub(crate) mod process;
+pub(crate) mod replication;
+pub(crate) mod storage;
 mod table;
+pub(crate) mod timing;
 
-/// A client's value, by its number.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Value(pub u64);
+pub(crate) use table::{Explanation, Value, ViolationKind};
 
-impl fmt::Display for Value {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        value::write_name(self.0, f)
-    }
+/// The sentences for reports about the kind with this word.
+pub(crate) fn explanation(word: &str) -> Option<&'static Explanation> {
+    explanations().find(|explanation| explanation.word == word)
 }
 
-impl Known for Value {
-    fn known(&self) -> Option<Fact> {
-        Some(Fact::Text(value::name(self.0)))
-    }
+fn explanations() -> impl Iterator<Item = &'static Explanation> {
+    TABLES.iter().copied().flatten()
 }
+
+const TABLES: &[&[Explanation]] = &[
+    clients::EXPLANATIONS,
+    driver::EXPLANATIONS,
+    election::EXPLANATIONS,
+    liveness::EXPLANATIONS,
+    process::EXPLANATIONS,
+    replication::EXPLANATIONS,
+    storage::EXPLANATIONS,
+    timing::EXPLANATIONS,
+    OF_HISTORIES,
+];
+
+/// The kinds of [`crate::history::engine`] that have a remedy.
+const OF_HISTORIES: &[Explanation] = &[
+    Explanation::of("stale_tail_read")
+        .remedy("the node that answers late asks a majority whether it still leads, and learns that it does not"),
+    Explanation::of("duplicate").remedy(
+        "a leader refuses a batch only if it has not appended it, and answers the retry of an idempotent producer \
+         with the first offset",
+    ),
+];
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::kinds::election::Kind;
+    use crate::check::{Detailed, Fact};
     use crate::ids::{Epoch, ReplicaId};
+    use crate::time::Instant;
 
     #[test]
     fn a_kind_has_a_word_of_its_own() {
-        let words: std::collections::BTreeSet<_> = Kind::WORDS.iter().collect();
-        assert_eq!(words.len(), Kind::WORDS.len());
+        let words: std::collections::BTreeSet<_> = explanations().map(|explanation| explanation.word).collect();
+        assert_eq!(words.len(), explanations().count());
         for word in words {
             assert!(word.chars().all(|c| c.is_ascii_lowercase() || c == '_'), "{word} is not snake case");
         }

@@ -1,4 +1,4 @@
-//! The judge's ledger: the last look at every node, the committed batches, and the votes.
+//! The judge's ledger: the last look at every node, its voters, the committed batches, and the votes.
 //!
 //! The ledger keeps properties cheap. It compares every look at a node with the one before and reports the changes, so that a
 //! property that subscribes to new batches is not called when only a timer fired.
@@ -14,11 +14,13 @@
 
 use std::collections::BTreeMap;
 
+use crate::check::voters::SeenVoters;
 use crate::check::{BatchMark, Damage, DiskView, Interests, MarkLog, NodeTime, Observation, ObservedEvent};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{Request, ResponseBody};
 use crate::raft::note::Note;
 use crate::raft::view::{RoleKind, View};
+use crate::raft::voters::VoterSet;
 use crate::time::Instant;
 
 /// The judge's knowledge of a run.
@@ -63,6 +65,7 @@ pub struct Mirror {
     /// that it is new: fetches that reported them may still be under way or remembered, and rightly.
     lost: MarkLog,
     damage: Damage,
+    voters: SeenVoters,
 }
 
 /// The part of a quorum-state that elections are about.
@@ -161,6 +164,16 @@ impl Ledger {
         &self.nodes
     }
 
+    /// The voters in force on a node; `None` before the first look at it.
+    pub(crate) fn voters(&self, node: usize) -> Option<&VoterSet> {
+        Some(self.node(node)?.voters()).filter(|voters| !voters.is_empty())
+    }
+
+    /// The voters that were in force on a node when its log ended at this offset; `None` before the first look at it.
+    pub(crate) fn voters_at(&self, node: usize, offset: Offset) -> Option<&VoterSet> {
+        Some(self.node(node)?.voters.at(offset)).filter(|voters| !voters.is_empty())
+    }
+
     /// Every batch that is committed, from the start of the log.
     pub fn committed(&self) -> &MarkLog {
         &self.committed
@@ -233,6 +246,10 @@ impl Ledger {
         mirror.incarnation = observation.incarnation;
         mirror.before = mirror.state.replace(state);
         let mut kinds = State::changes(mirror.before.as_ref(), &state);
+        // The voters change only with the log. The first look at a process counts as a change.
+        if kinds.overlap(Interests::CURSORS) {
+            mirror.voters.enter(view.voters, view.log_end);
+        }
         if let Some(disk) = observation.disks.of(observation.node) {
             kinds = kinds | mirror.take_in(&disk);
         }
@@ -277,6 +294,11 @@ impl Ledger {
 }
 
 impl Mirror {
+    /// The voters in force on the node; empty before the first look at it.
+    pub(crate) fn voters(&self) -> &VoterSet {
+        self.voters.latest()
+    }
+
     /// Whether this batch lies in the files.
     pub fn holds(&self, mark: &BatchMark) -> bool {
         self.log.at(mark.base).as_ref() == Some(mark)

@@ -12,8 +12,28 @@ use std::iter;
 use std::ops::Index;
 use std::rc::Rc;
 
-use crate::check::BatchMark;
-use crate::ids::Offset;
+use crate::ids::{Epoch, Offset};
+use crate::record::RecordBatch;
+
+/// A batch as it lies in a node's files: place, epoch and checksum of its content.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct BatchMark {
+    /// Offset of its first record.
+    pub base: Offset,
+    /// Offset after its last record.
+    pub end: Offset,
+    /// Leader epoch in its header.
+    pub epoch: Epoch,
+    /// CRC-32C of its content, as in its header.
+    pub crc: u32,
+}
+
+impl BatchMark {
+    /// The mark of a batch.
+    pub fn of(batch: &RecordBatch) -> BatchMark {
+        BatchMark { base: batch.base_offset(), end: batch.end(), epoch: batch.leader_epoch(), crc: batch.header.crc }
+    }
+}
 
 /// Marks of the batches of one log, from its start.
 #[derive(Clone, Debug, Default)]

@@ -68,7 +68,7 @@ pub enum StepInput<'a> {
 /// The settings of a node that decide when something is due.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct NodeSettings {
-    /// The number of voters. Nodes with a higher dense number are observers.
+    /// The number of voters in the configuration. The built-in properties take the voters from the views of the node.
     pub voters: usize,
     /// The shortest election timeout; the longest is twice as long.
     pub election_timeout: Duration,
@@ -85,13 +85,6 @@ pub struct NodeSettings {
     pub requests_in_flight_max: usize,
     /// The most producers that are remembered.
     pub producers_max: usize,
-}
-
-impl NodeSettings {
-    /// The number of voters that are a majority.
-    pub fn majority(&self) -> usize {
-        self.voters / 2 + 1
-    }
 }
 
 /// A request of a client, as far as it decides about the time and the error of its response.
@@ -150,6 +143,19 @@ pub trait ResponseFrame: fmt::Debug {
     fn read(&self, request: &ClientRequest) -> Option<ClientResponse>;
 }
 
+/// An event on a connection that a node has opened.
+#[derive(Clone, Copy, Debug)]
+pub enum Outbound<'a> {
+    /// The node connects to this peer.
+    Opened { peer: usize },
+    /// A request of its replica leaves. `pause` is the shortest correct wait after a refusal, in true time.
+    Sent { request: &'a Request, version: i16, pause: Duration },
+    /// The response arrives.
+    Received { response: &'a Response },
+    /// The node closes the connection, or learns that it is lost.
+    Closed,
+}
+
 /// An action of a node on a connection that another host has opened.
 #[derive(Clone, Copy, Debug)]
 pub enum Inbound<'a> {
@@ -176,6 +182,8 @@ pub struct NodeTime {
     /// When its durable quorum-state last changed.
     pub election_written_at: Instant,
     disk_done_at: Instant,
+    /// Whether the driver shows the steps of the node. If not, the other fields are zero.
+    pub(super) is_known: bool,
 }
 
 impl NodeTime {
@@ -184,7 +192,8 @@ impl NodeTime {
         let now = step.now.monotonic;
         match step.input {
             StepInput::Start(&settings) => {
-                *self = NodeTime { settings, running_since: now, disk_done_at: now, ..NodeTime::default() };
+                *self =
+                    NodeTime { settings, running_since: now, disk_done_at: now, is_known: true, ..NodeTime::default() };
             }
             StepInput::DiskDone => self.disk_done_at = now,
             _ => {}

@@ -3,6 +3,8 @@
 //! There is one file for each top-level module. In it, `root` has the old names of that module, and `a_b` those of its
 //! submodule `a::b`. The module imports its block with one line: `pub use crate::compat::sim::host::*;`. Names that have a
 //! public successor are hidden from the documentation.
+//!
+//! `outcome::older` reads released result files. It is the only part that other code imports.
 
 pub(crate) mod campaign;
 pub(crate) mod check;
@@ -11,6 +13,7 @@ pub(crate) mod client;
 pub(crate) mod foreign;
 pub(crate) mod history;
 pub(crate) mod node;
+pub(crate) mod outcome;
 mod protocol;
 pub(crate) mod raft;
 pub(crate) mod report;

@@ -7,9 +7,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check;
+use crate::compat::outcome::older;
 use crate::history;
 use crate::history::{Invocation, Outcome, value};
-use crate::outcome::older;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::result::{Core, Summary};

@@ -34,7 +34,7 @@ pub const MODULES: &[(&str, &str)] = &[
     ("scenario", "time prng quirk check raft::config client::workload"),
     ("trace", "time log raft::view raft::message raft::note history scenario::fault"),
     ("outcome", "time quirk history check scenario trace"),
-    ("report", "time quirk history check scenario trace outcome raft::view raft::note"),
+    ("report", "time quirk history check scenario trace outcome compat::outcome raft::view raft::note"),
     (
         "sim",
         "time prng quirk record log protocol raft machine node history client examiner check scenario trace outcome",

@@ -80,7 +80,7 @@ pub fn no_leftovers(sources: &[Source]) -> Vec<Breach> {
 }
 
 /// Public types and functions have a sentence. Fields and variants have one where it adds to their names: a unit, a range, a
-/// reason.
+/// reason. The type of a property needs none, because its file and its description state it.
 pub fn types_and_functions_have_docs(sources: &[Source]) -> Vec<Breach> {
     const LAW: &str = "a public type or function has a sentence";
     let mut breaches = Vec::new();
@@ -88,8 +88,9 @@ pub fn types_and_functions_have_docs(sources: &[Source]) -> Vec<Breach> {
         for (number, line) in source.code_outside_tests() {
             let item = line.trim_start().strip_prefix("pub ").unwrap_or_default();
             let is_type = ["struct ", "enum ", "trait ", "type "].iter().any(|word| item.starts_with(word));
-            if (is_type || begins_function(item)) && !is_told(source, number - 1) {
-                let name = item.split(['(', '{', '<', ';']).next().unwrap_or_default().trim();
+            let name = item.split(['(', '{', '<', ';']).next().unwrap_or_default().trim();
+            let is_property = || name.strip_prefix("struct ").is_some_and(|name| property_of(source) == Some(name));
+            if (is_type || begins_function(item)) && !is_told(source, number - 1) && !is_property() {
                 breaches.push(source.breach(number, LAW, format!("{name} has none")));
             }
         }
@@ -114,11 +115,15 @@ fn is_told(source: &Source, index: usize) -> bool {
 /// Every property is tested beside itself, with a history to which it objects.
 pub fn judges_are_judged(sources: &[Source]) -> Vec<Breach> {
     const LAW: &str = "a property has tests of its own, and objects in one";
-    let is_property =
-        |source: &&Source| source.code_outside_tests().any(|(_, line)| line.contains("impl Property<Detailed> for"));
+    let is_property = |source: &&Source| property_of(source).is_some();
     let objects = |source: &&Source| source.code.iter().any(|line| line.contains("unwrap_err()"));
     let lenient = sources.iter().filter(is_property).filter(|source| !objects(source));
     lenient.map(|source| source.breach(1, LAW, "no test in which it objects")).collect()
+}
+
+/// The type of the property that this file defines.
+fn property_of(source: &Source) -> Option<&str> {
+    source.code_outside_tests().find_map(|(_, line)| line.strip_prefix("impl BuiltIn for ")?.strip_suffix(" {"))
 }
 
 fn begins_function(line: &str) -> bool {
@@ -194,6 +199,8 @@ mod tests {
         let text = "/// Doc.\n#[derive(Debug)]\npub enum A {\n    B,\n}\npub struct C {\n    pub d: u8,\n}\nimpl C {\n    pub fn e() {}\n}\n";
         let expected = ["6: struct C has none", "10: fn e has none"];
         assert_eq!(whats(types_and_functions_have_docs, "src/a.rs", text), expected);
+        let property = "pub struct A {}\npub struct B {}\nimpl BuiltIn for A {\n}\n";
+        assert_eq!(whats(types_and_functions_have_docs, "src/check/a.rs", property), ["2: struct B has none"]);
     }
 
     #[test]
@@ -205,8 +212,8 @@ mod tests {
 
     #[test]
     fn untested_properties_are_seen() {
-        let tested = "impl Property<Detailed> for A {\n}\n#[cfg(test)]\nmod tests {\n    see(bad).unwrap_err();\n}\n";
+        let tested = "impl BuiltIn for A {\n}\n#[cfg(test)]\nmod tests {\n    see(bad).unwrap_err();\n}\n";
         assert_eq!(whats(judges_are_judged, "src/check/a.rs", tested), [""; 0]);
-        assert_eq!(whats(judges_are_judged, "src/check/a.rs", "impl Property<Detailed> for A {\n}\n").len(), 1);
+        assert_eq!(whats(judges_are_judged, "src/check/a.rs", "impl BuiltIn for A {\n}\n").len(), 1);
     }
 }

@@ -4,7 +4,7 @@
 //! the operations that conflict come first, as `check` shows them.
 
 use crate::campaign::store::results;
-use crate::check::{KV_LINEARIZABLE, Violation};
+use crate::check::{self, Subject, Violation};
 use crate::history::objects::Clock;
 use crate::outcome::Verdict;
 use crate::plain;
@@ -40,7 +40,7 @@ pub fn of_run(plan: &Plan, finished: &Finished) -> String {
 
 /// The operations that conflict; `None` if the violation is of another kind.
 fn of_clients(plan: &Plan, finished: &Finished, violation: &Violation) -> Option<String> {
-    if !JUDGED_AT_THE_END.contains(&violation.property) {
+    if !check::judging(Subject::History).any(|property| property == violation.property) {
         return None;
     }
     let checked = results::checked(plan, &finished.history).ok()?;
@@ -98,9 +98,6 @@ fn short(text: &str) -> String {
         None => text.to_owned(),
     }
 }
-
-/// The properties that judge the answers to clients after a run.
-const JUDGED_AT_THE_END: [&str; 3] = [KV_LINEARIZABLE, "log_linearizable", "producers_in_order"];
 
 /// The number of events shown for a violation without a story.
 const CAUSES_SHOWN: usize = 8;

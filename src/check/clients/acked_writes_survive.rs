@@ -10,13 +10,15 @@
 
 use litemap::LiteMap;
 
-use crate::check::kinds::{Kind, Reports, Value};
-use crate::check::{Detailed, End, Interests, Ledger, ObservedEvent, Property, Seen};
+use crate::check::kinds::Value;
+use crate::check::kinds::clients::Kind;
+use crate::check::{
+    BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger, ObservedEvent, Seen,
+};
 use crate::history::{Completion, Invocation, Operation, Outcome, value};
 use crate::ids::Offset;
 use crate::record::{Record, RecordBatch};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct AckedWritesSurvive {
     values: ValueStatuses,
@@ -158,7 +160,7 @@ impl AckedWritesSurvive {
         if let Some((&value, &ValueStatus { acked: Some(offset), .. })) = lost {
             return Err(Kind::ValueLost { value: Value(value), offset, read_offset: self.read });
         }
-        let Some(view) = end.views.iter().flatten().next() else { return Ok(()) };
+        let Some(voters) = end.up().find_map(|(node, _)| ledger.voters(node)) else { return Ok(()) };
         for (index, mark) in ledger.committed().iter().enumerate() {
             let holds = |voter: usize| {
                 let disk = end.disks.get(voter);
@@ -166,9 +168,9 @@ impl AckedWritesSurvive {
                     disk.log.find_near(index, mark.base).is_some_and(|at| at < disk.durable && disk.log[at] == *mark)
                 })
             };
-            let holders = view.voters.iter().filter(|voter| holds(voter.key.id.0 as usize)).count();
-            if holders < view.voters.majority() {
-                let (offset, voters) = (mark.base, view.voters.len());
+            let holders = voters.iter().filter(|voter| holds(voter.key.id.0 as usize)).count();
+            if holders < voters.majority() {
+                let (offset, voters) = (mark.base, voters.len());
                 return Err(Kind::CommittedFaded { offset, holders, voters });
             }
         }
@@ -182,14 +184,16 @@ fn value_of(record: &Record) -> Option<u64> {
     Some(u64::from_be_bytes(*number)).filter(|number| !value::is_foreign(*number))
 }
 
-impl Property<Detailed> for AckedWritesSurvive {
-    fn name(&self) -> &'static str {
-        "acked_writes_survive"
-    }
-
-    fn statement(&self) -> &'static str {
-        "An acknowledged append is committed, and is in the log once, at its acknowledged offset; a refused append is never in the log; the offset of every other acknowledged write is committed (KIP-98)."
-    }
+impl BuiltIn for AckedWritesSurvive {
+    const DESCRIPTION: Description = Description {
+        name: "acked_writes_survive",
+        statement: "An acknowledged append is committed, and is in the log once, at its acknowledged offset; a \
+                    refused append is never in the log; the offset of every other acknowledged write is committed \
+                    (KIP-98).",
+        needs: &[Evidence::HIGH_WATERMARK, Evidence::FILES, Evidence::CLIENTS],
+        exercised_by: ExercisedBy::AcknowledgedWrites,
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::RETURNED | Interests::APPLIED | Interests::CONSUMED

@@ -5,12 +5,13 @@
 //!
 //! Source: KIP-98, KIP-320 (sequence numbers, epoch fencing); KIP-74 (size of a response).
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Drill, End, Examined, Interests, Ledger, ObservedEvent, Property, Seen};
+use crate::check::kinds::clients::Kind;
+use crate::check::{
+    BuiltIn, Description, Detailed, Drill, End, Evidence, Examined, Interests, Ledger, ObservedEvent, Seen,
+};
 use crate::raft::message::{FetchRequest, FetchResponse, Fetched, Request, Response, ResponseBody};
 use crate::record::RecordBatch;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct AnswersAreRight {
     is_calm: bool,
@@ -18,14 +19,14 @@ pub struct AnswersAreRight {
     answers: u64,
 }
 
-impl Property<Detailed> for AnswersAreRight {
-    fn name(&self) -> &'static str {
-        "answers_are_right"
-    }
-
-    fn statement(&self) -> &'static str {
-        "In a quiet cluster every request is answered as Kafka's protocol says, and without waiting for a timer (KIP-98, KIP-320)."
-    }
+impl BuiltIn for AnswersAreRight {
+    const DESCRIPTION: Description = Description {
+        name: "answers_are_right",
+        statement: "In a quiet cluster every request is answered as Kafka's protocol says, and without waiting for a \
+                    timer (KIP-98, KIP-320).",
+        needs: &[Evidence::OURS],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::CALM | Interests::DRILLED | Interests::EXAMINED | Interests::ANSWERED

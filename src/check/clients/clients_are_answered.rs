@@ -22,11 +22,12 @@ use std::collections::VecDeque;
 
 use litemap::LiteMap;
 
-use crate::check::kinds::{Kind, Reports};
+use crate::check::clients::clients_are_answered::content::Unanswered;
+use crate::check::kinds::clients::Kind;
 use crate::check::step::NEVER;
 use crate::check::{
-    ClientRequest, Detailed, Inbound, Interests, Mirror, NodeTime, ObservedEvent, Property, Seen, State, Step,
-    StepInput, of_node,
+    BuiltIn, ClientRequest, Description, Detailed, Evidence, Inbound, Interests, Mirror, NodeTime, ObservedEvent, Seen,
+    State, Step, StepInput, Subject, of_node,
 };
 use crate::raft::message::Request;
 use crate::raft::note::Note;
@@ -34,7 +35,6 @@ use crate::raft::view::RoleKind;
 use crate::record::RecordBatch;
 use crate::time::Instant;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct ClientsAreAnswered {
     /// By dense number.
@@ -68,27 +68,15 @@ struct Connection {
     held_since: Option<Instant>,
 }
 
-#[derive(Clone, Copy, Debug)]
-struct Unanswered {
-    request: ClientRequest,
-    arrived: Instant,
-    due: Instant,
-    /// For a Fetch, since when a record at its offset is committed.
-    has_records_since: Instant,
-    /// Whether the node had more connections than it serves. Then nothing is due.
-    waits_for_turn: bool,
-    /// The node's state at the arrival, as long as its role and epoch stay the same.
-    state: Option<State>,
-}
-
-impl Property<Detailed> for ClientsAreAnswered {
-    fn name(&self) -> &'static str {
-        "clients_are_answered"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A node answers each request of a client as soon as it can, and the answer fits its role and its epoch (DelayedProduce, DelayedFetch)."
-    }
+impl BuiltIn for ClientsAreAnswered {
+    const DESCRIPTION: Description = Description {
+        name: "clients_are_answered",
+        statement: "A node answers each request of a client as soon as it can, and the answer fits its role and its \
+                    epoch (DelayedProduce, DelayedFetch).",
+        needs: &[Evidence::OURS],
+        judges: Subject::Steps,
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::STEP | Interests::INBOUND | Interests::ELECTION | Interests::APPLIED | Interests::NOTED

@@ -7,12 +7,11 @@
 //! Source: KIP-392 and Kafka's consumer contract (read up to the high watermark); a bug of other logs (records served
 //! before they are durable).
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{BatchMark, Detailed, Interests, ObservedEvent, Property, Seen};
+use crate::check::kinds::clients::Kind;
+use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, ObservedEvent, Seen};
 use crate::ids::Offset;
 use crate::record::RecordBatch;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct ConsumersSeeCommitted {
     batches: u64,
@@ -62,14 +61,15 @@ impl ConsumersSeeCommitted {
     }
 }
 
-impl Property<Detailed> for ConsumersSeeCommitted {
-    fn name(&self) -> &'static str {
-        "consumers_see_committed"
-    }
-
-    fn statement(&self) -> &'static str {
-        "Consumers see committed records only, without gaps, and never see one change (Kafka's consumer contract, KIP-392)."
-    }
+impl BuiltIn for ConsumersSeeCommitted {
+    const DESCRIPTION: Description = Description {
+        name: "consumers_see_committed",
+        statement: "Consumers see committed records only, without gaps, and never see one change (Kafka's consumer \
+                    contract, KIP-392).",
+        needs: &[Evidence::OURS],
+        exercised_by: ExercisedBy::LogReads,
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::CONSUMED

@@ -9,23 +9,22 @@
 //!
 //! Source: KIP-98 (sequence numbers); KAFKA-5793 and KIP-360 (producers that a broker has forgotten).
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, ObservedEvent, Property, Seen};
+use crate::check::kinds::clients::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, ObservedEvent, Seen};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct HonestClientsAreServed {
     answers: u64,
 }
 
-impl Property<Detailed> for HonestClientsAreServed {
-    fn name(&self) -> &'static str {
-        "honest_clients_are_served"
-    }
-
-    fn statement(&self) -> &'static str {
-        "No node blames a client that did nothing wrong (KIP-98)."
-    }
+impl BuiltIn for HonestClientsAreServed {
+    const DESCRIPTION: Description = Description {
+        name: "honest_clients_are_served",
+        statement: "No node blames a client that did nothing wrong (KIP-98).",
+        needs: &[Evidence::CLIENTS],
+        exercised_by: ExercisedBy::AnyClient,
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::REFUSED_UNFAIRLY | Interests::RETURNED

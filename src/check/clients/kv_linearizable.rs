@@ -17,8 +17,10 @@ use std::collections::BTreeMap;
 use litemap::LiteMap;
 
 use crate::check::clients::contradiction::Contradiction;
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, End, Interests, Ledger, ObservedEvent, Property, Seen};
+use crate::check::kinds::clients::Kind;
+use crate::check::{
+    BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger, ObservedEvent, Seen, Subject,
+};
 use crate::history::engine::Budget;
 use crate::history::engine::decide::{self, Part, Verdict, by_witness, decide, earliest};
 use crate::history::explain::words;
@@ -31,7 +33,6 @@ use crate::machine::Command;
 use crate::record::RecordBatch;
 use crate::time::Instant;
 
-/// See the module.
 #[derive(Debug)]
 pub struct KvLinearizable {
     history: ObjectHistory,
@@ -69,9 +70,6 @@ impl Default for KvLinearizable {
         }
     }
 }
-
-/// The name of the property.
-pub const KV_LINEARIZABLE: &str = "kv_linearizable";
 
 impl KvLinearizable {
     fn on_invoked(&mut self, at: Instant, index: usize, operation: &Operation) {
@@ -239,7 +237,7 @@ impl KvLinearizable {
                     operations: self.places(end, &explanation.operations),
                     sentence: explanation.sentence,
                 };
-                Err(contradiction.violation(KV_LINEARIZABLE, end.at))
+                Err(contradiction.violation(Self::DESCRIPTION.name, end.at))
             }
             (Verdict::Undecided(exhausted), _) => {
                 let why = format!("{} exhausted on the operations of key {}", exhausted.name(), key(part));
@@ -256,14 +254,16 @@ fn numbers(part: &Part, calls: &[u32]) -> Vec<u32> {
     calls.iter().map(|call| number(call).expect("invariant: a key's entries are in its part") as u32).collect()
 }
 
-impl Property<Detailed> for KvLinearizable {
-    fn name(&self) -> &'static str {
-        KV_LINEARIZABLE
-    }
-
-    fn statement(&self) -> &'static str {
-        "For each key there is an order of its operations, in real time, that explains every answer (Herlihy and Wing, linearizability)."
-    }
+impl BuiltIn for KvLinearizable {
+    const DESCRIPTION: Description = Description {
+        name: "kv_linearizable",
+        statement: "For each key there is an order of its operations, in real time, that explains every answer \
+                    (Herlihy and Wing, linearizability).",
+        needs: &[Evidence::OURS],
+        judges: Subject::History,
+        exercised_by: ExercisedBy::KeyOperations,
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::INVOKED | Interests::RETURNED | Interests::APPLIED

@@ -8,31 +8,32 @@
 //! Kafka-like logs.
 
 use crate::check::clients::contradiction::Contradiction;
-use crate::check::{Detailed, End, Ledger, Property};
+use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Ledger, Subject};
 use crate::history::engine::finished;
 use crate::history::{Model, Outcome};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct LogLinearizable {
     answers: u64,
 }
 
-impl Property<Detailed> for LogLinearizable {
-    fn name(&self) -> &'static str {
-        "log_linearizable"
-    }
-
-    fn statement(&self) -> &'static str {
-        "All answers to clients about the log, taken together, are possible answers of one log (linearizability of a log with offsets)."
-    }
+impl BuiltIn for LogLinearizable {
+    const DESCRIPTION: Description = Description {
+        name: "log_linearizable",
+        statement: "All answers to clients about the log, taken together, are possible answers of one log \
+                    (linearizability of a log with offsets).",
+        needs: &[Evidence::CLIENTS],
+        judges: Subject::History,
+        exercised_by: ExercisedBy::Appends,
+        ..Description::SAFETY
+    };
 
     fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
         let is_answered = |outcome: &Outcome| matches!(outcome, Outcome::Ok(_));
         let answered = end.history.iter().filter(|operation| operation.ask.key().is_none());
         self.answers += answered.filter(|operation| is_answered(&operation.outcome)).count() as u64;
         finished::check(end.history, Model::Log)
-            .map_err(|found| Contradiction::from(found).violation(self.name(), end.at))
+            .map_err(|found| Contradiction::from(found).violation(Self::DESCRIPTION.name, end.at))
     }
 
     fn exercised(&self) -> u64 {

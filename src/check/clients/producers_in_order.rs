@@ -11,24 +11,25 @@
 //! Source: KIP-98 (sequence numbers); Jepsen's "nonmonotonic send" of Kafka-like logs; [`crate::history::engine::producer`].
 
 use crate::check::clients::contradiction::Contradiction;
-use crate::check::{Detailed, End, Ledger, Property};
+use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Ledger, Subject};
 use crate::history::engine::{finished, producer};
 use crate::history::{Invocation, Model, Operation, Outcome};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct ProducersInOrder {
     acked: u64,
 }
 
-impl Property<Detailed> for ProducersInOrder {
-    fn name(&self) -> &'static str {
-        "producers_in_order"
-    }
-
-    fn statement(&self) -> &'static str {
-        "Appends of one client stand in the order in which it sent them, if the earlier one was acknowledged (KIP-98)."
-    }
+impl BuiltIn for ProducersInOrder {
+    const DESCRIPTION: Description = Description {
+        name: "producers_in_order",
+        statement: "Appends of one client stand in the order in which it sent them, if the earlier one was \
+                    acknowledged (KIP-98).",
+        needs: &[Evidence::CLIENTS],
+        judges: Subject::History,
+        exercised_by: ExercisedBy::AcknowledgedAppends,
+        ..Description::SAFETY
+    };
 
     fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
         let is_acked = |of: &&Operation| matches!((&of.ask, &of.outcome), (Invocation::Append { .. }, Outcome::Ok(_)));
@@ -38,7 +39,7 @@ impl Property<Detailed> for ProducersInOrder {
         }
         // The same core as in a check of the stored history.
         finished::check(end.history, Model::Producer)
-            .map_err(|found| Contradiction::from(found).violation(self.name(), end.at))
+            .map_err(|found| Contradiction::from(found).violation(Self::DESCRIPTION.name, end.at))
     }
 
     fn exercised(&self) -> u64 {

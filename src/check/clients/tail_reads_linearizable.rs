@@ -9,11 +9,10 @@
 
 use litemap::LiteMap;
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, Ledger, ObservedEvent, Property, Seen};
+use crate::check::kinds::clients::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, ObservedEvent, Seen};
 use crate::history::{Completion, Invocation, Operation, Outcome};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct TailReadsLinearizable {
     floor: u64,
@@ -68,14 +67,16 @@ impl TailReadsLinearizable {
     }
 }
 
-impl Property<Detailed> for TailReadsLinearizable {
-    fn name(&self) -> &'static str {
-        "tail_reads_linearizable"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A read of the log's end includes every append that was acknowledged before the read began (R10, linearizability of a log with offsets)."
-    }
+impl BuiltIn for TailReadsLinearizable {
+    const DESCRIPTION: Description = Description {
+        name: "tail_reads_linearizable",
+        statement: "A read of the log's end includes every append that was acknowledged before the read began (R10, \
+                    linearizability of a log with offsets).",
+        // Without high watermarks, the judge does not know what is committed.
+        needs: &[Evidence::READS, Evidence::HIGH_WATERMARK, Evidence::FILES],
+        exercised_by: ExercisedBy::TailReads,
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::INVOKED | Interests::RETURNED

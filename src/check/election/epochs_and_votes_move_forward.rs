@@ -9,13 +9,12 @@
 //! Source: Kafka's `MonotonicEpoch`. The plant it is made for: a BeginQuorumEpoch of
 //! the same epoch that erases the recorded vote.
 
-use crate::check::kinds::{Kind, Reports};
+use crate::check::kinds::election::Kind;
 use crate::check::ledger::Election;
-use crate::check::{Damage, Detailed, Interests, Property, Seen};
+use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, Interests, Seen};
 use crate::ids::{Epoch, ReplicaId};
 use crate::raft::view::RoleKind;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct EpochsAndVotesMoveForward {
     moves: u64,
@@ -62,14 +61,14 @@ fn memory_moves_forward(from: &crate::check::State, to: &crate::check::State) ->
     Ok(())
 }
 
-impl Property<Detailed> for EpochsAndVotesMoveForward {
-    fn name(&self) -> &'static str {
-        "epochs_and_votes_move_forward"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A node's epoch never falls, its vote and leader of an epoch never change, and only campaigns begin epochs (KIP-996)."
-    }
+impl BuiltIn for EpochsAndVotesMoveForward {
+    const DESCRIPTION: Description = Description {
+        name: "epochs_and_votes_move_forward",
+        statement: "A node's epoch never falls, its vote and leader of an epoch never change, and only campaigns \
+                    begin epochs (KIP-996).",
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::VOTE],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::ELECTION | Interests::QUORUM_STATE | Interests::STARTED

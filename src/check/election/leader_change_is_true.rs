@@ -8,16 +8,15 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, Ledger, ObservedEvent, Property, Seen};
+use crate::check::kinds::election::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Ledger, ObservedEvent, Seen};
 use crate::ids::{Epoch, ReplicaId};
 use crate::raft::view::RoleKind;
+use crate::raft::voters::VoterSet;
 use crate::record::{ControlRecord, RecordBatch};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct LeaderChangeIsTrue {
-    voters: Vec<ReplicaId>,
     leaders: BTreeMap<Epoch, ReplicaId>,
     /// The largest epoch whose record was judged: they come in order.
     judged: Option<Epoch>,
@@ -35,12 +34,15 @@ impl LeaderChangeIsTrue {
         if leader_node != Some(leader) {
             return Err(Kind::LeaderChangeNamesOther { epoch, named_node: leader, leader_node });
         }
+        let in_force = ledger.voters_at(leader.0 as usize, batch.base_offset());
+        let voter_nodes: Vec<ReplicaId> =
+            in_force.into_iter().flat_map(VoterSet::iter).map(|voter| voter.key.id).collect();
         let mut named = voters.clone();
         named.sort();
-        if named != self.voters {
-            return Err(Kind::LeaderChangeVoters { epoch, named_nodes: named, voter_nodes: self.voters.clone() });
+        if named != voter_nodes {
+            return Err(Kind::LeaderChangeVoters { epoch, named_nodes: named, voter_nodes });
         }
-        let is_majority = granting.len() > self.voters.len() / 2 && granting.contains(&leader);
+        let is_majority = granting.len() > voter_nodes.len() / 2 && granting.contains(&leader);
         if !is_majority {
             return Err(Kind::LeaderChangeMinority { epoch, granting_nodes: granting.clone(), leader_node: leader });
         }
@@ -52,37 +54,30 @@ impl LeaderChangeIsTrue {
     }
 }
 
-impl Property<Detailed> for LeaderChangeIsTrue {
-    fn name(&self) -> &'static str {
-        "leader_change_is_true"
-    }
-
-    fn statement(&self) -> &'static str {
-        "The first record of an epoch names its leader, the voters, and the voters that granted their vote (KIP-595)."
-    }
+impl BuiltIn for LeaderChangeIsTrue {
+    const DESCRIPTION: Description = Description {
+        name: "leader_change_is_true",
+        statement: "The first record of an epoch names its leader, the voters, and the voters that granted their \
+                    vote (KIP-595).",
+        needs: &[Evidence::OURS],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
-        Interests::STARTED | Interests::ELECTION | Interests::APPLIED
+        Interests::ELECTION | Interests::APPLIED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        match seen.observation.what {
-            ObservedEvent::Started { view, .. } if self.voters.is_empty() => {
-                self.voters = view.voters.iter().map(|voter| voter.key.id).collect();
-            }
-            ObservedEvent::Applied { batches, .. } => {
-                for batch in batches {
-                    let epoch = batch.leader_epoch();
-                    if self.judged < Some(epoch) {
-                        self.judged = Some(epoch);
-                        self.records += 1;
-                        let judged = self.judge(seen.ledger, epoch, batch);
-                        judged.or_else(|kind| self.violated(seen, kind))?;
-                    }
+        if let ObservedEvent::Applied { batches, .. } = seen.observation.what {
+            for batch in batches {
+                let epoch = batch.leader_epoch();
+                if self.judged < Some(epoch) {
+                    self.judged = Some(epoch);
+                    self.records += 1;
+                    self.judge(seen.ledger, epoch, batch).or_else(|kind| self.violated(seen, kind))?;
                 }
-                return Ok(());
             }
-            _ => {}
+            return Ok(());
         }
         let state = seen.state();
         if let Some(state) = state.filter(|state| state.role == RoleKind::Leader) {

@@ -7,12 +7,11 @@
 //! Source: Raft §5.2; KIP-595 (candidate); KAFKA-10527 (never resume as leader).
 //! It catches quorums that are off by one, grants counted twice, and grants of another epoch.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, ObservedEvent, Property, Seen};
+use crate::check::kinds::election::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
 use crate::ids::Epoch;
 use crate::raft::view::RoleKind;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct LeadersAreElected {
     /// By node: the epoch that it led according to its disk when it started.
@@ -20,14 +19,14 @@ pub struct LeadersAreElected {
     elections: u64,
 }
 
-impl Property<Detailed> for LeadersAreElected {
-    fn name(&self) -> &'static str {
-        "leaders_are_elected"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A leader has the votes of a majority for its epoch, sent on the wire, and never leads the same epoch again after a restart if its disk names it as the leader (Raft 5.2, KAFKA-10527)."
-    }
+impl BuiltIn for LeadersAreElected {
+    const DESCRIPTION: Description = Description {
+        name: "leaders_are_elected",
+        statement: "A leader has the votes of a majority for its epoch, sent on the wire, and never leads the same \
+                    epoch again after a restart if its disk names it as the leader (Raft 5.2, KAFKA-10527).",
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::WIRE, Evidence::FILES],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::ELECTION
@@ -59,12 +58,12 @@ impl Property<Detailed> for LeadersAreElected {
             return self.violated(seen, Kind::LeadsAgain { epoch });
         }
         let granted = |voter: usize| seen.ledger.granted(epoch, voter).is_some_and(|to| to.id == own);
-        let voters = view.voters.iter().map(|voter| voter.key.id.0 as usize);
+        let voters = mirror.voters().iter().map(|voter| voter.key.id.0 as usize);
         let grants: Vec<usize> = voters.filter(|&voter| voter == node || granted(voter)).collect();
-        if grants.len() >= view.voters.majority() {
+        if grants.len() >= mirror.voters().majority() {
             return Ok(());
         }
-        let (votes_needed, voters) = (view.voters.majority(), view.voters.len());
+        let (votes_needed, voters) = (mirror.voters().majority(), mirror.voters().len());
         self.violated(seen, Kind::NoMajority { epoch, granting_nodes: grants, votes_needed, voters })
     }
 

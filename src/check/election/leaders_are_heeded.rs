@@ -5,24 +5,22 @@
 //! ignores the leader's name, would also answer without error, and cost the quorum an election.
 //! Source: Kafka's `KafkaRaftClient.handleBeginQuorumEpochRequest`, which answers after `maybeTransition`.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, ObservedEvent, Property, Seen};
+use crate::check::kinds::election::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
 use crate::raft::message::{ErrorCode, Request};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct LeadersAreHeeded {
     answers: u64,
 }
 
-impl Property<Detailed> for LeadersAreHeeded {
-    fn name(&self) -> &'static str {
-        "leaders_are_heeded"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A node that accepts a message of a leader knows it as the leader of that epoch (KIP-595)."
-    }
+impl BuiltIn for LeadersAreHeeded {
+    const DESCRIPTION: Description = Description {
+        name: "leaders_are_heeded",
+        statement: "A node that accepts a message of a leader knows it as the leader of that epoch (KIP-595).",
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::WIRE],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::ELECTION_MESSAGE

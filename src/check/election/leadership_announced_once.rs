@@ -12,13 +12,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, ObservedEvent, Property, Seen};
+use crate::check::kinds::election::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
 use crate::ids::{Epoch, Offset};
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct LeadershipAnnouncedOnce {
     announced: BTreeMap<Epoch, usize>,
@@ -51,14 +50,14 @@ impl LeadershipAnnouncedOnce {
     }
 }
 
-impl Property<Detailed> for LeadershipAnnouncedOnce {
-    fn name(&self) -> &'static str {
-        "leadership_announced_once"
-    }
-
-    fn statement(&self) -> &'static str {
-        "Leadership of an epoch is announced once, by its leader, after the epoch's first record is committed (Kafka's RaftClient.Listener)."
-    }
+impl BuiltIn for LeadershipAnnouncedOnce {
+    const DESCRIPTION: Description = Description {
+        name: "leadership_announced_once",
+        statement: "Leadership of an epoch is announced once, by its leader, after the epoch's first record is \
+                    committed (Kafka's RaftClient.Listener).",
+        needs: &[Evidence::OURS],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::NOTED

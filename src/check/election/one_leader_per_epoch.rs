@@ -9,13 +9,12 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, ObservedEvent, Property, Seen};
+use crate::check::kinds::election::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
 use crate::ids::{Epoch, ReplicaId};
 use crate::raft::message::Request;
 use crate::raft::view::RoleKind;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct OneLeaderPerEpoch {
     leaders: BTreeMap<Epoch, Claim>,
@@ -45,14 +44,14 @@ impl OneLeaderPerEpoch {
     }
 }
 
-impl Property<Detailed> for OneLeaderPerEpoch {
-    fn name(&self) -> &'static str {
-        "one_leader_per_epoch"
-    }
-
-    fn statement(&self) -> &'static str {
-        "In an epoch, at most one node ever leads, and every message names the same leader (TLA+ ElectionSafety)."
-    }
+impl BuiltIn for OneLeaderPerEpoch {
+    const DESCRIPTION: Description = Description {
+        name: "one_leader_per_epoch",
+        statement: "In an epoch, at most one node ever leads, and every message names the same leader (TLA+ \
+                    ElectionSafety).",
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::ELECTION | Interests::QUORUM_STATE | Interests::ELECTION_MESSAGE | Interests::ANSWERED

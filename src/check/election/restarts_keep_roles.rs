@@ -13,19 +13,19 @@
 //!
 //! Source: Kafka's `QuorumState.initialize`; KAFKA-10527.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, ObservedEvent, Property, Seen};
+use crate::check::kinds::election::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
 use crate::ids::{Epoch, ReplicaId};
 use crate::log::Recovered;
 use crate::raft::view::{RoleKind, View};
+use crate::raft::voters::VoterSet;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct RestartsKeepRoles {
     starts: u64,
 }
 
-fn role_is_kept(view: &View<'_>, recovered: &Recovered) -> Result<(), Kind> {
+fn role_is_kept(view: &View<'_>, voters: &VoterSet, recovered: &Recovered) -> Result<(), Kind> {
     let file = recovered.quorum.as_ref();
     let (epoch, leader) = file.map_or((Epoch::ZERO, None), |file| (file.epoch, file.leader));
     let vote = file.and_then(|file| file.vote).map(|key| key.id);
@@ -54,14 +54,14 @@ fn role_is_kept(view: &View<'_>, recovered: &Recovered) -> Result<(), Kind> {
     if epoch < last {
         return begins_anew_in(last).then_some(()).ok_or_else(differs);
     }
-    let is_known = |leader: ReplicaId| view.voters.find(leader).is_some();
+    let is_known = |leader: ReplicaId| voters.find(leader).is_some();
     let owed = match (leader, vote) {
         _ if view.is_recovering => match leader.filter(|leader| *leader != own && is_known(*leader)) {
             Some(_) => RoleKind::Follower,
             None => RoleKind::Unattached,
         },
         (Some(leader), _) if leader == own => RoleKind::Resigned,
-        (_, Some(vote)) if vote == own && view.voters.contains(view.key) => RoleKind::Candidate,
+        (_, Some(vote)) if vote == own && voters.contains(view.key) => RoleKind::Candidate,
         (Some(leader), _) if is_known(leader) => RoleKind::Follower,
         _ => RoleKind::Unattached,
     };
@@ -71,14 +71,14 @@ fn role_is_kept(view: &View<'_>, recovered: &Recovered) -> Result<(), Kind> {
     is_kept.then_some(()).ok_or_else(differs)
 }
 
-impl Property<Detailed> for RestartsKeepRoles {
-    fn name(&self) -> &'static str {
-        "restarts_keep_roles"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A node starts in the epoch, with the vote and in the role that its quorum-state file gives (QuorumState.initialize)."
-    }
+impl BuiltIn for RestartsKeepRoles {
+    const DESCRIPTION: Description = Description {
+        name: "restarts_keep_roles",
+        statement: "A node starts in the epoch, with the vote and in the role that its quorum-state file gives \
+                    (QuorumState.initialize).",
+        needs: &[Evidence::OURS],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::STARTED
@@ -86,14 +86,16 @@ impl Property<Detailed> for RestartsKeepRoles {
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let ObservedEvent::Started { view, recovered } = seen.observation.what else { return Ok(()) };
-        if view.voters.len() == 1 && view.voters.contains(view.key) {
+        let Some(mirror) = seen.ledger.node(seen.observation.node) else { return Ok(()) };
+        let voters = mirror.voters();
+        if voters.len() == 1 && voters.contains(view.key) {
             let has_begun = matches!(view.role, RoleKind::Prospective | RoleKind::Candidate | RoleKind::Leader);
             let is_free = !view.is_recovering && !view.is_unsure;
             let kind = Kind::LoneVoterWaits { role: view.role };
             return if is_free && !has_begun { self.violated(seen, kind) } else { Ok(()) };
         }
         self.starts += 1;
-        role_is_kept(&view, recovered).or_else(|kind| self.violated(seen, kind))
+        role_is_kept(&view, voters, recovered).or_else(|kind| self.violated(seen, kind))
     }
 
     fn exercised(&self) -> u64 {

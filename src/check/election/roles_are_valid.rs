@@ -7,21 +7,21 @@
 //! Source: TLA+ `ValidRolesAndStates`, `StatesMatchRoles`; KAFKA-17067 (observers that campaign);
 //! rule R11 of [`crate::raft`].
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, ObservedEvent, Property, Seen};
+use crate::check::kinds::election::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
 use crate::raft::message::ResponseBody;
 use crate::raft::view::{RoleKind, View};
+use crate::raft::voters::VoterSet;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct RolesAreValid {
     looked: u64,
 }
 
-fn role_is_valid(view: &View<'_>) -> Result<(), Kind> {
+fn role_is_valid(view: &View<'_>, voters: Option<&VoterSet>) -> Result<(), Kind> {
     let campaigns = matches!(view.role, RoleKind::Prospective | RoleKind::Candidate | RoleKind::Leader);
     let (role, epoch) = (view.role, view.epoch);
-    if campaigns && !view.voters.contains(view.key) {
+    if campaigns && !voters.is_some_and(|voters| voters.contains(view.key)) {
         return Err(Kind::CampaignsAsObserver { epoch, role });
     }
     if campaigns && (view.is_recovering || view.is_unsure) {
@@ -40,14 +40,14 @@ fn role_is_valid(view: &View<'_>) -> Result<(), Kind> {
     Ok(())
 }
 
-impl Property<Detailed> for RolesAreValid {
-    fn name(&self) -> &'static str {
-        "roles_are_valid"
-    }
-
-    fn statement(&self) -> &'static str {
-        "Only voters that are not recovering campaign, vote and lead, and a role fits the known leader and vote (TLA+ ValidRolesAndStates, R11)."
-    }
+impl BuiltIn for RolesAreValid {
+    const DESCRIPTION: Description = Description {
+        name: "roles_are_valid",
+        statement: "Only voters that are not recovering campaign, vote and lead, and a role fits the known leader \
+                    and vote (TLA+ ValidRolesAndStates, R11).",
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::VOTE],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::ELECTION | Interests::ELECTION_MESSAGE
@@ -55,7 +55,9 @@ impl Property<Detailed> for RolesAreValid {
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let judged = match seen.observation.what {
-            ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. } => role_is_valid(&view),
+            ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. } => {
+                role_is_valid(&view, seen.ledger.voters(seen.observation.node))
+            }
             ObservedEvent::Answered { response, .. } if response.body == (ResponseBody::Vote { granted: true }) => {
                 match seen.state() {
                     Some(state) if state.withholds_vote => Err(Kind::VotesUnsure {}),

@@ -11,16 +11,14 @@
 
 use litemap::LiteMap;
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, ObservedEvent, Property, Seen};
+use crate::check::kinds::election::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::message::{EndQuorumEpochRequest, ErrorCode, FetchRequest, Fetched, Request, Response, ResponseBody};
+use crate::raft::voters::VoterSet;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct SuccessorsAreRanked {
-    /// The ids of all voters. Nodes show them when they start.
-    ids: Vec<ReplicaId>,
     voters: LiteMap<ReplicaId, Told>,
     judged: u64,
 }
@@ -78,12 +76,13 @@ impl SuccessorsAreRanked {
         }
     }
 
-    fn on_end(&mut self, end: &EndQuorumEpochRequest) -> Option<Kind> {
+    fn on_end(&mut self, voters: Option<&VoterSet>, end: &EndQuorumEpochRequest) -> Option<Kind> {
         let named = || end.successors.iter().map(|key| key.id);
         let first_node = named().next()?;
         let first = self.told(first_node, end.epoch);
         // A voter that is not named may be ahead, too.
-        let mut others = named().chain(self.ids.iter().copied()).map(|id| (id, self.told(id, end.epoch)));
+        let ids = voters.into_iter().flat_map(VoterSet::iter).map(|voter| voter.key.id);
+        let mut others = named().chain(ids).map(|id| (id, self.told(id, end.epoch)));
         let ahead = others.find(|(_, told)| told.certain > first.possible);
         self.judged += 1;
         let (ahead_node, ahead) = ahead?;
@@ -97,36 +96,31 @@ impl SuccessorsAreRanked {
     }
 }
 
-impl Property<Detailed> for SuccessorsAreRanked {
-    fn name(&self) -> &'static str {
-        "successors_are_ranked"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A leader that leaves names a successor that no other voter is ahead of (KIP-595, EndQuorumEpoch)."
-    }
+impl BuiltIn for SuccessorsAreRanked {
+    const DESCRIPTION: Description = Description {
+        name: "successors_are_ranked",
+        statement: "A leader that leaves names a successor that no other voter is ahead of (KIP-595, \
+                    EndQuorumEpoch).",
+        needs: &[Evidence::WIRE],
+        ..Description::LIVENESS
+    };
 
     fn interests(&self) -> Interests {
-        Interests::ASKED | Interests::ANSWERED | Interests::STARTED
+        Interests::ASKED | Interests::ANSWERED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         match seen.observation.what {
-            ObservedEvent::Started { view, .. } => self.ids = view.voters.iter().map(|voter| voter.key.id).collect(),
             ObservedEvent::Asked { request: Request::Fetch(fetch) } => self.on_fetch(fetch),
             ObservedEvent::Answered { request: Request::Fetch(fetch), response } => self.on_answer(fetch, response),
             ObservedEvent::Asked { request: Request::EndQuorumEpoch(end) } => {
-                if let Some(kind) = self.on_end(end) {
+                if let Some(kind) = self.on_end(seen.ledger.voters(seen.observation.node), end) {
                     return self.violated(seen, kind);
                 }
             }
             _ => {}
         }
         Ok(())
-    }
-
-    fn is_liveness(&self) -> bool {
-        true
     }
 
     fn exercised(&self) -> u64 {

@@ -9,12 +9,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Damage, Detailed, Interests, Observation, ObservedEvent, Property, Seen};
+use crate::check::kinds::election::Kind;
+use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, Interests, Observation, ObservedEvent, Seen};
 use crate::ids::{Epoch, ReplicaId};
 use crate::raft::message::{Request, ResponseBody};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct VoteUniqueness {
     votes: BTreeMap<(usize, Epoch), ReplicaId>,
@@ -33,14 +32,14 @@ impl VoteUniqueness {
     }
 }
 
-impl Property<Detailed> for VoteUniqueness {
-    fn name(&self) -> &'static str {
-        "vote_uniqueness"
-    }
-
-    fn statement(&self) -> &'static str {
-        "In an epoch a voter votes for at most one candidate, itself included, restarts or not (Raft 5.2, KIP-595)."
-    }
+impl BuiltIn for VoteUniqueness {
+    const DESCRIPTION: Description = Description {
+        name: "vote_uniqueness",
+        statement: "In an epoch a voter votes for at most one candidate, itself included, restarts or not (Raft 5.2, \
+                    KIP-595).",
+        needs: &[Evidence::WIRE],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::ELECTION_MESSAGE | Interests::DOWN

@@ -19,15 +19,16 @@
 
 use std::collections::BTreeSet;
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Damage, Detailed, Interests, MarkLog, ObservedEvent, Outbound, Property, Seen, of_node};
+use crate::check::kinds::election::Kind;
+use crate::check::{
+    BuiltIn, Damage, Description, Detailed, Evidence, Interests, MarkLog, ObservedEvent, Outbound, Seen, of_node,
+};
 use crate::ids::Epoch;
 use crate::log::Recovered;
 use crate::raft::message::{ErrorCode, Request, ResponseBody};
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct VotesAreEarnedBack {
     /// By dense number.
@@ -163,15 +164,14 @@ impl VotesAreEarnedBack {
     }
 }
 
-impl Property<Detailed> for VotesAreEarnedBack {
-    fn name(&self) -> &'static str {
-        "votes_are_earned_back"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A voter that has lost records or its vote does not vote before it has its committed records again, \
-         under a later leader (R11)."
-    }
+impl BuiltIn for VotesAreEarnedBack {
+    const DESCRIPTION: Description = Description {
+        name: "votes_are_earned_back",
+        statement: "A voter that has lost records or its vote does not vote before it has its committed records \
+                    again, under a later leader (R11).",
+        needs: &[Evidence::OURS],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::DOWN

@@ -16,13 +16,12 @@
 
 use litemap::LiteMap;
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, Observation, ObservedEvent, Property, Seen, State};
+use crate::check::kinds::election::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Observation, ObservedEvent, Seen, State};
 use crate::ids::Epoch;
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody, VoteRequest};
 use crate::raft::view::RoleKind;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct VotesAreFair {
     /// For each node, the last epoch whose leader has told its running process that it resigned.
@@ -32,14 +31,14 @@ pub struct VotesAreFair {
     judged: u64,
 }
 
-impl Property<Detailed> for VotesAreFair {
-    fn name(&self) -> &'static str {
-        "votes_are_fair"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A voter grants no pre-vote to a log that is behind its own, and refuses no pre-vote or vote without a reason (KIP-595, KIP-996)."
-    }
+impl BuiltIn for VotesAreFair {
+    const DESCRIPTION: Description = Description {
+        name: "votes_are_fair",
+        statement: "A voter grants no pre-vote to a log that is behind its own, and refuses no pre-vote or vote \
+                    without a reason (KIP-595, KIP-996).",
+        needs: &[Evidence::OURS],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::ELECTION_MESSAGE | Interests::ELECTION | Interests::STARTED

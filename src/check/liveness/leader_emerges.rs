@@ -4,13 +4,12 @@
 //!
 //! Source: TLA+ `EventuallyLeaderElected`.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, End, Interests, Ledger, ObservedEvent, Property, Seen};
+use crate::check::kinds::liveness::Kind;
+use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger, ObservedEvent, Seen};
 use crate::ids::Epoch;
 use crate::raft::view::{RoleKind, View};
 use crate::time::Instant;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct LeaderEmerges {
     elected: Option<(Epoch, Instant)>,
@@ -18,14 +17,14 @@ pub struct LeaderEmerges {
     judged: u64,
 }
 
-impl Property<Detailed> for LeaderEmerges {
-    fn name(&self) -> &'static str {
-        "leader_emerges"
-    }
-
-    fn statement(&self) -> &'static str {
-        "When faults are over, all nodes agree on a leader within a bounded number of election rounds (TLA+ EventuallyLeaderElected)."
-    }
+impl BuiltIn for LeaderEmerges {
+    const DESCRIPTION: Description = Description {
+        name: "leader_emerges",
+        statement: "When faults are over, all nodes agree on a leader within a bounded number of election rounds \
+                    (TLA+ EventuallyLeaderElected).",
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER],
+        ..Description::LIVENESS
+    };
 
     fn interests(&self) -> Interests {
         Interests::ELECTION | Interests::CALM
@@ -67,10 +66,6 @@ impl Property<Detailed> for LeaderEmerges {
             return self.violated_in_the_end(end, None, Kind::LeaderLate { took, owed: settle.leader_within });
         }
         Ok(())
-    }
-
-    fn is_liveness(&self) -> bool {
-        true
     }
 
     fn exercised(&self) -> u64 {

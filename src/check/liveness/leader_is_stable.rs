@@ -5,24 +5,22 @@
 //!
 //! Source: Raft §5.2 (a leader that is heard stays leader); KAFKA-16536 and KAFKA-12158 (timers).
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, ObservedEvent, Property, Seen};
+use crate::check::kinds::liveness::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct LeaderIsStable {
     is_calm: bool,
     calms: u64,
 }
 
-impl Property<Detailed> for LeaderIsStable {
-    fn name(&self) -> &'static str {
-        "leader_is_stable"
-    }
-
-    fn statement(&self) -> &'static str {
-        "In a quiet cluster no node changes its role, its epoch or its leader (Raft 5.2)."
-    }
+impl BuiltIn for LeaderIsStable {
+    const DESCRIPTION: Description = Description {
+        name: "leader_is_stable",
+        statement: "In a quiet cluster no node changes its role, its epoch or its leader (Raft 5.2).",
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER],
+        ..Description::LIVENESS
+    };
 
     fn interests(&self) -> Interests {
         Interests::CALM | Interests::DRILLED | Interests::HANDED_OVER | Interests::ELECTION | Interests::DOWN
@@ -44,10 +42,6 @@ impl Property<Detailed> for LeaderIsStable {
         let state = seen.state();
         let (role, epoch) = (state.map(|state| state.role), state.map(|state| state.epoch));
         self.violated(seen, Kind::ChangedInCalm { role, epoch })
-    }
-
-    fn is_liveness(&self) -> bool {
-        true
     }
 
     fn exercised(&self) -> u64 {

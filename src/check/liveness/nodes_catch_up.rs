@@ -5,23 +5,23 @@
 //!
 //! Source: Raft §5.3 (followers eventually store all entries).
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, End, Ledger, Property};
+use crate::check::kinds::liveness::Kind;
+use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Ledger};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct NodesCatchUp {
     judged: u64,
 }
 
-impl Property<Detailed> for NodesCatchUp {
-    fn name(&self) -> &'static str {
-        "nodes_catch_up"
-    }
-
-    fn statement(&self) -> &'static str {
-        "When faults are over, every node is up, may vote, and ends with the leader's log, durable and known to be committed (Raft §5.3)."
-    }
+impl BuiltIn for NodesCatchUp {
+    const DESCRIPTION: Description = Description {
+        name: "nodes_catch_up",
+        statement: "When faults are over, every node is up, may vote, and ends with the leader's log, durable and \
+                    known to be committed (Raft §5.3).",
+        // A node that also shows its files must have a durable log.
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::HIGH_WATERMARK, Evidence::LOG_END],
+        ..Description::LIVENESS
+    };
 
     fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
         let (Some(_), Some(leader)) = (end.settle, end.leader()) else { return Ok(()) };
@@ -47,10 +47,6 @@ impl Property<Detailed> for NodesCatchUp {
             return self.violated_in_the_end(end, Some(node), kind);
         }
         Ok(())
-    }
-
-    fn is_liveness(&self) -> bool {
-        true
     }
 
     fn exercised(&self) -> u64 {

@@ -2,23 +2,21 @@
 //!
 //! Source: TLA+ `ValuesEventuallyAcked`.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, End, Ledger, Property};
+use crate::check::kinds::liveness::Kind;
+use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Ledger};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct OperationsFinish {
     judged: u64,
 }
 
-impl Property<Detailed> for OperationsFinish {
-    fn name(&self) -> &'static str {
-        "operations_finish"
-    }
-
-    fn statement(&self) -> &'static str {
-        "When faults are over, every client finishes its operations (TLA+ ValuesEventuallyAcked)."
-    }
+impl BuiltIn for OperationsFinish {
+    const DESCRIPTION: Description = Description {
+        name: "operations_finish",
+        statement: "When faults are over, every client finishes its operations (TLA+ ValuesEventuallyAcked).",
+        needs: &[Evidence::CLIENTS],
+        ..Description::LIVENESS
+    };
 
     fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
         let Some(settle) = end.settle else { return Ok(()) };
@@ -28,10 +26,6 @@ impl Property<Detailed> for OperationsFinish {
         }
         let (unfinished, after) = (end.unfinished, end.at.since(settle.began));
         self.violated_in_the_end(end, None, Kind::OperationsUnfinished { unfinished, after })
-    }
-
-    fn is_liveness(&self) -> bool {
-        true
     }
 
     fn exercised(&self) -> u64 {

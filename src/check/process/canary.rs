@@ -3,8 +3,8 @@
 //! The run's options decide whether it fails (once in a hundred seeds under the plant `canary`). A sweep in which the canary
 //! never fails has a broken judge, campaign or exit code.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, End, Ledger, Property};
+use crate::check::kinds::process::Kind;
+use crate::check::{BuiltIn, Description, Detailed, End, ExercisedBy, Ledger};
 
 /// The canary's part in this run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -16,7 +16,6 @@ pub enum Canary {
     Sings,
 }
 
-/// See the module.
 #[derive(Debug)]
 pub struct CanaryProperty {
     canary: Canary,
@@ -30,14 +29,14 @@ impl CanaryProperty {
     }
 }
 
-impl Property<Detailed> for CanaryProperty {
-    fn name(&self) -> &'static str {
-        "canary"
-    }
-
-    fn statement(&self) -> &'static str {
-        "Fails for one seed in a hundred when planted, to prove that failures are seen (TigerBeetle's canary)."
-    }
+impl BuiltIn for CanaryProperty {
+    const DESCRIPTION: Description = Description {
+        name: "canary",
+        statement: "Fails for one seed in a hundred when planted, to prove that failures are seen (TigerBeetle's \
+                    canary).",
+        exercised_by: ExercisedBy::CanaryPlant,
+        ..Description::SAFETY
+    };
 
     fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
         self.ends += 1;

@@ -5,23 +5,22 @@
 //!
 //! Source: Kafka's `BatchAccumulator`, which gives out memory for batches up to a limit.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, End, Ledger, Property};
+use crate::check::kinds::process::Kind;
+use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Ledger};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct MemoryIsBounded {
     judged: u64,
 }
 
-impl Property<Detailed> for MemoryIsBounded {
-    fn name(&self) -> &'static str {
-        "memory_is_bounded"
-    }
-
-    fn statement(&self) -> &'static str {
-        "The records that wait in a leader's memory for its disk stay within a limit, and no request stays unanswered for ever (Kafka's BatchAccumulator)."
-    }
+impl BuiltIn for MemoryIsBounded {
+    const DESCRIPTION: Description = Description {
+        name: "memory_is_bounded",
+        statement: "The records that wait in a leader's memory for its disk stay within a limit, and no request \
+                    stays unanswered for ever (Kafka's BatchAccumulator).",
+        needs: &[Evidence::OURS],
+        ..Description::SAFETY
+    };
 
     fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
         for (node, effort) in end.efforts.iter().enumerate() {

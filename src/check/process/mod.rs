@@ -1,6 +1,6 @@
 //! Properties of a node as a process: panics, CPU time and memory.
 
-pub(crate) mod canary;
-pub(crate) mod memory_is_bounded;
-pub(crate) mod never_panics;
-pub(crate) mod no_busy_loop;
+pub(super) mod canary;
+pub(super) mod memory_is_bounded;
+pub(super) mod never_panics;
+pub(super) mod no_busy_loop;

@@ -3,23 +3,20 @@
 //! Source: the implicit check of Kafka's `RaftEventSimulationTest` (exceptions in `poll`
 //! fail the test). Every `assert!` of the node is thereby a property of its own.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, ObservedEvent, Property, Seen};
+use crate::check::kinds::process::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Interests, ObservedEvent, Seen};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct NeverPanics {
     starts: u64,
 }
 
-impl Property<Detailed> for NeverPanics {
-    fn name(&self) -> &'static str {
-        "never_panics"
-    }
-
-    fn statement(&self) -> &'static str {
-        "No node panics on any input from peers, clients or its disk (Kafka's RaftEventSimulationTest)."
-    }
+impl BuiltIn for NeverPanics {
+    const DESCRIPTION: Description = Description {
+        name: "never_panics",
+        statement: "No node panics on any input from peers, clients or its disk (Kafka's RaftEventSimulationTest).",
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::STARTED | Interests::PANICKED

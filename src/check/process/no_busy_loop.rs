@@ -4,8 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, End, Ledger, Property};
+use crate::check::kinds::process::Kind;
+use crate::check::{BuiltIn, Description, Detailed, End, Ledger};
 
 /// More steps than this within a second of true time are a loop, unless clients cause them, or nodes that copy the log: the
 /// busiest honest node of a scenario takes a tenth.
@@ -17,20 +17,18 @@ const STEPS_PER_OPERATION: u64 = 4;
 /// The name of this property, which the simulator also reports when a node would tick for ever.
 pub const NO_BUSY_LOOP: &str = "no_busy_loop";
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct NoBusyLoop {
     judged: u64,
 }
 
-impl Property<Detailed> for NoBusyLoop {
-    fn name(&self) -> &'static str {
-        NO_BUSY_LOOP
-    }
-
-    fn statement(&self) -> &'static str {
-        "No node ticks twice at one instant without effect, takes steps without measure, or asks for connections without pause (KAFKA-17751, KAFKA-19605)."
-    }
+impl BuiltIn for NoBusyLoop {
+    const DESCRIPTION: Description = Description {
+        name: NO_BUSY_LOOP,
+        statement: "No node ticks twice at one instant without effect, takes steps without measure, or asks for \
+                    connections without pause (KAFKA-17751, KAFKA-19605).",
+        ..Description::LIVENESS
+    };
 
     fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Detailed> {
         for (node, effort) in end.efforts.iter().enumerate() {
@@ -48,10 +46,6 @@ impl Property<Detailed> for NoBusyLoop {
             }
         }
         Ok(())
-    }
-
-    fn is_liveness(&self) -> bool {
-        true
     }
 
     fn exercised(&self) -> u64 {

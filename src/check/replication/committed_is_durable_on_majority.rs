@@ -8,29 +8,25 @@
 //! Source: Kafka's `MajorityReachedHighWatermark`, which counts unflushed and diverged logs;
 //! TLA+ `CommittedEntriesReachMajority`.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{BatchMark, Detailed, Interests, ObservedEvent, Property, Seen};
+use crate::check::kinds::replication::Kind;
+use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Seen};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct CommittedIsDurableOnMajority {
-    /// The voters in force at the last start or commit that a look showed.
-    voters: Vec<usize>,
     judged: u64,
 }
 
-impl Property<Detailed> for CommittedIsDurableOnMajority {
-    fn name(&self) -> &'static str {
-        "committed_is_durable_on_majority"
-    }
-
-    fn statement(&self) -> &'static str {
-        "When a high watermark passes a record, a majority of the current voters has it durably on disk (Kafka's MajorityReachedHighWatermark)."
-    }
+impl BuiltIn for CommittedIsDurableOnMajority {
+    const DESCRIPTION: Description = Description {
+        name: "committed_is_durable_on_majority",
+        statement: "When a high watermark passes a record, a majority of the current voters has it durably on disk \
+                    (Kafka's MajorityReachedHighWatermark).",
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK, Evidence::FILES],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
-        // A note may tell the first commit, and names no voters.
-        Interests::COMMITTED | Interests::STARTED
+        Interests::COMMITTED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -38,15 +34,13 @@ impl Property<Detailed> for CommittedIsDurableOnMajority {
             let next_offset = seen.ledger.committed_end();
             return self.violated(seen, Kind::CommittedWithoutRecords { high_watermark_offset: to, next_offset });
         }
-        if let ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. } = seen.observation.what {
-            self.voters.clear();
-            self.voters.extend(view.voters.iter().map(|voter| voter.key.id.0 as usize));
-        }
+        let Some(voters) = seen.ledger.voters(seen.observation.node) else { return Ok(()) };
         for mark in seen.ledger.freshly_committed() {
             self.judged += 1;
-            let holders: Vec<usize> = self.voters.iter().copied().filter(|&voter| holds(seen, voter, mark)).collect();
-            if holders.len() * 2 <= self.voters.len() && !self.voters.is_empty() {
-                let (offset, epoch, voters) = (mark.base, mark.epoch, self.voters.len());
+            let nodes = voters.iter().map(|voter| voter.key.id.0 as usize);
+            let holders: Vec<usize> = nodes.filter(|&voter| holds(seen, voter, mark)).collect();
+            if holders.len() < voters.majority() {
+                let (offset, epoch, voters) = (mark.base, mark.epoch, voters.len());
                 return self
                     .violated(seen, Kind::CommittedOnMinority { offset, epoch, durable_nodes: holders, voters });
             }
@@ -68,6 +62,7 @@ fn holds(seen: &Seen<'_>, voter: usize, mark: &BatchMark) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::ObservedEvent;
     use crate::check::fixture::{Stage, mark};
     use crate::ids::Offset;
     use crate::raft::note::Note;

@@ -11,14 +11,14 @@
 //! `NoLogDivergence`; Kafka's `ConsistentCommittedData`, which looks only at running nodes, only at the end.
 
 use crate::check::facts::Checksum;
-use crate::check::kinds::{Kind, Reports};
+use crate::check::kinds::replication::Kind;
 use crate::check::{
-    BatchMark, Damage, Detailed, Interests, Ledger, Mirror, Observation, ObservedEvent, Property, Seen,
+    BatchMark, BuiltIn, Damage, Description, Detailed, Evidence, Interests, Ledger, Mirror, Observation, ObservedEvent,
+    Seen,
 };
 use crate::ids::{Epoch, Offset};
 use crate::raft::view::RoleKind;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct CommittedStays {
     verified: Vec<Verified>,
@@ -132,14 +132,14 @@ fn first_missing(ledger: &Ledger, mirror: &Mirror, epoch: Epoch, from: usize) ->
     older.map(|index| committed[index]).take_while(|mark| !mirror.holds(mark)).last()
 }
 
-impl Property<Detailed> for CommittedStays {
-    fn name(&self) -> &'static str {
-        "committed_stays"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A committed record never changes, is in the log of every later leader, and is truncated only by a node that is still in an earlier epoch (Raft's State Machine Safety and Leader Completeness)."
-    }
+impl BuiltIn for CommittedStays {
+    const DESCRIPTION: Description = Description {
+        name: "committed_stays",
+        statement: "A committed record never changes, is in the log of every later leader, and is truncated only by \
+                    a node that is still in an earlier epoch (Raft's State Machine Safety and Leader Completeness).",
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK, Evidence::FILES],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::LOG | Interests::HIGH_WATERMARK | Interests::COMMITTED | Interests::ELECTION | Interests::STARTED

@@ -6,14 +6,13 @@
 //!
 //! Source: Kafka's `MonotonicHighWatermark`, which looks at one leader only; KAFKA-16530.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, Observation, ObservedEvent, Property, Seen};
+use crate::check::kinds::replication::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Observation, ObservedEvent, Seen};
 use crate::ids::Offset;
 use crate::raft::message::{Request, ResponseBody, SaidHighWatermark};
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct HighWatermarkMovesForward {
     reached: Vec<Offset>,
@@ -76,14 +75,14 @@ fn said(observation: &Observation<'_>) -> Option<Offset> {
     }
 }
 
-impl Property<Detailed> for HighWatermarkMovesForward {
-    fn name(&self) -> &'static str {
-        "high_watermark_moves_forward"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A high watermark never falls, never passes the log it belongs to, nor the largest that a leader computed (KAFKA-16530)."
-    }
+impl BuiltIn for HighWatermarkMovesForward {
+    const DESCRIPTION: Description = Description {
+        name: "high_watermark_moves_forward",
+        statement: "A high watermark never falls, never passes the log it belongs to, nor the largest that a leader \
+                    computed (KAFKA-16530).",
+        needs: &[Evidence::ROLE, Evidence::HIGH_WATERMARK, Evidence::LOG_END],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         let looks = Interests::HIGH_WATERMARK | Interests::STARTED | Interests::CURSORS;

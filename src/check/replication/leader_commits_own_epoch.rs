@@ -6,24 +6,22 @@
 //!
 //! Source: Raft §5.4.2; KAFKA-12619.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, Property, Seen};
+use crate::check::kinds::replication::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Seen};
 use crate::raft::view::RoleKind;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct LeaderCommitsOwnEpoch {
     moves: u64,
 }
 
-impl Property<Detailed> for LeaderCommitsOwnEpoch {
-    fn name(&self) -> &'static str {
-        "leader_commits_own_epoch"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A leader's high watermark moves only onto a record of its own epoch (Raft 5.4.2, KAFKA-12619)."
-    }
+impl BuiltIn for LeaderCommitsOwnEpoch {
+    const DESCRIPTION: Description = Description {
+        name: "leader_commits_own_epoch",
+        statement: "A leader's high watermark moves only onto a record of its own epoch (Raft 5.4.2, KAFKA-12619).",
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK, Evidence::FILES],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::HIGH_WATERMARK

@@ -9,14 +9,16 @@
 //!
 //! Source: Kafka's `LeaderState.maybeUpdateHighWatermark` and `ReplicaState.updateFollowerState`; KIP-836.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, NodeTime, ObservedEvent, Property, Seen, State, StepInput, of_node};
+use crate::check::kinds::replication::Kind;
+use crate::check::{
+    BuiltIn, Description, Detailed, Evidence, Interests, Mirror, ObservedEvent, Seen, State, StepInput, Subject,
+    of_node,
+};
 use crate::ids::Offset;
 use crate::raft::message::{FetchRequest, Request};
 use crate::raft::view::{Progress, RoleKind};
 use crate::time::Timestamp;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct LeadersCountFetches {
     /// By dense number.
@@ -29,8 +31,8 @@ pub struct LeadersCountFetches {
 struct Leadership {
     /// The end of the first record of the epoch.
     first_end: Offset,
-    /// The last fetch of each voter, if it is judged.
-    voters: Vec<Option<LastFetch>>,
+    /// The last fetch of each voter by dense number, if it is judged.
+    fetches: Vec<Option<LastFetch>>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -42,14 +44,15 @@ struct LastFetch {
     caught_up: Option<Timestamp>,
 }
 
-impl Property<Detailed> for LeadersCountFetches {
-    fn name(&self) -> &'static str {
-        "leaders_count_fetches"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A leader counts each fetch and each flush at once, for its high watermark and for DescribeQuorum (LeaderState, KIP-836)."
-    }
+impl BuiltIn for LeadersCountFetches {
+    const DESCRIPTION: Description = Description {
+        name: "leaders_count_fetches",
+        statement: "A leader counts each fetch and each flush at once, for its high watermark and for DescribeQuorum \
+                    (LeaderState, KIP-836).",
+        needs: &[Evidence::OURS],
+        judges: Subject::Steps,
+        ..Description::LIVENESS
+    };
 
     fn interests(&self) -> Interests {
         Interests::STEP | Interests::ELECTION | Interests::PROGRESS
@@ -62,29 +65,25 @@ impl Property<Detailed> for LeadersCountFetches {
         let leadership = of_node(&mut self.nodes, node);
         let found = match seen.observation.what {
             ObservedEvent::Step(step) => {
-                let found = leadership.missed_commit(&mirror.time, state);
+                let found = leadership.missed_commit(mirror, state);
                 match step.input {
                     StepInput::PeerRequest { request: Request::Fetch(fetch), .. } if fetch.epoch == state.epoch => {
                         self.fetches += 1;
-                        leadership.on_fetch(&mirror.time, state, fetch);
+                        leadership.on_fetch(mirror, state, fetch);
                     }
                     // The examiner sends fetches in the name of voters.
-                    StepInput::ClientRequest { request: None, .. } => leadership.voters.fill(None),
+                    StepInput::ClientRequest { request: None, .. } => leadership.fetches.clear(),
                     _ => {}
                 }
                 found
             }
             ObservedEvent::Progress(rows) => rows.iter().find_map(|row| leadership.misreported(row)),
             _ => {
-                *leadership = Leadership { first_end: state.log_end, voters: vec![None; mirror.time.settings.voters] };
+                *leadership = Leadership { first_end: state.log_end, fetches: Vec::new() };
                 None
             }
         };
         found.map_or(Ok(()), |kind| self.violated(seen, kind))
-    }
-
-    fn is_liveness(&self) -> bool {
-        true
     }
 
     fn exercised(&self) -> u64 {
@@ -93,10 +92,11 @@ impl Property<Detailed> for LeadersCountFetches {
 }
 
 impl Leadership {
-    fn on_fetch(&mut self, time: &NodeTime, leader: &State, fetch: &FetchRequest) {
-        let Some(last) = fetch.replica.and_then(|key| self.voters.get_mut(key.id.0 as usize)) else { return };
+    fn on_fetch(&mut self, mirror: &Mirror, leader: &State, fetch: &FetchRequest) {
+        let Some(voter) = fetch.replica.and_then(|key| mirror.voters().find(key.id)) else { return };
+        let last = of_node(&mut self.fetches, voter.key.id.0 as usize);
         let offset = fetch.offset.filter(|&offset| fetch.last_epoch == Some(leader.epoch) && offset <= leader.log_end);
-        let leader_then = (time.now.wall, leader.log_end);
+        let leader_then = (mirror.time.now.wall, leader.log_end);
         *last = offset.map(|offset| {
             let moments = [Some(leader_then), last.map(|last| last.leader_then)];
             let caught_up = moments.into_iter().flatten().find(|&(_, end)| offset >= end).map(|(at, _)| at);
@@ -105,21 +105,21 @@ impl Leadership {
     }
 
     /// The first record that the leader should have committed in its last step.
-    fn missed_commit(&self, time: &NodeTime, leader: &State) -> Option<Kind> {
+    fn missed_commit(&self, mirror: &Mirror, leader: &State) -> Option<Kind> {
         let end = leader.high_watermark.map_or(self.first_end, |high_watermark| high_watermark + 1);
-        let followers = self.voters.iter().flatten().filter(|last| last.offset >= end).count();
-        let (holders, voters) = (followers + usize::from(leader.flushed >= end), time.settings.voters);
+        let followers = self.fetches.iter().flatten().filter(|last| last.offset >= end).count();
+        let (holders, voters) = (followers + usize::from(leader.flushed >= end), mirror.voters());
         let offset = Offset(end.0.saturating_sub(1));
-        (holders >= time.settings.majority()).then_some(Kind::CommitMissed {
+        (holders >= voters.majority()).then_some(Kind::CommitMissed {
             offset,
             epoch: leader.epoch,
             holders,
-            voters,
+            voters: voters.len(),
         })
     }
 
     fn misreported(&self, row: &Progress) -> Option<Kind> {
-        let last = (*self.voters.get(row.key.id.0 as usize)?)?;
+        let last = (*self.fetches.get(row.key.id.0 as usize)?)?;
         let millis = |at: Option<Timestamp>| at.map_or(-1, |at| at.0);
         let (field, found, owed) = match () {
             () if row.end != Some(last.offset) => {

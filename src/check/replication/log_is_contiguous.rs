@@ -5,10 +5,9 @@
 //!
 //! Source: Kafka's `MockLog` refuses gaps.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{BatchMark, Detailed, Interests, Mirror, Property, Seen};
+use crate::check::kinds::replication::Kind;
+use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Mirror, Seen};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct LogIsContiguous {
     looked: u64,
@@ -48,14 +47,13 @@ fn cursors_are_ordered(mirror: &Mirror) -> Result<(), Kind> {
     Err(Kind::CursorsDisagree { start_offset, end_offset, flushed_offset })
 }
 
-impl Property<Detailed> for LogIsContiguous {
-    fn name(&self) -> &'static str {
-        "log_is_contiguous"
-    }
-
-    fn statement(&self) -> &'static str {
-        "In every node's files offsets have no gaps and epochs never fall (Kafka's MockLog)."
-    }
+impl BuiltIn for LogIsContiguous {
+    const DESCRIPTION: Description = Description {
+        name: "log_is_contiguous",
+        statement: "In every node's files offsets have no gaps and epochs never fall (Kafka's MockLog).",
+        needs: &[Evidence::FILES],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::LOG | Interests::CURSORS

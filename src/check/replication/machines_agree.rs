@@ -11,14 +11,13 @@ use std::time::Duration;
 use litemap::LiteMap;
 
 use crate::check::facts::Checksum;
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{BatchMark, Detailed, End, Interests, Ledger, ObservedEvent, Property, Seen};
+use crate::check::kinds::replication::Kind;
+use crate::check::{BatchMark, BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger, ObservedEvent, Seen};
 use crate::ids::{Epoch, Offset};
 use crate::raft::view::View;
 use crate::record::RecordBatch;
 use crate::time::Instant;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct MachinesAgree {
     next: Vec<Offset>,
@@ -98,14 +97,14 @@ impl MachinesAgree {
     }
 }
 
-impl Property<Detailed> for MachinesAgree {
-    fn name(&self) -> &'static str {
-        "machines_agree"
-    }
-
-    fn statement(&self) -> &'static str {
-        "Every state machine applies the committed log once, in order, and machines at equal offsets have equal states (Raft's State Machine Safety)."
-    }
+impl BuiltIn for MachinesAgree {
+    const DESCRIPTION: Description = Description {
+        name: "machines_agree",
+        statement: "Every state machine applies the committed log once, in order, and machines at equal offsets have \
+                    equal states (Raft's State Machine Safety).",
+        needs: &[Evidence::CLIENTS],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::APPLIED | Interests::STARTED

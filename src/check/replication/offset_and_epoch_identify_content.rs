@@ -11,11 +11,10 @@
 use litemap::LiteMap;
 
 use crate::check::facts::Checksum;
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{BatchMark, Detailed, Interests, Ledger, MarkLog, Property, Seen};
+use crate::check::kinds::replication::Kind;
+use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Ledger, MarkLog, Seen};
 use crate::ids::{Epoch, Offset};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct OffsetAndEpochIdentifyContent {
     /// Batches that were written and are not, or not yet, committed with this content.
@@ -97,14 +96,14 @@ fn before(log: &MarkLog, index: usize) -> Option<(Offset, Epoch)> {
     index.checked_sub(1).map(|before| (log[before].base, log[before].epoch))
 }
 
-impl Property<Detailed> for OffsetAndEpochIdentifyContent {
-    fn name(&self) -> &'static str {
-        "offset_and_epoch_identify_content"
-    }
-
-    fn statement(&self) -> &'static str {
-        "Batches of equal offset and epoch are equal, and so is all that precedes them (Raft's Log Matching)."
-    }
+impl BuiltIn for OffsetAndEpochIdentifyContent {
+    const DESCRIPTION: Description = Description {
+        name: "offset_and_epoch_identify_content",
+        statement: "Batches of equal offset and epoch are equal, and so is all that precedes them (Raft's Log \
+                    Matching).",
+        needs: &[Evidence::FILES],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::LOG

@@ -9,30 +9,14 @@
 //!
 //! Source: Kafka's `RequestManager`; KIP-853 and KIP-1166 (the fields).
 
-use std::time::Duration;
-
 use litemap::LiteMap;
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, Observation, ObservedEvent, Property, Seen};
+use crate::check::kinds::replication::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Observation, ObservedEvent, Outbound, Seen};
 use crate::ids::ReplicaKey;
-use crate::raft::message::{ErrorCode, Request, Response, ResponseBody, SaidHighWatermark};
+use crate::raft::message::{ErrorCode, Request, ResponseBody, SaidHighWatermark};
 use crate::time::Instant;
 
-/// An event on a connection that a node has opened.
-#[derive(Clone, Copy, Debug)]
-pub enum Outbound<'a> {
-    /// The node connects to this peer.
-    Opened { peer: usize },
-    /// A request of its replica leaves. `pause` is the shortest correct wait after a refusal, in true time.
-    Sent { request: &'a Request, version: i16, pause: Duration },
-    /// The response arrives.
-    Received { response: &'a Response },
-    /// The node closes the connection, or learns that it is lost.
-    Closed,
-}
-
-/// See the module.
 #[derive(Debug, Default)]
 pub struct RequestsKeepRules {
     /// The open connections, by node and connection id.
@@ -58,14 +42,14 @@ struct Series {
     hasty: u64,
 }
 
-impl Property<Detailed> for RequestsKeepRules {
-    fn name(&self) -> &'static str {
-        "requests_keep_rules"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A node's requests to its peers are complete, travel alone on their connection, and are not repeated without a pause (RequestManager, KIP-853)."
-    }
+impl BuiltIn for RequestsKeepRules {
+    const DESCRIPTION: Description = Description {
+        name: "requests_keep_rules",
+        statement: "A node's requests to its peers are complete, travel alone on their connection, and are not \
+                    repeated without a pause (RequestManager, KIP-853).",
+        needs: &[Evidence::OURS],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::OUTBOUND | Interests::STARTED
@@ -152,9 +136,12 @@ const HASTY_MAX: u64 = 9;
 
 #[cfg(test)]
 mod tests {
+    use std::time::Duration;
+
     use super::*;
     use crate::check::Violation;
     use crate::check::fixture::{Stage, answer, begin};
+    use crate::raft::message::Response;
 
     fn see(stage: &mut Stage, connection: u64, what: Outbound<'_>) -> Result<(), Violation> {
         stage.see(0, ObservedEvent::Outbound { connection, what })

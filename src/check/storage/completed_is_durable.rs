@@ -9,23 +9,21 @@
 //! Source: [`crate::log::DiskOp`] and rule R1 of [`crate::raft`]. Kafka lets removed segments return, and then they
 //! may fit: `LogSegment.deleteIfExists` syncs no directory.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, DurabilityGap, Interests, Property, Seen};
+use crate::check::kinds::storage::Kind;
+use crate::check::{BuiltIn, Description, Detailed, DurabilityGap, Evidence, Interests, Seen};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct CompletedIsDurable {
     looked: u64,
 }
 
-impl Property<Detailed> for CompletedIsDurable {
-    fn name(&self) -> &'static str {
-        "completed_is_durable"
-    }
-
-    fn statement(&self) -> &'static str {
-        "No power loss can undo a disk operation that was reported as complete (R1)."
-    }
+impl BuiltIn for CompletedIsDurable {
+    const DESCRIPTION: Description = Description {
+        name: "completed_is_durable",
+        statement: "No power loss can undo a disk operation that was reported as complete (R1).",
+        needs: &[Evidence::OURS],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::CURSORS | Interests::LOG | Interests::QUORUM_STATE | Interests::DOWN

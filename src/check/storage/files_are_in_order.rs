@@ -21,14 +21,15 @@
 use bytes::Bytes;
 use litemap::LiteMap;
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Damage, Detailed, FilesAtRest, IdleReason, Interests, ObservedEvent, Property, Seen};
+use crate::check::kinds::storage::Kind;
+use crate::check::{
+    BuiltIn, Damage, Description, Detailed, Evidence, FilesAtRest, IdleReason, Interests, ObservedEvent, Seen,
+};
 use crate::ids::{Epoch, Offset};
 use crate::log::FileName;
 use crate::raft::note::Note;
 use crate::record::{Batches, RecordBatch};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct FilesAreInOrder {
     looked: u64,
@@ -61,14 +62,14 @@ impl Segment {
     }
 }
 
-impl Property<Detailed> for FilesAreInOrder {
-    fn name(&self) -> &'static str {
-        "files_are_in_order"
-    }
-
-    fn statement(&self) -> &'static str {
-        "When a node is idle or stopped, its files have Kafka's format, agree with one another, and no temporary file is left (LogManager, LogSegment)."
-    }
+impl BuiltIn for FilesAreInOrder {
+    const DESCRIPTION: Description = Description {
+        name: "files_are_in_order",
+        statement: "When a node is idle or stopped, its files have Kafka's format, agree with one another, and no \
+                    temporary file is left (LogManager, LogSegment).",
+        needs: &[Evidence::OURS],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::SHELVED | Interests::NOTED | Interests::STARTED

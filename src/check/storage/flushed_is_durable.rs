@@ -5,24 +5,22 @@
 //! Source: rules R1, R7 and R12 of [`crate::raft`]: a completed sync covers a prefix, truncations clip pending syncs, and recovered
 //! bytes do not count before they are synced.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Interests, Property, Seen};
+use crate::check::kinds::storage::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Seen};
 use crate::ids::Offset;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct FlushedIsDurable {
     looked: u64,
 }
 
-impl Property<Detailed> for FlushedIsDurable {
-    fn name(&self) -> &'static str {
-        "flushed_is_durable"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A replica counts a record as flushed only if it would survive a power loss (R1, R7 and R12)."
-    }
+impl BuiltIn for FlushedIsDurable {
+    const DESCRIPTION: Description = Description {
+        name: "flushed_is_durable",
+        statement: "A replica counts a record as flushed only if it would survive a power loss (R1, R7 and R12).",
+        needs: &[Evidence::OURS],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::CURSORS | Interests::LOG

@@ -15,15 +15,15 @@
 
 use std::collections::BTreeSet;
 
-use crate::check::kinds::{Kind, Reports};
+use crate::check::kinds::storage::Kind;
 use crate::check::{
-    BatchMark, Damage, Detailed, DiskView, Interests, Ledger, Observation, ObservedEvent, Property, Seen,
+    BatchMark, BuiltIn, Damage, Description, Detailed, DiskView, Evidence, Interests, Ledger, Observation,
+    ObservedEvent, Seen,
 };
 use crate::ids::{Epoch, Offset};
 use crate::log::Recovered;
 use crate::record::RecordBatch;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct RecoveryKeepsDurable {
     /// Batches that were written and are not committed; the ledger has the committed ones.
@@ -149,14 +149,13 @@ fn election_is_kept(disk: &DiskView<'_>, recovered: &Recovered) -> Result<(), Ki
     }
 }
 
-impl Property<Detailed> for RecoveryKeepsDurable {
-    fn name(&self) -> &'static str {
-        "recovery_keeps_durable"
-    }
-
-    fn statement(&self) -> &'static str {
-        "Recovery after a power loss keeps every durable record and adds none (R11 and R12)."
-    }
+impl BuiltIn for RecoveryKeepsDurable {
+    const DESCRIPTION: Description = Description {
+        name: "recovery_keeps_durable",
+        statement: "Recovery after a power loss keeps every durable record and adds none (R11 and R12).",
+        needs: &[Evidence::OURS],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::STARTED | Interests::AUDITED | Interests::LOG | Interests::CLOSED

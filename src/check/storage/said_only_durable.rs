@@ -17,12 +17,11 @@
 //! Source: rules R2, R5 and R12 of [`crate::raft`]. Where Kafka is synchronous, this is what an
 //! asynchronous core breaks first.
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, DiskView, Interests, Observation, ObservedEvent, Property, Seen};
+use crate::check::kinds::storage::Kind;
+use crate::check::{BuiltIn, Description, Detailed, DiskView, Evidence, Interests, Observation, ObservedEvent, Seen};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::message::{FetchRequest, Request, Response, ResponseBody, VoteRequest};
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct SaidOnlyDurable {
     judged: u64,
@@ -206,14 +205,14 @@ fn log_is_durable(disk: &DiskView<'_>, end: Offset, last_epoch: Option<Epoch>) -
     Ok(())
 }
 
-impl Property<Detailed> for SaidOnlyDurable {
-    fn name(&self) -> &'static str {
-        "said_only_durable"
-    }
-
-    fn statement(&self) -> &'static str {
-        "No frame claims an epoch, a vote, a leadership or a log that the sender would lose in a power loss (R2, R5 and R12)."
-    }
+impl BuiltIn for SaidOnlyDurable {
+    const DESCRIPTION: Description = Description {
+        name: "said_only_durable",
+        statement: "No frame claims an epoch, a vote, a leadership or a log that the sender would lose in a power \
+                    loss (R2, R5 and R12).",
+        needs: &[Evidence::WIRE, Evidence::FILES],
+        ..Description::SAFETY
+    };
 
     fn interests(&self) -> Interests {
         Interests::ASKED | Interests::ANSWERED | Interests::ELECTION

@@ -6,11 +6,10 @@
 //!
 //! Source: KIP-996 (pre-vote).
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Drill, Interests, ObservedEvent, Property, Seen, State};
+use crate::check::kinds::timing::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Drill, Evidence, Interests, ObservedEvent, Seen, State};
 use crate::raft::view::RoleKind;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct CutOffFollowerDisturbsNobody {
     /// The follower that is cut off, or was last.
@@ -19,14 +18,14 @@ pub struct CutOffFollowerDisturbsNobody {
     drills: u64,
 }
 
-impl Property<Detailed> for CutOffFollowerDisturbsNobody {
-    fn name(&self) -> &'static str {
-        "cut_off_follower_disturbs_nobody"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A follower that is cut off from a quiet cluster, and later reconnected, asks for votes, but no other node changes its role, and no epoch changes (KIP-996)."
-    }
+impl BuiltIn for CutOffFollowerDisturbsNobody {
+    const DESCRIPTION: Description = Description {
+        name: "cut_off_follower_disturbs_nobody",
+        statement: "A follower that is cut off from a quiet cluster, and later reconnected, asks for votes, but no \
+                    other node changes its role, and no epoch changes (KIP-996).",
+        needs: &[Evidence::OURS],
+        ..Description::LIVENESS
+    };
 
     fn interests(&self) -> Interests {
         Interests::DRILLED | Interests::ELECTION | Interests::DOWN
@@ -54,10 +53,6 @@ impl Property<Detailed> for CutOffFollowerDisturbsNobody {
         }
         let (role, epoch) = (mirror.state.map(|state| state.role), epoch(mirror.state));
         self.violated(seen, Kind::CutOffDisturbs { cut_off_node: away, role, epoch })
-    }
-
-    fn is_liveness(&self) -> bool {
-        true
     }
 
     fn exercised(&self) -> u64 {

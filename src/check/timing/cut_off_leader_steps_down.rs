@@ -7,13 +7,12 @@
 
 use std::time::Duration;
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, Drill, Interests, ObservedEvent, Property, Seen};
+use crate::check::kinds::timing::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Drill, Evidence, Interests, ObservedEvent, Seen};
 use crate::ids::Epoch;
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct CutOffLeaderStepsDown {
     cut: Option<Cut>,
@@ -32,14 +31,14 @@ struct Cut {
     elected: bool,
 }
 
-impl Property<Detailed> for CutOffLeaderStepsDown {
-    fn name(&self) -> &'static str {
-        "cut_off_leader_steps_down"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A leader that is cut off from a quiet cluster resigns within one and a half fetch timeouts, and the others elect another (KIP-595)."
-    }
+impl BuiltIn for CutOffLeaderStepsDown {
+    const DESCRIPTION: Description = Description {
+        name: "cut_off_leader_steps_down",
+        statement: "A leader that is cut off from a quiet cluster resigns within one and a half fetch timeouts, and \
+                    the others elect another (KIP-595).",
+        needs: &[Evidence::OURS],
+        ..Description::LIVENESS
+    };
 
     fn interests(&self) -> Interests {
         Interests::DRILLED | Interests::ELECTION
@@ -70,10 +69,6 @@ impl Property<Detailed> for CutOffLeaderStepsDown {
             cut.elected |= leads && state.epoch > cut.epoch && took <= cut.elected_within;
         }
         Ok(())
-    }
-
-    fn is_liveness(&self) -> bool {
-        true
     }
 
     fn exercised(&self) -> u64 {

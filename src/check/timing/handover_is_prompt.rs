@@ -9,14 +9,15 @@
 
 use std::time::Duration;
 
-use crate::check::kinds::{Kind, Reports};
-use crate::check::{Detailed, End, Handover, Interests, Ledger, Observation, ObservedEvent, Property, Seen, State};
+use crate::check::kinds::timing::Kind;
+use crate::check::{
+    BuiltIn, Description, Detailed, End, Evidence, Handover, Interests, Ledger, Observation, ObservedEvent, Seen, State,
+};
 use crate::ids::ReplicaId;
 use crate::raft::message::Request;
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct HandoverIsPrompt {
     owed: Option<Owed>,
@@ -38,20 +39,20 @@ struct Owed {
     has_heard: bool,
     /// The first node that campaigned after the time in which the best successor was alone.
     late_campaigner: Option<usize>,
-    /// Whether several elections may be needed. See the module.
+    /// Whether several elections may be needed.
     is_contested: bool,
     /// Whether there is another leader.
     is_led: bool,
 }
 
-impl Property<Detailed> for HandoverIsPrompt {
-    fn name(&self) -> &'static str {
-        "handover_is_prompt"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A leader that resigns or stops in a quiet cluster is followed at once, in the next epoch, by the successor that it names first (KIP-595, EndQuorumEpoch)."
-    }
+impl BuiltIn for HandoverIsPrompt {
+    const DESCRIPTION: Description = Description {
+        name: "handover_is_prompt",
+        statement: "A leader that resigns or stops in a quiet cluster is followed at once, in the next epoch, by the \
+                    successor that it names first (KIP-595, EndQuorumEpoch).",
+        needs: &[Evidence::OURS],
+        ..Description::LIVENESS
+    };
 
     fn interests(&self) -> Interests {
         Interests::HANDED_OVER | Interests::ELECTION | Interests::DOWN | Interests::ELECTION_MESSAGE
@@ -104,10 +105,6 @@ impl Property<Detailed> for HandoverIsPrompt {
         let epoch = handover.epoch;
         let kind = if *is_led { Kind::StopUnfinished { epoch } } else { Kind::HandoverUnfinished { epoch } };
         self.violated_in_the_end(end, None, kind)
-    }
-
-    fn is_liveness(&self) -> bool {
-        true
     }
 
     fn exercised(&self) -> u64 {

@@ -1,7 +1,7 @@
 //! Properties of timers, and of the reaction of a quiet cluster to a single fault.
 
-pub(crate) mod cut_off_follower_disturbs_nobody;
-pub(crate) mod cut_off_leader_steps_down;
-pub(crate) mod handover_is_prompt;
-pub(crate) mod requests_are_timely;
-pub(crate) mod timers_are_kept;
+pub(super) mod cut_off_follower_disturbs_nobody;
+pub(super) mod cut_off_leader_steps_down;
+pub(super) mod handover_is_prompt;
+pub(super) mod requests_are_timely;
+pub(super) mod timers_are_kept;

@@ -20,18 +20,17 @@ use std::time::Duration;
 
 use litemap::LiteMap;
 
-use crate::check::kinds::{Kind, Reports};
+use crate::check::kinds::timing::Kind;
 use crate::check::step::NEVER;
 use crate::check::{
-    Detailed, Interests, Mirror, NodeSettings, NodeTime, ObservedEvent, Outbound, Property, Seen, State, StepInput,
-    of_node,
+    BuiltIn, Description, Detailed, Evidence, Interests, Mirror, NodeSettings, NodeTime, ObservedEvent, Outbound, Seen,
+    State, StepInput, Subject, of_node,
 };
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody};
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct RequestsAreTimely {
     /// By dense number.
@@ -55,6 +54,8 @@ struct Requests {
 /// The next request to a peer.
 #[derive(Clone, Copy, Debug, Default)]
 struct Owed {
+    /// The receiver; `None` for a Fetch, which may go to any voter.
+    voter: Option<usize>,
     /// The node pauses from here on, and then sends the request.
     pause_from: Instant,
     /// No request is needed before this moment: the voter has fetched, or has given its final answer.
@@ -64,14 +65,15 @@ struct Owed {
     has_refused_vote: bool,
 }
 
-impl Property<Detailed> for RequestsAreTimely {
-    fn name(&self) -> &'static str {
-        "requests_are_timely"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A node sends the requests of its role when they are due, and repeats them until they are answered (RequestManager)."
-    }
+impl BuiltIn for RequestsAreTimely {
+    const DESCRIPTION: Description = Description {
+        name: "requests_are_timely",
+        statement: "A node sends the requests of its role when they are due, and repeats them until they are \
+                    answered (RequestManager).",
+        needs: &[Evidence::OURS],
+        judges: Subject::Steps,
+        ..Description::LIVENESS
+    };
 
     fn interests(&self) -> Interests {
         Interests::STEP | Interests::NOTED | Interests::OUTBOUND
@@ -91,16 +93,12 @@ impl Property<Detailed> for RequestsAreTimely {
             }
             (ObservedEvent::Noted(&Note::Became { role, .. }), _) => {
                 self.roles += 1;
-                requests.begin_role(&mirror.time, node, role);
+                requests.begin_role(mirror, node, role);
             }
             (ObservedEvent::Outbound { connection, what }, _) => requests.on_outbound(&mirror.time, connection, what),
             _ => {}
         }
         Ok(())
-    }
-
-    fn is_liveness(&self) -> bool {
-        true
     }
 
     fn exercised(&self) -> u64 {
@@ -109,16 +107,18 @@ impl Property<Detailed> for RequestsAreTimely {
 }
 
 impl Requests {
-    fn begin_role(&mut self, time: &NodeTime, node: usize, role: RoleKind) {
-        let settings = &time.settings;
-        let owed = Owed { pause_from: time.now.monotonic, ..Owed::default() };
+    fn begin_role(&mut self, mirror: &Mirror, node: usize, role: RoleKind) {
+        let settings = &mirror.time.settings;
+        let voters = || mirror.voters().iter().map(|voter| voter.key.id.0 as usize);
+        let owed = Owed { pause_from: mirror.time.now.monotonic, ..Owed::default() };
         self.is_fetching =
-            matches!(role, RoleKind::Follower | RoleKind::Unattached) && (settings.voters > 1 || node > 0);
-        self.owed.clear();
-        self.owed.resize(if self.is_fetching { 1 } else { settings.voters }, owed);
-        if let Some(own) = self.owed.get_mut(node).filter(|_| !self.is_fetching) {
-            own.needless_until = NEVER;
-        }
+            matches!(role, RoleKind::Follower | RoleKind::Unattached) && voters().any(|voter| voter != node);
+        let to_voter = |voter| Owed {
+            voter: Some(voter),
+            needless_until: if voter == node { NEVER } else { Instant::ZERO },
+            ..owed
+        };
+        self.owed = if self.is_fetching { vec![owed] } else { voters().map(to_voter).collect() };
         let heartbeat = if role == RoleKind::Leader { heartbeat_period(settings) } else { Duration::ZERO };
         self.pause = settings.retry_backoff + heartbeat;
     }
@@ -127,10 +127,10 @@ impl Requests {
     fn overdue(&self, mirror: &Mirror, state: &State) -> Option<Kind> {
         let time = &mirror.time;
         let due = |owed: &Owed| (owed.pause_from + self.pause).max(owed.needless_until);
-        let (peer, owed) = self.owed.iter().enumerate().find(|(_, owed)| due(owed) < time.now.monotonic)?;
+        let owed = self.owed.iter().find(|owed| due(owed) < time.now.monotonic)?;
         let late = time.late_by(due(owed).max(mirror.may_send_since()?.max(time.running_since) + self.pause))?;
         let refusals = self.owed.iter().filter(|owed| owed.has_refused_vote).count();
-        let is_lost = self.is_stopping || refusals > time.settings.voters - time.settings.majority();
+        let is_lost = self.is_stopping || refusals > mirror.voters().len() - mirror.voters().majority();
         let request = match state.role {
             RoleKind::Unattached if state.withholds_vote && state.epoch.0 == 0 => return None,
             RoleKind::Follower | RoleKind::Unattached => "Fetch",
@@ -139,8 +139,7 @@ impl Requests {
             RoleKind::Leader => "BeginQuorumEpoch",
             RoleKind::Resigned => "EndQuorumEpoch",
         };
-        let asked_node = (!self.is_fetching).then_some(peer);
-        Some(Kind::RequestLate { role: state.role, epoch: state.epoch, request, asked_node, late })
+        Some(Kind::RequestLate { role: state.role, epoch: state.epoch, request, asked_node: owed.voter, late })
     }
 
     fn on_input(&mut self, time: &NodeTime, state: &State, input: StepInput<'_>) {
@@ -155,7 +154,7 @@ impl Requests {
             StepInput::PeerRequest { request: Request::Fetch(fetch), .. }
                 if state.role == RoleKind::Leader && fetch.epoch == state.epoch =>
             {
-                if let Some(owed) = fetch.replica.and_then(|key| self.owed.get_mut(key.id.0 as usize)) {
+                if let Some(owed) = fetch.replica.and_then(|key| self.owed_to(Some(key.id.0 as usize))) {
                     owed.needless_until = now + 2 * heartbeat_period(&time.settings);
                 }
             }
@@ -203,8 +202,12 @@ impl Requests {
     }
 
     fn owed_on(&mut self, connection: u64) -> Option<&mut Owed> {
-        let index = if self.is_fetching { 0 } else { *self.peers.get(&connection)? };
-        self.owed.get_mut(index)
+        let voter = if self.is_fetching { None } else { Some(*self.peers.get(&connection)?) };
+        self.owed_to(voter)
+    }
+
+    fn owed_to(&mut self, voter: Option<usize>) -> Option<&mut Owed> {
+        self.owed.iter_mut().find(|owed| owed.voter == voter)
     }
 }
 

@@ -19,18 +19,20 @@
 
 use std::time::Duration;
 
-use crate::check::kinds::{Kind, Reports};
+use litemap::LiteMap;
+
+use crate::check::kinds::timing::Kind;
 use crate::check::step::NEVER;
 use crate::check::{
-    Detailed, Interests, Mirror, NodeSettings, NodeTime, ObservedEvent, Outbound, Property, Seen, StepInput, of_node,
+    BuiltIn, Description, Detailed, Evidence, Interests, Mirror, NodeSettings, NodeTime, ObservedEvent, Outbound, Seen,
+    StepInput, Subject, of_node,
 };
-use crate::ids::{Epoch, Offset};
+use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::message::{BeginQuorumEpochRequest, EndQuorumEpochRequest, ErrorCode, Request};
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
 
-/// See the module.
 #[derive(Debug, Default)]
 pub struct TimersAreKept {
     /// By dense number.
@@ -52,7 +54,7 @@ struct Timers {
     /// The connection of a follower's unanswered Fetch.
     fetching_on: Option<u64>,
     /// For a leader, when each voter has fetched last. Its own entry is [`NEVER`].
-    fetched: Vec<Instant>,
+    fetched: LiteMap<ReplicaId, Instant>,
     /// The flushed end, and the time of the step in which it moved.
     flushed: (Offset, Instant),
     /// When the node must begin to close its log, once it is asked to stop.
@@ -74,14 +76,15 @@ struct CurrentStep {
     must_keep_pre_vote: bool,
 }
 
-impl Property<Detailed> for TimersAreKept {
-    fn name(&self) -> &'static str {
-        "timers_are_kept"
-    }
-
-    fn statement(&self) -> &'static str {
-        "A voter campaigns, steps down and stops when its timers say so, no earlier and no later (QuorumState, KIP-595, KIP-996)."
-    }
+impl BuiltIn for TimersAreKept {
+    const DESCRIPTION: Description = Description {
+        name: "timers_are_kept",
+        statement: "A voter campaigns, steps down and stops when its timers say so, no earlier and no later \
+                    (QuorumState, KIP-595, KIP-996).",
+        needs: &[Evidence::OURS],
+        judges: Subject::Steps,
+        ..Description::LIVENESS
+    };
 
     fn interests(&self) -> Interests {
         Interests::STEP | Interests::NOTED | Interests::OUTBOUND
@@ -89,7 +92,8 @@ impl Property<Detailed> for TimersAreKept {
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
-        let Some(mirror) = seen.ledger.node(node).filter(|mirror| node < mirror.time.settings.voters) else {
+        let is_voter = |mirror: &Mirror| mirror.voters().find(ReplicaId(node as u32)).is_some();
+        let Some(mirror) = seen.ledger.node(node).filter(|mirror| mirror.time.is_known && is_voter(mirror)) else {
             return Ok(());
         };
         let timers = of_node(&mut self.nodes, node);
@@ -110,10 +114,6 @@ impl Property<Detailed> for TimersAreKept {
             _ => Ok(()),
         };
         judged.or_else(|kind| self.violated(seen, kind))
-    }
-
-    fn is_liveness(&self) -> bool {
-        true
     }
 
     fn exercised(&self) -> u64 {
@@ -143,17 +143,17 @@ impl Timers {
             return Err(Kind::RoleEndsLate { role, epoch, late });
         }
         self.step = CurrentStep { at: now, earliest_before: self.earliest, ..CurrentStep::default() };
-        self.on_input(time, node, (role, epoch), input);
+        self.on_input(mirror, node, (role, epoch), input);
         Ok(())
     }
 
-    fn on_input(&mut self, time: &NodeTime, node: usize, (role, epoch): (RoleKind, Epoch), input: StepInput<'_>) {
-        let (settings, now) = (&time.settings, time.now.monotonic);
+    fn on_input(&mut self, mirror: &Mirror, node: usize, (role, epoch): (RoleKind, Epoch), input: StepInput<'_>) {
+        let (settings, now) = (&mirror.time.settings, mirror.time.now.monotonic);
         match (role, input) {
             (_, StepInput::Tick) => self.step.must_keep_pre_vote = true,
             (RoleKind::Leader, StepInput::Resign) => self.step.earliest_before = now,
             (_, StepInput::Shutdown { deadline }) => {
-                let has_successors = matches!(role, RoleKind::Leader | RoleKind::Resigned) && settings.voters > 1;
+                let has_successors = matches!(role, RoleKind::Leader | RoleKind::Resigned) && mirror.voters().len() > 1;
                 self.stop_by = Some(if has_successors { deadline } else { now });
             }
             // An answer of the leader postpones the campaign, unless the leader has resigned since.
@@ -165,19 +165,19 @@ impl Timers {
                     self.step.answered_on = Some(connection);
                 }
             }
-            (_, StepInput::PeerRequest { request, .. }) => self.on_request(time, node, (role, epoch), request),
+            (_, StepInput::PeerRequest { request, .. }) => self.on_request(mirror, node, (role, epoch), request),
             _ => {}
         }
     }
 
-    fn on_request(&mut self, time: &NodeTime, node: usize, (role, epoch): (RoleKind, Epoch), request: &Request) {
-        let (settings, now) = (&time.settings, time.now.monotonic);
+    fn on_request(&mut self, mirror: &Mirror, node: usize, (role, epoch): (RoleKind, Epoch), request: &Request) {
+        let (settings, now) = (&mirror.time.settings, mirror.time.now.monotonic);
         match (role, request) {
             // Fetches of voters keep the leader in office.
             (RoleKind::Leader, Request::Fetch(fetch)) if fetch.epoch == epoch => {
-                if let Some(fetched) = fetch.replica.and_then(|key| self.fetched.get_mut(key.id.0 as usize)) {
+                if let Some(fetched) = fetch.replica.and_then(|key| self.fetched.get_mut(&key.id)) {
                     *fetched = now;
-                    self.follow_majority(settings, now);
+                    self.follow_majority(mirror);
                 }
             }
             // A message of the leader that was sent before its resignation must not end the campaign of a successor.
@@ -219,8 +219,9 @@ impl Timers {
                 (self.earliest, self.latest) = (now + settings.fetch_timeout, now + settings.fetch_timeout)
             }
             (_, RoleKind::Leader) => {
-                self.fetched = (0..settings.voters).map(|voter| if voter == node { NEVER } else { now }).collect();
-                self.follow_majority(settings, now);
+                let voters = mirror.voters().iter().map(|voter| voter.key.id);
+                self.fetched = voters.map(|id| (id, if id.0 as usize == node { NEVER } else { now })).collect();
+                self.follow_majority(mirror);
             }
             _ => {}
         }
@@ -241,7 +242,7 @@ impl Timers {
         let time = &mirror.time;
         let due = match (left, role) {
             // A lone voter campaigns as soon as it starts.
-            _ if self.stop_by.is_some() || time.settings.voters == 1 && role == RoleKind::Prospective => return None,
+            _ if self.stop_by.is_some() || mirror.voters().len() == 1 && role == RoleKind::Prospective => return None,
             (_, RoleKind::Prospective) => self.earliest,
             (RoleKind::Prospective, RoleKind::Follower | RoleKind::Unattached)
                 if is_same_epoch && self.step.must_keep_pre_vote =>
@@ -302,11 +303,11 @@ impl Timers {
 
     /// Sets the leader's check-quorum timer after a fetch. Kafka restarts this timer each time that a majority has fetched since the last
     /// restart. So the leader may stay for up to two timeouts after the oldest fetch of that majority.
-    fn follow_majority(&mut self, settings: &NodeSettings, now: Instant) {
-        let has_majority =
-            |since: &Instant| self.fetched.iter().filter(|&at| at >= since).count() >= settings.majority();
-        let heard = self.fetched.iter().copied().filter(has_majority).max().unwrap_or(NEVER);
-        let timeout = check_quorum_timeout(settings);
+    fn follow_majority(&mut self, mirror: &Mirror) {
+        let (majority, now) = (mirror.voters().majority(), mirror.time.now.monotonic);
+        let has_majority = |since: &Instant| self.fetched.values().filter(|&at| at >= since).count() >= majority;
+        let heard = self.fetched.values().copied().filter(has_majority).max().unwrap_or(NEVER);
+        let timeout = check_quorum_timeout(&mirror.time.settings);
         self.earliest = heard + timeout;
         self.latest = if heard == NEVER { NEVER } else { (heard + 2 * timeout).min(now + timeout) };
     }

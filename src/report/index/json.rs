@@ -13,7 +13,8 @@ use serde_json::Value;
 use serde_json::ser::{Formatter, Serializer};
 
 use crate::check::is_liveness;
-use crate::outcome::{Exit, signature_of};
+use crate::compat::outcome::older::signature_of;
+use crate::outcome::Exit;
 use crate::report::index::{
     Failure, FailureGroup, Index, Nondeterminism, Run, RunFailure, Shard, SweepOrigin, Swept, Totals,
 };

@@ -4,7 +4,8 @@
 use std::time::Duration;
 
 use crate::check;
-use crate::check::kinds::Kind;
+use crate::check::kinds::ViolationKind;
+use crate::check::kinds::driver::Kind;
 use crate::check::{Evidence, ObservedEvent};
 use crate::examiner::ProbeSet;
 use crate::ids::Epoch;

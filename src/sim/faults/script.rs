@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::check::kinds::Kind;
+use crate::check::kinds::driver::Kind;
 use crate::ids::{Epoch, Offset};
 use crate::node::Input;
 use crate::scenario::FaultKind;

@@ -1,6 +1,7 @@
 //! Shows foreign nodes to the judge, and accuses cores that break a rule.
 
-use crate::check::kinds::Kind;
+use crate::check::kinds::ViolationKind;
+use crate::check::kinds::driver::Kind;
 use crate::check::{CORE, ObservedEvent};
 use crate::ids::Offset;
 use crate::log::epochs::EpochIndex;

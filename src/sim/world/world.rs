@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Duration;
 
-use crate::check::kinds::Kind;
+use crate::check::kinds::ViolationKind;
+use crate::check::kinds::process::Kind;
 use crate::check::{self, Canary, Detailed, DiskView, End, Inbound, NO_BUSY_LOOP, ObservedEvent, Outbound, WorkDone};
 use crate::digest::Digest;
 use crate::examiner::Examiner;
@@ -521,7 +522,8 @@ impl<'p> World<'p> {
 fn judge_options(plan: &Plan) -> check::Options {
     let sings = plan.quirks.has(Quirk::Canary) && Prng::new(plan.seed, Digest::of(b"canary")).chance(1, 100);
     let is_in_the_way = |name: &&str| plan.expect.violates.as_deref().is_some_and(|expected| expected != *name);
-    let waive = plan.waive.iter().cloned().chain(check::OF_STEPS.into_iter().filter(is_in_the_way).map(str::to_owned));
+    let of_steps = check::judging(check::Subject::Steps);
+    let waive = plan.waive.iter().cloned().chain(of_steps.filter(is_in_the_way).map(str::to_owned));
     check::Options { waive: waive.collect(), canary: if sings { Canary::Sings } else { Canary::Silent } }
 }
 

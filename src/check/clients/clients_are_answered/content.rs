@@ -8,22 +8,40 @@
 
 use std::cmp::Ordering;
 
-use crate::check::clients::clients_are_answered::Unanswered;
-use crate::check::kinds::Kind;
-use crate::check::{ClientRequest, ClientResponse, Mirror, NodeSettings, State};
+use crate::check::kinds::clients::Kind;
+use crate::check::{ClientRequest, ClientResponse, Mirror, State};
 use crate::ids::{Epoch, ReplicaId};
 use crate::raft::message::ErrorCode;
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
 
+/// A request of a client that the node has not answered yet.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Unanswered {
+    pub request: ClientRequest,
+    pub arrived: Instant,
+    pub due: Instant,
+    /// For a Fetch, since when a record at its offset is committed.
+    pub has_records_since: Instant,
+    /// Whether the node had more connections than it serves. Then nothing is due.
+    pub waits_for_turn: bool,
+    /// The node's state at the arrival, as long as its role and epoch stay the same.
+    pub state: Option<State>,
+}
+
 /// Judges a response that leaves now. `fetched` has the time of each replica's last fetch.
-pub fn judge(node: &Mirror, fetched: &[Instant], asked: &Unanswered, response: &ClientResponse) -> Result<(), Kind> {
+pub(super) fn judge(
+    node: &Mirror,
+    fetched: &[Instant],
+    asked: &Unanswered,
+    response: &ClientResponse,
+) -> Result<(), Kind> {
     let of_leader = || {
         let leader = asked.state.filter(|state| state.role == RoleKind::Leader)?;
         untrue_of_leader(node, &leader, asked, response)
     };
     let found = response.leader.and_then(|named| untrue_name(node, asked, response.error, named)).or_else(of_leader);
-    let found = found.or_else(|| unconfirmed(&node.time.settings, fetched, asked).filter(|_| response.error == 0));
+    let found = found.or_else(|| unconfirmed(node, fetched, asked).filter(|_| response.error == 0));
     found.map_or(Ok(()), |(rule, answer)| Err(Kind::ResponseWrong { request: asked.request.name(), rule, answer }))
 }
 
@@ -74,11 +92,12 @@ fn untrue_of_leader(node: &Mirror, leader: &State, asked: &Unanswered, response:
     Some((rule, format!("error {error}")))
 }
 
-fn unconfirmed(settings: &NodeSettings, fetched: &[Instant], asked: &Unanswered) -> Option<Broken> {
+fn unconfirmed(node: &Mirror, fetched: &[Instant], asked: &Unanswered) -> Option<Broken> {
     let ClientRequest::ListOffsets { .. } = asked.request else { return None };
-    let voters = fetched.iter().take(settings.voters).filter(|&&at| at >= asked.arrived).count();
+    let of_voters = node.voters().iter().filter_map(|voter| fetched.get(voter.key.id.0 as usize));
+    let voters = of_voters.filter(|&&at| at >= asked.arrived).count();
     let rule = "waits until a majority has confirmed its leadership";
-    (voters + 1 < settings.majority()).then(|| (rule, format!("an offset after fetches of {voters} voters")))
+    (voters + 1 < node.voters().majority()).then(|| (rule, format!("an offset after fetches of {voters} voters")))
 }
 
 /// Whether the error fits the leader epoch that the client names. (KIP-320.)

@@ -1,10 +1,18 @@
 //! A property of another crate, which reports a message alone, beside the properties of this one.
 
-use crate::check::{Detailed, End, Interests, Ledger, Property, Seen, Violation};
+use crate::check::{Detailed, End, Interests, Judge, Ledger, Property, Seen, Violation};
+
+impl Judge {
+    /// A judge of these properties alone, which report a violation as a message.
+    pub fn of(properties: Vec<Box<dyn Property>>) -> Judge {
+        let detailed = |property| Box::new(Undetailed(property)) as Box<dyn Property<Detailed>>;
+        Judge::of_detailed(properties.into_iter().map(detailed).collect())
+    }
+}
 
 /// The property, and its violations without details.
 #[derive(Debug)]
-pub struct Undetailed(pub Box<dyn Property>);
+struct Undetailed(Box<dyn Property>);
 
 fn undetailed(violation: Violation) -> Detailed {
     Detailed { violation, details: None }
@@ -51,7 +59,7 @@ impl Property<Detailed> for Undetailed {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::{Judge, Observation, ObservedEvent};
+    use crate::check::{Observation, ObservedEvent};
     use crate::time::Instant;
 
     /// Written as other crates write theirs.

@@ -4,7 +4,8 @@
 //! No other code searches the text of a message. The phrases below are those of that commit, and stay when messages
 //! change.
 
-use crate::check::{KV_LINEARIZABLE, Violation};
+use crate::check::Violation;
+use crate::compat::check::root::KV_LINEARIZABLE;
 
 /// The signature of a violation by its message alone.
 pub fn signature(violation: &Violation) -> String {

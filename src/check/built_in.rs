@@ -1,0 +1,160 @@
+//! The form of a built-in property: one description, and the checks.
+//!
+//! Everything that other modules know about a property comes from its [`Description`], through `registry.rs`. The judge calls
+//! a built-in property through the public trait [`Property`], like a property of another crate.
+
+use std::fmt;
+
+use crate::check::kinds::ViolationKind;
+use crate::check::{Detailed, End, Evidence, Interests, Ledger, Observation, Property, Seen};
+
+/// A property of this crate. The methods that [`Property`] also has mean the same here.
+pub(crate) trait BuiltIn: fmt::Debug + 'static {
+    const DESCRIPTION: Description;
+
+    fn interests(&self) -> Interests {
+        Interests::NONE
+    }
+
+    fn observe(&mut self, _seen: &Seen<'_>) -> Result<(), Detailed> {
+        Ok(())
+    }
+
+    fn finish(&mut self, _end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
+        Ok(())
+    }
+
+    fn undecided(&self) -> Option<&str> {
+        None
+    }
+
+    fn entries(&self) -> usize {
+        0
+    }
+
+    fn exercised(&self) -> u64;
+
+    /// The violation of this property by an observation.
+    #[cold]
+    fn violated(&self, seen: &Seen<'_>, kind: impl ViolationKind) -> Result<(), Detailed> {
+        let Observation { at, node, .. } = *seen.observation;
+        Err(kind.violation(Self::DESCRIPTION.name, at, (node != Observation::NO_NODE).then_some(node)))
+    }
+
+    /// The violation of this property at the end of a run, on a node if it belongs to one.
+    fn violated_in_the_end(
+        &self,
+        end: &End<'_>,
+        node: Option<usize>,
+        kind: impl ViolationKind,
+    ) -> Result<(), Detailed> {
+        Err(kind.violation(Self::DESCRIPTION.name, end.at, node))
+    }
+}
+
+/// The facts about a property that do not depend on a run.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Description {
+    /// In snake case, and equal to the name of the property's file.
+    pub name: &'static str,
+    /// One sentence, with its source in parentheses.
+    pub statement: &'static str,
+    /// The property is not judged if a core does not provide all of this evidence.
+    pub needs: &'static [Evidence],
+    /// Whether the property is about progress (exit code 5) and not about safety (exit code 1).
+    pub is_liveness: bool,
+    pub judges: Subject,
+    pub exercised_by: ExercisedBy,
+}
+
+impl Description {
+    /// The defaults for a safety property.
+    pub(super) const SAFETY: Description = Description {
+        name: "",
+        statement: "",
+        needs: &[],
+        is_liveness: false,
+        judges: Subject::Cluster,
+        exercised_by: ExercisedBy::AnyPlan,
+    };
+
+    /// The defaults for a liveness property.
+    pub(super) const LIVENESS: Description = Description { is_liveness: true, ..Description::SAFETY };
+}
+
+/// The part of a run that a property judges.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Subject {
+    /// The states, files and messages of the nodes.
+    Cluster,
+    /// Single steps of a node. Such a property ends a run at the first deviation, long before a client is harmed. So it does
+    /// not judge a scenario that expects the violation of another property.
+    Steps,
+    /// The history of the clients, after the run. A violation is a conflict between operations.
+    History,
+}
+
+/// What a plan must contain to exercise a property. A sweep demands the property only of such plans.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ExercisedBy {
+    AnyPlan,
+    AnyClient,
+    Appends,
+    /// Appends with `acks` other than 0.
+    AcknowledgedAppends,
+    /// Appends or operations on keys, with `acks` other than 0.
+    AcknowledgedWrites,
+    /// Reads of the end of the log.
+    TailReads,
+    /// Reads of the end of the log, or of committed records.
+    LogReads,
+    KeyOperations,
+    /// The planted bug `canary`.
+    CanaryPlant,
+}
+
+/// The property in the form that the judge calls.
+pub(super) fn boxed(property: impl BuiltIn) -> Box<dyn Property<Detailed>> {
+    Box::new(AsProperty(property))
+}
+
+#[derive(Debug)]
+struct AsProperty<P>(P);
+
+impl<P: BuiltIn> Property<Detailed> for AsProperty<P> {
+    fn name(&self) -> &'static str {
+        P::DESCRIPTION.name
+    }
+
+    fn statement(&self) -> &'static str {
+        P::DESCRIPTION.statement
+    }
+
+    fn interests(&self) -> Interests {
+        self.0.interests()
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        self.0.observe(seen)
+    }
+
+    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Detailed> {
+        self.0.finish(end, ledger)
+    }
+
+    fn undecided(&self) -> Option<&str> {
+        self.0.undecided()
+    }
+
+    fn entries(&self) -> usize {
+        self.0.entries()
+    }
+
+    fn is_liveness(&self) -> bool {
+        P::DESCRIPTION.is_liveness
+    }
+
+    fn exercised(&self) -> u64 {
+        self.0.exercised()
+    }
+}

@@ -1,0 +1,147 @@
+//! The list of all built-in properties, and the lookups in their descriptions.
+
+use crate::check::built_in::boxed;
+use crate::check::process::canary::{Canary, CanaryProperty};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Property, Subject, UNTIL};
+use crate::check::{clients, election, liveness, process, replication, storage, timing};
+
+/// Causes stand before their consequences: if one step violates two properties, the first one is reported.
+const PROPERTIES: &[Entry] = &[
+    entry::<process::never_panics::NeverPanics>(),
+    entry::<election::one_leader_per_epoch::OneLeaderPerEpoch>(),
+    entry::<election::vote_uniqueness::VoteUniqueness>(),
+    entry::<election::votes_are_earned_back::VotesAreEarnedBack>(),
+    entry::<election::leaders_are_elected::LeadersAreElected>(),
+    entry::<election::epochs_and_votes_move_forward::EpochsAndVotesMoveForward>(),
+    entry::<election::roles_are_valid::RolesAreValid>(),
+    entry::<replication::log_is_contiguous::LogIsContiguous>(),
+    entry::<replication::offset_and_epoch_identify_content::OffsetAndEpochIdentifyContent>(),
+    entry::<replication::committed_stays::CommittedStays>(),
+    entry::<replication::committed_is_durable_on_majority::CommittedIsDurableOnMajority>(),
+    entry::<replication::leader_commits_own_epoch::LeaderCommitsOwnEpoch>(),
+    entry::<replication::high_watermark_moves_forward::HighWatermarkMovesForward>(),
+    entry::<storage::said_only_durable::SaidOnlyDurable>(),
+    entry::<election::votes_are_fair::VotesAreFair>(),
+    entry::<replication::requests_keep_rules::RequestsKeepRules>(),
+    entry::<storage::flushed_is_durable::FlushedIsDurable>(),
+    entry::<storage::completed_is_durable::CompletedIsDurable>(),
+    entry::<storage::files_are_in_order::FilesAreInOrder>(),
+    entry::<storage::recovery_keeps_durable::RecoveryKeepsDurable>(),
+    entry::<election::restarts_keep_roles::RestartsKeepRoles>(),
+    entry::<election::leaders_are_heeded::LeadersAreHeeded>(),
+    entry::<election::leadership_announced_once::LeadershipAnnouncedOnce>(),
+    entry::<election::leader_change_is_true::LeaderChangeIsTrue>(),
+    entry::<replication::machines_agree::MachinesAgree>(),
+    entry::<clients::consumers_see_committed::ConsumersSeeCommitted>(),
+    entry::<clients::acked_writes_survive::AckedWritesSurvive>(),
+    entry::<clients::tail_reads_linearizable::TailReadsLinearizable>(),
+    entry::<clients::log_linearizable::LogLinearizable>(),
+    entry::<clients::producers_in_order::ProducersInOrder>(),
+    entry::<clients::kv_linearizable::KvLinearizable>(),
+    entry::<clients::honest_clients_are_served::HonestClientsAreServed>(),
+    entry::<clients::clients_are_answered::ClientsAreAnswered>(),
+    entry::<replication::leaders_count_fetches::LeadersCountFetches>(),
+    entry::<timing::timers_are_kept::TimersAreKept>(),
+    entry::<timing::requests_are_timely::RequestsAreTimely>(),
+    entry::<liveness::leader_emerges::LeaderEmerges>(),
+    entry::<liveness::leader_is_stable::LeaderIsStable>(),
+    entry::<timing::cut_off_follower_disturbs_nobody::CutOffFollowerDisturbsNobody>(),
+    entry::<timing::cut_off_leader_steps_down::CutOffLeaderStepsDown>(),
+    entry::<timing::handover_is_prompt::HandoverIsPrompt>(),
+    entry::<election::successors_are_ranked::SuccessorsAreRanked>(),
+    entry::<clients::answers_are_right::AnswersAreRight>(),
+    entry::<liveness::nodes_catch_up::NodesCatchUp>(),
+    entry::<liveness::operations_finish::OperationsFinish>(),
+    entry::<process::memory_is_bounded::MemoryIsBounded>(),
+    entry::<process::no_busy_loop::NoBusyLoop>(),
+    Entry { description: CanaryProperty::DESCRIPTION, make: |canary| boxed(CanaryProperty::new(canary)) },
+];
+
+struct Entry {
+    description: Description,
+    make: fn(Canary) -> Box<dyn Property<Detailed>>,
+}
+
+const fn entry<P: BuiltIn + Default>() -> Entry {
+    Entry { description: P::DESCRIPTION, make: |_| boxed(P::default()) }
+}
+
+/// Every property that is not waived, in its state before a run.
+pub(super) fn make(waive: &[String], canary: Canary) -> Vec<Box<dyn Property<Detailed>>> {
+    let judged = PROPERTIES.iter().filter(|entry| !waive.iter().any(|name| name == entry.description.name));
+    judged.map(|entry| (entry.make)(canary)).collect()
+}
+
+/// The description of every property, in the order in which the judge calls them.
+pub(crate) fn descriptions() -> impl Iterator<Item = &'static Description> {
+    PROPERTIES.iter().map(|entry| &entry.description)
+}
+
+/// The names of the properties that judge this subject.
+pub(crate) fn judging(subject: Subject) -> impl Iterator<Item = &'static str> {
+    descriptions().filter(move |property| property.judges == subject).map(|property| property.name)
+}
+
+/// Every property with its statement, in the order in which the judge calls them.
+pub fn all() -> Vec<(&'static str, &'static str)> {
+    descriptions().map(|property| (property.name, property.statement)).collect()
+}
+
+/// Whether the property of that name is about progress (exit code 5) and not about safety (exit code 1).
+pub fn is_liveness(property: &str) -> bool {
+    property == UNTIL || descriptions().any(|known| known.name == property && known.is_liveness)
+}
+
+/// The properties that cannot be judged by this evidence alone.
+pub fn unjudged(shown: Evidence) -> impl Iterator<Item = &'static str> {
+    let unjudged = descriptions().filter(move |property| !property.needs.iter().all(|&needed| shown.has(needed)));
+    unjudged.map(|property| property.name)
+}
+
+/// The missing evidence that a property needs, in words.
+pub fn missing(property: &str, shown: Evidence) -> Vec<&'static str> {
+    descriptions().find(|known| known.name == property).map_or(Vec::new(), |known| shown.lacks(known.needs))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_property_has_a_name_and_a_statement_of_its_own() {
+        let all = all();
+        let names: std::collections::BTreeSet<_> = all.iter().map(|(name, _)| name).collect();
+        assert_eq!(names.len(), all.len());
+        for (name, statement) in all {
+            assert!(name.chars().all(|c| c.is_ascii_lowercase() || c == '_'), "{name} is not snake case");
+            assert!(statement.ends_with('.') && statement.contains('('), "{name} states no source: {statement}");
+        }
+    }
+
+    #[test]
+    fn a_judge_calls_the_properties_as_they_are_described() {
+        let made = make(&[], Canary::Silent);
+        let found: Vec<_> = made.iter().map(|made| (made.name(), made.statement(), made.is_liveness())).collect();
+        let listed: Vec<_> = all().into_iter().map(|(name, statement)| (name, statement, is_liveness(name))).collect();
+        assert_eq!(found, listed);
+    }
+
+    #[test]
+    fn what_is_not_shown_is_not_judged() {
+        assert_eq!(unjudged(Evidence::ALL).next(), None);
+        let left: Vec<&str> = unjudged(Evidence::ROLE | Evidence::EPOCH | Evidence::LEADER).collect();
+        assert!(!left.contains(&"one_leader_per_epoch") && !left.contains(&"never_panics"));
+        assert!(left.contains(&"roles_are_valid"), "it looks at votes");
+        for property in left {
+            assert!(!missing(property, Evidence::ROLE | Evidence::EPOCH | Evidence::LEADER).is_empty(), "{property}");
+        }
+        assert_eq!(
+            missing("roles_are_valid", Evidence::ROLE | Evidence::EPOCH | Evidence::LEADER),
+            ["the fact `vote`"]
+        );
+        assert_eq!(
+            missing("tail_reads_linearizable", Evidence::CLIENTS | Evidence::READS | Evidence::FILES),
+            ["the fact `high_watermark`"]
+        );
+    }
+}
