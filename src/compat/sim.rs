@@ -184,3 +184,7 @@ impl Cores {
         self.error()
     }
 }
+
+pub(crate) mod ending_settle {
+    pub use crate::sim::ending::limits::{delay_max, prompt};
+}

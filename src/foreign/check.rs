@@ -14,7 +14,8 @@ use std::time::Duration;
 use serde_json::Value;
 
 use crate::check::CORE;
-use crate::foreign::runs::{self, PATIENCE};
+use crate::foreign::process::PATIENCE;
+use crate::foreign::runs;
 use crate::foreign::tape::{Tape, compare};
 use crate::foreign::{Process, built_in};
 use crate::outcome::{Outcome, Verdict};

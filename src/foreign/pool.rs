@@ -12,7 +12,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::thread::LocalKey;
 
 use crate::foreign::hub::{Hub, SharedProcess, WorldSlot};
-use crate::foreign::runs::PATIENCE;
+use crate::foreign::process::PATIENCE;
 use crate::foreign::{Process, built_in};
 use crate::sim::foreign::CoreError;
 

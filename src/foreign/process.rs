@@ -348,6 +348,10 @@ fn is_killed(status: ExitStatus) -> bool {
     status.signal() == Some(kill) || status.code() == Some(128 + kill)
 }
 
+/// How long a core may take for an answer. The first one of a Java process takes seconds, and a minute on a busy
+/// machine.
+pub(crate) const PATIENCE: Duration = Duration::from_secs(120);
+
 /// How long a process may run after the end of its input.
 const GRACE: Duration = Duration::from_secs(2);
 

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use std::future::poll_fn;
 use std::rc::Rc;
 use std::task::Poll;
-use std::time::Duration;
 
 use crate::check::Evidence;
 use crate::foreign::built_in;
@@ -16,7 +15,10 @@ use crate::scenario::plan::Plan;
 use crate::sim::foreign::core::split_settings;
 use crate::sim::foreign::turns::wait;
 use crate::sim::foreign::{Core, CoreError, Cores};
+use crate::sim::roster::Roster;
 use crate::sim::{self, Finished, RunOptions};
+
+pub use crate::compat::foreign::runs::*;
 
 /// Runs a plan to its end, with the cores that it names.
 pub fn run(plan: &Plan, options: RunOptions) -> Finished {
@@ -135,7 +137,7 @@ impl Team {
             let core = split_settings(plan.cores.get(&node)?).0;
             commands.iter().position(|command| *command == core)
         };
-        let of = (0..plan.voters + plan.observers).map(core_of).collect();
+        let of = Roster::initial(plan).nodes().map(|node| core_of(node.0)).collect();
         Ok(Team { cores: Cores::new(cores, of), hubs })
     }
 }
@@ -161,10 +163,6 @@ fn begin(core: &str, choice: Choice, tape: &Rc<RefCell<Tape>>) -> Result<(Core, 
         }
     }
 }
-
-/// How long a core may take for an answer. The first one of a Java process takes seconds, and a minute on a busy
-/// machine.
-pub const PATIENCE: Duration = Duration::from_secs(120);
 
 #[cfg(test)]
 mod tests {

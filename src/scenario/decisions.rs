@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::json::{Value, WIDTH};
 use crate::scenario::keys;
-use crate::scenario::plan::{Choice, Decisions, parse_choice};
+use crate::scenario::plan::{Choice, Decisions};
 use crate::scenario::reader::{Node, Object, Reader};
 
 /// Reads the list.
@@ -107,6 +107,27 @@ const NUMBER_MAX: u64 = 1 << 40;
 /// Columns of an entry, which stands two levels deep.
 const ROW_WIDTH: usize = WIDTH - 4;
 
+/// Reads the value of a draw from the JSON of a choice: a number, a word for yes or no, or `{"keep": [0, 4]}` for those of
+/// 64 changed sectors that survive. `None` for anything else.
+pub fn parse_choice(json: &str) -> Option<Choice> {
+    if let Some(list) = json.strip_prefix("{\"keep\":").and_then(|rest| rest.trim().strip_suffix('}')) {
+        let kept = list.trim().strip_prefix('[')?.strip_suffix(']')?;
+        let bits = kept.split(',').map(str::trim).filter(|bit| !bit.is_empty());
+        return bits
+            .map(|bit| bit.parse().ok().filter(|bit: &u32| *bit < 64))
+            .try_fold(0, |mask, bit| Some(mask | 1 << bit?));
+    }
+    match json {
+        "true" => Some(1),
+        "false" => Some(0),
+        number if number.starts_with(|first: char| first.is_ascii_digit()) => number.parse().ok(),
+        word => {
+            let word = word.strip_prefix('"')?.strip_suffix('"')?;
+            keys::CHOICES.iter().find(|(known, _)| *known == word).map(|(_, choice)| *choice)
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -119,5 +140,17 @@ mod tests {
         let rows = rows("ties", &decisions["ties"]);
         assert!(rows.len() < 40 && rows.iter().all(|row| row.to_line().len() <= ROW_WIDTH), "{rows:?}");
         assert_eq!(rows.last().map(Value::to_line).as_deref(), Some(r#"{"stream": "ties", "n": 400, "is": 7}"#));
+    }
+
+    #[test]
+    fn choices_are_numbers_words_and_kept_sectors() {
+        assert_eq!(parse_choice("1500000"), Some(1_500_000));
+        assert_eq!((parse_choice("\"drop\""), parse_choice("\"deliver\"")), (Some(1), Some(0)));
+        assert_eq!(parse_choice("{\"keep\": [0, 4]}"), Some(0b10001));
+        assert_eq!(parse_choice("{\"keep\": []}"), Some(0));
+        assert_eq!(
+            (parse_choice("{\"keep\": [64]}"), parse_choice("\"maybe\""), parse_choice("-1")),
+            (None, None, None)
+        );
     }
 }

@@ -1,13 +1,15 @@
 //! The kinds of fault, their families, and their names.
 //!
-//! To add a kind:
-//! 1. Add it at the end of [`FaultKind`], because traces store its number. Keep it out of swarms
-//!    ([`FaultKind::is_in_swarms`]): there it would change the faults of all seeds.
-//! 2. Inject it: at random times in `sim/world/nemesis.rs`, or with a message or disk operation in `sim/network.rs` or
-//!    `sim/world/storage.rs`. Count it in `fault_counts`.
-//! 3. For steps, add an action to `keys.rs`. A fault that lasts is an entry in `impairment.rs`, with its effect in
-//!    `sim/world/impaired.rs`. Any other is read in `steps.rs` and carried out in `sim/world/script.rs`.
-//! 4. Describe it in `scenarios/README.md` and `scenarios/schema.json`.
+//! One table describes all kinds. [`FaultKind`] has the released ones and never grows; inside the crate, `AnyFault` has
+//! all of them. To add a kind:
+//! 1. Add a row under `added`. No swarm draws it, because that would change the faults of all seeds.
+//! 2. Inject it: at random times in `sim/faults/nemesis.rs`, or with a message or disk operation in `sim/network.rs` or
+//!    `sim/world/storage.rs`. Count it with `FaultCounts::add`.
+//! 3. Describe it in `scenarios/README.md` and `scenarios/schema.json`.
+//!
+//! `Plan` and `Action` name only released kinds, so the strength or step of an added kind travels in a private type that
+//! wraps the plan; `swarm::read_faults` reads such strengths. An added kind is traced as `EventKind::Fault` without a
+//! kind, and its count is the entry `fault:NAME` of `Outcome::exercised`.
 
 /// A family of faults, as scenarios name them under `"faults": {"swarm": […]}`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -42,191 +44,168 @@ impl Family {
     }
 }
 
-/// A kind of fault.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[repr(u8)]
-pub enum FaultKind {
-    /// Links between groups of nodes carry nothing.
-    Cut,
-    /// A link carries nothing in one direction.
-    CutOneWay,
-    /// One node is cut off from all others.
-    Isolate,
-    /// A connection is reset, bytes in flight are lost.
-    Reset,
-    /// A connection delivers nothing for a while.
-    Stall,
-    /// Latency rises and varies across connections.
-    Jitter,
-    /// Datagram mode: a frame is lost.
-    Drop,
-    /// Datagram mode: a frame arrives twice.
-    Duplicate,
-    /// Datagram mode: a frame is overtaken.
-    Reorder,
-    /// A power loss tore a batch: part of an unsynced write survived.
-    Torn,
-    /// A power loss kept an arbitrary subset of unsynced sectors.
-    LostSectors,
-    /// A power loss undid a create, rename or removal.
-    LostEntries,
-    /// Syncs take long.
-    SlowSync,
-    /// A sync fails and the node must stop.
-    FailedSync,
-    /// Synced bytes below the recovery point are damaged or gone.
-    Rot,
-    /// The process dies; its files keep everything that it wrote.
-    Kill,
-    /// The power fails: the disk may lose data that was not synced.
-    Power,
-    /// The process dies during recovery.
-    KillInRecovery,
-    /// The process does nothing for a while.
-    Pause,
-    /// The disk is replaced by an empty one.
-    Wipe,
-    /// A graceful stop and a restart.
-    Shutdown,
-    /// The leader is asked to resign.
-    Resign,
-    /// A node's clocks run fast or slow.
-    Drift,
-    /// A node's wall clock is off.
-    Offset,
-    /// A node's wall clock jumps.
-    Jump,
-    /// A disk has no space left, and the node must stop.
-    DiskFull,
+/// What injects a kind of fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Source {
+    /// The nemesis, at random times.
+    Nemesis,
+    /// The nemesis, by a power loss during a sync.
+    PowerLoss,
+    /// Each link, disk or clock draws it for itself.
+    Ambient,
+}
+
+/// What a cluster needs for a kind of fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Needs {
+    Nothing,
+    /// Datagram mode, in which frames are lost one by one.
+    Datagrams,
+    /// Three voters or more, because the fault destroys synced data.
+    ThreeVoters,
+}
+
+/// The description of a kind of fault.
+#[derive(Debug)]
+pub(crate) struct Row {
+    /// The name in scenarios, counts and reports.
+    pub(crate) name: &'static str,
+    pub(crate) family: Family,
+    pub(crate) source: Source,
+    pub(crate) needs: Needs,
+    /// One line for `kraftbed list faults`.
+    pub(crate) about: &'static str,
+}
+
+/// Makes `FaultKind` from the released rows, and `AnyFault` from all rows.
+macro_rules! faults {
+    (released { $($released:tt)* } added { $($added:tt)* }) => {
+        faults!(@released $($released)*);
+        faults!(@all $($released)* $($added)*);
+    };
+    (@released $($kind:ident: $name:literal, $family:ident, $source:ident, $needs:ident, $about:literal;)*) => {
+        /// A kind of fault.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        #[repr(u8)]
+        pub enum FaultKind {
+            $(#[doc = concat!("`", $name, "`: ", $about, ".")] $kind,)*
+        }
+
+        impl FaultKind {
+            /// All kinds, in the order of declaration.
+            pub const ALL: [FaultKind; 26] = [$(FaultKind::$kind),*];
+        }
+    };
+    (@all $($kind:ident: $name:literal, $family:ident, $source:ident, $needs:ident, $about:literal;)*) => {
+        /// A kind of fault, released or added. A released kind has the same number as in [`FaultKind`].
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub(crate) enum AnyFault {
+            $($kind,)*
+        }
+
+        impl AnyFault {
+            /// All kinds, in the order of the table.
+            pub(crate) const ALL: &[AnyFault] = &[$(AnyFault::$kind),*];
+        }
+
+        const ROWS: &[Row] = &[$(
+            Row { name: $name, family: Family::$family, source: Source::$source, needs: Needs::$needs, about: $about }
+        ),*];
+    };
+}
+
+faults! {
+    // Traces store the number of a released kind, so these rows keep their order.
+    released {
+        Cut: "cut", Network, Nemesis, Nothing, "links between groups of nodes are cut";
+        CutOneWay: "cut_one_way", Network, Nemesis, Nothing, "links are cut in one direction";
+        Isolate: "isolate", Network, Nemesis, Nothing, "one node is cut off from all others";
+        Reset: "reset", Network, Nemesis, Nothing, "a connection is reset, and messages on their way are lost";
+        Stall: "stall", Network, Ambient, Nothing, "a connection delivers nothing for a while";
+        Jitter: "jitter", Network, Ambient, Nothing, "messages take longer, each by another time";
+        Drop: "drop", Network, Ambient, Datagrams, "a frame is lost (datagram transport)";
+        Duplicate: "duplicate", Network, Ambient, Datagrams, "a frame arrives twice (datagram transport)";
+        Reorder: "reorder", Network, Ambient, Datagrams,
+            "a later frame arrives before an earlier one (datagram transport)";
+        Torn: "torn", Disk, PowerLoss, Nothing, "a power loss keeps part of an unsynced write";
+        LostSectors: "lost_sectors", Disk, PowerLoss, Nothing,
+            "a power loss keeps an arbitrary subset of unsynced sectors";
+        LostEntries: "lost_entries", Disk, Ambient, Nothing, "a power loss undoes a create, rename or removal";
+        SlowSync: "slow_sync", Disk, Ambient, Nothing, "syncs take long";
+        FailedSync: "failed_sync", Disk, Ambient, Nothing, "a sync fails and the node must stop";
+        Rot: "rot", Disk, Nemesis, ThreeVoters, "synced bytes below the recovery point are damaged or gone";
+        Kill: "kill", Process, Nemesis, Nothing, "the process dies; its files keep everything that it wrote";
+        Power: "power", Process, Nemesis, Nothing, "the power fails: the disk may lose data that was not synced";
+        KillInRecovery: "kill_in_recovery", Process, Nemesis, Nothing, "the process dies during recovery";
+        Pause: "pause", Process, Nemesis, Nothing, "the process does nothing for a while";
+        Wipe: "wipe", Process, Nemesis, ThreeVoters, "the disk is replaced by an empty one";
+        Shutdown: "shutdown", Process, Nemesis, Nothing, "a graceful stop and a restart";
+        Resign: "resign", Process, Nemesis, Nothing, "the leader is asked to resign";
+        Drift: "drift", Clock, Ambient, Nothing, "a node's clocks run fast or slow";
+        Offset: "offset", Clock, Ambient, Nothing, "a node's wall clock is wrong from the start";
+        Jump: "jump", Clock, Nemesis, Nothing, "a node's wall clock jumps";
+        DiskFull: "disk_full", Disk, Nemesis, Nothing,
+            "a disk has no space left and the node must stop (no swarm draws it)";
+    }
+    added {}
+}
+
+impl AnyFault {
+    pub(crate) fn row(self) -> &'static Row {
+        &ROWS[self as usize]
+    }
+
+    /// The same kind for public types; `None` for an added kind.
+    pub(crate) fn released(self) -> Option<FaultKind> {
+        FaultKind::ALL.get(self as usize).copied()
+    }
+
+    /// Whether a swarm may turn it on. An additional kind in swarms would change the faults of all seeds.
+    pub(crate) fn is_in_swarms(self) -> bool {
+        self < AnyFault::DiskFull
+    }
+}
+
+impl From<FaultKind> for AnyFault {
+    fn from(kind: FaultKind) -> AnyFault {
+        AnyFault::ALL[kind as usize]
+    }
 }
 
 impl FaultKind {
-    /// All kinds, in the order of declaration.
-    pub const ALL: [FaultKind; 26] = [
-        FaultKind::Cut,
-        FaultKind::CutOneWay,
-        FaultKind::Isolate,
-        FaultKind::Reset,
-        FaultKind::Stall,
-        FaultKind::Jitter,
-        FaultKind::Drop,
-        FaultKind::Duplicate,
-        FaultKind::Reorder,
-        FaultKind::Torn,
-        FaultKind::LostSectors,
-        FaultKind::LostEntries,
-        FaultKind::SlowSync,
-        FaultKind::FailedSync,
-        FaultKind::Rot,
-        FaultKind::Kill,
-        FaultKind::Power,
-        FaultKind::KillInRecovery,
-        FaultKind::Pause,
-        FaultKind::Wipe,
-        FaultKind::Shutdown,
-        FaultKind::Resign,
-        FaultKind::Drift,
-        FaultKind::Offset,
-        FaultKind::Jump,
-        FaultKind::DiskFull,
-    ];
-
-    /// The name used in scenarios, counts and reports.
-    pub fn name(self) -> &'static str {
-        match self {
-            FaultKind::Cut => "cut",
-            FaultKind::CutOneWay => "cut_one_way",
-            FaultKind::Isolate => "isolate",
-            FaultKind::Reset => "reset",
-            FaultKind::Stall => "stall",
-            FaultKind::Jitter => "jitter",
-            FaultKind::Drop => "drop",
-            FaultKind::Duplicate => "duplicate",
-            FaultKind::Reorder => "reorder",
-            FaultKind::Torn => "torn",
-            FaultKind::LostSectors => "lost_sectors",
-            FaultKind::LostEntries => "lost_entries",
-            FaultKind::SlowSync => "slow_sync",
-            FaultKind::FailedSync => "failed_sync",
-            FaultKind::Rot => "rot",
-            FaultKind::Kill => "kill",
-            FaultKind::Power => "power",
-            FaultKind::KillInRecovery => "kill_in_recovery",
-            FaultKind::Pause => "pause",
-            FaultKind::Wipe => "wipe",
-            FaultKind::Shutdown => "shutdown",
-            FaultKind::Resign => "resign",
-            FaultKind::Drift => "drift",
-            FaultKind::Offset => "offset",
-            FaultKind::Jump => "jump",
-            FaultKind::DiskFull => "disk_full",
-        }
-    }
-
-    /// One line for `kraftbed list faults`.
-    pub fn about(self) -> &'static str {
-        match self {
-            FaultKind::Cut => "links between groups of nodes are cut",
-            FaultKind::CutOneWay => "links are cut in one direction",
-            FaultKind::Isolate => "one node is cut off from all others",
-            FaultKind::Reset => "a connection is reset, and messages on their way are lost",
-            FaultKind::Stall => "a connection delivers nothing for a while",
-            FaultKind::Jitter => "messages take longer, each by another time",
-            FaultKind::Drop => "a frame is lost (datagram transport)",
-            FaultKind::Duplicate => "a frame arrives twice (datagram transport)",
-            FaultKind::Reorder => "a later frame arrives before an earlier one (datagram transport)",
-            FaultKind::Torn => "a power loss keeps part of an unsynced write",
-            FaultKind::LostSectors => "a power loss keeps an arbitrary subset of unsynced sectors",
-            FaultKind::LostEntries => "a power loss undoes a create, rename or removal",
-            FaultKind::SlowSync => "syncs take long",
-            FaultKind::FailedSync => "a sync fails and the node must stop",
-            FaultKind::Rot => "synced bytes below the recovery point are damaged or gone",
-            FaultKind::Kill => "the process dies; its files keep everything that it wrote",
-            FaultKind::Power => "the power fails: the disk may lose data that was not synced",
-            FaultKind::KillInRecovery => "the process dies during recovery",
-            FaultKind::Pause => "the process does nothing for a while",
-            FaultKind::Wipe => "the disk is replaced by an empty one",
-            FaultKind::Shutdown => "a graceful stop and a restart",
-            FaultKind::Resign => "the leader is asked to resign",
-            FaultKind::Drift => "a node's clocks run fast or slow",
-            FaultKind::Offset => "a node's wall clock is wrong from the start",
-            FaultKind::Jump => "a node's wall clock jumps",
-            FaultKind::DiskFull => "a disk has no space left and the node must stop (no swarm draws it)",
-        }
-    }
-
     /// The kind of that name.
     pub fn parse(name: &str) -> Option<FaultKind> {
         FaultKind::ALL.into_iter().find(|kind| kind.name() == name)
     }
 
-    /// The family that it is drawn with.
-    pub fn family(self) -> Family {
-        match self {
-            FaultKind::Cut | FaultKind::CutOneWay | FaultKind::Isolate => Family::Network,
-            FaultKind::Reset | FaultKind::Stall | FaultKind::Jitter => Family::Network,
-            FaultKind::Drop | FaultKind::Duplicate | FaultKind::Reorder => Family::Network,
-            FaultKind::Torn | FaultKind::LostSectors | FaultKind::LostEntries => Family::Disk,
-            FaultKind::SlowSync | FaultKind::FailedSync | FaultKind::Rot | FaultKind::DiskFull => Family::Disk,
-            FaultKind::Kill | FaultKind::Power | FaultKind::KillInRecovery | FaultKind::Pause => Family::Process,
-            FaultKind::Wipe | FaultKind::Shutdown | FaultKind::Resign => Family::Process,
-            FaultKind::Drift | FaultKind::Offset | FaultKind::Jump => Family::Clock,
-        }
+    /// The name used in scenarios, counts and reports.
+    pub fn name(self) -> &'static str {
+        AnyFault::from(self).row().name
     }
 
-    /// Whether a swarm may turn it on. An additional kind in swarms would change the faults of all seeds.
+    /// One line for `kraftbed list faults`.
+    pub fn about(self) -> &'static str {
+        AnyFault::from(self).row().about
+    }
+
+    /// The family that it is drawn with.
+    pub fn family(self) -> Family {
+        AnyFault::from(self).row().family
+    }
+
+    /// Whether a swarm may turn it on.
     pub fn is_in_swarms(self) -> bool {
-        self != FaultKind::DiskFull
+        AnyFault::from(self).is_in_swarms()
     }
 
     /// Whether it needs datagram mode, in which frames are lost one by one.
     pub fn needs_datagrams(self) -> bool {
-        matches!(self, FaultKind::Drop | FaultKind::Duplicate | FaultKind::Reorder)
+        AnyFault::from(self).row().needs == Needs::Datagrams
     }
 
     /// Whether it destroys synced data, which a quorum of fewer than three voters cannot survive.
     pub fn is_durable(self) -> bool {
-        matches!(self, FaultKind::Wipe | FaultKind::Rot)
+        AnyFault::from(self).row().needs == Needs::ThreeVoters
     }
 }
 

@@ -8,8 +8,7 @@ use std::time::Duration;
 use crate::scenario::error::ScenarioError;
 use crate::scenario::fault::FaultKind;
 use crate::scenario::json::Value;
-use crate::scenario::reader::{Node, Object, Reader};
-use crate::scenario::steps::DAY;
+use crate::scenario::reader::{DAY, Node, Object, Reader};
 use crate::scenario::text::{parse_signed, show_duration, show_signed};
 
 /// A fault that a step puts on nodes or links. It lasts until its time is over, a step heals it, or faults are over.

@@ -4,7 +4,7 @@
 //! with it.
 
 use crate::client::workload::{Acks, Kind, Reads};
-use crate::scenario::fault::{Family, FaultKind};
+use crate::scenario::fault::{AnyFault, Family, FaultKind};
 use crate::scenario::plan::Moment;
 use crate::scenario::settings::SETTINGS;
 
@@ -151,12 +151,22 @@ pub fn settings() -> Vec<&'static str> {
 
 /// The keys of `faults`.
 pub fn faults() -> Vec<&'static str> {
-    SWARM.iter().copied().chain(FaultKind::ALL.map(FaultKind::name)).collect()
+    faults_of(&FaultKind::ALL.map(AnyFault::from))
+}
+
+/// The keys of `faults`, where only these kinds are allowed.
+pub(crate) fn faults_of(kinds: &[AnyFault]) -> Vec<&'static str> {
+    SWARM.iter().copied().chain(kinds.iter().map(|kind| kind.row().name)).collect()
 }
 
 /// The action that brings a kind of fault about in a step, if there is one.
 pub fn action_of(kind: FaultKind) -> Option<&'static str> {
-    let name = if kind == FaultKind::Power { "crash" } else { kind.name() };
+    action_of_any(kind.into())
+}
+
+/// The same for released and added kinds.
+pub(crate) fn action_of_any(kind: AnyFault) -> Option<&'static str> {
+    let name = if kind == AnyFault::Power { "crash" } else { kind.row().name };
     ACTIONS.contains(&name).then_some(name)
 }
 

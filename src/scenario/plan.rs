@@ -6,8 +6,8 @@ use std::time::Duration;
 pub use crate::client::workload::Reads;
 use crate::client::workload::{Acks, Kind};
 use crate::quirk::Quirks;
+use crate::scenario::FaultKind;
 use crate::scenario::impairment::Impairment;
-use crate::scenario::{FaultKind, keys};
 
 pub use crate::compat::scenario::plan::*;
 
@@ -92,27 +92,6 @@ pub enum DefaultDraw {
     Seed,
     /// The harmless choice.
     Neutral,
-}
-
-/// Reads the value of a draw from the JSON of a choice: a number, a word for yes or no, or `{"keep": [0, 4]}` for those of
-/// 64 changed sectors that survive. `None` for anything else.
-pub fn parse_choice(json: &str) -> Option<Choice> {
-    if let Some(list) = json.strip_prefix("{\"keep\":").and_then(|rest| rest.trim().strip_suffix('}')) {
-        let kept = list.trim().strip_prefix('[')?.strip_suffix(']')?;
-        let bits = kept.split(',').map(str::trim).filter(|bit| !bit.is_empty());
-        return bits
-            .map(|bit| bit.parse().ok().filter(|bit: &u32| *bit < 64))
-            .try_fold(0, |mask, bit| Some(mask | 1 << bit?));
-    }
-    match json {
-        "true" => Some(1),
-        "false" => Some(0),
-        number if number.starts_with(|first: char| first.is_ascii_digit()) => number.parse().ok(),
-        word => {
-            let word = word.strip_prefix('"')?.strip_suffix('"')?;
-            keys::CHOICES.iter().find(|(known, _)| *known == word).map(|(_, choice)| *choice)
-        }
-    }
 }
 
 /// Timeouts, sizes and limits of every node and of the world.
@@ -335,20 +314,3 @@ impl Expect {
 
 /// The number of seeds within which a planted bug must be caught, unless the scenario gives another.
 const WITHIN_SEEDS: u64 = 1000;
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn choices_are_numbers_words_and_kept_sectors() {
-        assert_eq!(parse_choice("1500000"), Some(1_500_000));
-        assert_eq!((parse_choice("\"drop\""), parse_choice("\"deliver\"")), (Some(1), Some(0)));
-        assert_eq!(parse_choice("{\"keep\": [0, 4]}"), Some(0b10001));
-        assert_eq!(parse_choice("{\"keep\": []}"), Some(0));
-        assert_eq!(
-            (parse_choice("{\"keep\": [64]}"), parse_choice("\"maybe\""), parse_choice("-1")),
-            (None, None, None)
-        );
-    }
-}

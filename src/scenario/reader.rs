@@ -320,3 +320,6 @@ fn duration_words(least: u64, most: u64) -> String {
 fn nearest_or_all(text: &str, words: &[&str]) -> String {
     nearest(text, words).map_or_else(|| either(words), |near| format!("{near:?}"))
 }
+
+/// Nothing in a run takes longer than this many nanoseconds.
+pub(crate) const DAY: u64 = 24 * 3_600_000_000_000;

@@ -12,9 +12,9 @@ use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
 use crate::scenario::plan::{Decisions, DefaultDraw, Expect, Plan, Settings, Work};
-use crate::scenario::reader::{Node, Object, Reader};
+use crate::scenario::reader::{DAY, Node, Object, Reader};
 use crate::scenario::settings::{SETTINGS, Unit};
-use crate::scenario::steps::{DAY, ScriptReader};
+use crate::scenario::steps::ScriptReader;
 use crate::scenario::swarm::{ClusterTraits, faults};
 
 /// A scenario that was read and checked. Ranges are still ranges; [`Scenario::draw`] settles them.

@@ -12,8 +12,10 @@ use crate::scenario::impairment::{Entry, Receiver};
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
 use crate::scenario::plan::{Action, Condition, LeaderIs, Moment, Step, Target, Trigger, WatermarkScope};
-use crate::scenario::reader::{Node, Object, Reader};
+use crate::scenario::reader::{self, Node, Object, Reader};
 use crate::scenario::swarm::ClusterTraits;
+
+pub use crate::compat::scenario::steps::*;
 
 /// Reads a script and checks that it can be carried out: every node exists, every name is bound before it is used.
 pub struct ScriptReader<'a, 'r> {
@@ -44,7 +46,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
 
     fn step(&mut self, node: &Node<'a>) -> Result<Step, ScenarioError> {
         let object = self.reader.object(node, keys::STEP)?;
-        let duration = |name| object.get(name).map(|node| self.reader.duration(&node, 0, DAY)).transpose();
+        let duration = |name| object.get(name).map(|node| self.reader.duration(&node, 0, reader::DAY)).transpose();
         let (at, after) = (duration("at")?, duration("after")?);
         let when = object.get("when").map(|node| self.when(&node)).transpose()?;
         let bind = object.get("let").map_or(Ok(Vec::new()), |node| self.bind(&node))?;
@@ -89,7 +91,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
     fn condition(&self, node: &Node<'a>) -> Result<Condition, ScenarioError> {
         let object = self.reader.object(node, keys::CONDITION)?;
         let number = |name, most| object.get(name).map(|node| self.reader.number(&node, 0, most)).transpose();
-        let duration = |name| object.get(name).map(|node| self.reader.duration(&node, 0, DAY)).transpose();
+        let duration = |name| object.get(name).map(|node| self.reader.duration(&node, 0, reader::DAY)).transpose();
         let condition = Condition {
             high_watermark_over: number("high_watermark_over", OFFSETS)?,
             high_watermark_gains: number("high_watermark_gains", OFFSETS)?,
@@ -264,7 +266,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
         if let Some(entry) = Entry::parse(name) {
             return self.impair(entry, &object, &value);
         }
-        let duration = |option| object.get(option).map(|node| self.reader.duration(&node, 0, DAY)).transpose();
+        let duration = |option| object.get(option).map(|node| self.reader.duration(&node, 0, reader::DAY)).transpose();
         let target = || self.target(&value, Place::Action);
         let action = match name {
             "crash" => Action::Crash(target()?),
@@ -411,9 +413,6 @@ const CLIENTS: &str = r#""clients", or {"clients": [0, 2]} with the numbers of s
 
 /// How long a graceful stop may take unless the scenario says otherwise. (Kafka: the budget of its drivers, 5 s.)
 pub const GRACE: Duration = Duration::from_secs(5);
-
-/// Nothing in a run takes longer than this.
-pub const DAY: u64 = 24 * 3_600_000_000_000;
 
 /// No run writes more records than this.
 const OFFSETS: u64 = 1 << 40;

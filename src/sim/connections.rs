@@ -11,12 +11,29 @@
 use std::collections::VecDeque;
 use std::ops::{Index, IndexMut};
 
+use bytes::Bytes;
+
+use crate::node::wire::peer_request::DecodedFrame;
 use crate::protocol::ConnectionId;
 use crate::sim::HostId;
-use crate::sim::network::Packet;
 use crate::time::Instant;
+use crate::trace::EventId;
 
 pub use crate::compat::sim::connections::*;
+
+/// A packet of one direction of a connection.
+#[derive(Clone, Debug)]
+pub enum Packet {
+    /// A request to connect.
+    Syn,
+    /// The other side has accepted.
+    Accepted,
+    /// A frame without its length field; the event that sent it; and its content, if it is a message between replicas.
+    /// The judge has decoded it already when the frame was sent.
+    Frame { bytes: Bytes, sent: Option<EventId>, decoded: Option<DecodedFrame> },
+    /// The other side has closed the connection.
+    Closed,
+}
 
 /// Connections by place.
 #[derive(Debug, Default)]

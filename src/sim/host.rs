@@ -25,6 +25,7 @@ use crate::sim::foreign::Foreign;
 use crate::sim::image::CrashModel;
 use crate::sim::network::HostState;
 use crate::sim::observe::marks::Marks;
+use crate::sim::roster::Roster;
 use crate::time::Instant;
 
 pub use crate::compat::sim::host::*;
@@ -372,7 +373,7 @@ impl Host {
             producers_max: plan.settings.producers_max,
             segment_bytes: plan.settings.segment_bytes,
             preallocate_bytes: plan.settings.preallocate_bytes,
-            is_only_voter: plan.voters == 1 && self.id.0 == 0,
+            is_only_voter: Roster::initial(plan).is_only_voter(self.id),
         }
     }
 
@@ -402,9 +403,9 @@ impl Host {
 /// The configuration of a node of this plan.
 pub fn node_config(plan: &Plan, id: HostId) -> node::Config {
     let settings = &plan.settings;
-    let voters = (0..plan.voters)
-        .map(|voter| Voter { key: ReplicaKey::of(ReplicaId(voter)), endpoints: vec![listener(HostId(voter))] });
-    let mut raft = raft::Config::new(ReplicaId(id.0), VoterSet::new(voters.collect()));
+    let roster = Roster::initial(plan);
+    let voter = |&host: &HostId| Voter { key: ReplicaKey::of(ReplicaId(host.0)), endpoints: vec![listener(host)] };
+    let mut raft = raft::Config::new(ReplicaId(id.0), VoterSet::new(roster.voters().iter().map(voter).collect()));
     raft.listeners = vec![listener(id)];
     raft.listeners.extend((settings.listeners > 1).then(|| client_listener(plan, id)));
     raft.election_timeout = settings.election_timeout;
@@ -421,7 +422,7 @@ pub fn node_config(plan: &Plan, id: HostId) -> node::Config {
     if has_little_memory {
         raft.loads_max = 1;
         // The fetches of all replicas and of the examiner wait at the same time.
-        raft.parked_max = (plan.voters + plan.observers) as usize + 2;
+        raft.parked_max = roster.node_count() + 2;
     }
     raft.recovery_point_bytes = settings.recovery_point_bytes;
     raft.producers_max = settings.producers_max;
@@ -459,7 +460,7 @@ fn value_bytes_max(plan: &Plan) -> usize {
 /// The most connections that a node may open within a second: to each other node one in each back-off of a fast clock,
 /// and more after changes of its role or superseded requests.
 fn connects_max(plan: &Plan) -> u64 {
-    let others = u64::from(plan.voters + plan.observers).saturating_sub(1);
+    let others = Roster::initial(plan).node_count().saturating_sub(1) as u64;
     let pauses = 1_000_000_000 / plan.settings.retry_backoff.as_nanos().max(1) as u64;
     others * (pauses * 6 / 5 + CONNECTS_BESIDES)
 }

@@ -16,6 +16,20 @@
 //!
 //! All random choices are made through [`decide`]. Each link, disk or clock has its own numbered sequence, and a
 //! scenario can replace single choices. A run's digest covers every event, so equal digests mean equal runs.
+//!
+//! | part | job |
+//! |---|---|
+//! | [`mod@run`] | runs a plan to its end |
+//! | [`world`] | the loop and the phases of a run; starts of nodes, frames, disk operations, clients |
+//! | `faults` | the nemesis, the steps of a scenario, and their effects |
+//! | `ending` | the phases after the faults: healing, settling, examination, drill |
+//! | `observe` | shows files and frames to the judge, records the trace, counts marks |
+//! | [`foreign`] | nodes that another program plays |
+//! | `roster` | which nodes vote, which observe, and what a majority is |
+//! | [`host`], [`clock`] | a machine with its process, and its clocks |
+//! | [`disk`], [`image`] | a disk with its cache, and what a power loss leaves of it |
+//! | [`network`], [`connections`], `backlog` | links, connections, and packets that wait for their receiver |
+//! | [`queue`], [`decide`] | the order of events, and random choices |
 
 mod backlog;
 pub mod clock;
@@ -30,6 +44,7 @@ pub mod image;
 pub mod network;
 pub(crate) mod observe;
 pub mod queue;
+pub(crate) mod roster;
 pub mod run;
 pub mod world;
 

@@ -8,10 +8,8 @@
 
 use std::time::Duration;
 
-use bytes::Bytes;
 use litemap::LiteMap;
 
-use crate::node::wire::peer_request::DecodedFrame;
 use crate::protocol::ConnectionId;
 use crate::scenario::FaultKind;
 use crate::scenario::plan::Plan;
@@ -19,27 +17,14 @@ use crate::sim::HostId;
 use crate::sim::connections::{Connections, End};
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::faults::fault_counts::FaultCounts;
-use crate::sim::faults::impaired::{Impaired, Link as LinkOf};
+use crate::sim::faults::held::{Impaired, Link as LinkOf};
+use crate::sim::roster::Roster;
 use crate::sim::world::ScheduledEvent;
 use crate::sim::world::context::WorldContext;
 use crate::time::Instant;
-use crate::trace::EventId;
 
 pub use crate::compat::sim::network::*;
-
-/// A packet of one direction of a connection.
-#[derive(Clone, Debug)]
-pub enum Packet {
-    /// A request to connect.
-    Syn,
-    /// The other side has accepted.
-    Accepted,
-    /// A frame without its length field; the event that sent it; and its content, if it is a message between replicas.
-    /// The judge has decoded it already when the frame was sent.
-    Frame { bytes: Bytes, sent: Option<EventId>, decoded: Option<DecodedFrame> },
-    /// The other side has closed the connection.
-    Closed,
-}
+pub use crate::sim::connections::Packet;
 
 /// A packet that is delivered to a host.
 #[derive(Debug)]
@@ -113,7 +98,7 @@ struct Link {
 impl Network {
     /// A network of healthy links between the plan's nodes and `clients` clients.
     pub fn new(plan: &Plan, decider: &Decider, clients: usize) -> Network {
-        let nodes = (plan.voters + plan.observers) as usize;
+        let nodes = Roster::initial(plan).node_count();
         let hosts = nodes + clients;
         let strength = |kind| u64::from(plan.faults.get(&kind).copied().unwrap_or(0));
         Network {

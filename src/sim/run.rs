@@ -1,14 +1,15 @@
 //! Runs a plan to its end, or until the caller stops it.
 
-use crate::history::Operation;
-use crate::outcome::{Outcome, Verdict};
-use crate::scenario::plan::{Decisions, Plan};
-use crate::sim::faults::enacted::EnactedAction;
+use crate::outcome::Verdict;
+use crate::scenario::plan::Plan;
 use crate::sim::foreign::turns::wait;
 use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
 use crate::sim::observe::recorder::Trace;
+use crate::sim::roster::Roster;
 use crate::sim::world::World;
 use crate::time::Instant;
+
+pub use crate::sim::world::finish::Finished;
 
 /// The options of a run.
 #[derive(Clone, Copy, Debug, Default)]
@@ -19,23 +20,6 @@ pub struct RunOptions {
     pub until: Option<Instant>,
     /// Stop after this many events, undecided; a hundred million unless given.
     pub events_max: Option<u64>,
-}
-
-/// A run that is over.
-#[derive(Debug)]
-pub struct Finished {
-    /// The result.
-    pub outcome: Outcome,
-    /// All operations of clients with their answers.
-    pub history: Vec<Operation>,
-    /// Every node's files as a process would find them: path below `log.dirs`, and bytes.
-    pub disks: Vec<Vec<(String, Vec<u8>)>>,
-    /// The value of every draw, if the run was recorded.
-    pub decisions: Decisions,
-    /// The faults of the nemesis and the steps of the script, if the run was recorded.
-    pub actions: Vec<EnactedAction>,
-    /// The standard error of other cores than kraftbed's.
-    pub core_log: String,
 }
 
 /// Runs a plan to its end. It starts no other core than kraftbed's, so a plan that names one is undecided:
@@ -65,7 +49,7 @@ pub async fn take_turns(plan: &Plan, options: RunOptions, cores: &mut Cores, is_
     if let Some(why) = cores.refuse(&plan) {
         return not_run(&plan, CoreError::Silent(why));
     }
-    let nodes = (plan.voters + plan.observers) as usize;
+    let nodes = Roster::initial(&plan).node_count();
     run_world(World::with_foreign_nodes(&plan, options.trace, ForeignNodes::new(cores, nodes)), options, is_wanted)
         .await
 }

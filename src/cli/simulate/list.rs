@@ -8,7 +8,8 @@ use crate::check;
 use crate::cli::shared::stdout::say;
 use crate::outcome::Exit;
 use crate::quirk::Quirk;
-use crate::scenario::{FaultKind, keys};
+use crate::scenario::fault::AnyFault;
+use crate::scenario::keys;
 
 /// Arguments of `list`.
 #[derive(Debug, clap::Args)]
@@ -42,9 +43,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             }
         }
         What::Faults => {
-            for kind in FaultKind::ALL {
-                let step = keys::action_of(kind).map(|action| format!(" (step: {action})")).unwrap_or_default();
-                say(format_args!("{:<20} {}{step}", kind.name(), kind.about()))?;
+            for &kind in AnyFault::ALL {
+                let step = keys::action_of_any(kind).map(|action| format!(" (step: {action})")).unwrap_or_default();
+                say(format_args!("{:<20} {}{step}", kind.row().name, kind.row().about))?;
             }
         }
         What::Properties => {

@@ -20,7 +20,7 @@ use crate::raft::RoleKind;
 use crate::scenario::plan::Plan;
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
-use crate::sim::ending::settle::prompt;
+use crate::sim::ending::limits::{Clocks, SLOW_READ, by_any_clock, prompt};
 use crate::sim::world::World;
 use crate::time::Instant;
 use crate::trace::phrase::NodeFault;
@@ -93,7 +93,7 @@ impl World<'_> {
         if self.foreign_nodes.has_any() {
             return;
         }
-        let kinds: &[Kind] = match self.plan.voters {
+        let kinds: &[Kind] = match self.roster.voters().len() {
             1 => return,
             2 => &[Kind::Resign, Kind::Stop],
             // Without a pre-vote, a follower that is cut off begins new epochs.
@@ -112,7 +112,7 @@ impl World<'_> {
     fn hand_over(&mut self, leader: HostId, epoch: Epoch, stop_within: Option<Duration>) {
         let settings = &self.plan.settings;
         // The second successor waits this long, each later one twice as long as the one before.
-        let second_waits = settings.election_backoff_max / 2u32.pow(self.plan.voters - 2);
+        let second_waits = settings.election_backoff_max / 2u32.pow(self.roster.voters().len() as u32 - 2);
         // A leader that resigns and does not stop ends its epoch after an election timeout, and campaigns as well.
         let others_wait = match stop_within {
             Some(_) => second_waits,
@@ -156,7 +156,7 @@ impl World<'_> {
     }
 
     fn cut_off_follower(&mut self, leader: HostId) {
-        let others: Vec<HostId> = (0..self.plan.voters).map(HostId).filter(|&voter| voter != leader).collect();
+        let others: Vec<HostId> = self.roster.voters().iter().copied().filter(|&voter| voter != leader).collect();
         let node = others[self.drills.stream.index(others.len())];
         self.cut_off(node, self.plan.settings.fetch_timeout * 2, None);
         self.run_judge.see(
@@ -210,8 +210,8 @@ impl World<'_> {
     /// Both directions of the links that are cut. Observers go on fetching from a leader, because their fetches must not keep it in
     /// office.
     fn cut_links(&self, node: HostId, led: Option<Epoch>) -> Vec<(HostId, HostId)> {
-        let is_cut = |other: &HostId| *other != node && (led.is_none() || other.0 < self.plan.voters);
-        let others = self.hosts.iter().map(|host| host.id).filter(is_cut);
+        let is_cut = |other: &HostId| *other != node && (led.is_none() || self.roster.is_voter(*other));
+        let others = self.roster.nodes().filter(is_cut);
         others.flat_map(|other| [(node, other), (other, node)]).collect()
     }
 }
@@ -227,26 +227,6 @@ fn elected_within(plan: &Plan) -> Duration {
     let rounds = plan.settings.election_timeout * 2 * ELECTIONS;
     by_any_clock(plan.settings.fetch_timeout + rounds, Clocks::Slow, plan) + prompt(plan)
 }
-
-/// The clock of the node that measures a duration.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Clocks {
-    Fast,
-    Slow,
-}
-
-/// The shortest or longest true time in which a node's clock measures this duration.
-pub(crate) fn by_any_clock(duration: Duration, clocks: Clocks, plan: &Plan) -> Duration {
-    let drift = duration * plan.settings.drift_ppm / 1_000_000;
-    match clocks {
-        Clocks::Fast => duration.saturating_sub(drift),
-        // A slow clock needs more than its drift to make up for it.
-        Clocks::Slow => duration + drift * 3 / 2,
-    }
-}
-
-/// Longer than a request waits for a read from the disk.
-pub(crate) const SLOW_READ: Duration = Duration::from_millis(600);
 
 /// The most election rounds that followers need.
 const ELECTIONS: u32 = 4;

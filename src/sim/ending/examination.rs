@@ -13,7 +13,7 @@ use crate::log::{FileName, FileRange};
 use crate::record::Batches;
 use crate::sim::HostId;
 use crate::sim::disk::Disk;
-use crate::sim::ending::settle::prompt;
+use crate::sim::ending::limits::prompt;
 use crate::sim::host::{client_listener, listener};
 use crate::sim::network::{Arrival, Packet};
 use crate::sim::world::World;
@@ -27,7 +27,7 @@ impl World<'_> {
         let Some(config) = self.hosts[leader.index()].node().map(|node| node.config()) else { return };
         // The limit also counts the examiner's connections. Without room, its requests would wait behind those of clients.
         // Hosts that have lost power send no close, so other nodes still count their old connections.
-        let half_open = (0..self.hosts.len() as u32).map(|id| self.network.connections.half_open(HostId(id))).max();
+        let half_open = self.roster.nodes().map(|node| self.network.connections.half_open(node)).max();
         // With a second listener, each node keeps another connection for its calls about listeners.
         let others = self.clients.len() + self.hosts.len() * self.plan.settings.listeners + half_open.unwrap_or(0);
         // Later probes ask about batches of the first ones. If there was no room for those, there may be room now.
@@ -37,9 +37,9 @@ impl World<'_> {
             return self.run_judge.see(&self.hosts, self.now, None, what);
         }
         let truth = Truth {
-            nodes: (0..self.hosts.len() as u32).map(|id| client_listener(self.plan, HostId(id)).endpoint).collect(),
-            peers: (0..self.hosts.len() as u32).map(|id| listener(HostId(id)).endpoint).collect(),
-            voters: self.plan.voters as usize,
+            nodes: self.roster.nodes().map(|node| client_listener(self.plan, node).endpoint).collect(),
+            peers: self.roster.nodes().map(|node| listener(node).endpoint).collect(),
+            voters: self.roster.voters().len(),
             leader: leader.index(),
             epoch: view.epoch.as_i32(),
             end: self.run_judge.judge().ledger().committed_end(),

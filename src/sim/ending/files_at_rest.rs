@@ -9,8 +9,8 @@ use crate::sim::world::World;
 impl World<'_> {
     /// Shows the judge every node's files, except those of nodes with a file operation under way.
     pub(crate) fn show_files(&mut self) {
-        for id in 0..self.hosts.len() as u32 {
-            self.show_files_of(HostId(id), IdleReason::Calm);
+        for host in self.roster.nodes() {
+            self.show_files_of(host, IdleReason::Calm);
         }
     }
 

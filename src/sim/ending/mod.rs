@@ -1,6 +1,17 @@
 //! The phases after the faults: the cluster heals and becomes quiet, and is then examined and drilled.
+//!
+//! `world/phases.rs` calls them in their order.
+//!
+//! | file | job |
+//! |---|---|
+//! | [`settle`] | the end of the faults, the way to a quiet cluster, and the calm period |
+//! | [`examination`] | requests to a quiet cluster, and whether the answers are right |
+//! | [`drills`] | one fault or request in a quiet cluster |
+//! | [`files_at_rest`] | the files of idle nodes, shown to the judge |
+//! | [`limits`] | how fast links and disks are, and how soon a node must answer |
 
 pub mod drills;
 pub mod examination;
 pub mod files_at_rest;
+pub(crate) mod limits;
 pub mod settle;

@@ -7,18 +7,21 @@ use crate::check;
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::driver::Kind;
 use crate::check::{Evidence, ObservedEvent};
-use crate::examiner::ProbeSet;
+use crate::examiner::{Examiner, ProbeSet};
 use crate::ids::Epoch;
 use crate::node::Node;
 use crate::node::peer::listeners::PAUSE_MAX;
 use crate::raft::RoleKind;
-use crate::scenario::plan::{Plan, Settings};
-use crate::sim::HostId;
-use crate::sim::ending::drills::{Clocks, by_any_clock};
+use crate::scenario::plan::Plan;
+use crate::sim::ending::drills::Drills;
+use crate::sim::ending::limits::{self, Clocks, by_any_clock, timely};
 use crate::sim::host::Host;
+use crate::sim::world::World;
+use crate::sim::world::clients::Clients;
 use crate::sim::world::context::context;
-use crate::sim::world::{ScheduledEvent, World};
 use crate::time::Instant;
+
+pub use crate::compat::sim::ending_settle::*;
 
 /// The state of a run between its faults and its end.
 #[derive(Debug)]
@@ -49,6 +52,17 @@ pub struct Settle {
     is_restful: bool,
 }
 
+/// The state of the calm period, in which the examiner sends its requests and nothing else may happen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Calm {
+    NotBegun,
+    /// Its time is not over, or the examiner waits for an answer.
+    Lasts,
+    Over,
+    /// It has no length, because these settings cause timeouts or lose frames without any fault.
+    Skipped,
+}
+
 impl Settle {
     /// The state at the start of a run.
     pub fn new(plan: &Plan) -> Settle {
@@ -56,7 +70,7 @@ impl Settle {
         let settings = &plan.settings;
         // If a fetch may wait longer than a timeout, followers or leaders time out even without faults. The leader that
         // measures the wait may have the slowest clock, and the follower that measures the timeout the fastest.
-        let longest_wait = by_any_clock(settings.fetch_max_wait, Clocks::Slow, plan) + prompt(plan);
+        let longest_wait = by_any_clock(settings.fetch_max_wait, Clocks::Slow, plan) + limits::prompt(plan);
         let shortest_timeout = by_any_clock(settings.fetch_timeout.min(settings.request_timeout), Clocks::Fast, plan);
         let is_restful = longest_wait < shortest_timeout;
         let calm_for = if is_restful && !plan.datagram { settings.fetch_timeout * 2 } else { Duration::ZERO };
@@ -107,31 +121,86 @@ impl Settle {
         let leader_within = if self.is_restful { self.round * LEADER_WITHIN_ROUNDS } else { Duration::MAX };
         Some(check::Settle { began: self.began?, leader_within })
     }
+
+    /// The examiner keeps the calm period going while it waits. Each answer may take as long as the calm period, or half a
+    /// second; the judge has a stricter limit.
+    pub(crate) fn calm(&self, now: Instant, examiner: Option<&Examiner>) -> Calm {
+        let Some((since, until)) = self.calm else { return Calm::NotBegun };
+        let is_asked = examiner.is_some_and(|examiner| !examiner.is_done());
+        let answer_by = until.max(self.examined_at) + self.calm_for.max(ANSWER_WITHIN);
+        match () {
+            () if now < until || (is_asked && now < answer_by) => Calm::Lasts,
+            () if since < until => Calm::Over,
+            () => Calm::Skipped,
+        }
+    }
+
+    /// Requires the cluster to become quiet anew.
+    pub(crate) fn forget_quiet(&mut self) {
+        self.quiet_since = None;
+    }
+
+    /// Notes whether the slowest node has come closer to the end of the log than ever before.
+    pub(crate) fn follow_copies(&mut self, hosts: &[Host], now: Instant) {
+        let (mut least, mut most) = (u64::MAX, 0);
+        for host in hosts {
+            let Some(view) = host.view() else { return };
+            (least, most) = (least.min(view.log_end.0), most.max(view.log_end.0));
+        }
+        if most - least < self.lacked.0 {
+            self.lacked = (most - least, now);
+        }
+    }
+
+    /// Ends the run if the cluster has had enough time to become quiet. The judge then reports what is missing.
+    pub(crate) fn end_if_overdue(&mut self, now: Instant, drills: &Drills, clients: &Clients) {
+        let Some(began) = self.began else { return };
+        let patience = match drills.over_since().or(self.calm.map(|(_, until)| until)) {
+            // The examiner's requests may take longer than the calm period.
+            Some(over) => {
+                let answered = over.max(self.examined_at).since(began);
+                // The drill waits until the cluster has been quiet again for long enough.
+                answered + (self.round * 4).max(self.quiet_for + ANSWER_WITHIN)
+            }
+            // Clients still finish their work, and nodes copy the log. As long as clients get answers, or the slowest
+            // node comes closer to the end of the log, there is progress, however much work it is.
+            None => {
+                // A slow read may keep both waiting.
+                let answering = clients.answered().max(self.read_until).since(began) + clients.patience();
+                let copied = self.lacked.1.max(self.read_until).since(began);
+                let copying = copied + (self.round * 4).max(self.quiet_for * 2);
+                answering.max(copying).max(self.round * QUIET_WITHIN_ROUNDS + clients.patience())
+            }
+        };
+        // Before the calm period, late packets must arrive, and then the cluster must be quiet for long enough.
+        let patience = patience.max(self.late_until.since(began) + self.quiet_for * 2);
+        if now.since(began) >= patience {
+            self.ended = Some(now);
+        }
+    }
+
+    /// The API and the age of a request from the time of the faults that this node has not answered, long
+    /// after the cluster became quiet.
+    pub(crate) fn forgotten_request(&self, host: &Host, now: Instant, plan: &Plan) -> Option<(&'static str, Duration)> {
+        let (quiet_at, _) = self.calm?;
+        let ((since, api), began) = (host.node()?.oldest_request()?, host.clock.read(self.began?).monotonic);
+        let waited = host.clock.read(now).monotonic.since(since);
+        let is_overdue = now.since(quiet_at) > plan.settings.fetch_max_wait * 2 + ANSWER_WITHIN;
+        (since < began && is_overdue).then_some((api.offer().name, waited))
+    }
+
+    /// Whether all nodes know where the others listen, or have had enough time to learn it. A node that still does not
+    /// know it is left to the examiner, which compares the node's answer to Metadata with the truth.
+    fn is_informed(&self, hosts: &[Host], now: Instant, plan: &Plan) -> bool {
+        let learn_within = plan.settings.request_timeout + LISTENERS_WITHIN;
+        self.agreed_since.is_some_and(|since| now.since(since) >= learn_within)
+            || hosts.iter().filter_map(Host::node).all(Node::knows_listeners)
+    }
 }
 
 impl World<'_> {
-    /// Schedules the end of the faults.
-    pub(crate) fn begin_phases(&mut self) {
-        self.queue.push(self.now + PHASE_POLL, ScheduledEvent::Phase);
-    }
-
-    /// Checks whether the current phase is over.
-    pub(crate) fn phase_acts(&mut self) {
-        match self.settle.began {
-            Some(began) => self.look_for_quiet(began),
-            None => {
-                if self.faults_are_over() {
-                    self.begin_settle();
-                }
-            }
-        }
-        if !self.settle.is_over() {
-            self.queue.push(self.now + PHASE_POLL, ScheduledEvent::Phase);
-        }
-    }
-
     /// The faults are over when all steps are done and `until` has come true; without `until`, when their time is over.
-    fn faults_are_over(&mut self) -> bool {
+    pub(crate) fn faults_are_over(&mut self) -> bool {
         let elapsed = self.now.since(Instant::ZERO);
         if let Some(is_true) = self.until_holds() {
             if is_true {
@@ -144,7 +213,7 @@ impl World<'_> {
             }
             return false;
         }
-        if let Some(stuck) = self.script_is_stuck() {
+        if let Some(stuck) = self.script.stuck_step(self.plan, self.now) {
             return !self.violate(stuck.violation(check::UNTIL, self.now, None));
         }
         elapsed >= self.plan.duration && self.script.is_done()
@@ -167,7 +236,8 @@ impl World<'_> {
         }
     }
 
-    fn begin_settle(&mut self) {
+    /// Ends all faults: heals the links, makes links and disks fast, starts all nodes, and lets the clients finish.
+    pub(crate) fn heal_cluster(&mut self) {
         self.fault(None, || "the faults are over".to_owned());
         self.judge_leader_changes();
         self.settle.began = Some(self.now);
@@ -176,8 +246,7 @@ impl World<'_> {
         self.network.calm(timely(self.plan));
         self.network.heal_all(context!(self), |_, _| true);
         self.end_impairments();
-        for id in 0..self.hosts.len() as u32 {
-            let host = HostId(id);
+        for host in self.roster.nodes() {
             self.hosts[host.index()].dies_in_boot_after = None;
             self.go_on(host);
             if !self.hosts[host.index()].is_started() {
@@ -190,113 +259,35 @@ impl World<'_> {
         self.finish_clients();
     }
 
-    fn look_for_quiet(&mut self, began: Instant) {
-        if self.drill_lasts() {
-            return;
-        }
-        let agrees = self.agrees();
-        self.settle.agreed_since = agrees.then(|| self.settle.agreed_since.unwrap_or(self.now));
-        let quiet = agrees && self.is_informed();
+    /// Notes whether the cluster is quiet, and returns whether it has been quiet for long enough.
+    pub(crate) fn stays_quiet(&mut self) -> bool {
+        let (agrees, now) = (self.agrees(), self.now);
+        let settle = &mut self.settle;
+        settle.agreed_since = agrees.then(|| settle.agreed_since.unwrap_or(now));
+        let is_quiet = agrees && settle.is_informed(&self.hosts, now, self.plan);
+        let before = settle.quiet_since;
+        settle.quiet_since = is_quiet.then(|| before.unwrap_or(now));
         // After a drill no late effects of faults can follow.
-        let quiet_for = if self.drills.have_begun() { QUIET_FOR } else { self.settle.quiet_for };
-        match (quiet, self.settle.quiet_since) {
-            (true, None) => self.settle.quiet_since = Some(self.now),
-            (true, Some(since)) if self.now.since(since) >= quiet_for => self.keep_calm(),
-            (true, Some(_)) => {}
-            (false, _) => self.settle.quiet_since = None,
-        }
-        self.follow_copies();
-        // If the cluster is not quiet by then, the run ends, and the judge reports what is missing.
-        let patience = match self.drills.over_since().or(self.settle.calm.map(|(_, until)| until)) {
-            // The examiner's requests may take longer than the calm period.
-            Some(over) => {
-                let answered = over.max(self.settle.examined_at).since(began);
-                // The drill waits until the cluster has been quiet again for long enough.
-                answered + (self.settle.round * 4).max(self.settle.quiet_for + ANSWER_WITHIN)
-            }
-            // Clients still finish their work, and nodes copy the log. As long as clients get answers, or the slowest
-            // node comes closer to the end of the log, there is progress, however much work it is.
-            None => {
-                // A slow read may keep both waiting.
-                let answering =
-                    self.clients.answered().max(self.settle.read_until).since(began) + self.clients.patience();
-                let copied = self.settle.lacked.1.max(self.settle.read_until).since(began);
-                let copying = copied + (self.settle.round * 4).max(self.settle.quiet_for * 2);
-                answering.max(copying).max(self.settle.round * QUIET_WITHIN_ROUNDS + self.clients.patience())
-            }
-        };
-        // Before the calm period, late packets must arrive, and then the cluster must be quiet for long enough.
-        let patience = patience.max(self.settle.late_until.since(began) + self.settle.quiet_for * 2);
-        if self.now.since(began) >= patience {
-            self.settle.ended = Some(self.now);
-        }
-    }
-
-    /// Notes whether the slowest node has come closer to the end of the log than ever before.
-    fn follow_copies(&mut self) {
-        let (mut least, mut most) = (u64::MAX, 0);
-        for host in &self.hosts {
-            let Some(view) = host.view() else { return };
-            (least, most) = (least.min(view.log_end.0), most.max(view.log_end.0));
-        }
-        if most - least < self.settle.lacked.0 {
-            self.settle.lacked = (most - least, self.now);
-        }
+        let quiet_for = if self.drills.have_begun() { QUIET_FOR } else { settle.quiet_for };
+        is_quiet && before.is_some_and(|since| now.since(since) >= quiet_for)
     }
 
     /// Begins the calm period. The examiner sends its requests, and then nothing may happen for longer than any timer
     /// runs: any later activity is a bug.
-    fn keep_calm(&mut self) {
-        match self.settle.calm {
-            None => {
-                let lasts = self.settle.calm_for;
-                self.settle.calm = Some((self.now, self.now + lasts));
-                self.show_files();
-                if !lasts.is_zero() {
-                    self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Calm);
-                    self.begin_examination(ProbeSet::Calm);
-                }
-            }
-            // The examination lasts as long as its requests take. The judge limits the time of each answer.
-            Some((_, until)) if until <= self.now && self.is_examined_until(until) => {}
-            Some((since, until)) if until <= self.now => {
-                match self.leader().filter(|_| since < until && !self.drills.have_begun()) {
-                    Some(leader) => {
-                        self.settle.quiet_since = None;
-                        self.begin_drill(leader);
-                    }
-                    None if since < until && self.begin_last_examination() => {}
-                    None => {
-                        self.show_files();
-                        self.settle.ended = Some(self.now);
-                    }
-                }
-            }
-            Some(_) => {}
+    pub(crate) fn begin_calm(&mut self) {
+        let lasts = self.settle.calm_for;
+        self.settle.calm = Some((self.now, self.now + lasts));
+        self.show_files();
+        if !lasts.is_zero() {
+            self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Calm);
+            self.begin_examination(ProbeSet::Calm);
         }
     }
 
-    /// The API and the age of a request from the time of the faults that this node has not answered, long after the cluster became quiet.
-    pub(crate) fn forgotten_request(&self, host: &Host) -> Option<(&'static str, Duration)> {
-        let (quiet_at, _) = self.settle.calm?;
-        let ((since, api), began) = (host.node()?.oldest_request()?, host.clock.read(self.settle.began?).monotonic);
-        let waited = host.clock.read(self.now).monotonic.since(since);
-        let is_overdue = self.now.since(quiet_at) > self.plan.settings.fetch_max_wait * 2 + ANSWER_WITHIN;
-        (since < began && is_overdue).then_some((api.offer().name, waited))
-    }
-
-    /// Whether the examiner still waits for answers. Each may take as long as the calm period, or half a second.
-    fn is_examined_until(&self, until: Instant) -> bool {
-        let is_asked = self.examiner.as_ref().is_some_and(|examiner| !examiner.is_done());
-        is_asked && self.now < until.max(self.settle.examined_at) + self.settle.calm_for.max(ANSWER_WITHIN)
-    }
-
-    /// Whether all nodes know where the others listen, or have had enough time to learn it. A node that still does not
-    /// know it is left to the examiner, which compares the node's answer to Metadata with the truth.
-    fn is_informed(&self) -> bool {
-        let learn_within = self.plan.settings.request_timeout + LISTENERS_WITHIN;
-        self.settle.agreed_since.is_some_and(|since| self.now.since(since) >= learn_within)
-            || self.hosts.iter().filter_map(Host::node).all(Node::knows_listeners)
+    /// Shows the judge the files for the last time, and ends the run.
+    pub(crate) fn end_run(&mut self) {
+        self.show_files();
+        self.settle.ended = Some(self.now);
     }
 
     /// Whether all nodes follow one leader and have its whole log, no client waits, no request can still arrive that
@@ -328,30 +319,6 @@ impl World<'_> {
         })
     }
 }
-
-/// The limit for an answer in a quiet cluster: a few round trips and a few syncs.
-pub fn prompt(plan: &Plan) -> Duration {
-    (timely(plan).1 * 12 + plan.settings.sync.1 * 12).max(PROMPT_AT_LEAST)
-}
-
-/// The latency of links after the faults.
-fn timely(plan: &Plan) -> (Duration, Duration) {
-    let timely = delay_max(&plan.settings);
-    let (least, most) = plan.settings.latency;
-    (least.min(timely), most.min(timely))
-}
-
-/// The longest delay of a link, and the longest sync, after the faults. An election needs several of each within its timeout, and the
-/// first request on a connection needs up to four round trips.
-pub fn delay_max(settings: &Settings) -> Duration {
-    (settings.election_timeout / 20).min(settings.request_timeout / 10).min(settings.fetch_timeout / 10)
-}
-
-/// The least limit for an answer. Reads and writes of files take time even if links and syncs take none.
-const PROMPT_AT_LEAST: Duration = Duration::from_millis(1);
-
-/// The interval of the checks.
-const PHASE_POLL: Duration = Duration::from_millis(20);
 
 /// The shortest quiet after which the calm period begins.
 const QUIET_FOR: Duration = Duration::from_millis(200);

@@ -64,7 +64,7 @@ impl World<'_> {
     pub(crate) fn hit(&mut self, host: HostId, fault: WaitingFault) {
         self.nemesis.stream.turn_to(|| format!("fault {}", fault.turn));
         self.nemesis.chosen = Some(host);
-        self.inject(fault.kind);
+        self.inject(fault.kind.into());
         self.nemesis.chosen = None;
         self.nemesis.return_to_last_turn();
     }

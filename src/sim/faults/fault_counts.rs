@@ -3,21 +3,28 @@
 use std::collections::BTreeMap;
 
 use crate::scenario::FaultKind;
+use crate::scenario::fault::AnyFault;
 
 pub use crate::compat::sim::fault_counts::*;
 
 /// How many faults of each kind happened in one run.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug)]
 pub struct FaultCounts {
-    counts: [u64; FaultKind::ALL.len()],
+    counts: [u64; AnyFault::ALL.len()],
     /// Descriptions of the faults of this step, if the run is recorded.
     told: Option<Vec<(FaultKind, String)>>,
+}
+
+impl Default for FaultCounts {
+    fn default() -> FaultCounts {
+        FaultCounts::new(false)
+    }
 }
 
 impl FaultCounts {
     /// No faults so far. `is_recorded` says whether descriptions are kept.
     pub fn new(is_recorded: bool) -> FaultCounts {
-        FaultCounts { told: is_recorded.then(Vec::new), ..FaultCounts::default() }
+        FaultCounts { counts: [0; AnyFault::ALL.len()], told: is_recorded.then(Vec::new) }
     }
 
     /// Counts a fault that no other event of the trace shows, and describes it.
@@ -42,6 +49,11 @@ impl FaultCounts {
 
     /// Counts a fault of this kind.
     pub fn count(&mut self, kind: FaultKind) {
+        self.add(kind.into());
+    }
+
+    /// The same for released and added kinds.
+    pub(crate) fn add(&mut self, kind: AnyFault) {
         self.counts[kind as usize] += 1;
     }
 
@@ -53,5 +65,12 @@ impl FaultCounts {
     /// All kinds that took effect, with their numbers.
     pub fn to_map(&self) -> BTreeMap<FaultKind, u64> {
         FaultKind::ALL.into_iter().map(|kind| (kind, self.of(kind))).filter(|&(_, count)| count > 0).collect()
+    }
+
+    /// The kinds that took effect and that [`Self::to_map`] cannot name, as `fault:NAME`, with their numbers.
+    pub(crate) fn added(&self) -> impl Iterator<Item = (String, u64)> {
+        let counts = AnyFault::ALL.iter().zip(self.counts);
+        let added = counts.filter(|(kind, count)| kind.released().is_none() && *count > 0);
+        added.map(|(kind, count)| (format!("fault:{}", kind.row().name), count))
     }
 }

@@ -21,46 +21,7 @@ use crate::sim::world::context::context;
 use crate::sim::world::storage::is_sync;
 use crate::sim::world::{ScheduledEvent, World};
 
-/// The impairments of one world, or of its network.
-#[derive(Debug)]
-pub struct Impaired<T> {
-    all: Vec<Held<T>>,
-}
-
-/// An impairment of one node or link.
-#[derive(Clone, Copy, Debug)]
-pub struct Held<T> {
-    /// The number of the action that began it.
-    number: u32,
-    on: T,
-    impairment: Impairment,
-    /// The drift of the node's clocks before.
-    drift_ppm_before: i64,
-}
-
-/// A link, the smaller id first.
-pub type Link = (HostId, HostId);
-
-impl<T> Default for Impaired<T> {
-    fn default() -> Impaired<T> {
-        Impaired { all: Vec::new() }
-    }
-}
-
-impl<T: Copy + PartialEq> Impaired<T> {
-    /// The impairment of that kind on a node or link.
-    fn of(&self, kind: FaultKind, on: T) -> Option<Impairment> {
-        let held = self.all.iter().find(|held| held.impairment.kind == kind && held.on == on);
-        held.map(|held| held.impairment)
-    }
-
-    /// Removes and returns those that end.
-    fn take(&mut self, ends: impl Fn(&Held<T>) -> bool) -> Vec<Held<T>> {
-        let (over, rest) = std::mem::take(&mut self.all).into_iter().partition(ends);
-        self.all = rest;
-        over
-    }
-}
+pub use crate::sim::faults::held::{Held, Impaired, Link};
 
 impl World<'_> {
     /// Carries out an action that impairs or heals.

@@ -1,9 +1,23 @@
-//! Faults: the random ones of the [`nemesis`], the steps of a [`script`], and their effects on nodes, links and disks.
+//! Faults: the random ones of the nemesis, the steps of a script, and their effects on nodes, links and disks.
+//!
+//! | file | job |
+//! |---|---|
+//! | [`nemesis`] | faults at random times |
+//! | [`awaited_role`], [`hits`] | faults that wait until a node has a certain role |
+//! | [`script`], [`targets`] | the steps of a scenario, and the nodes that they mean |
+//! | [`impaired`], [`held`] | faults that a step puts on single nodes and links, and the list of those in force |
+//! | [`crashes`] | crashes, wipes and pauses of nodes |
+//! | [`rot`] | damage to synced bytes |
+//! | [`enacted`] | what nemesis and script did, as actions that steps can repeat |
+//! | [`fault_counts`] | how many faults of each kind took effect |
+//!
+//! [`crate::scenario::fault`] lists the kinds of fault, and says how to add one.
 
 pub mod awaited_role;
 pub mod crashes;
 pub mod enacted;
 pub mod fault_counts;
+pub(crate) mod held;
 pub mod hits;
 pub mod impaired;
 pub mod nemesis;

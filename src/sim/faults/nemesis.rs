@@ -14,6 +14,7 @@ use std::time::Duration;
 use crate::check::Damage;
 use crate::node::Input;
 use crate::scenario::FaultKind;
+use crate::scenario::fault::{AnyFault, Source};
 use crate::scenario::impairment::Impairment;
 use crate::scenario::plan::{Action, Plan, Target};
 use crate::sim::HostId;
@@ -32,7 +33,7 @@ pub struct Nemesis {
     pub(super) stream: Stream,
     turns: u64,
     /// The kinds that are injected here, each as often as it is strong.
-    kinds: Vec<FaultKind>,
+    kinds: Vec<AnyFault>,
     /// Mean time between two faults.
     period: Duration,
     /// The ends and consequences of the faults under way, by number.
@@ -62,8 +63,9 @@ impl Nemesis {
     /// The nemesis of a plan.
     pub fn new(plan: &Plan, decider: &Decider) -> Nemesis {
         let mut stream = decider.stream("nemesis");
-        let injected = plan.faults.iter().filter(|(kind, _)| is_injected_here(plan, **kind));
-        let kinds: Vec<FaultKind> = injected.flat_map(|(&kind, &strength)| vec![kind; usize::from(strength)]).collect();
+        let on = plan.faults.iter().map(|(&kind, &strength)| (AnyFault::from(kind), strength));
+        let injected = on.filter(|&(kind, _)| is_injected_here(plan, kind));
+        let kinds: Vec<AnyFault> = injected.flat_map(|(kind, strength)| vec![kind; usize::from(strength)]).collect();
         let timeout = plan.settings.fetch_timeout.as_nanos() as u64;
         let period = Duration::from_nanos(stream.pause(timeout / 2, timeout * 4));
         let (ends, waiting, chosen) = (BTreeMap::new(), None, None);
@@ -94,6 +96,12 @@ impl Nemesis {
     pub fn stop(&mut self) {
         self.is_over = true;
         self.waiting = None;
+    }
+
+    /// A random duration, up to this many halves of a fetch timeout.
+    fn random_duration(&mut self, plan: &Plan, halves: u32) -> Duration {
+        let most = plan.settings.fetch_timeout * halves / 2;
+        Duration::from_nanos(self.stream.between(DURATION_NANOS_MIN, most.as_nanos() as u64))
     }
 }
 
@@ -129,7 +137,7 @@ impl World<'_> {
         nemesis.stream.turn_to(|| format!("fault {turn}"));
         if let Some(index) = drawn {
             let kind = nemesis.kinds[index];
-            match WaitingFault::draw(turn, kind, &mut nemesis.stream) {
+            match kind.released().and_then(|kind| WaitingFault::draw(turn, kind, &mut nemesis.stream)) {
                 Some(waiting) => nemesis.waiting = Some(waiting),
                 None => self.inject(kind),
             }
@@ -174,37 +182,38 @@ impl World<'_> {
         }
     }
 
-    pub(super) fn inject(&mut self, kind: FaultKind) {
+    pub(super) fn inject(&mut self, kind: AnyFault) {
         match kind {
-            FaultKind::Cut | FaultKind::CutOneWay => self.inject_cut(kind),
-            FaultKind::Isolate => self.inject_isolation(),
-            FaultKind::Reset => self.inject_reset(),
-            FaultKind::Kill => self.inject_crash(kind),
-            FaultKind::Torn | FaultKind::LostSectors => self.inject_torn_write(),
-            FaultKind::Power => {
-                let all: Vec<HostId> = self.hosts.iter().map(|host| host.id).collect();
+            AnyFault::Cut => self.inject_cut(FaultKind::Cut),
+            AnyFault::CutOneWay => self.inject_cut(FaultKind::CutOneWay),
+            AnyFault::Isolate => self.inject_isolation(),
+            AnyFault::Reset => self.inject_reset(),
+            AnyFault::Kill => self.inject_crash(FaultKind::Kill),
+            AnyFault::Torn | AnyFault::LostSectors => self.inject_torn_write(),
+            AnyFault::Power => {
+                let all: Vec<HostId> = self.roster.nodes().collect();
                 match self.nemesis.stream.chance(1, 6) {
                     true => self.inject_power_loss(&all),
-                    false => self.inject_crash(kind),
+                    false => self.inject_crash(FaultKind::Power),
                 }
             }
-            FaultKind::KillInRecovery => self.inject_kill_in_recovery(),
-            FaultKind::Pause => self.inject_pause(),
-            FaultKind::Wipe => self.inject_wipe(),
-            FaultKind::Rot => self.inject_rot(),
-            FaultKind::Shutdown => self.inject_shutdown(),
-            FaultKind::Resign => self.inject_resignation(),
-            FaultKind::Jump => self.inject_jump(),
-            FaultKind::DiskFull => self.inject_full_disk(),
+            AnyFault::KillInRecovery => self.inject_kill_in_recovery(),
+            AnyFault::Pause => self.inject_pause(),
+            AnyFault::Wipe => self.inject_wipe(),
+            AnyFault::Rot => self.inject_rot(),
+            AnyFault::Shutdown => self.inject_shutdown(),
+            AnyFault::Resign => self.inject_resignation(),
+            AnyFault::Jump => self.inject_jump(),
+            AnyFault::DiskFull => self.inject_full_disk(),
             ambient => unreachable!("{ambient:?} is not injected by the nemesis"),
         }
     }
 
     /// The node that a fault hits: a running one, and in half of the cases the leader.
-    fn victim(&mut self, kind: FaultKind) -> Option<HostId> {
+    fn victim(&mut self, kind: AnyFault) -> Option<HostId> {
         let victim = self.nemesis.chosen.take().or_else(|| self.draw_victim())?;
         if let Some(role) = self.hosts[victim.index()].role() {
-            self.coverage.hit(kind, role);
+            self.coverage.hit_by(kind, role);
         }
         Some(victim)
     }
@@ -215,9 +224,8 @@ impl World<'_> {
             return leader;
         }
         let running: Vec<HostId> = self.hosts.iter().filter(|host| host.is_started()).map(|host| host.id).collect();
-        let minority = (self.plan.voters as usize).div_ceil(2).saturating_sub(1);
         let down = self.hosts.len() - running.len();
-        if running.is_empty() || (down > minority && !self.nemesis.stream.chance(1, 5)) {
+        if running.is_empty() || (down > self.roster.minority() && !self.nemesis.stream.chance(1, 5)) {
             return None;
         }
         Some(running[self.nemesis.stream.index(running.len())])
@@ -247,7 +255,7 @@ impl World<'_> {
     /// receives every fetch.
     fn draw_sides(&mut self, kind: FaultKind, hosts: usize) -> Vec<bool> {
         let is_lone = kind == FaultKind::CutOneWay && self.nemesis.stream.chance(1, 2);
-        let lone = if is_lone { self.victim(kind) } else { None };
+        let lone = if is_lone { self.victim(kind.into()) } else { None };
         let Some(lone) = lone else {
             return (0..hosts).map(|_| self.nemesis.stream.chance(1, 2)).collect();
         };
@@ -256,8 +264,8 @@ impl World<'_> {
     }
 
     fn inject_isolation(&mut self) {
-        let Some(victim) = self.victim(FaultKind::Isolate) else { return };
-        let others = (0..self.hosts.len() as u32).map(HostId).filter(|&other| other != victim);
+        let Some(victim) = self.victim(AnyFault::Isolate) else { return };
+        let others = self.roster.nodes().filter(|&other| other != victim);
         let links = others.flat_map(|other| [(victim, other), (other, victim)]).collect();
         self.cut_and_heal(FaultKind::Isolate, links);
     }
@@ -270,7 +278,7 @@ impl World<'_> {
         // Most cuts last about as long as check-quorum takes. Some are much longer, to reveal a node that never
         // notices.
         let halves = if self.nemesis.stream.chance(1, 4) { 16 } else { 3 };
-        let lasts = self.random_duration(halves);
+        let lasts = self.nemesis.random_duration(self.plan, halves);
         self.fault(Some(kind), || format!("{} links cut for {lasts:?}: {}", links.len(), list(&links)));
         for &(from, to) in &links {
             self.network.cut(from, to);
@@ -299,7 +307,7 @@ impl World<'_> {
     /// Kills a node or cuts its power, at once or during its next sync. Bugs in recovery concern bytes that are written
     /// but not synced, and mostly there are few.
     fn inject_crash(&mut self, kind: FaultKind) {
-        let Some(host) = self.victim(kind) else { return };
+        let Some(host) = self.victim(kind.into()) else { return };
         let state = &mut self.hosts[host.index()];
         if state.is_up() && !state.is_paused && self.nemesis.stream.chance(1, 2) {
             let (moment, restart) = (CrashMoment::AnySync, PlannedRestart::Drawn);
@@ -315,7 +323,7 @@ impl World<'_> {
     /// Cuts a node's power during a sync of several sectors. At a random time a power loss hardly ever tears a batch,
     /// because the unsynced bytes mostly lie in one sector.
     fn inject_torn_write(&mut self) {
-        let Some(host) = self.victim(FaultKind::Torn) else { return };
+        let Some(host) = self.victim(AnyFault::Torn) else { return };
         // Two sectors may be one batch. More are unsynced only if batches have gathered behind a slow sync.
         let sectors = self.nemesis.stream.between(2, TORN_SECTORS_MAX) as usize;
         let state = &mut self.hosts[host.index()];
@@ -345,7 +353,7 @@ impl World<'_> {
         let lasting = self.restart_later(victim);
         self.enact(|| of_crash(FaultKind::Kill, victim, Some(lasting)));
         if self.plan.faults.contains_key(&FaultKind::Power) && self.nemesis.stream.chance(1, 2) {
-            let soon = self.random_duration(1);
+            let soon = self.nemesis.random_duration(self.plan, 1);
             self.end_after(soon, FaultEnd::PowerLoss(victim));
         }
     }
@@ -363,7 +371,7 @@ impl World<'_> {
     }
 
     fn inject_kill_in_recovery(&mut self) {
-        let Some(victim) = self.victim(FaultKind::KillInRecovery) else { return };
+        let Some(victim) = self.victim(AnyFault::KillInRecovery) else { return };
         let after = self.nemesis.stream.between(0, 6);
         self.fault(Some(FaultKind::KillInRecovery), || format!("n{} killed, and again while it recovers", victim.0));
         self.kill(victim);
@@ -374,12 +382,12 @@ impl World<'_> {
     }
 
     fn inject_pause(&mut self) {
-        let Some(victim) = self.victim(FaultKind::Pause) else { return };
+        let Some(victim) = self.victim(AnyFault::Pause) else { return };
         if self.hosts[victim.index()].is_paused || !self.hosts[victim.index()].is_up() {
             return;
         }
         self.fault_counts.count(FaultKind::Pause);
-        let lasts = self.random_duration(3);
+        let lasts = self.nemesis.random_duration(self.plan, 3);
         self.fault(Some(FaultKind::Pause), || NodeFault::Pause.lasting(victim.0, lasts));
         self.enact(|| Action::Pause { target: Target::Id(victim.0), lasting: Some(lasts) });
         self.pause(victim, Some(lasts));
@@ -388,10 +396,11 @@ impl World<'_> {
     /// Replaces a voter's disk, unless that could lose committed records.
     fn inject_wipe(&mut self) {
         let all_up = self.hosts.iter().all(|host| host.is_up() && host.marks.damage == Damage::None);
-        if !self.may_wipe(HostId(0)) || !all_up {
+        if !self.may_wipe_a_voter() || !all_up {
             return;
         }
-        let victim = HostId(self.nemesis.stream.index(self.plan.voters as usize) as u32);
+        let voters = self.roster.voters();
+        let victim = voters[self.nemesis.stream.index(voters.len())];
         self.fault_counts.count(FaultKind::Wipe);
         self.fault(Some(FaultKind::Wipe), || NodeFault::DiskLoss.on(victim.0));
         self.enact(|| Action::Wipe(Target::Id(victim.0)));
@@ -400,19 +409,22 @@ impl World<'_> {
 
     /// Damages synced bytes of a voter, unless that could lose committed records.
     fn inject_rot(&mut self) {
-        let Some(victim) = self.victim(FaultKind::Rot) else { return };
+        let Some(victim) = self.victim(AnyFault::Rot) else { return };
         if self.rot(victim) {
             let lasting = self.restart_later(victim);
             self.enact(|| timed(Action::Rot(Target::Id(victim.0)), Some(lasting)));
         }
     }
 
-    /// Whether this disk may be lost: there are three voters or more, and none of them is wiped or recovering.
+    /// Whether this node may lose its disk. An observer always may.
     pub(crate) fn may_wipe(&self, victim: HostId) -> bool {
-        let voters = self.plan.voters as usize;
-        let is_harmed = self.hosts[..voters].iter().any(|host| host.marks.damage != Damage::None);
-        let has_room = voters >= 3 && !is_harmed;
-        has_room || victim.index() >= voters || self.plan.beyond_budget
+        !self.roster.is_voter(victim) || self.may_wipe_a_voter()
+    }
+
+    /// Whether a voter may lose its disk: there are three voters or more, and none of them is wiped or recovering.
+    fn may_wipe_a_voter(&self) -> bool {
+        let is_harmed = self.roster.voters().iter().any(|voter| self.hosts[voter.index()].marks.damage != Damage::None);
+        (self.roster.minority() > 0 && !is_harmed) || self.plan.beyond_budget
     }
 
     /// Kills a node, replaces its disk by an empty one, and starts it again later.
@@ -425,7 +437,7 @@ impl World<'_> {
     }
 
     fn inject_shutdown(&mut self) {
-        let Some(victim) = self.victim(FaultKind::Shutdown) else { return };
+        let Some(victim) = self.victim(AnyFault::Shutdown) else { return };
         if !self.hosts[victim.index()].is_up() || self.hosts[victim.index()].is_paused {
             return;
         }
@@ -458,8 +470,8 @@ impl World<'_> {
     }
 
     fn inject_full_disk(&mut self) {
-        let Some(victim) = self.victim(FaultKind::DiskFull) else { return };
-        let lasting = Some(self.random_duration(3));
+        let Some(victim) = self.victim(AnyFault::DiskFull) else { return };
+        let lasting = Some(self.nemesis.random_duration(self.plan, 3));
         self.impair(&Impairment { kind: FaultKind::DiskFull, by: (0, 0), odds: (1, 1), lasting }, &[victim]);
     }
 
@@ -510,12 +522,6 @@ impl World<'_> {
         }
     }
 
-    /// A random duration, up to this many halves of a fetch timeout.
-    fn random_duration(&mut self, halves: u32) -> Duration {
-        let most = self.plan.settings.fetch_timeout * halves / 2;
-        Duration::from_nanos(self.nemesis.stream.between(DURATION_NANOS_MIN, most.as_nanos() as u64))
-    }
-
     pub(super) fn end_after(&mut self, wait: Duration, end: FaultEnd) {
         let number = self.nemesis.ends_scheduled;
         self.nemesis.ends_scheduled += 1;
@@ -526,15 +532,11 @@ impl World<'_> {
 
 /// Whether the nemesis injects this kind of fault. Torn batches need power losses, and a scenario with steps decides
 /// itself when these happen, unless it allows them at any time.
-fn is_injected_here(plan: &Plan, kind: FaultKind) -> bool {
-    use FaultKind as F;
-    match kind {
-        F::Torn | F::LostSectors => plan.steps.is_empty() || plan.faults.contains_key(&F::Power),
-        F::Cut | F::CutOneWay | F::Isolate | F::Reset => true,
-        F::Kill | F::Power | F::KillInRecovery | F::Pause | F::Shutdown => true,
-        F::Wipe | F::Rot | F::Resign | F::Jump | F::DiskFull => true,
-        F::Stall | F::Jitter | F::Drop | F::Duplicate | F::Reorder => false,
-        F::LostEntries | F::SlowSync | F::FailedSync | F::Drift | F::Offset => false,
+fn is_injected_here(plan: &Plan, kind: AnyFault) -> bool {
+    match kind.row().source {
+        Source::Nemesis => true,
+        Source::PowerLoss => plan.steps.is_empty() || plan.faults.contains_key(&FaultKind::Power),
+        Source::Ambient => false,
     }
 }
 

@@ -44,16 +44,14 @@ impl World<'_> {
     /// node that can be elected has all committed records: each majority that commits shares an undamaged voter with
     /// each majority that elects.
     pub(crate) fn rot(&mut self, victim: HostId) -> bool {
-        let voters = self.plan.voters as usize;
         let state = &self.hosts[victim.index()];
-        if victim.index() >= voters || !state.is_started() || state.marks.damage != Damage::None {
+        if !self.roster.is_voter(victim) || !state.is_started() || state.marks.damage != Damage::None {
             return false;
         }
-        let is_wiped = |damage| damage == Damage::Wiped;
-        let voting = &self.hosts[..voters];
-        let harmed = voting.iter().filter(|host| host.marks.damage != Damage::None).count();
-        let is_any_wiped = voting.iter().any(|host| is_wiped(host.marks.damage));
-        if !self.plan.beyond_budget && (is_any_wiped || (harmed + 1) * 2 >= voters) {
+        let damages = || self.roster.voters().iter().map(|voter| self.hosts[voter.index()].marks.damage);
+        let harmed = damages().filter(|&damage| damage != Damage::None).count();
+        let is_any_wiped = damages().any(|damage| damage == Damage::Wiped);
+        if !self.plan.beyond_budget && (is_any_wiped || harmed >= self.roster.minority()) {
             return false;
         }
         if batches_below(&state.marks, recovery_point(&state.disk)) == 0 {
@@ -65,7 +63,7 @@ impl World<'_> {
         let below = batches_below(&state.marks, recovery_point(&state.disk));
         let (corruption, rotten) = corrupt(&mut state.disk, &state.marks, below, &mut state.stream);
         state.marks.rot(&state.disk, rotten, self.run_judge.judge().ledger().committed());
-        if self.plan.voters == 1 && corruption == Corruption::QuorumState {
+        if self.roster.is_only_voter(victim) && corruption == Corruption::QuorumState {
             // The log is whole. A lone voter has no other to ask, and writes no marker. So the damage ends as after a wipe: when
             // the node has a quorum-state again.
             state.marks.damage = Damage::Wiped;

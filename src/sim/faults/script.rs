@@ -12,6 +12,7 @@ use crate::sim::decide::{Decider, Stream};
 use crate::sim::faults::enacted::{dies_in_recovery, of_crash, timed};
 use crate::sim::faults::targets::leaves_out_named;
 use crate::sim::host::{CrashMoment, PlannedCrash, PlannedRestart, State};
+use crate::sim::roster::Roster;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::time::Instant;
 use crate::trace::phrase::NodeFault;
@@ -48,7 +49,7 @@ struct Armed {
 impl Script {
     /// The script of a plan, before its first step.
     pub fn new(plan: &Plan, decider: &Decider) -> Script {
-        let nodes = (plan.voters + plan.observers) as usize;
+        let nodes = Roster::initial(plan).node_count();
         Script {
             stream: decider.stream("script"),
             next: 0,
@@ -115,6 +116,22 @@ impl Script {
     fn arm(&self, at: Instant) -> Armed {
         Armed { at, high_watermark: self.largest(), log_end: self.log_end }
     }
+
+    /// A violation if the next step has waited too long for its condition.
+    pub(crate) fn stuck_step(&self, plan: &Plan, now: Instant) -> Option<Kind> {
+        let trigger = &plan.steps.get(self.next)?.trigger;
+        let could_fire = (self.armed.at + trigger.after.unwrap_or_default())
+            .max(Instant::ZERO + trigger.at.unwrap_or_default().max(plan.duration));
+        let is_late = now.since(Instant::ZERO) >= could_fire.since(Instant::ZERO) + STEP_PATIENCE;
+        let (step, status) = (self.next + 1, || self.status());
+        is_late.then(|| Kind::StepStuck { step, owed: STEP_PATIENCE, status: status() })
+    }
+
+    /// The time for which a step waits, if it waits for one.
+    fn time_of(&self, trigger: &Trigger) -> Instant {
+        let after = self.armed.at + trigger.after.unwrap_or_default();
+        after.max(Instant::ZERO + trigger.at.unwrap_or_default())
+    }
 }
 
 impl World<'_> {
@@ -127,7 +144,7 @@ impl World<'_> {
             if !self.is_due(step) {
                 // A step can be late by the interval of the checks, and the runs of stored seeds depend on that. Only a time
                 // with a fraction of a millisecond, and without a condition, is met exactly.
-                let time = self.time_of(&step.trigger);
+                let time = self.script.time_of(&step.trigger);
                 let is_exact = step.trigger.when.is_none() && !time.0.is_multiple_of(1_000_000);
                 let next = if is_exact { time } else { self.now + SCRIPT_POLL };
                 self.queue.push(next, ScheduledEvent::Script);
@@ -157,26 +174,11 @@ impl World<'_> {
         Some(self.script.is_done() && self.holds(until, self.script.armed))
     }
 
-    /// A violation if the next step has waited too long for its condition.
-    pub(crate) fn script_is_stuck(&self) -> Option<Kind> {
-        let trigger = &self.plan.steps.get(self.script.next)?.trigger;
-        let could_fire = (self.script.armed.at + trigger.after.unwrap_or_default())
-            .max(Instant::ZERO + trigger.at.unwrap_or_default().max(self.plan.duration));
-        let is_late = self.now.since(Instant::ZERO) >= could_fire.since(Instant::ZERO) + STEP_PATIENCE;
-        let (step, status) = (self.script.next + 1, || self.script.status());
-        is_late.then(|| Kind::StepStuck { step, owed: STEP_PATIENCE, status: status() })
-    }
-
-    /// The time for which a step waits, if it waits for one.
-    fn time_of(&self, trigger: &Trigger) -> Instant {
-        let after = self.script.armed.at + trigger.after.unwrap_or_default();
-        after.max(Instant::ZERO + trigger.at.unwrap_or_default())
-    }
-
     fn is_due(&self, step: &Step) -> bool {
         let armed = self.script.armed;
         let trigger = &step.trigger;
-        self.now >= self.time_of(trigger) && trigger.when.as_ref().is_none_or(|condition| self.holds(condition, armed))
+        self.now >= self.script.time_of(trigger)
+            && trigger.when.as_ref().is_none_or(|condition| self.holds(condition, armed))
     }
 
     fn holds(&self, condition: &Condition, armed: Armed) -> bool {
@@ -195,20 +197,19 @@ impl World<'_> {
     }
 
     fn high_watermark_is(&self, on: &WatermarkScope, holds: impl Fn(Offset) -> bool) -> bool {
-        let all: Vec<HostId> = self.hosts.iter().map(|host| host.id).collect();
         match on {
             WatermarkScope::Any => holds(self.script.largest()),
             // If all nodes are down, or none leads, the condition would hold for none, and so at once.
             WatermarkScope::All => {
-                let mut started = all.iter().filter(|host| self.hosts[host.index()].is_started()).peekable();
-                started.peek().is_some() && started.all(|&host| holds(self.high_watermark_of(host)))
+                let mut started = self.roster.nodes().filter(|host| self.hosts[host.index()].is_started()).peekable();
+                started.peek().is_some() && started.all(|host| holds(self.high_watermark_of(host)))
             }
             WatermarkScope::Target(Target::Leader) => {
                 self.leader().is_some_and(|leader| holds(self.high_watermark_of(leader)))
             }
             WatermarkScope::Majority => {
-                let voters = all.iter().filter(|host| host.0 < self.plan.voters);
-                voters.filter(|&&host| holds(self.high_watermark_of(host))).count() > self.plan.voters as usize / 2
+                let voters = self.roster.voters().iter();
+                voters.filter(|&&host| holds(self.high_watermark_of(host))).count() >= self.roster.majority()
             }
             WatermarkScope::Target(target) => {
                 self.resolve_exactly(target).into_iter().all(|host| holds(self.high_watermark_of(host)))
@@ -357,7 +358,7 @@ impl World<'_> {
 
     fn step_rots(&mut self, host: HostId, lasting: Option<Duration>) {
         if !self.rot(host) {
-            let is_voter = host.0 < self.plan.voters;
+            let is_voter = self.roster.is_voter(host);
             let why = match self.hosts[host.index()].is_started() {
                 false => "it is down",
                 true if !is_voter => "it is no voter",

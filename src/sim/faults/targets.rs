@@ -63,18 +63,18 @@ impl World<'_> {
 
     /// The nodes of a target that needs no draw.
     pub(super) fn resolve_exactly(&self, target: &Target) -> Vec<HostId> {
-        let voters = 0..self.plan.voters;
+        let voters = self.roster.voters().iter().copied();
         let nodes = 0..self.hosts.len() as u32;
         match target {
             Target::Leader => self.leader().into_iter().collect(),
-            Target::Voters => voters.map(HostId).collect(),
+            Target::Voters => voters.collect(),
             Target::Followers => {
                 let leader = self.leader();
-                voters.map(HostId).filter(|&host| Some(host) != leader).collect()
+                voters.filter(|&host| Some(host) != leader).collect()
             }
-            Target::Observers => (self.plan.voters..nodes.end).map(HostId).collect(),
+            Target::Observers => self.roster.observers().collect(),
             Target::All | Target::Rest => nodes.map(HostId).collect(),
-            Target::Majority => (0..self.plan.voters / 2 + 1).map(HostId).collect(),
+            Target::Majority => voters.take(self.roster.majority()).collect(),
             Target::Id(id) => nodes.contains(id).then_some(HostId(*id)).into_iter().collect(),
             Target::Name(name) => self
                 .script

@@ -10,6 +10,7 @@ use crate::scenario::plan::{Action, Moment, Plan, Target, Work};
 use crate::sim::HostId;
 use crate::sim::foreign::core::{Core, CoreError, Rule, split_settings};
 use crate::sim::foreign::messages::{self, Address, Answer, Fact, Fields, Format, Hello, Message, Operation, Setting};
+use crate::sim::roster::Roster;
 
 pub use crate::compat::sim::foreign_assignment::*;
 
@@ -74,11 +75,12 @@ impl Cores {
     /// none, without properties that cannot be judged, and with clients that append and read.
     pub fn fit(&self, plan: &Plan) -> Plan {
         let mut plan = plan.clone();
+        let roster = Roster::initial(&plan);
         let hellos: Vec<&Hello> = self.hellos().collect();
         plan.faults.retain(|kind, _| hellos.iter().all(|hello| hello.faults.contains(kind)));
         if !hellos.iter().all(|hello| hello.observers) {
             plan.observers = 0;
-            plan.cores.retain(|node, _| *node < plan.voters);
+            plan.cores.retain(|&node, _| roster.is_voter(HostId(node)));
         }
         let takes_datagrams = |hello: &&Hello| OF_DATAGRAMS.iter().all(|kind| hello.faults.contains(kind));
         plan.datagram &= hellos.iter().all(|hello| hello.wire == Format::Opaque && takes_datagrams(hello));
@@ -89,7 +91,7 @@ impl Cores {
         }
         // A single voter has elected itself before it first shows its view. By then its disk says that it leads, as
         // after a restart.
-        let unclear = (plan.voters == 1 && !hellos.is_empty()).then_some("leaders_are_elected");
+        let unclear = (roster.voters().len() == 1 && !hellos.is_empty()).then_some("leaders_are_elected");
         let unjudged = check::unjudged(evidence).chain(unclear).map(str::to_owned);
         plan.waive.extend(unjudged.filter(|name| !plan.waive.contains(name)).collect::<Vec<_>>());
         plan
@@ -98,6 +100,7 @@ impl Cores {
     /// Why these cores cannot play the plan, for example because its script has a fault that one of them cannot take,
     /// or needs a fact that one does not tell.
     pub fn refuse(&self, plan: &Plan) -> Option<String> {
+        let roster = Roster::initial(plan);
         let mut kinds = Vec::new();
         plan.steps.iter().flat_map(|step| &step.actions).for_each(|action| asked_for(action, &mut kinds));
         for hello in self.hellos() {
@@ -105,14 +108,13 @@ impl Cores {
             if let Some(kind) = kinds.iter().find(|kind| !hello.faults.contains(kind)) {
                 return Some(format!("the scenario asks for the fault `{}`, which {name} cannot take", kind.name()));
             }
-            if plan.observers > 0 && !hello.observers {
+            if roster.observers().next().is_some() && !hello.observers {
                 return Some(format!("the scenario is about observers, and {name} has none"));
             }
         }
         // Two versions of a core have one name, and may understand each other.
         let name = |core: &Option<usize>| core.map(|core| self.cores[core].hello().name.as_str());
-        let nodes = (plan.voters + plan.observers) as usize;
-        let names: BTreeSet<Option<&str>> = self.of.iter().take(nodes).map(name).collect();
+        let names: BTreeSet<Option<&str>> = self.of.iter().take(roster.node_count()).map(name).collect();
         if names.len() > 1
             && let Some(hello) = self.hellos().find(|hello| hello.wire == Format::Opaque)
         {
@@ -182,6 +184,11 @@ impl<'c> ForeignNodes<'c> {
     /// Whether a node tells the end of its log. Another core may not.
     pub fn is_log_end_told(&self, host: HostId) -> bool {
         self.hello(host).is_none_or(|hello| hello.view.contains(&Fact::LogEnd))
+    }
+
+    /// Whether the core of this foreign node can take this kind of fault.
+    pub(super) fn can_take(&self, host: HostId, kind: FaultKind) -> bool {
+        self.hello(host).is_some_and(|hello| hello.faults.contains(&kind))
     }
 
     /// Whether there is a foreign node.

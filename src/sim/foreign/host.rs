@@ -19,7 +19,7 @@ use crate::sim::foreign::gateway::Done;
 use crate::sim::foreign::gateway::Gateway;
 use crate::sim::foreign::messages::{Address, Answer, Fields, Format, Message, Output, Records, Start};
 use crate::sim::foreign::node::{Foreign, ToldRecords};
-use crate::sim::host::{State, host_at, listener, node_config};
+use crate::sim::host::{Host, State, host_at, listener, node_config};
 use crate::sim::world::World;
 use crate::sim::world::context::context;
 use crate::time::Instant;
@@ -47,7 +47,7 @@ impl World<'_> {
         state.begin_boot(plan);
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
         let config = node_config(plan, host);
-        let nodes: Vec<Endpoint> = (0..self.hosts.len() as u32).map(|id| listener(HostId(id)).endpoint).collect();
+        let nodes: Vec<Endpoint> = self.roster.nodes().map(|node| listener(node).endpoint).collect();
         let gateway = Gateway::new(config.raft.id, nodes, &config.topic);
         let state = &mut self.hosts[host.index()];
         let mut node = Foreign::new(&config, gateway);
@@ -60,8 +60,8 @@ impl World<'_> {
         });
         let start = Start {
             seed: state.incarnation_prng(plan).word() >> 11,
-            voters: &(0..plan.voters).collect::<Vec<u32>>(),
-            observers: &(plan.voters..plan.voters + plan.observers).collect::<Vec<u32>>(),
+            voters: &self.roster.voters().iter().map(|voter| voter.0).collect::<Vec<u32>>(),
+            observers: &self.roster.observers().map(|observer| observer.0).collect::<Vec<u32>>(),
             settings: settings(plan, host),
             files: contents.collect(),
             cluster_id: config.cluster_id.to_string(),
@@ -136,7 +136,7 @@ impl World<'_> {
             }
             Input::Closed { connection } => node.peers.retain(|_, peer| peer.connection != connection),
             Input::Resign => self.send_to_core(host, "resign", Fields::Nothing {}),
-            Input::Shutdown { .. } if self.can(host, FaultKind::Shutdown) => {
+            Input::Shutdown { .. } if self.foreign_nodes.can_take(host, FaultKind::Shutdown) => {
                 self.send_to_core(host, "shutdown", Fields::Nothing {});
             }
             // A process that does not handle the signal dies of it.
@@ -294,7 +294,7 @@ impl World<'_> {
             Output::Sync { file } => FileOp::Sync { file: self.file_there(host, &file)? },
             _ => FileOp::SyncDirectory(Directory::Partition),
         };
-        if let Some(kind) = self.dies_in_recovery(host) {
+        if let Some(kind) = self.hosts[host.index()].dies_in_recovery() {
             self.die_in_boot(host, kind);
             return Ok(Next::Nothing);
         }
@@ -308,15 +308,6 @@ impl World<'_> {
         let completes = Some(DiskSeq(node.syncs));
         self.hosts[host.index()].disk.push(QueuedOp { op, completes }, self.recorder.cause());
         Ok(Next::Disk)
-    }
-
-    /// The fault that ends this process before its next file operation, if one does. It permits a few of them during recovery.
-    fn dies_in_recovery(&mut self, host: HostId) -> Option<FaultKind> {
-        let state = &mut self.hosts[host.index()];
-        let State::Foreign(node) = &state.state else { return None };
-        let is_last = |(left, _): &mut (u64, FaultKind)| std::mem::replace(left, left.saturating_sub(1)) == 0;
-        let fault = if node.is_recovering { state.dies_in_boot_after.take_if(is_last) } else { None };
-        fault.map(|(_, kind)| kind)
     }
 
     fn file_named(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {
@@ -350,15 +341,21 @@ impl World<'_> {
         }
     }
 
-    fn can(&self, host: HostId, kind: FaultKind) -> bool {
-        self.foreign_nodes.hello(host).is_some_and(|hello| hello.faults.contains(&kind))
-    }
-
     pub(super) fn foreign(&mut self, host: HostId) -> Option<&mut Foreign> {
         match &mut self.hosts[host.index()].state {
             State::Foreign(node) => Some(node),
             _ => None,
         }
+    }
+}
+
+impl Host {
+    /// The fault that ends this process before its next file operation, if one does. It permits a few of them during recovery.
+    fn dies_in_recovery(&mut self) -> Option<FaultKind> {
+        let State::Foreign(node) = &self.state else { return None };
+        let is_last = |(left, _): &mut (u64, FaultKind)| std::mem::replace(left, left.saturating_sub(1)) == 0;
+        let fault = if node.is_recovering { self.dies_in_boot_after.take_if(is_last) } else { None };
+        fault.map(|(_, kind)| kind)
     }
 }
 

@@ -10,6 +10,7 @@ use crate::node::Node;
 use crate::protocol::{Api, errors};
 use crate::raft::RoleKind;
 use crate::scenario::FaultKind;
+use crate::scenario::fault::AnyFault;
 use crate::sim::disk::Disk;
 
 /// How often each mark was reached.
@@ -21,7 +22,7 @@ pub struct Coverage {
     /// The changes of roles.
     changes: LiteMap<(RoleKind, RoleKind), u64>,
     /// The roles of the nodes that faults have hit.
-    hits: LiteMap<(FaultKind, RoleKind), u64>,
+    hits: LiteMap<(AnyFault, RoleKind), u64>,
 }
 
 impl Coverage {
@@ -38,6 +39,11 @@ impl Coverage {
 
     /// Counts a fault by the role of the node that it hits.
     pub fn hit(&mut self, kind: FaultKind, role: RoleKind) {
+        self.hit_by(kind.into(), role);
+    }
+
+    /// The same for released and added kinds.
+    pub(crate) fn hit_by(&mut self, kind: AnyFault, role: RoleKind) {
         *self.hits.entry((kind, role)).or_default() += 1;
     }
 
@@ -89,7 +95,7 @@ impl Coverage {
         let answers = self.answers.iter().filter(|((_, error), _)| *error != errors::NONE);
         let answers =
             answers.map(|((api, error), &count)| (format!("answered:{api:?}_{}", errors::name(*error)), count));
-        let hit = |(kind, role): &(FaultKind, RoleKind)| format!("hit:{}_{}", kind.name(), role.name());
+        let hit = |(kind, role): &(AnyFault, RoleKind)| format!("hit:{}_{}", kind.row().name, role.name());
         let hits = self.hits.iter().map(move |(pair, &count)| (hit(pair), count));
         counts.chain(changes).chain(answers).chain(hits)
     }

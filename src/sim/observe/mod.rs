@@ -1,4 +1,15 @@
 //! Observers of a run. They read files and frames for the judge, record the trace and count marks.
+//!
+//! | file | job |
+//! |---|---|
+//! | [`run_judge`] | the judge of one run, and its verdict |
+//! | [`inputs`] | the input of each step of a node |
+//! | [`peer_requests`] | the requests and responses between replicas, read from the wire |
+//! | [`client_frames`] | the frames between clients and nodes |
+//! | [`marks`] | the batches in the log files of a node |
+//! | [`audit`] | the recovery of a copy of a disk, as a power loss would leave it |
+//! | [`coverage`] | the situations that a run reached |
+//! | [`recorder`] | the trace |
 
 pub mod audit;
 pub(crate) mod client_frames;

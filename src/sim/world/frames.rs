@@ -115,8 +115,9 @@ impl World<'_> {
     /// The response of an old voter, if this frame is another node's ApiVersions request to it. The node does not get such a
     /// request, because it would offer all its versions.
     fn old_versions(&self, arrival: &Arrival, frame: &Bytes) -> Option<Frame> {
-        let (settings, to) = (&self.plan.settings, arrival.host.index());
-        let is_old = to < settings.old_voters.min(self.plan.voters as usize) && self.hosts[to].node().is_some();
+        let (settings, to) = (&self.plan.settings, arrival.host);
+        let mut old = self.roster.voters().iter().take(settings.old_voters);
+        let is_old = old.any(|&voter| voter == to) && self.hosts[to.index()].node().is_some();
         let is_from_node = arrival.from.index() < self.hosts.len() && !arrival.connection.is_outbound();
         (is_old && is_from_node).then(|| old_voters::api_versions(frame, settings.old_fetch_version as i16))?
     }

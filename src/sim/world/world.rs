@@ -1,18 +1,15 @@
 //! The loop: takes the earliest event from the queue, carries out its effects, and shows them to the judge.
 
-use std::collections::BTreeMap;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::time::Duration;
 
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::process::Kind;
-use crate::check::{self, Canary, Detailed, DiskView, End, Inbound, NO_BUSY_LOOP, ObservedEvent, Outbound, WorkDone};
+use crate::check::{self, Canary, Detailed, Inbound, NO_BUSY_LOOP, ObservedEvent, Outbound};
 use crate::digest::Digest;
 use crate::examiner::Examiner;
 use crate::ids::Epoch;
 use crate::node::wire::translate::Names;
 use crate::node::{Input, Output};
-use crate::outcome::Outcome;
 use crate::prng::Prng;
 use crate::quirk::Quirk;
 use crate::raft::RoleKind;
@@ -24,7 +21,7 @@ use crate::sim::ending::drills::Drills;
 use crate::sim::ending::settle::Settle;
 use crate::sim::faults::enacted::Enacted;
 use crate::sim::faults::fault_counts::FaultCounts;
-use crate::sim::faults::impaired::Impaired;
+use crate::sim::faults::held::Impaired;
 use crate::sim::faults::nemesis::Nemesis;
 use crate::sim::faults::script::Script;
 use crate::sim::foreign::ForeignNodes;
@@ -36,49 +33,14 @@ use crate::sim::observe::peer_requests::PeerRequests;
 use crate::sim::observe::recorder::{Recorder, Trace};
 use crate::sim::observe::run_judge::RunJudge;
 use crate::sim::queue::Queue;
-use crate::sim::run::Finished;
+use crate::sim::roster::Roster;
 use crate::sim::world::clients::Clients;
 use crate::sim::world::context::context;
 use crate::sim::{HostId, NODES_MAX};
 use crate::time::Instant;
 use crate::trace::{Event, EventKind, Place};
 
-/// An event in the queue.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ScheduledEvent {
-    /// The first packet of one direction of a connection (a lane) arrives.
-    Arrive { connection: u32, lane: u8 },
-    /// A datagram arrives.
-    Datagram { slot: u32 },
-    /// A lane was blocked by a cut for too long.
-    LaneTimeout { connection: u32, lane: u8 },
-    /// An attempt to connect has timed out.
-    ConnectTimeout { connection: u32 },
-    /// A node's deadline may have come.
-    Timer { host: HostId },
-    /// A client's deadline may have come.
-    ClientTimer { client: u32 },
-    /// A disk has finished the operation under way.
-    Disk { host: HostId, incarnation: u32 },
-    /// A file operation of recovery or of formatting is finished.
-    Boot { host: HostId, incarnation: u32 },
-    /// A read is finished.
-    Load { host: HostId, incarnation: u32, load: u32 },
-    /// A host that is down starts, if nothing has started it since.
-    Restart { host: HostId, incarnation: u32 },
-    /// A paused process continues.
-    Continue { host: HostId, incarnation: u32 },
-    /// The nemesis injects its next fault.
-    Nemesis,
-    /// A fault of the nemesis ends.
-    Relief { number: u32 },
-    /// The time of an impairment is over.
-    Lasted { number: u32 },
-    /// The script checks whether its next step is due.
-    Script,
-    /// The run checks whether its faults, or the quiet time after them, are over.
-    Phase,
-}
+pub use crate::sim::world::event::ScheduledEvent;
 
 /// A simulated cluster with its clients.
 #[derive(Debug)]
@@ -87,6 +49,7 @@ pub struct World<'p> {
     pub(crate) now: Instant,
     pub(crate) queue: Queue<ScheduledEvent>,
     pub(crate) hosts: Vec<Host>,
+    pub(crate) roster: Roster,
     pub(crate) network: Network,
     pub(crate) clients: Clients,
     pub(crate) examiner: Option<Examiner>,
@@ -104,8 +67,8 @@ pub struct World<'p> {
     pub(crate) coverage: Coverage,
     pub(crate) peer_requests: PeerRequests,
     pub(crate) audits: Stream,
-    decider: Decider,
-    digest: Digest,
+    pub(super) decider: Decider,
+    pub(super) digest: Digest,
     pub(crate) events: u64,
     pub(crate) outputs: Vec<Output>,
     pub(crate) roles: Vec<Option<RoleKind>>,
@@ -122,7 +85,8 @@ impl<'p> World<'p> {
 
     /// The same, with other cores on some nodes.
     pub fn with_foreign_nodes(plan: &'p Plan, trace: Trace, foreign_nodes: ForeignNodes<'p>) -> World<'p> {
-        let nodes = (plan.voters + plan.observers) as usize;
+        let roster = Roster::initial(plan);
+        let nodes = roster.node_count();
         assert!(nodes <= NODES_MAX, "a world holds at most {NODES_MAX} nodes");
         let decider = Decider::new(plan, trace);
         let clients = Clients::new(plan, &decider, nodes);
@@ -130,7 +94,8 @@ impl<'p> World<'p> {
             plan,
             now: Instant::ZERO,
             queue: Queue::new(plan.shuffle_ties.then(|| decider.stream("ties"))),
-            hosts: (0..nodes as u32).map(|id| Host::new(plan, &decider, HostId(id))).collect(),
+            hosts: roster.nodes().map(|id| Host::new(plan, &decider, id)).collect(),
+            roster,
             // One client more: the examiner.
             network: Network::new(plan, &decider, clients.len() + 1),
             examiner: None,
@@ -156,19 +121,6 @@ impl<'p> World<'p> {
             leaders: Vec::new(),
             foreign_nodes,
         }
-    }
-
-    /// Starts all nodes and clients.
-    pub fn begin(&mut self) {
-        for id in 0..self.hosts.len() as u32 {
-            self.start(HostId(id));
-        }
-        for client in 0..self.clients.len() as u32 {
-            self.queue.push(Instant::ZERO, ScheduledEvent::ClientTimer { client });
-        }
-        self.queue.push(Instant::ZERO, ScheduledEvent::Script);
-        self.begin_nemesis();
-        self.begin_phases();
     }
 
     /// The next event, and the receiver if it is an arrival. Profilers use it.
@@ -202,50 +154,6 @@ impl<'p> World<'p> {
     pub(crate) fn record_faults(&mut self) {
         for (kind, what) in self.fault_counts.take_told() {
             self.recorder.record(self.now, Place::World, || EventKind::Fault { kind: Some(kind), what });
-        }
-    }
-
-    /// Judges the end of the run, and returns its results.
-    pub fn finish(mut self) -> Finished {
-        let is_stopped = self.run_judge.violation().is_none() && !self.settle.is_over();
-        if self.run_judge.violation().is_none() && self.settle.is_over() {
-            self.judge_end();
-        }
-        if let Some(violation) = self.run_judge.violation() {
-            let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));
-            let (property, message) = (violation.property, violation.message.clone());
-            self.recorder.record(self.now, place, || EventKind::Violated { property, message });
-        }
-        self.hosts.iter().filter_map(Host::node).for_each(|node| self.coverage.ended(node));
-        let foreign_nodes = &self.foreign_nodes;
-        let contents = |Host { id, disk, .. }: Host| {
-            disk.into_files().into_iter().map(|(file, bytes)| (foreign_nodes.path(id, file), bytes)).collect()
-        };
-        let disks = std::mem::take(&mut self.hosts).into_iter().map(contents).collect();
-        let outcome = Outcome {
-            scenario: self.plan.name.clone(),
-            seed: self.plan.seed,
-            verdict: self.run_judge.verdict(),
-            details: self.run_judge.details().cloned(),
-            digest: self.digest.value(),
-            events: self.events,
-            messages: self.network.delivered,
-            operations: self.clients.ended(),
-            virtual_time: Duration::from_nanos(self.now.0),
-            doses: self.fault_counts.to_map(),
-            exercised: self.exercised(),
-            leader_changes: self.leader_changes(),
-            settled_in: self.settle.took(),
-            is_stopped,
-            trace: self.recorder.into_events(),
-        };
-        Finished {
-            outcome,
-            history: self.clients.into_history(),
-            disks,
-            decisions: self.decider.decisions(),
-            actions: self.enacted.into_actions(),
-            core_log: String::new(),
         }
     }
 
@@ -296,7 +204,7 @@ impl<'p> World<'p> {
             ScheduledEvent::Relief { number } => self.nemesis_ends(number),
             ScheduledEvent::Lasted { number } => self.impairment_has_lasted(number),
             ScheduledEvent::Script => self.script_acts(),
-            ScheduledEvent::Phase => self.phase_acts(),
+            ScheduledEvent::Phase => self.advance_phase(),
         }
     }
 
@@ -472,24 +380,6 @@ impl<'p> World<'p> {
         !is_waived
     }
 
-    fn judge_end(&mut self) {
-        let views: Vec<_> = self.hosts.iter().map(Host::view).collect();
-        let disks: Vec<DiskView<'_>> = self.hosts.iter().map(|host| host.marks.view()).collect();
-        let done = |host: &Host| WorkDone { forgotten: self.forgotten_request(host), ..host.effort.done(self.plan) };
-        let efforts: Vec<WorkDone> = self.hosts.iter().map(done).collect();
-        let end = End {
-            at: self.now,
-            views: &views,
-            disks: if self.foreign_nodes.evidence.has(check::Evidence::FILES) { &disks } else { &[] },
-            history: self.clients.history(),
-            settle: self.settle.for_judge(),
-            unfinished: self.clients.unfinished(),
-            efforts: &efforts,
-            unanswered: self.examiner.as_ref().and_then(Examiner::unanswered),
-        };
-        self.run_judge.close(&end);
-    }
-
     pub(crate) fn fault(&mut self, kind: Option<FaultKind>, what: impl FnOnce() -> String) {
         self.recorder.begin(self.now, Place::World, || EventKind::Fault { kind, what: what() });
     }
@@ -499,18 +389,6 @@ impl<'p> World<'p> {
             None => Place::Node(host.0),
             Some(client) => Place::Client(client as u32),
         }
-    }
-
-    fn exercised(&self) -> BTreeMap<String, u64> {
-        let mut exercised: BTreeMap<String, u64> = self
-            .run_judge
-            .judge()
-            .exercised()
-            .into_iter()
-            .map(|(name, count)| (format!("property:{name}"), count))
-            .collect();
-        exercised.extend(self.coverage.by_name());
-        exercised
     }
 
     /// The events recorded so far.

@@ -1,0 +1,46 @@
+//! The impairments that are in force, on nodes or on links.
+
+use crate::scenario::FaultKind;
+use crate::scenario::impairment::Impairment;
+use crate::sim::HostId;
+
+/// The impairments of one world, or of its network.
+#[derive(Debug)]
+pub struct Impaired<T> {
+    pub(super) all: Vec<Held<T>>,
+}
+
+/// An impairment of one node or link.
+#[derive(Clone, Copy, Debug)]
+pub struct Held<T> {
+    /// The number of the action that began it.
+    pub(super) number: u32,
+    pub(super) on: T,
+    pub(super) impairment: Impairment,
+    /// The drift of the node's clocks before.
+    pub(super) drift_ppm_before: i64,
+}
+
+/// A link, the smaller id first.
+pub type Link = (HostId, HostId);
+
+impl<T> Default for Impaired<T> {
+    fn default() -> Impaired<T> {
+        Impaired { all: Vec::new() }
+    }
+}
+
+impl<T: Copy + PartialEq> Impaired<T> {
+    /// The impairment of that kind on a node or link.
+    pub(super) fn of(&self, kind: FaultKind, on: T) -> Option<Impairment> {
+        let held = self.all.iter().find(|held| held.impairment.kind == kind && held.on == on);
+        held.map(|held| held.impairment)
+    }
+
+    /// Removes and returns those that end.
+    pub(super) fn take(&mut self, ends: impl Fn(&Held<T>) -> bool) -> Vec<Held<T>> {
+        let (over, rest) = std::mem::take(&mut self.all).into_iter().partition(ends);
+        self.all = rest;
+        over
+    }
+}

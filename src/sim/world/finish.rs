@@ -1,0 +1,111 @@
+//! The end of a run: the judge sees the final state, and the world gives up its results.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use crate::check::{self, DiskView, End, WorkDone};
+use crate::examiner::Examiner;
+use crate::history::Operation;
+use crate::outcome::Outcome;
+use crate::scenario::plan::Decisions;
+use crate::sim::faults::enacted::EnactedAction;
+use crate::sim::host::Host;
+use crate::sim::world::World;
+use crate::trace::{EventKind, Place};
+
+/// A run that is over.
+#[derive(Debug)]
+pub struct Finished {
+    /// The result.
+    pub outcome: Outcome,
+    /// All operations of clients with their answers.
+    pub history: Vec<Operation>,
+    /// Every node's files as a process would find them: path below `log.dirs`, and bytes.
+    pub disks: Vec<Vec<(String, Vec<u8>)>>,
+    /// The value of every draw, if the run was recorded.
+    pub decisions: Decisions,
+    /// The faults of the nemesis and the steps of the script, if the run was recorded.
+    pub actions: Vec<EnactedAction>,
+    /// The standard error of other cores than kraftbed's.
+    pub core_log: String,
+}
+
+impl World<'_> {
+    /// Judges the end of the run, and returns its results.
+    pub fn finish(mut self) -> Finished {
+        let is_stopped = self.run_judge.violation().is_none() && !self.settle.is_over();
+        if self.run_judge.violation().is_none() && self.settle.is_over() {
+            self.judge_end();
+        }
+        if let Some(violation) = self.run_judge.violation() {
+            let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));
+            let (property, message) = (violation.property, violation.message.clone());
+            self.recorder.record(self.now, place, || EventKind::Violated { property, message });
+        }
+        self.hosts.iter().filter_map(Host::node).for_each(|node| self.coverage.ended(node));
+        let foreign_nodes = &self.foreign_nodes;
+        let contents = |Host { id, disk, .. }: Host| {
+            disk.into_files().into_iter().map(|(file, bytes)| (foreign_nodes.path(id, file), bytes)).collect()
+        };
+        let disks = std::mem::take(&mut self.hosts).into_iter().map(contents).collect();
+        let outcome = Outcome {
+            scenario: self.plan.name.clone(),
+            seed: self.plan.seed,
+            verdict: self.run_judge.verdict(),
+            details: self.run_judge.details().cloned(),
+            digest: self.digest.value(),
+            events: self.events,
+            messages: self.network.delivered,
+            operations: self.clients.ended(),
+            virtual_time: Duration::from_nanos(self.now.0),
+            doses: self.fault_counts.to_map(),
+            exercised: self.exercised(),
+            leader_changes: self.leader_changes(),
+            settled_in: self.settle.took(),
+            is_stopped,
+            trace: self.recorder.into_events(),
+        };
+        Finished {
+            outcome,
+            history: self.clients.into_history(),
+            disks,
+            decisions: self.decider.decisions(),
+            actions: self.enacted.into_actions(),
+            core_log: String::new(),
+        }
+    }
+
+    fn judge_end(&mut self) {
+        let views: Vec<_> = self.hosts.iter().map(Host::view).collect();
+        let disks: Vec<DiskView<'_>> = self.hosts.iter().map(|host| host.marks.view()).collect();
+        let done = |host: &Host| WorkDone {
+            forgotten: self.settle.forgotten_request(host, self.now, self.plan),
+            ..host.effort.done(self.plan)
+        };
+        let efforts: Vec<WorkDone> = self.hosts.iter().map(done).collect();
+        let end = End {
+            at: self.now,
+            views: &views,
+            disks: if self.foreign_nodes.evidence.has(check::Evidence::FILES) { &disks } else { &[] },
+            history: self.clients.history(),
+            settle: self.settle.for_judge(),
+            unfinished: self.clients.unfinished(),
+            efforts: &efforts,
+            unanswered: self.examiner.as_ref().and_then(Examiner::unanswered),
+        };
+        self.run_judge.close(&end);
+    }
+
+    fn exercised(&self) -> BTreeMap<String, u64> {
+        let mut exercised: BTreeMap<String, u64> = self
+            .run_judge
+            .judge()
+            .exercised()
+            .into_iter()
+            .map(|(name, count)| (format!("property:{name}"), count))
+            .collect();
+        exercised.extend(self.coverage.by_name());
+        exercised.extend(self.fault_counts.added());
+        exercised
+    }
+}

@@ -1,0 +1,66 @@
+//! The phases of a run: start, faults, healing, settling, examination, drill, last examination, end.
+//!
+//! [`World::begin`] is the start. `advance_phase` has all later phases, in their order. Nodes, clients and faults act in
+//! their own events, between two of its calls.
+
+use std::time::Duration;
+
+use crate::sim::ending::settle::Calm;
+use crate::sim::world::{ScheduledEvent, World};
+use crate::time::Instant;
+
+impl World<'_> {
+    /// Starts all nodes and clients, the script and the nemesis.
+    pub fn begin(&mut self) {
+        for host in self.roster.nodes() {
+            self.start(host);
+        }
+        for client in 0..self.clients.len() as u32 {
+            self.queue.push(Instant::ZERO, ScheduledEvent::ClientTimer { client });
+        }
+        self.queue.push(Instant::ZERO, ScheduledEvent::Script);
+        self.begin_nemesis();
+        self.queue.push(self.now + PHASE_POLL, ScheduledEvent::Phase);
+    }
+
+    /// Begins the next phase if the current one is over, and schedules the next check.
+    pub(crate) fn advance_phase(&mut self) {
+        if !self.settle.has_begun() {
+            // Faults: the nemesis and the script act while the clients work.
+            if self.faults_are_over() {
+                // Healing.
+                self.heal_cluster();
+            }
+        } else if !self.drill_lasts() {
+            // Settling, after the faults and again after the drill: all nodes must get one leader and one log.
+            if self.stays_quiet() {
+                match self.settle.calm(self.now, self.examiner.as_ref()) {
+                    // Examination: the examiner checks the answers of the quiet cluster.
+                    Calm::NotBegun => self.begin_calm(),
+                    Calm::Lasts => {}
+                    Calm::Over => match self.leader().filter(|_| !self.drills.have_begun()) {
+                        // Drill: one fault or request with a known correct reaction.
+                        Some(leader) => {
+                            self.settle.forget_quiet();
+                            self.begin_drill(leader);
+                        }
+                        // Last examination: the leader must still know what happened before the drill.
+                        None if self.begin_last_examination() => {}
+                        // End: `World::finish` judges the final state.
+                        None => self.end_run(),
+                    },
+                    Calm::Skipped => self.end_run(),
+                }
+            }
+            // A cluster that makes no progress ends early.
+            self.settle.follow_copies(&self.hosts, self.now);
+            self.settle.end_if_overdue(self.now, &self.drills, &self.clients);
+        }
+        if !self.settle.is_over() {
+            self.queue.push(self.now + PHASE_POLL, ScheduledEvent::Phase);
+        }
+    }
+}
+
+/// The time between two checks whether a phase is over.
+const PHASE_POLL: Duration = Duration::from_millis(20);
