@@ -12,19 +12,20 @@
 use std::time::Duration;
 
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
-use crate::log::log::Slice;
 use crate::log::{DiskOp, DiskSeq, LoadId, Log, QuorumState, Stored};
 use crate::prng::Prng;
 use crate::quirk::{Quirk, Quirks};
+use crate::raft::apply::Applier;
 use crate::raft::calls::{Calls, Peer, SentRequest};
 use crate::raft::gate::Gate;
-use crate::raft::inquiry::Inquiry;
 use crate::raft::message::{FetchResponse, ResponseBody};
+use crate::raft::recovering::state::VoteRecovery;
+use crate::raft::shutdown::stage::ShutdownStage;
 use crate::raft::{
     Config, Destination, Effect, ErrorCode, Note, Refusal, Request, Response, Ticket, TicketResponse, Voter,
     VoterHistory, VoterSet,
 };
-use crate::record::{Batches, ControlRecord, RecordBatch};
+use crate::record::{ControlRecord, RecordBatch};
 use crate::time::{Instant, Now};
 
 /// The election state of the current epoch. Epoch, leader and vote are durable; the endpoint is not. (Kafka:
@@ -37,32 +38,11 @@ pub(super) struct Election {
     pub vote: Option<ReplicaKey>,
 }
 
-/// The state of a replica that has lost synced data. It does not vote until a later leader has restored the data (R11).
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Recovering {
-    /// The highest epoch this replica may have taken part in.
-    pub above: Epoch,
-    /// The high watermark that a leader of a later epoch has reported. The recovery ends when the log is flushed up to
-    /// it.
-    pub until_flushed: Option<Offset>,
-}
-
 /// Whether a peer answered the last request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Reachable {
     Yes,
     No,
-}
-
-/// The stage of a requested shutdown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum ShutdownStage {
-    /// Waits until another node leads, at most until this time.
-    Until(Instant),
-    /// Waits for the last disk operation.
-    Closing(DiskSeq),
-    /// Everything is done.
-    Stopped,
 }
 
 /// The state that all roles share.
@@ -84,15 +64,9 @@ pub(super) struct Context {
     pub high_watermark: Option<Offset>,
     /// The greatest high watermark of this incarnation. All records below it stay committed for ever.
     pub committed: Offset,
-    /// The next offset to apply.
-    pub applied: Offset,
-    pub apply_load: Option<LoadId>,
-    pub recovering: Option<Recovering>,
-    /// The answers of the other voters, while this voter has no quorum-state.
-    pub unsure: Option<Inquiry>,
-    /// When a voter that does not vote repeats its note about that.
-    pub reminder: Option<Instant>,
-    pub leaving: Option<ShutdownStage>,
+    pub applier: Applier,
+    pub vote_recovery: VoteRecovery,
+    pub shutdown: ShutdownStage,
     /// Voters that did not answer the last request, with the number of unanswered requests in a row. Whether one of
     /// them could lead is unknown.
     pub unanswered: Vec<(ReplicaId, u32)>,
@@ -144,28 +118,7 @@ impl Context {
     /// down: a leader that stops at once is of no use, and a lone voter has no followers. (Java continues an election
     /// that is under way and resigns if it wins, which wastes an epoch.)
     pub fn may_campaign(&self) -> bool {
-        !self.withholds_vote() && self.leaving.is_none() && self.is_voter()
-    }
-
-    /// Whether the replica has emitted its last disk operation. It neither changes its role nor writes from then on.
-    pub fn is_closing(&self) -> bool {
-        matches!(self.leaving, Some(ShutdownStage::Closing(_) | ShutdownStage::Stopped))
-    }
-
-    /// Whether this replica neither votes nor campaigns, because it may have forgotten its votes (R11).
-    pub fn withholds_vote(&self) -> bool {
-        self.recovering.is_some() || self.unsure.is_some()
-    }
-
-    /// R11: starts the recovery of a replica that has forgotten its votes in the epochs up to `above`. The marker on
-    /// disk is durable before any frame leaves.
-    pub fn begin_recovering(&mut self, above: Epoch) {
-        self.recovering = Some(Recovering { above, until_flushed: None });
-        if !self.quirks().has(Quirk::RecoveringIsForgotten) {
-            let marked = self.disk(DiskOp::Recovering(Some(above)));
-            self.gate.close_until(marked);
-        }
-        self.note(Note::Recovering { above });
+        !self.vote_recovery.withholds_vote() && !self.shutdown.is_requested() && self.is_voter()
     }
 
     /// Records whether a peer answered the last request.
@@ -186,13 +139,6 @@ impl Context {
                 None => self.unanswered.push((id, 1)),
             },
         }
-    }
-
-    /// Whether another voter can be elected with this replica's vote. Otherwise too few voters answer.
-    pub fn has_possible_successor(&self) -> bool {
-        let is_silent = |id| self.unanswered.iter().any(|&(known, in_a_row)| known == id && in_a_row >= SILENT_AFTER);
-        let reachable = self.remote_voters().filter(|voter| !is_silent(voter.key.id)).count();
-        reachable > 0 && reachable + 1 >= self.voters().majority()
     }
 
     /// The other voters.
@@ -305,7 +251,7 @@ impl Context {
         self.recovery_point = self.recovery_point.min(end);
         self.disk(DiskOp::Truncate { end, epochs: self.log.epochs().entries().to_vec() });
         // The bytes of a load may be older than the truncation, so they are requested again.
-        if self.apply_load.take().is_some() {
+        if self.applier.forget_load() {
             self.apply();
         }
     }
@@ -315,7 +261,7 @@ impl Context {
     pub fn advance_recovery_point(&mut self) {
         let is_due = self.bytes_since_recovery_point >= self.config.recovery_point_bytes
             && !self.quirks().has(Quirk::RecoveryPointStays);
-        if !is_due || self.recovering.is_some() || self.log.flushed() <= self.recovery_point {
+        if !is_due || self.vote_recovery.is_recovering() || self.log.flushed() <= self.recovery_point {
             return;
         }
         self.bytes_since_recovery_point = self.log.unflushed_bytes();
@@ -336,16 +282,10 @@ impl Context {
 
     /// Passes committed batches to the machine, in order. Batches that are no longer in memory are read from the disk.
     pub fn apply(&mut self) {
-        while self.applied < self.committed.min(self.log.end()) && self.apply_load.is_none() {
-            match self.log.read(self.applied, self.committed, self.config.fetch_bytes_max) {
-                Slice::Batches(batches) => {
-                    // The committed part ends inside a batch only with a planted bug. The rest is applied later.
-                    let Some(last) = batches.last() else { return };
-                    self.applied = last.end();
-                    self.out.push(Effect::Apply { batches });
-                }
-                Slice::Cold => self.apply_load = Some(self.load(self.applied, self.config.fetch_bytes_max)),
-            }
+        let bytes_max = self.config.fetch_bytes_max;
+        if let Some(from) = self.applier.advance(&self.log, self.committed, bytes_max, &mut self.out) {
+            let load = self.load(from, bytes_max);
+            self.applier.await_load(load);
         }
     }
 
@@ -393,9 +333,9 @@ impl Context {
 
     /// Refuses a request because this replica does not lead, and names the leader if it is another replica.
     pub fn refuse_not_leader(&mut self, ticket: Ticket) {
-        let refusal = match self.leaving {
-            Some(_) => Refusal::ShuttingDown,
-            None => Refusal::NotLeader(self.election.leader.filter(|leader| *leader != self.key.id)),
+        let refusal = match self.shutdown.is_requested() {
+            true => Refusal::ShuttingDown,
+            false => Refusal::NotLeader(self.election.leader.filter(|leader| *leader != self.key.id)),
         };
         self.refuse(ticket, refusal);
     }
@@ -430,10 +370,6 @@ impl Context {
 
 /// The shortest timer. Kafka's settings allow 0, which would be a busy loop.
 pub(super) const TIMER_MIN: Duration = Duration::from_millis(1);
-
-/// After this many unanswered requests in a row, a voter counts as silent. One is not enough: its connection may date
-/// from before the voter's restart, which only a write to it shows.
-const SILENT_AFTER: u32 = 2;
 
 /// The epoch after this one; `None` at the limit of Kafka's 31 bits, which only a forged message can reach.
 pub(super) fn next_epoch(epoch: Epoch) -> Option<Epoch> {
@@ -471,22 +407,4 @@ fn voter_set(control: &ControlRecord) -> Option<VoterSet> {
     voters.sort_by_key(|voter| voter.key.id);
     let is_distinct = voters.windows(2).all(|pair| pair[0].key.id != pair[1].key.id);
     is_distinct.then(|| VoterSet::new(voters))
-}
-
-/// The batches of a load that contain `from` and the records after it, up to offset `below` and about `bytes_max`
-/// bytes. Empty if the load does not contain them.
-pub(super) fn batches_from(bytes: &bytes::Bytes, from: Offset, below: Offset, bytes_max: usize) -> Vec<RecordBatch> {
-    // A load may end in bytes that are still being written. The batches before them are valid.
-    let whole = Batches::of(bytes).map_while(Result::ok);
-    let wanted = whole.filter(|batch| batch.end() > from && batch.end() <= below);
-    let mut at = from;
-    let mut size = 0;
-    let fits = |batch: &RecordBatch| {
-        let is_next = batch.base_offset() <= at && (size == 0 || batch.base_offset() == at);
-        let is_within = size == 0 || size + batch.size_bytes() <= bytes_max;
-        at = batch.end();
-        size += batch.size_bytes();
-        is_next && is_within
-    };
-    wanted.take_while(fits).collect()
 }

@@ -15,7 +15,7 @@ use crate::time::Instant;
 
 /// Checks the state after a step that has emitted the effects `said`.
 pub(super) fn check(role: &Role, ctx: &Context, said: &[Effect]) {
-    if !ctx.quirks().is_empty() || ctx.is_closing() {
+    if !ctx.quirks().is_empty() || ctx.shutdown.is_closing() {
         return;
     }
     check_log(ctx);
@@ -32,12 +32,12 @@ pub(super) fn check(role: &Role, ctx: &Context, said: &[Effect]) {
 /// election state. All records below the recovery point are durable.
 fn check_log(ctx: &Context) {
     assert!(ctx.high_watermark.is_none_or(|known| known <= ctx.committed), "the high watermark was never committed");
-    assert!(ctx.applied <= ctx.committed, "the machine has applied uncommitted records");
+    assert!(ctx.applier.applied() <= ctx.committed, "the machine has applied uncommitted records");
     assert!(ctx.committed <= ctx.log.end(), "committed records are missing");
-    let is_behind = ctx.log.last_epoch() <= ctx.election.epoch || ctx.unsure.is_some();
+    let is_behind = ctx.log.last_epoch() <= ctx.election.epoch || ctx.vote_recovery.is_unsure();
     assert!(is_behind, "the log knows a later epoch than the election");
     assert!(
-        ctx.recovering.is_some() || ctx.recovery_point <= ctx.log.flushed(),
+        ctx.vote_recovery.is_recovering() || ctx.recovery_point <= ctx.log.flushed(),
         "the recovery point lies above the flushed end"
     );
 }
@@ -57,7 +57,7 @@ fn check_calls(role: &Role, ctx: &Context, calls: &Calls) {
             (SentRequest::Vote, Role::Prospective(_) | Role::Candidate(_)) => true,
             (SentRequest::BeginQuorumEpoch, Role::Leader(_)) => true,
             (SentRequest::EndQuorumEpoch, Role::Resigned(_)) => true,
-            (SentRequest::Epoch, Role::Unattached(_)) => ctx.unsure.is_some(),
+            (SentRequest::Epoch, Role::Unattached(_)) => ctx.vote_recovery.is_unsure(),
             (SentRequest::Fetch(from), Role::Follower(_) | Role::Unattached(_)) => {
                 from == ctx.log.end() && from == ctx.log.flushed()
             }
@@ -82,9 +82,14 @@ fn check_election(role: &Role, ctx: &Context) {
     assert!(is_sound, "a {} of leader {leader:?} and vote {vote:?}", role.kind().name());
     let is_blank = ctx.election == Election::default() && ctx.written == ctx.election;
     let is_patient = is_blank && matches!(role, Role::Unattached(_));
-    assert!(ctx.unsure.is_none() || is_patient, "an unsure {} in epoch {}", role.kind().name(), ctx.election.epoch);
+    assert!(
+        !ctx.vote_recovery.is_unsure() || is_patient,
+        "an unsure {} in epoch {}",
+        role.kind().name(),
+        ctx.election.epoch
+    );
     let may_recover = matches!(role, Role::Unattached(_) | Role::Follower(_));
-    assert!(ctx.recovering.is_none() || may_recover, "a recovering {}", role.kind().name());
+    assert!(!ctx.vote_recovery.is_recovering() || may_recover, "a recovering {}", role.kind().name());
 }
 
 /// A replica that may campaign has a running election timer that is not too long. Others have none, or do not use it.

@@ -39,11 +39,20 @@
 //!
 //! # The modules
 //!
-//! [`replica`] handles a step. `requests` and `responses` make the checks that all roles have in common. `role/` has
-//! one struct for each role. Its `poll` returns the role that it wants to change to, and only `transition` makes the
-//! change. `context` is the state that all roles share, `gate` holds back frames until the disk is ready, `calls` are
-//! the unanswered requests to peers, and `parked` are the requests that wait for an answer from this replica.
-//! `invariants` are checked after every step.
+//! | module | job |
+//! |---|---|
+//! | [`replica`] | handles a step |
+//! | `requests`, `responses` | the checks of messages that all roles have in common |
+//! | `role/` | one struct for each role; its `poll` returns the role that it wants to change to |
+//! | `transition` | the only place that changes the role |
+//! | `context` | the state that all roles share, and the methods that emit effects |
+//! | `gate` | holds back frames until the disk is ready |
+//! | `calls`, `parked` | unanswered requests to peers; requests that wait for an answer from this replica |
+//! | `apply`, `loaded` | passes committed batches to the state machine; finds batches in the bytes of a load |
+//! | `recovering` | withholds the vote of a replica that has lost data (R11) |
+//! | `shutdown` | hands leadership over, and closes the log |
+//! | `invariants` | the conditions that are checked after every step |
+//! | [`config`], [`message`], [`note`], [`view`], [`voters`] | settings, messages, events for the trace, visible state, voter sets |
 //!
 //! # The rules of durability
 //!
@@ -58,8 +67,8 @@
 //! | R7: after a truncation, the completion of an earlier append counts only up to the new end | [`crate::log::Log::truncate`] |
 //! | R8: a completion belongs to one incarnation; R9: a failed sync stops the node | the driver |
 //! | R10: a fetch confirms leadership only if it follows an answer on the same connection | `role/leader/confirms.rs` |
-//! | R11: a replica that has lost synced data only fetches until it has recovered | `replica.rs`, `requests.rs`, `transition.rs` |
-//! | If it has lost its quorum-state, it first asks all other voters for their epochs | `inquiry.rs` |
+//! | R11: a replica that has lost synced data only fetches until it has recovered | `recovering.rs`; `requests.rs` refuses the votes |
+//! | If it has lost its quorum-state, it first asks all other voters for their epochs | `recovering.rs` |
 //! | R12: the state that recovery has read is synced before any frame leaves | [`Replica::recover`] |
 //!
 //! A vote request may contain the end of the log in memory, although R2 is strict about fetches. The reason is that the
@@ -126,7 +135,7 @@
 //!   between.
 //! - The quorum-state is rewritten at the start only if it changes.
 //! - In Java a voter without a quorum-state votes at once, even if it had voted before its disk was replaced. Here it
-//!   first asks all other voters, and votes again only after it has recovered (`inquiry.rs`).
+//!   first asks all other voters, and votes again only after it has recovered (`recovering.rs`).
 //!
 //! # What is missing
 //!
@@ -139,19 +148,22 @@
 //! The recovery point is written when enough bytes are flushed, and at shutdown. The replica does not know about
 //! segments, nor when a new one begins. A pre-vote of a higher epoch raises the receiver's epoch, as in Java.
 
+mod apply;
 mod calls;
 pub mod config;
 mod context;
 mod gate;
-mod inquiry;
 mod invariants;
+mod loaded;
 pub mod message;
 pub mod note;
 mod parked;
+mod recovering;
 pub mod replica;
 mod requests;
 mod responses;
 mod role;
+mod shutdown;
 mod transition;
 pub mod view;
 pub mod voters;

@@ -4,20 +4,21 @@
 //! end it writes the election state to the disk, and passes the frames through the gate. So no handler needs to know
 //! which frame must wait for which disk operation.
 
-use std::time::Duration;
-
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::{DiskOp, DiskSeq, LoadId, Log, Recovered};
 use crate::prng::Prng;
 use crate::quirk::Quirk;
+use crate::raft::apply::Applier;
 use crate::raft::calls::{Calls, Peer, SentRequest};
-use crate::raft::context::{Context, Election, Reachable, Recovering, ShutdownStage, learn_control};
+use crate::raft::context::{Context, Election, Reachable, learn_control};
 use crate::raft::gate::Gate;
-use crate::raft::inquiry::Inquiry;
-use crate::raft::role::{Next, Role, Transition};
+use crate::raft::recovering::state::VoteRecovery;
+use crate::raft::role::Role;
+use crate::raft::role::next::{Next, Transition};
+use crate::raft::shutdown::stage::ShutdownStage;
 use crate::raft::{
-    CallId, Config, Effect, Input, Note, Progress, Published, Refusal, RoleKind, Ticket, View, VoteRight, VoterHistory,
-    inquiry, invariants, transition,
+    CallId, Config, Effect, Input, Progress, Published, Refusal, RoleKind, Ticket, View, VoteRight, VoterHistory,
+    VoterSet, invariants, recovering, shutdown, transition,
 };
 use crate::time::{Instant, Now};
 
@@ -49,18 +50,13 @@ impl Replica {
         let mut ctx = context(config, &durable, prng, now);
         let first = out.len();
         std::mem::swap(out, &mut ctx.out);
-        if has_forgotten_votes(&ctx, &durable) {
-            ctx.unsure = Some(Inquiry::default());
-        }
         // R12: the recovered state may not be durable, so no frame leaves before it is synced.
         let adopted = ctx.disk(DiskOp::Adopt);
         ctx.log.submitted(adopted);
         if !ctx.quirks().has(Quirk::RecoveredCountsUnsynced) {
             ctx.gate.close_until(adopted);
         }
-        if let Some(Recovering { above, .. }) = ctx.recovering {
-            ctx.begin_recovering(above);
-        }
+        recovering::on_start(&mut ctx, &durable);
         let role = transition::initial(&mut ctx);
         let mut replica = Replica { role, ctx, durable: None };
         replica.settle();
@@ -71,7 +67,7 @@ impl Replica {
 
     /// Handles one input.
     pub fn step(&mut self, now: Now, input: Input, out: &mut Vec<Effect>) {
-        if self.ctx.leaving == Some(ShutdownStage::Stopped) {
+        if self.ctx.shutdown == ShutdownStage::Stopped {
             return;
         }
         assert!(now.monotonic >= self.ctx.now.monotonic, "monotonic time decreased");
@@ -87,11 +83,9 @@ impl Replica {
 
     /// The latest time at which the driver must send a `Tick`; `None` if nothing happens without an input.
     pub fn deadline(&self) -> Option<Instant> {
-        let leaving = match self.ctx.leaving {
-            Some(ShutdownStage::Closing(_) | ShutdownStage::Stopped) => return None,
-            Some(ShutdownStage::Until(deadline)) => Some(deadline),
-            None => None,
-        };
+        if self.ctx.shutdown.is_closing() {
+            return None;
+        }
         let role = match &self.role {
             Role::Unattached(unattached) => unattached.deadline(),
             Role::Follower(follower) => follower.deadline(&self.ctx),
@@ -100,7 +94,12 @@ impl Replica {
             Role::Leader(leader) => leader.deadline(),
             Role::Resigned(resigned) => Some(resigned.election_deadline),
         };
-        Instant::earliest([role, self.ctx.calls.deadline(), leaving, self.ctx.reminder])
+        Instant::earliest([
+            role,
+            self.ctx.calls.deadline(),
+            self.ctx.shutdown.deadline(),
+            self.ctx.vote_recovery.deadline(),
+        ])
     }
 
     /// Whether the answer to this request still counts. If not, a request that waits for its connection must not be
@@ -111,7 +110,7 @@ impl Replica {
 
     /// Whether the bytes of this load are still needed. If not, the driver may report [`Gone`](crate::log::Gone) without a read.
     pub fn awaits_load(&self, load: LoadId) -> bool {
-        self.ctx.apply_load == Some(load) || matches!(&self.role, Role::Leader(leader) if leader.awaits_load(load))
+        self.ctx.applier.awaits(load) || matches!(&self.role, Role::Leader(leader) if leader.awaits_load(load))
     }
 
     /// Whether the recovered state is durable (R12). Until then the replica has nothing to say.
@@ -189,6 +188,11 @@ impl Replica {
         }
     }
 
+    /// The newest voter set in the log, committed or not; the configured one if the log has none.
+    pub(crate) fn voters(&self) -> &VoterSet {
+        self.ctx.voters()
+    }
+
     /// The role in [`Replica::view`].
     pub fn role(&self) -> RoleKind {
         self.role.kind()
@@ -208,8 +212,8 @@ impl Replica {
             log_end: self.ctx.log.end(),
             last_epoch: self.ctx.log.last_epoch(),
             voters: self.ctx.voters(),
-            is_recovering: self.ctx.recovering.is_some(),
-            is_unsure: self.ctx.unsure.is_some(),
+            is_recovering: self.ctx.vote_recovery.is_recovering(),
+            is_unsure: self.ctx.vote_recovery.is_unsure(),
             epoch_start: match &self.role {
                 Role::Leader(leader) => Some(leader.epoch_start),
                 _ => None,
@@ -219,15 +223,11 @@ impl Replica {
 
     /// Whether this replica may vote, and what it waits for if not.
     pub fn vote_right(&self) -> VoteRight {
-        match (&self.ctx.unsure, self.ctx.recovering) {
-            _ if !self.ctx.is_voter() => {
-                let recorded = self.ctx.voters().find(self.ctx.key.id).and_then(|voter| voter.key.directory);
-                recorded.map_or(VoteRight::Observer, |recorded| VoteRight::OtherDirectory { recorded })
-            }
-            (Some(_), _) => VoteRight::Unsure { unheard: inquiry::unheard(&self.ctx).collect() },
-            (None, Some(Recovering { above, .. })) => VoteRight::Recovering { above },
-            (None, None) => VoteRight::Voter,
+        if self.ctx.is_voter() {
+            return recovering::vote_right(&self.ctx);
         }
+        let recorded = self.ctx.voters().find(self.ctx.key.id).and_then(|voter| voter.key.directory);
+        recorded.map_or(VoteRight::Observer, |recorded| VoteRight::OtherDirectory { recorded })
     }
 
     /// The frames that the gate holds back, and the disk operation that they wait for. For scripts and reports.
@@ -243,7 +243,7 @@ impl Replica {
             Input::Response { call, body } => self.on_response(call, body),
             Input::Request { ticket, link, body } => self.on_request(ticket, link, body),
             Input::Propose { ticket, .. } | Input::Read { ticket, .. } | Input::Confirm { ticket, .. }
-                if self.ctx.is_closing() =>
+                if self.ctx.shutdown.is_closing() =>
             {
                 self.ctx.refuse(ticket, Refusal::ShuttingDown);
             }
@@ -266,14 +266,7 @@ impl Replica {
                     transition::apply(&mut self.role, &mut self.ctx, Transition::Resigned);
                 }
             }
-            Input::Shutdown { deadline } => {
-                if self.ctx.leaving.is_none() {
-                    // Only a former leader waits for a successor.
-                    let has_led = matches!(self.role, Role::Leader(_) | Role::Resigned(_));
-                    let deadline = if has_led { deadline } else { self.ctx.instant() };
-                    self.ctx.leaving = Some(ShutdownStage::Until(deadline));
-                }
-            }
+            Input::Shutdown { deadline } => shutdown::on_request(&self.role, &mut self.ctx, deadline),
         }
     }
 
@@ -299,10 +292,7 @@ impl Replica {
         if !was_open && ctx.gate.is_open() {
             transition::extend_election(&mut self.role, ctx);
         }
-        if ctx.leaving.is_some_and(|leaving| matches!(leaving, ShutdownStage::Closing(last) if last <= seq)) {
-            ctx.leaving = Some(ShutdownStage::Stopped);
-            ctx.out.push(Effect::Stopped);
-        }
+        shutdown::on_disk_done(ctx, seq);
         if !ctx.log.on_disk_done(seq) {
             return;
         }
@@ -335,18 +325,20 @@ impl Replica {
     /// Polls the role until it no longer wants to change.
     pub(super) fn settle(&mut self) {
         // Nothing is written after the close. A recovery that is not over by then ends after the next start.
-        if self.ctx.is_closing() {
+        if self.ctx.shutdown.is_closing() {
             return;
         }
         for _ in 0..TRANSITIONS_MAX {
-            self.conclude_inquiry();
-            self.end_recovering();
-            self.remind();
-            self.leave();
-            if self.ctx.is_closing() {
+            let ctx = &mut self.ctx;
+            if let Some(transition) = recovering::conclude_inquiry(ctx) {
+                transition::apply(&mut self.role, ctx, transition);
+            }
+            recovering::try_end(ctx);
+            recovering::remind(ctx);
+            shutdown::poll(&mut self.role, ctx);
+            if ctx.shutdown.is_closing() {
                 return;
             }
-            let ctx = &mut self.ctx;
             let next = match &mut self.role {
                 Role::Unattached(unattached) => unattached.poll(ctx),
                 Role::Follower(follower) => follower.poll(ctx),
@@ -361,79 +353,6 @@ impl Replica {
             }
         }
         panic!("roles changed {TRANSITIONS_MAX} times in one step");
-    }
-
-    /// Ends the inquiry of a voter without a quorum-state, once all other voters have answered.
-    fn conclude_inquiry(&mut self) {
-        if let Some(transition) = inquiry::conclude(&mut self.ctx) {
-            transition::apply(&mut self.role, &mut self.ctx, transition);
-        }
-    }
-
-    /// Repeats a note while this voter does not vote, because the quorum is short of one voter and may wait for it.
-    fn remind(&mut self) {
-        let ctx = &mut self.ctx;
-        if !ctx.withholds_vote() || !ctx.is_voter() {
-            ctx.reminder = None;
-            return;
-        }
-        let now = ctx.instant();
-        if ctx.reminder.is_some_and(|reminder| reminder <= now) {
-            let above = ctx.recovering.map(|recovering| recovering.above).filter(|_| ctx.unsure.is_none());
-            let silent = match above {
-                None => inquiry::unheard(ctx).collect(),
-                Some(_) => ctx.unanswered.iter().map(|&(voter, _)| voter).collect(),
-            };
-            ctx.note(Note::VoteWithheld { above, silent });
-            ctx.reminder = None;
-        }
-        ctx.reminder.get_or_insert(now + REMINDER_PERIOD);
-    }
-
-    /// R11: ends the recovery once the high watermark of a later leader is flushed here, since no committed record can
-    /// be missing then.
-    fn end_recovering(&mut self) {
-        let flushed = self.ctx.log.flushed();
-        let known = if self.ctx.quirks().has(Quirk::RecoversTooEarly) { Offset(u64::MAX) } else { flushed };
-        let is_over = self.ctx.recovering.is_some_and(|state| state.until_flushed.is_some_and(|until| until <= known));
-        if is_over {
-            self.ctx.recovering = None;
-            // The recovery point on disk may be above the end of this log, because it dates from before the loss. The
-            // next start would then miss records that no replica has.
-            self.ctx.recovery_point = flushed;
-            self.ctx.disk(DiskOp::RecoveryPoint(flushed));
-            let unmarked = self.ctx.disk(DiskOp::Recovering(None));
-            self.ctx.gate.close_until(unmarked);
-            self.ctx.note(Note::Recovered);
-        }
-    }
-
-    /// Carries out a requested shutdown: steps down as leader (in the leader's `poll`), waits for a successor, and
-    /// closes the log. (Kafka: `GracefulShutdown`.) Observers, lone voters and followers need not wait. Neither do the
-    /// last node of a quorum to stop, and a voter that never led and knows no leader; in Java these wait until the
-    /// deadline.
-    fn leave(&mut self) {
-        let Some(ShutdownStage::Until(deadline)) = self.ctx.leaving else { return };
-        if matches!(self.role, Role::Leader(_)) && deadline > self.ctx.instant() && !self.ctx.is_only_voter() {
-            return;
-        }
-        let has_remote_leader = self.ctx.election.leader.is_some_and(|leader| leader != self.ctx.key.id);
-        let is_free = has_remote_leader || !self.ctx.is_voter() || !self.ctx.has_possible_successor();
-        if !is_free && deadline > self.ctx.instant() {
-            return;
-        }
-        if matches!(self.role, Role::Leader(_)) {
-            transition::apply(&mut self.role, &mut self.ctx, Transition::Resigned);
-        }
-        self.ctx.persist();
-        if self.ctx.recovering.is_none() && self.ctx.recovery_point != self.ctx.log.end() {
-            self.ctx.recovery_point = self.ctx.log.end();
-            self.ctx.disk(DiskOp::RecoveryPoint(self.ctx.recovery_point));
-        }
-        // An answer that arrives later must neither change the role nor write after the close.
-        self.ctx.calls.forget_all();
-        let last = self.ctx.disk(DiskOp::Close);
-        self.ctx.leaving = Some(ShutdownStage::Closing(last));
     }
 
     /// Writes the election state to the disk, passes the frames through the gate (R5), and publishes the state if it is
@@ -458,17 +377,9 @@ impl Replica {
             high_watermark: ctx.high_watermark,
             log_start: ctx.log.start(),
             log_end: ctx.log.flushed(),
-            is_recovering: ctx.recovering.is_some(),
+            is_recovering: ctx.vote_recovery.is_recovering(),
         });
     }
-}
-
-/// Whether this is a voter without a quorum-state that has other voters to ask for their epochs.
-fn has_forgotten_votes(ctx: &Context, recovered: &Recovered) -> bool {
-    let has_log = recovered.end > recovered.start;
-    let votes_at_once =
-        ctx.quirks().has(Quirk::EmptiedVotesAtOnce) || (has_log && ctx.quirks().has(Quirk::LogVouchesForVotes));
-    recovered.quorum.is_none() && ctx.is_voter() && !ctx.is_only_voter() && !votes_at_once
 }
 
 fn context(config: Config, recovered: &Recovered, prng: Prng, now: Now) -> Context {
@@ -496,12 +407,9 @@ fn context(config: Config, recovered: &Recovered, prng: Prng, now: Now) -> Conte
         calls: Calls::default(),
         high_watermark: None,
         committed: recovered.start,
-        applied: recovered.start,
-        apply_load: None,
-        recovering: recovered.recovering.map(|above| Recovering { above, until_flushed: None }),
-        unsure: None,
-        reminder: None,
-        leaving: None,
+        applier: Applier::new(recovered.start),
+        vote_recovery: VoteRecovery::default(),
+        shutdown: ShutdownStage::NotRequested,
         unanswered: Vec::new(),
         recovery_point: recovered.flushed,
         bytes_since_recovery_point: 0,
@@ -515,9 +423,6 @@ fn context(config: Config, recovered: &Recovered, prng: Prng, now: Now) -> Conte
         config,
     }
 }
-
-/// How often a voter reports that it does not vote, 10 s.
-const REMINDER_PERIOD: Duration = Duration::from_secs(10);
 
 /// A lone voter changes its role three times in a step: prospective, candidate, leader. More than twice as many changes
 /// mean a bug.

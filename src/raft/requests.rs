@@ -8,7 +8,8 @@ use crate::quirk::Quirk;
 use crate::raft::calls::Peer;
 use crate::raft::context::{Context, Reachable, TIMER_MIN};
 use crate::raft::message::{BeginQuorumEpochRequest, EndQuorumEpochRequest, FetchRequest, ResponseBody, VoteRequest};
-use crate::raft::role::{Role, Transition};
+use crate::raft::role::Role;
+use crate::raft::role::next::Transition;
 use crate::raft::{ErrorCode, LinkId, Note, Replica, Request, Ticket, transition};
 use crate::time::Instant;
 
@@ -19,11 +20,11 @@ impl Replica {
         }
         let mut body = ResponseBody::without_result(&request, self.ctx.log.start());
         let error = match request {
-            _ if self.ctx.is_closing() => ErrorCode::BrokerNotAvailable,
+            _ if self.ctx.shutdown.is_closing() => ErrorCode::BrokerNotAvailable,
             // A voter without a quorum-state adopts no epoch. After this error the sender asks again; a refusal would
             // count against a candidate.
             Request::Vote(_) | Request::BeginQuorumEpoch(_) | Request::EndQuorumEpoch(_)
-                if self.ctx.unsure.is_some() =>
+                if self.ctx.vote_recovery.is_unsure() =>
             {
                 ErrorCode::BrokerNotAvailable
             }
@@ -212,7 +213,7 @@ fn is_for(receiver: Option<ReplicaKey>, ctx: &Context) -> bool {
 /// Decides about a vote from the role, the epoch and the log. (Kafka: `canGrantVote` of each state.)
 fn would_grant(role: &Role, ctx: &Context, request: &VoteRequest, candidate: ReplicaKey) -> bool {
     // R11: a replica that has lost synced data does not remember its votes.
-    if ctx.withholds_vote() && !ctx.quirks().has(Quirk::RecoveringVotes) {
+    if ctx.vote_recovery.withholds_vote() && !ctx.quirks().has(Quirk::RecoveringVotes) {
         return false;
     }
     // A voter that was removed, and starts again with its old configuration, counts other majorities: it would lead without

@@ -10,14 +10,14 @@ use bytes::Bytes;
 use crate::log::{Gone, LoadId};
 use crate::quirk::Quirk;
 use crate::raft::calls::{Peer, SentRequest};
-use crate::raft::context::{Reachable, batches_from, next_epoch};
+use crate::raft::context::{Reachable, next_epoch};
 use crate::raft::message::ResponseBody;
+use crate::raft::role::Role;
 use crate::raft::role::campaign::Ballot;
 use crate::raft::role::candidate::Candidate;
+use crate::raft::role::next::Transition;
 use crate::raft::role::prospective::Prospective;
-use crate::raft::role::{Role, Transition};
-use crate::raft::{CallError, CallId, Effect, ErrorCode, Note, Replica, Response, inquiry, transition};
-use crate::record::RecordBatch;
+use crate::raft::{CallError, CallId, ErrorCode, Note, Replica, Response, recovering, transition};
 
 impl Replica {
     /// Handles a response or a failure. Only the answer to the current request counts (R4).
@@ -33,7 +33,7 @@ impl Replica {
         let is_old = body.as_ref().is_err_and(|error| *error == CallError::Unsupported);
         self.ctx.note_reachable(peer, if is_there || is_old { Reachable::Yes } else { Reachable::No });
         match body {
-            Ok(response) if asked == SentRequest::Epoch => inquiry::on_answer(&mut self.ctx, peer, &response),
+            Ok(response) if asked == SentRequest::Epoch => recovering::on_epoch_answer(&mut self.ctx, peer, &response),
             Ok(response) if response.error == ErrorCode::UnsupportedVersion => self.on_unsupported(peer, asked),
             Ok(response) => self.on_answer(peer, asked, response),
             Err(CallError::Unsupported) => self.on_unsupported(peer, asked),
@@ -43,35 +43,17 @@ impl Replica {
 
     /// Handles batches from the disk that were no longer in memory.
     pub(super) fn on_loaded(&mut self, load: LoadId, bytes: Result<Bytes, Gone>) {
-        if self.ctx.apply_load == Some(load) {
-            self.ctx.apply_load = None;
-            return self.apply_loaded(bytes);
+        let ctx = &mut self.ctx;
+        if ctx.applier.awaits(load) {
+            if ctx.applier.on_loaded(bytes, &ctx.log, ctx.committed, ctx.config.fetch_bytes_max, &mut ctx.out) {
+                ctx.apply();
+            }
+            return;
         }
         // The loads of an earlier leadership were forgotten with it.
         if let Role::Leader(leader) = &mut self.role {
-            leader.on_loaded(&mut self.ctx, load, bytes);
+            leader.on_loaded(ctx, load, bytes);
         }
-    }
-
-    fn apply_loaded(&mut self, bytes: Result<Bytes, Gone>) {
-        let ctx = &mut self.ctx;
-        let bytes_max = ctx.config.fetch_bytes_max;
-        let mut batches =
-            bytes.map_or_else(|_| Vec::new(), |bytes| batches_from(&bytes, ctx.applied, ctx.committed, bytes_max));
-        // The bytes may have been read before a truncation reached the disk. Batches that were overwritten since then
-        // have the offsets of the new ones, but another epoch.
-        let is_old = |batch: &RecordBatch| ctx.log.epochs().epoch_at(batch.base_offset()) != Some(batch.leader_epoch());
-        if let Some(first_old) = batches.iter().position(is_old) {
-            batches.truncate(first_old);
-        }
-        let Some(last) = batches.last() else {
-            // Committed batches do not disappear. Batches that cannot be read now are requested again after the next
-            // commit.
-            return ctx.note(Note::Unreadable { from: ctx.applied });
-        };
-        ctx.applied = last.end();
-        ctx.out.push(Effect::Apply { batches });
-        ctx.apply();
     }
 
     /// Handles an answer that counts.

@@ -18,15 +18,16 @@
 use crate::ids::{Endpoint, Epoch, ReplicaId, ReplicaKey};
 use crate::quirk::Quirk;
 use crate::raft::context::{Context, Election, next_epoch};
+use crate::raft::role::Role;
 use crate::raft::role::campaign::Tally;
 use crate::raft::role::candidate::Candidate;
 use crate::raft::role::follower::Follower;
 use crate::raft::role::leader::Leader;
+use crate::raft::role::next::Transition;
 use crate::raft::role::prospective::Prospective;
 use crate::raft::role::resigned::Resigned;
 use crate::raft::role::unattached::Unattached;
-use crate::raft::role::{Role, Transition};
-use crate::raft::{Note, RoleKind, inquiry};
+use crate::raft::{Note, RoleKind, recovering};
 use crate::time::Instant;
 
 impl Role {
@@ -72,8 +73,8 @@ pub(super) fn initial(ctx: &mut Context) -> Role {
     let file = ctx.election.clone();
     let last_epoch = ctx.log.last_epoch();
     let mut role = Role::Unattached(Unattached { election_deadline: None });
-    let recovering_in = ctx.recovering.map(|recovering| inquiry::epoch_to_recover_in(ctx, recovering.above));
-    if ctx.unsure.is_some() {
+    let recovering_in = recovering::start_epoch(ctx);
+    if ctx.vote_recovery.is_unsure() {
         // The replica first asks the other voters, and adopts no epoch before.
     } else if let Some(epoch) = recovering_in.filter(|epoch| *epoch > file.epoch) {
         ctx.election = Election { epoch, ..Election::default() };
@@ -184,7 +185,10 @@ fn vote(role: &mut Role, ctx: &mut Context, candidate: ReplicaKey) {
     assert!(candidate.id != ctx.key.id, "a vote for oneself is a candidacy");
     assert!(ctx.election.vote.is_none_or(|vote| vote.id == candidate.id), "one vote per epoch");
     let is_planted = ctx.quirks().has(Quirk::RecoveringVotes);
-    assert!(!ctx.withholds_vote() || is_planted, "a replica that has forgotten its votes does not vote (R11)");
+    assert!(
+        !ctx.vote_recovery.withholds_vote() || is_planted,
+        "a replica that has forgotten its votes does not vote (R11)"
+    );
     let fresh = ctx.random_election_deadline();
     match role {
         Role::Unattached(_) if ctx.quirks().has(Quirk::VoteKeepsTimer) => {}

@@ -2,7 +2,7 @@
 
 use crate::raft::context::Context;
 use crate::raft::role::campaign::{self, Poll, Tally};
-use crate::raft::role::{Next, Transition};
+use crate::raft::role::next::{Next, Transition};
 use crate::time::Instant;
 
 /// The state of a candidate.

@@ -44,7 +44,7 @@ pub(in crate::raft) fn fetch_from_anybody(ctx: &mut Context) {
 
 /// The offset of the next fetch; `None` while no fetch may be sent.
 fn offset_to_fetch(ctx: &Context) -> Option<Offset> {
-    if ctx.calls.is_any_outstanding() || ctx.is_closing() {
+    if ctx.calls.is_any_outstanding() || ctx.shutdown.is_closing() {
         return None;
     }
     // R2 holds for retries, too.

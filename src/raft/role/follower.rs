@@ -2,11 +2,12 @@
 
 use crate::ids::{Epoch, Offset};
 use crate::quirk::Quirk;
-use crate::raft::Note;
 use crate::raft::calls::Peer;
-use crate::raft::context::{Context, Recovering};
+use crate::raft::context::Context;
 use crate::raft::message::{FetchResponse, Fetched};
-use crate::raft::role::{Next, Transition, fetching};
+use crate::raft::role::fetching;
+use crate::raft::role::next::{Next, Transition};
+use crate::raft::{Note, recovering};
 use crate::record::{ControlRecord, RecordBatch};
 use crate::time::Instant;
 
@@ -120,7 +121,7 @@ impl Follower {
         // R3: this answer has confirmed the log up to its end, so its high watermark counts up to there.
         self.promised = high_watermark.map(|told| told.min(ctx.log.end())).or(self.promised);
         self.on_flushed(ctx);
-        note_progress_of_recovery(ctx, high_watermark);
+        recovering::on_fetched(ctx, high_watermark);
         Ok(())
     }
 }
@@ -152,17 +153,6 @@ fn raise_high_watermark(ctx: &mut Context, told: Option<Offset>, bound: Offset) 
     let to = told.min(bound);
     if ctx.high_watermark.is_none_or(|known| known < to) {
         ctx.raise_high_watermark(to);
-    }
-}
-
-/// R11: the recovery ends when the log is flushed up to the first high watermark of a leader after the marked epoch.
-fn note_progress_of_recovery(ctx: &mut Context, told: Option<Offset>) {
-    let (epoch, quirks, end) = (ctx.election.epoch, ctx.quirks(), ctx.log.end());
-    let told = told.or(quirks.has(Quirk::RecoversWithoutHighWatermark).then_some(end));
-    if let Some(Recovering { above, until_flushed: until @ None }) = &mut ctx.recovering
-        && (epoch > *above || quirks.has(Quirk::RecoversInSameEpoch))
-    {
-        *until = told;
     }
 }
 

@@ -31,7 +31,7 @@ use crate::raft::role::leader::fetches::ParkedFetch;
 use crate::raft::role::leader::loads::Loads;
 use crate::raft::role::leader::proposals::Proposals;
 use crate::raft::role::leader::reads::ParkedRead;
-use crate::raft::role::{Next, Transition};
+use crate::raft::role::next::{Next, Transition};
 use crate::raft::voters::high_watermark;
 use crate::raft::{LinkId, Note, Progress, Request};
 use crate::record::{BatchBuilder, ControlRecord};
@@ -147,7 +147,7 @@ impl Leader {
     /// Does what is due: heartbeats, answers that waited long enough, the check that a majority still fetches.
     pub fn poll(&mut self, ctx: &mut Context) -> Next {
         let now = ctx.instant();
-        if ctx.leaving.is_some() {
+        if ctx.shutdown.is_requested() {
             return Next::Become(Transition::Resigned);
         }
         // A leader whose disk hangs refuses all records once its memory is full. (In Java it stops answering, and its

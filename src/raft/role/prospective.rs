@@ -5,7 +5,7 @@
 use crate::quirk::Quirk;
 use crate::raft::context::{Context, next_epoch};
 use crate::raft::role::campaign::{self, Poll, Tally};
-use crate::raft::role::{Next, Transition};
+use crate::raft::role::next::{Next, Transition};
 use crate::time::Instant;
 
 /// The state of a prospective candidate.

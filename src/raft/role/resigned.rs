@@ -7,7 +7,7 @@ use crate::raft::Request;
 use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::{Context, next_epoch};
 use crate::raft::message::EndQuorumEpochRequest;
-use crate::raft::role::{Next, Transition};
+use crate::raft::role::next::{Next, Transition};
 use crate::time::Instant;
 
 /// The state of a former leader.
@@ -26,14 +26,14 @@ impl Resigned {
         if self.election_deadline <= ctx.instant() {
             // KAFKA-17642: moves to the next epoch without campaigning for it, unless the node is shutting down.
             match next_epoch(ctx.election.epoch) {
-                Some(epoch) if ctx.leaving.is_none() && !ctx.quirks().has(Quirk::ResignedForever) => {
+                Some(epoch) if !ctx.shutdown.is_requested() && !ctx.quirks().has(Quirk::ResignedForever) => {
                     return Next::Become(Transition::Unattached { epoch, leader: None });
                 }
                 _ => self.election_deadline = ctx.random_election_deadline(),
             }
             // There is no successor yet. The voters that know of the resignation may have stopped, too, which only another
             // request shows.
-            if ctx.leaving.is_some() {
+            if ctx.shutdown.is_requested() {
                 self.untold = ctx.remote_voters().map(|voter| voter.key.id).collect();
             }
         }

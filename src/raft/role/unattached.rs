@@ -4,8 +4,9 @@
 
 use crate::quirk::Quirk;
 use crate::raft::context::Context;
-use crate::raft::inquiry;
-use crate::raft::role::{Next, Transition, fetching};
+use crate::raft::recovering;
+use crate::raft::role::fetching;
+use crate::raft::role::next::{Next, Transition};
 use crate::time::Instant;
 
 /// The state of an unattached replica.
@@ -27,10 +28,10 @@ impl Unattached {
         if self.election_deadline.is_some_and(|deadline| deadline <= ctx.instant()) {
             return Next::Become(Transition::Prospective);
         }
-        match ctx.unsure {
-            Some(_) => inquiry::ask(ctx),
-            None if ctx.quirks().has(Quirk::LeaderNotSearched) => {}
-            None => fetching::fetch_from_anybody(ctx),
+        if ctx.vote_recovery.is_unsure() {
+            recovering::ask_for_epochs(ctx);
+        } else if !ctx.quirks().has(Quirk::LeaderNotSearched) {
+            fetching::fetch_from_anybody(ctx);
         }
         Next::Stay
     }
