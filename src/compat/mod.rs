@@ -12,6 +12,7 @@ pub(crate) mod cli;
 pub(crate) mod client;
 pub(crate) mod foreign;
 pub(crate) mod history;
+pub(crate) mod log;
 pub(crate) mod node;
 pub(crate) mod outcome;
 mod protocol;

@@ -5,6 +5,8 @@
 //! after another, and reports completions as [`DiskSeq`]. [`recovery`] works in the other direction: it reads file
 //! ranges and returns [`Recovered`], with a reason for every byte that it removes.
 //!
+//! `file` defines the names of the files ([`FileName`]) and the operations on them.
+//!
 //! ```text
 //!  raft ── DiskOp{seq} ──▶ layout ── FileOp… ──▶ driver ── completion ──▶ DiskDone{seq} ──▶ raft
 //! ```
@@ -13,6 +15,7 @@ pub mod checkpoint;
 pub mod dump;
 mod dump_control;
 pub mod epochs;
+pub(crate) mod file;
 pub mod layout;
 pub mod log;
 pub mod producers;
@@ -22,7 +25,8 @@ pub mod recovery;
 mod segment;
 
 pub use epochs::{EpochIndex, EpochStart};
-pub use layout::{FileName, FileOp, FileRange, Layout};
+pub use file::{FileName, FileOp, FileRange};
+pub use layout::Layout;
 pub use log::{Log, Position, Slice};
 pub use producers::{Admission, ProducerTable, SequenceError};
 pub use queue::{FileQueue, QueuedOp};

@@ -20,7 +20,7 @@ use std::collections::VecDeque;
 use bytes::Bytes;
 
 use crate::ids::{ReplicaId, ReplicaKey};
-use crate::log::layout::Directory;
+use crate::log::file::Directory;
 use crate::log::{FileName, FileOp, Gone, Layout, LoadId, QueuedOp, Recovered, Stored};
 use crate::machine::{KvMachine, LogMachine, MonotonicMachine, StateMachine};
 use crate::node::config::MachineKind;

@@ -17,7 +17,7 @@ use bytes::Bytes;
 use litemap::LiteMap;
 
 use crate::ids::Offset;
-use crate::log::layout::Directory;
+use crate::log::file::Directory;
 use crate::log::{DiskSeq, FileName, FileOp, FileQueue, FileRange, Gone, QueuedOp};
 use crate::trace::EventId;
 

@@ -460,7 +460,7 @@ mod tests {
 
     #[test]
     fn whatever_is_left_over_is_found() {
-        let temporary = FileName::Temporary(crate::log::layout::Replaced::QuorumState);
+        let temporary = FileName::Temporary(crate::log::file::Replaced::QuorumState);
         assert!(spoiled(temporary, b"").ends_with("is left over"));
         assert!(spoiled(times(1, 0).0, &times(1, 0).1).ends_with("is left over"));
         assert!(spoiled(log(9), &batch(9, 4)).contains("follows a segment that ends at 3"));

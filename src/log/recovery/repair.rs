@@ -14,7 +14,7 @@ use bytes::Bytes;
 use litemap::LiteMap;
 
 use crate::log::checkpoint;
-use crate::log::layout::{Directory, Replaced};
+use crate::log::file::{Directory, Replaced};
 use crate::log::recovery::{Phase, Recovery};
 use crate::log::segment::Segment;
 use crate::log::{FileName, FileOp, FileRange};

@@ -26,7 +26,7 @@ use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
 use crate::ids::{Epoch, ReplicaId};
-use crate::log::layout::Directory;
+use crate::log::file::Directory;
 use crate::log::{DiskOp, DiskSeq, FileName, FileOp, QuorumState};
 use crate::node::Node;
 use crate::plain;

@@ -21,7 +21,7 @@ use bytes::{Bytes, BytesMut};
 use rustix::fs::{FallocateFlags, FlockOperation, fallocate, fcntl_lock};
 use rustix::io::{Errno, retry_on_intr};
 
-use crate::log::layout::Directory;
+use crate::log::file::{Directory, PARTITION_DIRECTORY};
 use crate::log::{FileName, FileOp, FileRange};
 use crate::server::clock::Clock;
 
@@ -357,9 +357,6 @@ fn failed(operation: &'static str, path: &Path, source: io::Error) -> FileError 
 
 /// Held by the process that uses a directory. (Kafka: `LogManager.LockFileName`.)
 const LOCK_FILE: &str = ".lock";
-
-/// Where the one partition lives, below `log.dirs`.
-const PARTITION_DIRECTORY: &str = "__cluster_metadata-0";
 
 /// Handles kept open at once; a node writes to about five files.
 const OPEN_FILES_MAX: usize = 8;

@@ -6,7 +6,7 @@ use bytes::{BufMut, Bytes, BytesMut};
 
 use crate::check::ObservedEvent;
 use crate::ids::{Endpoint, Offset, uuid_to_text};
-use crate::log::layout::Directory;
+use crate::log::file::Directory;
 use crate::log::{DiskSeq, FileName, FileOp, QueuedOp};
 use crate::node::Input;
 use crate::protocol::{ConnectionId, Frame};

@@ -7,7 +7,7 @@ use bytes::Bytes;
 
 use crate::check::{BatchMark, Damage, DiskView, DurabilityGap, MarkLog};
 use crate::ids::{Epoch, Offset};
-use crate::log::layout::Directory;
+use crate::log::file::Directory;
 use crate::log::{FileName, FileOp, QuorumState};
 use crate::record::{Batches, HEADER_BYTES};
 use crate::sim::disk::{Disk, EntryChange};
