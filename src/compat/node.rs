@@ -48,8 +48,14 @@ pub(crate) mod root {
 }
 
 pub(crate) mod partitions {
+    pub use crate::node::serve::exchange::PartitionPlace;
     #[doc(hidden)]
     pub use crate::node::serve::partitions::deadline_after as wait;
+}
+
+pub(crate) mod peer_duplicate_ids {
+    #[doc(hidden)]
+    pub use crate::node::peer::duplicate_ids::DuplicateIds as Namesakes;
 }
 
 pub(crate) mod peer_request {
@@ -62,10 +68,27 @@ pub(crate) mod peers {
     pub use crate::node::peer::peers::PeerResponse as Outcome;
 }
 
+pub(crate) mod serve_offsets {
+    pub use crate::node::serve::exchange::Listing;
+}
+
+pub(crate) mod wire_answers {
+    pub use crate::node::wire::fetched::{batches, detached};
+}
+
+pub(crate) mod wire_translate {
+    pub use crate::node::wire::names::{LeaderAt, Names};
+}
+
 impl crate::node::Node {
     /// The former name of [`Self::metrics`].
     #[doc(hidden)]
     pub fn tally(&self) -> &crate::node::metrics::Metrics {
         self.metrics()
+    }
+
+    /// A voter for which two processes run, if the node has noticed one since the last call.
+    pub fn take_namesake(&mut self) -> Option<crate::ids::ReplicaId> {
+        self.take_duplicate_id()
     }
 }

@@ -1,8 +1,25 @@
 //! A broker without I/O: a replica, the layout of its log and a state machine behind the Kafka API. The node only
 //! translates between them; all guarantees come from [`crate::raft`].
+//!
+//! ```text
+//!  requests ──▶ inbound ──▶ serve ──▶ replica ──▶ layout ──▶ file operations
+//!                                      ▲   │ └──▶ state machine
+//!  responses of peers ──▶ peer ────────┘   └────▶ peer ──▶ requests to peers
+//! ```
+//!
+//! | part | job |
+//! |---|---|
+//! | [`node`] | one step: passes an [`Input`] on, and turns the replica's effects into [`Output`]s |
+//! | `inbound`, [`connection_limiter`] | connections from other hosts: admission and backpressure |
+//! | `serve/` | the Kafka API: from a request to an input of the replica, and from its answer to a response |
+//! | `peer/` | connections to the other nodes, their listeners, and duplicate node ids |
+//! | `wire/` | encodes and decodes the messages between replicas, for `serve/` and `peer/` |
+//! | [`config`], [`settings`] | the configuration, and how a properties file becomes one |
+//! | [`metrics`], [`vote_right`] | counters, and the reason why a voter does not vote |
 
 pub mod config;
 pub mod connection_limiter;
+mod inbound;
 pub mod metrics;
 pub mod node;
 pub(crate) mod peer;

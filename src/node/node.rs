@@ -1,19 +1,11 @@
 //! A node: takes frames, and emits frames and file operations.
 //!
-//! Each step passes its input on: a client's request to [`crate::node::serve::api`], a peer's response to
-//! [`crate::node::peer::peers`], and everything else to the replica. Then the node carries out the replica's effects. If one
-//! of them fails at once, for example a request that no common version can express, the replica learns of it in the
-//! same step.
+//! Each step passes its input on: a client's request to `serve`, a peer's response to `peer`, and everything else to the
+//! replica. Then the node carries out the replica's effects. If one of them fails at once, for example a request that no
+//! common version can express, the replica learns of it in the same step. `inbound` decides which connections are served.
 //!
 //! **Invariants**
 //! - Every ticket stays in `waiting` until the replica answers it, even if its connection is lost.
-//! - A closed connection is forgotten at once, whichever side closed it. Frames that still arrive on it are ignored.
-//! - Every connection in `inbound` is also counted in `connection_limiter`.
-//!
-//! **Backpressure.** The node stops reading from a connection in four cases: while the recovered state is not durable
-//! yet (until then the node cannot answer anything; Kafka does not serve clients before it has started, either); while
-//! too many of the connection's requests are unanswered; while one of its Produce requests waits for room in the
-//! replica; and while the connection itself [waits to be served](crate::node::connection_limiter).
 
 use std::collections::VecDeque;
 
@@ -24,21 +16,21 @@ use crate::log::file::Directory;
 use crate::log::{FileName, FileOp, Gone, Layout, LoadId, QueuedOp, Recovered, Stored};
 use crate::machine::{KvMachine, LogMachine, MonotonicMachine, StateMachine};
 use crate::node::config::MachineKind;
-use crate::node::connection_limiter::{ConnectionLimiter, RequestSource};
+use crate::node::connection_limiter::RequestSource;
+use crate::node::inbound::InboundConnections;
 use crate::node::metrics::Metrics;
-use crate::node::peer::duplicate_ids::Namesakes;
+use crate::node::peer::duplicate_ids::DuplicateIds;
 use crate::node::peer::listeners::Listeners;
 use crate::node::peer::peers::{Body, PeerResponse, Peers};
 use crate::node::serve::api;
 use crate::node::serve::errors;
 use crate::node::serve::exchange::{Caller, Context, Handled, OutgoingResponse, PendingResponse};
 use crate::node::serve::times::TimeIndex;
+use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::DecodedFrame;
-use crate::node::wire::translate::Names;
 use crate::node::{Config, Input, Output};
 use crate::prng::Prng;
 use crate::protocol::codec::{RequestStart, client_id};
-use crate::protocol::connection::Inbound;
 use crate::protocol::{Api, ConnectionId};
 use crate::quirk::Quirk;
 use crate::raft::{self, Effect, Replica, Ticket, TicketResponse};
@@ -54,21 +46,15 @@ pub struct Node {
     layout: Layout,
     machine: Box<dyn StateMachine>,
     prng: Prng,
-    /// Connections that other hosts opened, in ascending order.
-    inbound: Vec<(ConnectionId, Inbound)>,
-    connection_limiter: ConnectionLimiter,
+    inbound: InboundConnections,
     peers: Peers,
     listeners: Listeners,
     /// Requests that the replica has not answered yet, in the order of their tickets.
     waiting: VecDeque<(Ticket, PendingRequest)>,
-    /// Proposals that wait for room in the replica, in order.
-    postponed: VecDeque<Postponed>,
     next_ticket: Ticket,
     metrics: Metrics,
-    namesakes: Namesakes,
+    duplicate_ids: DuplicateIds,
     times: TimeIndex,
-    /// Whether the node handles requests. It does not until the recovered state is durable.
-    is_serving: bool,
     is_stopped: bool,
     // Buffers that are reused by every step.
     inbox: VecDeque<raft::Input>,
@@ -82,13 +68,6 @@ struct PendingRequest {
     caller: Caller,
     response: PendingResponse,
     since: Instant,
-}
-
-#[derive(Debug)]
-struct Postponed {
-    connection: ConnectionId,
-    deadline: Instant,
-    input: raft::Input,
 }
 
 impl Node {
@@ -114,21 +93,18 @@ impl Node {
         let mut node = Node {
             names: Names::of(&config),
             listeners: Listeners::new(ReplicaKey { id: config.raft.id, directory }),
-            connection_limiter: ConnectionLimiter::new(config.connections_max, config.connections_extra_max),
+            inbound: InboundConnections::new(&config),
             config,
             replica,
             layout,
             machine,
             prng,
-            inbound: Vec::new(),
             peers: Peers::new(correlation),
             waiting: VecDeque::new(),
-            postponed: VecDeque::new(),
             next_ticket: Ticket(0),
             metrics: Metrics::default(),
-            namesakes: Namesakes::default(),
+            duplicate_ids: DuplicateIds::default(),
             times: TimeIndex::default(),
-            is_serving: false,
             is_stopped: false,
             inbox: VecDeque::new(),
             effects,
@@ -137,7 +113,7 @@ impl Node {
         };
         node.carry_out(now, out);
         node.run_replica(now, out);
-        node.is_serving = node.replica.has_adopted();
+        node.begin_serving(out);
         node
     }
 
@@ -156,7 +132,7 @@ impl Node {
                 let outcome = self.peers.on_closed(connection);
                 self.receive(now, outcome);
             }
-            Input::Closed { connection } => self.forget(connection),
+            Input::Closed { connection } => self.inbound.forget(connection),
             Input::DiskDone { seq } => self.inbox.push_back(raft::Input::DiskDone { seq }),
             Input::Loaded { load, bytes } => self.inbox.push_back(raft::Input::Loaded { load, bytes }),
             Input::Tick => self.inbox.push_back(raft::Input::Tick),
@@ -166,22 +142,15 @@ impl Node {
         self.run_replica(now, out);
         self.admit_postponed(now, out);
         self.admit_waiting(now, out);
-        if !self.is_serving && self.replica.has_adopted() {
-            self.is_serving = true;
-            let held: Vec<ConnectionId> = self.inbound.iter().map(|(id, _)| *id).collect();
-            for connection in held {
-                self.hold_or_resume(connection, out);
-            }
-        }
-        if self.is_serving && !self.is_stopped {
+        self.begin_serving(out);
+        if self.inbound.is_serving() && !self.is_stopped {
             self.exchange_listeners(now, out);
         }
     }
 
     /// The latest time at which the driver must send a `Tick`.
     pub fn deadline(&self) -> Option<Instant> {
-        let postponed = self.postponed.iter().map(|postponed| postponed.deadline).min();
-        Instant::earliest([self.replica.deadline(), postponed, self.listeners.deadline()])
+        Instant::earliest([self.replica.deadline(), self.inbound.deadline(), self.listeners.deadline()])
     }
 
     /// The replica, for drivers that inspect its state.
@@ -191,7 +160,7 @@ impl Node {
 
     /// Whether the node can name the listeners of all other nodes to its clients.
     pub fn knows_listeners(&self) -> bool {
-        self.is_serving && self.listeners.are_complete(&self.config, &self.replica.published())
+        self.inbound.is_serving() && self.listeners.are_complete(&self.config, &self.replica.published())
     }
 
     /// The arrival time and the API of the oldest unanswered request.
@@ -205,8 +174,8 @@ impl Node {
     }
 
     /// A voter for which two processes run, if the node has noticed one since the last call.
-    pub fn take_namesake(&mut self) -> Option<ReplicaId> {
-        self.namesakes.take()
+    pub(crate) fn take_duplicate_id(&mut self) -> Option<ReplicaId> {
+        self.duplicate_ids.take()
     }
 
     /// The configuration.
@@ -218,23 +187,8 @@ impl Node {
         if connection.is_outbound() {
             return self.peers.on_opened(connection, &self.names, out);
         }
-        if let Some(replaced) = self.connection_limiter.take(connection) {
-            let line = format!("closed connection {replaced}: too many connections wait");
-            out.push(Output::Complaint { about: MAX_CONNECTIONS, line });
-            self.close(replaced, out);
-            if replaced == connection {
-                return;
-            }
-        }
-        match self.find(connection) {
-            Ok(_) => panic!("connection {connection} is opened twice"),
-            Err(index) => {
-                let is_mixed_up = self.config.raft.quirks.has(Quirk::ClientsSentToPeers);
-                let listener = if is_mixed_up { 0 } else { listener };
-                self.inbound.insert(index, (connection, Inbound::new(listener)));
-            }
-        }
-        self.hold_or_resume(connection, out);
+        let listener = if self.config.raft.quirks.has(Quirk::ClientsSentToPeers) { 0 } else { listener };
+        self.inbound.open(connection, listener, &mut self.metrics, out);
     }
 
     fn on_frame(
@@ -264,18 +218,14 @@ impl Node {
         decoded: Option<&DecodedFrame>,
         out: &mut Vec<Output>,
     ) {
-        let Ok(index) = self.find(connection) else { return };
-        if !self.is_serving || self.connection_limiter.is_waiting(connection) {
-            // The driver was told to stop reading from this connection, but sent a frame all the same.
-            return self.close(connection, out);
+        if !self.inbound.accepts_frame(connection, out) {
+            return;
         }
         let (api, RequestStart { version, correlation, .. }) = match supported(frame) {
             Ok(supported) => supported,
             Err(why) => return self.hang_up(connection, frame, &why, out),
         };
-        let inbound = &mut self.inbound[index].1;
-        let (listener, slot) = (inbound.listener, inbound.open_slot());
-        inbound.client.get_or_insert_with(|| client_id(frame));
+        let (slot, listener) = self.inbound.open_slot(connection, frame);
         let caller = Caller { connection, slot, listener, api, version, correlation };
         if !api.offer().serves(version) {
             let frame = api::unknown_api_versions(correlation);
@@ -285,10 +235,7 @@ impl Node {
         let Node { config, names, replica, listeners, times, prng, .. } = self;
         let cx = Context { now, config, names, replica, listeners, times, caller };
         let served = api::serve(&cx, ticket, frame, decoded, prng);
-        if served.is_ok() && !self.connection_limiter.on_request(connection, self.request_source(api, &served), frame) {
-            self.inbound[index].1.take_back_slot();
-            let line = format!("client {:?} waits until another connection ends", self.client_of(connection));
-            out.push(Output::Complaint { about: MAX_CONNECTIONS, line });
+        if served.is_ok() && !self.inbound.admits(connection, self.request_source(api, &served), frame, out) {
             return self.hold_or_resume(connection, out);
         }
         match served {
@@ -298,9 +245,11 @@ impl Node {
                 self.reply(caller, reply, out);
             }
             Ok(Handled::Wait(response, input)) => {
-                self.namesakes.see(&input, &self.config.raft.voters);
+                self.duplicate_ids.see(&input, self.replica.voters());
                 self.await_answer(PendingRequest { caller, response, since: now.monotonic });
-                self.pass_to_replica(connection, input);
+                if let Some(input) = self.inbound.postpone(connection, input, &self.replica, &mut self.metrics) {
+                    self.inbox.push_back(input);
+                }
                 self.hold_or_resume(connection, out);
             }
             Err(error) => self.hang_up(connection, frame, &format!("{api}, {error}"), out),
@@ -311,14 +260,14 @@ impl Node {
     fn hang_up(&mut self, connection: ConnectionId, frame: &[u8], why: &str, out: &mut Vec<Output>) {
         let line = format!("closed the connection of client {:?}: {why}", client_id(frame));
         out.push(Output::Complaint { about: "refused requests", line });
-        self.close(connection, out);
+        self.inbound.close(connection, out);
     }
 
     /// The kind of node that sends such a request. A Fetch by an observer does not count as a voter's request.
     fn request_source(&self, api: Api, served: &Result<Handled, DecodeError>) -> RequestSource {
         match served {
             Ok(Handled::Wait(PendingResponse::Raft, raft::Input::Request { body, .. })) => {
-                let voters = &self.config.raft.voters;
+                let voters = self.replica.voters();
                 let is_voter = body.sender().is_some_and(|sender| voters.find(sender).is_some());
                 let waits = self.config.raft.quirks.has(Quirk::VotersWaitWithClients);
                 if is_voter && !waits { RequestSource::Voter } else { RequestSource::Stranger }
@@ -329,27 +278,16 @@ impl Node {
         }
     }
 
-    /// Passes an input to the replica. A proposal waits if the replica has no room for it.
-    fn pass_to_replica(&mut self, connection: ConnectionId, input: raft::Input) {
-        let is_behind = !self.postponed.is_empty() || self.replica.is_full();
-        match input {
-            raft::Input::Propose { deadline, .. } if is_behind && self.postponed.len() < self.config.postponed_max => {
-                self.metrics.count_limit("unflushed bytes");
-                self.postponed.push_back(Postponed { connection, deadline, input });
-            }
-            input => self.inbox.push_back(input),
+    /// Begins to handle requests once the recovered state is durable.
+    fn begin_serving(&mut self, out: &mut Vec<Output>) {
+        if !self.inbound.is_serving() && self.replica.has_adopted() {
+            self.inbound.begin_serving(&mut self.metrics, out);
         }
     }
 
-    /// Passes waiting proposals to the replica, in order, as soon as there is room. An expired one is passed on all the
-    /// same, and the replica refuses it.
+    /// Passes postponed proposals to the replica, as long as there is room.
     fn admit_postponed(&mut self, now: Now, out: &mut Vec<Output>) {
-        while !self.postponed.is_empty() {
-            let is_due = |postponed: &Postponed| postponed.deadline <= now.monotonic;
-            let index = if self.replica.is_full() { self.postponed.iter().position(is_due) } else { Some(0) };
-            let Some(Postponed { connection, input, .. }) = index.and_then(|index| self.postponed.remove(index)) else {
-                return;
-            };
+        while let Some((connection, input)) = self.inbound.next_postponed(now.monotonic, &self.replica) {
             self.inbox.push_back(input);
             self.run_replica(now, out);
             self.hold_or_resume(connection, out);
@@ -359,7 +297,7 @@ impl Node {
     /// Serves the connections that were waiting, as long as there is room.
     fn admit_waiting(&mut self, now: Now, out: &mut Vec<Output>) {
         while !self.is_stopped
-            && let Some((connection, request)) = self.connection_limiter.admit()
+            && let Some((connection, request)) = self.inbound.next_admitted()
         {
             self.on_request(now, connection, &request, None, out);
             self.run_replica(now, out);
@@ -441,7 +379,7 @@ impl Node {
         if let TicketResponse::Proposed(raft::Proposed::Committed(_)) = body {
             self.metrics.count_commit(now.monotonic.since(since));
         }
-        if self.find(caller.connection).is_err() {
+        if !self.inbound.is_open(caller.connection) {
             return;
         }
         let Node { config, names, replica, listeners, times, .. } = &*self;
@@ -493,7 +431,7 @@ impl Node {
             OutgoingResponse::Frame(frame, error) | OutgoingResponse::Last(frame, error) => {
                 self.metrics.count_request(caller.api, error);
                 if error == raft::ErrorCode::InconsistentClusterId.code() {
-                    let (client, cluster) = (self.client_of(connection), &self.config.cluster_id);
+                    let (client, cluster) = (self.inbound.client_of(connection), &self.config.cluster_id);
                     let line =
                         format!("refused {client:?}: it belongs to another cluster, and this is cluster {cluster}");
                     out.push(Output::Complaint { about: "cluster.id", line });
@@ -504,68 +442,24 @@ impl Node {
                 self.metrics.count_request(caller.api, errors::NONE);
                 None
             }
-            OutgoingResponse::Close => return self.close(connection, out),
+            OutgoingResponse::Close => return self.inbound.close(connection, out),
             OutgoingResponse::Refusal(reply, why) => {
-                let line = format!("refused records of client {:?}: {why}", self.client_of(connection));
+                let line = format!("refused records of client {:?}: {why}", self.inbound.client_of(connection));
                 out.push(Output::Complaint { about: "refused records", line });
                 return self.reply(caller, *reply, out);
             }
         };
-        let Ok(index) = self.find(connection) else { return };
-        let inbound = &mut self.inbound[index].1;
-        inbound.answer(caller.slot, frame);
-        while let Some(frame) = inbound.next_frame() {
-            out.push(Output::Frame { connection, frame });
-        }
-        match is_last && inbound.in_flight() == 0 {
-            true => self.close(connection, out),
-            false => self.hold_or_resume(connection, out),
+        match self.inbound.respond(connection, caller.slot, frame, out) {
+            Some(0) if is_last => self.inbound.close(connection, out),
+            Some(_) => self.hold_or_resume(connection, out),
+            None => {}
         }
     }
 
-    /// Pauses or resumes reading from a connection, depending on its unanswered requests.
     fn hold_or_resume(&mut self, connection: ConnectionId, out: &mut Vec<Output>) {
-        let Ok(index) = self.find(connection) else { return };
-        let inbound = &mut self.inbound[index].1;
-        let is_postponed = self.postponed.iter().any(|postponed| postponed.connection == connection);
-        let is_full = inbound.in_flight() >= self.config.requests_in_flight_max;
-        let is_waiting = self.connection_limiter.is_waiting(connection);
-        match (inbound.is_held, is_full || is_postponed || is_waiting || !self.is_serving) {
-            (false, true) => out.push(Output::Hold { connection }),
-            (true, false) => out.push(Output::Resume { connection }),
-            (true, true) | (false, false) => return,
-        }
-        inbound.is_held = !inbound.is_held;
-        if inbound.is_held && is_full {
-            self.metrics.count_limit("requests in flight");
-        }
-    }
-
-    fn close(&mut self, connection: ConnectionId, out: &mut Vec<Output>) {
-        self.forget(connection);
-        out.push(Output::Close { connection });
-    }
-
-    fn forget(&mut self, connection: ConnectionId) {
-        self.connection_limiter.leave(connection);
-        if let Ok(index) = self.find(connection) {
-            self.inbound.remove(index);
-        }
-    }
-
-    /// The client id in the first request of a connection.
-    fn client_of(&self, connection: ConnectionId) -> &str {
-        let index = self.find(connection).ok();
-        index.and_then(|index| self.inbound[index].1.client.as_deref()).unwrap_or_default()
-    }
-
-    fn find(&self, connection: ConnectionId) -> Result<usize, usize> {
-        self.inbound.binary_search_by_key(&connection, |(id, _)| *id)
+        self.inbound.hold_or_resume(connection, &mut self.metrics, out);
     }
 }
-
-/// The subject of log lines about too many connections: the property that limits them.
-const MAX_CONNECTIONS: &str = "max.connections";
 
 /// The API and the start of a request, if its version is served. ApiVersions has an answer for every version.
 fn supported(frame: &[u8]) -> Result<(Api, RequestStart), String> {

@@ -15,6 +15,7 @@ mod listeners;
 mod misread;
 pub(crate) mod properties;
 mod quorum;
+mod roles;
 
 use std::fmt;
 use std::str::FromStr;

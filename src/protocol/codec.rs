@@ -1,7 +1,7 @@
 //! Encodes and decodes the headers and bodies of frames, with the message structs of `kafka-protocol`.
 //!
 //! Every frame is checked for its shape first (see [`crate::protocol::schema`]). Fetch is special:
-//! [`crate::protocol::fetch_writer`] encodes its responses, and [`crate::node::wire::replica_fetch`] reads and writes it
+//! [`crate::protocol::fetch_writer`] encodes its responses, and `node::wire::replica_fetch` reads and writes it
 //! between replicas.
 //!
 //! A response to ApiVersions always has header version 0, so that a client can read the answer to an unknown version.

@@ -12,21 +12,17 @@
 //!            └──────────────────────┴── DiskDone ◀──────────────────────┘       └─▶ disk thread
 //! ```
 //!
-//! | file | is |
+//! | part | job |
 //! |---|---|
 //! | [`run`] | the loop, and `serve`: from a properties file to exit |
-//! | [`start`] | from configuration and directory to a node |
-//! | [`network`], [`binding`], [`connection`], [`addresses`], [`limit_counters`] | sockets, and the limits that they run into |
-//! | [`disk`], [`files`] | files |
-//! | [`storage`], [`release`] | data directories before a node runs on them |
-//! | [`clock`], [`entropy`] | clocks and random numbers |
+//! | `net/` | sockets, host names, and the limits of connections |
+//! | `data/` | the data directory: formatting it, starting from it, file operations, and `storage allow-vote` |
+//! | [`clock`], [`entropy`], [`signals`] | clocks, random numbers, SIGTERM and Ctrl-C |
 //! | [`console`], [`metrics`], [`vote_right_monitor`] | the log, the metrics, and the reason why a node does not vote |
-//! | [`allow_vote`] | lets a node vote although the nodes that it waits for are lost |
-//! | [`members`], [`quorum`] | a local quorum of processes, and the command that starts and stops it |
-//! | [`relay`] | cuts connections in the middle of a frame, for tests and `torture` |
 //! | [`admin`], [`client_config`] | questions to a running quorum; the properties of clients |
 //! | [`client`], [`load`] | clients on sockets: one that waits for each answer, and the load tools |
-//! | [`signals`] | SIGTERM and Ctrl-C |
+//!
+//! `lab/` starts local quorums of these servers, for benchmarks and fault tests.
 
 pub mod admin;
 pub mod client;

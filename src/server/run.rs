@@ -388,7 +388,7 @@ impl Server {
     /// also commit records before its own disk has them.
     fn has_followers(&self) -> bool {
         let replica = self.node.replica();
-        replica.has_adopted() && replica.published().is_leader && self.node.config().raft.voters.len() > 1
+        replica.has_adopted() && replica.published().is_leader && replica.voters().len() > 1
     }
 
     fn tell_durable(&mut self) {
@@ -404,7 +404,7 @@ impl Server {
             return;
         }
         self.node.step(self.clock.now(), input, &mut self.outputs);
-        if let Some(id) = self.node.take_namesake() {
+        if let Some(id) = self.node.take_duplicate_id() {
             let what = format_args!(
                 "two processes run as node {id}. Stop one of them, or give it the right node.id: they count as one voter, so \
                  acknowledged records can be lost"

@@ -2,7 +2,7 @@
 //!
 //! A voter that may have forgotten a vote or an acknowledgement does not vote until others have told it what it needs
 //! ([`crate::raft`], R11). Normally that takes a second. While it lasts, the log says every ten seconds what the node
-//! waits for, and names the command for the case that the wait can never end ([`crate::server::data::allow_vote`]).
+//! waits for, and names the command for the case that the wait can never end (`server::data::allow_vote`).
 
 use std::collections::BTreeMap;
 

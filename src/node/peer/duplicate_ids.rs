@@ -10,9 +10,11 @@ use std::collections::BTreeMap;
 use crate::ids::ReplicaId;
 use crate::raft::{Input, LinkId, Request, VoterSet};
 
+pub use crate::compat::node::peer_duplicate_ids::*;
+
 /// The connections on which voters have sent their fetches.
 #[derive(Debug, Default)]
-pub struct Namesakes {
+pub struct DuplicateIds {
     voters: BTreeMap<ReplicaId, Links>,
     found: Option<ReplicaId>,
 }
@@ -26,7 +28,7 @@ struct Links {
     returns: u32,
 }
 
-impl Namesakes {
+impl DuplicateIds {
     /// Registers a request, if it is a voter's fetch.
     pub fn see(&mut self, input: &Input, voters: &VoterSet) {
         let Input::Request { link, body: Request::Fetch(fetch), .. } = input else { return };
@@ -65,9 +67,9 @@ mod tests {
     #[test]
     fn two_connections_in_turns_are_two_processes() {
         let found = |links: &[u64]| {
-            let mut namesakes = Namesakes::default();
-            links.iter().for_each(|&link| namesakes.fetched(ReplicaId(2), LinkId(link)));
-            namesakes.take()
+            let mut duplicate_ids = DuplicateIds::default();
+            links.iter().for_each(|&link| duplicate_ids.fetched(ReplicaId(2), LinkId(link)));
+            duplicate_ids.take()
         };
         assert_eq!(found(&[1, 1, 2, 2, 3]), None, "the node was started again");
         assert_eq!(found(&[1, 2, 1, 2, 3]), None, "a fetch arrived late");

@@ -1,6 +1,6 @@
 //! Encodes and decodes a node's requests to the leader about listeners: UpdateRaftVoter and DescribeQuorum.
 //!
-//! [`crate::node::peer::listeners`] decides which request to send and when. [`crate::node::serve::describe`] answers them on the
+//! `node::peer::listeners` decides which request to send and when. `node::serve::describe` answers them on the
 //! leader.
 
 use bytes::Bytes;
@@ -11,7 +11,8 @@ use kafka_protocol::messages::{
 use uuid::Uuid;
 
 use crate::ids::{Endpoint, Epoch, Listener, ReplicaId, ReplicaKey};
-use crate::node::wire::translate::{Names, text};
+use crate::node::wire::names::Names;
+use crate::node::wire::translate::text;
 use crate::protocol::schema::answers;
 use crate::protocol::{Api, Frame, codec, schema};
 use crate::record::DecodeError;

@@ -1,4 +1,11 @@
-//! The other nodes: connections to them, their listeners, and two processes that claim one id.
+//! The other nodes, as one node sees them.
+//!
+//! | file | job |
+//! |---|---|
+//! | [`peers`] | the connections that this node opens: one for each destination, with one request at a time |
+//! | [`listeners`] | learns on which addresses the other nodes listen, so that clients can be sent there |
+//! | [`listener_calls`] | encodes and decodes the requests to the leader about listeners |
+//! | [`duplicate_ids`] | notices two processes that run with the same `node.id` |
 
 pub mod duplicate_ids;
 pub mod listener_calls;

@@ -5,7 +5,7 @@
 //! the connection of the old one is closed. So a Vote never waits behind a parked Fetch, and R10 can compare
 //! connections.
 //!
-//! Requests about listeners ([`crate::node::peer::listeners`]) have their own connection to the leader, because the replica's
+//! Requests about listeners (`node::peer::listeners`) have their own connection to the leader, because the replica's
 //! connection nearly always carries a parked Fetch.
 //!
 //! **Invariants**
@@ -23,9 +23,9 @@ use crate::ids::Endpoint;
 use crate::node::Output;
 use crate::node::peer::listener_calls;
 use crate::node::wire::answers;
+use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::wire::translate;
-use crate::node::wire::translate::Names;
 use crate::protocol::connection::{Common, Outbound};
 use crate::protocol::errors::UNSUPPORTED_VERSION;
 use crate::protocol::{Api, ConnectionId, Frame, codec, schema};

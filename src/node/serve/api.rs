@@ -18,10 +18,11 @@ use crate::node::serve::exchange::{Caller, Context, Handled, OutgoingResponse, P
 use crate::node::serve::fetch;
 use crate::node::serve::offsets;
 use crate::node::serve::produce;
+use crate::node::wire::names::LeaderAt;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::wire::replica_fetch;
 use crate::node::wire::translate;
-use crate::node::wire::translate::{Fetcher, LeaderAt, Refused};
+use crate::node::wire::translate::{Fetcher, Refused};
 use crate::prng::Prng;
 use crate::protocol::versions::OFFERS;
 use crate::protocol::{Api, Frame, Software, codec, schema};

@@ -1,23 +1,21 @@
 //! The types that a node and its request handlers exchange.
 //!
-//! [`crate::node::serve::api`] passes a request with its [`Context`] to the file that handles the API. The result is
+//! `node::serve::api` passes a request with its [`Context`] to the file that handles the API. The result is
 //! [`Handled`]. If the replica must be asked first, the [`OutgoingResponse`] follows later.
 
 use bytes::Bytes;
-use kafka_protocol::messages::{BrokerId, FetchResponse, ProduceResponse};
+use kafka_protocol::messages::{BrokerId, FetchResponse, ListOffsetsResponse, ProduceResponse};
 
-use crate::ids::{Endpoint, Listener, ReplicaId};
+use crate::ids::{Endpoint, Epoch, Listener, Offset, ReplicaId};
 use crate::node::Config;
 use crate::node::peer::listeners::Listeners;
-use crate::node::serve::offsets::Listing;
-use crate::node::serve::partitions::PartitionPlace;
 use crate::node::serve::times::TimeIndex;
-use crate::node::wire::translate::{LeaderAt, Names};
+use crate::node::wire::names::{LeaderAt, Names};
 use crate::protocol::connection::Slot;
 use crate::protocol::{Api, ConnectionId, Frame, codec, schema};
 use crate::raft::{Input, Published, Replica};
 use crate::record::DecodeError;
-use crate::time::Now;
+use crate::time::{Now, Timestamp};
 
 pub use crate::compat::node::exchange::*;
 
@@ -86,6 +84,39 @@ pub enum OutgoingResponse {
     Close,
     /// A Produce whose records are refused. The reason goes into the server's log.
     Refusal(Box<OutgoingResponse>, String),
+}
+
+/// The position of a partition in a request, and in its response.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct PartitionPlace {
+    /// The index of the topic.
+    pub topic: usize,
+    /// The index of the partition within the topic.
+    pub partition: usize,
+}
+
+/// A ListOffsets that is being answered.
+#[derive(Debug)]
+pub struct Listing {
+    pub(super) response: ListOffsetsResponse,
+    /// The position of `__cluster_metadata` in the response: the index of the topic, and that of the partition in it.
+    pub(super) place: PartitionPlace,
+    /// The leader epoch that the client names.
+    pub(super) epoch: Option<Epoch>,
+    pub(super) query: OffsetQuery,
+    /// The high watermark when leadership was confirmed: a search ends there.
+    pub(super) end: Offset,
+}
+
+/// The offset that the client asks for.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum OffsetQuery {
+    /// The end of the committed records.
+    Latest,
+    /// The first record with this timestamp or a later one.
+    Since(Timestamp),
+    /// The first record with the largest timestamp. The value is the largest one found so far.
+    Newest(Option<Timestamp>),
 }
 
 impl OutgoingResponse {

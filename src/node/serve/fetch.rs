@@ -4,8 +4,8 @@ use kafka_protocol::messages::{FetchRequest, FetchResponse, fetch_request, fetch
 
 use crate::ids::{Epoch, Offset};
 use crate::node::serve::errors;
-use crate::node::serve::exchange::{Context, Handled, OutgoingResponse, PendingResponse, leader_id};
-use crate::node::serve::partitions::{PartitionPlace, PartitionSearch, deadline_after};
+use crate::node::serve::exchange::{Context, Handled, OutgoingResponse, PartitionPlace, PendingResponse, leader_id};
+use crate::node::serve::partitions::{PartitionSearch, deadline_after};
 use crate::node::wire::translate;
 use crate::protocol::codec;
 use crate::protocol::special::READ_COMMITTED;

@@ -11,7 +11,7 @@
 //!
 //! Clients set the timestamps of records, so timestamps may go down along the log. A search first confirms leadership,
 //! so that it finds every record that was committed before the request. Then it reads the log as consumers do, from the
-//! offset that the [`TimeIndex`](crate::node::serve::times::TimeIndex) names. It reads a mebibyte at a time, so that other
+//! offset that the `TimeIndex` names. It reads a mebibyte at a time, so that other
 //! requests do not wait for long. Records that are no longer in memory are read from the disk. (Kafka:
 //! `UnifiedLog.fetchOffsetByTimestamp`.)
 
@@ -25,37 +25,15 @@ use uuid::Uuid;
 
 use crate::ids::{Epoch, Offset};
 use crate::node::serve::errors;
-use crate::node::serve::exchange::{Context, Handled, OutgoingResponse, PendingResponse};
-use crate::node::serve::partitions::{PartitionPlace, PartitionSearch, deadline_after};
+use crate::node::serve::exchange::{Context, Handled, OffsetQuery, OutgoingResponse, PartitionPlace, PendingResponse};
+use crate::node::serve::partitions::{PartitionSearch, deadline_after};
 use crate::protocol::special::{EARLIEST, EARLIEST_LOCAL, LATEST, LATEST_TIERED, NEWEST};
 use crate::quirk::Quirk;
 use crate::raft::{Input, Published, ReadLimits, Refusal, Ticket, TicketResponse};
 use crate::record::RecordBatch;
 use crate::time::Timestamp;
 
-/// A ListOffsets that is being answered.
-#[derive(Debug)]
-pub struct Listing {
-    response: ListOffsetsResponse,
-    /// The position of `__cluster_metadata` in the response: the index of the topic, and that of the partition in it.
-    place: PartitionPlace,
-    /// The leader epoch that the client names.
-    epoch: Option<Epoch>,
-    query: OffsetQuery,
-    /// The high watermark when leadership was confirmed: a search ends there.
-    end: Offset,
-}
-
-/// The offset that the client asks for.
-#[derive(Clone, Copy, Debug)]
-enum OffsetQuery {
-    /// The end of the committed records.
-    Latest,
-    /// The first record with this timestamp or a later one.
-    Since(Timestamp),
-    /// The first record with the largest timestamp. The value is the largest one found so far.
-    Newest(Option<Timestamp>),
-}
+pub use crate::compat::node::serve_offsets::*;
 
 /// Starts to answer a request. The start of the log is returned at once; all other offsets need a confirmation of
 /// leadership first.

@@ -16,15 +16,6 @@ use crate::time::Instant;
 
 pub use crate::compat::node::partitions::*;
 
-/// The position of a partition in a request, and in its response.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PartitionPlace {
-    /// The index of the topic.
-    pub topic: usize,
-    /// The index of the partition within the topic.
-    pub partition: usize,
-}
-
 /// Finds our partition among those that a request names, in the order of the request.
 #[derive(Debug)]
 pub struct PartitionSearch<'a> {

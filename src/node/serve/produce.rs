@@ -9,9 +9,10 @@ use kafka_protocol::messages::produce_response::{
 use kafka_protocol::messages::{BrokerId, ProduceRequest, ProduceResponse};
 
 use crate::node::serve::errors;
-use crate::node::serve::exchange::{Context, Handled, OutgoingResponse, PendingResponse, leader_id};
-use crate::node::serve::partitions::{PartitionPlace, PartitionSearch, deadline_after};
-use crate::node::wire::answers::detached;
+use crate::node::serve::exchange::{Context, Handled, OutgoingResponse, PartitionPlace, PendingResponse, leader_id};
+use crate::node::serve::partitions::{PartitionSearch, deadline_after};
+use crate::node::wire::fetched::detached;
+use crate::node::wire::names::LeaderAt;
 use crate::node::wire::translate;
 use crate::quirk::Quirk;
 use crate::raft::{Acks, Input, Proposed, Ticket, TicketResponse};
@@ -194,7 +195,7 @@ pub fn produced(
     }
 }
 
-fn produce_endpoint(at: translate::LeaderAt) -> NodeEndpoint {
+fn produce_endpoint(at: LeaderAt) -> NodeEndpoint {
     let endpoint = NodeEndpoint::default().with_node_id(BrokerId(at.id.as_i32()));
     endpoint.with_host(translate::text(&at.endpoint.host)).with_port(i32::from(at.endpoint.port))
 }

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use crate::ids::{Endpoint, Listener};
 use crate::node::settings::properties::{Origin, Property};
-use crate::node::settings::quorum::Roles;
+use crate::node::settings::roles::Roles;
 use crate::node::settings::{Settings, SettingsError, endpoint, items, missing, wrong};
 
 /// The addresses to bind and, in the same order, those to advertise. Peers use the first one.

@@ -1,21 +1,11 @@
-//! The quorum of a properties file: the role of the node, the voters, and the bootstrap servers of a node that does not
-//! vote.
+//! The quorum of a properties file: the voters, and the bootstrap servers of a node that does not vote.
 
 use crate::ids::{Endpoint, Listener, ReplicaId, ReplicaKey};
 use crate::node::settings::listeners::{Listening, is_everywhere};
 use crate::node::settings::properties::Property;
+use crate::node::settings::roles::Roles;
 use crate::node::settings::{Settings, SettingsError, endpoint, items, missing, replica_id, wrong};
 use crate::raft::{Voter, VoterSet};
-
-/// `process.roles`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Roles {
-    /// Not set, as in files of 2020. The node votes if it is listed as a voter.
-    Unsaid,
-    Broker,
-    Controller,
-    Both,
-}
 
 /// The voters, and the servers to ask for the leader.
 pub(super) struct Quorum {
@@ -25,20 +15,6 @@ pub(super) struct Quorum {
 }
 
 impl Settings<'_> {
-    pub(super) fn roles(&self) -> Result<Roles, SettingsError> {
-        let Some(property) = self.given("process.roles") else { return Ok(Roles::Unsaid) };
-        let mut roles = Roles::Unsaid;
-        for item in items(&property.value) {
-            roles = match (item, roles) {
-                ("broker", Roles::Unsaid | Roles::Broker) => Roles::Broker,
-                ("controller", Roles::Unsaid | Roles::Controller) => Roles::Controller,
-                ("broker" | "controller", _) => Roles::Both,
-                _ => return Err(wrong(property, format!("expected broker or controller, found {item:?}"))),
-            };
-        }
-        Ok(roles)
-    }
-
     /// The voters, from the file, or derived from the node itself.
     pub(super) fn quorum(
         &self,

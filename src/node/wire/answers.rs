@@ -1,6 +1,6 @@
 //! Decodes the responses of peers into [`crate::raft::message`].
 //!
-//! [`crate::node::wire::translate`] does the same for requests, and encodes both.
+//! `node::wire::translate` does the same for requests, and encodes both.
 
 use bytes::Bytes;
 use kafka_protocol::messages::{
@@ -9,12 +9,14 @@ use kafka_protocol::messages::{
 
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId};
 use crate::log::SnapshotId;
+use crate::node::wire::names::Names;
 use crate::node::wire::replica_fetch;
-use crate::node::wire::translate::Names;
 use crate::protocol::{Api, codec, schema};
 use crate::raft::Response;
 use crate::raft::message::{ErrorCode, FetchResponse as Answered, Fetched, ResponseBody};
-use crate::record::{Batches, DecodeError, RecordBatch};
+use crate::record::DecodeError;
+
+pub use crate::compat::node::wire_answers::*;
 
 /// The fields that all responses have, although each message keeps them at another place.
 struct CommonFields {
@@ -102,31 +104,6 @@ pub(super) fn fetch(version: i16, rest: Bytes, asked_in: Epoch, names: &Names) -
         found,
     };
     Ok(response(said, endpoints, asked_in, ResponseBody::Fetch(fetched)))
-}
-
-/// The whole batches at the start of the records. If a later batch is cut short or damaged, it is left out, and the
-/// replica fetches it again. If the first batch is damaged, that is an error: the replica would otherwise fetch it
-/// again at once, without end.
-pub fn batches(records: Bytes, frame_bytes: usize) -> Result<Vec<RecordBatch>, DecodeError> {
-    let records = detached(records, frame_bytes);
-    let mut batches = Vec::new();
-    for batch in Batches::of(&records) {
-        match batch {
-            Ok(batch) => batches.push(batch),
-            Err(error) if batches.is_empty() => return Err(error),
-            Err(_) => break,
-        }
-    }
-    Ok(batches)
-}
-
-/// The records, copied if the frame around them is much larger. A slice keeps its whole frame in memory, and the log
-/// keeps the slice.
-pub fn detached(records: Bytes, frame_bytes: usize) -> Bytes {
-    match records.len() < frame_bytes / 2 {
-        true => Bytes::copy_from_slice(&records),
-        false => records,
-    }
 }
 
 fn message_error(error: i16, asked_in: Epoch, body: ResponseBody) -> Response {

@@ -1,6 +1,16 @@
-//! The messages between replicas: from Kafka's frames to [`crate::raft::message`], and back.
+//! The messages between replicas: from Kafka's frames to [`crate::raft::message`], and back. The replica knows no API version.
+//!
+//! | file | job |
+//! |---|---|
+//! | [`translate`] | decodes requests; encodes requests and responses |
+//! | [`answers`] | decodes responses |
+//! | [`replica_fetch`] | a faster reader and writer for the usual Fetch of a replica and its response |
+//! | [`peer_request`] | decodes frames for drivers that watch the wire |
+//! | [`names`], [`fetched`] | the names that messages contain; the batches in a Fetch response |
 
 pub mod answers;
+pub mod fetched;
+pub mod names;
 pub mod peer_request;
 pub mod replica_fetch;
 pub mod translate;

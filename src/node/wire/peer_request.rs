@@ -6,8 +6,9 @@ use bytes::Bytes;
 use kafka_protocol::messages::FetchRequest;
 
 use crate::node::wire::answers;
+use crate::node::wire::names::Names;
 use crate::node::wire::replica_fetch;
-use crate::node::wire::translate::{self, Fetcher, Names};
+use crate::node::wire::translate::{self, Fetcher};
 use crate::protocol::codec::RequestStart;
 use crate::protocol::{Api, codec, schema};
 use crate::raft::{Request, Response};

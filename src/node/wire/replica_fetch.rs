@@ -5,7 +5,7 @@
 //! the bytes and [`crate::raft::message`].
 //!
 //! Every function returns `None` for any other frame or message. The caller then takes the general way through
-//! [`crate::protocol::codec`] and [`crate::node::wire::translate`], which also finds the words for an error. A test compares
+//! [`crate::protocol::codec`] and `node::wire::translate`, which also finds the words for an error. A test compares
 //! both ways.
 
 use std::time::Duration;
@@ -14,8 +14,8 @@ use bytes::{BufMut, Bytes, BytesMut};
 
 use crate::ids::{DirectoryId, Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::SnapshotId;
-use crate::node::wire::answers;
-use crate::node::wire::translate::{LeaderAt, Names};
+use crate::node::wire::fetched::batches;
+use crate::node::wire::names::{LeaderAt, Names};
 use crate::protocol::fetch_writer::FetchWriter;
 use crate::protocol::fields::{EMPTY_TEXT, Fields, NO_ELEMENTS, NO_TAGS, NULL, ONE_ELEMENT};
 use crate::protocol::{Api, Frame, codec};
@@ -154,7 +154,7 @@ pub fn read_response(rest: &Bytes, version: i16, asked_in: Epoch, names: &Names)
         (Some(epoch), Some(end)) => Fetched::Diverging { epoch, end },
         _ => match (Offset::from_i64(snapshot.0), Epoch::from_i32(snapshot.1)) {
             (Some(end), Some(epoch)) => Fetched::Snapshot(SnapshotId { end, epoch }),
-            _ => Fetched::Records(answers::batches(records, rest.len()).ok()?),
+            _ => Fetched::Records(batches(records, rest.len()).ok()?),
         },
     };
     Some(Response {

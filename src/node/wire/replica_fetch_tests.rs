@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::node::Config;
-use crate::node::wire::translate;
+use crate::node::wire::{answers, translate};
 use crate::prng::Prng;
 use crate::protocol::schema;
 use crate::raft::{self, Request, Voter, VoterSet};

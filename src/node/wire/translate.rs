@@ -23,25 +23,13 @@ use kafka_protocol::protocol::StrBytes;
 use uuid::Uuid;
 
 use crate::ids::{DirectoryId, Endpoint, Epoch, Listener, Offset, ReplicaId, ReplicaKey};
-use crate::node::Config;
 use crate::node::wire::replica_fetch;
 use crate::protocol::{Api, Frame, codec, schema};
 use crate::raft::message::{self, ErrorCode, FetchResponse as Answered, Fetched, ResponseBody, SaidHighWatermark};
 use crate::raft::{Request, Response};
 use crate::record::{DecodeError, RecordBatch};
 
-/// Names that all messages contain, encoded only once.
-#[derive(Clone, Debug)]
-pub struct Names {
-    /// The cluster id.
-    pub cluster: StrBytes,
-    /// The topic's name.
-    pub topic: TopicName,
-    /// The topic's id.
-    pub topic_id: Uuid,
-    /// The client id that peers see. (Kafka: `raft-client-<node.id>`.)
-    pub client: StrBytes,
-}
+pub use crate::compat::node::wire_translate::*;
 
 /// The level at which a response reports an error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,26 +40,7 @@ pub enum Refused {
     Partition(ErrorCode),
 }
 
-/// The leader that a response names, with its endpoint for the receiver.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LeaderAt {
-    /// The leader's id.
-    pub id: ReplicaId,
-    /// The leader's endpoint.
-    pub endpoint: Endpoint,
-}
-
 impl Names {
-    /// Takes the names from a configuration.
-    pub fn of(config: &Config) -> Names {
-        Names {
-            cluster: text(&config.cluster_id),
-            topic: TopicName(text(&config.topic)),
-            topic_id: Uuid::from_bytes(config.topic_id),
-            client: StrBytes::from_string(format!("raft-client-{}", config.raft.id)),
-        }
-    }
-
     /// Accepts null and our own cluster id.
     fn check_cluster(&self, named: Option<&StrBytes>) -> Result<(), Refused> {
         match named.is_none_or(|named| *named == self.cluster) {

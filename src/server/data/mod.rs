@@ -1,4 +1,12 @@
-//! The data directory of a real node: formatting it, starting from it, and the node's file operations.
+//! The data directory of a real node.
+//!
+//! | file | job |
+//! |---|---|
+//! | [`files`] | locks, lists and reads the directory, and carries out one file operation |
+//! | [`disk`] | carries out the operations of a running node in order, on its thread or on the disk thread |
+//! | [`start`] | formats an empty directory, checks that it belongs to the configuration, and recovers the node |
+//! | [`storage`], [`release`] | `storage format` and `storage info`; the metadata versions and features that they accept |
+//! | [`allow_vote`] | `storage allow-vote`: lets a node vote although the nodes that it waits for are lost |
 
 pub mod allow_vote;
 pub mod disk;

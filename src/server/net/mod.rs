@@ -1,4 +1,12 @@
-//! The sockets of a real node, and the limits that they run into.
+//! The sockets of a real node.
+//!
+//! | file | job |
+//! |---|---|
+//! | [`network`] | all listeners and connections, on one poll |
+//! | [`connection`] | one socket: from bytes to whole frames, and back |
+//! | [`binding`] | opens the sockets of a configured listener |
+//! | [`addresses`] | resolves host names without making the node wait |
+//! | [`limit_counters`] | counts how often each limit is reached, and warns at a bounded rate |
 
 pub mod addresses;
 pub mod binding;

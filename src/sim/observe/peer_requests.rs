@@ -6,8 +6,8 @@ use std::rc::Rc;
 use bytes::Bytes;
 use litemap::LiteMap;
 
+use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::{self, DecodedFrame, PeerRequest};
-use crate::node::wire::translate::Names;
 use crate::protocol::ConnectionId;
 use crate::raft::message::Response;
 use crate::sim::HostId;

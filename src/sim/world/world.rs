@@ -8,7 +8,7 @@ use crate::check::{self, Canary, Detailed, Inbound, NO_BUSY_LOOP, ObservedEvent,
 use crate::digest::Digest;
 use crate::examiner::Examiner;
 use crate::ids::Epoch;
-use crate::node::wire::translate::Names;
+use crate::node::wire::names::Names;
 use crate::node::{Input, Output};
 use crate::prng::Prng;
 use crate::quirk::Quirk;
