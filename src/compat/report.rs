@@ -10,6 +10,10 @@ pub(crate) mod index {
     pub use crate::report::index::{FailureGroup as Way, RunFailure as Trouble, SweepOrigin as Maker};
 }
 
+pub(crate) mod index_html {
+    pub use crate::report::index::run_text::{class, command, replay, sign};
+}
+
 pub(crate) mod story_chapters {
     use crate::report::story::past;
     use crate::trace::Place;

@@ -364,8 +364,6 @@ pub(in crate::record) const LENGTH_END: usize = 12;
 /// The end of the checksum, and the start of the bytes that it covers.
 pub(in crate::record) const CRC_END: usize = 21;
 
-/// The bits of the attributes for the codec.
-pub(in crate::record) const COMPRESSION: u16 = 0x07;
 /// The bit for log append time.
 pub(in crate::record) const LOG_APPEND_TIME: u16 = 0x08;
 /// The bit for a transactional batch.

@@ -33,8 +33,6 @@ use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
 use ruzstd::decoding::{BlockDecodingStrategy, FrameDecoder as ZstdDecoder};
 use ruzstd::encoding::{CompressionLevel, compress_to_vec};
 
-use crate::record::batch::COMPRESSION;
-
 /// The codec of a batch, which is in the low three bits of its attributes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Compression {
@@ -383,6 +381,9 @@ const LZ4_UNCOMPRESSED: u32 = 1 << 31;
 const LZ4_END: [u8; 4] = [0; 4];
 /// Blocks with a greater compression are decompressed by the streaming decoder.
 const LZ4_USUAL_RATIO: usize = 8;
+
+/// The bits of the attributes for the codec.
+pub(in crate::record) const COMPRESSION: u16 = 0x07;
 
 #[cfg(test)]
 mod tests {

@@ -15,7 +15,8 @@
 //! Kafka also accepts uncompressed batches whose offset deltas do not count up from 0. It stores them unchanged, and
 //! consumers read wrong offsets. This check refuses such batches.
 
-use crate::record::batch::{COMPRESSION, CONTROL, LOG_APPEND_TIME, TRANSACTIONAL};
+use crate::record::batch::{CONTROL, LOG_APPEND_TIME, TRANSACTIONAL};
+use crate::record::compress::COMPRESSION;
 use crate::record::record::{Defect, InvalidRecord, NO_TIMESTAMP, RejectedRecord, Spans, invalid};
 use crate::record::{BatchHeader, RecordBatch};
 use crate::time::Timestamp;

@@ -12,8 +12,8 @@ use std::ops::Range;
 use bytes::Bytes;
 
 use crate::ids::Offset;
-use crate::record::batch::{COMPRESSION, LOG_APPEND_TIME};
-use crate::record::compress::{InflateError, inflate};
+use crate::record::batch::LOG_APPEND_TIME;
+use crate::record::compress::{COMPRESSION, InflateError, inflate};
 use crate::record::primitives::Reader;
 use crate::record::{Compression, DecodeError, HEADER_BYTES, INFLATED_BYTES_MAX, RecordBatch};
 use crate::time::Timestamp;

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use crate::outcome::Exit;
 use crate::report::html::escaped_text;
-use crate::report::index::html::{class, replay, sign};
+use crate::report::index::run_text::{class, replay, sign};
 use crate::report::index::{Index, Run};
 
 /// The rows of the map.

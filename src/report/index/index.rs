@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::digest::Digest;
 use crate::outcome::Exit;
-use crate::report::index::{FailureGroup, Index, Run, Swept, html};
+use crate::report::index::{FailureGroup, Index, Run, Swept, run_text};
 use crate::report::schema::sweep::{KnownFinding, KnownViolation};
 
 impl Index {
@@ -158,7 +158,7 @@ impl Index {
         let line = |(runs, run, violation): (u64, &Run, &KnownViolation)| KnownFinding {
             message: violation.message.clone(),
             name: violation.name.clone(),
-            replay: html::command(self, run),
+            replay: run_text::command(self, run),
             runs,
             scenario: self.scenarios[run.scenario].path.clone(),
             seed: run.seed,

@@ -417,7 +417,7 @@ mod tests {
     fn the_command_of_a_run_has_the_options_of_the_sweep() {
         let mut index = read(OF_COMMIT_50809FA).expect("an index");
         (index.maker.known_file, index.maker.events_max) = (Some("my known.json".to_owned()), Some(7));
-        let command = crate::report::index::html::command(&index, &index.runs[0]);
+        let command = crate::report::index::run_text::command(&index, &index.runs[0]);
         assert!(command.contains(" --known 'my known.json' ") && command.contains(" --events-max 7"), "{command}");
         assert_eq!(read(&write(&index)).map(|read| read.maker), Ok(index.maker));
     }

@@ -16,6 +16,7 @@ pub mod html;
 pub mod index;
 pub mod join;
 pub mod json;
+pub(crate) mod run_text;
 mod table;
 
 pub use index::{count_pairs, digest_of, not_caught};

@@ -19,6 +19,7 @@ pub mod beliefs;
 pub mod chapters;
 pub mod clients;
 pub mod elections;
+mod moment;
 pub mod past;
 pub mod records;
 pub mod remedy;
@@ -27,5 +28,6 @@ mod story;
 pub mod subjects;
 pub mod text;
 
+pub use moment::{Moment, Weight};
 pub use stake::at_stake;
-pub use story::{Moment, Story, Weight};
+pub use story::Story;

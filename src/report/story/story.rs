@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::check::Details;
 use crate::report::story::beliefs::{self, Belief};
+use crate::report::story::moment::Moment;
 use crate::report::story::past::Past;
 use crate::report::story::subjects::{self, Subject};
 use crate::report::story::{chapters, clients, remedy};
@@ -18,39 +19,6 @@ pub struct Story {
     pub beliefs: Vec<Belief>,
     /// The correct behaviour; `None` for kinds of violation without such a sentence.
     pub remedy: Option<String>,
-}
-
-/// One event of a story.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Moment {
-    pub weight: Weight,
-    /// The index of the event in the trace.
-    pub row: usize,
-    /// The event in words, without its place. An event of the world may begin with the node that it hits: `n2 loses its disk`.
-    pub what: String,
-}
-
-/// How important a moment is to its story, the most important first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Weight {
-    /// The violation cannot be understood without the moment.
-    Essential,
-    /// The moment completes what happened to a subject.
-    Helpful,
-    /// The moment explains the state of a node, for example a restart.
-    Around,
-}
-
-impl Moment {
-    /// A moment of this weight.
-    pub fn new(weight: Weight, row: usize, what: String) -> Moment {
-        Moment { weight, row, what }
-    }
-
-    /// A moment without which the violation cannot be understood.
-    pub fn essential(row: usize, what: String) -> Moment {
-        Moment::new(Weight::Essential, row, what)
-    }
 }
 
 impl Story {
