@@ -127,18 +127,26 @@ impl Table<'_> {
         let correlation = self.correlation;
         self.correlation += 1;
         let frame = encoded(api, version, correlation, body);
-        let judge = move |frame: Bytes, took: Duration| {
-            let answer: A = read(frame, version, correlation)?;
-            if !is_right(&answer) {
-                return Err(format!("the answer is {answer:?}"));
-            }
-            // Clocks drift, so the answer may come a little early.
-            match took >= wait * 4 / 5 {
-                true => Ok(()),
-                false => Err(format!("it asked to wait for {wait:?}, and was answered after {took:?}")),
-            }
-        };
+        let judge = move |frame, took| judge_answer(frame, took, (version, correlation, wait), &is_right);
         self.probes.push_back(Probe { question, node, wait, frame, judge: Box::new(judge), ends: Ending::Answer });
+    }
+}
+
+/// `is_right` is a trait object, so that this is compiled once for each type of response and not for each probe.
+fn judge_answer<A: Decodable + HeaderVersion + Debug>(
+    frame: Bytes,
+    took: Duration,
+    (version, correlation, wait): (i16, i32, Duration),
+    is_right: &dyn Fn(&A) -> bool,
+) -> Result<(), String> {
+    let answer: A = read(frame, version, correlation)?;
+    if !is_right(&answer) {
+        return Err(format!("the answer is {answer:?}"));
+    }
+    // Clocks drift, so the answer may come a little early.
+    match took >= wait * 4 / 5 {
+        true => Ok(()),
+        false => Err(format!("it asked to wait for {wait:?}, and was answered after {took:?}")),
     }
 }
 
