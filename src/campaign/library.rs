@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::campaign::store::results;
+use crate::campaign::store::files;
 use crate::check;
 use crate::encoding;
 use crate::foreign;
@@ -156,8 +156,8 @@ impl Library {
         }
         match () {
             // The result of a run has the scenario with all its draws, beside other files.
-            () if path.join(results::VERDICT).is_file() && path.join(results::SCENARIO).is_file() => {
-                Ok(vec![File { path: path.join(results::SCENARIO), text: None }.load()?])
+            () if path.join(files::VERDICT).is_file() && path.join(files::SCENARIO).is_file() => {
+                Ok(vec![File { path: path.join(files::SCENARIO), text: None }.load()?])
             }
             () if path.is_dir() => load_sound(path, &files_below(path)?),
             // It may be a pipe: a shell makes one of `<(command)`.

@@ -18,8 +18,8 @@ use std::time::{Duration, Instant};
 
 use crate::campaign::known::{Cured, Known, Tally};
 use crate::campaign::library::Named;
+use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results;
-use crate::campaign::store::results::WriteError;
 use crate::check::{CORE, Details};
 use crate::foreign::{self, Tape, run, take_turns};
 use crate::outcome::{Exit, Outcome, Verdict};

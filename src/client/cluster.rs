@@ -8,7 +8,7 @@
 
 use litemap::LiteMap;
 
-use crate::client::wire::Hint;
+use crate::client::messages::Hint;
 use crate::ids::Endpoint;
 
 /// The known nodes, and which of them leads.

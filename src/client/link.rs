@@ -9,9 +9,9 @@ use std::collections::VecDeque;
 use bytes::Bytes;
 use kafka_protocol::protocol::StrBytes;
 
-use crate::client::wire;
-use crate::client::wire::{Malformed, Request, Response};
-use crate::client::{OperationId, Output};
+use crate::client::messages::{Request, Response};
+use crate::client::wire::Malformed;
+use crate::client::{OperationId, Output, wire};
 use crate::ids::Endpoint;
 use crate::protocol::versions::highest_common;
 use crate::protocol::{Api, ConnectionId, Software, errors};

@@ -35,6 +35,7 @@ pub mod config;
 pub mod connection_pool;
 pub mod consume;
 pub mod link;
+pub(crate) mod messages;
 pub mod objects;
 pub mod operation;
 pub mod outcome;
@@ -46,12 +47,17 @@ pub mod table;
 mod usual_frames;
 pub mod values;
 pub mod wire;
+pub(crate) mod work;
 pub mod workload;
 
 pub use client::{Client, Event};
 pub use config::{Config, Delivery};
 pub use session::Session;
-pub use workload::{Audit, ClientWork, Kind, Reads, Workload};
+pub use work::Audit;
+pub use work::ClientWork;
+pub use work::Kind;
+pub use work::Reads;
+pub use workload::Workload;
 
 use bytes::Bytes;
 

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-use crate::client::workload::{ClientWork, Kind, Reads};
+use crate::client::work::{ClientWork, Kind, Reads};
 use crate::history::{ClientId, Completion, Invocation, value};
 use crate::prng::Prng;
 

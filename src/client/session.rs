@@ -20,14 +20,14 @@ use bytes::Bytes;
 
 use crate::client::cluster::Cluster;
 use crate::client::connection_pool::{ConnectionPool, backoff};
-use crate::client::consume;
 use crate::client::link::{ClientIdentity, RequestPurpose};
+use crate::client::messages::{Hint, Request, Response};
 use crate::client::operation::{Attempt, Operation};
 use crate::client::outcome::{AttemptResult, outcome_of_produce, outcome_of_read};
 use crate::client::producer::Acks;
 use crate::client::producer_identity::ProducerIdentity;
-use crate::client::wire::{Hint, Malformed, Request, Response};
-use crate::client::{Completion, Config, Delivery, Input, Invocation, OperationId, Output};
+use crate::client::wire::Malformed;
+use crate::client::{Completion, Config, Delivery, Input, Invocation, OperationId, Output, consume};
 use crate::ids::Offset;
 use crate::prng::Prng;
 use crate::protocol::{ConnectionId, Software, errors};

@@ -10,7 +10,7 @@
 use bytes::{BufMut, Bytes, BytesMut};
 use smallvec::smallvec;
 
-use crate::client::wire::{self, Request, Response};
+use crate::client::messages::{Request, Response, endpoint, millis};
 use crate::protocol::codec::{self, put_varint};
 use crate::protocol::fields::{EMPTY_TEXT, Fields, NO_ELEMENTS, NO_TAGS, NULL, ONE_ELEMENT};
 use crate::protocol::special::{LATEST, READ_COMMITTED};
@@ -27,7 +27,7 @@ pub fn write(request: &Request, version: i16, correlation: i32, client: &str) ->
         Request::Produce { topic, records, timeout, acks } => {
             frame.put_u8(NULL); // transactional_id
             frame.put_i16(*acks);
-            frame.put_i32(wire::millis(*timeout));
+            frame.put_i32(millis(*timeout));
             put_our_partition(&mut frame, topic);
             put_varint(&mut frame, u32::try_from(records.len() + 1).expect("invariant: a batch is below 2 GiB"));
             let tags = Bytes::from_static(&[NO_TAGS; 3]); // Of the partition, the topic and the request.
@@ -37,7 +37,7 @@ pub fn write(request: &Request, version: i16, correlation: i32, client: &str) ->
         Request::Fetch { topic, leader_epoch, from, wait_max, bytes_max } => {
             let bytes_max = i32::try_from(*bytes_max).unwrap_or(i32::MAX);
             frame.put_i32(-1); // replica_id: a consumer
-            frame.put_i32(wire::millis(*wait_max));
+            frame.put_i32(millis(*wait_max));
             frame.put_i32(1); // min_bytes
             frame.put_i32(bytes_max);
             frame.put_i8(READ_COMMITTED);
@@ -145,7 +145,7 @@ fn read_metadata(fields: &mut Fields<'_>) -> Option<Response> {
     let mut brokers = Vec::new();
     for _ in 0..read_count(fields)? {
         let (id, host, port) = (fields.i32()?, fields.compact_text()?, fields.i32()?);
-        brokers.extend(wire::endpoint(host, port).map(|endpoint| (id, endpoint)));
+        brokers.extend(endpoint(host, port).map(|endpoint| (id, endpoint)));
         fields.expect(NULL)?; // rack
         fields.expect(NO_TAGS)?;
     }

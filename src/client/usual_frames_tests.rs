@@ -7,6 +7,7 @@ use std::time::Duration;
 use kafka_protocol::messages as kafka;
 use kafka_protocol::protocol::{Encodable, StrBytes};
 
+use crate::client::wire;
 use crate::ids::Offset;
 use crate::prng::Prng;
 

@@ -11,79 +11,18 @@ use bytes::Bytes;
 use kafka_protocol::messages as kafka;
 use kafka_protocol::protocol::{Decodable, StrBytes};
 
+use crate::client::messages::{endpoint, hint, millis};
 use crate::client::usual_frames;
-use crate::ids::{Endpoint, Offset};
+use crate::ids::Offset;
 use crate::protocol::codec::encode_request;
 use crate::protocol::schema::{Shape, answers};
 use crate::protocol::special::{LATEST, READ_COMMITTED};
 use crate::protocol::{Frame, Software, codec, schema};
 use crate::record::RecordBatch;
 
+pub use crate::client::messages::{Hint, Request, Response};
+
 pub use crate::compat::client::wire::*;
-
-/// A request of a session.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Request {
-    /// Ask for the supported versions.
-    ApiVersions,
-    /// Ask for the leader of this topic.
-    Metadata { topic: StrBytes },
-    /// Ask for a producer id.
-    InitProducerId,
-    /// Append this encoded batch; the broker gives up after `timeout`. With `acks` 0 it does not answer.
-    Produce { topic: StrBytes, records: Bytes, timeout: Duration, acks: i16 },
-    /// Fetch committed batches from this offset on. The broker answers after `wait_max` at the latest.
-    Fetch { topic: StrBytes, leader_epoch: i32, from: Offset, wait_max: Duration, bytes_max: usize },
-    /// Ask for the end of the committed records.
-    Tail { topic: StrBytes, leader_epoch: i32 },
-}
-
-impl Request {
-    /// Whether the broker answers the request.
-    pub fn is_answered(&self) -> bool {
-        !matches!(self, Request::Produce { acks: 0, .. })
-    }
-
-    /// The API that the request uses.
-    pub fn api(&self) -> Api {
-        match self {
-            Request::ApiVersions => Api::ApiVersions,
-            Request::Metadata { .. } => Api::Metadata,
-            Request::InitProducerId => Api::InitProducerId,
-            Request::Produce { .. } => Api::Produce,
-            Request::Fetch { .. } => Api::Fetch,
-            Request::Tail { .. } => Api::ListOffsets,
-        }
-    }
-}
-
-/// The leader that a response names.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Hint {
-    /// The leader's node id.
-    pub leader: i32,
-    /// The leader's epoch.
-    pub epoch: i32,
-    /// The leader's endpoint, if the response contains it.
-    pub endpoint: Option<Endpoint>,
-}
-
-/// A response to a session.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Response {
-    /// API keys with their least and greatest versions, and the broker's software.
-    ApiVersions { error: i16, apis: Vec<(i16, i16, i16)>, software: Software },
-    /// Every broker, and the leader of the topic's only partition (−1 for none).
-    Metadata { error: i16, brokers: Vec<(i32, Endpoint)>, leader: i32, epoch: i32 },
-    /// A new producer id.
-    InitProducerId { error: i16, id: i64, epoch: i16 },
-    /// The base offset of the batch.
-    Produce { error: i16, base: i64, hint: Option<Hint> },
-    /// Encoded batches and the high watermark (−1 for unknown).
-    Fetch { error: i16, high_watermark: i64, records: Bytes, hint: Option<Hint> },
-    /// The end of the committed records.
-    Tail { error: i16, end: i64 },
-}
 
 /// A frame that is no valid response.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -284,15 +223,6 @@ fn fetched(body: kafka::FetchResponse) -> Result<Response, Malformed> {
     })
 }
 
-fn hint(leader: i32, epoch: i32, nodes: &[(i32, Option<Endpoint>)]) -> Option<Hint> {
-    let endpoint = nodes.iter().find(|(id, _)| *id == leader).and_then(|(_, endpoint)| endpoint.clone());
-    (leader >= 0 && epoch >= 0).then_some(Hint { leader, epoch, endpoint })
-}
-
-pub(in crate::client) fn endpoint(host: &str, port: i32) -> Option<Endpoint> {
-    Some(Endpoint::new(host, u16::try_from(port).ok()?))
-}
-
 /// The single element of an array; an error if the array has none or several.
 fn only<T>(api: Api, what: &str, elements: Vec<T>) -> Result<T, Malformed> {
     let found = elements.len();
@@ -314,8 +244,4 @@ fn expect_ours(api: Api, index: i32) -> Result<(), Malformed> {
 fn read<T: Decodable>(api: Api, shape: &Shape, version: i16, frame: &Bytes) -> Result<(i32, T), Malformed> {
     codec::decode_response_frame(api, shape, version, frame)
         .map_err(|error| Malformed { api, what: error.to_string().trim_end().to_owned() })
-}
-
-pub(in crate::client) fn millis(duration: Duration) -> i32 {
-    i32::try_from(duration.as_millis()).unwrap_or(i32::MAX)
 }

@@ -40,14 +40,25 @@ pub(crate) mod root {
     pub use crate::campaign::store::evidence;
     pub use crate::campaign::store::index;
     pub use crate::campaign::store::place;
-    pub use crate::campaign::store::results;
+    pub mod results {
+        pub use crate::campaign::store::files::{
+            LINEARIZABILITY, PAGE, SCENARIO, SMALLER, VERDICT, WriteError, apart, is_same, put, put_apart, put_at_once,
+        };
+        pub use crate::campaign::store::history::{checked, write_history};
+        pub use crate::campaign::store::results::*;
+    }
     pub use crate::lab::bench;
     pub use crate::lab::torture;
     pub mod usage {
         pub use crate::usage::*;
     }
-    pub use crate::recorded::check;
-    pub use crate::recorded::core_operation;
+    pub mod check {
+        pub use crate::recorded::check::*;
+        pub use crate::recorded::conflict::CoreOperation;
+    }
+    pub mod core_operation {
+        pub use crate::recorded::conflict::{of_log, of_object};
+    }
     pub use crate::recorded::decisions;
     pub use crate::recorded::initial_value;
     pub use crate::recorded::reading;

@@ -21,8 +21,15 @@ pub(crate) mod root {
         ClientWork as Brief, Completion as Told, Invocation as Ask, OperationId as AskId, ProbeSet as Paper,
         connection_pool as contact,
     };
-    pub use crate::examiner::examiner;
-    pub use crate::examiner::examiner::{Examiner, Finding, ProbeSet, Truth};
+    pub mod examiner {
+        pub use crate::examiner::examiner::*;
+        pub use crate::examiner::finding::Finding;
+        pub use crate::examiner::flood::FLOOD_CLIENT;
+        pub use crate::examiner::truth::{StoredBatch, Truth};
+    }
+    pub use crate::examiner::examiner::{Examiner, ProbeSet};
+    pub use crate::examiner::finding::Finding;
+    pub use crate::examiner::truth::Truth;
 }
 
 pub(crate) mod outcome {
@@ -37,5 +44,5 @@ pub(crate) mod wire {
 
 pub(crate) mod workload {
     #[doc(hidden)]
-    pub use crate::client::workload::ClientWork as Brief;
+    pub use crate::client::work::ClientWork as Brief;
 }

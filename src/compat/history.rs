@@ -41,7 +41,26 @@ pub(crate) mod root {
 }
 
 pub(crate) mod engine {
+    pub mod log_core {
+        pub use crate::history::engine::log_conflict::*;
+    }
+    pub mod core {
+        pub use crate::history::engine::conflict::{Conflict as Core, beside, shrink, until};
+    }
     pub use crate::history::explain::orders;
     pub use crate::history::explain::told;
-    pub use crate::history::explain::words;
+    pub mod words {
+        pub use crate::history::explain::explanation::{Explanation, explain, sentence};
+        pub use crate::history::explain::words::*;
+    }
+}
+
+pub(crate) mod engine_locks {
+    #[doc(hidden)]
+    pub use crate::history::engine::locks::conflict as core;
+}
+
+pub(crate) mod engine_decide {
+    #[doc(hidden)]
+    pub use crate::history::engine::decide::conflict_of as core_of;
 }

@@ -8,10 +8,6 @@
 //!
 //! The examiner's values have numbers that no workload uses.
 
-mod flood;
-mod tasks;
-mod truth;
-
 use std::collections::{BTreeSet, VecDeque};
 use std::time::Duration;
 
@@ -19,29 +15,29 @@ use bytes::{Bytes, BytesMut};
 use kafka_protocol::protocol::StrBytes;
 
 use crate::client::link::{ClientIdentity, Link, RequestPurpose};
+use crate::client::messages::{Request, Response};
 use crate::client::producer::Acks;
-use crate::client::wire::{Request, Response, batch_bytes};
+use crate::client::wire::batch_bytes;
 use crate::client::{Input, OperationId, Output, consume};
-use crate::examiner::examiner::flood::{FLOOD_FROM, Flood};
-use crate::examiner::examiner::tasks::{
-    ClientRequest, Expect, Producer, Task, tasks, tasks_after, tasks_to_deny, tasks_without,
-};
+use crate::examiner::finding::Finding;
+use crate::examiner::flood::{FLOOD_FROM, Flood};
 use crate::examiner::probe::Probe;
-use crate::examiner::probe::batches::{LEADER_EPOCH, MAX_TIMESTAMP, altered, timed, unframed};
 use crate::examiner::probe::closes::closing;
 use crate::examiner::probe::partitions::{awaiting, racing, reads_of_least};
 use crate::examiner::probe::prober::{Prober, probes};
+use crate::examiner::probe::samples::{LEADER_EPOCH, MAX_TIMESTAMP, altered, timed, unframed};
 use crate::examiner::probe::searches::{from_slow_disk, inside_batch, newest};
 use crate::examiner::probe::versions::reads_of_zstd;
 use crate::examiner::probe::waits::{of_voter, waits};
+use crate::examiner::tasks::{
+    ClientRequest, Expect, MOMENT, Producer, Task, tasks, tasks_after, tasks_to_deny, tasks_without,
+};
+use crate::examiner::truth::Truth;
 use crate::ids::Offset;
 use crate::protocol::ConnectionId;
 use crate::protocol::errors::*;
 use crate::record::{BatchBuilder, Compression, ProducerStamp, RecordBatch};
 use crate::time::{Instant, Timestamp};
-
-pub use flood::FLOOD_CLIENT;
-pub use truth::{StoredBatch, Truth};
 
 pub use crate::compat::client::examiner::*;
 
@@ -59,25 +55,6 @@ pub enum ProbeSet {
     Recovered,
     /// For a leader whose disk reads more slowly than a request may wait.
     SlowReads,
-}
-
-/// The result of a probe.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Finding {
-    /// The probe, in words.
-    pub question: &'static str,
-    /// The node that was probed.
-    pub node: usize,
-    /// The time until the answer.
-    pub took: Duration,
-    /// The error in the answer; `None` if it is correct.
-    pub lie: Option<String>,
-    /// The content of a correct Fetch response: the requested offset, the batches and the high watermark.
-    pub read: Option<(Offset, Vec<RecordBatch>, Offset)>,
-    /// The offset up to which the node's log must be durable, because it has acknowledged a batch with `acks=1`.
-    pub flushed: Option<Offset>,
-    /// Whether the probe waits at a leader that is cut off, until that leader resigns, or for a disk that reads slowly.
-    pub may_wait: bool,
 }
 
 /// The examiner of one run.
@@ -472,9 +449,6 @@ fn connection(node: usize) -> ConnectionId {
 
 /// The examiner's timeout. The properties that check its findings allow much less time.
 const PATIENCE: Duration = Duration::from_secs(30);
-
-/// The longest wait of a Fetch at the end.
-const MOMENT: Duration = Duration::from_millis(5);
 
 /// How long clients come, and how long they leave. Longer than any answer takes that does not wait.
 const FLOOD_LASTS: Duration = Duration::from_millis(200);

@@ -14,6 +14,7 @@ pub mod engine;
 pub(crate) mod explain;
 pub mod format;
 pub mod model;
+pub(crate) mod name;
 pub mod objects;
 pub mod recorder;
 pub mod value;

@@ -13,11 +13,7 @@ use hashbrown::HashTable;
 
 use crate::history::Model;
 
-/// A key or a value, as its number in a table of texts.
-pub type Name = u32;
-
-/// The value of what was never written.
-pub const NIL: Name = 0;
+pub use crate::history::name::{NIL, Name};
 
 /// A return that never comes: the operation may happen at any time after its call, or never.
 pub const OPEN: u32 = u32::MAX;

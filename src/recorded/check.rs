@@ -10,20 +10,19 @@ use serde_json::Value;
 
 use crate::check::Details;
 use crate::history::engine::decide::Verdict as Decided;
-use crate::history::engine::decide::{Decision, Part, Refutation, by_search, core_of, earliest, parts};
+use crate::history::engine::decide::{Decision, Part, Refutation, by_search, conflict_of, earliest, parts};
 use crate::history::engine::{Budget, Exhausted, finished, log};
-use crate::history::explain::orders;
-use crate::history::explain::told;
-use crate::history::explain::words;
-use crate::history::explain::words::Explanation;
+use crate::history::explain::explanation::{Explanation, explain};
+use crate::history::explain::{orders, told, words};
 use crate::history::format::{Allowance, Dialect, Format, Hints, ParseError, Subject, format_of, import_within};
 use crate::history::model::Start;
-use crate::history::objects::{Entry, NIL, ObjectHistory};
+use crate::history::name::NIL;
+use crate::history::objects::{Entry, ObjectHistory};
 use crate::history::{Completion, Invocation, Model, Operation, Outcome};
-use crate::recorded::core_operation::{of_log, of_object};
+use crate::recorded::conflict::{CoreOperation, of_log, of_object};
 use crate::recorded::decisions::{Limits, decide_all};
 use crate::recorded::reading::{LoadError, Loaded, Watch, load};
-use crate::report::schema::history::{self as written, HistoryVerdict};
+use crate::report::schema::history::HistoryVerdict;
 use crate::report::schema::{facts_of, kind_of};
 use crate::usage::{cpu_time, peak_rss_bytes};
 
@@ -79,25 +78,6 @@ pub enum Verdict {
     Undecided { why: String },
 }
 
-/// An operation of a core: the few operations whose answers contradict each other. (Not a Raft core, as in `foreign`.)
-#[derive(Clone, Debug, PartialEq)]
-pub struct CoreOperation {
-    /// Its index in [`Subject::log`], or in [`ObjectHistory::entries`] if that log is empty. `None` if a file also has
-    /// operations on keys by other programs, which the log cannot hold.
-    pub index: Option<usize>,
-    pub client: u64,
-    /// The operation's name.
-    pub f: &'static str,
-    /// The value, or values.
-    pub value: Value,
-    /// The value for people. A long answer is summarised.
-    pub told: String,
-    /// When, on the history's clock.
-    pub invoked: u64,
-    /// When it was answered.
-    pub returned: Option<u64>,
-}
-
 /// A file that is no history.
 #[derive(Debug)]
 pub enum Unreadable {
@@ -105,20 +85,6 @@ pub enum Unreadable {
     Load(LoadError),
     /// It cannot be understood.
     Parse(ParseError),
-}
-
-impl CoreOperation {
-    fn written(&self) -> written::CoreOperation {
-        written::CoreOperation {
-            client: self.client,
-            f: self.f.to_owned(),
-            index: self.index,
-            invoked: self.invoked,
-            returned: self.returned,
-            told: self.told.clone(),
-            value: self.value.clone(),
-        }
-    }
 }
 
 impl Checked {
@@ -475,7 +441,7 @@ fn objects(
     (verdict, None)
 }
 
-/// Looks for the first unexplained answer and the smallest core, with a budget of its own, because the verdict is certain.
+/// Looks for the first unexplained answer and the smallest conflict, with a budget of its own, because the verdict is certain.
 fn refute(
     history: &ObjectHistory,
     parts: &[Part],
@@ -488,9 +454,8 @@ fn refute(
     let is_over = || start.elapsed() >= time_max || watch.is_interrupted();
     let budget = Budget { steps_max: CORE_STEPS, bytes_max: options.bytes_max, is_over: &is_over };
     let (first, refutation) = earliest(history, parts, known, &budget);
-    let core = core_of(history, &refutation, &budget);
-    let Explanation { sentence: mut message, operations, elements } =
-        words::explain(history, &parts[first].entries, &core);
+    let core = conflict_of(history, &refutation, &budget);
+    let Explanation { sentence: mut message, operations, elements } = explain(history, &parts[first].entries, &core);
     if !core.is_minimal {
         message += "; fewer of them may do: the budget ended before all were tried";
     }
@@ -513,10 +478,10 @@ fn refute(
 /// Histories with fewer operations are decided on one thread.
 const ALONE_MAX: usize = 5_000;
 
-/// The steps of each search on the way to a core.
+/// The steps of each search on the way to a conflict.
 const CORE_STEPS: u64 = 1_000_000;
 
-/// The number of orders of a core that are explained: those that get furthest.
+/// The number of orders of a conflict that are explained: those that get furthest.
 const ORDERS_SHOWN: usize = 8;
 
 /// The number of operations that are shown of the longest order: its last ones.

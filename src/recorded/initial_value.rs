@@ -3,7 +3,8 @@
 //! `check` accuses a correct system if its registers did not begin with nil, and `--initial` does not say so.
 
 use crate::history::format::{Format, Hints, NilRead, ParseError, ParseErrorKind, Subject, is_value};
-use crate::history::objects::{Action, Entry, NIL, OPEN};
+use crate::history::name::NIL;
+use crate::history::objects::{Action, Entry, OPEN};
 use crate::plain;
 use crate::recorded::check::{Checked, Verdict};
 

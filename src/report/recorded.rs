@@ -1,10 +1,10 @@
 //! The page of a history that was recorded elsewhere: the verdict, and all operations.
 
 use crate::history::Invocation;
-use crate::history::explain::told;
-use crate::history::explain::words;
+use crate::history::explain::{told, words};
 use crate::history::format::Subject;
-use crate::history::objects::{Clock, Dropped, NIL, OPEN, ObjectHistory};
+use crate::history::name::NIL;
+use crate::history::objects::{Clock, Dropped, OPEN, ObjectHistory};
 use crate::report::{Ending, Finding, Operation, Prefix, Report, finding, page};
 use crate::time::Instant;
 

@@ -3,7 +3,8 @@
 //! This is the one place where keys are listed: the reader refuses all others, and a test compares `scenarios/schema.json`
 //! with it.
 
-use crate::client::workload::{Acks, Kind, Reads};
+use crate::client::work::{Kind, Reads};
+use crate::client::workload::Acks;
 use crate::scenario::fault::{AnyFault, Family, FaultKind};
 use crate::scenario::plan::Moment;
 use crate::scenario::settings::SETTINGS;

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-pub use crate::client::workload::Reads;
-use crate::client::workload::{Acks, Kind};
+use crate::client::work::Kind;
+pub use crate::client::work::Reads;
+use crate::client::workload::Acks;
 use crate::quirk::Quirks;
 use crate::scenario::FaultKind;
 use crate::scenario::impairment::Impairment;

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use crate::client::workload::{Acks, Kind, Reads};
+use crate::client::work::{Kind, Reads};
+use crate::client::workload::Acks;
 use crate::digest::Digest;
 use crate::quirk::{Quirk, Quirks};
 use crate::scenario::decisions::read_decisions;

@@ -31,7 +31,7 @@ pub const MODULES: &[(&str, &str)] = &[
     ("examiner", "time prng quirk record protocol machine history client"),
     // A view names the voters; what a committed record asks for, its machine's command says.
     ("check", "time record log raft::view raft::message raft::note raft::voters machine history"),
-    ("scenario", "time prng quirk check raft::config client::workload"),
+    ("scenario", "time prng quirk check raft::config client::work client::workload"),
     ("trace", "time log raft::view raft::message raft::note history scenario::fault"),
     ("outcome", "time quirk history check scenario trace"),
     ("report", "time quirk history check scenario trace outcome compat::outcome raft::view raft::note"),

@@ -6,8 +6,11 @@
 //!
 //! The result depends on the failure alone, not on time or the number of threads.
 
+pub(crate) mod options;
 pub mod search;
 pub mod simplifications;
 pub mod trials;
 
-pub use search::{NotShrunk, Progress, ShrinkOptions, Shrunk, shrink};
+pub use options::Progress;
+pub use options::ShrinkOptions;
+pub use search::{NotShrunk, Shrunk, shrink};

@@ -3,34 +3,14 @@
 use std::sync::atomic::AtomicBool;
 
 use crate::campaign::shrink::simplifications::{PASSES, Pass, as_steps, count_parts};
-use crate::campaign::shrink::trials::{Failed, Trials};
-use crate::check;
+use crate::campaign::shrink::trials::{Failed, Trials, read};
 use crate::foreign;
 use crate::outcome::Verdict;
 use crate::scenario::plan::{Expect, Plan};
-use crate::scenario::{Scenario, ScenarioError};
 use crate::sim::observe::recorder::Trace;
 use crate::sim::{Finished, RunOptions};
 
-/// How to make a failure smaller.
-#[derive(Clone, Copy, Debug)]
-pub struct ShrinkOptions {
-    /// Runs at a time.
-    pub jobs: usize,
-    /// Events of all runs together, after which the smallest scenario so far is the result.
-    pub events_max: u64,
-}
-
-/// How far it is.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Progress {
-    /// Runs so far.
-    pub runs: u64,
-    /// Their events.
-    pub events: u64,
-    /// The size of the scenario: its nodes, clients, faults, actions and decisions together.
-    pub parts: u64,
-}
+pub use crate::campaign::shrink::options::{Progress, ShrinkOptions};
 
 /// The smallest scenario that was found.
 #[derive(Debug)]
@@ -93,12 +73,6 @@ pub fn shrink(
         Some(again) if again.signature == first.signature => Ok(Shrunk { text, plan, finished, original, progress }),
         _ => Err(NotShrunk::Unstable(text)),
     }
-}
-
-/// Reads a smaller scenario.
-pub(super) fn read(text: &str) -> Result<Scenario, ScenarioError> {
-    let properties: Vec<&str> = check::all().iter().chain(&check::OF_SCENARIOS).map(|(name, _)| *name).collect();
-    Scenario::parse("the smaller scenario", text, &properties)
 }
 
 /// The scenario as a file that says where it comes from, and expects its violation if a bug is planted.

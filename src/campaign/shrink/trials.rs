@@ -6,12 +6,14 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
-use crate::campaign::shrink::search::{Progress, ShrinkOptions, read};
+use crate::campaign::shrink::options::{Progress, ShrinkOptions};
+use crate::check;
 use crate::check::is_liveness;
 use crate::foreign;
 use crate::foreign::pool::{self, Lent};
 use crate::outcome::{Outcome, Verdict};
 use crate::scenario::plan::Plan;
+use crate::scenario::{Scenario, ScenarioError};
 use crate::sim::RunOptions;
 use crate::sim::foreign::turns::in_turn;
 use crate::time::Instant;
@@ -171,3 +173,9 @@ const WORLDS_EACH: usize = 8;
 
 /// The smallest limit of events.
 const EVENTS_LEAST: u64 = 20_000;
+
+/// Reads a smaller scenario.
+pub(super) fn read(text: &str) -> Result<Scenario, ScenarioError> {
+    let properties: Vec<&str> = check::all().iter().chain(&check::OF_SCENARIOS).map(|(name, _)| *name).collect();
+    Scenario::parse("the smaller scenario", text, &properties)
+}

@@ -3,12 +3,13 @@
 //! The evidence is the story of the violation, or the last events if it has no story. If answers to clients contradict each other,
 //! the operations that conflict come first, as `check` shows them.
 
-use crate::campaign::store::results;
+use crate::campaign::store::history::checked;
 use crate::check::{self, Subject, Violation};
 use crate::history::objects::Clock;
 use crate::outcome::Verdict;
 use crate::plain;
-use crate::recorded::check::{CoreOperation, Verdict as Checked};
+use crate::recorded::check::Verdict as Checked;
+use crate::recorded::conflict::CoreOperation;
 use crate::report::story::{self, Story};
 use crate::scenario::plan::Plan;
 use crate::sim::Finished;
@@ -43,7 +44,7 @@ fn of_clients(plan: &Plan, finished: &Finished, violation: &Violation) -> Option
     if !check::judging(Subject::History).any(|property| property == violation.property) {
         return None;
     }
-    let checked = results::checked(plan, &finished.history).ok()?;
+    let checked = checked(plan, &finished.history).ok()?;
     let Checked::NotLinearizable { core, orders, .. } = &checked.verdict else { return None };
     let (details, conflict) = (finished.outcome.details.as_ref()?, checked.details.as_ref()?);
     if !details.is_same_conflict(conflict) {

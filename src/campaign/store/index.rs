@@ -3,9 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path, PathBuf};
 
-use crate::campaign::store::build;
-use crate::campaign::store::evidence;
-use crate::campaign::store::results::{WriteError, put_at_once};
+use crate::campaign::store::files::{WriteError, put_at_once};
+use crate::campaign::store::{build, evidence};
 use crate::campaign::sweep::{Sweep, SweepOptions, plan_of};
 use crate::campaign::{Failure, Named, coverage};
 use crate::report::index::{self, Index, Nondeterminism, Shard, SweepOrigin, Swept, Totals, html, json};

@@ -2,6 +2,8 @@
 
 pub mod build;
 pub mod evidence;
+pub(crate) mod files;
+pub(crate) mod history;
 pub mod index;
 pub mod place;
 pub mod results;

@@ -9,7 +9,7 @@ use std::io;
 use std::path::{Component, Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
-use crate::campaign::store::results::{SMALLER, VERDICT, WriteError, is_same, put, put_at_once};
+use crate::campaign::store::files::{SMALLER, VERDICT, WriteError, is_same, put, put_at_once};
 use crate::report::schema::run::{FolderOwner, RunVerdict};
 use crate::report::schema::{self, Hexadecimal};
 

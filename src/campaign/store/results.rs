@@ -13,26 +13,19 @@
 //! nodes/<id>/      each node's files at the end, in Kafka's layout
 //! report.html      of a failure: all of it as one page
 //! ```
-#![expect(clippy::disallowed_methods, reason = "results are files")]
 
-use std::fmt;
 use std::os::unix::ffi::OsStrExt;
-use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 
 use crate::campaign::Named;
-use crate::campaign::store::build;
-use crate::campaign::store::evidence;
+use crate::campaign::store::files::{LINEARIZABILITY, PAGE, SCENARIO, VERDICT, WriteError, put, put_at_once};
+use crate::campaign::store::history::{linearizability, text_of_run};
 use crate::campaign::store::place::{self, Source};
-use crate::client::Kind;
-use crate::history::Operation;
-use crate::history::format::{Format, Hints, lines};
+use crate::campaign::store::{build, evidence};
 use crate::outcome::Verdict;
 use crate::plain;
-use crate::recorded::check;
 use crate::report;
 use crate::report::result::Core;
-use crate::report::schema::history::{HistoryVerdict, UnreadableHistory};
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::{self, Hexadecimal};
 use crate::scenario::plan::Plan;
@@ -40,28 +33,6 @@ use crate::sim::Finished;
 use crate::time::Instant;
 use crate::trace;
 use crate::trace::timeline;
-
-/// A result that could not be written.
-#[derive(Debug)]
-pub struct WriteError {
-    path: PathBuf,
-    error: std::io::Error,
-}
-
-impl fmt::Display for WriteError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "cannot write {}: {}", self.path.display(), self.error)
-    }
-}
-
-impl std::error::Error for WriteError {}
-
-impl WriteError {
-    /// This file or folder could not be written.
-    pub fn new(path: &Path, error: std::io::Error) -> WriteError {
-        WriteError { path: path.to_owned(), error }
-    }
-}
 
 /// Writes a recorded run below `root`, and returns its folder. Without `replay`, the command that repeats the run names the
 /// resolved scenario. A run with `until` has another folder than the whole run, whose result stays.
@@ -151,44 +122,6 @@ fn resolved(plan: &Plan, finished: &Finished) -> Plan {
     plan.decided(finished.decisions.clone())
 }
 
-/// Writes a history into a file, a line for each operation.
-pub fn write_history(file: &Path, history: &[Operation]) -> Result<(), WriteError> {
-    put(file, history_text(lines::HEADER, history).as_bytes())
-}
-
-fn history_text(header: &str, history: &[Operation]) -> String {
-    let mut text = header.to_owned();
-    history.iter().enumerate().for_each(|(index, operation)| lines::write(index, operation, &mut text));
-    text
-}
-
-fn text_of_run(plan: &Plan, history: &[Operation]) -> String {
-    let has_producers = plan.workload.iter().any(|work| work.kind == Kind::Producer);
-    history_text(if has_producers { lines::HEADER_OF_PRODUCERS } else { lines::HEADER }, history)
-}
-
-/// The verdict on a run's history alone, as `check` gives it for `history.jsonl`.
-pub fn checked(plan: &Plan, history: &[Operation]) -> Result<check::Checked, check::Unreadable> {
-    let hints = Hints { format: Some(Format::Lines), ..Hints::default() };
-    let options = check::Options { hints, time_max: None, bytes_max: BYTES_MAX, steps_max: STEPS_MAX, jobs: 1 };
-    check::check_simulated(text_of_run(plan, history).as_bytes(), &options)
-}
-
-fn linearizability(plan: &Plan, history: &[Operation]) -> String {
-    let version = 1;
-    let text = match checked(plan, history) {
-        Ok(checked) => schema::pretty(&HistoryVerdict { version: Some(version), ..check::verdict_of(&checked) }),
-        // A client may have been told what no history can hold; the run's own verdict says so.
-        Err(error) => schema::pretty(&UnreadableHistory {
-            message: format!("history.jsonl{error}"),
-            verdict: "undecided".to_owned(),
-            version,
-            ..UnreadableHistory::default()
-        }),
-    };
-    text + "\n"
-}
-
 /// A panic of a node is a verdict, not a message on the terminal.
 pub fn silence_panics() {
     let shown = std::panic::take_hook();
@@ -199,63 +132,6 @@ pub fn silence_panics() {
             shown(panic);
         }
     }));
-}
-
-/// Writes a file, and the folders above it.
-pub fn put(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
-    let fail = |error| WriteError { path: path.to_owned(), error };
-    if let Some(folder) = path.parent() {
-        std::fs::create_dir_all(folder).map_err(fail)?;
-    }
-    std::fs::write(path, bytes).map_err(fail)
-}
-
-/// Writes a file atomically: a reader sees all of the old text or all of the new one.
-pub fn put_at_once(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
-    // Another process may write the same file.
-    let unfinished = path.with_extension(format!("unfinished-{}", std::process::id()));
-    // If the disk is full, the unfinished file must not keep its space.
-    put(&unfinished, bytes).inspect_err(|_| drop(std::fs::remove_file(&unfinished)))?;
-    std::fs::rename(&unfinished, path).map_err(|error| WriteError::new(path, error))
-}
-
-/// Writes a file that must not be one of these, which were read or written before.
-pub fn put_apart(path: &Path, bytes: &[u8], others: &[PathBuf]) -> Result<(), WriteError> {
-    apart(path, others)?;
-    put(path, bytes)
-}
-
-/// Whether a file is none of these, by whatever names and links.
-pub fn apart(path: &Path, others: &[PathBuf]) -> Result<(), WriteError> {
-    match others.iter().find(|other| is_same(path, other)) {
-        None => Ok(()),
-        Some(other) => {
-            let why = format!("it is {}, which is read or written by the same command", other.display());
-            Err(WriteError { path: path.to_owned(), error: std::io::Error::other(why) })
-        }
-    }
-}
-
-/// Whether two paths lead to one file. If there is no file yet, whether they would.
-pub fn is_same(one: &Path, other: &Path) -> bool {
-    let file = |path: &Path| std::fs::metadata(path).ok().map(|facts| (facts.dev(), facts.ino()));
-    match (file(one), file(other)) {
-        (Some(one), Some(other)) => one == other,
-        (None, None) => real_path(one) == real_path(other),
-        _ => false,
-    }
-}
-
-/// The path of a file that may be missing, without symbolic links in the part that exists.
-fn real_path(path: &Path) -> PathBuf {
-    let absolute = std::path::absolute(path).unwrap_or_else(|_| path.to_owned());
-    match (absolute.canonicalize(), absolute.parent(), absolute.file_name()) {
-        (Ok(real), _, _) => real,
-        (Err(_), Some(folder), Some(name)) => real_path(folder).join(name),
-        // It ends with two dots.
-        (Err(_), Some(folder), None) => real_path(folder).parent().map_or(absolute.clone(), Path::to_owned),
-        _ => absolute,
-    }
 }
 
 /// The content of `verdict.json`, with the file of the scenario and the command that repeats the run.
@@ -310,27 +186,6 @@ fn summary(plan: &Plan, finished: &Finished) -> String {
     format!("{plan}\n{verdict}\n")
 }
 
-/// The verdict on a run, in the folder of its result.
-pub const VERDICT: &str = "verdict.json";
-
-/// The file with the scenario and every draw of the run.
-pub const SCENARIO: &str = "scenario.json";
-
-/// The scenario that `shrink` made of a result's run, in its folder.
-pub const SMALLER: &str = "smaller.json";
-
-/// The page of a result, in its folder.
-pub const PAGE: &str = "report.html";
-
-/// The verdict on a result's history alone, in its folder.
-pub const LINEARIZABILITY: &str = "linearizability.json";
-
 /// Panics in these folders are a node's.
 const NODE_FOLDERS: [&str; 7] =
     ["src/raft", "src/log", "src/node", "src/record", "src/protocol", "src/machine", "src/ids"];
-
-/// Operations that the search through the keys of a run may try.
-const STEPS_MAX: u64 = 50_000_000;
-
-/// Bytes that it may keep.
-const BYTES_MAX: u64 = 1 << 30;

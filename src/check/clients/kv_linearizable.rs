@@ -23,10 +23,12 @@ use crate::check::{
 };
 use crate::history::engine::Budget;
 use crate::history::engine::decide::{self, Part, Verdict, by_witness, decide, earliest};
+use crate::history::explain::explanation::explain;
 use crate::history::explain::words;
 use crate::history::format::intervals::{Interval, place};
 use crate::history::model::Model;
-use crate::history::objects::{Action, Clock, Entry, NIL, Name, OPEN, ObjectHistory};
+use crate::history::name::{NIL, Name};
+use crate::history::objects::{Action, Clock, Entry, OPEN, ObjectHistory};
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome, value};
 use crate::ids::Offset;
 use crate::machine::Command;
@@ -230,7 +232,7 @@ impl KvLinearizable {
             (Verdict::NotLinearizable(refutation), _) => {
                 let (first, refutation) = earliest(history, parts, (index, &refutation), &BUDGET);
                 let core = decide::core_of(history, &refutation, &BUDGET);
-                let explanation = words::explain(history, &parts[first].entries, &core);
+                let explanation = explain(history, &parts[first].entries, &core);
                 let contradiction = Contradiction {
                     kind: core.kind(),
                     key: Some(key(&parts[first])),

@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use indicatif::{ProgressBar, ProgressStyle};
 
-use crate::campaign::store::results;
+use crate::campaign::store::files;
 use crate::cli::servers::serve::key_and_value;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
@@ -144,7 +144,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let is_violated = measured.rows.iter().any(Row::is_violated);
     let result = written(&measured);
     let file = folder.join(format!("{}.json", wall().0));
-    let unwritten = results::put(&file, (schema::pretty(&result) + "\n").as_bytes()).err();
+    let unwritten = files::put(&file, (schema::pretty(&result) + "\n").as_bytes()).err();
 
     let mut misses: Vec<String> = Vec::new();
     for threshold in &arguments.threshold {

@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use crate::campaign::store::results;
+use crate::campaign::store::history::write_history;
 use crate::cli::servers::producer_properties::{Sources, absolute, thread_died};
 use crate::cli::shared::stdout::{self, complain};
 use crate::client::producer::Idempotence;
@@ -168,7 +168,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
     // The file may be on a full disk.
     print(arguments, &plan.settings.client_id, &summary);
     if let (Some(file), Some(history)) = (&arguments.ours.history, &summary.history)
-        && let Err(error) = results::write_history(file, history.operations())
+        && let Err(error) = write_history(file, history.operations())
     {
         return thread_died(&error);
     }

@@ -6,7 +6,7 @@ use std::fs::{self, File, TryLockError};
 use std::path::{Path, PathBuf};
 use std::time::{Duration, Instant};
 
-use crate::campaign::store::results;
+use crate::campaign::store::files;
 use crate::cli::servers::serve::key_and_value;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
@@ -122,7 +122,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     }
     let output = schema::pretty(&tally.output(exit));
     // The data of the quorum may have filled the disk. The results are shown all the same.
-    let unwritten = results::put(&directory.join(RESULT), format!("{output}\n").as_bytes()).err();
+    let unwritten = files::put(&directory.join(RESULT), format!("{output}\n").as_bytes()).err();
     let said = match arguments.output.as_str() {
         "json" => say_lines(output),
         _ => tally.print(&directory, exit),

@@ -9,7 +9,7 @@ use std::process::ExitCode;
 
 use serde::Serialize;
 
-use crate::campaign::store::results;
+use crate::campaign::store::history::write_history;
 use crate::cli::servers::producer_properties::{Sources, thread_died};
 use crate::cli::shared::stdout::{complain, say};
 use crate::plain;
@@ -95,7 +95,7 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         Err(error) => return thread_died(&error),
     };
     if let (Some(file), Some(history)) = (&arguments.history, history)
-        && let Err(error) = results::write_history(file, history.operations())
+        && let Err(error) = write_history(file, history.operations())
     {
         complain(format_args!("verifiable-producer: error: {error}"));
         return ExitCode::FAILURE;

@@ -4,7 +4,7 @@
 use std::error::Error;
 use std::path::PathBuf;
 
-use crate::campaign::store::results;
+use crate::campaign::store::files;
 use crate::cli::shared::stdout::say;
 use crate::outcome::Exit;
 use crate::report::export::Target;
@@ -30,7 +30,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         .map_err(|error| format!("{}: {error}: expected a file that `run` left", trace.display()))?;
     let events = codec::decode(&bytes).map_err(|error| format!("{}: {error}", trace.display()))?;
     let output = arguments.output.clone().unwrap_or_else(|| arguments.run.join(arguments.to.file()));
-    results::put_apart(&output, arguments.to.export(&events).as_bytes(), &[trace])?;
+    files::put_apart(&output, arguments.to.export(&events).as_bytes(), &[trace])?;
     say(output.display())?;
     Ok(Exit::Passed)
 }

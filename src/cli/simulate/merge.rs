@@ -3,9 +3,8 @@
 use std::error::Error;
 use std::path::{Path, PathBuf};
 
-use crate::campaign::store::index;
-use crate::campaign::store::results;
-use crate::campaign::store::results::WriteError;
+use crate::campaign::store::files::WriteError;
+use crate::campaign::store::{files, index};
 use crate::cli::shared::stdout::{Unwritten, complain, say};
 use crate::cli::simulate::show;
 use crate::outcome::Exit;
@@ -52,9 +51,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     }
     let joined = join(parts)?;
     let written = [index::JSON, index::HTML].map(|file| arguments.output.join(file));
-    written.iter().try_for_each(|file| results::apart(file, &files))?;
+    written.iter().try_for_each(|file| files::apart(file, &files))?;
     if let Some(junit) = &arguments.junit {
-        results::apart(junit, &[&files[..], &written].concat())?;
+        files::apart(junit, &[&files[..], &written].concat())?;
     }
     let exit = match joined.exit() {
         Exit::Passed if arguments.complete && joined.is_partial() => Exit::Missed,
@@ -108,7 +107,7 @@ fn write(arguments: &Arguments, joined: &Index, exit: Exit) -> Result<(), WriteE
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.
-        Some(file) => results::put(file, junit::document(&junit::suites(joined, exit)).as_bytes()).and(indexed),
+        Some(file) => files::put(file, junit::document(&junit::suites(joined, exit)).as_bytes()).and(indexed),
     }
 }
 

@@ -5,15 +5,15 @@ use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
-use crate::campaign::store::index;
-use crate::campaign::store::results;
+use crate::campaign::store::{files, index, results};
 use crate::cli::histories::deciding::Flags;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{complain, say};
 use crate::cli::simulate::show;
 use crate::outcome::Exit;
 use crate::plain;
-use crate::recorded::check::{CoreOperation, Verdict, check_file, reached};
+use crate::recorded::check::{Verdict, check_file, reached};
+use crate::recorded::conflict::CoreOperation;
 use crate::recorded::initial_value;
 use crate::report::recorded::Judged;
 use crate::report::{recorded, result};
@@ -44,11 +44,11 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     }
     let interrupted = Interrupted::catch()?;
     let (page, place, read) = match result.is_dir() {
-        true => (of_run(result)?, result.join(results::PAGE), FILES_READ.map(|file| result.join(file)).to_vec()),
+        true => (of_run(result)?, result.join(files::PAGE), FILES_READ.map(|file| result.join(file)).to_vec()),
         false => (of_history(result, &arguments.flags, &interrupted)?, with_html(result), vec![result.clone()]),
     };
     let output = arguments.output.clone().unwrap_or(place);
-    results::put_apart(&output, page.as_bytes(), &read)?;
+    files::put_apart(&output, page.as_bytes(), &read)?;
     say(output.display())?;
     Ok(interrupted.exit().unwrap_or(Exit::Passed))
 }
@@ -62,7 +62,7 @@ fn of_run(folder: &Path) -> Result<String, String> {
         .map_err(|error| wrong(&verdict_file, format!("{error}: expected JSON in UTF-8")))?;
     let events = codec::decode(&read(&trace_file)?).map_err(|error| wrong(&trace_file, error))?;
     // Without one, the page shows what the verdict names.
-    let core = std::fs::read_to_string(folder.join(results::LINEARIZABILITY)).ok();
+    let core = std::fs::read_to_string(folder.join(files::LINEARIZABILITY)).ok();
     let core = core.and_then(|text| result::Core::parse(&text));
     result::page_of(&verdict, core.as_ref(), &events, &results::replay_of(folder))
         .map_err(|error| wrong(&verdict_file, error))

@@ -4,18 +4,12 @@
 use std::error::Error;
 use std::path::{Path, PathBuf};
 
-use crate::campaign::store::build;
-use crate::campaign::store::evidence;
-use crate::campaign::store::results;
-use crate::campaign::store::results::WriteError;
+use crate::campaign::store::files::WriteError;
+use crate::campaign::store::{build, evidence, files, results};
 use crate::campaign::sweep::plan_of;
 use crate::campaign::{Library, Named};
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
-use crate::cli::simulate::core_name;
-use crate::cli::simulate::environment;
-use crate::cli::simulate::known;
-use crate::cli::simulate::origin;
-use crate::cli::simulate::show;
+use crate::cli::simulate::{core_name, environment, known, origin, show};
 use crate::foreign;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::quirk::{Quirk, Quirks};
@@ -140,7 +134,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 /// Writes JUnit's report, which says what the exit code says.
 fn write_junit(file: &Path, named: &Named, plan: &Plan, case: Case) -> Result<(), WriteError> {
     let suite = Suite { name: named.name.clone(), properties: properties(named, plan), cases: vec![case] };
-    results::put(file, junit::document(&[suite]).as_bytes())
+    files::put(file, junit::document(&[suite]).as_bytes())
 }
 
 /// The seed that was asked for, or that the scenario pins.

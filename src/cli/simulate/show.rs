@@ -5,8 +5,7 @@ use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use crate::campaign::store::build;
-use crate::campaign::store::results;
+use crate::campaign::store::{build, files};
 use crate::campaign::{Known, Named};
 use crate::check;
 use crate::cli::shared::stdout::complain;
@@ -123,7 +122,7 @@ pub fn failure(outcome: &Outcome, word: &str, evidence: &str, replay: &str, fold
     text.push_str(&format!("faults before it: {}\n", faults(outcome)));
     if let Some(folder) = folder {
         text.push_str(&format!("files: {}\n", plain::line(folder.display())));
-        text.push_str(&format!("page: {}\n", plain::line(folder.join(results::PAGE).display())));
+        text.push_str(&format!("page: {}\n", plain::line(folder.join(files::PAGE).display())));
     }
     text.push_str(&format!("replay: {replay}\n"));
     text

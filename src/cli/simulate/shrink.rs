@@ -6,18 +6,14 @@ use std::path::{Path, PathBuf};
 
 use crate::campaign::shrink::simplifications::parts_in_words;
 use crate::campaign::shrink::{NotShrunk, Progress, ShrinkOptions, Shrunk, shrink};
-use crate::campaign::store::evidence;
-use crate::campaign::store::results;
-use crate::campaign::store::results::WriteError;
+use crate::campaign::store::files::WriteError;
+use crate::campaign::store::{evidence, files, results};
 use crate::campaign::sweep::plan_of;
 use crate::campaign::{Known, Library, Named};
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{complain, say, say_lines};
-use crate::cli::simulate::core_name;
-use crate::cli::simulate::environment;
-use crate::cli::simulate::origin;
-use crate::cli::simulate::show;
+use crate::cli::simulate::{core_name, environment, origin, show};
 use crate::outcome::{Exit, Verdict};
 use crate::plain;
 use crate::quirk::{Quirk, Quirks};
@@ -135,8 +131,8 @@ pub fn write(
     (replay, file): (&str, Option<&Path>),
 ) -> Result<PathBuf, WriteError> {
     let folder = results::write_of(named, &show::results_root(), plan, &shrunk.original, (None, Some(replay)))?;
-    let file = file.map_or_else(|| folder.join(results::SMALLER), Path::to_owned);
-    results::put(&file, shrunk.text.as_bytes())?;
+    let file = file.map_or_else(|| folder.join(files::SMALLER), Path::to_owned);
+    files::put(&file, shrunk.text.as_bytes())?;
     Ok(file)
 }
 

@@ -6,22 +6,16 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use crate::campaign::shrink::ShrinkOptions;
-use crate::campaign::store::evidence;
-use crate::campaign::store::index;
-use crate::campaign::store::results;
-use crate::campaign::store::results::WriteError;
+use crate::campaign::store::files::WriteError;
+use crate::campaign::store::{evidence, files, index, results};
 use crate::campaign::sweep::plan_of;
 use crate::campaign::{Failure, Library, Named, Progress, Sweep, SweepOptions, coverage, sweep};
 use crate::check;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
-use crate::cli::simulate::core_name;
-use crate::cli::simulate::environment;
-use crate::cli::simulate::known;
 use crate::cli::simulate::shards::{self, Share};
-use crate::cli::simulate::show;
-use crate::cli::simulate::shrink;
+use crate::cli::simulate::{core_name, environment, known, show, shrink};
 use crate::foreign;
 use crate::outcome::Exit;
 use crate::plain;
@@ -110,7 +104,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         Share { .. } => show::results_root().join(index::SWEEP),
     });
     if let Some(junit) = &arguments.junit {
-        results::apart(junit, &[index::JSON, index::HTML].map(|file| index_folder.join(file)))?;
+        files::apart(junit, &[index::JSON, index::HTML].map(|file| index_folder.join(file)))?;
     }
     if options.partition.1 > 1 {
         // If this job is killed, `merge` must miss its share, and not take the result of an earlier sweep for it.
@@ -189,7 +183,7 @@ fn write(arguments: &Arguments, folder: &Path, index: &Index, exit: Exit) -> Res
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.
-        Some(file) => results::put(file, junit::document(&junit::suites(index, exit)).as_bytes()).and(indexed),
+        Some(file) => files::put(file, junit::document(&junit::suites(index, exit)).as_bytes()).and(indexed),
     }
 }
 
@@ -263,7 +257,7 @@ fn make_smaller(
         let plan = plan_of(&failure.named, failure.seed, options.quirks);
         let search = ShrinkOptions { jobs: options.jobs, events_max: shrink::events_max(&plan) };
         let Ok(shrunk) = shrink::search(&plan, &search, interrupted) else { continue };
-        results::put(&folder.join(results::SMALLER), shrunk.text.as_bytes())?;
+        files::put(&folder.join(files::SMALLER), shrunk.text.as_bytes())?;
     }
     Ok(())
 }
@@ -385,7 +379,7 @@ fn failure_text(failure: &Failure, runs: u64, folder: Option<&Path>, options: &S
         several => format!("in {several} scenarios"),
     };
     let (count, seed) = (failure.count, failure.seed);
-    let smaller = folder.map(|folder| folder.join(results::SMALLER)).filter(|file| file.exists());
+    let smaller = folder.map(|folder| folder.join(files::SMALLER)).filter(|file| file.exists());
     let smaller = smaller.map_or(String::new(), |file| format!("smaller: {}\n", shrink::replay_of(&file)));
     format!("{told}{smaller}{count} of {runs} runs fail this way, {scenarios}; seed {seed} is the smallest\n")
 }

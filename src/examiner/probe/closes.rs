@@ -3,11 +3,11 @@
 use bytes::{Bytes, BytesMut};
 use kafka_protocol::messages::ProduceResponse;
 
-use crate::examiner::examiner::Truth;
-use crate::examiner::probe::batches::plain;
 use crate::examiner::probe::partitions::{PRODUCE, written};
-use crate::examiner::probe::prober::one;
+use crate::examiner::probe::samples::plain;
+use crate::examiner::probe::table::one;
 use crate::examiner::probe::{Ending, Probe};
+use crate::examiner::truth::Truth;
 use crate::protocol::Frame;
 use crate::record::Compression;
 

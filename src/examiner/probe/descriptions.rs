@@ -14,12 +14,11 @@ use kafka_protocol::messages::{
 use kafka_protocol::protocol::StrBytes;
 use uuid::Uuid;
 
-use crate::examiner::examiner::Truth;
 use crate::examiner::probe::Probe;
 use crate::examiner::probe::elections::{self, topic};
 use crate::examiner::probe::fetches::OBSERVER;
-use crate::examiner::probe::partitions::stranger;
-use crate::examiner::probe::prober::{Table, UNKNOWN_VERSION, one, one_is};
+use crate::examiner::probe::table::{Table, UNKNOWN_VERSION, one, one_is, stranger};
+use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
 

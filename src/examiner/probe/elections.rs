@@ -8,9 +8,8 @@ use kafka_protocol::messages::{
 };
 use kafka_protocol::protocol::StrBytes;
 
-use crate::examiner::examiner::Truth;
-use crate::examiner::probe::partitions::stranger;
-use crate::examiner::probe::prober::Table;
+use crate::examiner::probe::table::{Table, stranger};
+use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
 

@@ -11,9 +11,9 @@ use kafka_protocol::messages::{BrokerId, FetchRequest, FetchResponse};
 use kafka_protocol::protocol::StrBytes;
 use uuid::Uuid;
 
-use crate::examiner::examiner::Truth;
 use crate::examiner::probe::elections::{FOREIGN, cluster};
-use crate::examiner::probe::prober::Table;
+use crate::examiner::probe::table::Table;
+use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
 use crate::record::RecordBatch;

@@ -15,7 +15,9 @@ mod elections;
 mod fetches;
 pub mod partitions;
 pub mod prober;
+pub(crate) mod samples;
 pub mod searches;
+pub(crate) mod table;
 pub mod versions;
 pub mod waits;
 

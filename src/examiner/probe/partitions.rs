@@ -3,15 +3,14 @@
 use bytes::Bytes;
 use kafka_protocol::messages::fetch_request::{FetchPartition, FetchTopic};
 use kafka_protocol::messages::produce_request::{PartitionProduceData, TopicProduceData};
-use kafka_protocol::messages::{BrokerId, FetchRequest, FetchResponse, ProduceRequest, ProduceResponse, TopicName};
-use kafka_protocol::protocol::StrBytes;
+use kafka_protocol::messages::{BrokerId, FetchRequest, FetchResponse, ProduceRequest, ProduceResponse};
 
-use crate::examiner::examiner::Truth;
 use crate::examiner::probe::Probe;
-use crate::examiner::probe::batches::{plain, timed};
 use crate::examiner::probe::elections::topic;
 use crate::examiner::probe::fetches::{MOMENT, brings};
-use crate::examiner::probe::prober::{Table, all, one_is};
+use crate::examiner::probe::samples::{plain, timed};
+use crate::examiner::probe::table::{Table, all, one_is, stranger};
+use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
 use crate::record::Compression;
@@ -199,11 +198,6 @@ fn writes(table: &mut Table<'_>, node: usize) {
     table.ask((node, "Produce to another partition"), PRODUCE, &beside, refuses(UNKNOWN_TOPIC_OR_PARTITION));
     let acks = written(&truth, plain(Compression::None)).with_acks(2);
     table.ask((node, "Produce with acks=2"), PRODUCE, &acks, explains(INVALID_REQUIRED_ACKS));
-}
-
-/// A topic that does not exist.
-pub(super) fn stranger() -> TopicName {
-    TopicName(StrBytes::from_static_str("no-such-topic"))
 }
 
 pub(super) const PRODUCE: (Api, i16) = (Api::Produce, 9);

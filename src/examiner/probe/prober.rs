@@ -4,18 +4,15 @@
 
 use std::collections::VecDeque;
 use std::fmt::Debug;
-use std::time::Duration;
-
-use bytes::{Bytes, BytesMut};
-use kafka_protocol::messages::ResponseHeader;
-use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, StrBytes};
 
 use crate::client::{Input, Output};
-use crate::examiner::examiner::{Finding, Truth};
+use crate::examiner::finding::Finding;
+use crate::examiner::probe::table::Table;
 use crate::examiner::probe::{
     Ending, Probe, batches, descriptions, elections, fetches, partitions, searches, versions,
 };
-use crate::protocol::{Api, ConnectionId, Frame, codec};
+use crate::examiner::truth::Truth;
+use crate::protocol::ConnectionId;
 use crate::time::Instant;
 
 /// A node's connection and its remaining probes.
@@ -96,102 +93,6 @@ impl Prober {
     }
 }
 
-/// Collects the probes.
-pub(super) struct Table<'a> {
-    /// The true state of the cluster.
-    pub truth: &'a Truth,
-    correlation: i32,
-    probes: VecDeque<Probe>,
-}
-
-impl Table<'_> {
-    /// Adds a probe; `is_right` checks the answer.
-    pub fn ask<Q: Encodable, A: Decodable + HeaderVersion + Debug>(
-        &mut self,
-        (node, question): (usize, &'static str),
-        (api, version): (Api, i16),
-        body: &Q,
-        is_right: impl Fn(&A) -> bool + 'static,
-    ) {
-        self.ask_patiently((node, question, Duration::ZERO), (api, version), body, is_right);
-    }
-
-    /// Adds a probe that asks the node to wait for `wait`. An answer that comes much earlier is wrong.
-    pub fn ask_patiently<Q: Encodable, A: Decodable + HeaderVersion + Debug>(
-        &mut self,
-        (node, question, wait): (usize, &'static str, Duration),
-        (api, version): (Api, i16),
-        body: &Q,
-        is_right: impl Fn(&A) -> bool + 'static,
-    ) {
-        let correlation = self.correlation;
-        self.correlation += 1;
-        let frame = encoded(api, version, correlation, body);
-        let judge = move |frame, took| judge_answer(frame, took, (version, correlation, wait), &is_right);
-        self.probes.push_back(Probe { question, node, wait, frame, judge: Box::new(judge), ends: Ending::Answer });
-    }
-}
-
-/// `is_right` is a trait object, so that this is compiled once for each type of response and not for each probe.
-fn judge_answer<A: Decodable + HeaderVersion + Debug>(
-    frame: Bytes,
-    took: Duration,
-    (version, correlation, wait): (i16, i32, Duration),
-    is_right: &dyn Fn(&A) -> bool,
-) -> Result<(), String> {
-    let answer: A = read(frame, version, correlation)?;
-    if !is_right(&answer) {
-        return Err(format!("the answer is {answer:?}"));
-    }
-    // Clocks drift, so the answer may come a little early.
-    match took >= wait * 4 / 5 {
-        true => Ok(()),
-        false => Err(format!("it asked to wait for {wait:?}, and was answered after {took:?}")),
-    }
-}
-
-fn encoded<Q: Encodable>(api: Api, version: i16, correlation: i32, body: &Q) -> Frame {
-    let client = StrBytes::from_static_str("prober");
-    if version != UNKNOWN_VERSION {
-        return codec::encode_request(api, version, correlation, &client, body);
-    }
-    // The codec cannot encode an unknown version, so an old request claims to be newer. The version follows the length
-    // and the API key.
-    let mut bytes = BytesMut::from(&codec::encode_request(api, 0, correlation, &client, body).parts[0][..]);
-    bytes[6..8].copy_from_slice(&version.to_be_bytes());
-    Frame::of(bytes.freeze())
-}
-
-fn read<A: Decodable + HeaderVersion>(mut frame: Bytes, version: i16, correlation: i32) -> Result<A, String> {
-    let malformed = |error: &dyn std::fmt::Display| format!("the answer is malformed: {error}");
-    // A broker answers an unknown version of ApiVersions in the format of version 0. (KIP-511.)
-    let is_refused = version == UNKNOWN_VERSION;
-    let version = if is_refused { 0 } else { version };
-    let header_version = A::header_version(version);
-    let header = ResponseHeader::decode(&mut frame, header_version).map_err(|error| malformed(&error))?;
-    let answer = A::decode(&mut frame, version).map_err(|error| malformed(&error))?;
-    let is_whole = frame.is_empty() && header.correlation_id == correlation;
-    is_whole.then_some(answer).ok_or_else(|| format!("the answer is to request {}", header.correlation_id))
-}
-
-/// Whether there is exactly one partition, and `is_right` accepts it.
-pub(super) fn one_is<T>(partitions: impl IntoIterator<Item = T>, is_right: impl FnOnce(T) -> bool) -> bool {
-    let mut partitions = partitions.into_iter();
-    partitions.next().is_some_and(is_right) && partitions.next().is_none()
-}
-
-/// The probe that this function adds.
-pub(super) fn one(truth: &Truth, add: impl FnOnce(&mut Table<'_>)) -> Option<Probe> {
-    all(truth, add).pop()
-}
-
-/// The probes that this function adds.
-pub(super) fn all(truth: &Truth, add: impl FnOnce(&mut Table<'_>)) -> Vec<Probe> {
-    let mut table = Table { truth, correlation: LATER, probes: VecDeque::new() };
-    add(&mut table);
-    table.probes.into()
-}
-
 /// The probes of each node, in the order in which they are sent.
 pub fn probes(truth: &Truth) -> Vec<VecDeque<Probe>> {
     let mut table = Table { truth, correlation: 0, probes: VecDeque::new() };
@@ -208,15 +109,14 @@ pub fn probes(truth: &Truth) -> Vec<VecDeque<Probe>> {
     (0..truth.nodes.len()).map(&mut ask).collect()
 }
 
-/// The correlation id of probes that are sent later, one at a time.
-const LATER: i32 = 1 << 30;
-
-/// A version of ApiVersions that no broker knows.
-pub(super) const UNKNOWN_VERSION: i16 = 99;
-
 #[cfg(test)]
 mod tests {
+    use std::time::Duration;
+
+    use bytes::Bytes;
+
     use super::*;
+    use crate::protocol::Frame;
 
     #[test]
     fn the_wait_of_a_node_with_a_slow_clock_does_not_count() {

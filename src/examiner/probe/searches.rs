@@ -8,11 +8,10 @@ use kafka_protocol::messages::{
     BrokerId, ListOffsetsRequest, ListOffsetsResponse, OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse,
 };
 
-use crate::examiner::examiner::Truth;
 use crate::examiner::probe::Probe;
 use crate::examiner::probe::elections::topic;
-use crate::examiner::probe::partitions::stranger;
-use crate::examiner::probe::prober::{Table, all, one, one_is};
+use crate::examiner::probe::table::{Table, all, one, one_is, stranger};
+use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
 use crate::protocol::special::{EARLIEST, LATEST, NEWEST};
@@ -45,7 +44,7 @@ pub fn newest(truth: &Truth) -> Option<Probe> {
     one(truth, |table| table.ask(question, LIST, &listed(truth, NEWEST, truth.epoch), is_another))
 }
 
-/// Searches that end inside the batch of [`timed`](crate::examiner::probe::batches::timed), which begins at `base`. Its second record is
+/// Searches that end inside the batch of [`timed`](crate::examiner::probe::samples::timed), which begins at `base`. Its second record is
 /// the newest of the log.
 pub fn inside_batch(truth: &Truth, base: i64) -> Vec<Probe> {
     let newest = truth.newest().0 + 3;

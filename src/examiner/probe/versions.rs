@@ -15,13 +15,13 @@ use kafka_protocol::messages::{
 };
 use uuid::Uuid;
 
-use crate::examiner::examiner::Truth;
 use crate::examiner::probe::Probe;
-use crate::examiner::probe::batches::{altered, plain};
 use crate::examiner::probe::elections::topic;
 use crate::examiner::probe::fetches::brings;
-use crate::examiner::probe::prober::{Table, all, one_is};
+use crate::examiner::probe::samples::{altered, plain};
 use crate::examiner::probe::searches::{listed, lists};
+use crate::examiner::probe::table::{Table, all, one_is};
+use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
 use crate::protocol::special::{EARLIEST_LOCAL, LATEST, LATEST_TIERED, NEWEST};

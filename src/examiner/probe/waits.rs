@@ -6,13 +6,13 @@ use std::time::Duration;
 
 use kafka_protocol::messages::{FetchResponse, ListOffsetsResponse, ProduceResponse};
 
-use crate::examiner::examiner::Truth;
-use crate::examiner::probe::batches::{plain, stamped};
 use crate::examiner::probe::descriptions::uncommitted_end;
 use crate::examiner::probe::partitions::{FETCH, PRODUCE, read, refuses, written};
-use crate::examiner::probe::prober::{one, one_is};
+use crate::examiner::probe::samples::{plain, stamped};
 use crate::examiner::probe::searches::{LIST, listed};
+use crate::examiner::probe::table::{one, one_is};
 use crate::examiner::probe::{Probe, elections, fetches};
+use crate::examiner::truth::Truth;
 use crate::protocol::errors::{NOT_LEADER_OR_FOLLOWER, REQUEST_TIMED_OUT};
 use crate::protocol::special::LATEST;
 use crate::record::Compression;

@@ -1,7 +1,7 @@
 //! Divides a history into parts, and gives each part to the cheapest decider that is exact for it. A decider returns
 //! `None` if its conditions do not hold, and then the search decides.
 
-use crate::history::engine::core::{self, Core};
+use crate::history::engine::conflict::{self, Conflict};
 use crate::history::engine::queue::Queues;
 use crate::history::engine::search::{Found, Object, Op, SearchCost, search};
 use crate::history::engine::sets::{self, Sets};
@@ -11,7 +11,10 @@ use crate::history::model::collection::{Collection, Kind};
 use crate::history::model::register::{ABSENT, Register};
 use crate::history::model::text::Text;
 use crate::history::model::{Model, Start};
-use crate::history::objects::{Action, Entry, Name, OPEN, ObjectHistory};
+use crate::history::name::Name;
+use crate::history::objects::{Action, Entry, OPEN, ObjectHistory};
+
+pub use crate::compat::history::engine_decide::*;
 
 /// The operations on one object.
 #[derive(Clone, Debug)]
@@ -128,7 +131,7 @@ pub fn decide(history: &ObjectHistory, part: &Part, budget: &Budget<'_>) -> Deci
         Model::Set if !is_element(entries) => match sets::decide(entries, &history.lists) {
             Some(Sets::Legal) => Decision::by(Engine::Sets, Verdict::Linearizable),
             Some(Sets::Conflict(conflict)) => {
-                let conflict = core::beside(entries, &conflict);
+                let conflict = conflict::beside(entries, &conflict);
                 Decision::by(Engine::Sets, Refutation { conflict, blocked: None, prefix: Vec::new() })
             }
             None => by_search(history, entries, start, budget),
@@ -140,7 +143,8 @@ pub fn decide(history: &ObjectHistory, part: &Part, budget: &Budget<'_>) -> Deci
             }
             Err((blocked, prefix)) => {
                 let (entry, blocked) = (|index: u32| entries[index as usize], entries[blocked as usize]);
-                let (conflict, prefix) = (core::until(entries, blocked.ret), prefix.into_iter().map(entry).collect());
+                let (conflict, prefix) =
+                    (conflict::until(entries, blocked.ret), prefix.into_iter().map(entry).collect());
                 Decision::by(Engine::Locks, Refutation { conflict, blocked: Some(blocked), prefix })
             }
         },
@@ -238,8 +242,8 @@ fn up_to_first(history: &ObjectHistory, part: &Part, known: &Refutation, budget:
     (found, ends.get(high).copied().unwrap_or(OPEN))
 }
 
-/// The core of a part that is not linearizable.
-pub fn core_of(history: &ObjectHistory, refutation: &Refutation, budget: &Budget<'_>) -> Core {
+/// The conflict of a part that is not linearizable.
+pub fn conflict_of(history: &ObjectHistory, refutation: &Refutation, budget: &Budget<'_>) -> Conflict {
     let start = Start::Holds(history.initial);
     let can_forget = !needs_text(history, &refutation.conflict) && !is_collection(history);
     let is_impossible = |entries: &[Entry], start: Start| {
@@ -261,17 +265,19 @@ pub fn core_of(history: &ObjectHistory, refutation: &Refutation, budget: &Budget
             Verdict::Undecided(_) => None,
         })
     };
-    counted_core(history, &refutation.conflict, start)
+    counted_conflict(history, &refutation.conflict, start)
         .filter(|core| is_impossible(&core.entries, core.start) != Some(false))
-        .unwrap_or_else(|| core::shrink(refutation.conflict.clone(), start, can_forget, is_impossible))
+        .unwrap_or_else(|| conflict::shrink(refutation.conflict.clone(), start, can_forget, is_impossible))
 }
 
-/// The core of a lock or a set. A rule names the operations that conflict, so that no trials are needed.
-fn counted_core(history: &ObjectHistory, conflict: &[Entry], start: Start) -> Option<Core> {
+/// The conflict of a lock or a set. A rule names the operations that conflict, so that no trials are needed.
+fn counted_conflict(history: &ObjectHistory, conflict: &[Entry], start: Start) -> Option<Conflict> {
     match history.model {
-        Model::Lock => locks::core(conflict, start),
+        Model::Lock => locks::conflict(conflict, start),
         Model::Set if !is_element(conflict) => match sets::decide(conflict, &history.lists)? {
-            Sets::Conflict(found) => Some(Core { start, entries: core::beside(conflict, &found), is_minimal: true }),
+            Sets::Conflict(found) => {
+                Some(Conflict { start, entries: conflict::beside(conflict, &found), is_minimal: true })
+            }
             Sets::Legal => None,
         },
         _ => None,
@@ -322,7 +328,7 @@ fn searched(mut object: impl Object, ops: &[Op], which: &[u32], entries: &[Entry
         }
         Found::Undecided(exhausted) => Verdict::Undecided(exhausted),
         Found::Blocked { op, prefix } => Verdict::NotLinearizable(Refutation {
-            conflict: core::until(entries, entry(op).ret),
+            conflict: conflict::until(entries, entry(op).ret),
             blocked: Some(entry(op)),
             prefix: prefix.into_iter().map(entry).collect(),
         }),
@@ -362,7 +368,7 @@ impl Part {
     /// This part up to the return at `end`.
     fn until(&self, end: u32) -> Part {
         // Later answers are unknown here, such as the element that a dequeue returns.
-        let known = core::until(&self.entries, end).into_iter();
+        let known = conflict::until(&self.entries, end).into_iter();
         let entries = known.filter_map(|entry| if entry.ret == OPEN { entry.relaxed() } else { Some(entry) }).collect();
         Part { key: self.key, entries }
     }

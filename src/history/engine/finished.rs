@@ -7,14 +7,13 @@
 use hashbrown::HashTable;
 
 use crate::history::engine::log::{self, Violation};
-use crate::history::engine::log_core;
-use crate::history::engine::producer;
 use crate::history::engine::sweep::{INVENTED, LogEntry, LogHistory, OperationKind, is_legal};
+use crate::history::engine::{log_conflict, producer};
 use crate::history::objects::OPEN;
 use crate::history::{Completion, Invocation, Model, Operation, Outcome, value};
 
 /// Judges a finished history of a log, or of a log and its producers. Appended values must be distinct. The operations
-/// of a violation are a core: each of them is needed ([`log_core`]).
+/// of a violation are a conflict: each of them is needed ([`log_conflict`]).
 pub fn check(history: &[Operation], model: Model) -> Result<(), Violation> {
     check_within(history, model, &|| false).expect("invariant: time is never over")
 }
@@ -23,10 +22,10 @@ pub fn check(history: &[Operation], model: Model) -> Result<(), Violation> {
 pub fn check_within(history: &[Operation], model: Model, is_over: &dyn Fn() -> bool) -> Option<Result<(), Violation>> {
     let again = |operations: &[Operation]| decide(operations, model, &|| false).expect("invariant: time is never over");
     let decided = decide(history, model, is_over)?;
-    Some(decided.map_err(|violation| log_core::shrink(history, &violation.operations, again)))
+    Some(decided.map_err(|violation| log_conflict::shrink(history, &violation.operations, again)))
 }
 
-/// The same without a search for a core: a violation may name more operations than it needs.
+/// The same without a search for a conflict: a violation may name more operations than it needs.
 fn decide(history: &[Operation], model: Model, is_over: &dyn Fn() -> bool) -> Option<Result<(), Violation>> {
     let swept = LogHistory::of(history).and_then(|history| is_legal(&history));
     if swept != Some(true) || history.len() <= BOTH_MAX {

@@ -5,15 +5,17 @@
 //! first is chosen, and one without an answer only if there is no other. This choice loses nothing: any valid order can
 //! be turned into this one by swapping operations of one kind.
 //!
-//! A core is found by counting. In any span of time, the numbers of acquires and releases differ by at most one. So if
+//! A conflict is found by counting. In any span of time, the numbers of acquires and releases differ by at most one. So if
 //! a lock was certainly acquired n times, and released at most n − 2 times, these n acquires conflict. The spans are
 //! tried from the end backwards, because the shortest one has the fewest operations.
 
 use std::collections::BTreeSet;
 
-use crate::history::engine::core::Core;
+use crate::history::engine::conflict::Conflict;
 use crate::history::model::Start;
 use crate::history::objects::{Action, Entry, OPEN};
+
+pub use crate::compat::history::engine_locks::*;
 
 /// An order of all operations that returned, and of others that it needs; else the first return that no order gets past, and an
 /// order up to there.
@@ -51,7 +53,7 @@ pub fn is_impossible(entries: &[Entry], start: Start) -> bool {
 
 /// The operations that are too many, up to the last return, and what was under way meanwhile and may have happened. `None` where
 /// counting does not tell.
-pub fn core(entries: &[Entry], start: Start) -> Option<Core> {
+pub fn conflict(entries: &[Entry], start: Start) -> Option<Conflict> {
     let last = entries.iter().filter(|entry| entry.ret != OPEN).max_by_key(|entry| entry.ret)?;
     let (mut counted, mut others): (Vec<&Entry>, Vec<&Entry>) =
         entries.iter().filter(|entry| entry.call < last.ret).partition(|entry| entry.action == last.action);
@@ -69,5 +71,5 @@ pub fn core(entries: &[Entry], start: Start) -> Option<Core> {
     let of_time = entries.iter().filter(|entry| entry.call < last.ret && entry.ret > from);
     let is_counted = |entry: &Entry| entry.action == last.action && entry.call >= from;
     let entries = of_time.filter_map(|entry| if is_counted(entry) { Some(*entry) } else { entry.relaxed() });
-    Some(Core { start, entries: entries.collect(), is_minimal: true })
+    Some(Conflict { start, entries: entries.collect(), is_minimal: true })
 }

@@ -17,16 +17,16 @@
 //! | [`witness`] | whether a witnessed order of the changes explains the whole history | O(n log n) |
 //!
 //! No verdict leaves without proof: an order is replayed ([`proof`]), and a history without one is reduced to the few operations
-//! that already have none ([`core`]). [`orders`] explains why each order of these fails.
+//! that already have none (`conflict.rs`). [`orders`] explains why each order of these fails.
 
 pub mod bits;
-pub mod core;
+pub(crate) mod conflict;
 pub mod decide;
 pub mod finished;
 pub mod gaps;
 pub mod locks;
 pub mod log;
-pub mod log_core;
+pub(crate) mod log_conflict;
 pub mod producer;
 pub mod proof;
 pub mod queue;

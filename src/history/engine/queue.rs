@@ -21,7 +21,8 @@
 //!
 //! A removal of a known element that may not have happened is not decided here.
 
-use crate::history::objects::{Action, Entry, Name, OPEN};
+use crate::history::name::Name;
+use crate::history::objects::{Action, Entry, OPEN};
 
 /// The result.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -14,7 +14,8 @@
 //! Either one of them is a read that breaks a rule, or both are additions, and a read that has only the later one
 //! breaks the second rule.
 
-use crate::history::objects::{Action, Entry, Name, OPEN};
+use crate::history::name::Name;
+use crate::history::objects::{Action, Entry, OPEN};
 
 /// The result.
 #[derive(Clone, Debug, PartialEq, Eq)]

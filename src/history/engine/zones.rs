@@ -11,7 +11,8 @@
 //!
 //! Refusals ("it held something else") and values written twice are not decided here.
 
-use crate::history::objects::{Action, Entry, Name, OPEN};
+use crate::history::name::Name;
+use crate::history::objects::{Action, Entry, OPEN};
 
 /// The result.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,8 +1,10 @@
 //! Sentences about a wrong element of a set or a queue.
 
 use crate::history::engine::sets::{seen, stray_element};
-use crate::history::explain::words::{Reason, Words};
-use crate::history::objects::{Action, Entry, Name, OPEN};
+use crate::history::explain::reason::Reason;
+use crate::history::explain::words::Words;
+use crate::history::name::Name;
+use crate::history::objects::{Action, Entry, OPEN};
 
 /// Why no set can have answered this.
 pub(super) fn of_set(words: &Words<'_>, all: &[Entry], required: &[&Entry]) -> Option<Reason> {
@@ -213,7 +215,7 @@ fn stays(words: &Words<'_>, all: &[Entry], element: Name) -> (String, Option<Ent
     }
 }
 
-/// So many operations of a core are tried for a reason.
+/// So many operations of a conflict are tried for a reason.
 const OTHERS_MAX: usize = 12;
 
 /// Elements of a queue that are told one by one.
@@ -223,21 +225,22 @@ const ELEMENTS_SHOWN: usize = 6;
 pub(super) mod tests {
     use crate::history::Model;
     use crate::history::engine::Budget;
-    use crate::history::engine::core::Core;
-    use crate::history::engine::decide::{Part, Verdict, core_of, decide, parts};
-    use crate::history::explain::words::{deed, explain};
+    use crate::history::engine::conflict::Conflict;
+    use crate::history::engine::decide::{Part, Verdict, conflict_of, decide, parts};
+    use crate::history::explain::explanation::explain;
+    use crate::history::explain::words::deed;
     use crate::history::format::{Hints, import};
     use crate::history::objects::ObjectHistory;
 
     /// The explanation of the first part that is not linearizable, and the operations that show it.
     pub fn told(model: Model, lines: &str) -> (String, Vec<String>) {
-        let (history, part, core) = refuted(model, lines);
-        let told = explain(&history, &part.entries, &core);
+        let (history, part, conflict) = refuted(model, lines);
+        let told = explain(&history, &part.entries, &conflict);
         (told.sentence, told.operations.iter().map(|entry| deed(&history, entry)).collect())
     }
 
-    /// The first part that is not linearizable, with its core. A line is `process type f value`.
-    pub fn refuted(model: Model, lines: &str) -> (ObjectHistory, Part, Core) {
+    /// The first part that is not linearizable, with its conflict. A line is `process type f value`.
+    pub fn refuted(model: Model, lines: &str) -> (ObjectHistory, Part, Conflict) {
         let map = |line: &str| {
             let [process, kind, f, value] = line.trim().splitn(4, ' ').collect::<Vec<_>>()[..] else {
                 panic!("{line}")
@@ -249,8 +252,8 @@ pub(super) mod tests {
         let history = import(text.as_bytes(), &hints).expect("a history").subject.objects.expect("objects");
         for part in parts(&history) {
             if let Verdict::NotLinearizable(refutation) = decide(&history, &part, &Budget::BOUNDLESS).verdict {
-                let core = core_of(&history, &refutation, &Budget::BOUNDLESS);
-                return (*history, part, core);
+                let conflict = conflict_of(&history, &refutation, &Budget::BOUNDLESS);
+                return (*history, part, conflict);
             }
         }
         panic!("it is linearizable")

@@ -1,7 +1,9 @@
-//! Sentences that explain why a history is not linearizable. [`words`] chooses the explanation.
+//! Sentences that explain why a history is not linearizable. [`explanation`] chooses the explanation.
 
 mod elements;
+pub(crate) mod explanation;
 pub mod orders;
+pub(crate) mod reason;
 mod texts;
 pub mod told;
 pub mod words;

@@ -1,18 +1,19 @@
-//! Why no order explains a core: how far orders get, and what stops them there.
+//! Why no order explains a conflict: how far orders get, and what stops them there.
 //!
-//! A core has few operations, so all their orders can be tried. An order that cannot go on is a *dead end*; it is reported if no
+//! A conflict has few operations, so all their orders can be tried. An order that cannot go on is a *dead end*; it is reported if no
 //! other order places the same operations and more. Each dead end comes with the object's value at that point and the operations
 //! that cannot come next, with the operations that might have made them possible and why they do not.
 //!
-//! This module explains a verdict and does not decide one: [`super::core`] has already proved that no order exists. A core that
+//! This module explains a verdict and does not decide one: [`super::conflict`] has already proved that no order exists. A conflict that
 //! is too large to try gets no explanation.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::history::engine::core::Core;
+use crate::history::engine::conflict::Conflict;
 use crate::history::model::register::{ABSENT, FREE, HELD, PRESENT};
 use crate::history::model::{Model, Start};
-use crate::history::objects::{Action, Entry, NIL, Name, OPEN, ObjectHistory};
+use crate::history::name::{NIL, Name};
+use crate::history::objects::{Action, Entry, OPEN, ObjectHistory};
 
 pub use crate::compat::history::engine_orders::*;
 
@@ -52,9 +53,9 @@ pub enum ObjectState {
     Elements(Vec<Name>),
 }
 
-/// The dead ends of a core, the ones that get furthest first; none where there is too much to try.
-pub fn dead_ends(history: &ObjectHistory, core: &Core) -> Vec<DeadEnd> {
-    let Some(mut trials) = OrderSearch::new(history, core) else { return Vec::new() };
+/// The dead ends of a conflict, the ones that get furthest first; none where there is too much to try.
+pub fn dead_ends(history: &ObjectHistory, conflict: &Conflict) -> Vec<DeadEnd> {
+    let Some(mut trials) = OrderSearch::new(history, conflict) else { return Vec::new() };
     if !trials.try_all(0, 0, trials.start.clone()) {
         return Vec::new();
     }
@@ -70,7 +71,7 @@ struct OrderSearch<'h> {
     start: ObjectState,
     required: Vec<Entry>,
     optional: Vec<Entry>,
-    /// Whether the core has a compare-and-set that was refused.
+    /// Whether the conflict has a compare-and-set that was refused.
     is_refused: bool,
     observed: Vec<&'h str>,
     /// The required operations that were placed, the optional ones, and the state of the object.
@@ -81,15 +82,15 @@ struct OrderSearch<'h> {
 }
 
 impl<'h> OrderSearch<'h> {
-    fn new(history: &'h ObjectHistory, core: &Core) -> Option<OrderSearch<'h>> {
-        // Without reads of all its elements a set is one object for each, and a core is about one of them.
-        let element = core.required().next()?.a;
+    fn new(history: &'h ObjectHistory, conflict: &Conflict) -> Option<OrderSearch<'h>> {
+        // Without reads of all its elements a set is one object for each, and a conflict is about one of them.
+        let element = conflict.required().next()?.a;
         let is_other = |entry: &Entry| history.model == Model::Set && entry.a != element;
-        if core.entries.iter().any(|entry| entry.action == Action::Elements) || core.required().any(is_other) {
+        if conflict.entries.iter().any(|entry| entry.action == Action::Elements) || conflict.required().any(is_other) {
             return None;
         }
-        let is_text = core.entries.iter().any(|entry| entry.action == Action::Append);
-        let start = match (core.start, history.model) {
+        let is_text = conflict.entries.iter().any(|entry| entry.action == Action::Append);
+        let start = match (conflict.start, history.model) {
             (_, Model::Queue) => ObjectState::Elements(Vec::new()),
             (_, Model::Set) => ObjectState::Value(ABSENT),
             (Start::Unknown, _) => ObjectState::AnythingBut(BTreeSet::new()),
@@ -97,19 +98,19 @@ impl<'h> OrderSearch<'h> {
             (Start::Holds(name), _) => ObjectState::Value(name),
         };
         let (required, mut optional): (Vec<Entry>, Vec<Entry>) =
-            core.entries.iter().filter(|entry| !is_other(entry)).partition(|entry| entry.ret != OPEN);
+            conflict.entries.iter().filter(|entry| !is_other(entry)).partition(|entry| entry.ret != OPEN);
         if matches!(start, ObjectState::AnythingBut(_) | ObjectState::Value(_)) {
             optional = useful(&required.iter().collect::<Vec<_>>(), optional);
         }
         let observes = |entry: &&Entry| matches!(entry.action, Action::Read | Action::Cas | Action::Refused);
-        let observed = core.entries.iter().filter(|_| is_text).filter(observes).map(|entry| text(history, entry.a));
+        let observed = conflict.entries.iter().filter(|_| is_text).filter(observes).map(|entry| text(history, entry.a));
         let is_small = required.len() <= REQUIRED_MAX && optional.len() <= u128::BITS as usize;
         is_small.then(|| OrderSearch {
             history,
             start,
             required,
             optional,
-            is_refused: core.entries.iter().any(|entry| entry.action == Action::Refused),
+            is_refused: conflict.entries.iter().any(|entry| entry.action == Action::Refused),
             observed: observed.collect(),
             tried: BTreeSet::new(),
             reached: BTreeMap::new(),
@@ -284,7 +285,7 @@ fn after(held: &ObjectState, entry: &Entry) -> Option<ObjectState> {
     }
 }
 
-/// The most operations of a core that is explained.
+/// The most operations of a conflict that is explained.
 const REQUIRED_MAX: usize = 12;
 
 /// The limit of steps that an explanation may take.
@@ -298,8 +299,8 @@ mod tests {
 
     /// The dead ends of the first part that is not linearizable, in words.
     fn told(model: Model, lines: &[&str]) -> Vec<String> {
-        let (history, _, core) = refuted(model, &lines.join(";"));
-        dead_ends(&history, &core).iter().map(|end| words::dead_end(&history, end)).collect()
+        let (history, _, conflict) = refuted(model, &lines.join(";"));
+        dead_ends(&history, &conflict).iter().map(|end| words::dead_end(&history, end)).collect()
     }
 
     #[test]
@@ -399,8 +400,8 @@ mod tests {
             Entry { action, a, b: NIL, key: NIL, process, call, ret }
         };
         let entries: Vec<Entry> = (0..).zip(deeds).map(entry).collect();
-        let core = Core { start: Start::Holds(NIL), entries, is_minimal: true };
-        dead_ends(&history, &core).iter().map(|end| words::dead_end(&history, end)).collect()
+        let conflict = Conflict { start: Start::Holds(NIL), entries, is_minimal: true };
+        dead_ends(&history, &conflict).iter().map(|end| words::dead_end(&history, end)).collect()
     }
 
     #[test]
@@ -426,7 +427,7 @@ mod tests {
         let found = [(Action::Insert, "1", 0, OPEN), (Action::Contains, "2", 1, 2)];
         let words = ["at first: the element is absent; finding of 2 by client 1 cannot come next"];
         assert_eq!(told_of(Model::Set, &found), words);
-        // A core of two elements is larger than need be, and is not explained.
+        // A conflict of two elements is larger than need be, and is not explained.
         assert_eq!(told_of(Model::Set, &[&found[..], &[(Action::Contains, "1", 3, 4)]].concat()), [""; 0]);
     }
 
@@ -435,7 +436,7 @@ mod tests {
         let history = ObjectHistory::new(Model::Register, crate::history::objects::Clock::Lines);
         let read = |call| Entry { action: Action::Read, a: NIL, b: NIL, key: NIL, process: 0, call, ret: 100 + call };
         let entries: Vec<Entry> = (0..=REQUIRED_MAX as u32).map(read).collect();
-        let core = Core { start: Start::Unknown, entries, is_minimal: true };
-        assert_eq!(dead_ends(&history, &core), []);
+        let conflict = Conflict { start: Start::Unknown, entries, is_minimal: true };
+        assert_eq!(dead_ends(&history, &conflict), []);
     }
 }

@@ -1,7 +1,9 @@
 //! Sentences about a wrong text that grows by appends.
 
-use crate::history::explain::words::{Reason, Words};
-use crate::history::objects::{Action, Entry, NIL, Name};
+use crate::history::explain::reason::Reason;
+use crate::history::explain::words::Words;
+use crate::history::name::{NIL, Name};
+use crate::history::objects::{Action, Entry};
 
 /// Why this text cannot have been read.
 pub(super) fn of_text(words: &Words<'_>, all: &[Entry], required: &[&Entry], last: &Entry) -> Option<Reason> {

@@ -1,16 +1,16 @@
-//! The operations of a log's core in words: the request, and the part of the answer that other operations of the core refer to.
+//! The operations of a log's conflict in words: the request, and the part of the answer that other operations of the conflict refer to.
 //!
-//! A read may return a thousand values, of which one conflicts. The core itself tells which: the values that it appends, and
+//! A read may return a thousand values, of which one conflicts. The conflict itself tells which: the values that it appends, and
 //! the offsets at which they stand or were reported.
 
 use std::collections::BTreeSet;
 
 use crate::history::{Completion, Invocation, Operation, Outcome, value};
 
-/// The request and answer of each operation of a core, without the operation's name.
-pub fn of_log(core: &[&Operation]) -> Vec<String> {
-    let offsets = offsets(core);
-    core.iter().map(|operation| words(operation, &offsets)).collect()
+/// The request and answer of each operation of a conflict, without the operation's name.
+pub fn of_log(conflict: &[&Operation]) -> Vec<String> {
+    let offsets = offsets(conflict);
+    conflict.iter().map(|operation| words(operation, &offsets)).collect()
 }
 
 /// A sentence about the value that a read found at an offset.
@@ -36,10 +36,10 @@ pub fn part_of_append(read: &str, offset: u64, both: [Option<u64>; 2]) -> String
     }
 }
 
-/// The offsets that a core is about.
-fn offsets(core: &[&Operation]) -> BTreeSet<u64> {
+/// The offsets that a conflict is about.
+fn offsets(conflict: &[&Operation]) -> BTreeSet<u64> {
     let (mut offsets, mut values): (BTreeSet<u64>, BTreeSet<u64>) = Default::default();
-    for operation in core {
+    for operation in conflict {
         if let Invocation::Append { values: appended } = &operation.ask {
             values.extend(appended);
             if let Outcome::Ok(Completion::Appended { offset }) = operation.outcome {
@@ -48,7 +48,7 @@ fn offsets(core: &[&Operation]) -> BTreeSet<u64> {
             }
         }
     }
-    for operation in core {
+    for operation in conflict {
         if let Outcome::Ok(Completion::Read { values: read, .. }) = &operation.outcome {
             offsets.extend(read.iter().filter(|(_, value)| values.contains(value)).map(|(offset, _)| offset));
         }

@@ -1,61 +1,15 @@
-//! Explains a core in one sentence.
+//! Sentences about operations, and the reasons why those on a register or a lock conflict.
 
 use std::borrow::Cow;
 
-use crate::history::engine::core::Core;
-use crate::history::explain::elements;
+use crate::history::engine::conflict::Conflict;
 use crate::history::explain::orders::{self, DeadEnd, ObjectState, UnusableReason, leaves};
+use crate::history::explain::reason::Reason;
 use crate::history::explain::texts;
 use crate::history::model::register::{ABSENT, FREE, HELD, PRESENT};
 use crate::history::model::{Model, Start};
-use crate::history::objects::{Action, Entry, Failed, NIL, Name, OPEN, ObjectHistory};
-
-/// Why a core cannot be explained.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Explanation {
-    /// The reason, or a list of the operations if no sentence gives one.
-    pub sentence: String,
-    /// The operations of the core that must be explained, and others that the sentence tells of, by call.
-    pub operations: Vec<Entry>,
-    /// The elements of a set that it is about.
-    pub elements: Vec<Name>,
-}
-
-/// A sentence, with the further operations that it names, and the elements that it is about.
-pub(super) struct Reason {
-    text: String,
-    named: Vec<Entry>,
-    elements: Vec<Name>,
-}
-
-/// Why the core cannot be explained, with the operations that show it. `all` are those of the object, whenever they happened.
-pub fn explain(history: &ObjectHistory, all: &[Entry], core: &Core) -> Explanation {
-    let required: Vec<&Entry> = core.required().collect();
-    let words = Words { history };
-    let last = required.iter().max_by_key(|entry| entry.ret);
-    let reason = last.and_then(|last| match last.action {
-        _ if history.model == Model::Set => elements::of_set(&words, all, &required),
-        _ if history.model == Model::Queue => elements::of_queue(&words, all, &required),
-        _ if history.model == Model::Lock => words.of_lock(all, core, last),
-        Action::Read | Action::Cas => words.of_value(all, &required, last),
-        Action::Refused => words.of_refusal(all, &required, last),
-        _ => None,
-    });
-    let object = match words.object(required.first().map_or(NIL, |entry| entry.key)) {
-        Some(key) => format!("{key}: "),
-        None => String::new(),
-    };
-    let Reason { text, named, elements } = reason.unwrap_or_else(|| words.of_any(all, core, &required));
-    let mut operations: Vec<Entry> = required.into_iter().copied().chain(named).collect();
-    operations.sort_by_key(|entry| entry.call);
-    operations.dedup_by_key(|entry| entry.call);
-    Explanation { sentence: format!("{object}{text}"), operations, elements }
-}
-
-/// The sentence of [`explain`] alone.
-pub fn sentence(history: &ObjectHistory, all: &[Entry], core: &Core) -> String {
-    explain(history, all, core).sentence
-}
+use crate::history::name::{NIL, Name};
+use crate::history::objects::{Action, Entry, Failed, OPEN, ObjectHistory};
 
 /// A summary of a read that is too long to show: the number of elements, and whether it contains these.
 pub fn long_answer(history: &ObjectHistory, entry: &Entry, elements: &[Name]) -> Option<String> {
@@ -79,7 +33,7 @@ pub fn deed(history: &ObjectHistory, entry: &Entry) -> String {
     Words { history }.deed(entry)
 }
 
-/// How far an order of a core's operations gets, and why it does not go on.
+/// How far an order of a conflict's operations gets, and why it does not go on.
 pub fn dead_end(history: &ObjectHistory, end: &DeadEnd) -> String {
     let words = Words { history };
     let by = |entry: &Entry| format!("{} by client {}", words.deed(entry), entry.process);
@@ -109,29 +63,12 @@ pub(super) struct Words<'h> {
     pub(super) history: &'h ObjectHistory,
 }
 
-impl Reason {
-    /// A sentence about operations of the core.
-    pub(super) fn new(text: String) -> Reason {
-        Reason::with(text, Vec::new())
-    }
-
-    /// A sentence that names these operations, too.
-    pub(super) fn with(text: String, named: Vec<Entry>) -> Reason {
-        Reason { text, named, elements: Vec::new() }
-    }
-
-    /// The same sentence, with the elements of a set that it is about.
-    pub(super) fn about(self, elements: &[Name]) -> Reason {
-        Reason { elements: elements.to_vec(), ..self }
-    }
-}
-
 impl Words<'_> {
     pub(super) fn text(&self, name: Name) -> Cow<'_, str> {
         printed(self.history.values.text(name))
     }
 
-    fn object(&self, key: Name) -> Option<String> {
+    pub(super) fn object(&self, key: Name) -> Option<String> {
         (key != NIL).then(|| format!("key {}", printed(self.history.keys.text(key))))
     }
 
@@ -232,7 +169,7 @@ impl Words<'_> {
     }
 
     /// A value was observed that cannot have been there.
-    fn of_value(&self, all: &[Entry], required: &[&Entry], last: &Entry) -> Option<Reason> {
+    pub(super) fn of_value(&self, all: &[Entry], required: &[&Entry], last: &Entry) -> Option<Reason> {
         let value = last.a;
         let seen = self.seen(last);
         if all.iter().any(|entry| entry.action == Action::Append) {
@@ -268,7 +205,7 @@ impl Words<'_> {
         Some(Reason::with(text, swaps.into_iter().take(LIST_MAX).collect()))
     }
 
-    /// Each operation that might have brought the value back was there before: a read of the core saw what it had left.
+    /// Each operation that might have brought the value back was there before: a read of the conflict saw what it had left.
     fn of_spent(&self, all: &[Entry], required: &[&Entry], other: &Entry, sources: &[Entry]) -> Option<String> {
         let value = leaves(sources.first()?)?;
         // The operation that saw the value when only this operation can have left it: another value was held before, or initially.
@@ -334,7 +271,7 @@ impl Words<'_> {
     }
 
     /// A compare-and-set did not find what must have been there.
-    fn of_refusal(&self, all: &[Entry], required: &[&Entry], last: &Entry) -> Option<Reason> {
+    pub(super) fn of_refusal(&self, all: &[Entry], required: &[&Entry], last: &Entry) -> Option<Reason> {
         let holds = |entry: &Entry| leaves(entry).or((entry.action == Action::Read).then_some(entry.a));
         let [other] = required.iter().filter(|entry| **entry != last).copied().collect::<Vec<_>>()[..] else {
             return None;
@@ -357,8 +294,8 @@ impl Words<'_> {
         )))
     }
 
-    /// A list of the operations of the core, and the writes that may have led to their answers.
-    fn of_any(&self, all: &[Entry], core: &Core, required: &[&Entry]) -> Reason {
+    /// A list of the operations of the conflict, and the writes that may have led to their answers.
+    pub(super) fn of_any(&self, all: &[Entry], conflict: &Conflict, required: &[&Entry]) -> Reason {
         let mut list: Vec<String> = required.iter().take(LIST_MAX).map(|entry| self.told(entry)).collect();
         if required.len() > LIST_MAX {
             list.push(format!("and {} more", required.len() - LIST_MAX));
@@ -367,9 +304,9 @@ impl Words<'_> {
             1 => "no order explains this operation".to_owned(),
             count => format!("{NO_ORDER} {count}"),
         };
-        let text = format!("{these}{}: {}", self.before(core), list.join("; "));
+        let text = format!("{these}{}: {}", self.before(conflict), list.join("; "));
         let first = required.iter().map(|entry| entry.call).min().unwrap_or(0);
-        let optional = core.entries.iter().filter(|entry| entry.ret == OPEN).copied().collect();
+        let optional = conflict.entries.iter().filter(|entry| entry.ret == OPEN).copied().collect();
         let is_plain = !matches!(self.history.model, Model::Queue | Model::Set)
             && !all.iter().any(|entry| entry.action == Action::Append);
         let calls: Vec<u32> = match is_plain && required.len() <= SPENT_MAX {
@@ -382,16 +319,16 @@ impl Words<'_> {
     }
 
     /// A lock was taken more often than it can have been free, or let go more often than held.
-    fn of_lock(&self, all: &[Entry], core: &Core, last: &Entry) -> Option<Reason> {
+    pub(super) fn of_lock(&self, all: &[Entry], conflict: &Conflict, last: &Entry) -> Option<Reason> {
         let (done, undone) = match last.action {
             Action::Acquire => ("granted", "released"),
             _ => ("released", "granted"),
         };
-        let mut counted: Vec<&Entry> = core.required().filter(|entry| entry.action == last.action).collect();
+        let mut counted: Vec<&Entry> = conflict.required().filter(|entry| entry.action == last.action).collect();
         let is_possible = |entry: &&Entry| entry.action != last.action && entry.call < last.ret;
-        let others: Vec<u32> = core.entries.iter().filter(is_possible).map(|entry| entry.call).collect();
-        let is_free = core.start != Start::Unknown && last.action == Action::Release;
-        if counted.len() != core.required().count() || counted.len() + usize::from(is_free) < others.len() + 2 {
+        let others: Vec<u32> = conflict.entries.iter().filter(is_possible).map(|entry| entry.call).collect();
+        let is_free = conflict.start != Start::Unknown && last.action == Action::Release;
+        if counted.len() != conflict.required().count() || counted.len() + usize::from(is_free) < others.len() + 2 {
             return None;
         }
         counted.sort_by_key(|entry| entry.ret);
@@ -419,8 +356,8 @@ impl Words<'_> {
         Some(Reason::with(text, named))
     }
 
-    fn before(&self, core: &Core) -> String {
-        match core.start {
+    fn before(&self, conflict: &Conflict) -> String {
+        match conflict.start {
             Start::Unknown => ", whatever was there before".to_owned(),
             Start::Holds(_) if matches!(self.history.model, Model::Queue | Model::Set) => String::new(),
             Start::Holds(_) => format!(", from {} on", self.text(self.history.initial)),
@@ -468,7 +405,7 @@ const SPENT: &str = "came before that, as it explains";
 /// For operations that conflict only together.
 const NO_ORDER: &str = "no order explains these";
 
-/// The most operations of a core for which writes that might explain it are looked up.
+/// The most operations of a conflict for which writes that might explain it are looked up.
 const SPENT_MAX: usize = 12;
 
 /// The most operations that a sentence lists.

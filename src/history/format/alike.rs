@@ -7,7 +7,8 @@
 use std::collections::BTreeMap;
 
 use crate::history::format::parse_error::{Bad, ParseError, ParseErrorKind};
-use crate::history::objects::{Name, Names};
+use crate::history::name::Name;
+use crate::history::objects::Names;
 
 /// Notes the first two values that may be equal. `what` is the plural noun for the names: `keys`, `values`.
 pub fn note(what: &str, names: &Names) -> Option<ParseError> {

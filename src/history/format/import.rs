@@ -11,9 +11,11 @@ use crate::history::format::pair::{Event, Kind, OperationKind, Recording};
 use crate::history::format::parse_error::{Bad, ParseError, ParseErrorKind};
 use crate::history::format::skipped::Skipped;
 use crate::history::format::text::decode;
-use crate::history::format::{Dialect, Format, Hints, Imported, NilRead, Subject};
-use crate::history::format::{alike, columns, jepsen, jepsen_log, lines, logs, pair, times};
-use crate::history::objects::{Entry, NIL};
+use crate::history::format::{
+    Dialect, Format, Hints, Imported, NilRead, Subject, alike, columns, jepsen, jepsen_log, lines, logs, pair, times,
+};
+use crate::history::name::NIL;
+use crate::history::objects::Entry;
 use crate::history::{Completion, Invocation, Model, Operation, Outcome};
 
 /// Reads a history.

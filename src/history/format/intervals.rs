@@ -7,7 +7,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::history::objects::{Action, Entry, Name, OPEN, ObjectHistory};
+use crate::history::name::Name;
+use crate::history::objects::{Action, Entry, OPEN, ObjectHistory};
 
 /// An operation with its times.
 #[derive(Clone, Copy, Debug)]
@@ -102,7 +103,8 @@ fn rank_instants(events: &mut [Event], intervals: &[Interval]) {
 mod tests {
     use super::*;
     use crate::history::model::Model;
-    use crate::history::objects::{Clock, NIL};
+    use crate::history::name::NIL;
+    use crate::history::objects::Clock;
 
     /// Calls and returns by interval, in their order.
     fn placed(times: &[(u32, u64, u64)]) -> Vec<(u32, u32)> {

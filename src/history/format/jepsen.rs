@@ -16,7 +16,7 @@ use crate::history::format::number::{integer, natural};
 use crate::history::format::pair::{Event, Kind, OperationKind, Recording, UNTIMED};
 use crate::history::format::parse_error::{Bad, ParseErrorKind};
 use crate::history::format::skipped::SkippedKind;
-use crate::history::objects::{NIL, Name};
+use crate::history::name::{NIL, Name};
 
 /// Reads the events of a file; also whether keys stand beside values.
 pub fn read<'b>(bytes: &'b [u8], syntax: Syntax, allowance: &'b Allowance<'b>) -> Result<(bool, Recording), Bad> {

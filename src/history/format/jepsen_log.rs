@@ -18,7 +18,7 @@ use crate::history::format::number::integer;
 use crate::history::format::pair::{Event, Kind, Recording, UNTIMED};
 use crate::history::format::parse_error::{Bad, line_length};
 use crate::history::format::skipped::SkippedKind;
-use crate::history::objects::NIL;
+use crate::history::name::NIL;
 
 /// The text before an operation in its line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

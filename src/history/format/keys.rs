@@ -4,7 +4,7 @@ use std::fmt::{Result, Write};
 
 use crate::history::format::line::{End, Line};
 use crate::history::format::names::{Form, Values};
-use crate::history::objects::NIL;
+use crate::history::name::NIL;
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome, value};
 use crate::time::Instant;
 

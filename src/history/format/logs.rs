@@ -21,7 +21,7 @@ use crate::history::format::names::{Form, Values};
 use crate::history::format::number::natural;
 use crate::history::format::pair::{Kind, UNTIMED};
 use crate::history::format::parse_error::{Bad, ParseErrorKind, line_of};
-use crate::history::objects::NIL;
+use crate::history::name::NIL;
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome, value};
 use crate::time::Instant;
 

@@ -4,7 +4,8 @@
 //! its quotes, so that `"1"` is not taken for `1`. Where texts grow, quotes would stand in the way; [`Values::unquoted`] takes them off
 //! again.
 
-use crate::history::objects::{NIL, Name, Names};
+use crate::history::name::{NIL, Name};
+use crate::history::objects::Names;
 
 /// A value: one thing, or things in a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

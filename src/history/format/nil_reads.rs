@@ -5,7 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::history::objects::{Action, Entry, NIL, Name, OPEN};
+use crate::history::name::{NIL, Name};
+use crate::history::objects::{Action, Entry, OPEN};
 
 /// The note, if such a read began after a write to its key was acknowledged. `reads` are the keys of the reads of nil, with their
 /// calls. Where nil is also written, a read of nil is nothing special.

@@ -16,7 +16,8 @@ use crate::history::format::parse_error::{Bad, ParseErrorKind, line_of, newlines
 use crate::history::format::skipped::Skipped;
 use crate::history::format::times::Times;
 use crate::history::format::{Dialect, FailedCas, Hints, NilRead, elsewhere, locks, nil_reads};
-use crate::history::objects::{Action, Clock, Entry, Failed, NIL, Name, Names, OPEN, ObjectHistory};
+use crate::history::name::{NIL, Name};
+use crate::history::objects::{Action, Clock, Entry, Failed, Names, OPEN, ObjectHistory};
 use crate::history::{Model, Operation};
 
 pub use crate::compat::history::format_pair::*;

@@ -6,7 +6,8 @@
 use hashbrown::HashTable;
 
 use crate::history::engine::search::{Object, Op};
-use crate::history::objects::{Action, Entry, Name, OPEN, mix};
+use crate::history::name::Name;
+use crate::history::objects::{Action, Entry, OPEN, mix};
 
 /// In which order elements leave.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

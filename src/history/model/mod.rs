@@ -16,7 +16,7 @@ pub mod text;
 
 use std::fmt;
 
-use crate::history::objects::Name;
+use crate::history::name::Name;
 
 /// A kind of object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -7,7 +7,8 @@
 
 use crate::history::engine::search::{Object, Op};
 use crate::history::model::Start;
-use crate::history::objects::{Action, Entry, NIL, Name, OPEN};
+use crate::history::name::{NIL, Name};
+use crate::history::objects::{Action, Entry, OPEN};
 
 /// The state of all values that were never read.
 const OTHER: u32 = 0;

@@ -8,7 +8,8 @@
 use hashbrown::HashTable;
 
 use crate::history::engine::search::{Object, Op};
-use crate::history::objects::{Action, Entry, NIL, Name, Names, OPEN, mix};
+use crate::history::name::{NIL, Name};
+use crate::history::objects::{Action, Entry, Names, OPEN, mix};
 
 /// A text that will never be read.
 const DEAD: u32 = 0;

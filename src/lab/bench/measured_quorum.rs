@@ -8,7 +8,7 @@ use std::net::TcpStream;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use crate::campaign::store::results;
+use crate::campaign::store::history::write_history;
 use crate::client::producer::Settings;
 use crate::history::{Model, Operation};
 use crate::lab::bench::{BenchError, Checked, Load, Options, Row};
@@ -178,7 +178,7 @@ fn checked(history: &[Operation], options: &Options) -> Result<Checked, BenchErr
     if let Verdict::NotLinearizable { message, .. } = &mut verdict {
         let free = (1..).map(|number| options.directory.with_extension(format!("history-{number}.jsonl")));
         let file = free.into_iter().find(|file| !file.exists()).expect("invariant: numbers do not end");
-        results::write_history(&file, history).map_err(BenchError::History)?;
+        write_history(&file, history).map_err(BenchError::History)?;
         *message += &format!(" (history: {})", file.display());
     }
     Ok(Checked { operations: history.len() as u64, seconds, verdict })

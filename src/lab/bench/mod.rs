@@ -24,7 +24,7 @@ pub use run::bench;
 use std::path::PathBuf;
 use std::time::Duration;
 
-use crate::campaign::store::results::WriteError;
+use crate::campaign::store::files::WriteError;
 use crate::lab::bench::limits::Limits;
 use crate::lab::members::SystemError;
 use crate::recorded::check::Verdict;

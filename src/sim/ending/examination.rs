@@ -4,11 +4,8 @@ use std::sync::Arc;
 
 use crate::check::{Examined, ObservedEvent};
 use crate::client::Input;
-use crate::examiner::Examiner;
-use crate::examiner::Finding;
-use crate::examiner::ProbeSet;
-use crate::examiner::Truth;
-use crate::examiner::examiner::StoredBatch;
+use crate::examiner::truth::StoredBatch;
+use crate::examiner::{Examiner, Finding, ProbeSet, Truth};
 use crate::log::{FileName, FileRange};
 use crate::record::Batches;
 use crate::sim::HostId;

@@ -7,7 +7,8 @@ use std::time::Duration;
 use bytes::Bytes;
 
 use crate::check::{ClientRequest, ClientResponse, ResponseFrame};
-use crate::client::wire::{self, Hint, Response};
+use crate::client::messages::{Hint, Response};
+use crate::client::wire::{self};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::protocol::Api;
 use crate::protocol::codec::{RequestStart, skip_client_id};
@@ -98,7 +99,7 @@ fn millis(count: i32) -> Option<Duration> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::client::wire::Request;
+    use crate::client::messages::Request;
     use crate::record::BatchBuilder;
 
     fn read(asked: &Request) -> Option<ClientRequest> {

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::check::{Inbound, NodeSettings, ObservedEvent, Step, StepInput};
-use crate::examiner::examiner::FLOOD_CLIENT;
+use crate::examiner::flood::FLOOD_CLIENT;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::{self, Input};
 use crate::protocol::ConnectionId;

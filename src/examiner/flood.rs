@@ -6,7 +6,7 @@
 use kafka_protocol::protocol::StrBytes;
 
 use crate::client::{Input, Output, wire};
-use crate::examiner::examiner::Truth;
+use crate::examiner::truth::Truth;
 use crate::protocol::{Api, ConnectionId};
 
 /// The connections of a flood, by number.

@@ -1,20 +1,20 @@
-//! Cores of logs: the few operations of a log's history that cannot be explained.
+//! Conflicts of logs: the few operations of a log's history that cannot be explained.
 //!
-//! The monitor names the operations that conflict. This module proves that they suffice and that each is needed: the core is
-//! decided again, and it has an order once any of its operations is relaxed. As in [`crate::history::engine::core`] every step
-//! relaxes the history, so a proof about the core is a proof about the whole:
+//! The monitor names the operations that conflict. This module proves that they suffice and that each is needed: the conflict is
+//! decided again, and it has an order once any of its operations is relaxed. As in [`crate::history::engine::conflict`] every step
+//! relaxes the history, so a proof about the conflict is a proof about the whole:
 //!
 //! * A tail or a read is **dropped**: it changes nothing.
 //! * An append is **doubted**: it may or may not have happened, at an unknown offset.
 //!
-//! An append in doubt matters only if a read of the core returned one of its values; the core then knows no more than its
-//! invocation. It belongs to the core if it is part of the contradiction, such as a value that stands twice, and not if a read
+//! An append in doubt matters only if a read of the conflict returned one of its values; the conflict then knows no more than its
+//! invocation. It belongs to the conflict if it is part of the contradiction, such as a value that stands twice, and not if a read
 //! merely returned it among a hundred others.
 
 use crate::history::engine::log::Violation;
 use crate::history::{Completion, Invocation, Operation, Outcome};
 
-/// Shrinks a violation to its core. `named` are the operations that the monitor reported; the answer of the last one
+/// Shrinks a violation to its conflict. `named` are the operations that the monitor reported; the answer of the last one
 /// contradicts the others. `decide` decides any part of the history.
 pub fn shrink(
     history: &[Operation],
@@ -28,13 +28,13 @@ pub fn shrink(
     required.dedup();
     let (few, which) = relaxed(history, &required);
     if decide(&few).is_ok() {
-        // They do not conflict alone. The core may need any operation that had returned by then.
+        // They do not conflict alone. The conflict may need any operation that had returned by then.
         let before = (0..history.len()).filter(|&index| ended(&history[index]) <= end).collect();
-        return Shrinking { history, required: before, decide }.core();
+        return Shrinking { history, required: before, decide }.conflict();
     }
     let is_required = |index: &usize| required.binary_search(&which[*index]).is_ok();
     let required = (0..few.len()).filter(is_required).collect();
-    let mut violation = Shrinking { history: &few, required, decide }.core();
+    let mut violation = Shrinking { history: &few, required, decide }.conflict();
     violation.operations.iter_mut().for_each(|index| *index = which[*index]);
     violation
 }
@@ -87,12 +87,12 @@ struct Shrinking<'h, D> {
 }
 
 impl<D: Fn(&[Operation]) -> Result<(), Violation>> Shrinking<'_, D> {
-    fn core(mut self) -> Violation {
+    fn conflict(mut self) -> Violation {
         let is_append = |index: &usize| matches!(self.history[*index].ask, Invocation::Append { .. });
         let (appends, observations): (Vec<usize>, Vec<usize>) =
             self.required.iter().partition(|index| is_append(index));
         self.relax(&observations);
-        // An append that a read saw stays in the core in any case, so its answer is dropped last.
+        // An append that a read saw stays in the conflict in any case, so its answer is dropped last.
         let seen = seen(self.history, &self.required);
         let is_seen = |index: &usize| is_seen(&self.history[*index], &seen);
         let (seen, unseen): (Vec<usize>, Vec<usize>) = appends.iter().partition(|index| is_seen(index));
@@ -120,10 +120,10 @@ impl<D: Fn(&[Operation]) -> Result<(), Violation>> Shrinking<'_, D> {
         }
     }
 
-    /// The violation that the monitor reports for the core alone.
+    /// The violation that the monitor reports for the conflict alone.
     fn told(&self) -> Violation {
-        let (core, which) = relaxed(self.history, &self.required);
-        let violation = (self.decide)(&core).expect_err("invariant: a core cannot be explained");
+        let (conflict, which) = relaxed(self.history, &self.required);
+        let violation = (self.decide)(&conflict).expect_err("invariant: a conflict cannot be explained");
         let named = violation.operations.iter().map(|&index| which[index]);
         let mut operations: Vec<usize> = self.required.iter().copied().chain(named).collect();
         operations.sort_by_key(|&index| (self.history[index].invoked, index));

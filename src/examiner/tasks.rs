@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
-use crate::examiner::examiner::{MOMENT, Truth};
+use crate::examiner::truth::Truth;
 use crate::ids::Offset;
 use crate::protocol::errors::*;
 
@@ -277,3 +277,6 @@ const READS: u64 = 5;
 
 /// The largest limit that the examiner reaches.
 const LIMIT_MAX: usize = 64;
+
+/// The longest wait of a Fetch at the end.
+pub(crate) const MOMENT: Duration = Duration::from_millis(5);

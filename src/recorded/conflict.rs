@@ -3,9 +3,10 @@
 use serde::Serialize;
 use serde_json::Value;
 
-use crate::history::objects::{Action, Entry, NIL, Name, OPEN, ObjectHistory};
+use crate::history::name::{NIL, Name};
+use crate::history::objects::{Action, Entry, OPEN, ObjectHistory};
 use crate::history::{Completion, Invocation, Model, Operation, Outcome, value};
-use crate::recorded::check::CoreOperation;
+use crate::report::schema::history as written;
 
 /// An operation on an object, as results show it.
 pub fn of_object(history: &ObjectHistory, entry: &Entry) -> CoreOperation {
@@ -127,5 +128,38 @@ fn plain(text: &str) -> Value {
             Ok(number) => number.into(),
             Err(_) => text.strip_prefix('"').and_then(|text| text.strip_suffix('"')).unwrap_or(text).into(),
         },
+    }
+}
+
+/// An operation of a conflict: the few operations whose answers contradict each other.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CoreOperation {
+    /// Its index in [`Subject::log`](crate::history::format::Subject::log), or in [`ObjectHistory::entries`] if that log is empty. `None` if a file also has
+    /// operations on keys by other programs, which the log cannot hold.
+    pub index: Option<usize>,
+    pub client: u64,
+    /// The operation's name.
+    pub f: &'static str,
+    /// The value, or values.
+    pub value: Value,
+    /// The value for people. A long answer is summarised.
+    pub told: String,
+    /// When, on the history's clock.
+    pub invoked: u64,
+    /// When it was answered.
+    pub returned: Option<u64>,
+}
+
+impl CoreOperation {
+    pub(super) fn written(&self) -> written::CoreOperation {
+        written::CoreOperation {
+            client: self.client,
+            f: self.f.to_owned(),
+            index: self.index,
+            invoked: self.invoked,
+            returned: self.returned,
+            told: self.told.clone(),
+            value: self.value.clone(),
+        }
     }
 }

@@ -1,4 +1,4 @@
-//! Cores: the few operations of a history that cannot be explained.
+//! Conflicts: the few operations of a history that cannot be explained.
 //!
 //! Every step *relaxes* the history: an order that explains the history also explains the relaxed one. So if the relaxed
 //! history has no order, neither has the whole. Three relaxations are used, each as far as it goes:
@@ -10,14 +10,15 @@
 //!   other operations may need it.)
 //!
 //! The result is minimal: without any one of its operations, the rest has an order. Many operations are relaxed at once, and
-//! half as many if that goes too far, so the cost depends on the size of the core and hardly on that of the history.
+//! half as many if that goes too far, so the cost depends on the size of the conflict and hardly on that of the history.
 
 use crate::history::model::Start;
-use crate::history::objects::{Action, Entry, NIL, OPEN};
+use crate::history::name::NIL;
+use crate::history::objects::{Action, Entry, OPEN};
 
 /// Operations that cannot be explained.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Core {
+pub struct Conflict {
     /// The object's value before the first operation.
     pub start: Start,
     /// The operations, by call. Those that never return were relaxed, or never returned: they may have happened, and do not help.
@@ -26,7 +27,7 @@ pub struct Core {
     pub is_minimal: bool,
 }
 
-impl Core {
+impl Conflict {
     /// The kind of contradiction, as a stable word: either no order explains one answer by itself, or several answers contradict
     /// one another. The values and operations involved differ from run to run.
     pub fn kind(&self) -> &'static str {
@@ -45,18 +46,18 @@ pub fn shrink(
     start: Start,
     can_forget: bool,
     mut is_impossible: impl FnMut(&[Entry], Start) -> Option<bool>,
-) -> Core {
+) -> Conflict {
     let all = if can_forget { entries.clone() } else { Vec::new() };
     let mut shrinking =
-        Shrinking { core: Core { start, entries, is_minimal: true }, is_impossible: &mut is_impossible };
+        Shrinking { conflict: Conflict { start, entries, is_minimal: true }, is_impossible: &mut is_impossible };
     if can_forget {
         shrinking.forget();
     }
     shrinking.relax_most();
-    if can_forget && shrinking.core.is_minimal {
+    if can_forget && shrinking.conflict.is_minimal {
         shrinking.forget_between(&all);
     }
-    shrinking.core
+    shrinking.conflict
 }
 
 /// The history up to the return at `end`: operations under way at that moment may or may not have happened.
@@ -74,7 +75,7 @@ pub fn beside(entries: &[Entry], required: &[u32]) -> Vec<Entry> {
 }
 
 struct Shrinking<'s> {
-    core: Core,
+    conflict: Conflict,
     is_impossible: &'s mut dyn FnMut(&[Entry], Start) -> Option<bool>,
 }
 
@@ -82,12 +83,12 @@ impl Shrinking<'_> {
     fn try_this(&mut self, entries: Vec<Entry>, start: Start) -> bool {
         match (self.is_impossible)(&entries, start) {
             Some(true) => {
-                (self.core.entries, self.core.start) = (entries, start);
+                (self.conflict.entries, self.conflict.start) = (entries, start);
                 true
             }
             Some(false) => false,
             None => {
-                self.core.is_minimal = false;
+                self.conflict.is_minimal = false;
                 false
             }
         }
@@ -96,7 +97,7 @@ impl Shrinking<'_> {
     /// Forgets as much of the past as possible: the later the moment, the less is known. Contradictions are mostly near the end,
     /// and a short history is decided quickly, so the search starts there and doubles its distance each time.
     fn forget(&mut self) {
-        let all = self.core.entries.clone();
+        let all = self.conflict.entries.clone();
         let mut kept = 1;
         while !self.forgets(&all, all.len().saturating_sub(kept)) {
             if kept >= all.len() {
@@ -116,30 +117,30 @@ impl Shrinking<'_> {
         }
     }
 
-    /// Tries the moments inside the core as well, the latest first. Whether an operation under way at the cut can explain the rest
+    /// Tries the moments inside the conflict as well, the latest first. Whether an operation under way at the cut can explain the rest
     /// is not monotonic in the moment: with more history, or with less, it may.
     fn forget_between(&mut self, all: &[Entry]) {
-        let first = self.core.clone();
+        let first = self.conflict.clone();
         let calls: Vec<u32> = first.required().map(|entry| entry.call).collect();
         for &call in calls.iter().skip(1).rev().take(MOMENTS_MAX) {
             let from = all.partition_point(|entry| entry.call < call);
             if self.forgets(all, from) {
                 self.relax_most();
-                if self.core.required().count() < calls.len() {
+                if self.conflict.required().count() < calls.len() {
                     return;
                 }
             }
         }
-        self.core = first;
+        self.conflict = first;
     }
 
     /// Relaxes until nothing more can be.
     fn relax_most(&mut self) {
         loop {
-            let before = self.core.required().count();
+            let before = self.conflict.required().count();
             self.relax_all(Entry::is_observation);
             self.relax_all(|entry| !entry.is_observation());
-            if self.core.required().count() == before {
+            if self.conflict.required().count() == before {
                 return;
             }
         }
@@ -161,7 +162,8 @@ impl Shrinking<'_> {
     }
 
     fn relax_all(&mut self, is_meant: impl Fn(&Entry) -> bool) {
-        let calls = self.core.required().filter(|entry| is_meant(entry)).map(|entry| entry.call).collect::<Vec<u32>>();
+        let calls =
+            self.conflict.required().filter(|entry| is_meant(entry)).map(|entry| entry.call).collect::<Vec<u32>>();
         self.relax(&calls);
     }
 
@@ -174,8 +176,8 @@ impl Shrinking<'_> {
             Ok(_) => entry.relaxed(),
             Err(_) => Some(*entry),
         };
-        let entries: Vec<Entry> = self.core.entries.iter().filter_map(relaxed).collect();
-        if self.try_this(entries, self.core.start) || calls.len() == 1 {
+        let entries: Vec<Entry> = self.conflict.entries.iter().filter_map(relaxed).collect();
+        if self.try_this(entries, self.conflict.start) || calls.len() == 1 {
             return;
         }
         let (first, second) = calls.split_at(calls.len() / 2);
@@ -184,7 +186,7 @@ impl Shrinking<'_> {
     }
 }
 
-/// So many moments of a core are tried for a smaller one.
+/// So many moments of a conflict are tried for a smaller one.
 const MOMENTS_MAX: usize = 8;
 
 impl Entry {

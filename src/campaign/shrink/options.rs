@@ -1,0 +1,21 @@
+//! The options of a search for a smaller scenario, and its progress.
+
+/// How to make a failure smaller.
+#[derive(Clone, Copy, Debug)]
+pub struct ShrinkOptions {
+    /// Runs at a time.
+    pub jobs: usize,
+    /// Events of all runs together, after which the smallest scenario so far is the result.
+    pub events_max: u64,
+}
+
+/// How far it is.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Progress {
+    /// Runs so far.
+    pub runs: u64,
+    /// Their events.
+    pub events: u64,
+    /// The size of the scenario: its nodes, clients, faults, actions and decisions together.
+    pub parts: u64,
+}

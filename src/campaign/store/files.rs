@@ -1,0 +1,100 @@
+//! Writes the files of results, and names them.
+#![expect(clippy::disallowed_methods, reason = "results are files")]
+
+use std::fmt;
+use std::os::unix::fs::MetadataExt;
+use std::path::{Path, PathBuf};
+
+/// A result that could not be written.
+#[derive(Debug)]
+pub struct WriteError {
+    path: PathBuf,
+    error: std::io::Error,
+}
+
+impl fmt::Display for WriteError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "cannot write {}: {}", self.path.display(), self.error)
+    }
+}
+
+impl std::error::Error for WriteError {}
+
+impl WriteError {
+    /// This file or folder could not be written.
+    pub fn new(path: &Path, error: std::io::Error) -> WriteError {
+        WriteError { path: path.to_owned(), error }
+    }
+}
+
+/// Writes a file, and the folders above it.
+pub fn put(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
+    let fail = |error| WriteError { path: path.to_owned(), error };
+    if let Some(folder) = path.parent() {
+        std::fs::create_dir_all(folder).map_err(fail)?;
+    }
+    std::fs::write(path, bytes).map_err(fail)
+}
+
+/// Writes a file atomically: a reader sees all of the old text or all of the new one.
+pub fn put_at_once(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
+    // Another process may write the same file.
+    let unfinished = path.with_extension(format!("unfinished-{}", std::process::id()));
+    // If the disk is full, the unfinished file must not keep its space.
+    put(&unfinished, bytes).inspect_err(|_| drop(std::fs::remove_file(&unfinished)))?;
+    std::fs::rename(&unfinished, path).map_err(|error| WriteError::new(path, error))
+}
+
+/// Writes a file that must not be one of these, which were read or written before.
+pub fn put_apart(path: &Path, bytes: &[u8], others: &[PathBuf]) -> Result<(), WriteError> {
+    apart(path, others)?;
+    put(path, bytes)
+}
+
+/// Whether a file is none of these, by whatever names and links.
+pub fn apart(path: &Path, others: &[PathBuf]) -> Result<(), WriteError> {
+    match others.iter().find(|other| is_same(path, other)) {
+        None => Ok(()),
+        Some(other) => {
+            let why = format!("it is {}, which is read or written by the same command", other.display());
+            Err(WriteError { path: path.to_owned(), error: std::io::Error::other(why) })
+        }
+    }
+}
+
+/// Whether two paths lead to one file. If there is no file yet, whether they would.
+pub fn is_same(one: &Path, other: &Path) -> bool {
+    let file = |path: &Path| std::fs::metadata(path).ok().map(|facts| (facts.dev(), facts.ino()));
+    match (file(one), file(other)) {
+        (Some(one), Some(other)) => one == other,
+        (None, None) => real_path(one) == real_path(other),
+        _ => false,
+    }
+}
+
+/// The path of a file that may be missing, without symbolic links in the part that exists.
+fn real_path(path: &Path) -> PathBuf {
+    let absolute = std::path::absolute(path).unwrap_or_else(|_| path.to_owned());
+    match (absolute.canonicalize(), absolute.parent(), absolute.file_name()) {
+        (Ok(real), _, _) => real,
+        (Err(_), Some(folder), Some(name)) => real_path(folder).join(name),
+        // It ends with two dots.
+        (Err(_), Some(folder), None) => real_path(folder).parent().map_or(absolute.clone(), Path::to_owned),
+        _ => absolute,
+    }
+}
+
+/// The verdict on a run, in the folder of its result.
+pub const VERDICT: &str = "verdict.json";
+
+/// The file with the scenario and every draw of the run.
+pub const SCENARIO: &str = "scenario.json";
+
+/// The scenario that `shrink` made of a result's run, in its folder.
+pub const SMALLER: &str = "smaller.json";
+
+/// The page of a result, in its folder.
+pub const PAGE: &str = "report.html";
+
+/// The verdict on a result's history alone, in its folder.
+pub const LINEARIZABILITY: &str = "linearizability.json";
