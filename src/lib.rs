@@ -308,9 +308,9 @@ pub mod machine;
 pub mod node;
 pub mod outcome;
 pub mod plain;
+pub(crate) mod plant;
 pub mod prng;
 pub mod protocol;
-pub mod quirk;
 pub mod raft;
 pub mod record;
 pub(crate) mod recorded;
@@ -321,3 +321,5 @@ pub mod sim;
 pub mod time;
 pub mod trace;
 pub(crate) mod usage;
+
+pub use crate::compat::lib::root::*;

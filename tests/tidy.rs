@@ -121,7 +121,7 @@ fn every_note_is_shown() {
 
 #[test]
 fn every_plant_is_planted() {
-    obeyed(coverage::plants_are_planted(source("src/quirk.rs"), &files("scenarios", "json")));
+    obeyed(coverage::plants_are_planted(source("src/plant.rs"), &files("scenarios", "json")));
 }
 
 #[test]

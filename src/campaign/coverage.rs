@@ -10,13 +10,15 @@ use std::collections::BTreeSet;
 
 use crate::campaign::library::Named;
 use crate::campaign::marks::{DEMANDED, RARE};
-use crate::campaign::sweep::{Sweep, SweepOptions, plan_of};
+use crate::campaign::sweep::{Sweep, SweepSettings, plan_of};
 use crate::check::{self, ExercisedBy};
 use crate::client::workload::Acks;
-use crate::quirk::{Quirk, Quirks};
+use crate::plant::{Plant, Plants};
 use crate::raft::RoleKind;
 use crate::scenario::FaultKind;
 use crate::scenario::plan::{Plan, Reads, Work};
+
+pub use crate::compat::campaign::coverage::*;
 
 /// Everything that the runs of these scenarios should reach, by the names that [`Sweep::exercised`] counts.
 ///
@@ -25,7 +27,7 @@ use crate::scenario::plan::{Plan, Reads, Work};
 pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
     let mut expected = BTreeSet::new();
     for named in scenarios.iter().filter(|named| !is_pinned(named)) {
-        let drawn = (0..DRAWS).map(|draw| plan_of(named, seed_base.wrapping_add(draw), Quirks::NONE));
+        let drawn = (0..DRAWS).map(|draw| plan_of(named, seed_base.wrapping_add(draw), Plants::NONE));
         let drawn: Vec<Plan> = drawn.collect();
         let (mut faults, mut properties) = (BTreeSet::new(), BTreeSet::new());
         for plan in &drawn {
@@ -70,7 +72,7 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
 }
 
 /// Expected marks that no run reached; empty while there are too few runs to expect them.
-pub fn missing(sweep: &Sweep, options: &SweepOptions) -> Vec<String> {
+pub(crate) fn missing_marks(sweep: &Sweep, options: &SweepSettings) -> Vec<String> {
     if !is_due(sweep, options) {
         return Vec::new();
     }
@@ -78,7 +80,7 @@ pub fn missing(sweep: &Sweep, options: &SweepOptions) -> Vec<String> {
 }
 
 /// Marks that no run reached, but that are too rare to expect, each with the reason; empty while there are too few runs.
-pub fn silent(sweep: &Sweep, options: &SweepOptions) -> Vec<(&'static str, &'static str)> {
+pub(crate) fn silent_marks(sweep: &Sweep, options: &SweepSettings) -> Vec<(&'static str, &'static str)> {
     // They are marks of kraftbed's own nodes.
     let has_ours = options.scenarios.iter().any(|named| named.scenario.cores().next().is_none());
     if !is_due(sweep, options) || !has_ours {
@@ -88,14 +90,14 @@ pub fn silent(sweep: &Sweep, options: &SweepOptions) -> Vec<(&'static str, &'sta
 }
 
 /// Whether every scenario has had the runs that its marks need.
-fn is_due(sweep: &Sweep, options: &SweepOptions) -> bool {
+fn is_due(sweep: &Sweep, options: &SweepSettings) -> bool {
     let has_had_its_runs = |named: &Named| {
         let runs = sweep.runs_of.get(&named.path).copied().unwrap_or(0);
         runs >= named.scenario.covers_within()
     };
     let is_due = options.scenarios.iter().all(has_had_its_runs) && !options.scenarios.iter().all(is_pinned);
     // A planted bug ends runs early. A sweep that was cut short may lack marks only because it lacks runs.
-    is_due && !sweep.partial && options.quirks.is_empty()
+    is_due && !sweep.partial && options.plants.is_empty()
 }
 
 /// Whether a scenario has a seed of its own. Then it has one run, which need not reach anything.
@@ -128,7 +130,7 @@ fn exercises(plan: &Plan, needed: ExercisedBy) -> bool {
         ExercisedBy::TailReads => any(|work| !work.kind.is_about_keys() && work.reads == Reads::Tail),
         ExercisedBy::LogReads => any(|work| matches!(work.reads, Reads::Tail | Reads::Committed)),
         ExercisedBy::KeyOperations => any(|work| work.kind.is_about_keys()),
-        ExercisedBy::CanaryPlant => plan.quirks.has(Quirk::Canary),
+        ExercisedBy::CanaryPlant => plan.quirks.contains(Plant::Canary),
     }
 }
 

@@ -3,14 +3,16 @@
 use std::collections::BTreeMap;
 use std::convert::Infallible;
 
-use crate::campaign::known::{Finding, Known};
+use crate::campaign::known::{FindingList, ListedFinding};
 use crate::campaign::library::Library;
 use crate::campaign::play;
 use crate::campaign::sweep::plan_of;
 use crate::foreign;
 use crate::outcome::Verdict;
-use crate::quirk::Quirks;
+use crate::plant::Plants;
 use crate::sim::RunOptions;
+
+pub use crate::compat::campaign::findings::*;
 
 /// The result of a search for a finding in one version of a core.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,16 +27,16 @@ pub enum Search {
 
 /// The searches for one finding.
 #[derive(Clone, Debug)]
-pub struct Searched {
+pub(crate) struct FindingSearch {
     /// The finding, as the first list says it.
-    pub finding: Finding,
+    pub finding: ListedFinding,
     /// By the number of the list.
     pub searches: Vec<Search>,
     /// The lists that have the finding, by number.
     pub listed: Vec<usize>,
 }
 
-impl Searched {
+impl FindingSearch {
     /// The lists whose core has lost the finding: all its seeds were tried.
     pub fn gone(&self) -> impl Iterator<Item = usize> {
         self.listed.iter().copied().filter(|&list| matches!(self.searches[list], Search::NotSeen { .. }))
@@ -48,15 +50,19 @@ impl Searched {
 }
 
 /// Looks for each finding of these lists in the core of each list. `tell` is called before a core is built, and before each search.
-pub fn search(lists: &[Known], library: &Library, tell: &(dyn Fn(&str) + Sync)) -> Result<Vec<Searched>, String> {
-    let mut found: BTreeMap<&str, Searched> = BTreeMap::new();
+pub(crate) fn search_lists(
+    lists: &[FindingList],
+    library: &Library,
+    tell: &(dyn Fn(&str) + Sync),
+) -> Result<Vec<FindingSearch>, String> {
+    let mut found: BTreeMap<&str, FindingSearch> = BTreeMap::new();
     for (number, finding) in
         lists.iter().enumerate().flat_map(|(number, list)| list.findings.iter().map(move |one| (number, one)))
     {
-        let new = || Searched { finding: finding.clone(), searches: Vec::new(), listed: Vec::new() };
+        let new = || FindingSearch { finding: finding.clone(), searches: Vec::new(), listed: Vec::new() };
         found.entry(&finding.name).or_insert_with(new).listed.push(number);
     }
-    let mut found: Vec<Searched> = found.into_values().collect();
+    let mut found: Vec<FindingSearch> = found.into_values().collect();
     for list in lists {
         // A thread has processes of its own, and they end with it.
         let searches = std::thread::scope(|scope| {
@@ -70,7 +76,12 @@ pub fn search(lists: &[Known], library: &Library, tell: &(dyn Fn(&str) + Sync)) 
 }
 
 /// Makes the runs that should show a finding, with the cures of all others.
-fn search_one(wanted: &Finding, list: &Known, library: &Library, tell: &dyn Fn(&str)) -> Result<Search, String> {
+fn search_one(
+    wanted: &ListedFinding,
+    list: &FindingList,
+    library: &Library,
+    tell: &dyn Fn(&str),
+) -> Result<Search, String> {
     let core = list.core.as_deref().ok_or("the list names no \"core\" in which to look for its findings")?;
     let mut found = library.find(&wanted.shown_by.scenario).map_err(|error| error.to_string())?;
     play(&mut found, Some(core), tell).map_err(|trouble| trouble.to_string())?;
@@ -78,14 +89,15 @@ fn search_one(wanted: &Finding, list: &Known, library: &Library, tell: &dyn Fn(&
         return Err(format!("{} is not one scenario that {core} can play", wanted.shown_by.scenario));
     };
     tell(&format!("{core}: {}", wanted.name));
-    let is_other = |one: &&Finding| one.name != wanted.name && (one.cure.is_none() || one.cure != wanted.cure);
-    let others = Known { findings: list.findings.iter().filter(is_other).cloned().collect(), ..Known::default() };
-    let this = Known { findings: vec![wanted.clone()], ..Known::default() };
+    let is_other = |one: &&ListedFinding| one.name != wanted.name && (one.cure.is_none() || one.cure != wanted.cure);
+    let others =
+        FindingList { findings: list.findings.iter().filter(is_other).cloned().collect(), ..FindingList::default() };
+    let this = FindingList { findings: vec![wanted.clone()], ..FindingList::default() };
     let seeds = wanted.shown_by.seeds;
     let mut undecided = None;
     for seed in 1..=seeds {
         let run = |named: &_| -> Result<_, Infallible> {
-            Ok(Some(foreign::run(&plan_of(named, seed, Quirks::NONE), RunOptions::default()).outcome))
+            Ok(Some(foreign::run(&plan_of(named, seed, Plants::NONE), RunOptions::default()).outcome))
         };
         let Ok(Some(last)) = others.run(named, run) else { continue };
         if this.finding(&last.named, &last.made).is_some() {

@@ -2,10 +2,9 @@
 
 use std::sync::atomic::AtomicBool;
 
-use crate::campaign::known::Known;
 use crate::campaign::library::Named;
-use crate::campaign::sweep::{Failure, SweepOptions, sweep};
-use crate::quirk::{Quirk, Quirks};
+use crate::campaign::sweep::{Failure, SweepSettings, run_sweep};
+use crate::plant::{Plant, Plants};
 
 pub use crate::compat::campaign::hunt::*;
 
@@ -24,8 +23,8 @@ pub struct HuntOptions {
 
 /// The result for one plant.
 #[derive(Clone, Debug)]
-pub struct PlantResult {
-    pub plant: Quirk,
+pub(crate) struct PlantHunt {
+    pub plant: Plant,
     /// The scenario named for it.
     pub scenario: String,
     /// Whether it was caught there, by the property that the scenario names.
@@ -38,7 +37,7 @@ pub struct PlantResult {
     pub standard: (u64, u64),
 }
 
-impl PlantResult {
+impl PlantHunt {
     /// Whether the plant met its fate: caught, or, when it is harmless, never accused.
     pub fn is_as_expected(&self) -> bool {
         match self.plant.is_harmless() {
@@ -49,18 +48,21 @@ impl PlantResult {
 }
 
 /// Hunts every plant, one after another. Once interrupted it ends before the first plant of which nothing is known yet.
-pub fn hunt<'a>(options: &'a HuntOptions, interrupted: &'a AtomicBool) -> impl Iterator<Item = PlantResult> + 'a {
+pub(crate) fn hunt_plants<'a>(
+    options: &'a HuntOptions,
+    interrupted: &'a AtomicBool,
+) -> impl Iterator<Item = PlantHunt> + 'a {
     let plants =
-        options.planted.iter().flat_map(|named| named.scenario.quirks().iter().map(move |plant| (named, plant)));
+        options.planted.iter().flat_map(|named| named.scenario.quirks().each().map(move |plant| (named, plant)));
     plants.map_while(move |(named, plant)| hunt_one(options, named, plant, interrupted))
 }
 
 /// Hunts one plant; `None` if a signal came before it was caught or had all its runs.
-fn hunt_one(options: &HuntOptions, named: &Named, plant: Quirk, interrupted: &AtomicBool) -> Option<PlantResult> {
+fn hunt_one(options: &HuntOptions, named: &Named, plant: Plant, interrupted: &AtomicBool) -> Option<PlantHunt> {
     let expected = named.scenario.expect().violates.as_deref();
     let within = named.scenario.catches_within();
-    let swept = |options: SweepOptions| {
-        let result = sweep(&options, interrupted, &|_| {});
+    let swept = |options: SweepSettings| {
+        let result = run_sweep(&options, interrupted, &|_| {});
         assert_eq!(result.panicked, None, "invariant: the simulator does not panic");
         result
     };
@@ -70,19 +72,19 @@ fn hunt_one(options: &HuntOptions, named: &Named, plant: Quirk, interrupted: &At
     // Seeds are tried in growing strides, so that an easy catch is cheap and the smallest seed is still known.
     while from < within && caught.is_none() && !is_partial {
         let stride = (from.max(8)).min(within - from);
-        let result = swept(sweep_of(named.clone(), 1 + from, stride, Quirks::NONE, options.jobs));
+        let result = swept(sweep_of(named.clone(), 1 + from, stride, Plants::NONE, options.jobs));
         let fits =
             |failure: &Failure| plant.is_harmless() || expected.is_none_or(|expected| expected == failure.property);
         caught = result.failures.into_iter().filter(fits).min_by_key(|failure| failure.seed);
         is_partial = result.partial;
         from += stride;
     }
-    let quirks = Quirks::NONE.with(plant);
-    let standard = swept(sweep_of(options.standard.clone(), 1, options.standard_seeds, quirks, options.jobs));
+    let plants = Plants::NONE.and(plant);
+    let standard = swept(sweep_of(options.standard.clone(), 1, options.standard_seeds, plants, options.jobs));
     if (is_partial || standard.partial) && caught.is_none() {
         return None;
     }
-    Some(PlantResult {
+    Some(PlantHunt {
         plant,
         scenario: named.path.clone(),
         is_caught: caught.is_some(),
@@ -93,19 +95,6 @@ fn hunt_one(options: &HuntOptions, named: &Named, plant: Quirk, interrupted: &At
     })
 }
 
-fn sweep_of(named: Named, seed_base: u64, seeds: u64, quirks: Quirks, jobs: usize) -> SweepOptions {
-    SweepOptions {
-        scenarios: vec![named],
-        seeds,
-        seed_base,
-        jobs,
-        partition: (1, 1),
-        time_limit: None,
-        failures_max: None,
-        events_max: None,
-        quirks,
-        known: Known::default(),
-        check_determinism: (0, 1),
-        keep_all_below: None,
-    }
+fn sweep_of(named: Named, seed_base: u64, seeds: u64, plants: Plants, jobs: usize) -> SweepSettings {
+    SweepSettings { seed_base, jobs, plants, ..SweepSettings::new(vec![named], seeds) }
 }

@@ -1,6 +1,6 @@
 //! Known findings: violations of another core that a sweep counts apart, so that it fails for new ones alone.
 //!
-//! A file lists them for each version of a core ([`Known`]). Each finding names the violations by which it shows, and its *cure*: a
+//! A file lists them for each version of a core (`FindingList`). Each finding names the violations by which it shows, and its *cure*: a
 //! setting of the adapter that takes it away. A run that ends in a known finding is made again with the cure, because a run ends at
 //! its first violation, and others may lie behind it. Without a cure, the violated property is waived in that run. The last of these
 //! runs gives the result of the seed.
@@ -14,34 +14,36 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::campaign::{Named, known_file};
-use crate::check::{Details, Fact};
+use crate::campaign::{Named, library};
+use crate::check::{self, Details, Fact};
 use crate::foreign::built_in;
 use crate::outcome::{Outcome, Verdict};
 use crate::report::schema::sweep::KnownViolation;
-use crate::scenario::Scenario;
-use crate::sim::foreign::core::with_setting;
+use crate::scenario::{Scenario, nearest};
+use crate::sim::foreign::core::{is_switch, with_setting};
 use crate::sim::foreign::turns::wait;
+
+pub use crate::compat::campaign::known::*;
 
 /// The findings of a file, or of several.
 #[derive(Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Known {
+pub(crate) struct FindingList {
     /// The core and the version that have them.
     pub about: String,
     /// The core on which `core findings` looks for them.
     pub core: Option<String>,
     /// The findings. The first that fits a violation counts.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<ListedFinding>,
     /// The value of `--known` that chose this list.
     #[serde(skip)]
     pub asked: Option<PathBuf>,
 }
 
 /// A finding that is known.
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Finding {
+pub(crate) struct ListedFinding {
     /// A word for it.
     pub name: String,
     /// The core's fault, in a sentence.
@@ -53,14 +55,14 @@ pub struct Finding {
     /// The runs that show it.
     pub shown_by: ShownBy,
     /// The violations by which it shows.
-    pub violations: Vec<Symptom>,
+    pub violations: Vec<ListedViolation>,
     /// The built-in lists that have it, by path; empty for a list of the user, which is for all cores.
     #[serde(skip)]
     pub lists: Vec<&'static str>,
 }
 
 /// The runs that show a finding, unless it is gone.
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ShownBy {
     /// The scenario's name.
@@ -70,9 +72,9 @@ pub struct ShownBy {
 }
 
 /// A violation by which a finding shows.
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, Default, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Symptom {
+pub(crate) struct ListedViolation {
     pub property: String,
     /// The kind of violation.
     pub kind: String,
@@ -153,35 +155,33 @@ impl Tally {
     }
 }
 
-impl Known {
+impl FindingList {
     /// The findings for these cores: those of a file, none for `none`, or else those that come with kraftbed.
-    pub fn choose<'a>(asked: Option<&Path>, cores: impl IntoIterator<Item = &'a str>) -> Result<Known, String> {
+    pub fn choose<'a>(asked: Option<&Path>, cores: impl IntoIterator<Item = &'a str>) -> Result<FindingList, String> {
         match asked {
             Some(file) => {
-                let known = if file == Path::new("none") { Known::default() } else { known_file::read(file)? };
-                Ok(Known { asked: Some(file.to_owned()), ..known })
+                let known = if file == Path::new("none") { FindingList::default() } else { read(file)? };
+                Ok(FindingList { asked: Some(file.to_owned()), ..known })
             }
             None => {
                 let lists: BTreeSet<_> = cores.into_iter().filter_map(built_in::known).collect();
                 lists
                     .into_iter()
-                    .try_fold(Known::default(), |all, (path, text)| Ok(all.with(path, known_file::parse(path, text)?)))
+                    .try_fold(FindingList::default(), |all, (path, text)| Ok(all.with(path, parse(path, text)?)))
             }
         }
     }
 
     /// The lists of all versions of a core that comes with kraftbed, or the list of a file.
-    pub fn lists(asked: Option<&Path>, name: &str) -> Result<Vec<Known>, String> {
+    pub fn lists(asked: Option<&Path>, name: &str) -> Result<Vec<FindingList>, String> {
         match asked {
-            Some(file) => Ok(vec![Known::choose(Some(file), [])?]),
-            None => {
-                built_in::known_of_all(name).into_iter().map(|(path, text)| known_file::parse(path, text)).collect()
-            }
+            Some(file) => Ok(vec![FindingList::choose(Some(file), [])?]),
+            None => built_in::known_of_all(name).into_iter().map(|(path, text)| parse(path, text)).collect(),
         }
     }
 
     /// Adds a built-in list. A finding of several lists has the same name in all.
-    fn with(mut self, path: &'static str, list: Known) -> Known {
+    fn with(mut self, path: &'static str, list: FindingList) -> FindingList {
         for mut finding in list.findings {
             match self.findings.iter_mut().find(|known| known.name == finding.name) {
                 Some(known) => known.lists.push(path),
@@ -191,12 +191,12 @@ impl Known {
                 }
             }
         }
-        Known { about: list.about, core: list.core, ..self }
+        FindingList { about: list.about, core: list.core, ..self }
     }
 
     /// The finding by which a run ended, and its violation in words. A violation that comes back in spite of the cure is
     /// new. Expected violations and those of kraftbed's own nodes are no findings.
-    pub fn finding<'o>(&self, named: &Named, outcome: &'o Outcome) -> Option<(&Finding, &'o str)> {
+    pub fn finding<'o>(&self, named: &Named, outcome: &'o Outcome) -> Option<(&ListedFinding, &'o str)> {
         let Verdict::Violated(violation) = &outcome.verdict else { return None };
         let details = outcome.details.as_ref()?;
         if self.findings.is_empty() || outcome.as_expected(named.scenario.expect()) == Some(true) {
@@ -207,18 +207,18 @@ impl Known {
             plan.cores.iter().filter(|(node, _)| violation.node.is_none_or(|culprit| culprit == **node as usize));
         let cores: Vec<&str> = cores.map(|(_, core)| core.as_str()).collect();
         let is_waived = plan.waive.iter().any(|name| name == violation.property);
-        let is_it = |symptom: &Symptom| {
+        let is_it = |symptom: &ListedViolation| {
             let is_here = symptom.scenario.as_ref().is_none_or(|scenario| *scenario == named.name);
             symptom.property == violation.property && symptom.fits(details) && is_here
         };
-        let is_open = |finding: &&Finding| match finding.cure {
+        let is_open = |finding: &&ListedFinding| match finding.cure {
             Some(_) => cores.iter().any(|core| finding.is_open(core)),
             None => !is_waived && cores.iter().any(|core| finding.is_open(core)),
         };
         let mut fitting = self.findings.iter().filter(is_open).filter(|finding| finding.violations.iter().any(is_it));
         // Two findings may show in the same way. The scenario of one shows that one.
         let first = fitting.next()?;
-        let is_shown = |finding: &&Finding| finding.shown_by.scenario == named.name;
+        let is_shown = |finding: &&ListedFinding| finding.shown_by.scenario == named.name;
         let found = std::iter::once(first).chain(fitting).find(is_shown).unwrap_or(first);
         Some((found, violation.message.as_str()))
     }
@@ -260,19 +260,20 @@ impl Known {
 
     /// The findings that have not occurred, although their scenarios had enough runs. Runs of a core that has the cure do not count.
     /// `runs_of` has the number of runs of each scenario, by its path.
-    pub fn gone(&self, tally: &Tally, scenarios: &[Named], runs_of: &BTreeMap<String, u64>) -> Vec<&Finding> {
-        let runs = |finding: &Finding| {
+    pub fn gone(&self, tally: &Tally, scenarios: &[Named], runs_of: &BTreeMap<String, u64>) -> Vec<&ListedFinding> {
+        let runs = |finding: &ListedFinding| {
             let is_open = |named: &Named| named.scenario.cores().any(|core| finding.is_open(core));
             let shows_it = |named: &&Named| named.name == finding.shown_by.scenario && is_open(named);
             scenarios.iter().filter(shows_it).filter_map(|named| runs_of.get(&named.path)).sum::<u64>()
         };
-        let is_gone =
-            |finding: &&Finding| !tally.seen.contains_key(&finding.name) && runs(finding) >= finding.shown_by.seeds;
+        let is_gone = |finding: &&ListedFinding| {
+            !tally.seen.contains_key(&finding.name) && runs(finding) >= finding.shown_by.seeds
+        };
         self.findings.iter().filter(is_gone).collect()
     }
 }
 
-impl Finding {
+impl ListedFinding {
     /// Whether a core has it, as far as is known, and not its cure.
     fn is_open(&self, core: &str) -> bool {
         let is_listed = built_in::known(core).is_some_and(|(path, _)| self.lists.contains(&path));
@@ -295,7 +296,7 @@ impl Finding {
     }
 }
 
-impl Symptom {
+impl ListedViolation {
     fn fits(&self, details: &Details) -> bool {
         let has = |(name, expected): (&String, &Value)| details.facts.get(name).is_some_and(|fact| is(fact, expected));
         self.kind == details.kind && self.facts.iter().all(has)
@@ -310,5 +311,71 @@ fn is(fact: &Fact, expected: &Value) -> bool {
             facts.len() == expected.len() && facts.iter().zip(expected).all(|(fact, expected)| is(fact, expected))
         }
         (Fact::List(_), _) => false,
+    }
+}
+
+/// The list in this file, whatever encoding it was saved in.
+fn read(file: &Path) -> Result<FindingList, String> {
+    let text = library::read(file).map_err(|error| error.to_string())?;
+    parse(&file.display().to_string(), &text)
+}
+
+/// The list in this text. `from` is how errors name it.
+fn parse(from: &str, text: &str) -> Result<FindingList, String> {
+    if !text.trim_start().starts_with('{') {
+        return Err(format!("{from}: expected an object with \"about\" and \"findings\""));
+    }
+    let known: FindingList = serde_json::from_str(text).map_err(|error| format!("{from}: {error}"))?;
+    for (index, finding) in known.findings.iter().enumerate() {
+        let wrong = |what: String| Err(format!("{from}: the finding {:?}: {what}", finding.name));
+        if known.findings[..index].iter().any(|other| other.name == finding.name) {
+            return wrong("another one has the same name".to_owned());
+        }
+        if let Some(what) = mistake(finding) {
+            return wrong(what);
+        }
+    }
+    Ok(known)
+}
+
+fn mistake(finding: &ListedFinding) -> Option<String> {
+    if let Some(cure) = finding.cure.as_deref().filter(|cure| !is_switch(cure)) {
+        return Some(format!("\"cure\" is {cure:?}, expected the name of a switch: small letters, digits and _"));
+    }
+    if finding.shown_by.seeds == 0 {
+        return Some("\"seeds\" is 0, expected the number of runs after which it counts as gone".to_owned());
+    }
+    let properties: Vec<&str> = check::all().iter().chain(&check::OF_SCENARIOS).map(|(name, _)| *name).collect();
+    let unknown = finding.violations.iter().find(|symptom| !properties.contains(&symptom.property.as_str()))?;
+    let hint = match nearest(&unknown.property, &properties) {
+        Some(near) => format!("did you mean {near:?}?"),
+        None => "`kraftbed list properties` shows them".to_owned(),
+    };
+    Some(format!("no property is called {:?}; {hint}", unknown.property))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const LIST: &str = r#"{"about": "A.", "findings": [{"name": "one", "about": "B.", "ticket": null, "cure": "a_1",
+        "shown_by": {"scenario": "light", "seeds": 10}, "violations": [{"property": "until", "kind": "k"}]}]}"#;
+
+    #[test]
+    fn what_could_never_fit_is_refused() {
+        assert!(parse("list", LIST).is_ok());
+        for (of, by, told) in [
+            ("a_1", "a-1", r#"list: the finding "one": "cure" is "a-1", expected the name of a switch"#),
+            (": 10", ": 0", r#""seeds" is 0, expected"#),
+            ("until", "untill", r#"no property is called "untill"; did you mean "until"?"#),
+            ("]}]}", "]}, {}]}", "list: missing field `name` at line 2"),
+        ] {
+            let error = parse("list", &LIST.replace(of, by)).expect_err(by);
+            assert!(error.contains(told), "{error}");
+        }
+        let one = &LIST[LIST.find("[{").expect("a list") + 1..LIST.len() - 2];
+        let twice = parse("list", &LIST.replace("\"findings\": [", &format!("\"findings\": [{one}, ")));
+        assert_eq!(twice.unwrap_err(), r#"list: the finding "one": another one has the same name"#);
+        assert!(parse("list", "[]").unwrap_err().contains("expected an object"));
     }
 }

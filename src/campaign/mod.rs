@@ -7,15 +7,15 @@ pub mod coverage;
 pub mod findings;
 pub mod hunt;
 pub mod known;
-mod known_file;
 pub mod library;
 pub mod marks;
 pub mod shrink;
 pub(crate) mod store;
 pub mod sweep;
 
-pub use known::Known;
+pub(crate) use known::FindingList;
 pub use library::{Library, LoadError, Named, play};
-pub use sweep::{Failure, Progress, Sweep, SweepOptions, sweep};
+pub(crate) use sweep::SweepSettings;
+pub use sweep::{Failure, Progress, Sweep};
 
 pub use crate::compat::campaign::root::*;

@@ -16,15 +16,15 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
-use crate::campaign::known::{Cured, Known, Tally};
+use crate::campaign::known::{Cured, FindingList, Tally};
 use crate::campaign::library::Named;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results;
 use crate::check::{CORE, Details};
 use crate::foreign::{self, Tape, run, take_turns};
 use crate::outcome::{Exit, Outcome, Verdict};
+use crate::plant::Plants;
 use crate::prng::Prng;
-use crate::quirk::Quirks;
 use crate::report::index::{Run, RunFailure, count_pairs, digest_of};
 use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::plan::Plan;
@@ -33,9 +33,11 @@ use crate::sim::foreign::turns::in_turn;
 use crate::sim::observe::recorder::Trace;
 use crate::sim::{Finished, RunOptions};
 
-/// The settings of a sweep.
-#[derive(Debug)]
-pub struct SweepOptions {
+pub use crate::compat::campaign::sweep::*;
+
+/// The settings of a sweep. The default of a new field must turn its feature off.
+#[derive(Debug, Default)]
+pub(crate) struct SweepSettings {
     /// The scenarios, in the order in which runs are dealt.
     pub scenarios: Vec<Named>,
     /// Runs in all.
@@ -53,16 +55,22 @@ pub struct SweepOptions {
     /// A run that is not over after so many events is undecided.
     pub events_max: Option<u64>,
     /// Planted bugs, beside the scenarios' own.
-    pub quirks: Quirks,
+    pub plants: Plants,
     /// Findings of the core that are counted apart.
-    pub known: Known,
+    pub known: FindingList,
     /// This share of passing runs is run twice: numerator and denominator.
     pub check_determinism: (u64, u64),
     /// Record every run and write its folder below this one; otherwise only failures are recorded, and none is written.
     pub keep_all_below: Option<PathBuf>,
 }
 
-impl SweepOptions {
+impl SweepSettings {
+    /// So many runs from seed 1 on, on one thread, without limits.
+    pub fn new(scenarios: Vec<Named>, seeds: u64) -> SweepSettings {
+        let (partition, check_determinism) = ((1, 1), (0, 1));
+        SweepSettings { scenarios, seeds, seed_base: 1, jobs: 1, partition, check_determinism, ..Default::default() }
+    }
+
     /// How many runs take turns on a thread. A foreign core answers the questions of several runs at once. Where all
     /// results are kept, each run is alone, because otherwise the core's standard error would mix the runs.
     fn worlds_each(&self) -> u64 {
@@ -167,7 +175,11 @@ pub struct Progress {
 }
 
 /// Runs a sweep. `report` is called after every run; `interrupted` ends it early.
-pub fn sweep(options: &SweepOptions, interrupted: &AtomicBool, report: &(dyn Fn(&Progress) + Sync)) -> Sweep {
+pub(crate) fn run_sweep(
+    options: &SweepSettings,
+    interrupted: &AtomicBool,
+    report: &(dyn Fn(&Progress) + Sync),
+) -> Sweep {
     let began = Instant::now();
     let deal = RunSchedule::new(options);
     let total = deal.runs();
@@ -230,22 +242,22 @@ pub fn sweep(options: &SweepOptions, interrupted: &AtomicBool, report: &(dyn Fn(
 }
 
 /// The plan of a scenario with a seed and additional planted bugs, as the cores that play it can play it.
-pub fn plan_of(named: &Named, seed: u64, quirks: Quirks) -> Plan {
+pub fn plan_of(named: &Named, seed: u64, quirks: Plants) -> Plan {
     let mut plan = named.scenario.draw(seed, &named.name);
-    plan.quirks = quirks.iter().fold(plan.quirks, Quirks::with);
+    plan.quirks = quirks.each().fold(plan.quirks, Plants::and);
     foreign::fit(plan)
 }
 
 /// The order of runs: the scenarios take turns, except that one with a pinned seed is run once, in the first round. The order
 /// is calculated and not stored, so the length of a sweep costs no memory.
 struct RunSchedule<'a> {
-    options: &'a SweepOptions,
+    options: &'a SweepSettings,
     /// Those that are dealt in every round.
     unpinned: Vec<usize>,
 }
 
 impl RunSchedule<'_> {
-    fn new(options: &SweepOptions) -> RunSchedule<'_> {
+    fn new(options: &SweepSettings) -> RunSchedule<'_> {
         let is_unpinned = |&index: &usize| options.scenarios[index].scenario.seed().is_none();
         RunSchedule { options, unpinned: (0..options.scenarios.len()).filter(is_unpinned).collect() }
     }
@@ -330,10 +342,10 @@ impl Borrow<Outcome> for Made {
 async fn run_one(
     named: &Named,
     seed: u64,
-    options: &SweepOptions,
+    options: &SweepSettings,
     interrupted: &AtomicBool,
 ) -> Result<Option<Made>, Infallible> {
-    let plan = plan_of(named, seed, options.quirks);
+    let plan = plan_of(named, seed, options.plants);
     let is_wanted = || !interrupted.load(Ordering::Relaxed);
     let trace = if options.keep_all_below.is_some() { Trace::Recorded } else { Trace::default() };
     let is_checked = is_made_twice(&named.scenario, seed, options.check_determinism);
@@ -446,9 +458,9 @@ impl Sweep {
     }
 
     /// Runs the smallest seed of each way to fail again, recorded; it must fail as it did in the sweep.
-    fn record_failures(&mut self, options: &SweepOptions) {
+    fn record_failures(&mut self, options: &SweepSettings) {
         for failure in self.failures.iter_mut().take(RECORDED_MAX) {
-            let plan = plan_of(&failure.named, failure.seed, options.quirks);
+            let plan = plan_of(&failure.named, failure.seed, options.plants);
             let finished = run(&plan, RunOptions { trace: Trace::Recorded, ..options.run() });
             if is_silent(&plan, &finished.outcome) {
                 continue;
@@ -506,20 +518,8 @@ mod tests {
         let named = |name: &str| Named { name: name.to_owned(), path: name.to_owned(), scenario: scenario.clone() };
         let mut all = Vec::new();
         for share in 1..=4 {
-            let options = SweepOptions {
-                scenarios: ["a", "b", "c", "d"].map(named).to_vec(),
-                seeds: 42,
-                seed_base: 1,
-                jobs: 1,
-                partition: (share, 4),
-                time_limit: None,
-                failures_max: None,
-                events_max: None,
-                quirks: Quirks::NONE,
-                known: Known::default(),
-                check_determinism: (0, 1),
-                keep_all_below: None,
-            };
+            let scenarios = ["a", "b", "c", "d"].map(named).to_vec();
+            let options = SweepSettings { partition: (share, 4), ..SweepSettings::new(scenarios, 42) };
             let deal = RunSchedule::new(&options);
             let runs: Vec<(usize, u64)> = (0..deal.runs()).map(|turn| deal.run(turn).expect("a run")).collect();
             assert_eq!(deal.run(deal.runs()), None);

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use crate::client::producer::Acks;
 use crate::ids::Endpoint;
-use crate::quirk::Quirks;
+use crate::plant::Plants;
 use crate::record::Compression;
 use crate::time::Timestamp;
 
@@ -50,7 +50,7 @@ pub struct Config {
     /// The wall clock at [`crate::time::Instant::ZERO`]. Used only for the timestamps of records.
     pub wall_origin: Timestamp,
     /// Planted bugs.
-    pub quirks: Quirks,
+    pub quirks: Plants,
 }
 
 impl Config {
@@ -71,7 +71,7 @@ impl Config {
             reads_anywhere: false,
             compression: Compression::None,
             wall_origin: Timestamp(0),
-            quirks: Quirks::NONE,
+            quirks: Plants::NONE,
         }
     }
 

@@ -29,9 +29,9 @@ use crate::client::producer_identity::ProducerIdentity;
 use crate::client::wire::Malformed;
 use crate::client::{Completion, Config, Delivery, Input, Invocation, OperationId, Output, consume};
 use crate::ids::Offset;
+use crate::plant::Plant;
 use crate::prng::Prng;
 use crate::protocol::{ConnectionId, Software, errors};
-use crate::quirk::Quirk;
 use crate::time::{Instant, Timestamp};
 
 /// A client of the log.
@@ -163,7 +163,7 @@ impl Session {
     fn doubt(&mut self, now: Instant, index: usize) {
         self.operations[index].is_in_doubt = true;
         self.rest(now, index);
-        if self.operations[index].is_produce() && self.config.quirks.has(Quirk::RetriesAsSomebodyElse) {
+        if self.operations[index].is_produce() && self.config.quirks.contains(Plant::RetriesAsSomebodyElse) {
             self.operations[index].batch = None;
             self.identity = ProducerIdentity::None;
         }

@@ -18,8 +18,8 @@ use crate::history;
 use crate::history::{ClientId, Outcome, value};
 use crate::ids::Offset;
 use crate::machine::{Command, KvMachine};
+use crate::plant::{Plant, Plants};
 use crate::protocol::errors;
-use crate::quirk::{Quirk, Quirks};
 use crate::record::RecordBatch;
 
 /// The client's machine and its operation under way. The module page explains the requests.
@@ -31,7 +31,7 @@ pub struct Table {
     position: Offset,
     commands: u32,
     task: Option<Task>,
-    quirks: Quirks,
+    quirks: Plants,
 }
 
 /// The operation under way.
@@ -67,7 +67,7 @@ pub enum Next {
 
 impl Table {
     /// A client that has read nothing yet.
-    pub fn new(client: ClientId, value_bytes: usize, quirks: Quirks) -> Table {
+    pub fn new(client: ClientId, value_bytes: usize, quirks: Plants) -> Table {
         let (machine, position) = (KvMachine::new(quirks), Offset::ZERO);
         Table { client, value_bytes, machine, position, commands: 0, task: None, quirks }
     }
@@ -75,7 +75,7 @@ impl Table {
     /// The first request of an operation on a key; `None` for other operations.
     pub fn begin(&mut self, ask: &history::Invocation) -> Option<Invocation> {
         let command = match *ask {
-            history::Invocation::Get { key } if self.quirks.has(Quirk::GetsSkipTail) => {
+            history::Invocation::Get { key } if self.quirks.contains(Plant::GetsSkipTail) => {
                 self.start(Task::Look { key, end: self.position });
                 return Some(Invocation::Fetch { from: self.position });
             }
@@ -110,7 +110,7 @@ impl Table {
             (Task::Cas { .. }, Completion::Produced { base }) if *base < self.position => {
                 unreadable(format!("acknowledged at offset {base}, which the client had read before its write"))
             }
-            (Task::Cas { key, .. }, Completion::Produced { base }) if self.quirks.has(Quirk::CasJudgedEarly) => {
+            (Task::Cas { key, .. }, Completion::Produced { base }) if self.quirks.contains(Plant::CasJudgedEarly) => {
                 let (offset, found) = (base.0, self.machine.get(key));
                 Next::End(Outcome::Ok(history::Completion::Compared { offset, found }))
             }
@@ -216,7 +216,7 @@ mod tests {
 
     /// A client that has invoked a compare-and-set, and the command that it sent.
     fn compares() -> (Table, bytes::Bytes) {
-        let mut table = Table::new(ClientId(0), 0, Quirks::NONE);
+        let mut table = Table::new(ClientId(0), 0, Plants::NONE);
         let Some(Invocation::Produce { values }) = table.begin(&CAS) else { panic!("a command is produced") };
         (table, values[0].clone())
     }
@@ -252,7 +252,7 @@ mod tests {
 
     #[test]
     fn a_get_sees_all_below_the_end_it_was_told_and_a_batch_once() {
-        let mut table = Table::new(ClientId(0), 0, Quirks::NONE);
+        let mut table = Table::new(ClientId(0), 0, Plants::NONE);
         table.begin(&GET).unwrap();
         fetches(&mut table, &Completion::Tail { end: Offset(3) }, 0);
         fetches(&mut table, &fetched(0, &[put(1), put(2)]), 2);
@@ -274,11 +274,11 @@ mod tests {
 
     #[test]
     fn the_quirks_ask_less_than_they_should() {
-        let mut table = Table::new(ClientId(0), 0, Quirks::NONE.with(Quirk::GetsSkipTail));
+        let mut table = Table::new(ClientId(0), 0, Plants::NONE.and(Plant::GetsSkipTail));
         assert!(matches!(table.begin(&GET), Some(Invocation::Fetch { from: Offset(0) })));
         let nothing = Completion::Fetched { from: Offset(0), batches: vec![], high_watermark: Some(Offset(0)) };
         assert_eq!(ends(&mut table, &nothing), Outcome::Ok(history::Completion::Got { value: None }));
-        let mut table = Table::new(ClientId(0), 0, Quirks::NONE.with(Quirk::CasJudgedEarly));
+        let mut table = Table::new(ClientId(0), 0, Plants::NONE.and(Plant::CasJudgedEarly));
         table.begin(&CAS).unwrap();
         let told = history::Completion::Compared { offset: 7, found: None };
         assert_eq!(ends(&mut table, &Completion::Produced { base: Offset(7) }), Outcome::Ok(told));
@@ -287,7 +287,7 @@ mod tests {
     #[test]
     fn only_a_refused_command_has_failed() {
         let (failed, open) = (Completion::Failed { error: 7 }, Completion::Open);
-        let mut table = Table::new(ClientId(0), 0, Quirks::NONE);
+        let mut table = Table::new(ClientId(0), 0, Plants::NONE);
         for ask in [PUT, CAS] {
             table.begin(&ask).unwrap();
             assert_eq!(ends(&mut table, &failed), Outcome::Failed);

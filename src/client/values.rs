@@ -22,7 +22,7 @@ use crate::digest::Digest;
 use crate::history::{Completion, value};
 use crate::ids::Offset;
 use crate::machine::Command;
-use crate::quirk::{Quirk, Quirks};
+use crate::plant::{Plant, Plants};
 use crate::record::{InvalidRecord, RecordBatch};
 
 /// The bytes of a value: `value_bytes` of them, but at least the eight of its number.
@@ -82,13 +82,13 @@ pub fn read(from: Offset, batches: &[RecordBatch]) -> Completion {
 /// are used only if the batch is the same in every byte, so a batch that has changed is read again.
 #[derive(Clone, Debug, Default)]
 pub struct Reader {
-    quirks: Quirks,
+    quirks: Plants,
     known: LiteMap<Offset, (RecordBatch, Vec<(u64, u64)>)>,
 }
 
 impl Reader {
     /// A consumer that remembers nothing yet.
-    pub fn new(quirks: Quirks) -> Reader {
+    pub fn new(quirks: Plants) -> Reader {
         Reader { quirks, ..Reader::default() }
     }
 
@@ -102,7 +102,7 @@ impl Reader {
 
     fn try_read(&mut self, from: Offset, batches: &[RecordBatch]) -> Result<Vec<(u64, u64)>, InvalidRecord> {
         let mut values = Vec::with_capacity(batches.len());
-        let from = if self.quirks.has(Quirk::ReadsKeepBatchHeads) { Offset::ZERO } else { from };
+        let from = if self.quirks.contains(Plant::ReadsKeepBatchHeads) { Offset::ZERO } else { from };
         // Batches that follow each other in the log are remembered side by side.
         let mut place = 0;
         for batch in batches.iter().filter(|batch| !batch.is_control()) {

@@ -12,7 +12,8 @@ pub(crate) mod bench {
 
 pub(crate) mod hunt {
     #[doc(hidden)]
-    pub use crate::campaign::hunt::PlantResult as Catch;
+    pub use crate::compat::plants::PlantResult as Catch;
+    pub use crate::compat::plants::{PlantResult, hunt};
 }
 
 pub(crate) mod place {
@@ -38,7 +39,12 @@ pub(crate) mod torture_round_error {
 pub(crate) mod root {
     pub use crate::campaign::store::build;
     pub use crate::campaign::store::evidence;
-    pub use crate::campaign::store::index;
+    pub use crate::compat::known::Known;
+    pub use crate::compat::sweeps::{SweepOptions, sweep};
+    pub mod index {
+        pub use crate::campaign::store::index::*;
+        pub use crate::compat::sweeps::index_of as of;
+    }
     pub use crate::campaign::store::place;
     pub mod results {
         pub use crate::campaign::store::files::{
@@ -62,4 +68,20 @@ pub(crate) mod root {
     pub use crate::recorded::decisions;
     pub use crate::recorded::initial_value;
     pub use crate::recorded::reading;
+}
+
+pub(crate) mod sweep {
+    pub use crate::compat::sweeps::{SweepOptions, sweep};
+}
+
+pub(crate) mod coverage {
+    pub use crate::compat::sweeps::{missing, silent};
+}
+
+pub(crate) mod known {
+    pub use crate::compat::known::{Finding, Known, Symptom};
+}
+
+pub(crate) mod findings {
+    pub use crate::compat::known::{Searched, search};
 }

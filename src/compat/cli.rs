@@ -22,14 +22,21 @@ pub(crate) mod root {
     pub use crate::cli::simulate::environment;
     pub use crate::cli::simulate::export;
     pub use crate::cli::simulate::hunt;
-    pub use crate::cli::simulate::known;
+    pub mod known {
+        pub use crate::cli::simulate::known::*;
+        pub use crate::compat::plants::run_cured;
+        pub use crate::compat::sweeps::{say_seen, seen};
+    }
     pub use crate::cli::simulate::list;
     pub use crate::cli::simulate::merge;
     pub use crate::cli::simulate::origin;
     pub use crate::cli::simulate::report;
     pub use crate::cli::simulate::run;
     pub use crate::cli::simulate::shards;
-    pub use crate::cli::simulate::show;
+    pub mod show {
+        pub use crate::cli::simulate::show::*;
+        pub use crate::compat::plants::{parse_plant, replay};
+    }
     pub use crate::cli::simulate::shrink;
     pub use crate::cli::simulate::sweep;
 }

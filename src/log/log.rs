@@ -24,7 +24,7 @@ use std::collections::VecDeque;
 
 use crate::ids::{Epoch, Offset};
 use crate::log::{DiskSeq, EpochIndex, EpochStart, ProducerTable, Recovered};
-use crate::quirk::{Quirk, Quirks};
+use crate::plant::{Plant, Plants};
 use crate::record::RecordBatch;
 
 /// The replicated log, during one incarnation of the node.
@@ -42,7 +42,7 @@ pub struct Log {
     tail_bytes_max: usize,
     unflushed_bytes: usize,
     in_flight: VecDeque<InFlight>,
-    quirks: Quirks,
+    quirks: Plants,
 }
 
 /// The result of a read.
@@ -74,7 +74,7 @@ struct InFlight {
 
 impl Log {
     /// The log after recovery. `tail_bytes_max` limits the batches in memory.
-    pub fn recover(recovered: &Recovered, tail_bytes_max: usize, quirks: Quirks) -> Log {
+    pub fn recover(recovered: &Recovered, tail_bytes_max: usize, quirks: Plants) -> Log {
         let mut log = Log {
             start: recovered.start,
             flushed: recovered.flushed,
@@ -96,7 +96,7 @@ impl Log {
         }
         assert!(at == log.end, "the recovered tail reaches the end of the log: {at} of {}", log.end);
         assert!(log.epochs.last().is_none_or(|last| last.start < log.end), "the last epoch has a record");
-        if quirks.has(Quirk::RecoveredCountsUnsynced) {
+        if quirks.contains(Plant::RecoveredCountsUnsynced) {
             log.flushed = log.end;
         }
         log.unflushed_bytes = log.bytes_between(log.flushed, log.end);
@@ -130,7 +130,7 @@ impl Log {
     /// Operation `seq` and all earlier ones are durable (R1). Returns whether `flushed` has advanced.
     pub fn on_disk_done(&mut self, seq: DiskSeq) -> bool {
         let before = self.flushed;
-        let vouches_for_all = self.quirks.has(Quirk::CompletionVouchesForAll);
+        let vouches_for_all = self.quirks.contains(Plant::CompletionVouchesForAll);
         while let Some(done) = self.in_flight.front().filter(|first| first.seq <= seq || vouches_for_all) {
             // After a truncation, the registered end of an earlier operation may be above that of a later one. Both are
             // limited to the new end, so both count.
@@ -177,7 +177,11 @@ impl Log {
             under_way.end = under_way.end.min(end);
         }
         self.epochs.truncate_from(end);
-        self.producers.truncate(if self.quirks.has(Quirk::TruncationForgetsProducers) { Offset::ZERO } else { end });
+        self.producers.truncate(if self.quirks.contains(Plant::TruncationForgetsProducers) {
+            Offset::ZERO
+        } else {
+            end
+        });
         self.assert_cursors();
         end
     }
@@ -230,7 +234,7 @@ impl Log {
             return Position::Valid;
         }
         let (own_epoch, own_end) = self.end_of_epoch(epoch);
-        if own_epoch == epoch && (end <= own_end || self.quirks.has(Quirk::FetchTrustsEpoch)) {
+        if own_epoch == epoch && (end <= own_end || self.quirks.contains(Plant::FetchTrustsEpoch)) {
             return Position::Valid;
         }
         Position::Diverging { epoch: own_epoch, end: own_end }
@@ -240,7 +244,7 @@ impl Log {
     /// [`EpochIndex::end_of`].)
     pub fn end_of_epoch(&self, epoch: Epoch) -> (Epoch, Offset) {
         let (floor, end) = self.epochs.end_of(epoch, self.end);
-        (floor, if self.quirks.has(Quirk::EpochsNeverEnd) { self.end } else { end })
+        (floor, if self.quirks.contains(Plant::EpochsNeverEnd) { self.end } else { end })
     }
 
     /// The offset of the first record.

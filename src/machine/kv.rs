@@ -26,7 +26,7 @@ use bytes::{BufMut, Bytes};
 use crate::digest::Digest;
 use crate::ids::Offset;
 use crate::machine::StateMachine;
-use crate::quirk::{Quirk, Quirks};
+use crate::plant::{Plant, Plants};
 use crate::record::RecordBatch;
 
 /// A command to the machine.
@@ -92,12 +92,12 @@ impl Command {
 pub struct KvMachine {
     held: BTreeMap<u32, u64>,
     digest: Digest,
-    quirks: Quirks,
+    quirks: Plants,
 }
 
 impl KvMachine {
     /// A machine that has applied no command.
-    pub fn new(quirks: Quirks) -> KvMachine {
+    pub fn new(quirks: Plants) -> KvMachine {
         KvMachine { quirks, ..KvMachine::default() }
     }
 
@@ -110,7 +110,7 @@ impl KvMachine {
     /// if this is the expected value.
     pub fn execute(&mut self, offset: Offset, command: Command) -> Option<u64> {
         let found = self.get(command.key());
-        let sets_all = self.quirks.has(Quirk::FailedCasSets);
+        let sets_all = self.quirks.contains(Plant::FailedCasSets);
         match command {
             Command::Put { key, value } => _ = self.held.insert(key, value),
             Command::Cas { key, from, to } if from == found || sets_all => _ = self.held.insert(key, to),
@@ -227,7 +227,7 @@ mod tests {
 
     #[test]
     fn a_failed_cas_sets_the_value_with_the_quirk() {
-        let mut machine = KvMachine::new(Quirks::NONE.with(Quirk::FailedCasSets));
+        let mut machine = KvMachine::new(Plants::NONE.and(Plant::FailedCasSets));
         let cas = Command::Cas { key: 1, from: Some(4), to: 5 };
         assert_eq!((machine.execute(Offset(0), cas), machine.get(1)), (None, Some(5)));
     }

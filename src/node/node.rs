@@ -29,10 +29,10 @@ use crate::node::serve::times::TimeIndex;
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::{Config, Input, Output};
+use crate::plant::Plant;
 use crate::prng::Prng;
 use crate::protocol::codec::{RequestStart, client_id};
 use crate::protocol::{Api, ConnectionId};
-use crate::quirk::Quirk;
 use crate::raft::{self, Effect, Replica, Ticket, TicketResponse};
 use crate::record::{DecodeError, RecordBatch};
 use crate::time::{Instant, Now};
@@ -187,7 +187,7 @@ impl Node {
         if connection.is_outbound() {
             return self.peers.on_opened(connection, &self.names, out);
         }
-        let listener = if self.config.raft.quirks.has(Quirk::ClientsSentToPeers) { 0 } else { listener };
+        let listener = if self.config.raft.quirks.contains(Plant::ClientsSentToPeers) { 0 } else { listener };
         self.inbound.open(connection, listener, &mut self.metrics, out);
     }
 
@@ -269,7 +269,7 @@ impl Node {
             Ok(Handled::Wait(PendingResponse::Raft, raft::Input::Request { body, .. })) => {
                 let voters = self.replica.voters();
                 let is_voter = body.sender().is_some_and(|sender| voters.find(sender).is_some());
-                let waits = self.config.raft.quirks.has(Quirk::VotersWaitWithClients);
+                let waits = self.config.raft.quirks.contains(Plant::VotersWaitWithClients);
                 if is_voter && !waits { RequestSource::Voter } else { RequestSource::Stranger }
             }
             Ok(Handled::Learned(..)) => RequestSource::Voter,
@@ -351,7 +351,7 @@ impl Node {
                 Effect::Disk { seq, op } => {
                     self.layout.plan(seq, op, &mut self.file_ops);
                     let last = self.file_ops.len().checked_sub(1).expect("invariant: a plan is never empty");
-                    let is_unsynced = self.config.raft.quirks.has(Quirk::AppendsNotSynced);
+                    let is_unsynced = self.config.raft.quirks.contains(Plant::AppendsNotSynced);
                     for (index, mut op) in self.file_ops.drain(..).enumerate() {
                         if is_unsynced && matches!(op, FileOp::Sync { file: FileName::Segment(_) }) {
                             op = FileOp::SyncDirectory(Directory::Partition);

@@ -44,7 +44,7 @@ pub(super) struct Calls {
     next: u64,
     /// A vector, because there are few. A ready peer has no entry.
     busy: Vec<(Peer, State)>,
-    /// Requests that no longer count. They are kept only for a quirk that accepts their answers.
+    /// Requests that no longer count. They are kept only for a plant that accepts their answers.
     superseded: Vec<(CallId, Peer, SentRequest)>,
 }
 
@@ -124,7 +124,7 @@ impl Calls {
         self.busy.iter().map(ends).min()
     }
 
-    /// For the quirk that accepts late answers: keeps the requests that will be forgotten next.
+    /// For the plant that accepts late answers: keeps the requests that will be forgotten next.
     pub fn remember_superseded(&mut self) {
         let Calls { busy, superseded, .. } = self;
         superseded.extend(busy.iter().filter_map(|(peer, state)| match state {
@@ -134,7 +134,7 @@ impl Calls {
         superseded.drain(..superseded.len().saturating_sub(SUPERSEDED_MAX));
     }
 
-    /// For the same quirk: the receiver and the content of a forgotten request.
+    /// For the same plant: the receiver and the content of a forgotten request.
     pub fn finish_superseded(&mut self, wanted: CallId) -> Option<(Peer, SentRequest)> {
         let at = self.superseded.iter().position(|(call, ..)| *call == wanted)?;
         let (_, peer, asked) = self.superseded.swap_remove(at);

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::ids::{Endpoint, Listener, ReplicaId};
-use crate::quirk::Quirks;
+use crate::plant::Plants;
 use crate::raft::VoterSet;
 
 /// The configuration of a replica. The defaults are those of today's Kafka (`QuorumConfig`).
@@ -56,7 +56,7 @@ pub struct Config {
     /// The recovery point is written after this many flushed bytes, 1 MiB, and also at shutdown.
     pub recovery_point_bytes: usize,
     /// Planted bugs.
-    pub quirks: Quirks,
+    pub quirks: Plants,
 }
 
 impl Config {
@@ -84,7 +84,7 @@ impl Config {
             producers_max: PRODUCERS_MAX,
             batch_bytes_max: 8 << 20,
             recovery_point_bytes: 1 << 20,
-            quirks: Quirks::NONE,
+            quirks: Plants::NONE,
         }
     }
 }

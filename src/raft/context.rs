@@ -13,8 +13,8 @@ use std::time::Duration;
 
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::{DiskOp, DiskSeq, LoadId, Log, QuorumState, Stored};
+use crate::plant::{Plant, Plants};
 use crate::prng::Prng;
-use crate::quirk::{Quirk, Quirks};
 use crate::raft::apply::Applier;
 use crate::raft::calls::{Calls, Peer, SentRequest};
 use crate::raft::gate::Gate;
@@ -90,7 +90,7 @@ pub(super) struct Context {
 
 impl Context {
     /// The planted bugs that this node has.
-    pub fn quirks(&self) -> Quirks {
+    pub fn plants(&self) -> Plants {
         self.config.quirks
     }
 
@@ -193,10 +193,10 @@ impl Context {
             return;
         }
         let leads = now.leader == Some(self.key.id);
-        if self.quirks().is_empty() {
+        if self.plants().is_empty() {
             assert!(now.epoch >= before.epoch, "epochs never decrease");
         }
-        if self.quirks().is_empty() && now.epoch == before.epoch {
+        if self.plants().is_empty() && now.epoch == before.epoch {
             let is_other = now.leader.is_some() && before.leader.is_some() && now.leader != before.leader;
             assert!(!is_other, "one leader per epoch");
             assert!(leads || before.vote.is_none() || now.vote == before.vote, "a vote stands until its epoch ends");
@@ -209,12 +209,12 @@ impl Context {
         let (now, before) = (&self.election, &self.written);
         let leads = now.leader == Some(self.key.id);
         let votes = now.vote.is_some_and(|vote| vote.id != self.key.id) && now.vote != before.vote;
-        let speaks_early = (leads && self.quirks().has(Quirk::LeaderSpeaksBeforeDurable))
-            || (votes && self.quirks().has(Quirk::VoteAnsweredBeforeSync));
+        let speaks_early = (leads && self.plants().contains(Plant::LeaderSpeaksBeforeDurable))
+            || (votes && self.plants().contains(Plant::VoteAnsweredBeforeSync));
         let state = QuorumState {
             epoch: now.epoch,
             leader: now.leader,
-            vote: now.vote.filter(|_| !self.quirks().has(Quirk::VoteNotWritten)),
+            vote: now.vote.filter(|_| !self.plants().contains(Plant::VoteNotWritten)),
             // Dynamic voters are identified by their directories, which only version 1 of the file contains.
             version: u8::from(self.voters.kraft_version() > 0),
             voters: self.voters().iter().map(|voter| voter.key.id).collect(),
@@ -244,7 +244,7 @@ impl Context {
     /// Truncates the log to `keep`, which must not be below a committed record. The layout lowers the recovery point if
     /// needed (R11).
     pub fn truncate(&mut self, keep: Offset) {
-        assert!(keep >= self.committed || !self.quirks().is_empty(), "a committed record was about to be truncated");
+        assert!(keep >= self.committed || !self.plants().is_empty(), "a committed record was about to be truncated");
         self.persist();
         let end = self.log.truncate(keep);
         self.voters.truncate(end);
@@ -260,7 +260,7 @@ impl Context {
     /// never run ahead.
     pub fn advance_recovery_point(&mut self) {
         let is_due = self.bytes_since_recovery_point >= self.config.recovery_point_bytes
-            && !self.quirks().has(Quirk::RecoveryPointStays);
+            && !self.plants().contains(Plant::RecoveryPointStays);
         if !is_due || self.vote_recovery.is_recovering() || self.log.flushed() <= self.recovery_point {
             return;
         }

@@ -3,7 +3,7 @@
 //!
 //! Each check looks at a few fields, or at each voter once. It repeats a rule that another file implements, so that a
 //! simulation notices a mistake before it has visible effects. Planted bugs break some of these rules on purpose, and
-//! must be caught by their effects on others. So with any quirk on, these checks are off.
+//! must be caught by their effects on others. So with any plant on, these checks are off.
 
 use crate::log::DiskSeq;
 use crate::raft::Effect;
@@ -15,7 +15,7 @@ use crate::time::Instant;
 
 /// Checks the state after a step that has emitted the effects `said`.
 pub(super) fn check(role: &Role, ctx: &Context, said: &[Effect]) {
-    if !ctx.quirks().is_empty() || ctx.shutdown.is_closing() {
+    if !ctx.plants().is_empty() || ctx.shutdown.is_closing() {
         return;
     }
     check_log(ctx);

@@ -38,7 +38,7 @@ use std::time::Duration;
 
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::log::{DiskOp, Recovered};
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::{Context, next_epoch};
 use crate::raft::message::{ErrorCode, FetchRequest, SaidHighWatermark};
@@ -93,7 +93,7 @@ pub(super) fn on_epoch_answer(ctx: &mut Context, from: Peer, response: &Response
 pub(super) fn conclude_inquiry(ctx: &mut Context) -> Option<Transition> {
     let inquiry = ctx.vote_recovery.inquiry.as_ref()?;
     let missing = unheard(ctx).count();
-    let hears_majority = ctx.quirks().has(Quirk::EmptiedAsksMajority);
+    let hears_majority = ctx.plants().contains(Plant::EmptiedAsksMajority);
     let is_over = missing == 0 || (hears_majority && ctx.voters().len() - missing >= ctx.voters().majority());
     if !is_over {
         return None;
@@ -114,10 +114,10 @@ pub(super) fn conclude_inquiry(ctx: &mut Context) -> Option<Transition> {
 /// Handles the high watermark in a fetch response. The first one from a leader after the marked epoch is the offset that
 /// the log must reach.
 pub(super) fn on_fetched(ctx: &mut Context, told: Option<Offset>) {
-    let (epoch, quirks, end) = (ctx.election.epoch, ctx.quirks(), ctx.log.end());
-    let told = told.or(quirks.has(Quirk::RecoversWithoutHighWatermark).then_some(end));
+    let (epoch, quirks, end) = (ctx.election.epoch, ctx.plants(), ctx.log.end());
+    let told = told.or(quirks.contains(Plant::RecoversWithoutHighWatermark).then_some(end));
     if let Some(Loss { above, until_flushed: until @ None }) = &mut ctx.vote_recovery.loss
-        && (epoch > *above || quirks.has(Quirk::RecoversInSameEpoch))
+        && (epoch > *above || quirks.contains(Plant::RecoversInSameEpoch))
     {
         *until = told;
     }
@@ -126,7 +126,7 @@ pub(super) fn on_fetched(ctx: &mut Context, told: Option<Offset>) {
 /// Ends the recovery once the log is flushed up to that offset.
 pub(super) fn try_end(ctx: &mut Context) {
     let flushed = ctx.log.flushed();
-    let known = if ctx.quirks().has(Quirk::RecoversTooEarly) { Offset(u64::MAX) } else { flushed };
+    let known = if ctx.plants().contains(Plant::RecoversTooEarly) { Offset(u64::MAX) } else { flushed };
     let is_over = ctx.vote_recovery.loss.is_some_and(|loss| loss.until_flushed.is_some_and(|until| until <= known));
     if is_over {
         ctx.vote_recovery.loss = None;
@@ -171,7 +171,7 @@ pub(super) fn vote_right(ctx: &Context) -> VoteRight {
 /// Starts the recovery of a replica that has forgotten its votes in the epochs up to `above`.
 fn begin(ctx: &mut Context, above: Epoch) {
     ctx.vote_recovery.loss = Some(Loss { above, until_flushed: None });
-    if !ctx.quirks().has(Quirk::RecoveringIsForgotten) {
+    if !ctx.plants().contains(Plant::RecoveringIsForgotten) {
         let marked = ctx.disk(DiskOp::Recovering(Some(above)));
         ctx.gate.close_until(marked);
     }
@@ -181,8 +181,8 @@ fn begin(ctx: &mut Context, above: Epoch) {
 /// Whether this is a voter without a quorum-state that has other voters to ask for their epochs.
 fn has_forgotten_votes(ctx: &Context, recovered: &Recovered) -> bool {
     let has_log = recovered.end > recovered.start;
-    let votes_at_once =
-        ctx.quirks().has(Quirk::EmptiedVotesAtOnce) || (has_log && ctx.quirks().has(Quirk::LogVouchesForVotes));
+    let votes_at_once = ctx.plants().contains(Plant::EmptiedVotesAtOnce)
+        || (has_log && ctx.plants().contains(Plant::LogVouchesForVotes));
     recovered.quorum.is_none() && ctx.is_voter() && !ctx.is_only_voter() && !votes_at_once
 }
 
@@ -197,7 +197,7 @@ fn unheard(ctx: &Context) -> impl Iterator<Item = ReplicaId> {
 /// because only the leader of a later epoch can end the recovery, and the current leader would otherwise stay. An
 /// observer has no vote to earn back. It stays in its epoch, because the leader would not learn of a later one from it.
 fn epoch_to_recover_in(ctx: &Context, above: Epoch) -> Epoch {
-    match !ctx.is_voter() || ctx.quirks().has(Quirk::RecoversInSameEpoch) {
+    match !ctx.is_voter() || ctx.plants().contains(Plant::RecoversInSameEpoch) {
         true => above,
         false => next_epoch(above).unwrap_or(above),
     }

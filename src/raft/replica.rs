@@ -6,8 +6,8 @@
 
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::{DiskOp, DiskSeq, LoadId, Log, Recovered};
+use crate::plant::Plant;
 use crate::prng::Prng;
-use crate::quirk::Quirk;
 use crate::raft::apply::Applier;
 use crate::raft::calls::{Calls, Peer, SentRequest};
 use crate::raft::context::{Context, Election, Reachable, learn_control};
@@ -53,7 +53,7 @@ impl Replica {
         // R12: the recovered state may not be durable, so no frame leaves before it is synced.
         let adopted = ctx.disk(DiskOp::Adopt);
         ctx.log.submitted(adopted);
-        if !ctx.quirks().has(Quirk::RecoveredCountsUnsynced) {
+        if !ctx.plants().contains(Plant::RecoveredCountsUnsynced) {
             ctx.gate.close_until(adopted);
         }
         recovering::on_start(&mut ctx, &durable);
@@ -309,7 +309,7 @@ impl Replica {
         if ctx.calls.deadline().is_none_or(|deadline| deadline > ctx.now.monotonic) {
             return;
         }
-        if ctx.quirks().has(Quirk::SupersededAnswerObeyed) {
+        if ctx.plants().contains(Plant::SupersededAnswerObeyed) {
             ctx.calls.remember_superseded();
         }
         let leader = ctx.election.leader.map(Peer::Replica);

@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use crate::ids::{Endpoint, Epoch, ReplicaId, ReplicaKey};
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::raft::calls::Peer;
 use crate::raft::context::{Context, Reachable, TIMER_MIN};
 use crate::raft::message::{BeginQuorumEpochRequest, EndQuorumEpochRequest, FetchRequest, ResponseBody, VoteRequest};
@@ -83,7 +83,7 @@ impl Replica {
             return ErrorCode::FencedLeaderEpoch;
         }
         let Some(leader) = request.leader else { return ErrorCode::InvalidRequest };
-        if self.ctx.quirks().has(Quirk::BeginQuorumErasesVote) && request.epoch == self.ctx.election.epoch {
+        if self.ctx.plants().contains(Plant::BeginQuorumErasesVote) && request.epoch == self.ctx.election.epoch {
             self.ctx.election.vote = None;
         }
         let endpoint = request.endpoints.first().map(|listener| listener.endpoint.clone());
@@ -115,7 +115,7 @@ impl Replica {
         let deadline = successor_deadline(&self.ctx, &request.successors);
         if let Role::Follower(follower) = &mut self.role
             && self.ctx.election.leader == Some(leader)
-            && !self.ctx.quirks().has(Quirk::SuccessionIgnored)
+            && !self.ctx.plants().contains(Plant::SuccessionIgnored)
         {
             // A leader that leaves repeats this message, which must not postpone the campaign.
             let earlier = if follower.leader_resigned { follower.fetch_deadline } else { deadline };
@@ -146,7 +146,7 @@ impl Replica {
         if request.epoch < ctx.election.epoch {
             return ctx.respond_fetch_error(ticket, ErrorCode::FencedLeaderEpoch);
         }
-        if request.epoch > ctx.election.epoch && !ctx.quirks().has(Quirk::LaterEpochServed) {
+        if request.epoch > ctx.election.epoch && !ctx.plants().contains(Plant::LaterEpochServed) {
             return ctx.respond_fetch_error(ticket, ErrorCode::UnknownLeaderEpoch);
         }
         let Role::Leader(leader) = &mut self.role else {
@@ -213,7 +213,7 @@ fn is_for(receiver: Option<ReplicaKey>, ctx: &Context) -> bool {
 /// Decides about a vote from the role, the epoch and the log. (Kafka: `canGrantVote` of each state.)
 fn would_grant(role: &Role, ctx: &Context, request: &VoteRequest, candidate: ReplicaKey) -> bool {
     // R11: a replica that has lost synced data does not remember its votes.
-    if ctx.vote_recovery.withholds_vote() && !ctx.quirks().has(Quirk::RecoveringVotes) {
+    if ctx.vote_recovery.withholds_vote() && !ctx.plants().contains(Plant::RecoveringVotes) {
         return false;
     }
     // A voter that was removed, and starts again with its old configuration, counts other majorities: it would lead without
@@ -230,7 +230,7 @@ fn would_grant(role: &Role, ctx: &Context, request: &VoteRequest, candidate: Rep
         // answer, nor after the leader has resigned.
         Role::Follower(follower) => {
             let has_leader = follower.has_fetched && !follower.leader_resigned;
-            let hears_leader = has_leader && !ctx.quirks().has(Quirk::FollowerGrantsPreVotes);
+            let hears_leader = has_leader && !ctx.plants().contains(Plant::FollowerGrantsPreVotes);
             request.pre_vote && !hears_leader && is_up_to_date
         }
         // The vote of this epoch is used up, or the epoch had a leader.
@@ -249,9 +249,9 @@ fn would_grant(role: &Role, ctx: &Context, request: &VoteRequest, candidate: Rep
 fn is_up_to_date(ctx: &Context, request: &VoteRequest) -> bool {
     let (epoch, end) = (Some(ctx.log.last_epoch()), Some(ctx.log.end()));
     match request.last_epoch {
-        _ if request.pre_vote && ctx.quirks().has(Quirk::PreVoteIgnoresLog) => true,
-        _ if ctx.quirks().has(Quirk::VoteIgnoresLogEpoch) => request.last_offset >= end,
-        last if ctx.quirks().has(Quirk::VoteIgnoresLogLength) => last >= epoch,
+        _ if request.pre_vote && ctx.plants().contains(Plant::PreVoteIgnoresLog) => true,
+        _ if ctx.plants().contains(Plant::VoteIgnoresLogEpoch) => request.last_offset >= end,
+        last if ctx.plants().contains(Plant::VoteIgnoresLogLength) => last >= epoch,
         last => (last, request.last_offset) >= (epoch, end),
     }
 }

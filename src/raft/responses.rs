@@ -8,7 +8,7 @@
 use bytes::Bytes;
 
 use crate::log::{Gone, LoadId};
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::{Reachable, next_epoch};
 use crate::raft::message::ResponseBody;
@@ -23,7 +23,7 @@ impl Replica {
     /// Handles a response or a failure. Only the answer to the current request counts (R4).
     pub(super) fn on_response(&mut self, call: CallId, body: Result<Response, CallError>) {
         let mut asked = self.ctx.calls.finish(call);
-        if asked.is_none() && self.ctx.quirks().has(Quirk::SupersededAnswerObeyed) {
+        if asked.is_none() && self.ctx.plants().contains(Plant::SupersededAnswerObeyed) {
             asked = self.ctx.calls.finish_superseded(call);
         }
         let Some((peer, asked)) = asked else {
@@ -66,7 +66,7 @@ impl Replica {
         let is_redirection = matches!(response.error, ErrorCode::FencedLeaderEpoch | ErrorCode::NotLeaderOrFollower);
         if response.epoch > own || is_redirection {
             self.follow_message(response.epoch, response.leader, response.endpoint);
-            if self.ctx.election.epoch == own && !self.ctx.quirks().has(Quirk::RefusedFetchRepeated) {
+            if self.ctx.election.epoch == own && !self.ctx.plants().contains(Plant::RefusedFetchRepeated) {
                 // A resigned leader names itself until the next epoch. Kafka asks it again and again without a pause.
                 self.fail(peer, asked);
             }
@@ -113,7 +113,7 @@ impl Replica {
     /// A voter does not support pre-votes, so the election is held without one. (KIP-996.)
     fn on_unsupported(&mut self, peer: Peer, asked: SentRequest) {
         match (&self.role, asked) {
-            _ if self.ctx.quirks().has(Quirk::PreVoteRequired) => self.fail(peer, asked),
+            _ if self.ctx.plants().contains(Plant::PreVoteRequired) => self.fail(peer, asked),
             (Role::Prospective(_), SentRequest::Vote) if next_epoch(self.ctx.election.epoch).is_some() => {
                 transition::apply(&mut self.role, &mut self.ctx, Transition::Candidate);
             }

@@ -16,7 +16,7 @@
 //! `RequestManager.resetAll`).
 
 use crate::ids::{Endpoint, Epoch, ReplicaId, ReplicaKey};
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::raft::context::{Context, Election, next_epoch};
 use crate::raft::role::Role;
 use crate::raft::role::campaign::Tally;
@@ -87,7 +87,7 @@ pub(super) fn initial(ctx: &mut Context) -> Role {
     } else if file.epoch < last_epoch {
         // Only a lone voter starts with a log but without the file. Its vote is lost, but that epoch is over.
         ctx.election = Election { epoch: last_epoch, ..Election::default() };
-    } else if file.leader == Some(me) && ctx.quirks().has(Quirk::RestartsAsLeader) {
+    } else if file.leader == Some(me) && ctx.plants().contains(Plant::RestartsAsLeader) {
         role = Role::Leader(Box::new(Leader::begin(ctx, vec![me])));
     } else if file.leader == Some(me) {
         // KAFKA-10527: a node never leads the same epoch again. Its unflushed records are gone, and (offset, epoch)
@@ -125,7 +125,7 @@ fn follow(ctx: &Context, leader: ReplicaId) -> Role {
 fn become_unattached(role: &mut Role, ctx: &mut Context, epoch: Epoch, leader: Option<ReplicaId>) -> Role {
     let election_deadline = match (inherited_deadline(role), ctx.may_campaign()) {
         (_, false) => None,
-        (Some(deadline), true) if !ctx.quirks().has(Quirk::LaterEpochRestartsTimer) => Some(deadline),
+        (Some(deadline), true) if !ctx.plants().contains(Plant::LaterEpochRestartsTimer) => Some(deadline),
         (_, true) => Some(ctx.random_election_deadline()),
     };
     let vote = ctx.election.vote.filter(|_| epoch == ctx.election.epoch);
@@ -168,7 +168,7 @@ fn become_resigned(role: &mut Role, ctx: &mut Context) -> Role {
         Role::Leader(leader) => leader.successors(ctx),
         _ => unreachable!("only leaders resign"),
     };
-    if ctx.quirks().has(Quirk::LastSuccessorFirst) {
+    if ctx.plants().contains(Plant::LastSuccessorFirst) {
         successors.reverse();
     }
     ctx.high_watermark = None;
@@ -184,14 +184,14 @@ fn become_resigned(role: &mut Role, ctx: &mut Context) -> Role {
 fn vote(role: &mut Role, ctx: &mut Context, candidate: ReplicaKey) {
     assert!(candidate.id != ctx.key.id, "a vote for oneself is a candidacy");
     assert!(ctx.election.vote.is_none_or(|vote| vote.id == candidate.id), "one vote per epoch");
-    let is_planted = ctx.quirks().has(Quirk::RecoveringVotes);
+    let is_planted = ctx.plants().contains(Plant::RecoveringVotes);
     assert!(
         !ctx.vote_recovery.withholds_vote() || is_planted,
         "a replica that has forgotten its votes does not vote (R11)"
     );
     let fresh = ctx.random_election_deadline();
     match role {
-        Role::Unattached(_) if ctx.quirks().has(Quirk::VoteKeepsTimer) => {}
+        Role::Unattached(_) if ctx.plants().contains(Plant::VoteKeepsTimer) => {}
         Role::Unattached(unattached) if ctx.may_campaign() => unattached.election_deadline = Some(fresh),
         Role::Unattached(_) => {}
         Role::Prospective(prospective) => prospective.election_deadline = fresh,
@@ -229,7 +229,7 @@ fn inherited_deadline(role: &Role) -> Option<Instant> {
 }
 
 fn forget_calls(ctx: &mut Context) {
-    if ctx.quirks().has(Quirk::SupersededAnswerObeyed) {
+    if ctx.plants().contains(Plant::SupersededAnswerObeyed) {
         ctx.calls.remember_superseded();
     }
     ctx.fetch_is_retry = true;

@@ -67,7 +67,7 @@ impl fmt::Display for Plan {
             line(f, "until", &condition(until).to_line())?;
         }
         if !self.quirks.is_empty() {
-            let names: Vec<&str> = self.quirks.iter().map(|quirk| quirk.name()).collect();
+            let names: Vec<&str> = self.quirks.each().map(|plant| plant.name()).collect();
             line(f, "planted", &names.join(", "))?;
         }
         if !self.waive.is_empty() {

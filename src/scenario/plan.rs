@@ -6,7 +6,7 @@ use std::time::Duration;
 use crate::client::work::Kind;
 pub use crate::client::work::Reads;
 use crate::client::workload::Acks;
-use crate::quirk::Quirks;
+use crate::plant::Plants;
 use crate::scenario::FaultKind;
 use crate::scenario::impairment::Impairment;
 
@@ -45,7 +45,7 @@ pub struct Plan {
     /// The expected result.
     pub expect: Expect,
     /// Planted bugs.
-    pub quirks: Quirks,
+    pub quirks: Plants,
     /// Whether wipes and rot may destroy committed records.
     pub beyond_budget: bool,
     /// Whether replica links lose, duplicate and reorder frames one by one.

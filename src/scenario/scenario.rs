@@ -6,7 +6,7 @@ use std::time::Duration;
 use crate::client::work::{Kind, Reads};
 use crate::client::workload::Acks;
 use crate::digest::Digest;
-use crate::quirk::{Quirk, Quirks};
+use crate::plant::{Plant, Plants};
 use crate::scenario::decisions::read_decisions;
 use crate::scenario::draw::Draws;
 use crate::scenario::error::{ScenarioError, either, nearest};
@@ -144,7 +144,7 @@ impl Scenario {
     }
 
     /// The bugs that it plants.
-    pub fn quirks(&self) -> Quirks {
+    pub fn quirks(&self) -> Plants {
         self.least.quirks
     }
 
@@ -206,7 +206,7 @@ fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioError> {
         until: object.get("until").map(|node| script.until(&node)).transpose()?,
         waive: optional(&object, "waive", Vec::new(), |node| read_waive(reader, node))?,
         expect: optional(&object, "expect", Expect::default(), |node| read_expect(reader, node))?,
-        quirks: optional(&object, "plant", Quirks::NONE, |node| read_plant(reader, node))?,
+        quirks: optional(&object, "plant", Plants::NONE, |node| read_plant(reader, node))?,
         beyond_budget,
         datagram,
         shuffle_ties: optional(&object, "shuffle_ties", false, |node| reader.truth(node))?,
@@ -229,7 +229,7 @@ fn check_whole(reader: &Reader<'_>, object: &Object<'_>, plan: &Plan) -> Result<
         ));
     }
     let violates = plan.expect.violates.is_some();
-    let is_harmful = plan.quirks.iter().any(|quirk| !quirk.is_harmless());
+    let is_harmful = plan.quirks.each().any(|plant| !plant.is_harmless());
     if violates && !is_harmful {
         let expect = reader.object(&reader.require(object, "expect")?, keys::EXPECT)?;
         let node = reader.require(&expect, "violates")?;
@@ -390,20 +390,20 @@ fn read_waive(reader: &Reader<'_>, node: &Node<'_>) -> Result<Vec<String>, Scena
     Ok(waived)
 }
 
-fn read_plant(reader: &Reader<'_>, node: &Node<'_>) -> Result<Quirks, ScenarioError> {
+fn read_plant(reader: &Reader<'_>, node: &Node<'_>) -> Result<Plants, ScenarioError> {
     let entries = match &node.value.shape {
         Shape::List(_) => reader.list(node, "a list of planted bugs")?,
         _ => vec![node.clone()],
     };
-    let known = Quirk::ALL.map(Quirk::name);
-    let mut quirks = Quirks::NONE;
+    let known = Plant::ALL.iter().map(|plant| plant.name()).collect::<Vec<_>>();
+    let mut quirks = Plants::NONE;
     for entry in entries {
         let name = reader.text(&entry)?;
-        let Some(quirk) = Quirk::parse(name) else {
+        let Some(plant) = Plant::parse(name) else {
             let near = nearest(name, &known).map(|near| format!("{near:?}"));
             return Err(reader.wrong(&entry, near.unwrap_or_else(|| format!("one of {}", either(&known)))));
         };
-        quirks = quirks.with(quirk);
+        quirks = quirks.and(plant);
     }
     Ok(quirks)
 }

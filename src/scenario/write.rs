@@ -70,7 +70,7 @@ impl Plan {
         }
         members.extend(self.until.as_ref().map(|until| ("until", condition(until))));
         if !self.quirks.is_empty() {
-            members.push(("plant", Value::list(self.quirks.iter().map(|quirk| Value::text(quirk.name())))));
+            members.push(("plant", Value::list(self.quirks.each().map(|plant| Value::text(plant.name())))));
         }
         members.extend([
             ("beyond_budget", truth(self.beyond_budget)),

@@ -12,13 +12,13 @@ pub fn notes_are_shown(notes: &Source, scripts: &[(String, String)]) -> Vec<Brea
         let begins = |line: &str| line.split_once("note: ").is_some_and(|(_, note)| begins_with_word(note, name));
         scripts.iter().any(|(_, text)| text.lines().any(begins))
     };
-    let hidden = variants(notes, "Note").into_iter().filter(|(_, name)| !is_shown(name));
+    let hidden = variants(notes, "pub enum Note {").into_iter().filter(|(_, name)| !is_shown(name));
     hidden.map(|(line, name)| notes.breach(line, LAW, format!("no script shows {name}"))).collect()
 }
 
 /// Every plant has a scenario that switches it on and says what must catch it.
-pub fn plants_are_planted(quirks: &Source, scenarios: &[(String, String)]) -> Vec<Breach> {
-    const LAW: &str = "every quirk has a scenario of its name under scenarios/planted, with what must come of it";
+pub fn plants_are_planted(plants: &Source, scenarios: &[(String, String)]) -> Vec<Breach> {
+    const LAW: &str = "every plant has a scenario of its name under scenarios/planted, with what must come of it";
     let is_planted = |name: &str| {
         scenarios.iter().any(|(path, text)| {
             path.ends_with(&format!("/planted/{name}.json"))
@@ -27,8 +27,11 @@ pub fn plants_are_planted(quirks: &Source, scenarios: &[(String, String)]) -> Ve
                 && text.contains("\"expect\": ")
         })
     };
-    let unplanted = variants(quirks, "Quirk").into_iter().filter(|(_, name)| !is_planted(name));
-    unplanted.map(|(line, name)| quirks.breach(line, LAW, format!("{name} is planted nowhere"))).collect()
+    let unplanted = variants(plants, "released {")
+        .into_iter()
+        .chain(variants(plants, "later {"))
+        .filter(|(_, name)| !is_planted(name));
+    unplanted.map(|(line, name)| plants.breach(line, LAW, format!("{name} is planted nowhere"))).collect()
 }
 
 /// A scenario says why it exists before anything else, in a sentence.
@@ -67,17 +70,15 @@ pub fn root_is_small(names: &[String], ignored: &str) -> Vec<Breach> {
         .collect()
 }
 
-/// The variants of a public enum, in snake case, with the line of each.
-fn variants(source: &Source, name: &str) -> Vec<(usize, String)> {
-    let head = format!("pub enum {name} {{");
+/// The variants below this line, in snake case, with the line of each.
+fn variants(source: &Source, head: &str) -> Vec<(usize, String)> {
+    assert!(source.code.iter().any(|line| line == head), "{}: no line `{head}`, so no law is kept", source.path);
     let lines = source.code.iter().enumerate().skip_while(|(_, line)| **line != head).skip(1);
     let lines = lines.take_while(|(_, line)| *line != "}").filter(|(_, line)| indentation(line) == 4);
-    let variants: Vec<_> = lines
+    lines
         .filter(|(_, line)| line.trim_start().starts_with(char::is_uppercase))
         .map(|(index, line)| (index + 1, snake_case(line.trim_start())))
-        .collect();
-    assert!(!variants.is_empty(), "{}: no variant of {name} found, so no law is kept", source.path);
-    variants
+        .collect()
 }
 
 fn snake_case(variant: &str) -> String {
@@ -114,10 +115,10 @@ mod tests {
     }
 
     #[test]
-    fn quirks_without_a_scenario_are_seen() {
-        let quirks = Source::new("src/quirk.rs", "pub enum Quirk {\n    EatsVotes,\n    Canary,\n}\n");
+    fn plants_without_a_scenario_are_seen() {
+        let plants = Source::new("src/plant.rs", "released {\n    Canary,\n}\nlater {\n    EatsVotes,\n}\n");
         let planted = "{ \"about\": \"x\", \"plant\": \"canary\", \"expect\": {} }";
-        let breaches = plants_are_planted(&quirks, &texts(&[("scenarios/planted/canary.json", planted)]));
+        let breaches = plants_are_planted(&plants, &texts(&[("scenarios/planted/canary.json", planted)]));
         assert_eq!(breaches.len(), 1);
         assert_eq!(breaches[0].what, "eats_votes is planted nowhere");
     }

@@ -19,40 +19,40 @@ pub const MODULES: &[(&str, &str)] = &[
     ("plain", ""),
     ("time", ""),
     ("prng", ""),
-    ("quirk", ""),
+    ("plant", ""),
     ("record", "time"),
-    ("log", "time quirk record"),
-    ("protocol", "quirk record"),
-    ("raft", "time prng quirk record log"),
-    ("machine", "quirk record"),
-    ("node", "time prng quirk record log protocol raft machine"),
+    ("log", "time plant record"),
+    ("protocol", "plant record"),
+    ("raft", "time prng plant record log"),
+    ("machine", "plant record"),
+    ("node", "time prng plant record log protocol raft machine"),
     ("history", "time"),
-    ("client", "time prng quirk record protocol machine history"),
-    ("examiner", "time prng quirk record protocol machine history client"),
+    ("client", "time prng plant record protocol machine history"),
+    ("examiner", "time prng plant record protocol machine history client"),
     // A view names the voters; what a committed record asks for, its machine's command says.
     ("check", "time record log raft::view raft::message raft::note raft::voters machine history"),
-    ("scenario", "time prng quirk check raft::config client::work client::workload"),
+    ("scenario", "time prng plant check raft::config client::work client::workload"),
     ("trace", "time log raft::view raft::message raft::note history scenario::fault"),
-    ("outcome", "time quirk history check scenario trace"),
-    ("report", "time quirk history check scenario trace outcome compat::outcome raft::view raft::note"),
+    ("outcome", "time plant history check scenario trace"),
+    ("report", "time plant history check scenario trace outcome compat::outcome raft::view raft::note"),
     (
         "sim",
-        "time prng quirk record log protocol raft machine node history client examiner check scenario trace outcome",
+        "time prng plant record log protocol raft machine node history client examiner check scenario trace outcome",
     ),
     // Metrics and lag are read off a view.
-    ("server", "time prng quirk record log protocol raft::config raft::note raft::view machine node client history"),
+    ("server", "time prng plant record log protocol raft::config raft::note raft::view machine node client history"),
     // Processes, which the simulator asks through a function from bytes to bytes.
     ("foreign", "check scenario outcome sim"),
     ("usage", ""),
     ("recorded", "time history check::Details outcome report usage"),
-    ("campaign", "time prng quirk raft history client check scenario trace outcome report sim foreign usage recorded"),
+    ("campaign", "time prng plant raft history client check scenario trace outcome report sim foreign usage recorded"),
     (
         "lab",
-        "time prng quirk record log protocol raft machine node history client outcome report server recorded campaign::store",
+        "time prng plant record log protocol raft machine node history client outcome report server recorded campaign::store",
     ),
     (
         "cli",
-        "time prng quirk record log protocol raft machine node history client check scenario trace outcome report sim \
+        "time prng plant record log protocol raft machine node history client check scenario trace outcome report sim \
          server foreign usage recorded campaign lab",
     ),
 ];
@@ -82,11 +82,11 @@ pub const CRATES: &[(&str, &str)] = &[
     // Positions of keys in scenario files, which serde_json does not keep.
     ("jsonc_parser", "scenario"),
     // quorum-state is JSON on disk; the rest is what people and tools read.
-    ("serde_json", "log/quorum_state scenario trace report recorded campaign lab cli sim/foreign foreign"),
+    ("serde_json", "compat/known log/quorum_state scenario trace report recorded campaign lab cli sim/foreign foreign"),
     // Results are types, and a broken file is told by the place of the error; the messages of other cores are types too.
     (
         "serde",
-        "report trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign",
+        "compat/known report trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign",
     ),
     ("serde_path_to_error", "report/schema/read"),
     // The bytes in those messages.

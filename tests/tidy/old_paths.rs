@@ -44,7 +44,7 @@ fn old_paths_of(source: &Source, sources: &[Source]) -> Vec<String> {
             None => {}
         }
     }
-    names.iter().map(|name| format!("crate::{module}::{name}")).collect()
+    names.iter().map(|name| format!("crate::{module}::{name}").replace("::lib::", "::")).collect()
 }
 
 /// The paths at the beginning of the text, each with the name that it gets: `a::{b, c as d}` has two.

@@ -82,7 +82,7 @@ fn file_of(mut plan: Plan, original: &Finished) -> String {
     };
     let (scenario, seed) = (&original.outcome.scenario, original.outcome.seed);
     plan.about = format!("The violation of {} by {scenario} with seed {seed}, made smaller.", violation.property);
-    let is_planted = plan.quirks.iter().any(|quirk| !quirk.is_harmless());
+    let is_planted = plan.quirks.each().any(|plant| !plant.is_harmless());
     // The search has removed the expected changes of leadership, unless they are what is violated.
     let violates = is_planted.then(|| violation.property.to_owned());
     plan.expect = Expect { violates, within_seeds: None, leader_changes: plan.expect.leader_changes };

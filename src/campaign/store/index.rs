@@ -5,7 +5,7 @@ use std::path::{Component, Path, PathBuf};
 
 use crate::campaign::store::files::{WriteError, put_at_once};
 use crate::campaign::store::{build, evidence};
-use crate::campaign::sweep::{Sweep, SweepOptions, plan_of};
+use crate::campaign::sweep::{Sweep, SweepSettings, plan_of};
 use crate::campaign::{Failure, Named, coverage};
 use crate::report::index::{self, Index, Nondeterminism, Shard, SweepOrigin, Swept, Totals, html, json};
 
@@ -16,7 +16,7 @@ pub const JSON: &str = "sweep.json";
 pub const HTML: &str = "index.html";
 
 /// The index of a sweep. `replay` says the line that replays a run.
-pub fn of(result: &Sweep, options: &SweepOptions, replay: &dyn Fn(&Named, u64) -> String) -> Index {
+pub(crate) fn of(result: &Sweep, options: &SweepSettings, replay: &dyn Fn(&Named, u64) -> String) -> Index {
     let mut runs = result.made.clone();
     for run in &mut runs {
         if let Some(trouble) = &mut run.trouble {
@@ -59,18 +59,18 @@ pub fn of(result: &Sweep, options: &SweepOptions, replay: &dyn Fn(&Named, u64) -
 }
 
 /// Whether a sweep lacks runs that its limits allowed.
-fn is_interrupted(result: &Sweep, options: &SweepOptions) -> bool {
+fn is_interrupted(result: &Sweep, options: &SweepSettings) -> bool {
     let is_late = options.time_limit.is_some_and(|limit| result.wall >= limit);
     let has_failed_enough = options.failures_max.is_some_and(|most| result.failed >= most);
     result.panicked.is_some() || result.partial && !is_late && !has_failed_enough
 }
 
-fn maker(options: &SweepOptions) -> SweepOrigin {
+fn maker(options: &SweepSettings) -> SweepOrigin {
     SweepOrigin {
         version: build::VERSION.to_owned(),
         commit: build::COMMIT.to_owned(),
         program: build::sources(),
-        plants: options.quirks.iter().map(|quirk| quirk.name().to_owned()).collect(),
+        plants: options.plants.each().map(|plant| plant.name().to_owned()).collect(),
         events_max: options.events_max,
         known_file: options.known.asked.as_ref().map(|file| file.to_string_lossy().into_owned()),
         core: options.scenarios.iter().find_map(|named| named.scenario.core()).map(str::to_owned),
@@ -79,15 +79,15 @@ fn maker(options: &SweepOptions) -> SweepOrigin {
 }
 
 /// The properties that the core of a sweep leaves unjudged in every scenario.
-fn unjudged(options: &SweepOptions) -> Vec<String> {
-    let waived = |named: &Named| plan_of(named, options.seed_base, options.quirks).waive.into_iter().collect();
+fn unjudged(options: &SweepSettings) -> Vec<String> {
+    let waived = |named: &Named| plan_of(named, options.seed_base, options.plants).waive.into_iter().collect();
     let foreign = options.scenarios.iter().filter(|named| named.scenario.cores().next().is_some());
     let all: Option<BTreeSet<String>> = foreign.map(waived).reduce(|all, more: BTreeSet<String>| &all & &more);
     all.into_iter().flatten().collect()
 }
 
-fn told(failure: &Failure, options: &SweepOptions) -> index::Failure {
-    let plan = plan_of(&failure.named, failure.seed, options.quirks);
+fn told(failure: &Failure, options: &SweepSettings) -> index::Failure {
+    let plan = plan_of(&failure.named, failure.seed, options.plants);
     let causes = failure.finished.as_ref().map(|finished| evidence::of_run(&plan, finished));
     index::Failure { causes: causes.unwrap_or_default(), folder: None }
 }

@@ -159,7 +159,7 @@ fn verdict(plan: &Plan, finished: &Finished, (scenario_file, replay): (Option<&s
         messages: Some(outcome.messages),
         node: violation.and_then(|violation| violation.node),
         operations: Some(outcome.operations),
-        plants: plan.quirks.iter().map(|quirk| quirk.name().to_owned()).collect(),
+        plants: plan.quirks.each().map(|plant| plant.name().to_owned()).collect(),
         property: violation.map(|violation| violation.property.to_owned()),
         replay: Some(replay.to_owned()),
         scenario: plan.name.clone(),

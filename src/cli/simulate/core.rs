@@ -4,10 +4,10 @@ use std::convert::Infallible;
 use std::error::Error;
 use std::path::{Path, PathBuf};
 
-use crate::campaign::findings::{Search, Searched, search};
+use crate::campaign::findings::{FindingSearch, Search, search_lists};
 use crate::campaign::known::Cured;
 use crate::campaign::store::results;
-use crate::campaign::{Known, Library, Named};
+use crate::campaign::{FindingList, Library, Named};
 use crate::cli::shared::stdout::{complain, say, say_lines};
 use crate::cli::simulate::core_name;
 use crate::cli::simulate::known;
@@ -66,7 +66,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 }
 
 fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error>> {
-    let known = known.of_core(core)?;
+    let known = known.list_for_core(core)?;
     let play_cured = |name: &'static str, scenario: Scenario, run: &dyn Fn(&Scenario) -> Played| {
         let named = Named { name: name.to_owned(), path: name.to_owned(), scenario };
         let cured = known.run(&named, |named| Ok::<_, Infallible>(Some(run(&named.scenario))));
@@ -107,15 +107,15 @@ fn run_findings(name: &str, known: Option<&Path>, library: Option<&Path>) -> Res
     results::silence_panics();
     let (family, version) = name.split_once(':').map_or((name, None), |(family, _)| (family, Some(name)));
     let lists = match version.filter(|_| known.is_none()) {
-        Some(core) => vec![Known { core: Some(core.to_owned()), ..Known::choose(None, [core])? }],
-        None => Known::lists(known, family)?,
+        Some(core) => vec![FindingList { core: Some(core.to_owned()), ..FindingList::choose(None, [core])? }],
+        None => FindingList::lists(known, family)?,
     };
     if lists.iter().all(|list| list.findings.is_empty()) {
         complain(format_args!("kraftbed: no findings of {} are known", plain::line(name)));
         return Ok(Exit::NothingSelected);
     }
     let cores: Vec<&str> = lists.iter().map(|list| list.core.as_deref().unwrap_or_default()).collect();
-    let found = search(&lists, &Library::choose(library), &|line| complain(format_args!("kraftbed: {line}")))?;
+    let found = search_lists(&lists, &Library::choose(library), &|line| complain(format_args!("kraftbed: {line}")))?;
     let versions: Vec<&str> =
         cores.iter().map(|core| core.strip_prefix(family).unwrap_or(core).trim_start_matches(':')).collect();
     say(format_args!("| finding | ticket | scenario | {} |", versions.join(" | ")))?;
@@ -144,7 +144,7 @@ fn run_findings(name: &str, known: Option<&Path>, library: Option<&Path>) -> Res
     Ok(exits.into_iter().find(|(is_so, _)| *is_so).map_or(Exit::Passed, |(_, exit)| exit))
 }
 
-fn row(searched: &Searched) -> String {
+fn row(searched: &FindingSearch) -> String {
     let cell = |search: &Search| match search {
         Search::Seen { seed } => seed.to_string(),
         Search::NotSeen { seeds } => format!("not in {seeds}"),

@@ -1,6 +1,6 @@
 //! The argument `--core`, and how it is read.
 
-use crate::campaign::{Known, Named, play};
+use crate::campaign::{FindingList, Named, play};
 use crate::cli::shared::stdout::complain;
 use crate::foreign::built_in;
 use crate::scenario::nearest;
@@ -35,7 +35,7 @@ pub fn parse(text: &str) -> Result<String, String> {
     }
     let core = built_in::with_version(command);
     let (name, _) = core.split_once(':').unwrap_or((&core, ""));
-    let known: Vec<String> = Known::lists(None, name)?
+    let known: Vec<String> = FindingList::lists(None, name)?
         .into_iter()
         .flat_map(|list| list.findings)
         .filter_map(|finding| finding.cure)

@@ -4,7 +4,7 @@ use std::error::Error;
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
 
-use crate::campaign::hunt::{HuntOptions, PlantResult, hunt};
+use crate::campaign::hunt::{HuntOptions, PlantHunt, hunt_plants};
 use crate::campaign::store::results;
 use crate::campaign::{Library, LoadError};
 use crate::cli::shared::signals::Interrupted;
@@ -12,7 +12,7 @@ use crate::cli::shared::stdout::{say, say_lines};
 use crate::cli::simulate::environment;
 use crate::cli::simulate::show;
 use crate::outcome::Exit;
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::report::schema;
 use crate::report::schema::hunt::{HuntOutput, HuntedPlant};
 
@@ -21,7 +21,7 @@ use crate::report::schema::hunt::{HuntOutput, HuntedPlant};
 pub struct Arguments {
     /// Planted bugs. Without them, all.
     #[arg(value_parser = show::parse_plant)]
-    plants: Vec<Quirk>,
+    plants: Vec<Plant>,
     /// Seeds of the standard scenario for each plant.
     #[arg(long, default_value_t = 200)]
     standard_seeds: u64,
@@ -43,8 +43,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let library = Library::choose_planted(arguments.library.as_deref());
     let mut planted = library.planted()?;
     if !arguments.plants.is_empty() {
-        planted.retain(|named| named.scenario.quirks().iter().any(|plant| arguments.plants.contains(&plant)));
-        let is_planted = |plant| planted.iter().any(|named| named.scenario.quirks().has(plant));
+        planted.retain(|named| named.scenario.quirks().each().any(|plant| arguments.plants.contains(&plant)));
+        let is_planted = |plant| planted.iter().any(|named| named.scenario.quirks().contains(plant));
         if let Some(plant) = arguments.plants.iter().find(|&&plant| !is_planted(plant)) {
             return Err(format!("no planted scenario for {plant} is among {library}").into());
         }
@@ -62,7 +62,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         say(format_args!("{:<34} {:<10} {:<38} {:>6} {:>12}", "plant", "fate", "property", "seeds", "in standard"))?;
     }
     let mut catches = Vec::new();
-    for catch in hunt(&options, interrupted.flag()) {
+    for catch in hunt_plants(&options, interrupted.flag()) {
         if !as_json {
             say(line(&catch))?;
         }
@@ -92,7 +92,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     Ok(cut_short.unwrap_or(exit))
 }
 
-fn line(catch: &PlantResult) -> String {
+fn line(catch: &PlantHunt) -> String {
     let fate = match (catch.is_caught, catch.plant.is_harmless()) {
         (true, false) => "caught",
         (false, true) => "harmless",
@@ -107,7 +107,7 @@ fn line(catch: &PlantResult) -> String {
     format!("{name:<34} {fate:<10} {property:<38} {seeds:>6} {:>12}", format!("{failed}/{runs}"))
 }
 
-fn row(catch: &PlantResult) -> HuntedPlant {
+fn row(catch: &PlantHunt) -> HuntedPlant {
     let (failed, runs) = catch.standard;
     HuntedPlant {
         as_expected: catch.is_as_expected(),

@@ -4,15 +4,15 @@ use std::collections::BTreeSet;
 use std::convert::Infallible;
 use std::path::PathBuf;
 
-use crate::campaign::known::{Cured, Finding, Known};
+use crate::campaign::known::{Cured, FindingList, ListedFinding};
 use crate::campaign::sweep::plan_of;
-use crate::campaign::{Named, Sweep, SweepOptions};
+use crate::campaign::{Named, Sweep, SweepSettings};
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
 use crate::foreign;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain;
-use crate::quirk::{Quirk, Quirks};
+use crate::plant::{Plant, Plants};
 use crate::report::schema::run::CuredRun;
 use crate::report::schema::sweep::KnownFinding;
 use crate::sim::RunOptions;
@@ -30,19 +30,19 @@ pub struct Arguments {
 
 impl Arguments {
     /// The findings that are known of the cores of these scenarios.
-    pub fn of(&self, scenarios: &[Named]) -> Result<Known, String> {
+    pub(crate) fn list_for(&self, scenarios: &[Named]) -> Result<FindingList, String> {
         self.of_cores(scenarios.iter().flat_map(|named| named.scenario.cores()).collect())
     }
 
     /// The findings that are known of this core.
-    pub fn of_core(&self, core: &str) -> Result<Known, String> {
+    pub(crate) fn list_for_core(&self, core: &str) -> Result<FindingList, String> {
         self.of_cores(BTreeSet::from([core]))
     }
 
     /// Says so if the list was made for another core.
-    fn of_cores(&self, cores: BTreeSet<&str>) -> Result<Known, String> {
+    fn of_cores(&self, cores: BTreeSet<&str>) -> Result<FindingList, String> {
         let name = |core: &str| split_settings(core).0.split(':').next().unwrap_or_default().to_owned();
-        let known = Known::choose(self.known.as_deref(), cores.iter().copied())?;
+        let known = FindingList::choose(self.known.as_deref(), cores.iter().copied())?;
         if let (Some(file), Some(core)) = (&known.asked, &known.core)
             && !cores.iter().any(|played| name(played) == name(core))
         {
@@ -54,9 +54,9 @@ impl Arguments {
 }
 
 /// The known findings of a sweep, by name.
-pub fn seen(result: &Sweep, options: &SweepOptions) -> Vec<KnownFinding> {
-    let plants: Vec<Quirk> = options.quirks.iter().collect();
-    let line = |finding: &Finding| {
+pub(crate) fn seen(result: &Sweep, options: &SweepSettings) -> Vec<KnownFinding> {
+    let plants: Vec<Plant> = options.plants.each().collect();
+    let line = |finding: &ListedFinding| {
         let seen = result.known.seen.get(&finding.name)?;
         let (seed, scenario) = seen.smallest.clone();
         let named = options.scenarios.iter().find(|named| named.path == scenario);
@@ -77,7 +77,7 @@ pub fn seen(result: &Sweep, options: &SweepOptions) -> Vec<KnownFinding> {
 }
 
 /// Says the known findings of a sweep, each with its ticket and a line that shows it; and those that are gone.
-pub fn say_seen(result: &Sweep, options: &SweepOptions) -> Result<(), Unwritten> {
+pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings) -> Result<(), Unwritten> {
     for KnownFinding { message, name, replay, runs, seed, ticket, .. } in seen(result, options) {
         let about =
             options.known.findings.iter().find(|finding| finding.name == name).map_or("", |finding| &finding.about);
@@ -108,13 +108,13 @@ pub struct Again {
 
 /// Makes a run that ended in a known finding again with its cure, and again for as long as it ends in one. `None` where the run ended
 /// in no known finding.
-pub fn run_cured(
-    known: &Known,
-    (named, seed, plants): (&Named, u64, &[Quirk]),
+pub(crate) fn run_cured(
+    known: &FindingList,
+    (named, seed, plants): (&Named, u64, &[Plant]),
     (outcome, options): (&Outcome, RunOptions),
 ) -> Option<Again> {
     known.finding(named, outcome)?;
-    let quirks = plants.iter().copied().fold(Quirks::NONE, Quirks::with);
+    let quirks = plants.iter().copied().fold(Plants::NONE, Plants::and);
     let mut first = Some(outcome.clone());
     let again = |named: &Named| -> Result<_, Infallible> {
         Ok(Some(first.take().unwrap_or_else(|| foreign::run(&plan_of(named, seed, quirks), options).outcome)))

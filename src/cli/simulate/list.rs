@@ -7,7 +7,7 @@ use crate::campaign::Library;
 use crate::check;
 use crate::cli::shared::stdout::say;
 use crate::outcome::Exit;
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::scenario::fault::AnyFault;
 use crate::scenario::keys;
 
@@ -54,7 +54,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             }
         }
         What::Plants => {
-            for plant in Quirk::ALL {
+            for plant in Plant::ALL {
                 say(format_args!("{:<34} {}", plant.name(), plant.about()))?;
             }
         }

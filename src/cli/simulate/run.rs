@@ -12,7 +12,7 @@ use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::{core_name, environment, known, origin, show};
 use crate::foreign;
 use crate::outcome::{Exit, Outcome, Verdict};
-use crate::quirk::{Quirk, Quirks};
+use crate::plant::{Plant, Plants};
 use crate::report::junit::{self, Case, Suite};
 use crate::report::schema;
 use crate::report::schema::run::RunOutput;
@@ -47,7 +47,7 @@ pub struct Arguments {
     origin: origin::Arguments,
     /// Switch on a planted bug, in addition to that of the scenario.
     #[arg(long, value_parser = show::parse_plant)]
-    plant: Vec<Quirk>,
+    plant: Vec<Plant>,
     #[command(flatten)]
     core: core_name::Arguments,
     #[command(flatten)]
@@ -72,7 +72,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
     let is_any = !found.is_empty();
     arguments.core.play(&mut found)?;
-    let known = arguments.known.of(&found)?;
+    let known = arguments.known.list_for(&found)?;
     if found.is_empty() && is_any {
         return Ok(Exit::NothingSelected);
     }
@@ -83,7 +83,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     };
     arguments.origin.compare(named);
     let seed = seed_of(arguments, named)?;
-    let quirks = arguments.plant.iter().copied().fold(Quirks::NONE, Quirks::with);
+    let quirks = arguments.plant.iter().copied().fold(Plants::NONE, Plants::and);
     let plan = plan_of(named, seed, quirks);
     let as_json = arguments.output == "json";
     // The run is made and judged even if its output is on a full disk.

@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use crate::campaign::store::{build, files};
-use crate::campaign::{Known, Named};
+use crate::campaign::{FindingList, Named};
 use crate::check;
 use crate::cli::shared::stdout::complain;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain;
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::report::schema::run::RunOutput;
 use crate::report::schema::{self, Hexadecimal};
 use crate::scenario::plan::Expect;
@@ -41,9 +41,9 @@ pub fn parse_digest(text: &str) -> Result<u64, String> {
 }
 
 /// Reads the name of a planted bug.
-pub fn parse_plant(text: &str) -> Result<Quirk, String> {
-    Quirk::parse(text).ok_or_else(|| {
-        let known: Vec<&str> = Quirk::ALL.iter().map(|quirk| quirk.name()).collect();
+pub(crate) fn parse_plant(text: &str) -> Result<Plant, String> {
+    Plant::parse(text).ok_or_else(|| {
+        let known: Vec<&str> = Plant::ALL.iter().map(|plant| plant.name()).collect();
         match crate::scenario::nearest(text, &known) {
             Some(nearest) => format!("no plant is called \"{text}\"; did you mean \"{nearest}\"?"),
             None => format!("no plant is called \"{text}\"; `kraftbed list plants` shows them"),
@@ -70,7 +70,13 @@ pub fn default_jobs() -> usize {
 /// The one line that replays a run. A scenario that pins its seed takes no other. By the commit and the hash of the scenario,
 /// `run` notices another build and another file. `known` is the list of findings that the run was judged with, and `events_max` the
 /// limit that it had.
-pub fn replay(named: &Named, seed: u64, plants: &[Quirk], known: &Known, events_max: Option<u64>) -> String {
+pub(crate) fn replay(
+    named: &Named,
+    seed: u64,
+    plants: &[Plant],
+    known: &FindingList,
+    events_max: Option<u64>,
+) -> String {
     let seed = match named.scenario.seed() {
         None => format!(" --seed {seed}"),
         Some(_) => String::new(),

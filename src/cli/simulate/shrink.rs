@@ -9,14 +9,14 @@ use crate::campaign::shrink::{NotShrunk, Progress, ShrinkOptions, Shrunk, shrink
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::{evidence, files, results};
 use crate::campaign::sweep::plan_of;
-use crate::campaign::{Known, Library, Named};
+use crate::campaign::{FindingList, Library, Named};
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{complain, say, say_lines};
 use crate::cli::simulate::{core_name, environment, origin, show};
 use crate::outcome::{Exit, Verdict};
 use crate::plain;
-use crate::quirk::{Quirk, Quirks};
+use crate::plant::{Plant, Plants};
 use crate::scenario::plan::Plan;
 
 /// Arguments of `shrink`.
@@ -29,7 +29,7 @@ pub struct Arguments {
     seed: Option<u64>,
     /// Switch on a planted bug, in addition to that of the scenario.
     #[arg(long, value_parser = show::parse_plant)]
-    plant: Vec<Quirk>,
+    plant: Vec<Plant>,
     #[command(flatten)]
     core: core_name::Arguments,
     #[command(flatten)]
@@ -70,7 +70,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         None => environment::SEED.or_flag(arguments.seed, show::parse_seed)?,
         pinned => pinned,
     };
-    let plan = plan_of(named, chosen.unwrap_or(1), arguments.plant.iter().copied().fold(Quirks::NONE, Quirks::with));
+    let plan = plan_of(named, chosen.unwrap_or(1), arguments.plant.iter().copied().fold(Plants::NONE, Plants::and));
     let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
     let options = ShrinkOptions { jobs, events_max: arguments.events_max.unwrap_or(events_max(&plan)) };
     let shrunk = match search(&plan, &options, &interrupted) {
@@ -94,7 +94,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             return Err(format!("this scenario did not fail the second time, which shows {cause}").into());
         }
     };
-    let replay = show::replay(named, plan.seed, &arguments.plant, &Known::default(), None);
+    let replay = show::replay(named, plan.seed, &arguments.plant, &FindingList::default(), None);
     let file = write(named, &plan, &shrunk, (&replay, arguments.file.as_deref()));
     // The search took minutes, so its result is shown even if it cannot be written.
     say_lines(&shrunk.text)?;

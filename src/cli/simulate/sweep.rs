@@ -9,7 +9,8 @@ use crate::campaign::shrink::ShrinkOptions;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::{evidence, files, index, results};
 use crate::campaign::sweep::plan_of;
-use crate::campaign::{Failure, Library, Named, Progress, Sweep, SweepOptions, coverage, sweep};
+use crate::campaign::sweep::run_sweep;
+use crate::campaign::{Failure, Library, Named, Progress, Sweep, SweepSettings, coverage};
 use crate::check;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
@@ -19,7 +20,7 @@ use crate::cli::simulate::{core_name, environment, known, show, shrink};
 use crate::foreign;
 use crate::outcome::Exit;
 use crate::plain;
-use crate::quirk::{Quirk, Quirks};
+use crate::plant::{Plant, Plants};
 use crate::report::index::Index;
 use crate::report::junit;
 use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
@@ -51,7 +52,7 @@ pub struct Arguments {
     events_max: Option<u64>,
     /// Switch on a planted bug in every run.
     #[arg(long, value_parser = show::parse_plant)]
-    plant: Vec<Quirk>,
+    plant: Vec<Plant>,
     #[command(flatten)]
     core: core_name::Arguments,
     #[command(flatten)]
@@ -113,7 +114,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     // The sweep is made even if its output is on a full disk.
     let unannounced = if arguments.output == "text" { announce(arguments, &options).err() } else { None };
     let line = ProgressLine::new("{bar:32} {pos}/{len} seeds  {msg}");
-    let mut result = sweep(&options, interrupted.flag(), &|progress| report(&line, progress));
+    let mut result = run_sweep(&options, interrupted.flag(), &|progress| report(&line, progress));
     line.clear();
     // The speed of the sweep does not include the time to write results and to make failures smaller.
     let (cpu, _) = show::resources();
@@ -152,7 +153,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 }
 
 /// Says how many runs of which scenarios follow.
-fn announce(arguments: &Arguments, options: &SweepOptions) -> Result<(), Unwritten> {
+fn announce(arguments: &Arguments, options: &SweepSettings) -> Result<(), Unwritten> {
     let library = Library::choose(arguments.library.as_deref()).to_string();
     let are_files =
         !arguments.scenarios.is_empty() && arguments.scenarios.iter().all(|named| Path::new(named).exists());
@@ -165,8 +166,8 @@ fn announce(arguments: &Arguments, options: &SweepOptions) -> Result<(), Unwritt
     say(format_args!("{} runs of {from}", options.seeds))
 }
 
-fn index_of(folder: &Path, options: &SweepOptions, result: &Sweep, folders: &[Option<PathBuf>]) -> Index {
-    let plants: Vec<Quirk> = options.quirks.iter().collect();
+fn index_of(folder: &Path, options: &SweepSettings, result: &Sweep, folders: &[Option<PathBuf>]) -> Index {
+    let plants: Vec<Plant> = options.plants.each().collect();
     let mut index = index::of(result, options, &|named, seed| {
         show::replay(&result.known.played(named, seed), seed, &plants, &options.known, options.events_max)
     });
@@ -187,7 +188,7 @@ fn write(arguments: &Arguments, folder: &Path, index: &Index, exit: Exit) -> Res
     }
 }
 
-fn options(arguments: &Arguments) -> Result<SweepOptions, Box<dyn Error>> {
+fn options(arguments: &Arguments) -> Result<SweepSettings, Box<dyn Error>> {
     let library = Library::choose(arguments.library.as_deref());
     let mut scenarios: Vec<Named> = Vec::new();
     for wanted in &arguments.scenarios {
@@ -202,12 +203,12 @@ fn options(arguments: &Arguments) -> Result<SweepOptions, Box<dyn Error>> {
         scenarios = library.sound()?;
     }
     arguments.core.play(&mut scenarios)?;
-    let known = arguments.known.of(&scenarios)?;
+    let known = arguments.known.list_for(&scenarios)?;
     let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?;
     let seed_base = environment::SEED.or_flag(arguments.seed_base, show::parse_seed)?;
     let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?;
     let check_determinism = environment::CHECK_DETERMINISM.or_flag(arguments.check_determinism, parse_ratio)?;
-    Ok(SweepOptions {
+    Ok(SweepSettings {
         scenarios,
         seeds: seeds.unwrap_or(1000),
         seed_base: seed_base.unwrap_or(1),
@@ -216,7 +217,7 @@ fn options(arguments: &Arguments) -> Result<SweepOptions, Box<dyn Error>> {
         failures_max: arguments.max_fail,
         time_limit: environment::TIME_LIMIT.or_flag(arguments.time_limit, parse_limit)?,
         events_max: arguments.events_max,
-        quirks: arguments.plant.iter().copied().fold(Quirks::NONE, Quirks::with),
+        plants: arguments.plant.iter().copied().fold(Plants::NONE, Plants::and),
         known,
         check_determinism: check_determinism.unwrap_or((5, 100)),
         keep_all_below: (arguments.keep == "all").then(show::results_root),
@@ -224,12 +225,12 @@ fn options(arguments: &Arguments) -> Result<SweepOptions, Box<dyn Error>> {
 }
 
 /// Writes the folders of failures. Where one cannot be written, the others are not tried.
-fn keep(options: &SweepOptions, result: &Sweep) -> (Vec<Option<PathBuf>>, Option<WriteError>) {
+fn keep(options: &SweepSettings, result: &Sweep) -> (Vec<Option<PathBuf>>, Option<WriteError>) {
     let mut folders = Vec::new();
     let mut unwritten = None;
     for failure in &result.failures {
         let folder = failure.finished.as_ref().filter(|_| unwritten.is_none()).map(|finished| {
-            let plan = plan_of(&failure.named, failure.seed, options.quirks);
+            let plan = plan_of(&failure.named, failure.seed, options.plants);
             let replay = replay(failure, options);
             results::write_of(&failure.named, &show::results_root(), &plan, finished, (None, Some(&replay)))
         });
@@ -247,14 +248,14 @@ fn keep(options: &SweepOptions, result: &Sweep) -> (Vec<Option<PathBuf>>, Option
 
 /// Writes a smaller scenario into the folder of each failure.
 fn make_smaller(
-    options: &SweepOptions,
+    options: &SweepSettings,
     result: &Sweep,
     folders: &[Option<PathBuf>],
     interrupted: &Interrupted,
 ) -> Result<(), WriteError> {
     for (failure, folder) in result.failures.iter().zip(folders) {
         let Some(folder) = folder.as_ref().filter(|_| interrupted.exit().is_none()) else { continue };
-        let plan = plan_of(&failure.named, failure.seed, options.quirks);
+        let plan = plan_of(&failure.named, failure.seed, options.plants);
         let search = ShrinkOptions { jobs: options.jobs, events_max: shrink::events_max(&plan) };
         let Ok(shrunk) = shrink::search(&plan, &search, interrupted) else { continue };
         files::put(&folder.join(files::SMALLER), shrunk.text.as_bytes())?;
@@ -263,24 +264,24 @@ fn make_smaller(
 }
 
 /// The scenarios that are made for the bugs of this sweep, as far as they are not part of it.
-fn hints(arguments: &Arguments, options: &SweepOptions) -> Vec<String> {
+fn hints(arguments: &Arguments, options: &SweepSettings) -> Vec<String> {
     if arguments.plant.is_empty() {
         return Vec::new();
     }
     let planted = Library::choose(arguments.library.as_deref()).planted().unwrap_or_default();
-    let made_for = |plant: &Quirk| {
-        let is_for = |named: &&Named| named.scenario.quirks().iter().any(|quirk| quirk == *plant);
+    let made_for = |plant: &Plant| {
+        let is_for = |named: &&Named| named.scenario.quirks().contains(*plant);
         planted.iter().find(is_for).map(|named| (named.path.clone(), *plant))
     };
-    let is_new = |(path, _): &(String, Quirk)| options.scenarios.iter().all(|named| named.path != *path);
+    let is_new = |(path, _): &(String, Plant)| options.scenarios.iter().all(|named| named.path != *path);
     let found = arguments.plant.iter().filter_map(made_for).filter(is_new);
     found.map(|(path, plant)| format!("nothing failed; {path} is made for {plant}")).collect()
 }
 
 /// The properties that the core of a sweep leaves unjudged: a line for all that lack the same.
-fn unjudged(options: &SweepOptions, properties: &[String]) -> Vec<String> {
+fn unjudged(options: &SweepSettings, properties: &[String]) -> Vec<String> {
     let foreign = options.scenarios.iter().find(|named| named.scenario.cores().next().is_some());
-    let shown = foreign.and_then(|named| foreign::evidence(&plan_of(named, options.seed_base, options.quirks)));
+    let shown = foreign.and_then(|named| foreign::evidence(&plan_of(named, options.seed_base, options.plants)));
     let mut by_reason = BTreeMap::<Vec<&str>, Vec<&str>>::new();
     for property in properties {
         let missing = shown.map_or(Vec::new(), |shown| check::missing(property, shown));
@@ -295,7 +296,7 @@ fn unjudged(options: &SweepOptions, properties: &[String]) -> Vec<String> {
 
 fn print_sweep(
     result: &Sweep,
-    options: &SweepOptions,
+    options: &SweepSettings,
     folders: &[Option<PathBuf>],
     (hints, exit, cpu): (&[String], Exit, Duration),
 ) -> Result<(), Unwritten> {
@@ -313,10 +314,10 @@ fn print_sweep(
         say(format_args!("UNDECIDED {path} seed {seed}: {why}; of {} such runs the smallest seed", result.undecided))?;
     }
     known::say_seen(result, options)?;
-    for what in coverage::missing(result, options) {
+    for what in coverage::missing_marks(result, options) {
         say(format_args!("never exercised: {what}"))?;
     }
-    for (what, why) in coverage::silent(result, options) {
+    for (what, why) in coverage::silent_marks(result, options) {
         say(format_args!("never exercised, as in most sweeps: {what}: {why}"))?;
     }
     let per_cpu = |count: u64| count as f64 / cpu.as_secs_f64().max(1e-9);
@@ -356,11 +357,11 @@ fn print_sweep(
     say(exit.word().to_uppercase())
 }
 
-fn failure_text(failure: &Failure, runs: u64, folder: Option<&Path>, options: &SweepOptions) -> String {
+fn failure_text(failure: &Failure, runs: u64, folder: Option<&Path>, options: &SweepSettings) -> String {
     let replay = replay(failure, options);
     let told = match &failure.finished {
         Some(finished) => {
-            let plan = plan_of(&failure.named, failure.seed, options.quirks);
+            let plan = plan_of(&failure.named, failure.seed, options.plants);
             show::failure(
                 &finished.outcome,
                 show::word_of(failure.is_as_expected),
@@ -384,8 +385,8 @@ fn failure_text(failure: &Failure, runs: u64, folder: Option<&Path>, options: &S
     format!("{told}{smaller}{count} of {runs} runs fail this way, {scenarios}; seed {seed} is the smallest\n")
 }
 
-fn replay(failure: &Failure, options: &SweepOptions) -> String {
-    let plants: Vec<Quirk> = options.quirks.iter().collect();
+fn replay(failure: &Failure, options: &SweepSettings) -> String {
+    let plants: Vec<Plant> = options.plants.each().collect();
     show::replay(&failure.named, failure.seed, &plants, &options.known, options.events_max)
 }
 
@@ -396,7 +397,7 @@ fn settle_times(result: &Sweep) -> Option<[f64; 3]> {
     (!times.is_empty()).then(|| [at(50), at(99), at(100)])
 }
 
-fn output(result: &Sweep, options: &SweepOptions, (exit, cpu): (Exit, Duration)) -> SweepOutput {
+fn output(result: &Sweep, options: &SweepSettings, (exit, cpu): (Exit, Duration)) -> SweepOutput {
     let (_, peak) = show::resources();
     let failure = |failure: &Failure| FailureOutput {
         as_expected: failure.is_as_expected,
@@ -439,7 +440,7 @@ fn output(result: &Sweep, options: &SweepOptions, (exit, cpu): (Exit, Duration))
             .collect(),
         known: known::seen(result, options),
         messages: result.messages,
-        never_exercised: coverage::missing(result, options),
+        never_exercised: coverage::missing_marks(result, options),
         nondeterminism: result.nondeterminism.iter().map(nondeterminism).collect(),
         operations: result.operations,
         partial: result.partial,

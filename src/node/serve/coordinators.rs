@@ -23,8 +23,8 @@ use kafka_protocol::protocol::StrBytes;
 use crate::node::serve::errors;
 use crate::node::serve::exchange::{Context, Handled};
 use crate::node::wire::translate;
+use crate::plant::Plant;
 use crate::prng::Prng;
-use crate::quirk::Quirk;
 
 /// FindCoordinator: one key up to version 3, several from version 4 on.
 pub fn find_coordinator(cx: &Context<'_>, asked: &FindCoordinatorRequest) -> Handled {
@@ -86,7 +86,7 @@ pub fn init_producer_id(cx: &Context<'_>, asked: &InitProducerIdRequest, prng: &
             body.with_error_code(errors::INVALID_REQUEST).with_producer_id(ProducerId(-1)).with_producer_epoch(-1)
         }
         None => {
-            let is_small = cx.config.raft.quirks.has(Quirk::ProducerIdsRepeat);
+            let is_small = cx.config.raft.quirks.contains(Plant::ProducerIdsRepeat);
             let id = (prng.word() >> if is_small { 62 } else { 1 }) as i64;
             body.with_producer_id(ProducerId(id)).with_producer_epoch(0)
         }

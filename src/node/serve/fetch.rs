@@ -7,9 +7,9 @@ use crate::node::serve::errors;
 use crate::node::serve::exchange::{Context, Handled, OutgoingResponse, PartitionPlace, PendingResponse, leader_id};
 use crate::node::serve::partitions::{PartitionSearch, deadline_after};
 use crate::node::wire::translate;
+use crate::plant::Plant;
 use crate::protocol::codec;
 use crate::protocol::special::READ_COMMITTED;
-use crate::quirk::Quirk;
 use crate::raft::{Input, ReadLimits, Refusal, Ticket, TicketResponse};
 use crate::record::Compression;
 
@@ -25,7 +25,7 @@ pub fn fetch(cx: &Context<'_>, ticket: Ticket, asked: &FetchRequest) -> Handled 
         let error = errors::FETCH_SESSION_ID_NOT_FOUND;
         return respond(&FetchResponse::default().with_error_code(error), error);
     }
-    let ids_from = 13 + i16::from(cx.config.raft.quirks.has(Quirk::TopicIdsOneVersionLate));
+    let ids_from = 13 + i16::from(cx.config.raft.quirks.contains(Plant::TopicIdsOneVersionLate));
     let mut search = PartitionSearch::new(cx, ids_from);
     let (mut position, mut has_errors) = (None, false);
     let mut topics = Vec::with_capacity(asked.topics.len());
@@ -121,7 +121,7 @@ pub fn fetched(
         }
         other => unreachable!("a read is answered with {other:?}"),
     }
-    if cx.caller.version < FETCH_ZSTD_FROM && !cx.config.raft.quirks.has(Quirk::ZstdForOldConsumers) {
+    if cx.caller.version < FETCH_ZSTD_FROM && !cx.config.raft.quirks.contains(Plant::ZstdForOldConsumers) {
         // The client can read the records before the first zstd batch. (KIP-110.)
         let readable = found.iter().take_while(|batch| batch.compression() != Some(Compression::Zstd)).count();
         if readable == 0 && !found.is_empty() {

@@ -27,8 +27,8 @@ use crate::ids::{Epoch, Offset};
 use crate::node::serve::errors;
 use crate::node::serve::exchange::{Context, Handled, OffsetQuery, OutgoingResponse, PartitionPlace, PendingResponse};
 use crate::node::serve::partitions::{PartitionSearch, deadline_after};
+use crate::plant::Plant;
 use crate::protocol::special::{EARLIEST, EARLIEST_LOCAL, LATEST, LATEST_TIERED, NEWEST};
-use crate::quirk::Quirk;
 use crate::raft::{Input, Published, ReadLimits, Refusal, Ticket, TicketResponse};
 use crate::record::RecordBatch;
 use crate::time::Timestamp;
@@ -153,7 +153,7 @@ impl Listing {
             OffsetQuery::Since(since) => {
                 let found = batches.iter().find_map(|batch| Some((batch.first_since(since)?, batch)));
                 if let Some(((offset, timestamp), batch)) = found {
-                    let is_coarse = cx.config.raft.quirks.has(Quirk::SearchEndsAtBatch);
+                    let is_coarse = cx.config.raft.quirks.contains(Plant::SearchEndsAtBatch);
                     let offset = if is_coarse { batch.base_offset() } else { offset };
                     return self.tell(cx, Some((timestamp, offset, Some(batch.leader_epoch()))));
                 }

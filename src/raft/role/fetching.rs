@@ -6,7 +6,7 @@
 //! reason.
 
 use crate::ids::{Epoch, Offset, ReplicaKey};
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::Context;
 use crate::raft::message::{FetchRequest, SaidHighWatermark};
@@ -49,7 +49,7 @@ fn offset_to_fetch(ctx: &Context) -> Option<Offset> {
     }
     // R2 holds for retries, too.
     let is_durable = ctx.log.flushed() == ctx.log.end();
-    let skips_rule = ctx.fetch_is_retry && ctx.quirks().has(Quirk::RetryFetchesUnflushed);
+    let skips_rule = ctx.fetch_is_retry && ctx.plants().contains(Plant::RetryFetchesUnflushed);
     (is_durable || skips_rule).then(|| ctx.log.flushed())
 }
 

@@ -1,7 +1,7 @@
 //! Follower: copies the leader's log, one fetch at a time. Each fetch acknowledges the records of the one before.
 
 use crate::ids::{Epoch, Offset};
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::raft::calls::Peer;
 use crate::raft::context::Context;
 use crate::raft::message::{FetchResponse, Fetched};
@@ -38,7 +38,7 @@ impl Follower {
             fetching::fetch_from_leader(ctx);
             return Next::Stay;
         }
-        if ctx.quirks().has(Quirk::BeginQuorumErasesVote) {
+        if ctx.plants().contains(Plant::BeginQuorumErasesVote) {
             (ctx.election.leader, ctx.election.leader_endpoint) = (None, None);
         }
         Next::Become(Transition::Prospective)
@@ -61,7 +61,7 @@ impl Follower {
         let accepted = match response.found {
             Fetched::Records(batches) => self.accept_records(ctx, asked, batches, response.high_watermark),
             Fetched::Diverging { epoch, end } => {
-                if ctx.quirks().has(Quirk::DivergingRaisesHighWatermark) {
+                if ctx.plants().contains(Plant::DivergingRaisesHighWatermark) {
                     raise_high_watermark(ctx, response.high_watermark, ctx.log.end());
                 }
                 self.promised = None;
@@ -96,7 +96,7 @@ impl Follower {
         high_watermark: Option<Offset>,
     ) -> Result<(), &'static str> {
         if asked != ctx.log.end() {
-            assert!(!ctx.quirks().is_empty(), "a follower's log does not move while its fetch is under way (R4)");
+            assert!(!ctx.plants().is_empty(), "a follower's log does not move while its fetch is under way (R4)");
             rewrite_tail(ctx, &mut batches);
         }
         let mut end = ctx.log.end();
@@ -131,7 +131,7 @@ fn accept_divergence(ctx: &mut Context, epoch: Epoch, end: Offset) -> Result<(),
     let (own_epoch, own_end) = ctx.log.end_of_epoch(epoch);
     let keep = match () {
         () if epoch == Epoch::ZERO => end,
-        () if own_epoch == epoch && ctx.quirks().has(Quirk::DivergenceKeepsTail) => own_end,
+        () if own_epoch == epoch && ctx.plants().contains(Plant::DivergenceKeepsTail) => own_end,
         () if own_epoch == epoch => own_end.min(end),
         () => own_end,
     };
@@ -140,7 +140,7 @@ fn accept_divergence(ctx: &mut Context, epoch: Epoch, end: Offset) -> Result<(),
     if keep < ctx.log.start() || keep >= ctx.log.end() {
         return Err("a divergence outside the log");
     }
-    if keep < ctx.committed && ctx.quirks().is_empty() {
+    if keep < ctx.committed && ctx.plants().is_empty() {
         return Err("a divergence below the high watermark");
     }
     ctx.note(Note::Diverged { keep });
@@ -156,10 +156,10 @@ fn raise_high_watermark(ctx: &mut Context, told: Option<Offset>, bound: Offset) 
     }
 }
 
-/// Only for quirks that accept an answer although the log has changed since the request: the answer replaces the
+/// Only for plants that accept an answer although the log has changed since the request: the answer replaces the
 /// records.
 fn rewrite_tail(ctx: &mut Context, batches: &mut Vec<RecordBatch>) {
-    if ctx.quirks().has(Quirk::RetryFetchesUnflushed) {
+    if ctx.plants().contains(Plant::RetryFetchesUnflushed) {
         batches.retain(|batch| batch.base_offset() >= ctx.log.end());
     } else if let Some(first) = batches.first().map(RecordBatch::base_offset)
         && first < ctx.log.end()

@@ -21,7 +21,7 @@ use std::cmp::Reverse;
 use std::time::Duration;
 
 use crate::ids::{Offset, ReplicaId, ReplicaKey};
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::raft::calls::SentRequest;
 use crate::raft::context::{Context, TIMER_MIN};
 use crate::raft::message::BeginQuorumEpochRequest;
@@ -162,7 +162,7 @@ impl Leader {
             return Next::Stay;
         }
         self.expire_fetches(ctx);
-        if !ctx.quirks().has(Quirk::WaitingReadsNeverEnd) {
+        if !ctx.plants().contains(Plant::WaitingReadsNeverEnd) {
             self.expire_reads(ctx);
         }
         self.expire_confirms(ctx);
@@ -196,7 +196,7 @@ impl Leader {
     pub fn on_flushed(&mut self, ctx: &mut Context) {
         self.disk_deadline = None;
         self.proposals.on_flushed(ctx);
-        if ctx.is_only_voter() || !ctx.quirks().has(Quirk::FlushCommitsNothing) {
+        if ctx.is_only_voter() || !ctx.plants().contains(Plant::FlushCommitsNothing) {
             self.update_high_watermark(ctx);
         }
     }
@@ -206,7 +206,7 @@ impl Leader {
         if counts_appended(ctx) {
             self.update_high_watermark(ctx);
         }
-        if !ctx.quirks().has(Quirk::AppendsWakeNobody) {
+        if !ctx.plants().contains(Plant::AppendsWakeNobody) {
             self.release_fetches(ctx);
         }
     }
@@ -229,7 +229,7 @@ impl Leader {
         self.ends.extend(self.replicas.iter().filter_map(|replica| Some((replica.key, replica.end?))));
         let Some(to) = high_watermark(ctx.voters(), &self.ends) else { return };
         // KAFKA-12619: records of older epochs are only committed together with a record of this epoch.
-        if to <= self.epoch_start && !ctx.quirks().has(Quirk::CommitsOlderEpoch) {
+        if to <= self.epoch_start && !ctx.plants().contains(Plant::CommitsOlderEpoch) {
             return;
         }
         // A replica that has lost its disk may fetch from below the high watermark, which does not decrease then.
@@ -252,7 +252,7 @@ impl Leader {
     /// a truncation that takes many rounds can depose a healthy leader. This replica counts all fetches.)
     fn note_fetch(&mut self, ctx: &mut Context, key: ReplicaKey, link: LinkId) {
         let index = self.find_or_track(ctx, key);
-        let any_confirms = ctx.quirks().has(Quirk::AnyFetchConfirms);
+        let any_confirms = ctx.plants().contains(Plant::AnyFetchConfirms);
         let moment = self.moment;
         let replica = &mut self.replicas[index];
         // R10: a fetch on the same connection as the last answer was sent after that answer.
@@ -265,7 +265,7 @@ impl Leader {
             replica.recognised = Some(Recognition { after: moment + 1, answered_on: link, asked_on: link });
         }
         replica.last_fetch = Some(ctx.now);
-        replica.counts_for_quorum = replica.is_voter || ctx.quirks().has(Quirk::ObserversKeepLeader);
+        replica.counts_for_quorum = replica.is_voter || ctx.plants().contains(Plant::ObserversKeepLeader);
         let fetched = self.replicas.iter().filter(|replica| replica.counts_for_quorum).count();
         let majority = ctx.voters().majority();
         // A process that was paused may read old fetches before it notices the time. They cannot save its leadership.
@@ -332,7 +332,7 @@ impl Leader {
         self.heartbeat_deadline = now + period;
         for replica in &self.replicas {
             let is_silent = replica.last_fetch.is_none_or(|fetch| now.since(fetch.monotonic) >= period);
-            if !replica.is_voter || !(is_silent || ctx.quirks().has(Quirk::HarmlessHeartbeatsAll)) {
+            if !replica.is_voter || !(is_silent || ctx.plants().contains(Plant::HarmlessHeartbeatsAll)) {
                 continue;
             }
             let request = BeginQuorumEpochRequest {
@@ -348,18 +348,18 @@ impl Leader {
     /// Answers all tickets at the end of the leadership. The election state already names the new leader, if it is
     /// known.
     pub fn end(&mut self, ctx: &mut Context) {
-        let quirks = ctx.quirks();
-        if !quirks.has(Quirk::WaitingBatchesForgotten) {
+        let quirks = ctx.plants();
+        if !quirks.contains(Plant::WaitingBatchesForgotten) {
             self.proposals.end(ctx);
         }
-        if !quirks.has(Quirk::WaitingReadsForgotten) {
+        if !quirks.contains(Plant::WaitingReadsForgotten) {
             self.end_reads(ctx);
         }
-        if !quirks.has(Quirk::WaitingTailsForgotten) {
+        if !quirks.contains(Plant::WaitingTailsForgotten) {
             self.end_confirms(ctx);
         }
         self.end_fetches(ctx);
-        if !quirks.has(Quirk::WaitingLoadsForgotten) {
+        if !quirks.contains(Plant::WaitingLoadsForgotten) {
             self.end_loads(ctx);
         }
     }
@@ -435,15 +435,15 @@ impl Leader {
     }
 }
 
-/// R6: the leader counts only flushed records of its own log. A quirk has Kafka's order, which loses records with one
+/// R6: the leader counts only flushed records of its own log. A plant has Kafka's order, which loses records with one
 /// voter.
 fn counts_appended(ctx: &Context) -> bool {
-    ctx.quirks().has(Quirk::SingleVoterCountsAppended) && ctx.is_only_voter()
+    ctx.plants().contains(Plant::SingleVoterCountsAppended) && ctx.is_only_voter()
 }
 
 /// (Kafka: `LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR`.)
 fn check_quorum_timeout(ctx: &Context) -> Duration {
-    let is_patient = ctx.quirks().has(Quirk::CutOffLeaderStays);
+    let is_patient = ctx.plants().contains(Plant::CutOffLeaderStays);
     ctx.fetch_timeout() * if is_patient { 30 } else { 3 } / 2
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Becoming prospective writes nothing to the disk: the epoch, the vote and the known leader stay.
 
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::raft::context::{Context, next_epoch};
 use crate::raft::role::campaign::{self, Poll, Tally};
 use crate::raft::role::next::{Next, Transition};
@@ -26,7 +26,7 @@ impl Prospective {
             return Next::Become(self.back(ctx));
         }
         // The replica would win an election, so it starts one, if a later epoch is possible.
-        let is_won = self.tally.is_won() || ctx.quirks().has(Quirk::PreVoteSkipped);
+        let is_won = self.tally.is_won() || ctx.plants().contains(Plant::PreVoteSkipped);
         if is_won && next_epoch(ctx.election.epoch).is_some() {
             return Next::Become(Transition::Candidate);
         }

@@ -2,7 +2,7 @@
 //! this epoch.
 
 use crate::ids::{ReplicaId, ReplicaKey};
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::raft::Request;
 use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::{Context, next_epoch};
@@ -26,7 +26,7 @@ impl Resigned {
         if self.election_deadline <= ctx.instant() {
             // KAFKA-17642: moves to the next epoch without campaigning for it, unless the node is shutting down.
             match next_epoch(ctx.election.epoch) {
-                Some(epoch) if !ctx.shutdown.is_requested() && !ctx.quirks().has(Quirk::ResignedForever) => {
+                Some(epoch) if !ctx.shutdown.is_requested() && !ctx.plants().contains(Plant::ResignedForever) => {
                     return Next::Become(Transition::Unattached { epoch, leader: None });
                 }
                 _ => self.election_deadline = ctx.random_election_deadline(),
@@ -55,6 +55,6 @@ impl Resigned {
 
     /// A voter has acknowledged the resignation.
     pub fn on_told(&mut self, ctx: &Context, from: Peer) {
-        self.untold.retain(|id| Peer::Replica(*id) != from && !ctx.quirks().has(Quirk::ResignationToldOnce));
+        self.untold.retain(|id| Peer::Replica(*id) != from && !ctx.plants().contains(Plant::ResignationToldOnce));
     }
 }

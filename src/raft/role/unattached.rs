@@ -2,7 +2,7 @@
 //! and asks other nodes for the leader in the meantime (KAFKA-17030). If it has voted in this epoch, the vote is in the
 //! election state.
 
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::raft::context::Context;
 use crate::raft::recovering;
 use crate::raft::role::fetching;
@@ -30,7 +30,7 @@ impl Unattached {
         }
         if ctx.vote_recovery.is_unsure() {
             recovering::ask_for_epochs(ctx);
-        } else if !ctx.quirks().has(Quirk::LeaderNotSearched) {
+        } else if !ctx.plants().contains(Plant::LeaderNotSearched) {
             fetching::fetch_from_anybody(ctx);
         }
         Next::Stay

@@ -15,8 +15,8 @@ use crate::log::{
 };
 use crate::node::settings::ServerConfig;
 use crate::node::{Config, Node, Output};
+use crate::plant::Quirk;
 use crate::prng::Prng;
-use crate::quirk::Quirk;
 use crate::record::{ControlRecord, VoterRecord};
 use crate::server::clock::Clock;
 use crate::server::console::{Console, Level};
@@ -63,8 +63,8 @@ pub fn start(
 ) -> Result<Node, StartError> {
     name_host(&mut config, console);
     let ServerConfig { node: mut config, log_dir, other_log_dirs, segment_bytes, names_cluster, .. } = config;
-    if let Some(quirk) = Quirk::ALL.into_iter().find(|&quirk| config.raft.quirks.has(quirk)) {
-        return Err(StartError::Planted(quirk));
+    if let Some(plant) = config.raft.quirks.iter().next() {
+        return Err(StartError::Planted(plant));
     }
     // Where directories were given in another order, an empty first one would be formatted, and the node would forget what
     // it has voted for. (Kafka: `KafkaRaftServer.initializeLogDirs`.)
@@ -407,8 +407,8 @@ pub(in crate::server) fn random_directory_id() -> Result<DirectoryId, StartError
 impl fmt::Display for StartError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            StartError::Planted(quirk) => {
-                write!(f, "the planted bug {quirk} is for the simulator; a server runs without")
+            StartError::Planted(plant) => {
+                write!(f, "the planted bug {plant} is for the simulator; a server runs without")
             }
             StartError::OtherNode { found, configured } => {
                 write!(f, "the log directory belongs to node {found}, but this node is configured as {configured}")

@@ -10,8 +10,8 @@ use crate::examiner::Examiner;
 use crate::ids::Epoch;
 use crate::node::wire::names::Names;
 use crate::node::{Input, Output};
+use crate::plant::Plant;
 use crate::prng::Prng;
-use crate::quirk::Quirk;
 use crate::raft::RoleKind;
 use crate::raft::note::Note;
 use crate::scenario::FaultKind;
@@ -398,7 +398,7 @@ impl<'p> World<'p> {
 }
 
 fn judge_options(plan: &Plan) -> check::Options {
-    let sings = plan.quirks.has(Quirk::Canary) && Prng::new(plan.seed, Digest::of(b"canary")).chance(1, 100);
+    let sings = plan.quirks.contains(Plant::Canary) && Prng::new(plan.seed, Digest::of(b"canary")).chance(1, 100);
     let is_in_the_way = |name: &&str| plan.expect.violates.as_deref().is_some_and(|expected| expected != *name);
     let of_steps = check::judging(check::Subject::Steps);
     let waive = plan.waive.iter().cloned().chain(of_steps.filter(is_in_the_way).map(str::to_owned));

@@ -15,7 +15,7 @@
 //! counts for all confirms that arrived before the answer.
 
 use crate::ids::ReplicaKey;
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::raft::context::Context;
 use crate::raft::role::leader::{Leader, ReplicaState};
 use crate::raft::{LinkId, Refusal, Ticket, TicketResponse};
@@ -57,7 +57,7 @@ impl Leader {
         if self.confirms.len() >= ctx.config.parked_max {
             return ctx.refuse(ticket, Refusal::Busy);
         }
-        let high_watermark = ctx.high_watermark.filter(|_| ctx.quirks().has(Quirk::ConfirmsUnasked));
+        let high_watermark = ctx.high_watermark.filter(|_| ctx.plants().contains(Plant::ConfirmsUnasked));
         if let Some(offset) = high_watermark {
             return ctx.answer(ticket, TicketResponse::Confirmed { offset, epoch: ctx.election.epoch });
         }
@@ -84,7 +84,7 @@ impl Leader {
     fn await_majority(&mut self, ctx: &mut Context, ticket: Ticket, deadline: Instant, refusal: Option<Refusal>) {
         self.moment += 1;
         self.confirms.park(ticket, deadline, Confirm { arrived: self.moment, refusal });
-        if !ctx.quirks().has(Quirk::ConfirmsWaitForFetches) {
+        if !ctx.plants().contains(Plant::ConfirmsWaitForFetches) {
             self.release_fetches_for_confirms(ctx);
         }
         self.release_confirms(ctx);
@@ -92,10 +92,10 @@ impl Leader {
 
     /// Answers all confirms that a majority has confirmed, once a record of this epoch is committed.
     pub(super) fn release_confirms(&mut self, ctx: &mut Context) {
-        let is_early = ctx.quirks().has(Quirk::ConfirmsBeforeOwnCommit);
+        let is_early = ctx.plants().contains(Plant::ConfirmsBeforeOwnCommit);
         let own = ctx.high_watermark.filter(|high_watermark| *high_watermark > self.epoch_start);
         let Some(mut high_watermark) = own.or(is_early.then_some(ctx.committed)) else { return };
-        if ctx.quirks().has(Quirk::TellsEndAsHighWatermark) {
+        if ctx.plants().contains(Plant::TellsEndAsHighWatermark) {
             high_watermark = ctx.log.end();
         }
         if self.confirms.is_empty() {

@@ -11,7 +11,7 @@ use bytes::Bytes;
 use crate::ids::{Offset, ReplicaKey};
 use crate::log::Gone;
 use crate::log::log::{Position, Slice};
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::raft::context::Context;
 use crate::raft::loaded::batches_from;
 use crate::raft::message::{FetchRequest, FetchResponse, Fetched, ResponseBody, SaidHighWatermark};
@@ -93,7 +93,7 @@ impl Leader {
             || knows_less(ctx, &fetch.request)
             || fetch.replica.is_some_and(|key| self.is_awaited_by_a_confirm(key))
             || self.fetches.len() >= ctx.config.parked_max
-            || ctx.quirks().has(Quirk::FetchesNeverWait);
+            || ctx.plants().contains(Plant::FetchesNeverWait);
         if is_answered_at_once {
             return self.reply(ctx, &fetch, Fetched::Records(batches));
         }
@@ -188,7 +188,7 @@ impl Leader {
 
 /// KIP-1166: whether the answer would raise the replica's high watermark.
 fn knows_less(ctx: &Context, request: &FetchRequest) -> bool {
-    if ctx.quirks().has(Quirk::HarmlessParksUntilData) {
+    if ctx.plants().contains(Plant::HarmlessParksUntilData) {
         return false;
     }
     match request.high_watermark {

@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 
 use crate::ids::Offset;
 use crate::log::producers::{Admission, SequenceError};
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::raft::context::Context;
 use crate::raft::parked::Parked;
 use crate::raft::role::leader::Leader;
@@ -78,10 +78,10 @@ impl Leader {
         }
     }
 
-    /// The offset below which batches of producers are forgotten. It is 0 except with a quirk, because the state of
+    /// The offset below which batches of producers are forgotten. It is 0 except with a plant, because the state of
     /// producers follows from the log.
     fn forgotten_below(&self, ctx: &Context) -> Offset {
-        if ctx.quirks().has(Quirk::ProducersForgottenAtFailover) { self.epoch_start } else { Offset::ZERO }
+        if ctx.plants().contains(Plant::ProducersForgottenAtFailover) { self.epoch_start } else { Offset::ZERO }
     }
 }
 
@@ -100,7 +100,7 @@ impl Proposals {
     /// The high watermark has risen: answers the proposals with `acks=all`, and the retries of committed batches.
     pub fn on_committed(&mut self, ctx: &mut Context) {
         let Some(high_watermark) = ctx.high_watermark else { return };
-        let acked_below = high_watermark + u64::from(ctx.quirks().has(Quirk::AcksOneEarly));
+        let acked_below = high_watermark + u64::from(ctx.plants().contains(Plant::AcksOneEarly));
         while let Some(&(_, ticket)) = self.for_commit.front().filter(|(end, _)| *end <= acked_below) {
             self.for_commit.pop_front();
             if let Some(proposal) = self.waiting.take(ticket) {
@@ -109,7 +109,7 @@ impl Proposals {
         }
         let waiting = &mut self.waiting;
         self.duplicates.retain(|&(end, ticket)| {
-            if end > high_watermark || ctx.quirks().has(Quirk::WaitingRetriesNotWoken) {
+            if end > high_watermark || ctx.plants().contains(Plant::WaitingRetriesNotWoken) {
                 return true;
             }
             if let Some(proposal) = waiting.take(ticket) {
@@ -145,7 +145,8 @@ impl Proposals {
 
     fn is_full(&self, ctx: &Context) -> bool {
         let is_disk_behind = ctx.log.unflushed_bytes() >= ctx.config.unflushed_bytes_max;
-        is_disk_behind && !ctx.quirks().has(Quirk::SlowDisksFillMemory) || self.waiting.len() >= ctx.config.parked_max
+        is_disk_behind && !ctx.plants().contains(Plant::SlowDisksFillMemory)
+            || self.waiting.len() >= ctx.config.parked_max
     }
 
     fn await_outcome(&mut self, ctx: &mut Context, ticket: Ticket, acks: Acks, deadline: Instant, base: Offset) {
@@ -153,7 +154,7 @@ impl Proposals {
         match acks {
             // The client expects no answer, so the outcome does not matter.
             Acks::None => return ctx.answer(ticket, TicketResponse::Proposed(Proposed::Unknown)),
-            Acks::All if ctx.quirks().has(Quirk::AcksWhenFlushed) => self.for_flush.push_back((end, ticket)),
+            Acks::All if ctx.plants().contains(Plant::AcksWhenFlushed) => self.for_flush.push_back((end, ticket)),
             Acks::Leader => self.for_flush.push_back((end, ticket)),
             Acks::All => self.for_commit.push_back((end, ticket)),
         }
@@ -165,10 +166,10 @@ impl Proposals {
     /// A retry is answered when the original batch is committed, with the original's offset.
     fn await_original(&mut self, ctx: &mut Context, ticket: Ticket, deadline: Instant, original: (Offset, Offset)) {
         let (mut base, end) = original;
-        if ctx.quirks().has(Quirk::DuplicateAckedAtEnd) {
+        if ctx.plants().contains(Plant::DuplicateAckedAtEnd) {
             base = ctx.log.end();
         }
-        if end <= ctx.committed || ctx.quirks().has(Quirk::RetryAckedEarly) {
+        if end <= ctx.committed || ctx.plants().contains(Plant::RetryAckedEarly) {
             return ctx.answer(ticket, TicketResponse::Proposed(Proposed::Duplicate(base)));
         }
         self.duplicates.push((end, ticket));
@@ -199,17 +200,23 @@ fn judge(
             .is_some_and(|stamp| stamp.base_sequence.checked_add_unsigned(batch.header.last_offset_delta).is_none())
     };
     match ctx.log.producers().admit(&batches[0], ctx.log.start()) {
-        Ok(_) if ctx.quirks().has(Quirk::SequencesNeverWrap) && wraps(&batches[0]) => {
+        Ok(_) if ctx.plants().contains(Plant::SequencesNeverWrap) && wraps(&batches[0]) => {
             Err(Refusal::Sequence(SequenceError::OutOfOrder))
         }
         Ok(Admission::Append) => Ok(ProposalAction::Append),
         Ok(Admission::Duplicate { end, .. }) if end <= forgotten_below => Ok(ProposalAction::Append),
-        Ok(Admission::Duplicate { end, .. }) if end < ctx.log.end() && ctx.quirks().has(Quirk::OneBatchRemembered) => {
+        Ok(Admission::Duplicate { end, .. })
+            if end < ctx.log.end() && ctx.plants().contains(Plant::OneBatchRemembered) =>
+        {
             Err(Refusal::Sequence(SequenceError::OutOfOrder))
         }
         Ok(Admission::Duplicate { base, end }) => Ok(ProposalAction::Duplicate { base, end }),
-        Err(SequenceError::StaleEpoch) if ctx.quirks().has(Quirk::StaleProducersAccepted) => Ok(ProposalAction::Append),
-        Err(SequenceError::OutOfOrder) if ctx.quirks().has(Quirk::SequenceGapsAccepted) => Ok(ProposalAction::Append),
+        Err(SequenceError::StaleEpoch) if ctx.plants().contains(Plant::StaleProducersAccepted) => {
+            Ok(ProposalAction::Append)
+        }
+        Err(SequenceError::OutOfOrder) if ctx.plants().contains(Plant::SequenceGapsAccepted) => {
+            Ok(ProposalAction::Append)
+        }
         Err(error) => Err(Refusal::Sequence(error)),
     }
 }

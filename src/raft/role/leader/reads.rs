@@ -7,7 +7,7 @@ use bytes::Bytes;
 use crate::ids::Offset;
 use crate::log::Gone;
 use crate::log::log::Slice;
-use crate::quirk::Quirk;
+use crate::plant::Plant;
 use crate::raft::context::Context;
 use crate::raft::loaded::batches_from;
 use crate::raft::role::leader::Leader;
@@ -48,7 +48,7 @@ impl Leader {
 
     /// The high watermark has risen: answers the reads that have enough records.
     pub(super) fn release_reads(&mut self, ctx: &mut Context) {
-        let is_asleep = ctx.quirks().has(Quirk::CommitsWakeNobody);
+        let is_asleep = ctx.plants().contains(Plant::CommitsWakeNobody);
         let Some(high_watermark) = ctx.high_watermark.filter(|_| !is_asleep) else { return };
         for parked in self.reads.take_all(|parked| parked.what.from < high_watermark) {
             self.serve_read(ctx, parked.what, Patience::MayWait);
@@ -112,7 +112,7 @@ impl ParkedRead {
     /// Sends these batches with the log start and the high watermark of this moment.
     pub fn answer(self, ctx: &mut Context, batches: Vec<RecordBatch>) {
         let (start, mut high_watermark) = (ctx.log.start(), ctx.high_watermark);
-        if ctx.quirks().has(Quirk::ReadsUncommitted) || ctx.quirks().has(Quirk::TellsEndAsHighWatermark) {
+        if ctx.plants().contains(Plant::ReadsUncommitted) || ctx.plants().contains(Plant::TellsEndAsHighWatermark) {
             high_watermark = Some(ctx.log.end());
         }
         ctx.answer(self.ticket, TicketResponse::Records { batches, start, high_watermark });
@@ -121,7 +121,7 @@ impl ParkedRead {
 
 /// The end of the records that consumers may read.
 fn readable_end(ctx: &Context) -> Offset {
-    if ctx.quirks().has(Quirk::ReadsUncommitted) {
+    if ctx.plants().contains(Plant::ReadsUncommitted) {
         return ctx.log.end();
     }
     ctx.high_watermark.unwrap_or(ctx.log.start())

@@ -1,15 +1,19 @@
 //! The planted bugs: mistakes of real implementations that can be switched on by name.
 //!
-//! They prove that the checks find such mistakes. The code asks `quirks.has(Quirk::…)` next to the rule that the quirk
-//! breaks. Each quirk has a scenario in `scenarios/planted/`. A real node refuses to start with a quirk.
+//! They prove that the checks find such mistakes. The code asks `contains(Plant::…)` next to the rule that the plant breaks.
+//! Each plant has a scenario in `scenarios/planted/`. A real node refuses to start with a plant.
+//!
+//! A new plant is one row at the end of the table, below `later`. Released types call a plant a *quirk*, so the fields that
+//! hold [`Plants`] have that name.
 
 use std::fmt;
 
-/// Makes the quirks from a table: name in Rust, name in scenarios, and one line for `kraftbed list plants`.
-macro_rules! quirks {
-    ($(#[$about_all:meta])* pub enum Quirk { $($quirk:ident $name:literal: $about:literal,)* }) => {
-        $(#[$about_all])*
-        /// One planted bug.
+/// Makes the plants from a table: name in Rust, name in scenarios, and one line for `kraftbed list plants`.
+macro_rules! plants {
+    (released { $($quirk:ident $name:literal: $about:literal,)* } later { $($later:tt)* }) => {
+        plants!(all $($quirk $name: $about,)* $($later)*);
+
+        /// One planted bug. Some are harmless variants, which must never fail.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         #[repr(u8)]
         pub enum Quirk {
@@ -19,27 +23,34 @@ macro_rules! quirks {
         impl Quirk {
             /// All of them, in the order of declaration.
             pub const ALL: [Quirk; [$($name),*].len()] = [$(Quirk::$quirk),*];
+        }
+    };
+    (all $($plant:ident $name:literal: $about:literal,)*) => {
+        /// One planted bug. Some are harmless variants, which must never fail.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+        pub(crate) enum Plant {
+            $(#[doc = $about] $plant,)*
+        }
+
+        impl Plant {
+            /// All of them, in the order of the table.
+            pub const ALL: &[Plant] = &[$(Plant::$plant),*];
 
             /// The name used in scenarios and on the command line.
             pub fn name(self) -> &'static str {
-                match self {
-                    $(Quirk::$quirk => $name,)*
-                }
+                [$($name),*][self as usize]
             }
 
             /// One line for `kraftbed list plants`.
             pub fn about(self) -> &'static str {
-                match self {
-                    $(Quirk::$quirk => $about,)*
-                }
+                [$($about),*][self as usize]
             }
         }
     };
 }
 
-quirks! {
-/// The planted bugs. Some are harmless variants, which must never fail.
-pub enum Quirk {
+plants! {
+released {
     CompletionVouchesForAll "completion_vouches_for_all": "a disk completion also counts for operations that are still under way (R1)",
     RetryFetchesUnflushed "retry_fetches_unflushed": "a replica retries a fetch while it has unflushed records (R2)",
     DivergingRaisesHighWatermark "diverging_raises_high_watermark": "a follower applies the high watermark of a diverging answer (R3)",
@@ -143,53 +154,59 @@ pub enum Quirk {
     // Kafka before KIP-1166.
     HarmlessParksUntilData "harmless_parks_until_data": "harmless: parked fetches ignore the high watermark; must never fail",
 }
+later {
+}
 }
 
-impl Quirk {
+impl Plant {
+    /// The plant of that name.
+    pub fn parse(name: &str) -> Option<Plant> {
+        Plant::ALL.iter().copied().find(|plant| plant.name() == name)
+    }
+
     /// Whether this variant must never fail.
     pub fn is_harmless(self) -> bool {
-        matches!(self, Quirk::HarmlessHeartbeatsAll | Quirk::HarmlessParksUntilData)
-    }
-
-    /// The quirk of that name.
-    pub fn parse(name: &str) -> Option<Quirk> {
-        Quirk::ALL.into_iter().find(|quirk| quirk.name() == name)
+        self.name().starts_with("harmless_")
     }
 }
 
-impl fmt::Display for Quirk {
+impl fmt::Display for Plant {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.name())
     }
 }
 
-/// The quirks that are switched on.
+/// The planted bugs that are switched on.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Quirks(u128);
+pub struct Plants([u64; WORDS]);
 
-impl Quirks {
-    /// No quirk.
-    pub const NONE: Quirks = Quirks(0);
+impl Plants {
+    /// No planted bug.
+    pub const NONE: Plants = Plants([0; WORDS]);
 
     /// These and one more.
     #[must_use]
-    pub fn with(self, quirk: Quirk) -> Quirks {
-        Quirks(self.0 | 1 << quirk as u8)
+    pub(crate) fn and(mut self, plant: Plant) -> Plants {
+        self.0[plant as usize / 64] |= 1 << (plant as usize % 64);
+        self
     }
 
-    /// Whether the quirk is on.
+    /// Whether the plant is on.
     #[inline]
-    pub fn has(self, quirk: Quirk) -> bool {
-        self.0 & (1 << quirk as u8) != 0
+    pub(crate) fn contains(self, plant: Plant) -> bool {
+        self.0[plant as usize / 64] & 1 << (plant as usize % 64) != 0
     }
 
     /// Whether all are off.
     pub fn is_empty(self) -> bool {
-        self.0 == 0
+        self == Plants::NONE
     }
 
-    /// Those that are on.
-    pub fn iter(self) -> impl Iterator<Item = Quirk> {
-        Quirk::ALL.into_iter().filter(move |&quirk| self.has(quirk))
+    /// The plants that are on.
+    pub(crate) fn each(self) -> impl Iterator<Item = Plant> {
+        Plant::ALL.iter().copied().filter(move |&plant| self.contains(plant))
     }
 }
+
+/// The set grows with the table.
+const WORDS: usize = Plant::ALL.len().div_ceil(64);
