@@ -1,7 +1,28 @@
 //! kraftbed runs Kafka Raft (KRaft) in a deterministic simulator, and the same node on real sockets.
 //!
-//! This page first explains Raft and how to drive a replica, and then the architecture. Each module's page has the
-//! details.
+//! # Entry points
+//!
+//! | to | call | example |
+//! |---|---|---|
+//! | run a scenario | [`scenario::Scenario::parse`], [`sim::run()`] | [Running a scenario](#running-a-scenario) |
+//! | sweep many seeds | [`campaign::Library`], [`campaign::sweep()`] | [Sweeping](#sweeping) |
+//! | check a history | [`campaign::check::check`] | [Checking a history](#checking-a-history) |
+//! | drive a replica | [`raft::Replica`] | [Driving a replica](#driving-a-replica) |
+//! | add a property | [`check::Property`], [`sim::run_with_properties`] | [Adding a property](#adding-a-property) |
+//!
+//! Many more items are public, because earlier releases had them. They go on to work, but few programs need them. A
+//! program that was written for commit 50809fa finds its changes in [`upgrading`].
+//!
+//! **Rules for the API.** `tests/released` stops compiling when a change breaks a released item.
+//!
+//! 1. A released type gets no new variant, field or parameter. It gets a private successor, and `src/compat` converts.
+//!    Through an old entry point, newer features are off. A type with private fields may get methods, and a trait may get
+//!    methods with a default.
+//! 2. New code is `pub(crate)`. An item becomes public when a user needs it, together with an example.
+//! 3. A new public enum is `#[non_exhaustive]`. A new public struct has private fields.
+//!
+//! The rest of this page explains Raft, shows the examples, and describes the architecture. To read the code, build this
+//! documentation with `cargo doc --document-private-items --open`.
 //!
 //! # Raft in half a page
 //!
@@ -172,7 +193,7 @@
 //! have the same form: `step` takes an input, and returns frames and file operations as bytes. There are two drivers:
 //! [`sim`] takes events from a queue, [`server`] polls sockets. A node cannot tell which one it has.
 //!
-//! # Running a simulation
+//! # Running a scenario
 //!
 //! A scenario's text and a seed give a plan, and a plan always gives the same run:
 //!
@@ -200,6 +221,100 @@
 //! assert_eq!(finished.outcome.digest, run(&plan, RunOptions::default()).outcome.digest);
 //! ```
 //!
+//! # Sweeping
+//!
+//! A sweep runs many seeds on several threads, and groups the failures. This one finds a planted bug:
+//!
+//! ```
+//! use std::sync::atomic::AtomicBool;
+//!
+//! use kraftbed::campaign::{Known, Library, SweepOptions, sweep};
+//! use kraftbed::quirk::{Quirk, Quirks};
+//!
+//! let options = SweepOptions {
+//!     scenarios: Library::built_in().find("compare_and_set").expect("a scenario of this name"),
+//!     seeds: 4,
+//!     seed_base: 1,
+//!     jobs: 2,
+//!     partition: (1, 1),
+//!     time_limit: None,
+//!     failures_max: None,
+//!     events_max: None,
+//!     quirks: Quirks::NONE.with(Quirk::RestartsAsLeader),
+//!     known: Known::default(),
+//!     check_determinism: (0, 1),
+//!     keep_all_below: None,
+//! };
+//! let interrupted = AtomicBool::new(false);
+//! let result = sweep(&options, &interrupted, &|_progress| {});
+//! assert_eq!(result.runs, 4);
+//! assert!(result.failures.iter().any(|failure| failure.property == "leaders_are_elected"));
+//! ```
+//!
+//! # Checking a history
+//!
+//! The checker recognises the format of a history. In this one, a read misses a write that had returned before:
+//!
+//! ```
+//! use kraftbed::campaign::check::{Options, Verdict, check};
+//!
+//! let history = "
+//!     {:process 0, :type :invoke, :f :write, :value 1}
+//!     {:process 0, :type :ok, :f :write, :value 1}
+//!     {:process 0, :type :invoke, :f :write, :value 2}
+//!     {:process 0, :type :ok, :f :write, :value 2}
+//!     {:process 1, :type :invoke, :f :read, :value nil}
+//!     {:process 1, :type :ok, :f :read, :value 1}";
+//! let options = Options { hints: Default::default(), time_max: None, bytes_max: 1 << 30, steps_max: 1 << 20, jobs: 1 };
+//! let checked = check(history.as_bytes(), &options, &|_done, _parts| {}).expect("a history");
+//! assert!(matches!(checked.verdict, Verdict::NotLinearizable { .. }));
+//! ```
+//!
+//! # Adding a property
+//!
+//! A property subscribes to events, and reads what the judge knows of the nodes. It is judged after the built-in ones:
+//!
+//! ```
+//! use kraftbed::campaign::Library;
+//! use kraftbed::check::{Detailed, Interests, Property, Seen, Violation};
+//! use kraftbed::outcome::Verdict;
+//! use kraftbed::sim::{RunOptions, run_with_properties};
+//!
+//! #[derive(Debug)]
+//! struct LogStaysShort;
+//!
+//! impl Property<Detailed> for LogStaysShort {
+//!     fn name(&self) -> &'static str {
+//!         "log_stays_short"
+//!     }
+//!
+//!     fn statement(&self) -> &'static str {
+//!         "At most three records are committed."
+//!     }
+//!
+//!     fn interests(&self) -> Interests {
+//!         Interests::COMMITTED
+//!     }
+//!
+//!     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+//!         let records = seen.ledger.committed_end().0;
+//!         if records <= 3 {
+//!             return Ok(());
+//!         }
+//!         let message = format!("{records} records are committed");
+//!         let violation = Violation { property: self.name(), message, at: seen.observation.at, node: None };
+//!         Err(Detailed { violation, details: None })
+//!     }
+//! }
+//!
+//! let light = Library::built_in().find("light").expect("a scenario of this name").remove(0);
+//! let plan = light.scenario.draw(1, &light.name);
+//! let finished = run_with_properties(&plan, RunOptions::default(), vec![Box::new(LogStaysShort)]);
+//! assert!(matches!(finished.outcome.verdict, Verdict::Violated(found) if found.property == "log_stays_short"));
+//! ```
+//!
+//! [`check`] says how to add a property to kraftbed itself.
+//!
 //! # The path of a record
 //!
 //! 1. A [`client::Session`] packs values into a batch and emits a Produce request. The node gets its bytes from a
@@ -209,7 +324,7 @@
 //!    the body. [`record::RecordBatch::validate_from_client`] checks the records, and decompresses them for that
 //!    ([`record::compress`]): it refuses control records and transactions, because otherwise a client could forge
 //!    records that only leaders may write. Offsets must count up from 0.
-//! 3. [`node::produce::produce`] makes a [`raft::Input::Propose`] of it. The leader sets base offset and epoch
+//! 3. [`produce`](node::serve::produce::produce) makes a [`raft::Input::Propose`] of it. The leader sets base offset and epoch
 //!    ([`record::RecordBatch::stamped`]). The checksum covers neither, so the body stays as it is. [`log::Log::append`]
 //!    moves the *end* of the log, and the leader emits [`raft::Effect::Disk`].
 //! 4. [`log::Layout`] turns this into file operations ([`log::FileOp`]): which bytes go to which place of which file,
@@ -241,7 +356,7 @@
 //! | basic types | [`ids`] [`digest`] | offsets, epochs, replica ids; a hash that stays the same in all versions | |
 //! | | [`encoding`] [`plain`] | text from outside: read from any encoding; made harmless for terminals, logs and shells | |
 //! | | [`time`] [`prng`] | instants and timestamps as values; seeded random numbers | clocks, the system's randomness |
-//! | | [`quirk`] | the list of planted bugs | the code that they change |
+//! | | `plant` | the list of planted bugs | the code that they change |
 //! | bytes | [`record`] | Kafka's record batches | the meaning of epochs, files |
 //! | | [`log`] | the replicated log and its layout on disk; recovery | roles, messages, clients |
 //! | | [`protocol`] | Kafka's frames and API versions | replicas, nodes |
@@ -250,6 +365,7 @@
 //! | | [`node`] | one broker: replica, files and state machine behind the Kafka API | sockets, threads, the simulator |
 //! | checking | [`history`] | operations of clients and their answers; whether these are linearizable | Kafka, nodes, how a history was recorded |
 //! | | [`client`] | producers, consumers and their workloads | nodes |
+//! | | `examiner` | a client that probes a quiet cluster with requests whose answers are known | nodes |
 //! | | [`check`] | the properties, one in each file | how the run was made |
 //! | | [`scenario`] | the language of scenario files | the code that runs a scenario |
 //! | | [`trace`] | events and their causes | the code that writes or reads them |
@@ -258,8 +374,12 @@
 //! | drivers | [`sim`] | many nodes and clients on one thread, in virtual time | real clocks, real files |
 //! | | [`server`] | one node on sockets, files and clocks | the simulator |
 //! | | [`foreign`] | Raft cores of other projects, each a process that the simulator calls | the content of the messages |
-//! | many runs | [`campaign`] | sweeps and hunts on threads; torture and benchmarks of processes | command lines |
+//! | | `usage` | the CPU time and memory of this process | |
+//! | jobs | `recorded` | the check of history files, on threads | simulated runs |
+//! | | [`campaign`] | sweeps, hunts and shrinking of simulated runs; their results on disk | real nodes |
+//! | | `lab` | a quorum of real processes, its benchmark and its torture | the simulator |
 //! | | [`cli`] | the commands | |
+//! | old paths | `compat` | the paths and types of earlier releases; only other programs use them | |
 //!
 //! # Three rules
 //!
@@ -272,12 +392,12 @@
 //! **Equal seeds give equal runs.** The modules from [`ids`] to [`sim`] are the *deterministic zone*. They use no
 //! clock, thread, socket, file, environment variable, random hasher, floating-point number or static state, neither
 //! directly nor through other code. Clippy forbids the types (`.clippy.toml`), and `tests/tidy.rs` the words. Sweeps
-//! run some seeds twice and compare the digests of all events. [`server`], [`campaign`] and [`cli`] are the *driver
+//! run some seeds twice and compare the digests of all events. The modules from [`server`] on are the *driver
 //! zone*, which may use all this.
 //!
-//! **The checks are checked.** A property that never fails may be useless. So there is a [`quirk::Quirk`] for every
+//! **The checks are checked.** A property that never fails may be useless. So there is a *plant* for every
 //! known mistake: a bug that can be switched on, with a scenario that names the property that must catch it. Harmless
-//! variants must *not* be caught. `kraftbed hunt` tries them all. A real node refuses to start with a quirk.
+//! variants must *not* be caught. `kraftbed hunt` tries them all. A real node refuses to start with a plant.
 //!
 //! # Where to continue
 //!
@@ -323,3 +443,7 @@ pub mod trace;
 pub(crate) mod usage;
 
 pub use crate::compat::lib::root::*;
+
+#[cfg(doc)]
+#[doc = include_str!("compat/README.md")]
+pub mod upgrading {}

@@ -4,6 +4,9 @@
 //! submodule `a::b`. The module imports its block with one line: `pub use crate::compat::sim::host::*;`. Names that have a
 //! public successor are hidden from the documentation.
 //!
+//! `known`, `plants` and `sweeps` hold released types that have a private successor, and `first_release` the items that only
+//! commit 50809fa had.
+//!
 //! `outcome::older` reads released result files. It is the only part that other code imports.
 
 pub(crate) mod campaign;
