@@ -38,6 +38,11 @@ impl Judge {
         Judge { ledger: Ledger::default(), properties, interested }
     }
 
+    /// Judges these properties as well, after the others. Call it before the first observation.
+    pub(crate) fn add(&mut self, more: Vec<Box<dyn Property<Detailed>>>) {
+        *self = Judge::of_detailed(self.properties.drain(..).chain(more).collect());
+    }
+
     /// Judges something that happened. After a violation the judge must not be asked again.
     pub fn observe(&mut self, observation: &Observation<'_>) -> Option<Violation> {
         self.observe_in_detail(observation).map(|found| found.violation)

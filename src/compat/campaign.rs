@@ -61,6 +61,8 @@ pub(crate) mod root {
     pub mod check {
         pub use crate::recorded::check::*;
         pub use crate::recorded::conflict::CoreOperation;
+        #[doc(hidden)]
+        pub use crate::usage::peak_rss_bytes;
     }
     pub mod core_operation {
         pub use crate::recorded::conflict::{of_log, of_object};

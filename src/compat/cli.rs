@@ -17,7 +17,11 @@ pub(crate) mod root {
     pub use crate::cli::shared::examples;
     pub use crate::cli::shared::manual;
     pub use crate::cli::shared::signals;
-    pub use crate::cli::shared::stdout;
+    pub mod stdout {
+        pub use crate::cli::shared::stdout::*;
+        #[doc(hidden)]
+        pub use crate::compat::first_release::name_of;
+    }
     pub use crate::cli::simulate::core;
     pub use crate::cli::simulate::environment;
     pub use crate::cli::simulate::export;
@@ -35,6 +39,8 @@ pub(crate) mod root {
     pub use crate::cli::simulate::shards;
     pub mod show {
         pub use crate::cli::simulate::show::*;
+        #[doc(hidden)]
+        pub use crate::compat::first_release::{outcome_json, quoted};
         pub use crate::compat::plants::{parse_plant, replay};
     }
     pub use crate::cli::simulate::shrink;

@@ -35,6 +35,8 @@ pub(crate) mod root {
 pub(crate) mod outcome {
     #[doc(hidden)]
     pub use crate::client::outcome::AttemptResult as Certain;
+    #[doc(hidden)]
+    pub use crate::compat::first_release::outcome_of;
 }
 
 pub(crate) mod wire {

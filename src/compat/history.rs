@@ -17,10 +17,14 @@ pub(crate) mod engine_sweep {
 
 pub(crate) mod format {
     #[doc(hidden)]
+    pub use crate::compat::first_release::etcd;
+    #[doc(hidden)]
     pub use crate::history::format::{ParseErrorKind as Wrong, parse_error as wrong};
 }
 
 pub(crate) mod format_pair {
+    #[doc(hidden)]
+    pub use crate::history::format::operation_kind::OperationKind as Deed;
     #[doc(hidden)]
     pub use crate::history::format::pair::Effect as Said;
 }
@@ -50,6 +54,8 @@ pub(crate) mod engine {
     pub use crate::history::explain::orders;
     pub use crate::history::explain::told;
     pub mod words {
+        #[doc(hidden)]
+        pub use crate::compat::first_release::kind;
         pub use crate::history::explain::explanation::{Explanation, explain, sentence};
         pub use crate::history::explain::words::*;
     }

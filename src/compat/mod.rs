@@ -13,6 +13,7 @@ pub(crate) mod campaign;
 pub(crate) mod check;
 pub(crate) mod cli;
 pub(crate) mod client;
+pub(crate) mod first_release;
 pub(crate) mod foreign;
 pub(crate) mod history;
 pub(crate) mod known;

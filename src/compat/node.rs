@@ -16,6 +16,8 @@ pub(crate) mod metrics {
 }
 
 pub(crate) mod root {
+    #[doc(hidden)]
+    pub use crate::compat::first_release::records;
     pub use crate::sim::foreign::gateway::Gateway;
     pub mod gateway {
         pub use crate::sim::foreign::gateway::*;

@@ -38,3 +38,8 @@ pub(crate) mod root {
     pub use crate::server::net::limit_counters as hits;
     pub use crate::server::net::network;
 }
+
+pub(crate) mod load_settings {
+    #[doc(hidden)]
+    pub use crate::server::client_config::ConfigException;
+}

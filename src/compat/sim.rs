@@ -24,6 +24,8 @@ pub(crate) mod fault_counts {
 
 pub(crate) mod host {
     #[doc(hidden)]
+    pub use crate::sim::host::crash_model as liberties;
+    #[doc(hidden)]
     pub use crate::sim::host::{CrashMoment as Moment, Deferred as Waiting, PlannedCrash as Fall, WorkCounter as Toil};
 }
 

@@ -191,7 +191,7 @@ pub struct WorkCounter {
     continued_at: Option<Instant>,
     last_tick: Option<Instant>,
     was_idle: bool,
-    effort: WorkDone,
+    pub(crate) effort: WorkDone,
 }
 
 impl WorkCounter {
@@ -459,7 +459,7 @@ fn value_bytes_max(plan: &Plan) -> usize {
 
 /// The most connections that a node may open within a second: to each other node one in each back-off of a fast clock,
 /// and more after changes of its role or superseded requests.
-fn connects_max(plan: &Plan) -> u64 {
+pub fn connects_max(plan: &Plan) -> u64 {
     let others = Roster::initial(plan).node_count().saturating_sub(1) as u64;
     let pauses = 1_000_000_000 / plan.settings.retry_backoff.as_nanos().max(1) as u64;
     others * (pauses * 6 / 5 + CONNECTS_BESIDES)

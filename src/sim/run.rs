@@ -1,5 +1,6 @@
 //! Runs a plan to its end, or until the caller stops it.
 
+use crate::check::{Detailed, Property};
 use crate::outcome::Verdict;
 use crate::scenario::plan::Plan;
 use crate::sim::foreign::turns::wait;
@@ -30,12 +31,28 @@ pub fn run(plan: &Plan, options: RunOptions) -> Finished {
 
 /// Runs a plan until it is done, or until `is_wanted` returns false. Like [`run()`], it starts no other core.
 pub fn run_while(plan: &Plan, options: RunOptions, is_wanted: impl Fn() -> bool) -> Finished {
+    run_own_nodes(plan, options, Vec::new(), is_wanted)
+}
+
+/// Like [`run()`], and judges these properties after the built-in ones. [The first page](crate#adding-a-property) has an example.
+pub fn run_with_properties(plan: &Plan, options: RunOptions, properties: Vec<Box<dyn Property<Detailed>>>) -> Finished {
+    run_own_nodes(plan, options, properties, || true)
+}
+
+fn run_own_nodes(
+    plan: &Plan,
+    options: RunOptions,
+    properties: Vec<Box<dyn Property<Detailed>>>,
+    is_wanted: impl Fn() -> bool,
+) -> Finished {
     // Kraftbed's own nodes would play instead, and their verdict would say nothing about that core.
     if let Some(core) = plan.cores.values().next() {
         let why = format!("the core {core:?} was not started: `kraftbed::foreign::run` runs plans with other cores");
         return not_run(plan, CoreError::Silent(why));
     }
-    wait(run_world(World::new(plan, options.trace), options, is_wanted))
+    let mut world = World::new(plan, options.trace);
+    world.run_judge.judge.add(properties);
+    wait(run_world(world, options, is_wanted))
 }
 
 /// The same, with other cores than ours. The plan is fitted to what they can do: see [`Cores::fit`].

@@ -14,3 +14,5 @@ use kraftbed::*;
 
 #[rustfmt::skip]
 mod at_5de6e88;
+#[rustfmt::skip]
+mod at_50809fa;

@@ -77,12 +77,12 @@ pub const CRATES: &[(&str, &str)] = &[
     ("lz4_flex", "record"),
     ("ruzstd", "record"),
     // Message structs of the wire, and the type of their ids. Raft speaks no version.
-    ("kafka_protocol", "protocol node client examiner sim/foreign/gateway"),
+    ("kafka_protocol", "compat protocol node client examiner sim/foreign/gateway"),
     ("uuid", "node client examiner"),
     // Positions of keys in scenario files, which serde_json does not keep.
     ("jsonc_parser", "scenario"),
     // quorum-state is JSON on disk; the rest is what people and tools read.
-    ("serde_json", "compat/known log/quorum_state scenario trace report recorded campaign lab cli sim/foreign foreign"),
+    ("serde_json", "compat log/quorum_state scenario trace report recorded campaign lab cli sim/foreign foreign"),
     // Results are types, and a broken file is told by the place of the error; the messages of other cores are types too.
     (
         "serde",

@@ -385,16 +385,16 @@ fn printed(text: &str) -> Cow<'_, str> {
 }
 
 /// For a value without a write.
-const UNWRITTEN: &str = ", which nothing ever wrote";
+pub(crate) const UNWRITTEN: &str = ", which nothing ever wrote";
 
 /// For a value that was read before its write began.
-const UNASKED: &str = ", before";
+pub(crate) const UNASKED: &str = ", before";
 
 /// Says that no write came in between.
-const UNRENEWED: &str = "nothing wrote";
+pub(crate) const UNRENEWED: &str = "nothing wrote";
 
 /// For a compare-and-set that writes the value, but was not possible after the other value.
-const UNRESTORED: &str = "cannot have come since";
+pub(crate) const UNRESTORED: &str = "cannot have come since";
 
 /// For a failed operation that would explain the value.
 const UNHAPPENED: &str = "; a failed operation never happened: ";
@@ -403,7 +403,7 @@ const UNHAPPENED: &str = "; a failed operation never happened: ";
 const SPENT: &str = "came before that, as it explains";
 
 /// For operations that conflict only together.
-const NO_ORDER: &str = "no order explains these";
+pub(crate) const NO_ORDER: &str = "no order explains these";
 
 /// The most operations of a conflict for which writes that might explain it are looked up.
 const SPENT_MAX: usize = 12;

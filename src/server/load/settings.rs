@@ -8,7 +8,9 @@ use std::time::Duration;
 
 use crate::client::producer::{Acks, Idempotence, Settings};
 use crate::ids::Endpoint;
-use crate::server::client_config::{self, ConfigException, SECURITY_PROTOCOL, check_protocol, invalid};
+use crate::server::client_config::{self, SECURITY_PROTOCOL, check_protocol, invalid};
+
+pub use crate::compat::server::load_settings::*;
 
 /// Properties by key; the last value that was set.
 #[derive(Clone, Debug, Default)]

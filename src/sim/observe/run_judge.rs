@@ -11,7 +11,7 @@ pub use crate::compat::sim::run_judge::*;
 /// The judge, and the first violation it found.
 #[derive(Debug)]
 pub struct RunJudge {
-    judge: Judge,
+    pub(crate) judge: Judge,
     found: Option<Detailed>,
     /// Why the run is undecided, if it is.
     undecided: Option<String>,
