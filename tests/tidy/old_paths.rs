@@ -44,6 +44,8 @@ fn old_paths_of(source: &Source, sources: &[Source]) -> Vec<String> {
             None => {}
         }
     }
+    // An old function may have the name of a module.
+    names.retain(|name| !source.code.contains(&format!("pub mod {name};")));
     names.iter().map(|name| format!("crate::{module}::{name}").replace("::lib::", "::")).collect()
 }
 

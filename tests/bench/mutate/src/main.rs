@@ -73,7 +73,8 @@ impl Mutator<'_> {
     /// Whether this operand asks for a planted bug.
     fn is_plant(&self, operand: &Expr) -> bool {
         let code = self.code(operand);
-        !matches!(operand, Expr::Binary(_) | Expr::Paren(_)) && (code.contains("quirks") || code.contains("Quirk::"))
+        !matches!(operand, Expr::Binary(_) | Expr::Paren(_))
+            && ["quirks", "plants", "Plant::"].iter().any(|word| code.contains(word))
     }
 
     /// Whether a condition holds only with a planted bug.
