@@ -255,7 +255,8 @@ def trait(api: Api, key: int, label: str) -> Iterator[str]:
             if kind == "assoc_type":
                 items.append(f"type {item['name']} = ();")
             elif suffix == "all" or not member["has_body"]:
-                inputs = [f"{'self' if name == 'self' else '_'}: {api.type(of)}" for name, of in member["sig"]["inputs"]]
+                declared = member["sig"]["inputs"]
+                inputs = [f"{'self' if name == 'self' else '_'}: {api.type(of)}" for name, of in declared]
                 own, clauses = api.generics(member["generics"])
                 head = f"fn {item['name']}{own}({', '.join(inputs)}){api.output(member['sig']['output'])}{clauses}"
                 items.append(f"{head} {{ loop {{}} }}")
