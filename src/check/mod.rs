@@ -2,7 +2,7 @@
 //!
 //! A driver feeds a [`Judge`] with [`Observation`]s; the judge calls every [`Property`] that subscribes to the event. Properties
 //! judge from outside: by a node's files and the part of them that survives a power loss ([`DiskView`]), by messages on the
-//! wire, and by the answers to clients. A replica's own cursors ([`View`]) are judged, and are never evidence.
+//! wire, and by the answers to clients. A replica's own cursors ([`View`](crate::raft::view::View)) are judged, and are never evidence.
 //!
 //! ```text
 //!                      ┌─ Ledger: the last look at every node, the committed batches, the votes

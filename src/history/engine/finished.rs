@@ -13,7 +13,7 @@ use crate::history::objects::OPEN;
 use crate::history::{Completion, Invocation, Model, Operation, Outcome, value};
 
 /// Judges a finished history of a log, or of a log and its producers. Appended values must be distinct. The operations
-/// of a violation are a conflict: each of them is needed ([`log_conflict`]).
+/// of a violation are a conflict: each of them is needed (`log_conflict.rs`).
 pub fn check(history: &[Operation], model: Model) -> Result<(), Violation> {
     check_within(history, model, &|| false).expect("invariant: time is never over")
 }

@@ -4,7 +4,7 @@
 //! other order places the same operations and more. Each dead end comes with the object's value at that point and the operations
 //! that cannot come next, with the operations that might have made them possible and why they do not.
 //!
-//! This module explains a verdict and does not decide one: [`super::conflict`] has already proved that no order exists. A conflict that
+//! This module explains a verdict and does not decide one: `engine::conflict` has already proved that no order exists. A conflict that
 //! is too large to try gets no explanation.
 
 use std::collections::{BTreeMap, BTreeSet};
