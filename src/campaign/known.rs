@@ -16,7 +16,7 @@ use serde_json::Value;
 
 use crate::campaign::{Named, library};
 use crate::check::{self, Details, Fact};
-use crate::foreign::built_in;
+use crate::foreign::lists;
 use crate::outcome::{Outcome, Verdict};
 use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::{Scenario, nearest};
@@ -164,7 +164,7 @@ impl FindingList {
                 Ok(FindingList { asked: Some(file.to_owned()), ..known })
             }
             None => {
-                let lists: BTreeSet<_> = cores.into_iter().filter_map(built_in::known).collect();
+                let lists: BTreeSet<_> = cores.into_iter().filter_map(lists::known).collect();
                 lists
                     .into_iter()
                     .try_fold(FindingList::default(), |all, (path, text)| Ok(all.with(path, parse(path, text)?)))
@@ -176,7 +176,7 @@ impl FindingList {
     pub fn lists(asked: Option<&Path>, name: &str) -> Result<Vec<FindingList>, String> {
         match asked {
             Some(file) => Ok(vec![FindingList::choose(Some(file), [])?]),
-            None => built_in::known_of_all(name).into_iter().map(|(path, text)| parse(path, text)).collect(),
+            None => lists::known_of_all(name).into_iter().map(|(path, text)| parse(path, text)).collect(),
         }
     }
 
@@ -276,7 +276,7 @@ impl FindingList {
 impl ListedFinding {
     /// Whether a core has it, as far as is known, and not its cure.
     fn is_open(&self, core: &str) -> bool {
-        let is_listed = built_in::known(core).is_some_and(|(path, _)| self.lists.contains(&path));
+        let is_listed = lists::known(core).is_some_and(|(path, _)| self.lists.contains(&path));
         let is_cured = self.cure.as_ref().is_some_and(|cure| with_setting(core, cure) == core);
         (self.lists.is_empty() || is_listed) && !is_cured
     }

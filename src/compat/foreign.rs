@@ -1,5 +1,9 @@
 //! Old paths in `foreign`.
 
+pub(crate) mod built_in {
+    pub use crate::foreign::lists::{known, known_of_all};
+}
+
 pub(crate) mod hub {
     #[doc(hidden)]
     pub use crate::foreign::hub::WorldSlot as Seat;

@@ -20,7 +20,8 @@ use std::sync::{Mutex, PoisonError};
 
 use crate::digest::Digest;
 use crate::sim::foreign::CoreError;
-use crate::sim::foreign::core::split_settings;
+
+pub use crate::compat::foreign::built_in::*;
 
 /// Their names.
 pub const BUILT_IN: &str = "toy, etcd and kafka:VERSION";
@@ -72,25 +73,6 @@ pub fn command(core: &str, tell: &dyn Fn(&str)) -> Result<String, CoreError> {
 /// `kafka` with the version that it stands for. Any other text stays as it is.
 pub fn with_version(core: &str) -> String {
     if core == "kafka" { format!("{core}:{KAFKA}") } else { core.to_owned() }
-}
-
-/// The known findings of a core that comes with kraftbed: path and text of the file for its version, `4.3` for 4.3.1
-/// unless there is one for 4.3.1 alone.
-pub fn known(core: &str) -> Option<(&'static str, &'static str)> {
-    let core = split_settings(core).0;
-    let (name, version) = core.split_once(':').unwrap_or((core, KAFKA));
-    let (minor, _) = version.rsplit_once('.')?;
-    let file = |version: &str| {
-        let wanted = format!("{name}/{KNOWN}{version}.json");
-        SOURCES.iter().find(|(path, _)| *path == wanted).copied()
-    };
-    file(version).or_else(|| file(minor))
-}
-
-/// The known findings of all versions of a core that comes with kraftbed: path and text of each file.
-pub fn known_of_all(name: &str) -> Vec<(&'static str, &'static str)> {
-    let folder = format!("{name}/{KNOWN}");
-    SOURCES.iter().filter(|(path, _)| path.starts_with(&folder)).copied().collect()
 }
 
 impl BuiltIn {
@@ -197,13 +179,13 @@ fn cache() -> PathBuf {
 static BUILDING: Mutex<()> = Mutex::new(());
 
 /// The version of `kafka` without one.
-const KAFKA: &str = "4.3.1";
+pub(super) const KAFKA: &str = "4.3.1";
 
 /// The folder of a core's known findings, a file for each version.
-const KNOWN: &str = "known/";
+pub(super) const KNOWN: &str = "known/";
 
 /// The number of lines that are shown of the output of a failed build.
 const LINES_SHOWN: usize = 12;
 
 /// Path and text of all sources.
-const SOURCES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/cores.rs"));
+pub(super) const SOURCES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/cores.rs"));

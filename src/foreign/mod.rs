@@ -12,6 +12,7 @@
 pub mod built_in;
 pub mod check;
 pub mod hub;
+pub(crate) mod lists;
 pub mod pool;
 pub mod process;
 pub mod runs;
