@@ -51,23 +51,23 @@ macro_rules! plants {
 
 plants! {
 released {
-    CompletionVouchesForAll "completion_vouches_for_all": "a disk completion also counts for operations that are still under way (R1)",
-    RetryFetchesUnflushed "retry_fetches_unflushed": "a replica retries a fetch while it has unflushed records (R2)",
-    DivergingRaisesHighWatermark "diverging_raises_high_watermark": "a follower applies the high watermark of a diverging answer (R3)",
-    SupersededAnswerObeyed "superseded_answer_obeyed": "a replica acts on the answer to a request that a newer one has replaced (R4)",
+    CompletionVouchesForAll "completion_vouches_for_all": "a disk completion also counts for operations that are still under way",
+    RetryFetchesUnflushed "retry_fetches_unflushed": "a replica retries a fetch while it has unflushed records",
+    DivergingRaisesHighWatermark "diverging_raises_high_watermark": "a follower applies the high watermark of a diverging answer",
+    SupersededAnswerObeyed "superseded_answer_obeyed": "a replica acts on the answer to a request that a newer one has replaced",
     VoteAnsweredBeforeSync "vote_answered_before_sync": "a vote is answered before it is on disk",
-    LeaderSpeaksBeforeDurable "leader_speaks_before_durable": "a leader sends messages before its leadership is on disk (R5)",
-    RecoveredCountsUnsynced "recovered_counts_unsynced": "recovered bytes count as flushed before they are synced (R12)",
+    LeaderSpeaksBeforeDurable "leader_speaks_before_durable": "a leader sends messages before its leadership is on disk",
+    RecoveredCountsUnsynced "recovered_counts_unsynced": "recovered bytes count as flushed before they are synced",
     BeginQuorumErasesVote "begin_quorum_erases_vote": "BeginQuorumEpoch of the same epoch erases the vote, and a fetch timeout forgets the leader",
     // Kafka's order in `flushLeaderLog`.
     SingleVoterCountsAppended "single_voter_counts_appended": "a single voter commits records before it has flushed them",
     // Figure 8 of the Raft paper.
     CommitsOlderEpoch "commits_older_epoch": "a leader commits records of older epochs before one of its own (KAFKA-12619)",
     RestartsAsLeader "restarts_as_leader": "a restarted leader resumes the same epoch (KAFKA-10527)",
-    AnyFetchConfirms "any_fetch_confirms": "any later fetch confirms leadership for a linearizable read (R10)",
-    RecoveringVotes "recovering_votes": "a replica that has lost synced data votes before it has recovered (R11)",
-    ConfirmsUnasked "confirms_unasked": "a read of the log's end is answered without confirming leadership (R10)",
-    ConfirmsBeforeOwnCommit "confirms_before_own_commit": "a new leader answers reads of the log's end before its first commit (R10)",
+    AnyFetchConfirms "any_fetch_confirms": "any later fetch confirms leadership for a linearizable read",
+    RecoveringVotes "recovering_votes": "a replica that has lost synced data votes before it has recovered",
+    ConfirmsUnasked "confirms_unasked": "a read of the log's end is answered without confirming leadership",
+    ConfirmsBeforeOwnCommit "confirms_before_own_commit": "a new leader answers reads of the log's end before its first commit",
     AcksWhenFlushed "acks_when_flushed": "`acks=all` is answered when only the leader has the batch on disk",
     ReadsUncommitted "reads_uncommitted": "consumers get records that are not committed",
     // KAFKA-2334.
@@ -85,9 +85,9 @@ released {
     // As Kafka does, once its directory is formatted.
     EmptiedVotesAtOnce "emptied_votes_at_once": "a voter that has lost its disk votes as if it were new",
     EmptiedAsksMajority "emptied_asks_majority": "a voter that has lost its disk asks only a majority for their epochs, not all voters",
-    RecoveringIsForgotten "recovering_is_forgotten": "a recovering voter writes no marker, and votes after a restart (R11)",
-    RecoversInSameEpoch "recovers_in_same_epoch": "a recovery ends under a leader that has counted fetches of the lost disk (R11)",
-    RecoversWithoutHighWatermark "recovers_without_high_watermark": "a recovery ends with the first fetched records, while committed ones are missing (R11)",
+    RecoveringIsForgotten "recovering_is_forgotten": "a recovering voter writes no marker, and votes after a restart",
+    RecoversInSameEpoch "recovers_in_same_epoch": "a recovery ends under a leader that has counted fetches of the lost disk",
+    RecoversWithoutHighWatermark "recovers_without_high_watermark": "a recovery ends with the first fetched records, while committed ones are missing",
     LogVouchesForVotes "log_vouches_for_votes": "a voter that has lost its quorum-state, but not its log, votes twice in an epoch",
     // Elections.
     VoteIgnoresLogEpoch "vote_ignores_log_epoch": "a voter compares the length of two logs, not their last epochs",
@@ -101,7 +101,7 @@ released {
     LastSuccessorFirst "last_successor_first": "a leader that leaves names the voter first that is the furthest behind",
     CutOffLeaderStays "cut_off_leader_stays": "a leader without a majority steps down ten times too late",
     ObserversKeepLeader "observers_keep_leader": "fetches of observers keep a leader in office",
-    RecoversTooEarly "recovers_too_early": "a voter that has lost data votes when the missing records are fetched, not yet flushed (R11)",
+    RecoversTooEarly "recovers_too_early": "a voter that has lost data votes when the missing records are fetched, not yet flushed",
     // Replication.
     LaterEpochServed "later_epoch_served": "a leader serves a replica that is in a later epoch",
     DivergenceKeepsTail "divergence_keeps_tail": "a follower keeps records of the diverging epoch that its leader lacks",
@@ -141,7 +141,7 @@ released {
     PreVoteIgnoresLog "pre_vote_ignores_log": "a voter grants pre-votes to a node whose log is behind its own",
     RefusedFetchRepeated "refused_fetch_repeated": "a replica repeats its fetch without a pause when the other node does not lead",
     WaitingLoadsForgotten "waiting_loads_forgotten": "a leader that resigns does not answer the requests that wait for its disk",
-    RecoveryPointStays "recovery_point_stays": "a node does not advance its recovery point while it appends (R11)",
+    RecoveryPointStays "recovery_point_stays": "a node does not advance its recovery point while it appends",
     // Timers and waits.
     VoteKeepsTimer "vote_keeps_timer": "a voter that grants its vote does not restart its election timer",
     LaterEpochRestartsTimer "later_epoch_restarts_timer": "each later epoch restarts the election timer of a voter without a leader",

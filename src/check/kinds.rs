@@ -3,19 +3,22 @@
 //! ```text
 //! EpochFell "epoch_fell" { from_epoch: Epoch, to_epoch: Epoch }     the variant, the word and the facts
 //!     ("node {node}: epoch {from_epoch} fell to {to_epoch}")        the message, as the arguments of `format!`
+//!     [rule: "The epoch of a running node never falls."]            required: what reports print as the broken rule
 //!     [remedy: "node {node} stays in epoch {from_epoch}"]           optional sentences for reports
 //! ```
 //!
 //! The word of a kind never changes, because groups of failures and other programs rely on it. Its facts are data
-//! ([`Facts`](crate::check::Facts)). The sentences are for people, and may change. In every sentence `{node}` is the node on which
-//! the violation was seen.
+//! ([`Facts`](crate::check::Facts)). The sentences are for people, and may change. In a message or a remedy, `{node}` is the node on
+//! which the violation was seen. A rule says what this one check demands, and is understood without another page.
 //!
 //! Contradictory answers to clients are the exception: [`crate::history::engine`] has their kinds and messages, because it judges
-//! other histories as well.
+//! other histories as well. Their rules are in `histories.rs`.
 
+mod checks;
 pub(crate) mod clients;
 pub(crate) mod driver;
 pub(crate) mod election;
+mod histories;
 pub(crate) mod liveness;
 pub(crate) mod process;
 pub(crate) mod replication;
@@ -24,6 +27,25 @@ mod table;
 pub(crate) mod timing;
 
 pub(crate) use table::{Explanation, Value, ViolationKind};
+
+use crate::check::{self, Details};
+
+/// The rule that a violation of this property breaks: that of its kind. Without a known kind, as in the results of commit 50809fa,
+/// it is the statement of the property. `None` for a property of another crate.
+pub(crate) fn rule(property: &str, details: Option<&Details>) -> Option<&'static str> {
+    let mut statements = check::all().into_iter().chain(check::OF_SCENARIOS);
+    let statement = statements.find(|(name, _)| *name == property).map(|(_, statement)| statement);
+    if statement.is_none() && property != check::CORE {
+        return None;
+    }
+    let of_check = details.and_then(|details| checks::rule(details.facts.get("rule")?.text()?));
+    of_check.or_else(|| Some(explanation(&details?.kind)?.rule)).or(statement)
+}
+
+/// The line of a text that states this rule; empty if the rule is unknown.
+pub(crate) fn rule_line(property: &str, details: Option<&Details>) -> String {
+    rule(property, details).map_or(String::new(), |rule| format!("the rule: {rule}\n"))
+}
 
 /// The sentences for reports about the kind with this word.
 pub(crate) fn explanation(word: &str) -> Option<&'static Explanation> {
@@ -38,22 +60,12 @@ const TABLES: &[&[Explanation]] = &[
     clients::EXPLANATIONS,
     driver::EXPLANATIONS,
     election::EXPLANATIONS,
+    histories::EXPLANATIONS,
     liveness::EXPLANATIONS,
     process::EXPLANATIONS,
     replication::EXPLANATIONS,
     storage::EXPLANATIONS,
     timing::EXPLANATIONS,
-    OF_HISTORIES,
-];
-
-/// The kinds of [`crate::history::engine`] that have a remedy.
-const OF_HISTORIES: &[Explanation] = &[
-    Explanation::of("stale_tail_read")
-        .remedy("the node that answers late asks a majority whether it still leads, and learns that it does not"),
-    Explanation::of("duplicate").remedy(
-        "a leader refuses a batch only if it has not appended it, and answers the retry of an idempotent producer \
-         with the first offset",
-    ),
 ];
 
 #[cfg(test)]
@@ -70,6 +82,14 @@ mod tests {
         assert_eq!(words.len(), explanations().count());
         for word in words {
             assert!(word.chars().all(|c| c.is_ascii_lowercase() || c == '_'), "{word} is not snake case");
+        }
+    }
+
+    #[test]
+    fn a_rule_is_a_sentence_that_needs_no_other_page() {
+        for Explanation { word, rule, .. } in explanations() {
+            assert!(rule.starts_with(char::is_uppercase) && rule.ends_with('.'), "{word}: {rule}");
+            assert!(!rule.contains(['{', '(']) && !rule.contains("::"), "{word} cites something: {rule}");
         }
     }
 

@@ -42,7 +42,7 @@
 //!    the checks, and tests with a correct and a wrong run. A *state check* judges one moment, a *delta check* judges a change. Ask
 //!    the ledger which nodes vote.
 //! 2. Add one line to `registry.rs`. If one step violates two properties, the earlier line is reported.
-//! 3. Add one row for each new kind of violation to the folder's table in `kinds/`.
+//! 3. Add one row for each new kind of violation to the folder's table in `kinds/`, with the rule that it breaks.
 //!
 //! Another crate implements [`Property`], and passes it to [`Judge::of`].
 

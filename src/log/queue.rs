@@ -45,7 +45,7 @@ impl FileQueue {
     /// Adds an operation at the end.
     pub fn push(&mut self, op: QueuedOp) {
         if let Some(seq) = op.completes {
-            assert!(self.pushed < Some(seq), "disk operations complete in order (R1): {seq:?} after {:?}", self.pushed);
+            assert!(self.pushed < Some(seq), "disk operations complete in order: {seq:?} after {:?}", self.pushed);
             self.pushed = Some(seq);
         }
         self.waiting.push_back(op);
@@ -60,7 +60,7 @@ impl FileQueue {
         self.merged = self.merged.saturating_sub(1);
         let next = self.waiting.pop_front()?;
         if let Some(seq) = next.completes {
-            assert!(self.taken < Some(seq), "disk operations complete in order (R1): {seq:?} after {:?}", self.taken);
+            assert!(self.taken < Some(seq), "disk operations complete in order: {seq:?} after {:?}", self.taken);
             self.taken = Some(seq);
         }
         Some(next)

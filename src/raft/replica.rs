@@ -284,8 +284,8 @@ impl Replica {
 
     fn on_disk_done(&mut self, seq: DiskSeq) {
         let ctx = &mut self.ctx;
-        assert!(seq.0 <= ctx.disk_seq, "a completion of an unknown operation (R8)");
-        assert!(seq > ctx.disk_done, "disk operations complete in order, each once (R1)");
+        assert!(seq.0 <= ctx.disk_seq, "a completion of an unknown operation");
+        assert!(seq > ctx.disk_done, "disk operations complete in order, each once");
         ctx.disk_done = seq;
         let was_open = ctx.gate.is_open();
         ctx.gate.on_disk_done(seq, &ctx.calls, &mut ctx.out);

@@ -185,10 +185,7 @@ fn vote(role: &mut Role, ctx: &mut Context, candidate: ReplicaKey) {
     assert!(candidate.id != ctx.key.id, "a vote for oneself is a candidacy");
     assert!(ctx.election.vote.is_none_or(|vote| vote.id == candidate.id), "one vote per epoch");
     let is_planted = ctx.plants().contains(Plant::RecoveringVotes);
-    assert!(
-        !ctx.vote_recovery.withholds_vote() || is_planted,
-        "a replica that has forgotten its votes does not vote (R11)"
-    );
+    assert!(!ctx.vote_recovery.withholds_vote() || is_planted, "a replica that has forgotten its votes does not vote");
     let fresh = ctx.random_election_deadline();
     match role {
         Role::Unattached(_) if ctx.plants().contains(Plant::VoteKeepsTimer) => {}

@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::check;
+use crate::check::kinds;
 use crate::compat::outcome::older;
 use crate::history;
 use crate::history::{Invocation, Outcome, value};
@@ -23,7 +23,7 @@ pub fn of_run(summary: &Summary, core: Option<&Core>, events: &[Event], history:
     let mut finding = Finding {
         verdict: summary.verdict.clone(),
         sentence: sentence(summary, history.len()),
-        rule: summary.property.as_deref().and_then(rule),
+        rule: rule(summary),
         at: summary.at,
         replay: summary.replay.clone(),
         ..Finding::default()
@@ -93,10 +93,9 @@ fn sentence(summary: &Summary, operations: usize) -> String {
     }
 }
 
-fn rule(property: &str) -> Option<(String, String)> {
-    let of_scenarios = check::OF_SCENARIOS.iter().copied();
-    let (name, statement) = check::all().into_iter().chain(of_scenarios).find(|(name, _)| *name == property)?;
-    Some((name.to_owned(), statement.to_owned()))
+fn rule(summary: &Summary) -> Option<(String, String)> {
+    let property = summary.property.as_ref()?;
+    Some((property.clone(), kinds::rule(property, summary.details.as_ref())?.to_owned()))
 }
 
 /// The rows of the last events that led to the violation, the violation included: the chain of causes first, and where that

@@ -5,7 +5,7 @@
 use std::fmt::Write;
 use std::time::Duration;
 
-use crate::check::Details;
+use crate::check::{Details, kinds};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::report::index::{Index, Nondeterminism, Swept, not_caught};
 use crate::report::schema;
@@ -43,7 +43,7 @@ pub struct Problem {
     pub kind: String,
     /// In a sentence.
     pub message: String,
-    /// The replay command, and the events that led to the failure.
+    /// The broken rule, the replay command, and the events that led to the failure.
     pub text: String,
 }
 
@@ -58,7 +58,8 @@ impl Case {
             Verdict::Violated(_) if outcome.as_expected(expect) == Some(true) => None,
             Verdict::Undecided(why) => Some(Problem::new(None, why, replay, "")),
             Verdict::Violated(violation) => {
-                Some(Problem::new(Some(violation.property), &violation.message, replay, causes))
+                let details = outcome.details.as_ref();
+                Some(Problem::with_details(Some(violation.property), details, &violation.message, (replay, causes)))
             }
         };
         let wall_ms = u64::try_from(wall.as_millis()).unwrap_or(u64::MAX);
@@ -78,8 +79,19 @@ impl Case {
 impl Problem {
     /// A problem with what it takes to look into it.
     pub fn new(property: Option<&str>, message: &str, replay: &str, causes: &str) -> Problem {
+        Problem::with_details(property, None, message, (replay, causes))
+    }
+
+    /// The same, with the broken rule if the details name a kind of violation.
+    fn with_details(
+        property: Option<&str>,
+        details: Option<&Details>,
+        message: &str,
+        (replay, causes): (&str, &str),
+    ) -> Problem {
         let kind = property.unwrap_or("undecided");
-        let mut text = format!("{kind}: {message}\nreplay: {replay}\n");
+        let rule = details.map_or(String::new(), |details| kinds::rule_line(kind, Some(details)));
+        let mut text = format!("{kind}: {message}\n{rule}replay: {replay}\n");
         if !causes.is_empty() {
             write!(text, "\n{causes}").expect("invariant: writing to a string succeeds");
         }
@@ -134,7 +146,8 @@ pub fn suites(index: &Index, exit: Exit) -> Vec<Suite> {
             let way = ways.iter().find(|way| std::ptr::eq(way.smallest, run));
             let known = way.and_then(|way| index.failures.get(way.trouble.signature.as_deref()?));
             let causes = known.map_or("", |failure| &failure.causes);
-            Problem::new(trouble.property.as_deref(), &trouble.message, &trouble.replay, causes)
+            let (property, details) = (trouble.property.as_deref(), trouble.details.as_ref());
+            Problem::with_details(property, details, &trouble.message, (&trouble.replay, causes))
         });
         let problem = problem.or_else(|| nondeterminism(index, &suites[run.scenario].name, run.seed));
         let details = run.trouble.as_deref().and_then(|trouble| trouble.details.as_ref());

@@ -63,7 +63,7 @@ pub struct Finding {
     pub verdict: String,
     /// The verdict in one sentence.
     pub sentence: String,
-    /// The violated property, and its statement.
+    /// The violated property, and the rule that was broken.
     pub rule: Option<(String, String)>,
     /// The time of the violation.
     pub at: Option<Instant>,

@@ -22,6 +22,7 @@ use crate::campaign::store::files::{LINEARIZABILITY, PAGE, SCENARIO, VERDICT, Wr
 use crate::campaign::store::history::{linearizability, text_of_run};
 use crate::campaign::store::place::{self, Source};
 use crate::campaign::store::{build, evidence};
+use crate::check::kinds;
 use crate::outcome::Verdict;
 use crate::plain;
 use crate::report;
@@ -180,7 +181,8 @@ fn summary(plan: &Plan, finished: &Finished) -> String {
         Verdict::Passed => "PASSED".to_owned(),
         Verdict::Undecided(why) => plain::line(format_args!("UNDECIDED {why}")),
         Verdict::Violated(violation) => {
-            format!("{}\n\n{}", plain::line(format_args!("FAILED {violation}")), evidence::of_run(plan, finished))
+            let rule = kinds::rule_line(violation.property, outcome.details.as_ref());
+            format!("{}\n{rule}\n{}", plain::line(format_args!("FAILED {violation}")), evidence::of_run(plan, finished))
         }
     };
     format!("{plan}\n{verdict}\n")

@@ -70,8 +70,8 @@ impl TailReadsLinearizable {
 impl BuiltIn for TailReadsLinearizable {
     const DESCRIPTION: Description = Description {
         name: "tail_reads_linearizable",
-        statement: "A read of the log's end includes every append that was acknowledged before the read began (R10, \
-                    linearizability of a log with offsets).",
+        statement: "A read of the log's end includes every append that was acknowledged before the read began \
+                    (linearizability of a log with offsets).",
         // Without high watermarks, the judge does not know what is committed.
         needs: &[Evidence::READS, Evidence::HIGH_WATERMARK, Evidence::FILES],
         exercised_by: ExercisedBy::TailReads,

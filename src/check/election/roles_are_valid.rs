@@ -44,7 +44,7 @@ impl BuiltIn for RolesAreValid {
     const DESCRIPTION: Description = Description {
         name: "roles_are_valid",
         statement: "Only voters that are not recovering campaign, vote and lead, and a role fits the known leader \
-                    and vote (TLA+ ValidRolesAndStates, R11).",
+                    and vote (TLA+ ValidRolesAndStates).",
         needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::VOTE],
         ..Description::SAFETY
     };

@@ -168,7 +168,7 @@ impl BuiltIn for VotesAreEarnedBack {
     const DESCRIPTION: Description = Description {
         name: "votes_are_earned_back",
         statement: "A voter that has lost records or its vote does not vote before it has its committed records \
-                    again, under a later leader (R11).",
+                    again, under a later leader (Raft 5.4.1).",
         needs: &[Evidence::OURS],
         ..Description::SAFETY
     };

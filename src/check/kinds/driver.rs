@@ -8,16 +8,21 @@ kinds! { on node;
     // until
     UntilNotTrue "until_not_true" { owed: Duration, status: String }
         ("the condition of `until` did not come true within {owed:?}: {status}")
+        [rule: "The condition in `until` of the scenario comes true within the time that the scenario allows."]
     StepStuck "step_stuck" { step: usize, owed: Duration, status: String }
         ("the condition of step {step} did not come true within {owed:?}: {status}")
+        [rule: "The condition that a step of the scenario waits for comes true within the time that the scenario \
+                allows."]
 
     // core_keeps_rules
     CoreBroken "core_broken" { rule: &'static str, trouble: String }
         ("{trouble}")
+        [rule: "A core keeps to the protocol in which it talks to kraftbed."]
 
     // leader_changes
     LeaderChangesUnexpected "leader_changes_unexpected" { changes: u64, least: u64, most: Option<u64> }
         ("{changes} changes of leader after the first election, the scenario expects {}", range(*least, *most))
+        [rule: "While faults last, the leader changes as often as the scenario expects."]
 }
 
 /// How often something may happen.

@@ -10,25 +10,35 @@ kinds! { on node;
     // leader_emerges
     NoLeader "no_leader" { after: Duration }
         ("no node leads {after:?} after the end of the faults")
+        [rule: "When the faults are over, the voters elect a leader."]
     LeaderNotFollowed "leader_not_followed" { leader_node: ReplicaId, epoch: Epoch, role: RoleKind, own_epoch: Epoch, followed_node: Option<ReplicaId> }
         ("node {leader_node} leads epoch {epoch}, node {node} is {} in epoch {own_epoch} and follows {}", role.name(), name(followed_node))
+        [rule: "When the faults are over, every running node learns the current leader and its epoch."]
     LeaderLate "leader_late" { took: Duration, owed: Duration }
         ("the last leader was elected {took:?} after the end of the faults, the limit is {owed:?}")
+        [rule: "When the faults are over, a leader that stays is elected within a bounded number of election rounds."]
 
     // nodes_catch_up
     NodeDown "node_down" {} ("node {node} is down, although nothing keeps it from starting")
+        [rule: "When the faults are over, every node starts and keeps running."]
     VoteWithheld "vote_withheld" {} ("node {node} still may not vote, although all other nodes answer it")
+        [rule: "When the faults are over, a voter that has lost data completes its recovery and may vote again."]
     NodeBehind "node_behind" { leader_end_offset: Offset, end_offset: Offset, durable_offset: Offset, high_watermark_offset: Option<Offset> }
         ("the leader's log ends at {leader_end_offset}, that of node {node} at {end_offset}, durable {durable_offset}, high watermark {}",
          high_watermark_offset.map_or("unknown".into(), |to| to.to_string()))
+        [rule: "When the faults are over, every node gets the leader's whole log, syncs it, and learns that it is \
+                committed."]
         [remedy: "node {node} finds the leader, and fetches until it has the whole log"]
 
     // operations_finish
     OperationsUnfinished "operations_unfinished" { unfinished: u64, after: Duration }
         ("{unfinished} operations have not ended {after:?} after the end of the faults")
+        [rule: "When the faults are over, every operation of a client ends."]
 
     // leader_is_stable
     ChangedInCalm "changed_in_calm" { role: Option<RoleKind>, epoch: Option<Epoch> }
         ("in a quiet cluster, node {node} changed: it is {}", state(role, epoch))
+        [rule: "In a cluster without faults that has a leader, no node stops or changes its role, its epoch or its \
+                leader."]
         [remedy: "node {node} keeps its role and its epoch, because its leader answers in time"]
 }

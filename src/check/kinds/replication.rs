@@ -8,45 +8,58 @@ kinds! { on node;
     // log_is_contiguous
     OffsetGap "offset_gap" { end_offset: Offset, next_offset: Offset }
         ("node {node}: a batch that ends at {end_offset} is followed by one that begins at {next_offset}")
+        [rule: "Each batch of a log begins at the offset where the batch before it ends."]
         [remedy: "node {node} refuses a batch that does not begin at {end_offset}"]
     EpochsFallInLog "epochs_fall_in_log" { epochs: [Epoch; 2], offsets: [Offset; 2] }
         ("node {node}: epoch {} at offset {} is followed by epoch {} at {}", epochs[0], offsets[0], epochs[1], offsets[1])
+        [rule: "No batch of a log has an earlier epoch than the batch before it."]
         [remedy: "node {node} refuses a batch of an earlier epoch than its last record"]
     LogBeginsLate "log_begins_late" { start_offset: Offset, first_offset: Offset }
         ("node {node}: the log starts at {start_offset}, its first batch at {first_offset}")
+        [rule: "The first batch of a log begins no later than the start offset of that log."]
     EmptyBatch "empty_batch" { offset: Offset, end_offset: Offset }
         ("node {node}: the batch at {offset} ends at {end_offset}")
+        [rule: "Each batch of a log covers at least one offset."]
     CursorsDisagree "cursors_disagree" { start_offset: Offset, end_offset: Offset, flushed_offset: Offset }
         ("node {node}: log from {start_offset} to {end_offset}, flushed to {flushed_offset}")
+        [rule: "The offset up to which a node has flushed its log lies between the start and the end of that log."]
 
     // offset_and_epoch_identify_content
     ContentDiffers "content_differs" { offset: Offset, epoch: Epoch, nodes: [usize; 2], end_offsets: [Offset; 2], checksums: [Checksum; 2] }
         ("offset {offset} of epoch {epoch}: node {} has records up to {} with checksum {:08x}, node {} up to {} with {:08x}",
          nodes[0], end_offsets[0], checksums[0].0, nodes[1], end_offsets[1], checksums[1].0)
+        [rule: "Two batches with the same offset and epoch have the same records, on all nodes and at all times."]
         [remedy: "only the leader of epoch {epoch} writes the record at offset {offset}, and the other nodes copy \
                   its bytes"]
     PastDiffers "past_differs" { offset: Offset, epoch: Epoch, nodes: [usize; 2], batches_before: [String; 2] }
         ("offset {offset} of epoch {epoch} follows {} on node {} and {} on node {}",
          batches_before[0], nodes[0], batches_before[1], nodes[1])
+        [rule: "Two logs that have a batch with the same offset and epoch also agree in all batches before it."]
         [remedy: "a follower removes the records that its leader does not have, and only then copies further ones"]
 
     // committed_stays
     CommittedDiffers "committed_differs" { offset: Offset, epochs: [Epoch; 2], checksums: [Checksum; 2], high_watermark_offset: Offset }
         ("offset {offset}: committed with epoch {} and checksum {:08x}, node {node} has epoch {} and {:08x} below its high watermark \
           {high_watermark_offset}", epochs[0], checksums[0].0, epochs[1], checksums[1].0)
+        [rule: "Below its high watermark, a node has exactly the records that were committed at these offsets."]
     CommittedRemoved "committed_removed" { offset: Offset, epoch: Epoch }
         ("node {node} removed offset {offset} of epoch {epoch}, which is committed")
+        [rule: "A node never removes a committed record from its log, once it knows of the commit or has reached the \
+                epoch of the commit."]
         [remedy: "node {node} keeps the record at offset {offset}, because committed records stay"]
     LeaderLacksCommitted "leader_lacks_committed" { leader_node: usize, epoch: Epoch, offset: Offset, record_epoch: Epoch }
         ("node {leader_node} leads epoch {epoch} without offset {offset} of epoch {record_epoch}, which is committed")
+        [rule: "A leader has every record that was committed in an earlier epoch."]
         [remedy: "the voters that have the record refuse their vote to node {leader_node}"]
 
     // committed_is_durable_on_majority
     CommittedWithoutRecords "committed_without_records" { high_watermark_offset: Offset, next_offset: Offset }
         ("high watermark of node {node} is {high_watermark_offset}, but no disk holds a whole batch from {next_offset} up to it")
+        [rule: "A high watermark rises only over records that are on disk, and only to the end of a batch."]
         [remedy: "node {node} raises its high watermark only over records that a majority of the voters has on disk"]
     CommittedOnMinority "committed_on_minority" { offset: Offset, epoch: Epoch, durable_nodes: Vec<usize>, voters: usize }
         ("node {node} commits offset {offset} of epoch {epoch}, durable on {} of {voters} voters {durable_nodes:?}", durable_nodes.len())
+        [rule: "A record counts as committed only when a majority of the voters has synced it to disk."]
         [remedy: "node {node} waits until a majority of the voters has the record on disk"]
         [stake: "{place} counts the record at offset {offset} as committed; a power loss now would leave it on \
                  {durable_nodes} of {voters} voters"]
@@ -54,57 +67,81 @@ kinds! { on node;
     // leader_commits_own_epoch
     CommitsOlderEpoch "commits_older_epoch" { epoch: Epoch, offset: Offset, record_epoch: Epoch }
         ("node {node} leads epoch {epoch} and raises its high watermark to {offset}, but the last record below it is of epoch {record_epoch}")
+        [rule: "A leader raises its high watermark only to a record of its own epoch. Records of earlier epochs are \
+                committed with that record, never alone."]
         [remedy: "node {node} waits until a majority has a record of its own epoch {epoch}, which commits all \
                   earlier records as well"]
 
     // high_watermark_moves_forward
     HighWatermarkFell "high_watermark_fell" { from_offset: Offset, to_offset: Offset }
         ("high watermark of node {node} fell from {from_offset} to {to_offset}")
+        [rule: "The high watermark of a node never falls while its process runs."]
         [remedy: "the high watermark of node {node} stays at {from_offset}, until it rises"]
     HighWatermarkPastLog "high_watermark_past_log" { high_watermark_offset: Offset, end_offset: Offset }
         ("high watermark of node {node} is {high_watermark_offset}, but its log ends at {end_offset}")
+        [rule: "The high watermark of a node is never above the end of its own log."]
         [remedy: "node {node} raises its high watermark to {end_offset} at most, where its log ends"]
     HighWatermarkPastLeaders "high_watermark_past_leaders" { high_watermark_offset: Offset, leaders_offset: Offset }
         ("node {node} has high watermark {high_watermark_offset}, but no leader ever had more than {leaders_offset}")
+        [rule: "No node has or reports a higher high watermark than a leader has computed."]
         [remedy: "node {node} takes over the high watermark that its leader reports, and no higher one"]
 
     // machines_agree
     MachineSkips "machine_out_of_order" { offset: Offset, next_offset: Offset }
         ("the machine of node {node} is given offset {offset} after everything up to {next_offset}")
+        [rule: "A node applies records to its state machine in the order of their offsets, each once and without \
+                gaps."]
         [remedy: "node {node} applies the record at offset {next_offset} first"]
     MachineAheadOfCommit "machine_given_uncommitted" { offset: Offset, committed_offset: Offset }
         ("the machine of node {node} is given offset {offset}, but the committed log ends at {committed_offset}")
+        [rule: "A node applies only committed records to its state machine."]
         [remedy: "node {node} applies only records below its high watermark"]
     MachineGivenOther "machine_given_other_records" { offset: Offset, epochs: [Epoch; 2], checksums: [Checksum; 2] }
         ("the machine of node {node} is given epoch {} at offset {offset} with checksum {:08x}, but the committed record has epoch {} and {:08x}",
          epochs[0], checksums[0].0, epochs[1], checksums[1].0)
+        [rule: "The record that a node applies at an offset is the record that was committed at that offset."]
     MachineMisplaced "machine_at_wrong_offset" { offset: Offset, given_offset: Offset }
         ("the machine of node {node} stands at {offset}, and was given everything up to {given_offset}")
+        [rule: "A state machine stands at the end of the records that it has applied, and never goes back while its \
+                process runs."]
     MachineBehind "machine_behind" { given_offset: Offset, high_watermark_offset: Offset }
         ("the machine of node {node} was given everything up to {given_offset}, but the high watermark of the node is {high_watermark_offset}")
+        [rule: "When the faults are over, each node applies all records below its high watermark to its state \
+                machine."]
         [remedy: "node {node} applies every record below its high watermark"]
     MachinesDiffer "machines_differ" { offset: Offset, digests: [Checksum; 2], other_node: usize }
         ("the machine of node {node} at offset {offset} has digest {:016x}, that of node {other_node} is {:016x}", digests[0].0, digests[1].0)
+        [rule: "State machines that have applied the log up to the same offset have the same state."]
 
     // requests_keep_rules
     ConnectionsKept "connections_kept" { asked_node: usize, connections: usize }
         ("node {node} has {connections} open connections to node {asked_node}")
+        [rule: "A node has at most two open connections to each other node."]
         [remedy: "node {node} closes a connection before it opens another one in its place"]
     RequestBehindAnother "request_behind_another" { asked_node: usize }
         ("node {node} sends node {asked_node} a request on a connection whose last request has no answer")
+        [rule: "A node sends a request to another node only on a connection that has no unanswered request."]
         [remedy: "node {node} closes the connection, and sends the request on a new one"]
     RequestIncomplete "request_incomplete" { asked_node: usize, field: &'static str }
         ("node {node} sends node {asked_node} a request without {field}, although its version has that field")
+        [rule: "A request to another node has all ids, endpoints and offsets that its version of Kafka's protocol can \
+                carry."]
         [remedy: "node {node} fills in {field}"]
     RequestsWithoutPause "requests_without_pause" { asked_node: usize, requests: u64 }
         ("node {node} sent node {asked_node} {requests} requests without a pause, although each answer was a refusal or a vote")
+        [rule: "After an error or the answer to a Vote request, a node waits for the retry backoff before it repeats \
+                its request."]
         [remedy: "node {node} pauses before it asks node {asked_node} again"]
 
     // leaders_count_fetches
     CommitMissed "commit_missed" { offset: Offset, epoch: Epoch, holders: usize, voters: usize }
         ("node {node} leads epoch {epoch} and knows that {holders} of {voters} voters have offset {offset} on disk, but has not committed it")
+        [rule: "A leader commits a record of its epoch as soon as it knows that a majority of the voters has that \
+                record on disk."]
         [remedy: "node {node} raises its high watermark in the step in which it learns of the majority"]
     ProgressWrong "progress_wrong" { voter_node: ReplicaId, field: &'static str, found: String, owed: String }
         ("node {node} reports {found} as the {field} of node {voter_node}; according to that node's fetches it is {owed}")
+        [rule: "The offsets and times that a leader reports for a voter in DescribeQuorum agree with the fetches of \
+                that voter."]
         [remedy: "node {node} reports {owed}"]
 }

@@ -30,6 +30,8 @@ pub(crate) trait ViolationKind {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Explanation {
     pub word: &'static str,
+    /// The rule that the check enforces, in whole sentences that need no other page. It has no names in braces.
+    pub rule: &'static str,
     /// The correct behaviour instead of the violation.
     pub remedy: Option<&'static str>,
     /// The promise that the node made too early, and the part of it that a power loss would leave. `{place}` is the node as
@@ -38,8 +40,8 @@ pub(crate) struct Explanation {
 }
 
 impl Explanation {
-    pub(super) const fn of(word: &'static str) -> Explanation {
-        Explanation { word, remedy: None, stake: None }
+    pub(super) const fn of(word: &'static str, rule: &'static str) -> Explanation {
+        Explanation { word, rule, remedy: None, stake: None }
     }
 
     pub(super) const fn remedy(self, sentence: &'static str) -> Explanation {
@@ -51,10 +53,11 @@ impl Explanation {
     }
 }
 
-/// Defines the enum `Kind` and the list `EXPLANATIONS`. The key in a bracket is a method of [`Explanation`].
+/// Defines the enum `Kind` and the list `EXPLANATIONS`. The key in each bracket after the rule is a method of [`Explanation`].
 macro_rules! kinds {
     (on $node:ident; $(
-        $name:ident $word:literal { $($fact:ident: $type:ty),* } ($($sentence:tt)+) $([$key:ident: $text:literal])*
+        $name:ident $word:literal { $($fact:ident: $type:ty),* } ($($sentence:tt)+)
+        [rule: $rule:literal] $([$key:ident: $text:literal])*
     )*) => {
         #[derive(Clone, Debug, PartialEq, Eq)]
         pub(crate) enum Kind {
@@ -84,7 +87,7 @@ macro_rules! kinds {
         }
 
         pub(super) const EXPLANATIONS: &[$crate::check::kinds::table::Explanation] =
-            &[$($crate::check::kinds::table::Explanation::of($word)$(.$key($text))*),*];
+            &[$($crate::check::kinds::table::Explanation::of($word, $rule)$(.$key($text))*),*];
     };
 }
 

@@ -11,55 +11,76 @@ kinds! { on node;
     RequestLate "request_late" { role: RoleKind, epoch: Epoch, request: &'static str, asked_node: Option<usize>, late: Duration }
         ("node {node} is {} in epoch {epoch}, and its next {request}{} was due {late:?} ago", role.name(),
          asked_node.map_or(String::new(), |to| format!(" to node {to}")))
+        [rule: "A node sends the requests of its role as soon as they are due, and repeats them after the retry \
+                backoff until they are answered."]
         [remedy: "node {node} sends its {request} at once, and repeats it after the retry backoff until it is \
                   answered"]
 
     // timers_are_kept
     RoleEndsEarly "role_ends_early" { role: RoleKind, epoch: Epoch, early: Duration }
         ("node {node} stops being {} in epoch {epoch} without a reason, {early:?} before its timer may fire", role.name())
+        [rule: "A voter gives up its role on its own only when the timeout of that role has passed."]
         [remedy: "node {node} stays {role} until its timer fires"]
     RoleEndsLate "role_ends_late" { role: RoleKind, epoch: Epoch, late: Duration }
         ("node {node} is still {} in epoch {epoch}, although that role had to end {late:?} ago", role.name())
+        [rule: "A voter leaves its role when the timeout of that role has passed, or when a message of the leader \
+                ends it."]
         [remedy: "node {node} keeps its timer running, and leaves the role when it fires"]
     ShutdownOverdue "shutdown_overdue" { late: Duration }
         ("node {node} was asked to stop, and should have begun to close its log {late:?} ago")
+        [rule: "A node that is asked to stop closes its log at once. Only a leader may first wait for a successor, \
+                until the deadline of the shutdown."]
         [remedy: "node {node} closes its log and stops"]
 
     // handover_is_prompt
     HandoverUnfinished "no_leader_after_handover" { epoch: Epoch }
         ("the leader of epoch {epoch} was asked to step down, and no node has led since")
+        [rule: "When a leader steps down in a cluster without faults, the voters elect a new leader."]
     StopUnfinished "leader_does_not_stop" { epoch: Epoch }
         ("the leader of epoch {epoch} was asked to stop, and has not stopped")
+        [rule: "A leader that is asked to stop does so once another node leads."]
     CampaignsBeforeSuccessor "campaigns_before_successor" { epoch: Epoch, successor_node: ReplicaId, candidate_node: usize }
         ("the leader of epoch {epoch} resigned and named node {successor_node} first, but node {candidate_node} campaigns before it")
+        [rule: "When a leader resigns, the successor that it names first is the first to ask for votes."]
         [remedy: "node {candidate_node} waits, so that node {successor_node} can campaign first"]
     CampaignsBesideSuccessor "campaigns_beside_successor" { epoch: Epoch, candidate_node: usize }
         ("the leader of epoch {epoch} resigned and node {candidate_node} campaigns, but node {node} does not wait for it")
+        [rule: "When a leader resigns, the other voters wait while its first successor asks for votes."]
         [remedy: "node {node} waits, so that node {candidate_node} can win"]
     SuccessorsNotTold "successors_not_told" { epoch: Epoch, told: usize, successors: usize }
         ("the leader of epoch {epoch} resigned and told only {told} of {successors} successors")
+        [rule: "A leader that resigns sends EndQuorumEpoch to every successor at once."]
         [remedy: "the leader sends EndQuorumEpoch to every successor, and connects to those that it has no \
                   connection to"]
     SuccessorLate "successor_late" { epoch: Epoch, leader_node: ReplicaId, leader_epoch: Epoch, took: Duration, owed: Duration }
         ("the leader of epoch {epoch} resigned, and node {leader_node} leads epoch {leader_epoch} after {took:?}, the limit is {owed:?}")
+        [rule: "When a leader resigns in a cluster without faults, a successor wins the next epoch without waiting \
+                for an election timeout."]
         [remedy: "the successor that the leader names first campaigns at once, and wins the next epoch"]
     StopLate "stop_late" { took: Duration, owed: Duration }
         ("node {node} was asked to stop and did so after {took:?}; the limit is {owed:?}, and another node must lead first")
+        [rule: "In a cluster without faults, a leader that is asked to stop waits until another node leads, and then \
+                stops at once."]
         [remedy: "node {node} stops as soon as another node leads"]
 
     // cut_off_follower_disturbs_nobody
     CutOffUnnoticed "cut_off_unnoticed" { cut_off_node: usize }
         ("node {cut_off_node} was cut off for longer than its fetch timeout, but never asked for votes")
+        [rule: "A voter that has not heard from its leader for a fetch timeout asks for pre-votes."]
         [remedy: "node {cut_off_node} asks for pre-votes when its fetch timeout is over"]
     CutOffDisturbs "cut_off_disturbs" { cut_off_node: usize, role: Option<RoleKind>, epoch: Option<Epoch> }
         ("only node {cut_off_node} was cut off, but node {node} changed: it is {}", state(role, epoch))
+        [rule: "A single follower that is cut off, and later reconnected, changes no epoch and no role of another \
+                node."]
         [remedy: "node {cut_off_node} gets no pre-vote, because the others hear the leader, and stays in its epoch"]
 
     // cut_off_leader_steps_down
     CutOffLeaderStays "cut_off_leader_stays" { leader_node: usize, epoch: Epoch, owed: Duration }
         ("node {leader_node} was cut off while it led epoch {epoch}, and led it for more than {owed:?}")
+        [rule: "A leader resigns if no majority of the voters has fetched from it for one and a half fetch timeouts."]
         [remedy: "node {leader_node} steps down after {owed} without fetches of a majority"]
     CutOffLeaderNotReplaced "cut_off_leader_not_replaced" { leader_node: usize, epoch: Epoch, owed: Duration }
         ("node {leader_node}, leader of epoch {epoch}, was cut off, and no other led within {owed:?}")
+        [rule: "When only the leader is cut off, the other voters elect a new leader in time."]
         [remedy: "another voter campaigns when its fetch timeout is over, and wins"]
 }

@@ -20,7 +20,7 @@ pub struct CompletedIsDurable {
 impl BuiltIn for CompletedIsDurable {
     const DESCRIPTION: Description = Description {
         name: "completed_is_durable",
-        statement: "No power loss can undo a disk operation that was reported as complete (R1).",
+        statement: "No power loss can undo a disk operation that was reported as complete (POSIX fsync).",
         needs: &[Evidence::OURS],
         ..Description::SAFETY
     };

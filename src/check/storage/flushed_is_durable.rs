@@ -17,7 +17,7 @@ pub struct FlushedIsDurable {
 impl BuiltIn for FlushedIsDurable {
     const DESCRIPTION: Description = Description {
         name: "flushed_is_durable",
-        statement: "A replica counts a record as flushed only if it would survive a power loss (R1, R7 and R12).",
+        statement: "A replica counts a record as flushed only if it would survive a power loss (Raft, figure 2).",
         needs: &[Evidence::OURS],
         ..Description::SAFETY
     };

@@ -152,7 +152,7 @@ fn election_is_kept(disk: &DiskView<'_>, recovered: &Recovered) -> Result<(), Ki
 impl BuiltIn for RecoveryKeepsDurable {
     const DESCRIPTION: Description = Description {
         name: "recovery_keeps_durable",
-        statement: "Recovery after a power loss keeps every durable record and adds none (R11 and R12).",
+        statement: "Recovery after a power loss keeps every durable record and adds none (Raft, figure 2).",
         needs: &[Evidence::OURS],
         ..Description::SAFETY
     };

@@ -208,8 +208,8 @@ fn log_is_durable(disk: &DiskView<'_>, end: Offset, last_epoch: Option<Epoch>) -
 impl BuiltIn for SaidOnlyDurable {
     const DESCRIPTION: Description = Description {
         name: "said_only_durable",
-        statement: "No frame claims an epoch, a vote, a leadership or a log that the sender would lose in a power \
-                    loss (R2, R5 and R12).",
+        statement: "No message claims an epoch, a vote, a leadership or a log that the sender would lose in a power \
+                    loss, and no vote goes to a log that is behind the voter's (Raft 5.4.1 and figure 2).",
         needs: &[Evidence::WIRE, Evidence::FILES],
         ..Description::SAFETY
     };

@@ -5,9 +5,11 @@ use std::path::{Path, PathBuf};
 
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::{files, index};
-use crate::cli::shared::stdout::{Unwritten, complain, say};
+use crate::check::kinds;
+use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
 use crate::outcome::Exit;
+use crate::plain;
 use crate::report::index::join::join;
 use crate::report::index::{Index, Nondeterminism};
 use crate::report::junit;
@@ -71,7 +73,8 @@ fn print(joined: &Index, exit: Exit, page: Option<&Path>) -> Result<(), Unwritte
     for way in joined.ways().iter().filter(|way| !way.is_as_expected) {
         let property = way.trouble.property.as_deref().unwrap_or_default();
         say(format_args!("FAILED {property}: {}", way.trouble.message))?;
-        say(format_args!("replay: {}", way.trouble.replay))?;
+        let rule = kinds::rule_line(property, way.trouble.details.as_ref());
+        say_lines(format_args!("{rule}replay: {}", plain::line(&way.trouble.replay)))?;
     }
     say_undecided(joined)?;
     for what in joined.never_exercised() {

@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use crate::campaign::store::{build, files};
 use crate::campaign::{FindingList, Named};
-use crate::check;
+use crate::check::kinds;
 use crate::cli::shared::stdout::complain;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain;
@@ -112,15 +112,12 @@ pub fn faults(outcome: &Outcome) -> String {
     if doses.is_empty() { "none".to_owned() } else { doses.join(", ") }
 }
 
-/// A violation for people: the word, the property, the message, the events that led to it, the files, the replay line.
+/// A violation for people: the word, the property, the message, the rule, the events that led to it, the files, the replay line.
 pub fn failure(outcome: &Outcome, word: &str, evidence: &str, replay: &str, folder: Option<&Path>) -> String {
     let Verdict::Violated(violation) = &outcome.verdict else { return String::new() };
     let property = violation.property;
     let mut text = format!("{word} {property}: {} (at {})\n", plain::line(&violation.message), violation.at);
-    let mut rules = check::all().into_iter().chain(check::OF_SCENARIOS);
-    if let Some((_, statement)) = rules.find(|(name, _)| *name == property) {
-        text.push_str(&format!("the rule: {statement}\n"));
-    }
+    text.push_str(&kinds::rule_line(property, outcome.details.as_ref()));
     if !evidence.is_empty() {
         text.push_str(evidence);
         text.push('\n');

@@ -372,7 +372,8 @@ fn failure_text(failure: &Failure, runs: u64, folder: Option<&Path>, options: &S
         }
         None => {
             let word = show::word_of(failure.is_as_expected);
-            format!("{word} {}\nreplay: {replay}\n", plain::line(&failure.signature))
+            let rule = check::kinds::rule_line(&failure.property, failure.details.as_ref());
+            format!("{word} {}\n{rule}replay: {replay}\n", plain::line(&failure.signature))
         }
     };
     let scenarios = match failure.runs_of.len() {

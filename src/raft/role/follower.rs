@@ -96,7 +96,7 @@ impl Follower {
         high_watermark: Option<Offset>,
     ) -> Result<(), &'static str> {
         if asked != ctx.log.end() {
-            assert!(!ctx.plants().is_empty(), "a follower's log does not move while its fetch is under way (R4)");
+            assert!(!ctx.plants().is_empty(), "a follower's log does not move while its fetch is under way");
             rewrite_tail(ctx, &mut batches);
         }
         let mut end = ctx.log.end();

@@ -415,7 +415,7 @@ impl Leader {
         for replica in &self.replicas {
             assert!(replica.end <= Some(ctx.log.end()), "a replica holds more than its leader");
             let has_recognised = replica.recognised.is_none_or(|last| last.answered_on == last.asked_on);
-            assert!(has_recognised, "a fetch on another link than the answer proves nothing (R10)");
+            assert!(has_recognised, "a fetch on another link than the answer proves nothing");
         }
         if !self.is_checked() {
             return;

@@ -6,6 +6,7 @@
 
 use std::fmt::Write;
 
+use crate::check::kinds;
 use crate::outcome::Exit;
 use crate::report::html::{escaped_text, filled, hash};
 use crate::report::index::heat;
@@ -148,6 +149,9 @@ fn way_to_fail(index: &Index, number: usize, way: &FailureGroup<'_>) -> String {
     let mut text = format!("<article id=\"way{number}\" class=\"{}\">\n", class(judged));
     writeln!(text, "<h3>{} {}: {}</h3>", sign(judged), escaped_text(property), escaped_text(&trouble.message))
         .expect(WRITES);
+    if let Some(rule) = kinds::rule(property, trouble.details.as_ref()) {
+        writeln!(text, "<p>The rule: {}</p>", escaped_text(rule)).expect(WRITES);
+    }
     let scenario = escaped_text(&index.scenarios[smallest.scenario].name);
     writeln!(
         text,

@@ -1,6 +1,6 @@
 //! The correct behaviour instead of a violation, in one sentence.
 //!
-//! The rule of a property is general. The sentence applies it to the violation: it names the node and its correct action.
+//! The rule of a kind of violation is general. The sentence applies it to the violation: it names the node and its correct action.
 //! It stands in the row of the kind of violation, in `check/kinds/`.
 
 use crate::check::{Details, Fact, kinds};

@@ -80,7 +80,7 @@ fn nothing_overtakes_an_operation_that_is_not_an_append() {
 }
 
 #[test]
-#[should_panic(expected = "disk operations complete in order (R1)")]
+#[should_panic(expected = "disk operations complete in order")]
 fn completions_out_of_order_are_our_bug() {
     let mut queue = FileQueue::default();
     append(&mut queue, 2);

@@ -107,7 +107,7 @@ impl Leader {
             let is_behind =
                 |replica: &&ReplicaState| replica.is_voter && replica.recognised_after() > parked.what.arrived;
             let behind = self.replicas.iter().filter(is_behind).count() + usize::from(ctx.is_voter());
-            assert!(behind >= ctx.voters().majority(), "a majority confirms the leader after the request (R10)");
+            assert!(behind >= ctx.voters().majority(), "a majority confirms the leader after the request");
             match parked.what.refusal {
                 Some(refusal) => ctx.refuse(parked.ticket, refusal),
                 None => ctx.answer(parked.ticket, TicketResponse::Confirmed { offset: high_watermark, epoch }),
