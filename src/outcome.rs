@@ -1,5 +1,7 @@
 //! The result of a run: verdict, signature, exit code.
 
+pub(crate) mod core_build;
+
 use std::collections::BTreeMap;
 use std::time::Duration;
 

@@ -97,6 +97,27 @@ fn kafka_passes_with_cures_and_a_seed_has_one_digest_in_two_processes() {
     }
 }
 
+#[test]
+fn results_name_the_libraries_and_the_runtime_and_a_second_run_builds_nothing() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("core-builds");
+    std::fs::create_dir_all(&folder).expect("target/tmp can be written");
+    for (core, tools, library, runtime) in [
+        ("etcd", &["go"][..], "go.etcd.io/raft/v3@v3.7.0", "go1."),
+        (KAFKA, &["javac", "mvn"], "kafka-raft-4.3.1.jar", "Java "),
+    ] {
+        if !is_there(core, tools) {
+            continue;
+        }
+        let mut run = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        let run = run.args(["run", "light", "--core", core]).current_dir(&folder).output().expect("the program starts");
+        assert!(!String::from_utf8_lossy(&run.stderr).contains("building"), "{core} was built before");
+        let verdict = std::fs::read(folder.join("sim-results/light/1/verdict.json")).expect("a result");
+        let build = serde_json::from_slice::<serde_json::Value>(&verdict).expect("JSON")["core_builds"][0].take();
+        assert!(build["libraries"][library].as_str().is_some_and(|hash| hash.len() > 40), "{build}");
+        assert!(build["runtime"].as_str().is_some_and(|name| name.starts_with(runtime)), "{build}");
+    }
+}
+
 /// Node 0 is ours, the others are Kafka's.
 #[test]
 fn kafka_and_ours_commit_in_one_quorum_whoever_leads() {

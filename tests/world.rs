@@ -1,5 +1,7 @@
 //! The simulated world from end to end: what ships passes, what is planted is caught, and equal seeds are equal runs.
 
+#[path = "world/cache.rs"]
+mod cache;
 #[path = "world/check.rs"]
 mod check;
 #[path = "world/commands.rs"]
@@ -46,6 +48,8 @@ mod shrink;
 mod steps;
 #[path = "world/stories.rs"]
 mod stories;
+#[path = "world/strangers.rs"]
+mod strangers;
 #[path = "support/swarm.rs"]
 mod swarm;
 #[path = "world/texts.rs"]

@@ -6,20 +6,25 @@
 //! | `etcd` | etcd's, `go.etcd.io/raft/v3` | Go |
 //! | `kafka:4.3.1`, or `kafka` | Apache Kafka's, of that version | a JDK and Maven |
 //!
-//! The result of a build lies in the user's cache folder, in a folder for each version and state of the sources.
+//! `cache.rs` keeps the builds. A process checks a build once, before it first starts the core.
 #![expect(
     clippy::disallowed_methods,
     clippy::disallowed_types,
     reason = "cores are built from files, by one thread at a time"
 )]
 
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
 use std::io::ErrorKind;
+use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 
-use crate::digest::Digest;
+use crate::foreign::cache;
+use crate::plain;
 use crate::sim::foreign::CoreError;
+use crate::sim::foreign::core::split_settings;
 
 pub use crate::compat::foreign::built_in::*;
 
@@ -34,6 +39,8 @@ struct BuiltIn {
     name: String,
     /// The program that builds it, with its arguments; none where nothing is built.
     build: Vec<String>,
+    /// The environment variables, and the files in the user's home, that tell this program where libraries come from.
+    settings: (&'static [&'static str], &'static [&'static str]),
     /// The programs that must be installed.
     needs: &'static str,
     /// The command that runs it, in its folder.
@@ -44,30 +51,20 @@ struct BuiltIn {
 /// `tell` is called before something is built.
 pub fn command(core: &str, tell: &dyn Fn(&str)) -> Result<String, CoreError> {
     let Some(built_in) = BuiltIn::find(core) else { return Ok(core.to_owned()) };
-    let cannot = |why: String| CoreError::Silent(format!("the core {core} cannot be built: {why}"));
-    let sources: Vec<(&str, &str)> = SOURCES
-        .iter()
-        .filter_map(|(path, text)| Some((path.strip_prefix(built_in.folder)?.strip_prefix('/')?, *text)))
-        // Pages and lists of findings change more often than the program.
-        .filter(|(path, _)| !path.ends_with(".md") && !path.starts_with(KNOWN))
-        .collect();
-    if sources.is_empty() {
-        return Err(cannot("its sources are not part of this program".to_owned()));
-    }
-    let digest = sources.iter().fold(Digest::new(), |mut digest, (path, text)| {
-        [path, text].into_iter().for_each(|part| digest.word(Digest::of(part.as_bytes())));
-        digest
-    });
-    let folder = cache().join(format!("{}-{:08x}", built_in.name, digest.value() as u32));
-    // Two threads of this process would build in the same folder.
-    let _one_at_a_time = BUILDING.lock().unwrap_or_else(PoisonError::into_inner);
-    if !folder.is_dir() {
-        if !built_in.build.is_empty() {
-            tell(&format!("building {core} in {}, once; this needs {}", folder.display(), built_in.needs));
+    let mut folders = FOLDERS.lock().unwrap_or_else(PoisonError::into_inner);
+    let folder = match folders.entry(core.to_owned()) {
+        Entry::Occupied(known) => known.into_mut(),
+        Entry::Vacant(new) => {
+            let cannot = |why| CoreError::Silent(format!("the core {core} cannot be built: {why}"));
+            new.insert(built_in.find_or_build(core, tell).map_err(cannot)?)
         }
-        built_in.make(&sources, &folder).map_err(cannot)?;
-    }
-    Ok(format!("cd '{}' && exec {}", folder.display().to_string().replace('\'', r"'\''"), built_in.run))
+    };
+    Ok(format!("cd {} && exec {}", plain::word(folder.as_os_str().as_bytes()), built_in.run))
+}
+
+/// Whether this core is a shell command, and not the name of one that comes with kraftbed.
+pub(crate) fn is_command(core: &str) -> bool {
+    BuiltIn::find(split_settings(core).0).is_none()
 }
 
 /// `kafka` with the version that it stands for. Any other text stays as it is.
@@ -85,6 +82,7 @@ impl BuiltIn {
                 folder: "toy",
                 name: "toy".to_owned(),
                 build: Vec::new(),
+                settings: (&[], &[]),
                 needs: "Python 3",
                 run: "python3 toy.py",
             }),
@@ -92,13 +90,15 @@ impl BuiltIn {
                 folder: "etcd",
                 name: "etcd".to_owned(),
                 build: words("go build -o core ."),
+                settings: (&["GOFLAGS"], &[]),
                 needs: "Go",
                 run: "./core",
             }),
             ("kafka", _) if is_version => Some(BuiltIn {
                 folder: "kafka",
                 name: format!("kafka-{version}"),
-                build: words(&format!("mvn --batch-mode --quiet -Dkafka={version} package")),
+                build: words(&format!("mvn --batch-mode --quiet --update-snapshots -Dkafka={version} package")),
+                settings: (&["MAVEN_ARGS", "MAVEN_OPTS"], &[".m2/settings.xml", ".mavenrc"]),
                 needs: "a JDK and Maven",
                 run: "java @java.args",
             }),
@@ -106,17 +106,36 @@ impl BuiltIn {
         }
     }
 
-    /// Builds it beside its folder, and moves it there when it is whole.
-    fn make(&self, sources: &[(&str, &str)], folder: &Path) -> Result<(), String> {
-        let place = new_folder(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
-        let made = self.build_in(sources, &place);
-        // Another process may have been faster.
-        let moved = made.and_then(|()| match std::fs::rename(&place, folder) {
-            Err(error) if !folder.is_dir() => Err(format!("{}: {error}", folder.display())),
-            _ => Ok(()),
-        });
-        let _ = std::fs::remove_dir_all(&place);
-        moved
+    fn find_or_build(&self, core: &str, tell: &dyn Fn(&str)) -> Result<PathBuf, String> {
+        let sources: Vec<(&str, &str)> = SOURCES
+            .iter()
+            .filter_map(|(path, text)| Some((path.strip_prefix(self.folder)?.strip_prefix('/')?, *text)))
+            // Pages and lists of findings change more often than the program.
+            .filter(|(path, _)| !path.ends_with(".md") && !path.ends_with(".json"))
+            .collect();
+        if sources.is_empty() {
+            return Err("its sources are not part of this program".to_owned());
+        }
+        let (root, recipe) = (cache::root(tell)?, self.recipe(&sources));
+        let is_snapshot = self.name.ends_with(SNAPSHOT);
+        if !is_snapshot && let Some(folder) = cache::whole_folders(&root, &recipe).find(|it| has_current_jars(it)) {
+            return Ok(folder);
+        }
+        if !self.build.is_empty() {
+            let when = if is_snapshot { "anew, because a snapshot can change" } else { "once" };
+            tell(&format!("building {core} in {}, {when}; this needs {}", root.display(), self.needs));
+        }
+        cache::add(&root, &recipe, |place| self.build_in(&sources, place))
+    }
+
+    /// The name, with a hash of the sources and of the settings that choose the libraries.
+    fn recipe(&self, sources: &[(&str, &str)]) -> String {
+        let variable = |name: &&str| std::env::var_os(name).unwrap_or_default().into_encoded_bytes();
+        let file = |path: &&str| std::fs::read(std::env::home_dir().unwrap_or_default().join(path)).unwrap_or_default();
+        let (variables, files) = self.settings;
+        let settings: Vec<Vec<u8>> = variables.iter().map(variable).chain(files.iter().map(file)).collect();
+        let texts = sources.iter().flat_map(|&(path, text)| [path, text]).chain(self.build.iter().map(String::as_str));
+        format!("{}-{}", self.name, cache::hash(texts.map(str::as_bytes).chain(settings.iter().map(Vec::as_slice))))
     }
 
     fn build_in(&self, sources: &[(&str, &str)], place: &Path) -> Result<(), String> {
@@ -136,6 +155,8 @@ impl BuiltIn {
                 _ => format!("{program} in {}: {error}", place.display()),
             })?;
         if output.status.success() {
+            // Maven's notes name the folder of the build, so they would make equal builds differ.
+            let _ = std::fs::remove_dir_all(place.join("target/maven-status"));
             return Ok(());
         }
         let told = [output.stdout, output.stderr].concat();
@@ -151,32 +172,22 @@ impl BuiltIn {
     }
 }
 
-/// A new folder for a build, beside this one. Two containers can share the cache and have equal process ids, so each
-/// build takes a folder that is not there yet.
-fn new_folder(beside: &Path) -> std::io::Result<PathBuf> {
-    std::fs::create_dir_all(beside.parent().unwrap_or(beside))?;
-    let make = |number: u64| {
-        let mut place = beside.as_os_str().to_owned();
-        place.push(format!(".building-{number}"));
-        match std::fs::create_dir(&place) {
-            Err(error) if error.kind() == ErrorKind::AlreadyExists => None,
-            made => Some(made.map(|()| PathBuf::from(place))),
-        }
+/// Whether Maven's local repository still has the jars that a build has copied. A user can install other jars there under
+/// any version. Go needs no such check, because `go.sum` is among the sources.
+fn has_current_jars(folder: &Path) -> bool {
+    let Ok(origins) = std::fs::read_to_string(folder.join("target/origins.txt")) else { return true };
+    let is_copied = |origin: &Path| {
+        let copy = folder.join("target/jars").join(origin.file_name().unwrap_or_default());
+        matches!((std::fs::read(origin), std::fs::read(copy)), (Ok(origin), Ok(copy)) if origin == copy)
     };
-    (0..).find_map(make).expect("invariant: fewer than 2⁶⁴ builds")
+    origins.trim().split(':').map(Path::new).all(is_copied)
 }
 
-/// Where the user's programs keep what can be made again.
-fn cache() -> PathBuf {
-    let own = std::env::var_os("XDG_CACHE_HOME").filter(|folder| !folder.is_empty()).map(PathBuf::from);
-    let home = std::env::var_os("HOME").filter(|home| !home.is_empty()).map(|home| PathBuf::from(home).join(".cache"));
-    // In a container, the user's home may be missing, or belong to another user.
-    let home = || home.filter(|cache| std::fs::create_dir_all(cache.join("kraftbed")).is_ok());
-    own.or_else(home).unwrap_or_else(std::env::temp_dir).join("kraftbed")
-}
+/// The folder of each core that this process has used. All its runs have the same build, and one thread builds at a time.
+static FOLDERS: Mutex<BTreeMap<String, PathBuf>> = Mutex::new(BTreeMap::new());
 
-/// Held while a core is built.
-static BUILDING: Mutex<()> = Mutex::new(());
+/// The end of a version that may be published again.
+const SNAPSHOT: &str = "-SNAPSHOT";
 
 /// The version of `kafka` without one.
 pub(super) const KAFKA: &str = "4.3.1";

@@ -15,10 +15,10 @@ use serde_json::Value;
 
 use crate::check::CORE;
 use crate::foreign::process::PATIENCE;
-use crate::foreign::runs;
 use crate::foreign::tape::{Tape, compare};
-use crate::foreign::{Process, built_in};
+use crate::foreign::{Process, built_in, runs};
 use crate::outcome::{Outcome, Verdict};
+use crate::plain;
 use crate::scenario::Scenario;
 use crate::sim::RunOptions;
 use crate::sim::foreign::core::split_settings;
@@ -54,10 +54,14 @@ impl fmt::Display for RuleResult {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             RuleResult::Kept(rule, how) => write!(f, "kept    {rule} ({how})"),
-            RuleResult::Known { what, scenario } => write!(f, "known   {scenario}, seed {SEED}: {what}"),
-            RuleResult::Broken(what) => write!(f, "BROKEN  {what}\nmend    {}", rule_of(what).map_or("", advice)),
-            RuleResult::Failed { why, scenario, .. } => write!(f, "FAILED  {scenario}, seed {SEED}: {why}"),
-            RuleResult::Silent(why) => write!(f, "SILENT  {why}"),
+            RuleResult::Known { what, scenario } => write!(f, "known   {scenario}, seed {SEED}: {}", plain::line(what)),
+            RuleResult::Broken(what) => {
+                write!(f, "BROKEN  {}\nmend    {}", plain::line(what), rule_of(what).map_or("", advice))
+            }
+            RuleResult::Failed { why, scenario, .. } => {
+                write!(f, "FAILED  {scenario}, seed {SEED}: {}", plain::line(why))
+            }
+            RuleResult::Silent(why) => write!(f, "SILENT  {}", plain::line(why)),
         }
     }
 }

@@ -7,9 +7,12 @@
 //! the next, because some take seconds to start; [`pool`] says which run gets which. Runs that take turns share a
 //! process: see [`hub`].
 //!
-//! [`built_in`] builds the cores that come with kraftbed. [`check`] tries an adapter, rule by rule.
+//! [`built_in`] builds the cores that come with kraftbed, and `cache` keeps them. `builds` remembers which build of
+//! each core has played. [`check`] tries an adapter, rule by rule.
 
+pub(crate) mod builds;
 pub mod built_in;
+pub(crate) mod cache;
 pub mod check;
 pub mod hub;
 pub(crate) mod lists;

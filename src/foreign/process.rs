@@ -43,7 +43,15 @@ pub struct Process {
 #[derive(Debug, Default)]
 struct Log {
     text: Vec<u8>,
+    /// The number of bytes before `text` that were not kept.
+    dropped_bytes: usize,
     is_over: bool,
+}
+
+impl Log {
+    fn shorten(&mut self) {
+        self.dropped_bytes += self.text.drain(..self.text.len().saturating_sub(LOG_BYTES_MAX)).len();
+    }
 }
 
 impl Process {
@@ -92,6 +100,7 @@ impl Process {
         whole.push(b'\n');
         match self.send(&whole) {
             Ok(()) => {}
+            Err(error) if error.kind() == ErrorKind::OutOfMemory => return Err(self.refuse_long_line()),
             Err(error) if is_late(&error) => return Err(self.give_up(line, "does not read its standard input")),
             Err(error) if error.kind() == ErrorKind::InvalidData => {
                 let said = shown(&self.buffer);
@@ -136,6 +145,9 @@ impl Process {
         }
         if sockets[0].revents().contains(PollFlags::IN) {
             let count = self.socket.read(&mut self.piece)?;
+            if self.buffer.len() + count > LINE_BYTES_MAX {
+                return Err(ErrorKind::OutOfMemory.into());
+            }
             self.buffer.extend_from_slice(&self.piece[..count]);
             if count == 0 {
                 return Err(ErrorKind::UnexpectedEof.into());
@@ -146,8 +158,13 @@ impl Process {
 
     /// The process's standard error since the last call.
     pub fn take_log(&mut self) -> String {
-        let text = std::mem::take(&mut self.log.lock().expect("invariant: nothing panics while it logs").text);
-        String::from_utf8_lossy(&text).into_owned()
+        let mut log = self.log.lock().expect("invariant: nothing panics while it logs");
+        log.shorten();
+        let text = String::from_utf8_lossy(&std::mem::take(&mut log.text)).into_owned();
+        match std::mem::take(&mut log.dropped_bytes) {
+            0 => text,
+            bytes => format!("kraftbed: {bytes} bytes are left out; the limit is {} KiB\n{text}", LOG_BYTES_MAX >> 10),
+        }
     }
 
     /// Ends the input, and says how the process ends; `None` if it does not within two seconds.
@@ -185,7 +202,11 @@ impl Process {
                 Err(_) => return Err(self.explain_end(asked)),
             };
             let arrived = &self.piece[..count];
-            let Some(end) = memchr(b'\n', arrived) else {
+            let end = memchr(b'\n', arrived);
+            if self.buffer.len() + end.unwrap_or(count) > LINE_BYTES_MAX {
+                return Err(self.refuse_long_line());
+            }
+            let Some(end) = end else {
                 self.buffer.extend_from_slice(arrived);
                 // A core that never ends its line is late, too.
                 if Instant::now() > until {
@@ -196,6 +217,14 @@ impl Process {
             self.buffer.extend_from_slice(&arrived[..end]);
             return Ok(std::mem::replace(&mut self.buffer, arrived[end + 1..].to_vec()));
         }
+    }
+
+    fn refuse_long_line(&mut self) -> CoreError {
+        self.kill();
+        let beginning = String::from_utf8_lossy(&std::mem::take(&mut self.buffer)[..QUOTED_BYTES]).into_owned();
+        let limit = LINE_BYTES_MAX >> 20;
+        Rule::ValidJson
+            .broken(format!("the core's line is longer than the limit of {limit} MiB; it begins with {beginning}"))
     }
 
     /// Kills a core that is late.
@@ -292,8 +321,7 @@ fn keep_log(mut stderr: impl Read, log: &Mutex<Log>) {
         let mut log = log.lock().expect("invariant: nothing panics while it logs");
         log.text.extend_from_slice(&piece[..count]);
         if log.text.len() > LOG_BYTES_MAX * 2 {
-            let from = log.text.len() - LOG_BYTES_MAX;
-            log.text.drain(..from);
+            log.shorten();
         }
     }
     log.lock().expect("invariant: nothing panics while it logs").is_over = true;
@@ -360,6 +388,12 @@ const POLL: Duration = Duration::from_millis(5);
 
 /// How much is read at a time.
 const PIECE_BYTES: usize = 256 << 10;
+
+/// The longest line of a core.
+const LINE_BYTES_MAX: usize = 64 << 20;
+
+/// How much of a longer line is quoted.
+const QUOTED_BYTES: usize = 32;
 
 /// How much of standard error is kept.
 const LOG_BYTES_MAX: usize = 256 << 10;

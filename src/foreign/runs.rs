@@ -7,10 +7,10 @@ use std::rc::Rc;
 use std::task::Poll;
 
 use crate::check::Evidence;
-use crate::foreign::built_in;
 use crate::foreign::hub::Hub;
 use crate::foreign::pool::{self, Choice};
 use crate::foreign::tape::Tape;
+use crate::foreign::{builds, built_in};
 use crate::scenario::plan::Plan;
 use crate::sim::foreign::core::split_settings;
 use crate::sim::foreign::turns::wait;
@@ -145,12 +145,12 @@ impl Team {
 /// A core for one run.
 fn begin(core: &str, choice: Choice, tape: &Rc<RefCell<Tape>>) -> Result<(Core, Rc<Hub>), CoreError> {
     let (hub, slot) = pool::take(core, choice)?;
-    let tape = Rc::clone(tape);
+    let (name, tape) = (core.to_owned(), Rc::clone(tape));
     // The greeting belongs to no run.
     let mut is_greeted = false;
     let opened = Core::open(Box::new(move |line| {
         if !std::mem::replace(&mut is_greeted, true) {
-            return Poll::Ready(slot.greet(line));
+            return Poll::Ready(slot.greet(line).inspect(|greeting| builds::remember(&name, greeting)));
         }
         let Poll::Ready(answer) = slot.ask(line)? else { return Poll::Pending };
         Poll::Ready(tape.borrow_mut().note(line, &answer).map(|()| answer))

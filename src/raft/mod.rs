@@ -130,7 +130,7 @@
 //! - When a BeginQuorumEpoch lists more endpoints of the known leader, Java's follower restarts its role and its timers
 //!   (KAFKA-16927). Here only the leader's first listener is kept, and the timers go on.
 //! - In Java the leader counts its own log before the flush. With a single voter, this loses acknowledged records. Here
-//!   it counts after the flush (the plant `Plant` has Java's order).
+//!   it counts after the flush (the plant `single_voter_counts_appended` has Java's order).
 //! - A lone voter writes its candidacy and its leadership as one quorum-state, because it asks no other voter in
 //!   between.
 //! - The quorum-state is rewritten at the start only if it changes.

@@ -7,6 +7,7 @@ use serde_json::{Map, Value};
 use crate::check::Details;
 use crate::history;
 use crate::history::objects::Clock;
+use crate::outcome::core_build::{CoreBuild, StoredBuilds};
 use crate::report::schema::history::{CoreOperation, HistoryVerdict};
 use crate::report::schema::read::Misfit;
 use crate::report::schema::run::{CuredRun, RunVerdict};
@@ -84,7 +85,7 @@ impl Summary {
         }
         loop {
             let Misfit { place, found, .. } = match schema::read::read::<RunVerdict>(&value) {
-                Ok(verdict) => return Ok(Summary::of(verdict)),
+                Ok(verdict) => return Ok(Summary::of(verdict, &serde_json::from_value(value).unwrap_or_default())),
                 Err(misfit) => misfit,
             };
             if let Some((name, expected)) = NEEDED.into_iter().find(|(name, _)| value.get(name).is_none()) {
@@ -100,10 +101,10 @@ impl Summary {
         }
     }
 
-    fn of(verdict: RunVerdict) -> Summary {
+    fn of(verdict: RunVerdict, builds: &StoredBuilds) -> Summary {
         Summary {
             title: format!("{}, seed {}", verdict.scenario, verdict.seed),
-            facts: facts(&verdict),
+            facts: facts(&verdict, builds),
             verdict: verdict.verdict,
             property: verdict.property,
             message: verdict.message,
@@ -189,7 +190,7 @@ fn operations(events: &[Event]) -> Result<Vec<history::Operation>, ReadError> {
 }
 
 /// The facts that the page lists, by their names there.
-fn facts(verdict: &RunVerdict) -> Vec<(String, String)> {
+fn facts(verdict: &RunVerdict, builds: &StoredBuilds) -> Vec<(String, String)> {
     let number = |number: Option<u64>| number.map_or(String::new(), |number| number.to_string());
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
     let faults: Vec<String> = verdict.faults.iter().map(|(name, count)| format!("{name} ×{count}")).collect();
@@ -209,7 +210,8 @@ fn facts(verdict: &RunVerdict) -> Vec<(String, String)> {
         ("kraftbed", verdict.kraftbed.clone()),
         ("commit", verdict.commit.clone()),
     ];
-    let known = facts.into_iter().filter(|(_, value)| !value.is_empty());
+    let known = facts.into_iter().chain(builds.core_builds.iter().map(CoreBuild::fact));
+    let known = known.filter(|(_, value)| !value.is_empty());
     known.map(|(name, value)| (name.to_owned(), value)).collect()
 }
 

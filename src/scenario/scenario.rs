@@ -382,10 +382,10 @@ fn read_waive(reader: &Reader<'_>, node: &Node<'_>) -> Result<Vec<String>, Scena
     let mut waived = Vec::new();
     for entry in &entries {
         let property = reader.property(entry)?;
-        if waived.contains(&property) {
-            return Err(reader.wrong(entry, "each property once"));
+        // Results of commit 5de6e88 can name a property twice.
+        if !waived.contains(&property) {
+            waived.push(property);
         }
-        waived.push(property);
     }
     Ok(waived)
 }

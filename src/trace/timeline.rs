@@ -5,8 +5,8 @@ use std::fmt::Write;
 
 use serde::Serialize;
 
-use crate::trace::words;
-use crate::trace::{Event, EventId, EventKind, Place};
+use crate::plain;
+use crate::trace::{Event, EventId, EventKind, Place, words};
 
 /// Columns of a terminal that a timeline fills at most.
 const WIDTH: usize = 120;
@@ -26,7 +26,7 @@ pub fn last_causes(events: &[Event], count: usize) -> String {
 
 /// One event, one line: `12.345s  n1  note: high watermark 7`.
 pub fn line(event: &Event) -> String {
-    format!("{:<12}  {:<5}  {}", event.at.to_string(), words::place(event.place), words::event(event))
+    format!("{:<12}  {:<5}  {}", event.at.to_string(), words::place(event.place), plain::line(words::event(event)))
 }
 
 /// A line of `events.jsonl`. The fields that may be absent belong to one kind of event, but for `cause`.
@@ -150,7 +150,7 @@ pub fn table(events: &[&Event]) -> String {
             Some(column) if !is_violation(&event) => (column * width, width.saturating_sub(2).max(1)),
             _ => (0, WIDTH - TIME_WIDTH),
         };
-        for (index, part) in wrapped(&words::event(event), room).iter().enumerate() {
+        for (index, part) in wrapped(&plain::line(words::event(event)), room).iter().enumerate() {
             let time = if index == 0 { event.at.to_string() } else { String::new() };
             write!(text, "{time:<TIME_WIDTH$}{:before$}{part}", "").expect("invariant: writing to a string succeeds");
             end_line(&mut text);

@@ -93,8 +93,8 @@ pub const CRATES: &[(&str, &str)] = &[
     ("base64", "sim/foreign"),
     // Where a text in those messages ends.
     ("memchr", "sim/foreign foreign"),
-    // A page's policy names its code by hash, and browsers compute SHA-2.
-    ("sha2", "report"),
+    // A page's policy names its code by hash, and browsers compute SHA-2. A built core is named by its content.
+    ("sha2", "report foreign/cache"),
     // Latencies of the load tools, at a precision that whole milliseconds lack.
     ("hdrhistogram", "server/load"),
     // Tables whose hash and equality are the caller's: states of a search, texts. What is taken out of one is sorted.
@@ -102,7 +102,7 @@ pub const CRATES: &[(&str, &str)] = &[
     // Sockets, signals, terminals; and the bare processes that a quorum is measured beside.
     ("mio", "server lab/bench"),
     // What std lacks and a safe call has: allocating a file ahead, keepalive, SIGTERM, the CPU time of this process.
-    ("rustix", "server foreign lab recorded/reading usage"),
+    ("rustix", "server foreign cli/simulate/consent lab recorded/reading usage"),
     ("signal_hook", "server cli"),
     // The name of an address, which std does not look up.
     ("dns_lookup", "server/net/addresses"),

@@ -26,7 +26,7 @@ pub fn of_run(plan: &Plan, finished: &Finished) -> String {
     }
     let details = finished.outcome.details.as_ref();
     let at_stake = details.and_then(|details| story::at_stake(details, trace));
-    let at_stake = at_stake.map_or(String::new(), |sentence| format!("what is at stake: {sentence}\n"));
+    let at_stake = at_stake.map_or(String::new(), |sentence| format!("what is at stake: {}\n", plain::line(sentence)));
     let story = details.and_then(|details| Story::of(details, trace)).map(|story| story::text::lines(&story, trace));
     at_stake
         + &match (of_clients(plan, finished, violation), story) {

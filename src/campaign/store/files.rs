@@ -5,6 +5,8 @@ use std::fmt;
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 
+use crate::outcome::core_build::{CoreBuild, StoredBuilds};
+
 /// A result that could not be written.
 #[derive(Debug)]
 pub struct WriteError {
@@ -25,6 +27,12 @@ impl WriteError {
     pub fn new(path: &Path, error: std::io::Error) -> WriteError {
         WriteError { path: path.to_owned(), error }
     }
+}
+
+/// The builds of cores that a `verdict.json` or `sweep.json` names; none if it cannot be read.
+pub(crate) fn builds_in(file: &Path) -> Vec<CoreBuild> {
+    let stored = std::fs::read(file).ok().and_then(|bytes| serde_json::from_slice::<StoredBuilds>(&bytes).ok());
+    stored.unwrap_or_default().core_builds
 }
 
 /// Writes a file, and the folders above it.

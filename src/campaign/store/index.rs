@@ -4,9 +4,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Component, Path, PathBuf};
 
 use crate::campaign::store::files::{WriteError, put_at_once};
-use crate::campaign::store::{build, evidence};
+use crate::campaign::store::{build, evidence, files};
 use crate::campaign::sweep::{Sweep, SweepSettings, plan_of};
 use crate::campaign::{Failure, Named, coverage};
+use crate::outcome::core_build::CoreBuild;
 use crate::report::index::{self, Index, Nondeterminism, Shard, SweepOrigin, Swept, Totals, html, json};
 
 /// The file for machines.
@@ -101,8 +102,28 @@ pub fn name_folders(index: &mut Index, folders: &BTreeMap<String, PathBuf>, from
 
 /// Writes both files into a folder. `merge` may read them at any time, and a job may be killed at any time.
 pub fn write(index: &Index, folder: &Path) -> Result<(), WriteError> {
-    put_at_once(&folder.join(JSON), json::write(index).as_bytes())?;
-    put_at_once(&folder.join(HTML), html::page(index).as_bytes())
+    write_with(index, &[], folder)
+}
+
+/// The same, with the builds of the cores that have played.
+pub(crate) fn write_with(index: &Index, builds: &[CoreBuild], folder: &Path) -> Result<(), WriteError> {
+    put_at_once(&folder.join(JSON), json::write_with(index, builds).as_bytes())?;
+    put_at_once(&folder.join(HTML), html::page_with(index, builds).as_bytes())
+}
+
+/// The builds of the cores of these shards. Their runtimes may differ, but not their code.
+pub(crate) fn builds_of(shards: &[PathBuf]) -> Result<Vec<CoreBuild>, String> {
+    let mut all: Vec<(&Path, CoreBuild)> = Vec::new();
+    for (file, build) in shards.iter().flat_map(|file| files::builds_in(file).into_iter().map(move |it| (file, it))) {
+        if let Some((first, other)) = all.iter().find(|(_, it)| it.core == build.core && it.code() != build.code()) {
+            let (first, file, expected, found) = (first.display(), file.display(), other.code(), build.code());
+            return Err(format!("the build of the core differs: {first} has {expected}, and {file} has {found}"));
+        }
+        if all.iter().all(|(_, other)| *other != build) {
+            all.push((file, build));
+        }
+    }
+    Ok(all.into_iter().map(|(_, build)| build).collect())
 }
 
 /// Removes the index that an earlier sweep left in a folder.

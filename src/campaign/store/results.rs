@@ -23,7 +23,9 @@ use crate::campaign::store::history::{linearizability, text_of_run};
 use crate::campaign::store::place::{self, Source};
 use crate::campaign::store::{build, evidence};
 use crate::check::kinds;
+use crate::foreign::builds;
 use crate::outcome::Verdict;
+use crate::outcome::core_build::{CoreBuild, WithBuilds};
 use crate::plain;
 use crate::report;
 use crate::report::result::Core;
@@ -85,9 +87,10 @@ fn fill(
     (replay, known): (Option<&str>, Option<CuredRun>),
 ) -> Result<PathBuf, WriteError> {
     let outcome = &finished.outcome;
-    let replay = replay.map_or_else(|| replay_of(&folder) + &build::argument(), str::to_owned);
+    let (core_builds, cores) = (&builds::of(plan.cores.values()), builds::replay_options(plan.cores.values(), None));
+    let replay = replay.map_or_else(|| replay_of(&folder) + &cores + &build::argument(), str::to_owned);
     let verdict = RunVerdict { known, ..verdict(plan, finished, (scenario_file, &replay)) };
-    let verdict = schema::pretty(&verdict) + "\n";
+    let verdict = schema::pretty(&WithBuilds { file: verdict, core_builds }) + "\n";
     put_at_once(&folder.join(VERDICT), verdict.as_bytes())?;
     put(&folder.join(SCENARIO), resolved(plan, finished).to_scenario_text().as_bytes())?;
     put(&folder.join("trace.kbed"), &trace::codec::encode(&outcome.trace))?;
@@ -175,6 +178,12 @@ fn verdict(plan: &Plan, finished: &Finished, (scenario_file, replay): (Option<&s
     }
 }
 
+/// The drawn parameters of a run, and the builds of its cores.
+pub(crate) fn parameters(plan: &Plan) -> String {
+    let line = |build: CoreBuild| format!("{:<10}{}\n", "build", plain::line(build));
+    plan.to_string() + &builds::of(plan.cores.values()).into_iter().map(line).collect::<String>()
+}
+
 fn summary(plan: &Plan, finished: &Finished) -> String {
     let outcome = &finished.outcome;
     let verdict = match &outcome.verdict {
@@ -185,7 +194,7 @@ fn summary(plan: &Plan, finished: &Finished) -> String {
             format!("{}\n{rule}\n{}", plain::line(format_args!("FAILED {violation}")), evidence::of_run(plan, finished))
         }
     };
-    format!("{plan}\n{verdict}\n")
+    format!("{}\n{verdict}\n", parameters(plan))
 }
 
 /// Panics in these folders are a node's.

@@ -9,10 +9,9 @@ use crate::campaign::known::Cured;
 use crate::campaign::store::results;
 use crate::campaign::{FindingList, Library, Named};
 use crate::cli::shared::stdout::{complain, say, say_lines};
-use crate::cli::simulate::core_name;
-use crate::cli::simulate::known;
-use crate::cli::simulate::show;
+use crate::cli::simulate::{consent, core_name, known, show};
 use crate::foreign;
+use crate::foreign::builds;
 use crate::foreign::check::{Played, RuleResult, SEED, check};
 use crate::outcome::Exit;
 use crate::plain;
@@ -54,6 +53,8 @@ known; 7 a listed finding is gone.")]
         /// Use the scenarios in this folder, not those in `scenarios` or in the program.
         #[arg(long, value_name = "FOLDER")]
         library: Option<PathBuf>,
+        #[command(flatten)]
+        consent: consent::Arguments,
     },
 }
 
@@ -61,7 +62,9 @@ known; 7 a listed finding is gone.")]
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     match &arguments.action {
         Action::Check { core, known } => run_check(core, known),
-        Action::Findings { name, known, library } => run_findings(name, known.as_deref(), library.as_deref()),
+        Action::Findings { name, known, library, consent } => {
+            run_findings(name, known.as_deref(), &Library::choose(library.as_deref()), consent)
+        }
     }
 }
 
@@ -103,7 +106,12 @@ fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error
 
 /// A finding that a list lacks is a violation, one that its core has lost is missed. The first of these that there is
 /// decides the exit code, whatever the order of the findings.
-fn run_findings(name: &str, known: Option<&Path>, library: Option<&Path>) -> Result<Exit, Box<dyn Error>> {
+fn run_findings(
+    name: &str,
+    known: Option<&Path>,
+    library: &Library,
+    consent: &consent::Arguments,
+) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
     let (family, version) = name.split_once(':').map_or((name, None), |(family, _)| (family, Some(name)));
     let lists = match version.filter(|_| known.is_none()) {
@@ -115,7 +123,14 @@ fn run_findings(name: &str, known: Option<&Path>, library: Option<&Path>) -> Res
         return Ok(Exit::NothingSelected);
     }
     let cores: Vec<&str> = lists.iter().map(|list| list.core.as_deref().unwrap_or_default()).collect();
-    let found = search_lists(&lists, &Library::choose(library), &|line| complain(format_args!("kraftbed: {line}")))?;
+    for (list, core) in lists.iter().zip(&cores).filter(|(list, _)| list.core.is_some()) {
+        if let (Some(file), [command]) = (known, &builds::commands([core])[..]) {
+            consent.allow(&file.display().to_string(), command)?;
+        }
+        let shown_by = list.findings.iter().flat_map(|finding| library.find(&finding.shown_by.scenario)).flatten();
+        consent.allow_scenarios(&shown_by.collect::<Vec<_>>(), Some(core))?;
+    }
+    let found = search_lists(&lists, library, &|line| complain(format_args!("kraftbed: {line}")))?;
     let versions: Vec<&str> =
         cores.iter().map(|core| core.strip_prefix(family).unwrap_or(core).trim_start_matches(':')).collect();
     say(format_args!("| finding | ticket | scenario | {} |", versions.join(" | ")))?;

@@ -2,6 +2,7 @@
 
 use crate::campaign::{FindingList, Named, play};
 use crate::cli::shared::stdout::complain;
+use crate::cli::simulate::consent;
 use crate::foreign::built_in;
 use crate::scenario::nearest;
 use crate::sim::foreign::CoreError;
@@ -15,11 +16,14 @@ pub struct Arguments {
     /// src/foreign/README.md. It also takes the place of the one core that a scenario gives to all nodes.
     #[arg(long, value_parser = parse, allow_hyphen_values = true)]
     core: Option<String>,
+    #[command(flatten)]
+    consent: consent::Arguments,
 }
 
 impl Arguments {
     /// Starts the cores that play these scenarios. Takes out the scenarios that they cannot play, and says so.
     pub fn play(&self, scenarios: &mut Vec<Named>) -> Result<(), CoreError> {
+        self.consent.allow_scenarios(scenarios, self.core.as_deref()).map_err(CoreError::Silent)?;
         play(scenarios, self.core.as_deref(), &|line| complain(format_args!("kraftbed: {line}")))
     }
 }

@@ -15,6 +15,8 @@ pub const JOBS: Variable = Variable(&["KRAFTBED_JOBS", "MADSIM_TEST_JOBS"]);
 pub const TIME_LIMIT: Variable = Variable(&["KRAFTBED_TIME_LIMIT"]);
 /// `--check-determinism`. madsim's variable has no ratio: any value switches its check on.
 pub const CHECK_DETERMINISM: Variable = Variable(&["KRAFTBED_CHECK_DETERMINISM"]);
+/// `--run-commands`.
+pub(crate) const RUN_COMMANDS: Variable = Variable(&["KRAFTBED_RUN_COMMANDS"]);
 
 /// The value of a variable that another program sets. An empty one counts as not set.
 pub fn value_of(name: &str) -> Option<String> {

@@ -9,8 +9,7 @@ use crate::campaign::store::results;
 use crate::campaign::{Library, LoadError};
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{say, say_lines};
-use crate::cli::simulate::environment;
-use crate::cli::simulate::show;
+use crate::cli::simulate::{consent, environment, show};
 use crate::outcome::Exit;
 use crate::plant::Plant;
 use crate::report::schema;
@@ -34,6 +33,8 @@ pub struct Arguments {
     /// Use the scenarios in this folder, not those in `scenarios` or in the program.
     #[arg(long, alias = "scenarios", value_name = "FOLDER")]
     library: Option<PathBuf>,
+    #[command(flatten)]
+    consent: consent::Arguments,
 }
 
 /// Runs it.
@@ -55,6 +56,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         found => found,
     };
     let standard = standard?.remove(0);
+    arguments.consent.allow_scenarios(&[&planted[..], std::slice::from_ref(&standard)].concat(), None)?;
     let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
     let options = HuntOptions { planted, standard, standard_seeds: arguments.standard_seeds, jobs };
     let as_json = arguments.output == "json";

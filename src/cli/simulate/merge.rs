@@ -10,6 +10,7 @@ use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
 use crate::outcome::Exit;
 use crate::plain;
+use crate::outcome::core_build::CoreBuild;
 use crate::report::index::join::join;
 use crate::report::index::{Index, Nondeterminism};
 use crate::report::junit;
@@ -52,6 +53,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         files.push(file);
     }
     let joined = join(parts)?;
+    let builds = index::builds_of(&files)?;
     let written = [index::JSON, index::HTML].map(|file| arguments.output.join(file));
     written.iter().try_for_each(|file| files::apart(file, &files))?;
     if let Some(junit) = &arguments.junit {
@@ -61,7 +63,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         Exit::Passed if arguments.complete && joined.is_partial() => Exit::Missed,
         exit => exit,
     };
-    let unwritten = write(arguments, &joined, exit).err();
+    let unwritten = write(arguments, &joined, &builds, exit).err();
     let page = arguments.output.join(index::HTML);
     let said = print(&joined, exit, unwritten.is_none().then_some(&*page));
     let exit = show::unless_unwritten(exit, unwritten);
@@ -105,8 +107,8 @@ fn print(joined: &Index, exit: Exit, page: Option<&Path>) -> Result<(), Unwritte
 }
 
 /// Writes the joined index, and JUnit's XML where it is asked for.
-fn write(arguments: &Arguments, joined: &Index, exit: Exit) -> Result<(), WriteError> {
-    let indexed = index::write(joined, &arguments.output);
+fn write(arguments: &Arguments, joined: &Index, builds: &[CoreBuild], exit: Exit) -> Result<(), WriteError> {
+    let indexed = index::write_with(joined, builds, &arguments.output);
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.

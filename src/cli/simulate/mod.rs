@@ -1,5 +1,6 @@
 //! The commands of the simulator, and the options and output that they share.
 
+mod consent;
 pub mod core;
 pub(crate) mod core_name;
 pub mod environment;

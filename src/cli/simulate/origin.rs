@@ -1,9 +1,15 @@
-//! `--commit` and `--scenario-hash`: a line after `replay:` says by which build and of which file its run was made.
+//! The options of a replay line that say with which program, core and scenario file its run was made.
+
+use std::path::Path;
 
 use crate::campaign::Named;
 use crate::campaign::store::build;
+use crate::campaign::store::files::{SCENARIO, SMALLER, VERDICT, builds_in};
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::show;
+use crate::foreign::builds;
+use crate::outcome::core_build::CoreBuild;
+use crate::plain;
 
 /// Where the run was made that is to be repeated.
 #[derive(Debug, clap::Args)]
@@ -15,13 +21,44 @@ pub struct Arguments {
     /// The hash of the scenario file in that run. Another file prints a warning.
     #[arg(long, value_name = "HASH", value_parser = show::parse_digest)]
     scenario_hash: Option<u64>,
+    /// The version, libraries and runtime of another core in that run. Another build prints a warning.
+    #[arg(long, value_name = "BUILD", allow_hyphen_values = true)]
+    core_build: Vec<String>,
+    /// A command that the scenario file started in that run. Another command prints a warning. This option starts nothing.
+    #[arg(long, value_name = "COMMAND", allow_hyphen_values = true)]
+    file_command: Vec<String>,
 }
 
 impl Arguments {
-    /// Warns if this program or this file may not repeat the run.
+    /// Warns if this program, its cores or this file may not repeat the run.
     pub fn compare(&self, named: &Named) {
-        let differences = [self.commit.as_deref().and_then(build::other_than), self.other_file(named)];
+        let differences = [
+            self.commit.as_deref().and_then(build::other_than),
+            self.other_file(named),
+            self.other_command(named),
+            self.other_core(named),
+        ];
         differences.iter().flatten().for_each(|difference| complain(format_args!("kraftbed: {difference}")));
+    }
+
+    fn other_command(&self, named: &Named) -> Option<String> {
+        let commands = builds::commands(named.scenario.cores());
+        let asked = self.file_command.iter().find(|asked| !commands.contains(asked))?;
+        Some(format!("the run was made with the command {}, which is not started now", plain::word(asked)))
+    }
+
+    /// The scenarios in the folder of a result need no option: the verdict beside them names the builds.
+    fn other_core(&self, named: &Named) -> Option<String> {
+        let words = |builds: Vec<CoreBuild>| builds.iter().map(CoreBuild::to_string).collect::<Vec<_>>();
+        let path = Path::new(&named.path);
+        let then = match self.core_build.is_empty() && [SCENARIO, SMALLER].iter().any(|name| path.ends_with(name)) {
+            true => words(builds_in(&path.with_file_name(VERDICT))),
+            false => self.core_build.clone(),
+        };
+        let now = words(builds::of(named.scenario.cores()));
+        let asked = then.iter().find(|build| !now.contains(build))?;
+        let now = if now.is_empty() { "kraftbed's own core".to_owned() } else { now.join(" and ") };
+        Some(format!("the run was made with {asked}, but this is {now}: the run may differ"))
     }
 
     fn other_file(&self, named: &Named) -> Option<String> {

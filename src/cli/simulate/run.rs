@@ -87,7 +87,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let plan = plan_of(named, seed, quirks);
     let as_json = arguments.output == "json";
     // The run is made and judged even if its output is on a full disk.
-    let mut unsaid = if as_json { None } else { say_lines(&plan).err() };
+    let mut unsaid = if as_json { None } else { say_lines(results::parameters(&plan)).err() };
     let began = std::time::Instant::now();
     let (until, events_max) = (arguments.until, arguments.events_max);
     let options = RunOptions { trace: Trace::Recorded, until, events_max };

@@ -9,6 +9,7 @@ use crate::campaign::store::{build, files};
 use crate::campaign::{FindingList, Named};
 use crate::check::kinds;
 use crate::cli::shared::stdout::complain;
+use crate::foreign::builds;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain;
 use crate::plant::Plant;
@@ -84,9 +85,10 @@ pub(crate) fn replay(
     let core = named.scenario.core().map_or(String::new(), |core| format!(" --core {}", plain::word(core)));
     let known = known.asked.as_ref().map(|file| format!(" --known {}", plain::path_word(file.as_os_str().as_bytes())));
     let plants: String = plants.iter().map(|plant| format!(" --plant {plant}")).collect();
+    let cores = builds::replay_options(named.scenario.cores(), named.scenario.core());
     let limit = events_max.map_or(String::new(), |most| format!(" --events-max {most}"));
     format!(
-        "{} run {}{seed}{core}{}{plants}{limit}{} --scenario-hash {}",
+        "{} run {}{seed}{core}{}{plants}{limit}{cores}{} --scenario-hash {}",
         program(),
         plain::path_word(&named.path),
         known.unwrap_or_default(),

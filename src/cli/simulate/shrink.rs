@@ -14,6 +14,7 @@ use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{complain, say, say_lines};
 use crate::cli::simulate::{core_name, environment, origin, show};
+use crate::foreign::builds;
 use crate::outcome::{Exit, Verdict};
 use crate::plain;
 use crate::plant::{Plant, Plants};
@@ -101,7 +102,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let file = file?;
     let is_expected = shrunk.finished.outcome.as_expected(&shrunk.plan.expect) == Some(true);
     let evidence = evidence::of_run(&shrunk.plan, &shrunk.finished);
-    say_lines(show::failure(&shrunk.finished.outcome, show::word_of(is_expected), &evidence, &replay_of(&file), None))?;
+    let replay = replay_of(&file) + &builds::replay_options(shrunk.plan.cores.values(), None);
+    say_lines(show::failure(&shrunk.finished.outcome, show::word_of(is_expected), &evidence, &replay, None))?;
     let (parts, runs) = (parts_in_words(&shrunk.plan), shrunk.progress.runs);
     say(format_args!("left after {runs} runs: {parts}; file: {}", plain::line(file.display())))?;
     if shrunk.progress.events >= options.events_max {

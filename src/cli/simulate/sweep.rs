@@ -8,8 +8,7 @@ use std::time::Duration;
 use crate::campaign::shrink::ShrinkOptions;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::{evidence, files, index, results};
-use crate::campaign::sweep::plan_of;
-use crate::campaign::sweep::run_sweep;
+use crate::campaign::sweep::{plan_of, run_sweep};
 use crate::campaign::{Failure, Library, Named, Progress, Sweep, SweepSettings, coverage};
 use crate::check;
 use crate::cli::shared::progress::ProgressLine;
@@ -18,7 +17,9 @@ use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::{core_name, environment, known, show, shrink};
 use crate::foreign;
+use crate::foreign::builds;
 use crate::outcome::Exit;
+use crate::outcome::core_build::CoreBuild;
 use crate::plain;
 use crate::plant::{Plant, Plants};
 use crate::report::index::Index;
@@ -132,7 +133,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         None if must_be_complete && result.partial && index.exit() == Exit::Passed => Exit::Missed,
         None => index.exit(),
     };
-    let unindexed = write(arguments, &index_folder, &index, exit()).err();
+    let unindexed = write(arguments, &index_folder, (&index, &builds_of(&options)), exit()).err();
     // The search takes minutes. If the job is killed meanwhile, the result of the sweep is there.
     if arguments.shrink && unkept.is_none() {
         unkept = make_smaller(&options, &result, &folders, &interrupted).err();
@@ -163,7 +164,12 @@ fn announce(arguments: &Arguments, options: &SweepSettings) -> Result<(), Unwrit
         () if are_files => named,
         () => format!("{named}, from {library}"),
     };
-    say(format_args!("{} runs of {from}", options.seeds))
+    say(format_args!("{} runs of {from}", options.seeds))?;
+    builds_of(options).iter().try_for_each(|build| say(format_args!("core: {build}")))
+}
+
+fn builds_of(options: &SweepSettings) -> Vec<CoreBuild> {
+    builds::of(options.scenarios.iter().flat_map(|named| named.scenario.cores()))
 }
 
 fn index_of(folder: &Path, options: &SweepSettings, result: &Sweep, folders: &[Option<PathBuf>]) -> Index {
@@ -179,8 +185,13 @@ fn index_of(folder: &Path, options: &SweepSettings, result: &Sweep, folders: &[O
 }
 
 /// Writes the index, and JUnit's XML where it is asked for.
-fn write(arguments: &Arguments, folder: &Path, index: &Index, exit: Exit) -> Result<(), WriteError> {
-    let indexed = index::write(index, folder);
+fn write(
+    arguments: &Arguments,
+    folder: &Path,
+    (index, builds): (&Index, &[CoreBuild]),
+    exit: Exit,
+) -> Result<(), WriteError> {
+    let indexed = index::write_with(index, builds, folder);
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.
@@ -382,7 +393,8 @@ fn failure_text(failure: &Failure, runs: u64, folder: Option<&Path>, options: &S
     };
     let (count, seed) = (failure.count, failure.seed);
     let smaller = folder.map(|folder| folder.join(files::SMALLER)).filter(|file| file.exists());
-    let smaller = smaller.map_or(String::new(), |file| format!("smaller: {}\n", shrink::replay_of(&file)));
+    let cores = builds::replay_options(failure.named.scenario.cores(), None);
+    let smaller = smaller.map_or(String::new(), |file| format!("smaller: {}{cores}\n", shrink::replay_of(&file)));
     format!("{told}{smaller}{count} of {runs} runs fail this way, {scenarios}; seed {seed} is the smallest\n")
 }
 

@@ -4,10 +4,12 @@ package main
 
 import (
 	"bufio"
+	"encoding/json"
 	"fmt"
 	"io"
 	"log"
 	"os"
+	"runtime"
 	"runtime/debug"
 	"strings"
 )
@@ -80,7 +82,7 @@ func answer(m *message, nodes map[place]*node, out *output) {
 	at := place{m.World, m.Node}
 	switch m.Type {
 	case "hello":
-		out.raw(fmt.Sprintf(hello, version()))
+		out.raw(fmt.Sprintf(hello, version(), runtime.Version(), libraries()))
 	case "start":
 		step(m, nodes, out)
 	case "message", "tick", "append", "read", "resign", "shutdown":
@@ -133,7 +135,23 @@ func version() string {
 	return "unknown"
 }
 
+// libraries is a JSON object with the checksum of each module. A module that is replaced by a folder has none.
+func libraries() []byte {
+	sums := map[string]string{}
+	if info, isKnown := debug.ReadBuildInfo(); isKnown {
+		for _, module := range info.Deps {
+			if module.Replace != nil {
+				module = module.Replace
+			}
+			sums[module.Path+"@"+module.Version] = module.Sum
+		}
+	}
+	object, _ := json.Marshal(sums) // A map of texts has no value that JSON lacks.
+	return object
+}
+
 const hello = `{"type":"hello_ok","protocol":1,"name":"etcd","version":"%s","wire":"opaque","files":"opaque","disk":"blocking",` +
+	`"runtime":%q,"libraries":%s,` +
 	`"operations":["append","read"],"reads":"linearizable","records":"new",` +
 	`"view":["role","epoch","leader","vote","high_watermark","log_end","voters"],` +
 	`"faults":["cut","cut_one_way","isolate","reset","stall","jitter","drop","duplicate","reorder","pause","drift","kill","power",` +

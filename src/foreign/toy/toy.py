@@ -5,6 +5,7 @@ import base64, json, random, sys, zlib
 VOTE_TWICE = "--vote-twice" in sys.argv
 HELLO = {
     "type": "hello_ok", "protocol": 1, "name": "toy", "version": "1", "wire": "opaque", "files": "opaque",
+    "runtime": "Python " + sys.version.split()[0],
     "disk": "blocking", "operations": ["append", "read"], "reads": "committed", "observers": False,
     "view": ["role", "epoch", "leader", "vote", "high_watermark", "log_end"],
     "faults": ["cut", "cut_one_way", "isolate", "reset", "stall", "jitter", "drop", "duplicate", "reorder", "pause", "drift",

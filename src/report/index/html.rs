@@ -8,16 +8,20 @@ use std::fmt::Write;
 
 use crate::check::kinds;
 use crate::outcome::Exit;
+use crate::outcome::core_build::CoreBuild;
 use crate::report::html::{escaped_text, filled, hash};
-use crate::report::index::heat;
-use crate::report::index::table;
-use crate::report::index::{FailureGroup, Index, Run, SweepOrigin};
+use crate::report::index::{FailureGroup, Index, Run, SweepOrigin, heat, table};
 use crate::report::schema::sweep::KnownFinding;
 
 pub use crate::compat::report::index_html::*;
 
 /// The page as the text of an HTML file.
 pub fn page(index: &Index) -> String {
+    page_with(index, &[])
+}
+
+/// The same, with the builds of the cores that have played.
+pub(crate) fn page_with(index: &Index, builds: &[CoreBuild]) -> String {
     let policy = format!(
         "default-src 'none'; script-src '{}'; style-src '{}'; base-uri 'none'; form-action 'none'",
         hash(SCRIPT),
@@ -30,7 +34,7 @@ pub fn page(index: &Index) -> String {
         ("script", SCRIPT.to_owned()),
         ("badge", badge(exit)),
         ("sentence", sentence(index)),
-        ("facts", facts(index)),
+        ("facts", facts(index, builds)),
         ("ways", ways(index) + &known(index)),
         ("heat", heat::map(index)),
         ("pairs", table::pairs(index)),
@@ -74,7 +78,7 @@ fn made_by(maker: &SweepOrigin) -> String {
     format!("{}{commit}, program 0x{:016x}", maker.version, maker.program)
 }
 
-fn facts(index: &Index) -> String {
+fn facts(index: &Index, builds: &[CoreBuild]) -> String {
     let seconds = index.totals.virtual_time.as_secs();
     let mut facts = vec![
         ("digest", format!("0x{:016x}", index.digest())),
@@ -87,6 +91,7 @@ fn facts(index: &Index) -> String {
     let shards: Vec<String> = index.shards.iter().map(shard).collect();
     facts.push(("swept", shards.join("; ")));
     facts.extend(index.maker.core.iter().map(|core| ("core", core.clone())));
+    facts.extend(builds.iter().map(CoreBuild::fact));
     for (name, values) in [("not judged", &index.maker.unjudged), ("plants", &index.maker.plants)] {
         if !values.is_empty() {
             facts.push((name, values.join(", ")));

@@ -15,6 +15,7 @@ use serde_json::ser::{Formatter, Serializer};
 use crate::check::is_liveness;
 use crate::compat::outcome::older::signature_of;
 use crate::outcome::Exit;
+use crate::outcome::core_build::{CoreBuild, WithBuilds};
 use crate::report::index::{
     Failure, FailureGroup, Index, Nondeterminism, Run, RunFailure, Shard, SweepOrigin, Swept, Totals,
 };
@@ -27,9 +28,15 @@ pub const VERSION: u64 = 1;
 
 /// The index as the text of a file.
 pub fn write(index: &Index) -> String {
+    write_with(index, &[])
+}
+
+/// The same, with the builds of the cores that have played.
+pub(crate) fn write_with(index: &Index, core_builds: &[CoreBuild]) -> String {
     let mut out = Vec::new();
     let mut serializer = Serializer::with_formatter(&mut out, Lines::default());
-    file_of(index).serialize(&mut serializer).expect("invariant: names are keys, and a vector takes all bytes");
+    let file = WithBuilds { file: file_of(index), core_builds };
+    file.serialize(&mut serializer).expect("invariant: names are keys, and a vector takes all bytes");
     out.push(b'\n');
     String::from_utf8(out).expect("invariant: JSON is written in UTF-8")
 }

@@ -92,8 +92,11 @@ impl Cores {
         // A single voter has elected itself before it first shows its view. By then its disk says that it leads, as
         // after a restart.
         let unclear = (roster.voters().len() == 1 && !hellos.is_empty()).then_some("leaders_are_elected");
-        let unjudged = check::unjudged(evidence).chain(unclear).map(str::to_owned);
-        plan.waive.extend(unjudged.filter(|name| !plan.waive.contains(name)).collect::<Vec<_>>());
+        for name in check::unjudged(evidence).chain(unclear).map(str::to_owned) {
+            if !plan.waive.contains(&name) {
+                plan.waive.push(name);
+            }
+        }
         plan
     }
 

@@ -15,8 +15,7 @@ use crate::sim::HostId;
 use crate::sim::foreign::assignment::{Question, WORLD, settings};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::{CoreError, Rule};
-use crate::sim::foreign::gateway::Done;
-use crate::sim::foreign::gateway::Gateway;
+use crate::sim::foreign::gateway::{Done, Gateway};
 use crate::sim::foreign::messages::{Address, Answer, Fields, Format, Message, Output, Records, Start};
 use crate::sim::foreign::node::{Foreign, ToldRecords};
 use crate::sim::host::{Host, State, host_at, listener, node_config};
@@ -269,7 +268,7 @@ impl World<'_> {
                 return Ok(Next::Nothing);
             }
             Output::Crashed { text } => {
-                self.node_panicked(host, &text);
+                self.node_panicked(host, &text.chars().take(CRASH_CHARS_MAX).collect::<String>());
                 return Ok(Next::Nothing);
             }
         }
@@ -407,3 +406,6 @@ const FILE_BYTES_MAX: u64 = 128 << 20;
 
 /// The longest name of a file.
 const NAME_BYTES_MAX: usize = 255;
+
+/// How much of the text of `crashed` is kept.
+const CRASH_CHARS_MAX: usize = 4096;

@@ -38,6 +38,7 @@ public final class Main {
         int id = message.node;
         switch (message.type) {
             case "hello" -> outputs.tell("hello_ok", "protocol", 1, "name", "kafka", "version", Versions.version(),
+                "runtime", Build.runtime(), "libraries", Build.libraries(),
                 "wire", "kafka", "files", "kafka", "disk", "blocking", "operations", List.of("append", "read"),
                 "reads", "committed", "records", "new", "view", View.FACTS, "faults", FAULTS);
             case "start" -> step(message, nodes);

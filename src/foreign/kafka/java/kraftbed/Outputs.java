@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 
 /** Writes the answers. What a node does is written at once, in the order in which its core does it. */
 final class Outputs {
@@ -108,7 +109,12 @@ final class Outputs {
             writeBase64(ByteBuffer.wrap(bytes));
         else if (value instanceof Object[] elements)
             write(Arrays.asList(elements));
-        else if (value instanceof List<?> elements) {
+        else if (value instanceof Map<?, ?> fields) {
+            json.writeStartObject();
+            for (Map.Entry<?, ?> field : fields.entrySet())
+                json.writeStringField(field.getKey().toString(), field.getValue().toString());
+            json.writeEndObject();
+        } else if (value instanceof List<?> elements) {
             json.writeStartArray();
             for (Object element : elements)
                 write(element);

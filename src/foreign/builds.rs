@@ -1,0 +1,54 @@
+//! Remembers which build of each core this process has started, for results and replay lines.
+#![expect(clippy::disallowed_types, reason = "threads share processes")]
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::{Mutex, PoisonError};
+
+use serde_json::Value;
+
+use crate::foreign::built_in::is_command;
+use crate::outcome::core_build::CoreBuild;
+use crate::plain;
+use crate::sim::foreign::core::split_settings;
+
+/// Keeps a core's answer to `hello`.
+pub(super) fn remember(core: &str, greeting: &[u8]) {
+    GREETINGS.lock().unwrap_or_else(PoisonError::into_inner).insert(core.to_owned(), greeting.to_vec());
+}
+
+/// The builds of these cores, each once. A core that has not answered `hello` has none.
+pub(crate) fn of<Core: AsRef<str>>(cores: impl IntoIterator<Item = Core>) -> Vec<CoreBuild> {
+    let greetings = GREETINGS.lock().unwrap_or_else(PoisonError::into_inner);
+    let build = |core: String| {
+        let [hello]: [Value; 1] = serde_json::from_slice(greetings.get(&core)?).ok()?;
+        // Protocol 1 has always allowed further fields, so one of another type is no error.
+        let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+        let libraries = hello["libraries"].as_object().into_iter().flatten();
+        let libraries = libraries.map(|(name, hash)| (name.clone(), text(hash))).collect();
+        let [name, version, runtime] = ["name", "version", "runtime"].map(|field| text(&hello[field]));
+        Some(CoreBuild { core, libraries, name, runtime, version })
+    };
+    without_switches(cores).into_iter().filter_map(build).collect()
+}
+
+/// The shell commands among these cores, each once.
+pub(crate) fn commands<Core: AsRef<str>>(cores: impl IntoIterator<Item = Core>) -> Vec<String> {
+    without_switches(cores).into_iter().filter(|core| is_command(core)).collect()
+}
+
+/// The options of a replay line that name the commands which its scenario file starts, and the builds of all these cores.
+/// `chosen` is the value of `--core`, which the line shows already.
+pub(crate) fn replay_options<Core: AsRef<str>>(cores: impl IntoIterator<Item = Core>, chosen: Option<&str>) -> String {
+    let cores = without_switches(cores);
+    let is_of_file = |command: &String| chosen.is_none_or(|chosen| split_settings(chosen).0 != command);
+    let commands = commands(&cores).into_iter().filter(is_of_file).map(|command| ("file-command", command));
+    let builds = of(&cores).into_iter().map(|build| ("core-build", build.to_string()));
+    commands.chain(builds).map(|(option, value)| format!(" --{option} {}", plain::word(value))).collect()
+}
+
+fn without_switches<Core: AsRef<str>>(cores: impl IntoIterator<Item = Core>) -> BTreeSet<String> {
+    cores.into_iter().map(|core| split_settings(core.as_ref()).0.to_owned()).collect()
+}
+
+/// The latest answer to `hello`, by core.
+static GREETINGS: Mutex<BTreeMap<String, Vec<u8>>> = Mutex::new(BTreeMap::new());

@@ -1,0 +1,60 @@
+//! The build of another core that has played a run. A run repeats exactly only with the same build.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use crate::digest::Digest;
+
+/// A core as it describes itself in `hello_ok`. Results keep a list of these under the key `core_builds`.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct CoreBuild {
+    /// The core as the user or the scenario names it, without switches: `etcd`, or a command.
+    pub core: String,
+    /// The hash of each jar or module, by its name.
+    pub libraries: BTreeMap<String, String>,
+    pub name: String,
+    /// The compiler, interpreter or virtual machine, with its version; empty if the core does not say.
+    pub runtime: String,
+    pub version: String,
+}
+
+/// A result file with the builds of its cores. The released types of these files cannot get a field.
+#[derive(Serialize)]
+pub(crate) struct WithBuilds<'a, File> {
+    #[serde(flatten)]
+    pub file: File,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    pub core_builds: &'a [CoreBuild],
+}
+
+/// The part of a result file that [`WithBuilds`] adds. Results of the released commits lack it.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct StoredBuilds {
+    pub core_builds: Vec<CoreBuild>,
+}
+
+impl CoreBuild {
+    /// The code in words, without the runtime: `kafka 4.3.1, libraries 5e1f09c2`.
+    pub fn code(&self) -> String {
+        let mut digest = Digest::new();
+        self.libraries.values().for_each(|hash| digest.word(Digest::of(hash.as_bytes())));
+        let libraries = (!self.libraries.is_empty()).then(|| format!(", libraries {:08x}", digest.value() as u32));
+        format!("{} {}{}", self.name, self.version, libraries.unwrap_or_default())
+    }
+
+    /// The row for the table of facts on a page.
+    pub fn fact(&self) -> (&'static str, String) {
+        ("core build", format!("{self} (started as {})", self.core))
+    }
+}
+
+impl fmt::Display for CoreBuild {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let comma = if self.runtime.is_empty() { "" } else { ", " };
+        write!(f, "{}{comma}{}", self.code(), self.runtime)
+    }
+}
