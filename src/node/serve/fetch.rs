@@ -19,9 +19,9 @@ pub fn fetch(cx: &Context<'_>, ticket: Ticket, asked: &FetchRequest) -> Handled 
         let frame = codec::encode_fetch_response(cx.caller.version, cx.caller.correlation, response, None, &[]);
         Handled::frame(frame, error)
     };
-    // Fetch sessions are optional. This node answers with session id 0, so that every request is a full one, and no
-    // client can have another session id.
-    if asked.session_id != 0 {
+    // This node keeps no fetch sessions, and says so with session id 0. So it serves every full request, whatever its
+    // session id, and knows the session of no incremental one. (Kafka: `FetchManager.newContext`.)
+    if !FULL_FETCH_EPOCHS.contains(&asked.session_epoch) {
         let error = errors::FETCH_SESSION_ID_NOT_FOUND;
         return respond(&FetchResponse::default().with_error_code(error), error);
     }
@@ -136,6 +136,9 @@ pub fn fetched(
         error,
     )
 }
+
+/// The session epochs of a full request: 0 asks for a new session, and −1 for none. (Kafka: `FetchMetadata.isFull`.)
+const FULL_FETCH_EPOCHS: [i32; 2] = [0, -1];
 
 /// The first version of Fetch whose clients support zstd.
 const FETCH_ZSTD_FROM: i16 = 10;

@@ -252,8 +252,8 @@ fn batch_bytes(batch: &RecordBatch) -> Bytes {
     [&batch.encode_header()[..], &batch.body].concat().into()
 }
 
-/// `from=0`, `wait=0`, `min=1`, `max=`, `epoch=-1`, `session=0`, `isolation=0`, `partitions=0,7`; `replica=ID` with
-/// `last_epoch=0` for a replica's.
+/// `from=0`, `wait=0`, `min=1`, `max=`, `epoch=-1`, `session=0`, `session_epoch=-1`, `isolation=0`, `partitions=0,7`;
+/// `replica=ID` with `last_epoch=0` for a replica's.
 fn fetch(args: &mut Args, version: i16) -> Outcome<FetchRequest> {
     let replica = args.parse_key("replica")?.map(BrokerId);
     let mut position = fetch_request::FetchPartition::default()
@@ -283,7 +283,7 @@ fn fetch(args: &mut Args, version: i16) -> Outcome<FetchRequest> {
         .with_max_bytes(1 << 20)
         .with_isolation_level(args.parse_key("isolation")?.unwrap_or(0))
         .with_session_id(args.parse_key("session")?.unwrap_or(0))
-        .with_session_epoch(-1)
+        .with_session_epoch(args.parse_key("session_epoch")?.unwrap_or(-1))
         .with_topics(vec![topic]))
 }
 
