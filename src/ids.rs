@@ -175,6 +175,15 @@ impl Endpoint {
         let host = host.strip_prefix('[').and_then(|host| host.strip_suffix(']')).unwrap_or(host);
         Some(Endpoint::new(host, port.parse().ok()?))
     }
+
+    /// Reads an address as Kafka's options and properties take it: with or without a scheme or a listener's name in
+    /// front, such as `PLAINTEXT://`, which has no effect. (Kafka: `Utils.HOST_PORT_PATTERN`.)
+    pub(crate) fn parse_url(text: &str) -> Option<Endpoint> {
+        // Voters that are separated by semicolons or blanks would otherwise be a single one, which leads alone.
+        let is_name = |name: &str| name.chars().all(|c| c.is_ascii_alphanumeric() || "-%._:".contains(c));
+        let address = text.split_once("://").filter(|(scheme, _)| is_name(scheme)).map_or(text, |(_, rest)| rest);
+        Endpoint::parse(address).filter(|found| is_name(&found.host))
+    }
 }
 
 impl fmt::Display for Endpoint {

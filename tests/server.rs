@@ -14,6 +14,8 @@ mod shell;
 
 #[path = "server/load.rs"]
 mod load;
+#[path = "server/tools.rs"]
+mod tools;
 #[path = "server/votes.rs"]
 mod votes;
 

@@ -196,7 +196,7 @@ impl Link {
             return Ok(());
         }
         if error != 0 {
-            return Err(Malformed { api: Api::ApiVersions, what: format!("error {error}") });
+            return Err(Malformed { api: Api::ApiVersions, what: errors::describe(error) });
         }
         let mut versions = [0; Api::OF_SESSIONS.len()];
         for (agreed, api) in versions.iter_mut().zip(Api::OF_SESSIONS) {

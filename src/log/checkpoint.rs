@@ -115,7 +115,7 @@ pub(in crate::log) fn read_partition_metadata(bytes: &[u8]) -> Result<([u8; 16],
 }
 
 /// The text of `meta.properties`, without the date that Java writes into the second line.
-pub(in crate::log) fn write_meta(meta: &MetaProperties) -> String {
+pub(crate) fn write_meta(meta: &MetaProperties) -> String {
     let (node, directory, cluster) = (meta.node_id, meta.directory_id, escape(&meta.cluster_id));
     format!("#\nnode.id={node}\ndirectory.id={directory}\nversion=1\ncluster.id={cluster}\n")
 }

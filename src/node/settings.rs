@@ -27,6 +27,8 @@ use crate::node::config::MachineKind;
 use crate::node::settings::properties::{Origin, Properties, Property};
 use crate::raft::{self, VoterSet};
 
+pub(crate) use keys::{has_effect, is_provider_key};
+
 /// The configuration of a server and its node.
 #[derive(Clone, Debug)]
 pub struct ServerConfig {
@@ -267,15 +269,8 @@ impl Settings<'_> {
     }
 }
 
-/// `host:port` or `[address]:port`, with or without a scheme in front. Kafka's own README has `http://localhost:9092`.
 fn endpoint(property: &Property, text: &str) -> Result<Endpoint, SettingsError> {
-    let expected = || wrong(property, format!("expected host:port, found {text:?}"));
-    // Voters that are separated by semicolons or blanks would otherwise be a single one, which leads alone. (Kafka:
-    // `Utils.HOST_PORT_PATTERN`.)
-    let is_in_name = |character: char| character.is_ascii_alphanumeric() || "-%._:".contains(character);
-    let is_name = |name: &str| name.chars().all(is_in_name);
-    let at = text.split_once("://").filter(|(scheme, _)| is_name(scheme)).map_or(text, |(_, at)| at);
-    Endpoint::parse(at).filter(|found| is_name(&found.host)).ok_or_else(expected)
+    Endpoint::parse_url(text).ok_or_else(|| wrong(property, format!("expected host:port, found {text:?}")))
 }
 
 fn replica_id(property: &Property, text: &str) -> Result<ReplicaId, SettingsError> {

@@ -67,6 +67,8 @@ pub const INVALID_RECORD: i16 = 87;
 pub const THROTTLING_QUOTA_EXCEEDED: i16 = 89;
 pub const UNKNOWN_TOPIC_ID: i16 = 100;
 pub const INCONSISTENT_CLUSTER_ID: i16 = 104;
+/// A request for brokers has reached a controller, or the reverse.
+pub(crate) const MISMATCHED_ENDPOINT_TYPE: i16 = 114;
 pub const UNSUPPORTED_ENDPOINT_TYPE: i16 = 115;
 pub const INVALID_VOTER_KEY: i16 = 125;
 pub const VOTER_NOT_FOUND: i16 = 127;

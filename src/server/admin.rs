@@ -14,6 +14,7 @@ use bytes::Bytes;
 use crate::client::outcome::{AttemptResult, outcome_of_read};
 use crate::client::quorum_info::{self, AdminError, Bootstrap, QuorumInfo, Versions};
 use crate::ids::Endpoint;
+use crate::protocol::errors;
 use crate::server::client_config::Patience;
 
 /// Why a quorum could not be described.
@@ -100,7 +101,11 @@ fn describe_from(
     let mut connection = Connection::open(server, patience.answer)?;
     let versions = connection.versions()?;
     let frame = connection.ask(&quorum_info::ask_cluster(versions, bootstrap))?;
-    let cluster = connection.judge(quorum_info::read_cluster(versions, frame))?;
+    let cluster = quorum_info::read_cluster(versions, frame);
+    if cluster == Err(AdminError::Refused(errors::MISMATCHED_ENDPOINT_TYPE)) {
+        return Err(connection.failure(&other_endpoint_type(bootstrap), RetryReason::None));
+    }
+    let cluster = connection.judge(cluster)?;
     let Some(controller) = cluster.controller else {
         return Err(match connection.objection(versions)? {
             Some(why) => connection.failure(&why, RetryReason::Explained),
@@ -111,6 +116,16 @@ fn describe_from(
     let quorum = quorum_within(&controller, patience.answer);
     let quorum = quorum.map_err(|error| Undescribed { retry: error.retry.max(RetryReason::Settled), ..error })?;
     Ok((cluster.cluster_id, quorum))
+}
+
+/// Kafka's brokers and controllers each refuse a tool that asks for the other type. (KIP-919.)
+fn other_endpoint_type(asked: Bootstrap) -> String {
+    let (found, expected, option) = match asked {
+        Bootstrap::Servers => ("controller", "broker", "--bootstrap-controller"),
+        Bootstrap::Controllers => ("broker", "controller", "--bootstrap-server"),
+    };
+    let error = errors::describe(errors::MISMATCHED_ENDPOINT_TYPE);
+    format!("this endpoint is of type {found}, not {expected}: use {option} for it ({error})")
 }
 
 /// The leader and epoch that the node at `endpoint` knows.
@@ -211,10 +226,7 @@ impl<'a> Connection<'a> {
         answer.map_err(|error| match error {
             AdminError::Refused(code) => {
                 let is_passing = outcome_of_read(code) == AttemptResult::Retry;
-                self.failure(
-                    &format!("error {code}"),
-                    if is_passing { RetryReason::Settled } else { RetryReason::None },
-                )
+                self.failure(&errors::describe(code), if is_passing { RetryReason::Settled } else { RetryReason::None })
             }
             AdminError::Unserved => self.failure("DescribeQuorum is not served here", RetryReason::None),
             AdminError::Malformed(what) => self.failure(&what, RetryReason::None),

@@ -2,11 +2,13 @@
 //!
 //! (Kafka: `ConfigDef`, `CommonClientConfigs`.)
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::RangeInclusive;
 use std::time::Duration;
 
 use crate::node::settings::properties::Properties;
+use crate::server::providers::Providers;
 
 /// An unusable property, in the words of Kafka's exception.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,7 +41,12 @@ impl Default for Patience {
 impl Patience {
     /// Reads the properties of an admin client, such as `--command-config` names.
     pub fn read(properties: &Properties) -> Result<Patience, ConfigException> {
-        let find = |key: &str| properties.find(key).map(|property| property.value.trim());
+        let values = properties.iter().map(|property| (property.key.clone(), property.value.clone())).collect();
+        read_resolved(&values, &[SECURITY_PROTOCOL, REQUEST_TIMEOUT, API_TIMEOUT], |values| Patience::of(&values))
+    }
+
+    fn of(values: &BTreeMap<String, String>) -> Result<Patience, ConfigException> {
+        let find = |key: &str| values.get(key).map(|value| value.trim());
         if let Some(protocol) = find(SECURITY_PROTOCOL) {
             check_protocol(protocol)?;
         }
@@ -58,6 +65,20 @@ impl Patience {
         let answer = if find(REQUEST_TIMEOUT).is_some() { request } else { default.answer };
         Ok(Patience { answer, whole: whole.max(request) })
     }
+}
+
+/// Gives `read` the properties, after config providers have replaced the variables in those with these keys. An error
+/// shows the variables, not their values.
+pub(in crate::server) fn read_resolved<T>(
+    values: &BTreeMap<String, String>,
+    keys: &[&str],
+    read: impl FnOnce(BTreeMap<String, String>) -> Result<T, ConfigException>,
+) -> Result<T, ConfigException> {
+    let (mut providers, mut resolved) = (Providers::new(values.iter()), values.clone());
+    for (key, value) in resolved.iter_mut().filter(|(key, _)| keys.contains(&key.as_str())) {
+        *value = providers.replace(key, value).map_err(ConfigException)?;
+    }
+    read(resolved).map_err(|error| ConfigException(providers.hide(&error.0)))
 }
 
 /// Refuses every `security.protocol` but PLAINTEXT. A client that ignored the property would send secrets unencrypted.

@@ -15,6 +15,7 @@
 //! | part | job |
 //! |---|---|
 //! | [`run`] | the loop, and `serve`: from a properties file to exit |
+//! | `config_file`, `providers` | reads the properties of a node; replaces variables such as `${env:NAME}` in properties |
 //! | `net/` | sockets, host names, and the limits of connections |
 //! | `data/` | the data directory: formatting it, starting from it, file operations, and `storage allow-vote` |
 //! | [`clock`], [`entropy`], [`signals`] | clocks, random numbers, SIGTERM and Ctrl-C |
@@ -28,12 +29,14 @@ pub mod admin;
 pub mod client;
 pub mod client_config;
 pub mod clock;
+mod config_file;
 pub mod console;
 pub(crate) mod data;
 pub mod entropy;
 pub mod load;
 pub mod metrics;
 pub(crate) mod net;
+mod providers;
 pub mod run;
 pub mod signals;
 pub mod vote_right_monitor;

@@ -16,11 +16,11 @@ use std::time::Duration;
 use crate::ids::{DirectoryId, Endpoint, Listener};
 use crate::log::{DiskSeq, FileRange, Gone, LoadId};
 use crate::node::settings::ServerConfig;
-use crate::node::settings::properties::Properties;
 use crate::node::{Config, Input, Node, Output};
 use crate::protocol::ConnectionId;
 use crate::raft::note::Note;
 use crate::server::clock::Clock;
+use crate::server::config_file;
 use crate::server::console::{Console, Level, Log};
 use crate::server::data::allow_vote;
 use crate::server::data::disk::Disk;
@@ -125,15 +125,8 @@ pub fn serve(options: &Options) -> Result<(), ServeError> {
     outcome
 }
 
-#[expect(clippy::disallowed_methods, reason = "the one file that is read before there is a data directory")]
 pub(crate) fn read_properties(file: &Path, overrides: &[(String, String)]) -> Result<ServerConfig, ServeError> {
-    let configuration = |reason: String| ServeError::Configuration(format!("{}: {reason}", file.display()));
-    let bytes = std::fs::read(file).map_err(|error| configuration(error.to_string()))?;
-    let mut properties = Properties::parse(&bytes).map_err(|error| configuration(error.to_string()))?;
-    for (key, value) in overrides {
-        properties.set_override(key, value);
-    }
-    ServerConfig::of(&properties).map_err(|error| configuration(error.to_string()))
+    config_file::read(file, overrides).map_err(|why| ServeError::Configuration(format!("{}: {why}", file.display())))
 }
 
 impl Server {

@@ -24,8 +24,8 @@ pub struct Arguments {
     /// If set, uses deep instead of shallow iteration. Automatically set if print-data-log is enabled.
     #[arg(long)]
     deep_iteration: bool,
-    /// If set, log data will be parsed as cluster metadata records. The records of a Kafka controller are not taken apart here: they are
-    /// printed as text.
+    /// Accepted, but the decoder is missing: the metadata records of a Kafka controller are printed undecoded, as with
+    /// --print-data-log.
     #[arg(long)]
     cluster_metadata_decoder: bool,
     /// Skip metadata when printing records. This flag also skips control records.
@@ -48,6 +48,12 @@ pub struct Arguments {
 
 /// Dumps the files in turn; the first that cannot be read ends it.
 pub fn run(arguments: &Arguments) -> ExitCode {
+    if arguments.cluster_metadata_decoder {
+        complain(
+            "--cluster-metadata-decoder: this decoder is missing, so metadata records are printed undecoded, as with \
+             --print-data-log. Kafka's kafka-dump-log.sh decodes them.",
+        );
+    }
     let options = Options {
         deep_iteration: arguments.deep_iteration,
         print_data_log: arguments.print_data_log || arguments.cluster_metadata_decoder,

@@ -194,7 +194,5 @@ fn patience(file: &Path) -> Result<Patience, String> {
 }
 
 fn endpoint(text: &str) -> Result<Endpoint, String> {
-    let (host, port) = text.trim().rsplit_once(':').ok_or("expected HOST:PORT")?;
-    let port = port.parse().map_err(|_| format!("expected a port, found {port}"))?;
-    Ok(Endpoint::new(host.trim_start_matches('[').trim_end_matches(']'), port))
+    Endpoint::parse_url(text.trim()).ok_or_else(|| "expected HOST:PORT or LISTENER://HOST:PORT".into())
 }

@@ -2,13 +2,23 @@
 
 use crate::node::settings::Settings;
 
+/// Whether a node uses the value of this key.
+pub(crate) fn has_effect(key: &str) -> bool {
+    KEYS.contains(&key)
+}
+
+/// Whether this key defines config providers, in the properties of a node or of a client.
+pub(crate) fn is_provider_key(key: &str) -> bool {
+    key == "config.providers" || key.starts_with("config.providers.")
+}
+
 impl Settings<'_> {
     /// One sentence for each key that is set twice, and one for each unknown key.
     pub(super) fn unknown_keys(&self) -> Vec<String> {
         let repeated = self.properties.repeated();
         let repeated = repeated
             .map(|(key, first, last)| format!("{key} is set at {first} and again at {last}; the last value counts"));
-        let is_known = |key: &str| KEYS.contains(&key) || IGNORED.contains(&key);
+        let is_known = |key: &str| has_effect(key) || IGNORED.contains(&key) || is_provider_key(key);
         let unknown = self.properties.iter().filter(|property| !is_known(&property.key));
         let unknown = unknown.map(|property| {
             let distance_max = property.key.len() / 3;

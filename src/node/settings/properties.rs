@@ -90,6 +90,11 @@ impl Properties {
         self.set(key.to_owned(), value.to_owned(), Origin::Override);
     }
 
+    /// All properties, to change their values.
+    pub(crate) fn iter_mut(&mut self) -> impl Iterator<Item = &mut Property> {
+        self.properties.iter_mut()
+    }
+
     /// The property with this key.
     pub fn find(&self, key: &str) -> Option<&Property> {
         self.properties.iter().find(|property| property.key == key)

@@ -132,7 +132,7 @@ impl fmt::Display for Allowed {
                 f,
                 "Node {node} may vote. Start it. If another node's log says that it does not vote, let that node vote in the same \
                  way. Expect a leader about ten seconds later. From then on, do not stop another node, nor replace its disk, \
-                 before `quorum describe --replication` shows no lag for this one."
+                 before `quorum describe --replication` shows no lag for this one.\nIts next epoch is a large number. {SKIPPED_EPOCHS}"
             ),
         }
     }
@@ -191,6 +191,11 @@ pub(in crate::server) fn on_note(root: &Path, note: &Note, node: &Node) -> io::R
 
 const STAKES: &str = "If it votes now, the quorum goes on without the nodes that are down: acknowledged records that only they hold are \
     lost, even if those nodes come back later.";
+
+/// Explains the large epoch of [`after_unknown_epochs`] to the operator.
+pub(in crate::server) const SKIPPED_EPOCHS: &str = "The node cannot know which epochs the quorum has used, and no epoch may be used twice. So it takes \
+    the epoch from the clock: the time since 1970 in units of ten seconds, or a million more than its last epoch if the clock is \
+    behind that. This does no harm.";
 
 /// The flag by which the user accepts the loss.
 const ACCEPT: &str = "--accept-data-loss";

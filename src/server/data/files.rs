@@ -42,6 +42,19 @@ pub fn has_log_besides(own: &DataDirectory, other: &Path) -> bool {
     !is_own && fs::read_dir(other.join(PARTITION_DIRECTORY)).is_ok_and(|mut entries| entries.next().is_some())
 }
 
+/// Creates a directory of `log.dirs` that is not for the log, and writes its `meta.properties` durably. It gets no
+/// folder for the partition, which Kafka allows only in the metadata directory.
+pub(in crate::server) fn format_without_log(root: &Path, meta: &str) -> Result<(), FileError> {
+    create_directory(root)?;
+    let file = root.join(FileName::MetaProperties.to_string());
+    let temporary = file.with_extension("properties.tmp");
+    let written =
+        File::create(&temporary).and_then(|mut new| new.write_all(meta.as_bytes()).and_then(|()| new.sync_all()));
+    written.map_err(|source| failed("write", &temporary, source))?;
+    fs::rename(&temporary, &file).map_err(|source| failed("rename", &temporary, source))?;
+    sync_directory(root)
+}
+
 /// A failed file operation, with its path and error.
 #[derive(Debug)]
 pub struct FileError {

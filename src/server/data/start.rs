@@ -92,7 +92,8 @@ pub fn start(
         }
         check_owner(&config, directory_id, &meta)?;
     }
-    announce_reading(directory, console)?;
+    let files = directory.list()?;
+    announce_reading(&files, console);
     let (recovered, mut layout) = recover(&config, segment_bytes, directory)?;
     record_loss(&recovered, &mut layout, directory)?;
     let before = recovered.quorum.as_ref().map_or(&[][..], |file| &file.voters);
@@ -106,7 +107,7 @@ pub fn start(
     if let Some(what) = other_voters(before, &now_voters) {
         console.log(Level::Warn, "RaftManager", what);
     }
-    report(&recovered, directory, console);
+    report(&recovered, &files, directory, console);
     if let Some(what) = voters_in_log(&recovered, &config) {
         console.log(Level::Warn, "RaftManager", what);
     }
@@ -121,6 +122,16 @@ pub fn start(
     }
     // Reading the log may take minutes. They must not count for the timers: the node would campaign at once.
     Ok(Node::recover(config, recovered, layout, prng, clock.now(), out))
+}
+
+/// Says why the epoch is large if [`recover`] has made up for a quorum-state that was not among these files.
+fn explain_epoch(files: &[(FileName, u64)], recovered: &Recovered, console: &Console) {
+    let had_state = files.iter().any(|(file, _)| *file == FileName::QuorumState);
+    if let Some(QuorumState { epoch, .. }) = recovered.quorum.as_ref().filter(|_| !had_state) {
+        let what =
+            format!("The log has records, but quorum-state is missing, so this node goes on after epoch {epoch}");
+        console.log(Level::Warn, "RaftManager", format_args!("{what}. {}", allow_vote::SKIPPED_EPOCHS));
+    }
 }
 
 /// Remembers that synced data was lost. After a new loss, the replica moves to an epoch without a leader, and it must not do so again
@@ -237,13 +248,12 @@ fn is_on_one_machine<'h>(mut hosts: impl Iterator<Item = &'h str>) -> bool {
 }
 
 /// A long log takes minutes, in which the node answers no request.
-fn announce_reading(directory: &DataDirectory, console: &Console) -> Result<(), StartError> {
-    let is_segment = |(file, _): &(FileName, u64)| matches!(file, FileName::Segment(_));
-    let bytes: u64 = directory.list()?.into_iter().filter(is_segment).map(|(_, length)| length).sum();
+fn announce_reading(files: &[(FileName, u64)], console: &Console) {
+    let segments = files.iter().filter(|(file, _)| matches!(file, FileName::Segment(_)));
+    let bytes: u64 = segments.map(|(_, length)| length).sum();
     if bytes > 0 {
         console.log(Level::Info, "LogRecovery", format_args!("Reading the whole log: {bytes} bytes"));
     }
-    Ok(())
 }
 
 /// How many voters were added or removed since the last start. After one change, each majority of the new voters shares a node with
@@ -323,7 +333,7 @@ fn voters_in_log(recovered: &Recovered, config: &Config) -> Option<String> {
     })
 }
 
-fn report(recovered: &Recovered, directory: &DataDirectory, console: &Console) {
+fn report(recovered: &Recovered, files: &[(FileName, u64)], directory: &DataDirectory, console: &Console) {
     for cut in &recovered.cuts {
         let level = if cut.below_recovery_point { Level::Error } else { Level::Warn };
         console.log(
@@ -342,6 +352,7 @@ fn report(recovered: &Recovered, directory: &DataDirectory, console: &Console) {
         "LogRecovery",
         format_args!("Recovered {root}: log from offset {start} to {end}, recovery point {flushed}"),
     );
+    explain_epoch(files, recovered, console);
 }
 
 /// A file which shows that a node has run on a directory, or that the directory was formatted. Leftovers without data do not
@@ -386,7 +397,7 @@ pub(crate) fn begin_quorum(configs: &[ServerConfig]) -> Result<(), StartError> {
     Ok(())
 }
 
-fn meta_of(config: &Config, id: DirectoryId) -> MetaProperties {
+pub(in crate::server) fn meta_of(config: &Config, id: DirectoryId) -> MetaProperties {
     MetaProperties { cluster_id: config.cluster_id.clone(), node_id: config.raft.id, directory_id: id }
 }
 

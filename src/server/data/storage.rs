@@ -1,21 +1,24 @@
-//! The commands `format` and `info` of `kafka-storage.sh`, for a data directory without a running node.
+//! The commands `format` and `info` of `kafka-storage.sh`, for the directories of a node that does not run.
 //!
 //! A node formats an empty directory by itself; formatting ahead gives the cluster an id of one's own and finds mistakes
-//! of configuration before anything listens. (Kafka: `StorageTool`, `Formatter`.)
+//! of configuration before anything listens. The log is in the *metadata directory*. The other directories of `log.dirs` are
+//! *data directories*: they get a `meta.properties`, as from Kafka, and a node does not need them. (Kafka: `StorageTool`, `Formatter`.)
 
 #![expect(clippy::disallowed_methods, reason = "directories are looked at before they are opened")]
 
+use std::collections::BTreeSet;
 use std::fmt::{self, Write};
 use std::io;
 use std::path::{Path, PathBuf};
 
-use crate::ids::{DirectoryId, ReplicaId};
+use crate::ids::ReplicaId;
+use crate::log::checkpoint::write_meta;
 use crate::log::{FileName, FileOp, Layout, MetaProperties};
 use crate::node::Config;
 use crate::node::settings::ServerConfig;
 use crate::node::settings::properties::Properties;
 use crate::plain;
-use crate::server::data::files::{DataDirectory, FileError};
+use crate::server::data::files::{DataDirectory, FileError, format_without_log, has_log_besides};
 use crate::server::data::release::Bootstrap;
 use crate::server::data::start::{self, StartError};
 use crate::server::run::{ServeError, read_properties};
@@ -123,7 +126,7 @@ fn configuration(
     Ok(config)
 }
 
-/// Formats the directory that a properties file names. The text is for stdout.
+/// Formats the directories that a properties file names. The text is for stdout.
 pub fn format(file: &Path, wishes: &FormatOptions, warn: &dyn Fn(&str)) -> Result<String, StorageError> {
     let cluster_id = wishes.cluster_id.trim();
     if cluster_id.is_empty() {
@@ -135,34 +138,87 @@ pub fn format(file: &Path, wishes: &FormatOptions, warn: &dyn Fn(&str)) -> Resul
     if wishes.voter == Voter::New && node.raft.voters.find(node.raft.id).is_none() {
         return Err(StorageError::NoVoter { node: node.raft.id });
     }
-    if let Some(meta) = read_meta(root)? {
-        check_owner(root, &meta, node)?;
-        return match (wishes.voter, wishes.formatted) {
-            (Voter::New, _) => vouch(root),
-            (Voter::Unknown, Formatted::Refuse) => Err(StorageError::Formatted { directory: root.into() }),
-            (Voter::Unknown, Formatted::Ignore) => Ok("All of the log directories are already formatted.".into()),
-        };
+    // Every directory is checked before the first one is written.
+    let (mut lines, mut empty, mut formatted) = (Vec::new(), Vec::new(), Vec::new());
+    for directory in directories(&config) {
+        match read_meta(directory) {
+            Ok(None) => empty.push(directory),
+            Ok(Some(meta)) => {
+                check_owner(directory, &meta, node)?;
+                formatted.push(directory);
+            }
+            Err(error) if directory == root => return Err(error),
+            Err(error) => {
+                warn(&error.to_string());
+                lines.push(format!("I/O error trying to read log directory {}. Ignoring...", directory.display()));
+            }
+        }
     }
-    let directory_id = start::random_directory_id().map_err(StorageError::Start)?;
-    let mut directory = DataDirectory::open(root)?;
-    // Without its meta.properties, a directory may still hold votes, and those of a new voter would replace them.
-    if wishes.voter == Voter::New
-        && let Some(file) = start::trace_of_use(&directory)?
-    {
-        return Err(StorageError::Used { directory: root.into(), file });
+    match formatted.first() {
+        _ if wishes.voter == Voter::New && formatted.contains(&root) => lines.push(vouch(root)?),
+        Some(first) if wishes.formatted == Formatted::Refuse => {
+            return Err(StorageError::Formatted { directory: first.into() });
+        }
+        _ if empty.is_empty() => lines.push("All of the log directories are already formatted.".into()),
+        _ => {}
     }
-    perform(&mut directory, &operations(node, directory_id, wishes.voter))?;
-    let (bootstrap, root) = (&wishes.bootstrap, plain::line(root.display()));
-    let formatting = format!("Formatting metadata directory {root} with metadata.version {}.", bootstrap.release());
-    Ok(format!("Bootstrap metadata: {bootstrap}\n{formatting}"))
+    if !empty.is_empty() {
+        lines.push(format!("Bootstrap metadata: {}", wishes.bootstrap));
+        lines.extend(format_empty(empty, &config, wishes)?);
+    }
+    Ok(lines.iter().map(plain::line).collect::<Vec<_>>().join("\n"))
 }
 
-fn operations(node: &Config, directory_id: DirectoryId, voter: Voter) -> Vec<FileOp> {
-    let meta = MetaProperties { cluster_id: node.cluster_id.clone(), node_id: node.raft.id, directory_id };
-    match voter {
-        Voter::Unknown => Layout::format(&meta, node.topic_id),
-        Voter::New => Layout::format_new_voter(&meta, node.topic_id),
+/// The metadata directory and the data directories, sorted. (Kafka: `StorageTool.configToLogDirectories`.)
+fn directories(config: &ServerConfig) -> BTreeSet<&Path> {
+    config.other_log_dirs.iter().chain([&config.log_dir]).map(Path::new).collect()
+}
+
+/// Formats these directories, and returns a line for each.
+fn format_empty(
+    mut empty: Vec<&Path>,
+    config: &ServerConfig,
+    wishes: &FormatOptions,
+) -> Result<Vec<String>, StorageError> {
+    let (root, release) = (Path::new(&config.log_dir), wishes.bootstrap.release());
+    // The metadata directory is first, because it may still be refused.
+    empty.sort_by_key(|directory| *directory != root);
+    let mut lines = Vec::new();
+    for directory in empty {
+        let meta = start::meta_of(&config.node, start::random_directory_id().map_err(StorageError::Start)?);
+        let kind = if directory == root {
+            format_metadata_directory(config, &meta, wishes.voter)?;
+            "metadata"
+        } else if read_meta(directory)?.is_none() {
+            format_without_log(directory, &write_meta(&meta))?;
+            "data"
+        } else {
+            // It is another name for a directory that this loop has formatted.
+            continue;
+        };
+        lines.push(format!("Formatting {kind} directory {} with metadata.version {release}.", directory.display()));
     }
+    Ok(lines)
+}
+
+fn format_metadata_directory(config: &ServerConfig, meta: &MetaProperties, voter: Voter) -> Result<(), StorageError> {
+    let mut directory = DataDirectory::open(Path::new(&config.log_dir))?;
+    // With a log in two directories, the node would refuse to start with either.
+    if let Some(found) = config.other_log_dirs.iter().find(|other| has_log_besides(&directory, Path::new(other))) {
+        return Err(StorageError::Start(StartError::OtherLog {
+            found: found.clone(),
+            configured: config.log_dir.clone(),
+        }));
+    }
+    let operations = match voter {
+        Voter::Unknown => Layout::format(meta, config.node.topic_id),
+        // Without its meta.properties, a directory may still hold votes, and those of a new voter would replace them.
+        Voter::New => match start::trace_of_use(&directory)? {
+            Some(file) => return Err(StorageError::Used { directory: directory.root().into(), file }),
+            None => Layout::format_new_voter(meta, config.node.topic_id),
+        },
+    };
+    Ok(perform(&mut directory, &operations)?)
 }
 
 fn perform(directory: &mut DataDirectory, operations: &[FileOp]) -> Result<(), FileError> {
@@ -172,7 +228,7 @@ fn perform(directory: &mut DataDirectory, operations: &[FileOp]) -> Result<(), F
 fn check_owner(root: &Path, meta: &Properties, node: &Config) -> Result<(), StorageError> {
     let expected = [("cluster.id", node.cluster_id.to_string()), ("node.id", node.raft.id.to_string())];
     for (what, expected) in expected {
-        let found = meta.find(what).map(|property| property.value.trim().to_owned());
+        let found = value(meta, what).map(str::to_owned);
         if let Some(found) = found.filter(|found| *found != expected) {
             return Err(StorageError::Other { file: root.join(META), what, expected, found });
         }
@@ -200,45 +256,74 @@ pub(in crate::server) fn proof_of_use(files: &[(FileName, u64)]) -> Option<FileN
     files.iter().find(is_proof).map(|(file, _)| *file)
 }
 
-/// The content of the directory that a properties file names.
+/// The content of the directories that a properties file names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Info {
     /// Directories that exist.
     pub found: Vec<String>,
-    /// The content of `meta.properties`, keys sorted.
+    /// The content of the first `meta.properties`, keys sorted.
     pub metadata: Option<String>,
     /// The problems found, a sentence each.
     pub problems: Vec<String>,
 }
 
-/// Looks at the directory that a properties file names.
+/// Looks at the directories that a properties file names. (Kafka: `StorageTool.infoCommand`.)
 pub fn info(file: &Path, warn: &dyn Fn(&str)) -> Result<Info, StorageError> {
     let config = configuration(file, &[], warn)?;
-    let root = Path::new(&config.log_dir);
-    let mut info = Info::default();
-    if !root.is_dir() {
-        let what = if root.exists() { "is not a directory" } else { "does not exist" };
-        info.problems.push(format!("{} {what}", root.display()));
-        return Ok(info);
-    }
-    info.found.push(root.display().to_string());
-    match read_meta(root)? {
-        None => info.problems.push(format!("{} is not formatted.", root.display())),
-        Some(meta) => {
-            let version = meta.find("version").map_or("0", |version| version.value.trim());
-            if version != "0" && version != "1" {
-                let why = format!("Unknown meta.properties version number {version}");
-                info.problems.push(format!("Error loading {}: {why}", root.join(META).display()));
-                return Ok(info);
-            }
-            if version == "0" {
-                info.problems.push(LEGACY.to_owned());
-            }
-            let pairs = META_KEYS.iter().filter_map(|key| Some(format!("{key}={}", meta.find(key)?.value.trim())));
-            info.metadata = Some(format!("{{{}}}", pairs.collect::<Vec<_>>().join(", ")));
+    let (mut info, mut first) = (Info::default(), None);
+    for root in directories(&config) {
+        if root.is_dir() {
+            info.found.push(root.display().to_string());
+        }
+        match (usable_meta(root), &first) {
+            (Err(problem), _) => info.problems.push(problem),
+            (Ok(meta), None) => first = Some(meta),
+            (Ok(meta), Some(first)) => info.problems.extend(mismatch(first, &meta)),
         }
     }
+    if let Some(meta) = first {
+        if version(&meta) == "0" {
+            info.problems.push(LEGACY.to_owned());
+        }
+        let pairs = META_KEYS.iter().filter_map(|key| Some(format!("{key}={}", value(&meta, key)?)));
+        info.metadata = Some(format!("{{{}}}", pairs.collect::<Vec<_>>().join(", ")));
+    }
     Ok(info)
+}
+
+/// The `meta.properties` of a directory, or the problem with it in Kafka's words.
+fn usable_meta(root: &Path) -> Result<Properties, String> {
+    if !root.is_dir() {
+        let what = if root.exists() { "is not a directory" } else { "does not exist" };
+        return Err(format!("{} {what}", root.display()));
+    }
+    let meta = read_meta(root).map_err(|error| format!("Error loading {error}"))?;
+    let meta = meta.ok_or_else(|| format!("{} is not formatted.", root.display()))?;
+    match version(&meta) {
+        "0" | "1" => Ok(meta),
+        other => {
+            Err(format!("Error loading {}: Unknown meta.properties version number {other}", root.join(META).display()))
+        }
+    }
+}
+
+/// The problem if two directories belong to different clusters or nodes.
+fn mismatch(first: &Properties, other: &Properties) -> Option<String> {
+    let [node, other_node] = [first, other].map(|meta| value(meta, "node.id").or_else(|| value(meta, "broker.id")));
+    let what = match value(first, "cluster.id") == value(other, "cluster.id") {
+        false => "cluster",
+        true if node != other_node => "node",
+        true => return None,
+    };
+    Some(format!("Mismatched {what} IDs between storage directories."))
+}
+
+fn version(meta: &Properties) -> &str {
+    value(meta, "version").unwrap_or("0")
+}
+
+fn value<'a>(meta: &'a Properties, key: &str) -> Option<&'a str> {
+    meta.find(key).map(|property| property.value.trim())
 }
 
 impl fmt::Display for Info {
@@ -246,13 +331,15 @@ impl fmt::Display for Info {
         // Names and values are others' texts, and each of them is one line.
         let mut text = String::new();
         if !self.found.is_empty() {
-            let _ = writeln!(text, "Found log directory:\n  {}\n", listed(&self.found));
+            let noun = if self.found.len() == 1 { "directory" } else { "directories" };
+            let _ = writeln!(text, "Found log {noun}:\n  {}\n", listed(&self.found));
         }
         if let Some(metadata) = &self.metadata {
             let _ = writeln!(text, "Found metadata: {}\n", plain::line(metadata));
         }
         if !self.problems.is_empty() {
-            let _ = writeln!(text, "Found problem:\n  {}\n", listed(&self.problems));
+            let noun = if self.problems.len() == 1 { "problem" } else { "problems" };
+            let _ = writeln!(text, "Found {noun}:\n  {}\n", listed(&self.problems));
         }
         f.write_str(&text)
     }

@@ -14,6 +14,7 @@ use std::fmt;
 
 use crate::client::producer::{Acks, Ended, Fate};
 use crate::ids::Offset;
+use crate::protocol::errors;
 use crate::record::{ProducerStamp, RecordBatch};
 
 pub use crate::compat::server::load_ledger::*;
@@ -136,7 +137,7 @@ impl Ledger {
             }
             Fate::Failed { error } => {
                 self.report.forged += records;
-                self.wrong(format_args!("the batch at offset {base} was refused with error {error}"));
+                self.wrong(format_args!("the batch at offset {base} was refused with {}", errors::describe(error)));
             }
             Fate::Open { .. } => self.report.surfaced += records,
         }
@@ -261,7 +262,10 @@ mod tests {
         assert_eq!(wrong(&[("a", 0)]), "1 records acknowledged at offset 1 are not in the log");
         assert_eq!(wrong(&[("a", 0), ("b", 2)]), "the batch acknowledged at offset 1 is at 2");
         assert_eq!(wrong(&[("a", 0), ("b", 1), ("a", 2)]), "the batch at offset 2 is in the log for the 2th time");
-        assert_eq!(wrong(&[("a", 0), ("b", 1), ("c", 2)]), "the batch at offset 2 was refused with error 6");
+        assert_eq!(
+            wrong(&[("a", 0), ("b", 1), ("c", 2)]),
+            "the batch at offset 2 was refused with error 6, NotLeaderOrFollower"
+        );
         assert!(wrong(&[("b", 1), ("a", 2)]).starts_with("the batch acknowledged at offset 0 is at 2"));
     }
 

@@ -8,7 +8,8 @@ use std::time::Duration;
 
 use crate::client::producer::{Acks, Idempotence, Settings};
 use crate::ids::Endpoint;
-use crate::server::client_config::{self, SECURITY_PROTOCOL, check_protocol, invalid};
+use crate::node::settings::is_provider_key;
+use crate::server::client_config::{self, SECURITY_PROTOCOL, check_protocol, invalid, read_resolved};
 
 pub use crate::compat::server::load_settings::*;
 
@@ -34,13 +35,18 @@ impl ProducerProperties {
         let is_known = |key: &str| {
             KNOWN.contains(&key)
                 || IGNORED.contains(&key)
+                || is_provider_key(key)
                 || IGNORED_FAMILIES.iter().any(|family| key.starts_with(family))
         };
         self.values.keys().map(String::as_str).filter(move |key| !is_known(key))
     }
 
-    /// The settings that these properties ask for.
+    /// The settings that these properties ask for, after config providers have replaced their variables.
     pub fn settings(&self, topic: &str) -> Result<Settings, ConfigException> {
+        read_resolved(&self.values, KNOWN, |values| ProducerProperties { values }.resolved_settings(topic))
+    }
+
+    fn resolved_settings(&self, topic: &str) -> Result<Settings, ConfigException> {
         let bootstrap = self.bootstrap()?;
         let default = Settings::new(bootstrap, "producer-1", topic);
         let acks = match self.find("acks") {
@@ -160,16 +166,7 @@ impl ProducerProperties {
 
 /// `host:port`, `[v6]:port`, or either behind a scheme such as `http://`. (Kafka: `Utils.getHost`, `Utils.getPort`.)
 pub fn endpoint(url: &str) -> Result<Endpoint, ConfigException> {
-    let wrong = || ConfigException(format!("Invalid url in bootstrap.servers: {url}"));
-    let address = url.split_once("://").map_or(url, |(_, address)| address);
-    let (host, port) = address.rsplit_once(':').ok_or_else(wrong)?;
-    let host = host.strip_prefix('[').and_then(|host| host.strip_suffix(']')).unwrap_or(host);
-    let is_host = |c: char| c.is_ascii_alphanumeric() || "-%._:".contains(c);
-    let port = port.parse().map_err(|_| wrong())?;
-    match host.chars().all(is_host) {
-        true => Ok(Endpoint::new(host, port)),
-        false => Err(wrong()),
-    }
+    Endpoint::parse_url(url).ok_or_else(|| ConfigException(format!("Invalid url in bootstrap.servers: {url}")))
 }
 
 const IN_FLIGHT: &str = "max.in.flight.requests.per.connection";
@@ -206,7 +203,6 @@ const IGNORED: &[&str] = &[
     "auto.include.jmx.reporter",
     "bootstrap.controllers",
     "client.dns.lookup",
-    "config.providers",
     "connections.max.idle.ms",
     "enable.metrics.push",
     "interceptor.classes",

@@ -1,0 +1,59 @@
+//! Reads the properties file of a node: applies the overrides, replaces variables, and converts the result.
+
+#![expect(clippy::disallowed_methods, reason = "the one file that is read before there is a data directory")]
+
+use std::path::Path;
+
+use crate::log::FileName;
+use crate::node::settings::properties::{Properties, Property};
+use crate::node::settings::{ServerConfig, has_effect};
+use crate::server::providers::{Providers, Variable};
+
+/// The configuration in a file, which is read only once, because it may be a pipe. An error does not name the file.
+pub(in crate::server) fn read(file: &Path, overrides: &[(String, String)]) -> Result<ServerConfig, String> {
+    let bytes = std::fs::read(file).map_err(|error| error.to_string())?;
+    let mut properties = Properties::parse(&bytes).map_err(|error| error.to_string())?;
+    for (key, value) in overrides {
+        properties.set_override(key, value);
+    }
+    let mut providers = Providers::new(properties.iter().map(|property| (&property.key, &property.value)));
+    let literal = literal_directory(&properties);
+    for property in properties.iter_mut().filter(|property| has_effect(&property.key)) {
+        if literal.is_none() || !DIRECTORY_KEYS.contains(&&property.key[..]) {
+            property.value = replaced(property, &mut providers).map_err(|why| format!("{}: {why}", property.origin))?;
+        }
+    }
+    let mut config = ServerConfig::of(&properties).map_err(|error| providers.hide(&error.to_string()))?;
+    config.warnings.iter_mut().for_each(|warning| *warning = providers.hide(warning));
+    config.warnings.extend(providers.unsupported());
+    config.warnings.extend(literal);
+    Ok(config)
+}
+
+fn replaced(Property { key, value, .. }: &Property, providers: &mut Providers) -> Result<String, String> {
+    // Kafka would make a directory with the variable in its name.
+    match providers.unlisted(value).filter(|_| DIRECTORY_KEYS.contains(&&key[..])) {
+        Some(variable) => {
+            Err(format!("{key}: cannot replace {variable}: config.providers does not list {}", variable.provider()))
+        }
+        None => providers.replace(key, value),
+    }
+}
+
+/// The warning if the log is in a directory that has a variable in its name, as earlier versions made them. The node
+/// stays there, because it would lose its records and votes in another directory.
+fn literal_directory(properties: &Properties) -> Option<String> {
+    let mut given = DIRECTORY_KEYS.iter().filter_map(|key| properties.find(key));
+    let Property { key, value, origin } = given.find(|property| !property.value.trim().is_empty())?;
+    let directory = value.split(',').map(str::trim).find(|directory| !directory.is_empty())?;
+    let (_, variable, _) = Variable::find(directory)?;
+    Path::new(directory).join(FileName::MetaProperties.to_string()).exists().then(|| {
+        format!(
+            "{origin}: {key}: {variable} is not replaced, because a formatted directory has the very name {directory}. \
+             To use the variable, stop the node and move that directory to the place that the variable names"
+        )
+    })
+}
+
+/// The keys that name directories. The first one that is set names the directory of the log.
+const DIRECTORY_KEYS: [&str; 3] = ["metadata.log.dir", "log.dirs", "log.dir"];
