@@ -12,6 +12,8 @@ mod cores;
 mod decisions;
 #[path = "world/determinism.rs"]
 mod determinism;
+#[path = "world/dialects.rs"]
+mod dialects;
 #[path = "world/embed.rs"]
 mod embed;
 #[path = "support/folder.rs"]
@@ -26,6 +28,8 @@ mod memory;
 mod namesakes;
 #[path = "world/outputs.rs"]
 mod outputs;
+#[path = "world/places.rs"]
+mod places;
 #[path = "world/plants.rs"]
 mod plants;
 #[path = "support/program.rs"]
@@ -36,6 +40,8 @@ mod progress;
 mod reading;
 #[path = "world/readme.rs"]
 mod readme;
+#[path = "world/rules.rs"]
+mod rules;
 #[path = "support/sample.rs"]
 mod sample;
 #[path = "world/scenarios.rs"]

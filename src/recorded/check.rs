@@ -14,7 +14,7 @@ use crate::history::engine::decide::{Decision, Part, Refutation, by_search, conf
 use crate::history::engine::{Budget, Exhausted, finished, log};
 use crate::history::explain::explanation::{Explanation, explain};
 use crate::history::explain::{orders, told, words};
-use crate::history::format::{Allowance, Dialect, Format, Hints, ParseError, Subject, format_of, import_within};
+use crate::history::format::{Allowance, Dialect, Format, Hints, ParseError, Subject, format_of, import_with_refusals};
 use crate::history::model::Start;
 use crate::history::name::NIL;
 use crate::history::objects::{Entry, ObjectHistory};
@@ -179,7 +179,7 @@ pub fn facts(checked: &Checked) -> Value {
 /// Checks one history. `hear` is called with the number of its parts that are decided, and the number of all.
 pub fn check(bytes: &[u8], options: &Options, hear: &(dyn Fn(usize, usize) + Sync)) -> Result<Checked, Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
-    let (_, checked) = read_and_decide(bytes, options, &watch, hear).map_err(Unreadable::Parse)?;
+    let (_, checked) = read_and_decide(bytes, (options, &[]), &watch, hear, |_| ()).map_err(Unreadable::Parse)?;
     Ok(checked.measured(&watch, cpu))
 }
 
@@ -189,7 +189,7 @@ pub fn check_simulated(bytes: &[u8], options: &Options) -> Result<Checked, Unrea
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
     let forget_failed = |subject: &mut Subject| subject.objects.iter_mut().for_each(|history| history.failed.clear());
     let (_, checked) =
-        read_and_decide_of(bytes, options, &watch, &|_, _| (), forget_failed).map_err(Unreadable::Parse)?;
+        read_and_decide(bytes, (options, &[]), &watch, &|_, _| (), forget_failed).map_err(Unreadable::Parse)?;
     Ok(checked.measured(&watch, cpu))
 }
 
@@ -200,9 +200,21 @@ pub fn check_file(
     interrupted: Option<&AtomicBool>,
     hear: &(dyn Fn(usize, usize) + Sync),
 ) -> Result<(Subject, Checked), Unreadable> {
+    check_file_with_refusals(file, (options, &[]), interrupted, hear)
+}
+
+/// The same, with further errors by which a failed compare-and-set says that it found another value.
+pub(crate) fn check_file_with_refusals(
+    file: &Path,
+    (options, refusals): (&Options, &[String]),
+    interrupted: Option<&AtomicBool>,
+    hear: &(dyn Fn(usize, usize) + Sync),
+) -> Result<(Subject, Checked), Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, interrupted), cpu_time());
     let (subject, checked) = match load(file, options.bytes_max, &watch).map_err(Unreadable::Load)? {
-        Loaded::Whole(bytes) => read_and_decide(bytes, options, &watch, hear).map_err(Unreadable::Parse)?,
+        Loaded::Whole(bytes) => {
+            read_and_decide(bytes, (options, refusals), &watch, hear, |_| ()).map_err(Unreadable::Parse)?
+        }
         Loaded::Part { bytes, why } => {
             let reached = format!("after {} bytes", bytes.len());
             (Subject::default(), Checked::unread(options.hints.format.or_else(|| format_of(&bytes)), why, &reached))
@@ -211,26 +223,17 @@ pub fn check_file(
     Ok((subject, checked.measured(&watch, cpu)))
 }
 
+/// Reads a history, applies `change` to it, and decides it.
 fn read_and_decide(
     bytes: impl AsRef<[u8]>,
-    options: &Options,
-    watch: &Watch<'_>,
-    hear: &(dyn Fn(usize, usize) + Sync),
-) -> Result<(Subject, Checked), ParseError> {
-    read_and_decide_of(bytes, options, watch, hear, |_| ())
-}
-
-/// The same, after a change of what was read.
-fn read_and_decide_of(
-    bytes: impl AsRef<[u8]>,
-    options: &Options,
+    (options, refusals): (&Options, &[String]),
     watch: &Watch<'_>,
     hear: &(dyn Fn(usize, usize) + Sync),
     change: impl FnOnce(&mut Subject),
 ) -> Result<(Subject, Checked), ParseError> {
     let is_over = || watch.is_over();
-    let mut imported = match import_within(bytes.as_ref(), &options.hints, &Allowance::new(options.bytes_max, &is_over))
-    {
+    let allowance = Allowance::new(options.bytes_max, &is_over);
+    let mut imported = match import_with_refusals(bytes.as_ref(), &options.hints, refusals, &allowance) {
         Ok(imported) => imported,
         Err(error) => {
             let why = error.exhausted().ok_or(error.clone())?;

@@ -16,8 +16,12 @@ pub fn hint(subject: &Subject, checked: &Checked, hints: &Hints) -> Option<Parse
     // kraftbed's own histories begin with nil. They are in the log as well, or were exported: the first line of an export says that
     // reads of nil are observations.
     let observes = dialect.nil_read == NilRead::Observes && hints.nil_read.is_none();
-    let is_exported = checked.format == Some(Format::Edn) && observes;
-    let history = subject.objects.as_ref().filter(|_| !is_exported && subject.log.is_empty())?;
+    let history = subject.objects.as_ref().filter(|_| subject.log.is_empty())?;
+    // The same holds for a history with deletes, which no export has.
+    let has_deletes = history.entries.iter().any(|entry| entry.action == Action::Write && entry.a == NIL);
+    if checked.format == Some(Format::Edn) && observes && !has_deletes {
+        return None;
+    }
     let mut entries = core.iter().filter_map(|of| history.entries.get(of.index?));
     let seen = entries.find(|entry| matches!(entry.action, Action::Read | Action::Cas) && entry.ret != OPEN)?;
     let is_change = |entry: &Entry| matches!(entry.action, Action::Write | Action::Append | Action::Cas);

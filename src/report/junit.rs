@@ -7,14 +7,14 @@ use std::time::Duration;
 
 use crate::check::{Details, kinds};
 use crate::outcome::{Exit, Outcome, Verdict};
-use crate::report::index::{Index, Nondeterminism, Swept, not_caught};
+use crate::report::index::{Index, Nondeterminism, Run, Swept, not_caught};
 use crate::report::schema;
 use crate::scenario::plan::Expect;
 
 /// The cases of one scenario.
 #[derive(Clone, Debug, Default)]
 pub struct Suite {
-    /// The scenario.
+    /// The name of the scenario, or its path if another scenario has the same name.
     pub name: String,
     /// Properties of the whole suite, as pairs of name and value.
     pub properties: Vec<(&'static str, String)>,
@@ -137,7 +137,12 @@ pub fn suites(index: &Index, exit: Exit) -> Vec<Suite> {
         let core = index.maker.core.iter().map(|core| ("core", core.clone()));
         properties(&swept.path, swept.hash, &index.maker.version).into_iter().chain(core).collect()
     };
-    let suite = |swept: &Swept| Suite { name: swept.name.clone(), properties: of(swept), cases: Vec::new() };
+    // Build servers tell cases apart by their names, and scenarios of different folders may have the same one.
+    let name = |swept: &Swept| match index.scenarios.iter().filter(|other| other.name == swept.name).count() {
+        1 => swept.name.clone(),
+        _ => swept.path.strip_suffix(".json").unwrap_or(&swept.path).to_owned(),
+    };
+    let suite = |swept: &Swept| Suite { name: name(swept), properties: of(swept), cases: Vec::new() };
     let mut suites: Vec<Suite> = index.scenarios.iter().map(suite).collect();
     let ways = index.ways();
     for run in &index.runs {
@@ -149,7 +154,7 @@ pub fn suites(index: &Index, exit: Exit) -> Vec<Suite> {
             let (property, details) = (trouble.property.as_deref(), trouble.details.as_ref());
             Problem::with_details(property, details, &trouble.message, (&trouble.replay, causes))
         });
-        let problem = problem.or_else(|| nondeterminism(index, &suites[run.scenario].name, run.seed));
+        let problem = problem.or_else(|| nondeterminism(index, run));
         let details = run.trouble.as_deref().and_then(|trouble| trouble.details.as_ref());
         let properties = facts(run.digest, run.events, run.exit, details);
         suites[run.scenario].cases.push(Case { seed: run.seed, wall_ms: run.wall_ms, properties, problem });
@@ -187,8 +192,9 @@ fn facts(digest: u64, events: u64, exit: Exit, details: Option<&Details>) -> Vec
 }
 
 /// That a seed came out differently the second time.
-fn nondeterminism(index: &Index, scenario: &str, seed: u64) -> Option<Problem> {
-    let differs = |found: &&Nondeterminism| found.scenario == scenario && found.seed == seed;
+fn nondeterminism(index: &Index, run: &Run) -> Option<Problem> {
+    let name = &index.scenarios[run.scenario].name;
+    let differs = |found: &&Nondeterminism| found.scenario == *name && found.seed == run.seed;
     index.nondeterminism.iter().find(differs).map(|found| Problem::of_digests(found.digests))
 }
 

@@ -181,7 +181,7 @@ fn a_mistake_is_named_with_its_line_and_column() {
     assert_eq!(wrong(cas), format!("1:21: expected {expected}, found 5"));
     let cut = "INFO  jepsen.util - 0\t:invoke\t:read\t\nINFO  jepsen.util - 1\t:invoke\t:read\tnil\n";
     assert_eq!(wrong(cut), "1:37: expected a value, found the end of the file");
-    assert_eq!(wrong("1 2 3 4 w 5 6 0\n1 2 3 4 x 5 6 0\n"), "2:9: expected one of r, w, c, f, u, found `x`");
+    assert_eq!(wrong("1 2 3 4 w 5 6 0\n1 2 3 4 x 5 6 0\n"), "2:9: expected one of r, w, d, c, f, u, found `x`");
     assert_eq!(wrong("1 2 1 4 w 5 6 0\n"), "1:1: the operation returned before it was called");
     let append =
         "{\"client\":1,\"invoked\":1,\"returned\":2,\"f\":\"append\",\"values\":[1],\"outcome\":\"ok\",\"offset\":0}";

@@ -79,3 +79,20 @@ fn a_sweep_keeps_the_results_of_both() {
         assert_eq!(kept, ["Ours.", "Theirs."], "seed {seed}");
     }
 }
+
+#[test]
+fn build_servers_get_a_different_name_for_each() {
+    let desk = Desk::new("namesakes_in_junit");
+    write(&desk, "ours", "Ours.");
+    write(&desk, "theirs", "Theirs.");
+    let sweep = ["sweep", "ours/small.json", "theirs/small.json", "--seeds", "2", "--index", "swept"];
+    for words in [&sweep[..], &["merge", "swept"]] {
+        let answer = desk.call(&[words, &["--junit", "junit.xml"]].concat());
+        assert_eq!(answer.code, 0, "{}", answer.stderr);
+        let report = std::fs::read_to_string(desk.folder.join("junit.xml")).expect("it was written");
+        for name in ["ours/small", "theirs/small"] {
+            assert!(report.contains(&format!("<testsuite name=\"{name}\"")), "{report}");
+            assert!(report.contains(&format!("name=\"seed 1\" classname=\"{name}\"")), "{report}");
+        }
+    }
+}

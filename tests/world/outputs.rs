@@ -432,11 +432,16 @@ fn shivizs_default_parser_takes_the_log_and_clocks_only_grow() {
     for scenario in ["restarts_as_leader", "standard"] {
         let folder = run(&desk, scenario);
         let log = exported(&desk, &folder, "shiviz");
-        let lines: Vec<&str> = log.lines().collect();
+        let header: Vec<&str> = log.lines().take(2).collect();
+        assert_eq!(
+            header,
+            [r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})", ""],
+            "an upload begins with parser and delimiter"
+        );
+        let lines: Vec<&str> = log.lines().skip(2).collect();
         assert_eq!(lines.len() % 2, 0);
         let mut clocks: BTreeMap<String, BTreeMap<String, u64>> = BTreeMap::new();
         for pair in lines.chunks(2) {
-            // (?<event>.*)\n(?<host>\S*) (?<clock>{.*})
             let (host, clock) = pair[1].split_once(' ').expect("a host and a clock");
             let clock: BTreeMap<String, u64> = serde_json::from_str(clock).expect("a clock is JSON");
             let before = clocks.entry(host.to_owned()).or_default();

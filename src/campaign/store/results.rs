@@ -116,6 +116,11 @@ fn fill(
     Ok(folder)
 }
 
+/// The folder of the result whose resolved scenario this file is.
+pub(crate) fn folder_of(file: &Path) -> Option<&Path> {
+    file.parent().filter(|folder| file.ends_with(SCENARIO) && folder.join(VERDICT).is_file())
+}
+
 /// The line that runs what is in a result's folder.
 pub fn replay_of(folder: &Path) -> String {
     format!("kraftbed run {}", plain::path_word(folder.join(SCENARIO).as_os_str().as_bytes()))

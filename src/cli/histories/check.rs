@@ -17,7 +17,7 @@ use crate::history::format::{ParseError, ParseErrorKind, Subject};
 use crate::history::objects::Clock;
 use crate::outcome::Exit;
 use crate::plain;
-use crate::recorded::check::{Checked, Unreadable, Verdict, check_file, verdict_of};
+use crate::recorded::check::{Checked, Unreadable, Verdict, check_file_with_refusals, verdict_of};
 use crate::recorded::initial_value;
 use crate::report::schema;
 use crate::report::schema::history::{CheckOutput, CheckTotal, HistoryVerdict, UnreadableFile};
@@ -77,7 +77,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
                 bar.set_message(format!("{shown}: {done} of {parts} keys"));
             }
         };
-        let checked = check_file(file, &options, Some(interrupted.flag()), &hear);
+        let checked =
+            check_file_with_refusals(file, (&options, arguments.flags.refusals()), Some(interrupted.flag()), &hear);
         bar.inc(1);
         match checked {
             Ok((subject, mut checked)) => {

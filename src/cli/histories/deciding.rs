@@ -24,6 +24,9 @@ pub struct Flags {
     /// The meaning of a failed compare-and-set: it did not happen, or it found another value.
     #[arg(long, value_parser = parse_failed_cas, value_name = "did-not-happen|refused")]
     failed_cas: Option<FailedCas>,
+    /// A further error by which a failed compare-and-set says that it found another value; implies --failed-cas refused.
+    #[arg(long = "refusal", value_name = "ERROR", allow_hyphen_values = true)]
+    refusals: Vec<String>,
     /// The meaning of a read that returned nil: nothing is known, or the key had no value.
     #[arg(long, value_parser = parse_nil_read, value_name = "silent|observes")]
     nil_read: Option<NilRead>,
@@ -67,7 +70,15 @@ impl Flags {
             ("--nil-read", nil_read),
             ("--order", order),
         ];
-        said.into_iter().filter_map(|(flag, said)| Some(format!(" {flag} {}", plain::word(said?)))).collect()
+        let refusals = self.refusals.iter().map(|error| ("--refusal", Some(error.as_str())));
+        said.into_iter()
+            .chain(refusals)
+            .filter_map(|(flag, said)| Some(format!(" {flag} {}", plain::word(said?))))
+            .collect()
+    }
+
+    pub(crate) fn refusals(&self) -> &[String] {
+        &self.refusals
     }
 
     /// As options; a search may try so many operations unless told otherwise.
@@ -76,7 +87,7 @@ impl Flags {
             hints: Hints {
                 format: self.format,
                 model: self.model,
-                failed_cas: self.failed_cas,
+                failed_cas: self.failed_cas.or((!self.refusals.is_empty()).then_some(FailedCas::Refused)),
                 nil_read: self.nil_read,
                 initial: self.initial.clone(),
                 order: self.order,

@@ -5,6 +5,7 @@ use std::error::Error;
 use std::path::PathBuf;
 
 use crate::campaign::store::files;
+use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::stdout::say;
 use crate::outcome::Exit;
 use crate::report::export::Target;
@@ -25,6 +26,7 @@ pub struct Arguments {
 
 /// Makes the file, and says where it is.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    warn_of_format("--output", arguments.output.as_deref());
     let trace = arguments.run.join("trace.kbed");
     let bytes = std::fs::read(&trace)
         .map_err(|error| format!("{}: {error}: expected a file that `run` left", trace.display()))?;

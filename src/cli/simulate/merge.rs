@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::{files, index};
 use crate::check::kinds;
+use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
 use crate::outcome::Exit;
@@ -35,6 +36,7 @@ pub struct Arguments {
 
 /// Joins them; the end is that of one sweep of all their runs.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    warn_of_format("--output", Some(&arguments.output));
     let mut parts = Vec::new();
     let mut files = Vec::new();
     let found: Vec<_> = arguments.shards.iter().map(|shard| (shard, index::find(shard))).collect();

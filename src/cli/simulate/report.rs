@@ -7,12 +7,13 @@ use std::path::{Path, PathBuf};
 
 use crate::campaign::store::{files, index, results};
 use crate::cli::histories::deciding::Flags;
+use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{complain, say};
 use crate::cli::simulate::show;
 use crate::outcome::Exit;
 use crate::plain;
-use crate::recorded::check::{Verdict, check_file, reached};
+use crate::recorded::check::{Verdict, check_file_with_refusals, reached};
 use crate::recorded::conflict::CoreOperation;
 use crate::recorded::initial_value;
 use crate::report::recorded::Judged;
@@ -34,6 +35,7 @@ pub struct Arguments {
 
 /// Makes the page.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    warn_of_format("--output", arguments.output.as_deref());
     let result = &arguments.result;
     if result.as_os_str() == "-" && arguments.output.is_none() {
         return Err("standard input has no name that the page could have: -o says where it goes".into());
@@ -83,8 +85,9 @@ fn what_it_is(folder: &Path) -> String {
 /// Decides a history as `check` does, and shows it.
 fn of_history(file: &Path, flags: &Flags, interrupted: &Interrupted) -> Result<String, String> {
     let options = flags.options(STEPS_MAX);
-    let (subject, mut checked) = check_file(file, &options, Some(interrupted.flag()), &|_, _| ())
-        .map_err(|error| format!("{}:{error}", file.display()))?;
+    let (subject, mut checked) =
+        check_file_with_refusals(file, (&options, flags.refusals()), Some(interrupted.flag()), &|_, _| ())
+            .map_err(|error| format!("{}:{error}", file.display()))?;
     let hint = initial_value::hint(&subject, &checked, &options.hints);
     checked.notes.extend(hint);
     let (verdict, message, core, orders) = match &checked.verdict {

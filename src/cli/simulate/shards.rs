@@ -55,7 +55,7 @@ fn parse_with(text: &str, variable: &dyn Fn(&str) -> Option<String>) -> Result<S
     choose(given, variable)
 }
 
-/// The share of this job. Numbers may begin with 0 or 1: either way each job gets another share, and a job that is repeated alone
+/// The share of this job. Numbers may begin anywhere: each job gets another share, and a job that is repeated alone
 /// gets the same one again.
 fn choose(given: Option<u64>, variable: &dyn Fn(&str) -> Option<String>) -> Result<Share, String> {
     let set = |engine: &&Engine| variable(engine.number).is_some();
@@ -71,13 +71,25 @@ fn choose(given: Option<u64>, variable: &dyn Fn(&str) -> Option<String>) -> Resu
     if !(1..=SHARES_MAX).contains(&count) {
         return Err(format!("{count} jobs, expected 1 to {SHARES_MAX}"));
     }
-    if engine.name == "Slurm" && given.is_none() {
-        let ends = read("SLURM_ARRAY_TASK_MIN").and_then(|least| Ok((least, read("SLURM_ARRAY_TASK_MAX")?)));
-        if ends.is_ok_and(|(least, most)| most.saturating_sub(least) + 1 != count) {
-            return Err("the numbers of the Slurm array have gaps: write auto/n for n jobs".to_owned());
-        }
+    let stride = if engine.name == "Slurm" { slurm_stride(count, &|name| read(name).ok())? } else { 1 };
+    Ok(Share { share: (read(engine.number)? / stride % count + 1, count), is_chosen: true })
+}
+
+/// The distance between the numbers of a Slurm array that has a job for each of the `shares`. An array of another size repeats some
+/// jobs of an earlier one, so its own distances mean nothing.
+fn slurm_stride(shares: u64, number: &dyn Fn(&str) -> Option<u64>) -> Result<u64, String> {
+    if number("SLURM_ARRAY_TASK_COUNT").is_some_and(|jobs| jobs != shares) {
+        return Ok(1);
     }
-    Ok(Share { share: (read(engine.number)? % count + 1, count), is_chosen: true })
+    let stride = number("SLURM_ARRAY_TASK_STEP").unwrap_or(1).max(1);
+    match number("SLURM_ARRAY_TASK_MIN").zip(number("SLURM_ARRAY_TASK_MAX")) {
+        Some((least, most)) if most.saturating_sub(least) / stride != shares - 1 => Err(format!(
+            "the {shares} numbers of the Slurm array, from {least} to {most}, have uneven gaps, so a job cannot tell its \
+             place: use --array=0-{}; to repeat some of n jobs, write auto/n",
+            shares - 1
+        )),
+        _ => Ok(stride),
+    }
 }
 
 #[cfg(test)]

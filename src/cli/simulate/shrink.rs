@@ -10,6 +10,7 @@ use crate::campaign::store::files::WriteError;
 use crate::campaign::store::{evidence, files, results};
 use crate::campaign::sweep::plan_of;
 use crate::campaign::{FindingList, Library, Named};
+use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{complain, say, say_lines};
@@ -23,7 +24,7 @@ use crate::scenario::plan::Plan;
 /// Arguments of `shrink`.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// The name of a scenario, or the path of its file.
+    /// The name of a scenario, the path of its file, or the folder of a result.
     scenario: String,
     /// The seed: decimal, 0x…, or a git hash. 1 unless the scenario pins one.
     #[arg(long, short = 's', value_parser = show::parse_seed, allow_hyphen_values = true)]
@@ -53,6 +54,7 @@ pub struct Arguments {
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
+    warn_of_format("-o", arguments.file.as_deref());
     let interrupted = Interrupted::catch()?;
     let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
     arguments.core.play(&mut found)?;
@@ -125,14 +127,17 @@ pub fn search(plan: &Plan, options: &ShrinkOptions, interrupted: &Interrupted) -
     shrunk
 }
 
-/// Writes the result of the original run, and the smaller scenario; the answer is its file.
+/// Writes the smaller scenario, and returns its file. The original run gets a result, unless it was read from one.
 pub fn write(
     named: &Named,
     plan: &Plan,
     shrunk: &Shrunk,
     (replay, file): (&str, Option<&Path>),
 ) -> Result<PathBuf, WriteError> {
-    let folder = results::write_of(named, &show::results_root(), plan, &shrunk.original, (None, Some(replay)))?;
+    let folder = match results::folder_of(Path::new(&named.path)) {
+        Some(folder) => folder.to_owned(),
+        None => results::write_of(named, &show::results_root(), plan, &shrunk.original, (None, Some(replay)))?,
+    };
     let file = file.map_or_else(|| folder.join(files::SMALLER), Path::to_owned);
     files::put(&file, shrunk.text.as_bytes())?;
     Ok(file)

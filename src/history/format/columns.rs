@@ -117,6 +117,7 @@ impl Registers {
             }
             b"r" => (Action::Read, name(a), NOTHING),
             b"w" => (Action::Write, name(a), NOTHING),
+            b"d" => (Action::Write, NOTHING, NOTHING),
             b"c" | b"u" => (Action::Cas, name(a), name(b)),
             // It compared with some value, but it may never have happened.
             b"f" if is_open => {
@@ -124,7 +125,7 @@ impl Registers {
                 return Ok(());
             }
             b"f" => (Action::Refused, name(a), NOTHING),
-            _ => return Err(Cursor::new_at(cursor, kind_at).wrong("one of r, w, c, f, u")),
+            _ => return Err(Cursor::new_at(cursor, kind_at).wrong("one of r, w, d, c, f, u")),
         };
         let (a, b) = (self.values.name_of(a), self.values.name_of(b));
         let key = self.values.token(&key.to_string());

@@ -12,7 +12,8 @@ use crate::history::format::parse_error::{Bad, ParseError, ParseErrorKind};
 use crate::history::format::skipped::Skipped;
 use crate::history::format::text::decode;
 use crate::history::format::{
-    Dialect, Format, Hints, Imported, NilRead, Subject, alike, columns, jepsen, jepsen_log, lines, logs, pair, times,
+    Dialect, FailedCas, Format, Hints, Imported, NilRead, Subject, alike, columns, deletes, jepsen, jepsen_log,
+    json_log, lines, logs, pair, porcupine, refusals, times,
 };
 use crate::history::name::NIL;
 use crate::history::objects::Entry;
@@ -25,9 +26,22 @@ pub fn import(bytes: &[u8], hints: &Hints) -> Result<Imported, ParseError> {
 
 /// Reads a history, as far as it is allowed.
 pub fn import_within(bytes: &[u8], hints: &Hints, allowance: &Allowance<'_>) -> Result<Imported, ParseError> {
-    let text = decode(bytes, allowance)?;
+    import_with_refusals(bytes, hints, &[], allowance)
+}
+
+/// The same, with further errors by which a failed compare-and-set says that it found another value.
+pub(crate) fn import_with_refusals(
+    bytes: &[u8],
+    hints: &Hints,
+    refusals: &[String],
+    allowance: &Allowance<'_>,
+) -> Result<Imported, ParseError> {
+    let text = text_of(bytes, allowance)?;
     let copied = if let Cow::Owned(text) = &text { text.len() } else { 0 };
-    let mut imported = read(&text, hints, &allowance.beside(copied)).map_err(|bad| bad.located(&text))?;
+    let mut imported = read(&text, hints, refusals, &allowance.beside(copied)).map_err(|bad| {
+        let is_refused_json = !matches!(bad.wrong, ParseErrorKind::Exhausted(_)) && is_json(&text);
+        is_refused_json.then(|| porcupine::error(&text)).flatten().unwrap_or(bad).located(&text)
+    })?;
     imported.notes.extend(renamed(&text, &imported.subject.log));
     Ok(imported)
 }
@@ -35,10 +49,17 @@ pub fn import_within(bytes: &[u8], hints: &Hints, allowance: &Allowance<'_>) -> 
 /// How a file is written, from how it begins; none where nothing in it says so.
 pub fn format_of(bytes: &[u8]) -> Option<Format> {
     let begin = &bytes[..bytes.len().min(BEGIN_BYTES)];
-    detect(&decode(begin, &Allowance::boundless()).ok()?).ok()
+    detect(&text_of(begin, &Allowance::boundless()).ok()?).ok()
 }
 
-fn read(bytes: &[u8], hints: &Hints, allowance: &Allowance<'_>) -> Result<Imported, Bad> {
+/// The text that the readers get.
+fn text_of<'b>(bytes: &'b [u8], allowance: &Allowance<'_>) -> Result<Cow<'b, [u8]>, ParseError> {
+    let text = decode(bytes, allowance)?;
+    let unwrapped = json_log::as_text(&text, allowance).map_err(|bad| bad.located(&text))?;
+    Ok(unwrapped.map_or(text, Cow::Owned))
+}
+
+fn read(bytes: &[u8], hints: &Hints, refusals: &[String], allowance: &Allowance<'_>) -> Result<Imported, Bad> {
     // Places of texts have 32 bits.
     if bytes.len() > u32::MAX as usize {
         return Err(Bad { at: 0, wrong: ParseErrorKind::TooLarge });
@@ -76,8 +97,13 @@ fn read(bytes: &[u8], hints: &Hints, allowance: &Allowance<'_>) -> Result<Import
         _ => format,
     };
     let mut dialect = dialect(if format == Format::Json { usual } else { format }, hints);
-    if recording.is_ours && hints.nil_read.is_none() {
+    // A test that deletes keys has to tell a missing key by its reads.
+    let has_deletes = deletes::rewrite(&mut recording, hints.model)?;
+    if (recording.is_ours || has_deletes) && hints.nil_read.is_none() {
         dialect.nil_read = NilRead::Observes;
+    }
+    if dialect.failed_cas == FailedCas::Refused {
+        refusals::settle(&mut recording, refusals);
     }
     let is_history = recording.has_nemesis || hints.format.is_some() && recording.passed.is_empty();
     jepsen::number_clients(&mut recording);
@@ -195,7 +221,7 @@ fn detect(bytes: &[u8]) -> Result<Format, Bad> {
     match rest[0] {
         _ if jepsen_log::operation(line).is_some() => {}
         b'{' | b'[' if is_json(rest) => return Ok(if is_of_events(rest) { Format::Json } else { Format::Lines }),
-        b'{' | b'[' | b'(' | b';' | b'#' if !is_stamped(line) => return Ok(Format::Edn),
+        b'{' | b'[' | b'(' | b';' | b'#' if !is_bracketed(line) => return Ok(Format::Edn),
         _ => {}
     }
     let is_between = |byte: &u8| byte.is_ascii_whitespace() || *byte == b',';
@@ -204,10 +230,11 @@ fn detect(bytes: &[u8]) -> Result<Format, Bad> {
     {
         return Ok(Format::Columns);
     }
-    let mut lines = rest.split(|&byte| byte == b'\n').take(LINES_MAX);
-    match lines.find_map(jepsen_log::operation) {
+    let lines = || rest.split(|&byte| byte == b'\n').take(LINES_MAX);
+    match lines().find_map(jepsen_log::operation).or_else(|| lines().find_map(jepsen_log::operation_anywhere)) {
         Some((_, Style::Dash)) => Ok(Format::EtcdLog),
         Some(_) => Ok(Format::JepsenLog),
+        None if is_bracketed(line) && !is_stamped(line) => Ok(Format::Edn),
         None => {
             let line = &line[..line.len().min(LINE_SHOWN)];
             let found = format!("`{}`", String::from_utf8_lossy(line).trim_end());
@@ -216,7 +243,12 @@ fn detect(bytes: &[u8]) -> Result<Format, Bad> {
     }
 }
 
-/// Whether a line begins as a log's may, with a time in brackets: `[2019-04-01 11:25:24]`.
+/// Whether a line begins as a log's may, with a word in brackets: `[main]`, `[11:25:24]`. A vector of operations does not.
+fn is_bracketed(line: &[u8]) -> bool {
+    matches!(line, [b'[', first, ..] if first.is_ascii_alphanumeric())
+}
+
+/// Whether a line begins with a date in brackets: `[2019-04-01 11:25:24]`.
 fn is_stamped(line: &[u8]) -> bool {
     matches!(line, [b'[', b'1' | b'2', second, third, fourth, b'-', ..]
         if [second, third, fourth].iter().all(|digit| digit.is_ascii_digit()))

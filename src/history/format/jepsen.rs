@@ -15,6 +15,7 @@ use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::number::{integer, natural};
 use crate::history::format::pair::{Event, Kind, OperationKind, Recording, UNTIMED};
 use crate::history::format::parse_error::{Bad, ParseErrorKind};
+use crate::history::format::refusals;
 use crate::history::format::skipped::SkippedKind;
 use crate::history::name::{NIL, Name};
 
@@ -217,8 +218,10 @@ impl<'b> Map<'b> {
             Some(Key::Next) => self.next = natural(&cursor.word()?),
             // An exception may be a whole map.
             Some(Key::Error) if matches!(peeked, Some(b'{' | b'#')) => {
-                self.error = recording.values.token(":error");
+                let rest = cursor.rest();
                 cursor.skip()?;
+                let map = String::from_utf8_lossy(&rest[..cursor.at() - at]);
+                self.error = recording.values.token(refusals::word(&map));
             }
             // The value found instead, or a reason.
             Some(Key::Error) => self.error = cursor.form(&mut recording.values)?,
@@ -273,10 +276,8 @@ impl<'b> Map<'b> {
             recording.found.push((at as u32, found));
         }
         let has_failed = deed == OperationKind::Cas && kind == Kind::Fail && error != NOTHING;
-        let value = match has_failed && !is_refusal(&recording.values.spelled(error)) {
-            true => recording.values.token(":error"),
-            false => value,
-        };
+        let error = has_failed.then(|| recording.values.spelled(error)).filter(|error| !is_refusal(error));
+        let value = error.map_or(value, |error| refusals::reason(&error, &mut recording.values));
         recording.events.push(Event { at: at as u32, process, kind, deed, key, value, time });
         Ok(())
     }

@@ -3,12 +3,16 @@
 //! ```text
 //! INFO  jepsen.util - 0 :invoke :cas [1 2]                                                             until 2016
 //! INFO [2019-04-01 11:25:24,038] jepsen worker 0 - jepsen.util 0 :invoke :cas [1 2]                    until 2021
-//! 2024-03-02 10:11:12,101{GMT} INFO [jepsen worker 0] jepsen.util: 0 :invoke :cas [1 2]                since then
+//! 2024-03-02 10:11:12,101{GMT} INFO [jepsen worker 0] jepsen.util: 0 :invoke :cas [1 2]                until 2026
+//! 2026-04-02 10:11:12,101{GMT} INFO [jepsen worker 0] jepsen.print: 0 :invoke :cas [1 2]               since then
 //! 0 :invoke :cas [1 2]                                                                                 history.txt
 //! ```
 //!
 //! With tabs between them, or spaces. Lines without an operation are counted. A console prints the whole history again at the end of a
-//! test: where the first operation stands behind `jepsen.util`, lines without it are none.
+//! test: where the first operation stands behind a logger, lines without it are none.
+//!
+//! If no line has one of these layouts, an operation may stand behind any text. Otherwise such a line is a message of the test, which may
+//! repeat an operation.
 
 use crate::history::format::allowance::Allowance;
 use crate::history::format::edn::{Cursor, Syntax};
@@ -17,6 +21,7 @@ use crate::history::format::jepsen::{Actor, KINDS, deed, is_known, is_refusal};
 use crate::history::format::number::integer;
 use crate::history::format::pair::{Event, Kind, Recording, UNTIMED};
 use crate::history::format::parse_error::{Bad, line_length};
+use crate::history::format::refusals;
 use crate::history::format::skipped::SkippedKind;
 use crate::history::name::NIL;
 
@@ -25,7 +30,7 @@ use crate::history::name::NIL;
 pub enum Style {
     /// `jepsen.util - `
     Dash,
-    /// `jepsen.util `, `jepsen.util: `
+    /// `jepsen.util `, `jepsen.print: `, or another logger.
     Logger,
     /// Nothing.
     Bare,
@@ -35,6 +40,8 @@ pub enum Style {
 pub fn read<'b>(bytes: &'b [u8], allowance: &'b Allowance<'b>) -> Result<Recording, Bad> {
     let mut recording = Recording::default();
     let (mut start, mut first) = (0, None);
+    let is_usual = bytes.split(|&byte| byte == b'\n').any(|line| operation(line).is_some());
+    let operation = if is_usual { operation } else { operation_anywhere };
     while start < bytes.len() {
         let rest = &bytes[start..];
         allowance.check(start, recording.kept_bytes())?;
@@ -56,21 +63,40 @@ pub fn read<'b>(bytes: &'b [u8], allowance: &'b Allowance<'b>) -> Result<Recordi
     Ok(recording)
 }
 
-/// Where an operation begins in a line, if there is one.
+/// Where an operation begins in a line that has one of Jepsen's own layouts, if there is one.
 pub fn operation(line: &[u8]) -> Option<(usize, Style)> {
     // Nearly always there in old logs.
     if line.get(USUAL..USUAL + DASH.len()) == Some(DASH) {
         return Some((USUAL + DASH.len(), Style::Dash)).filter(|&(place, _)| is_operation(&line[place..], Style::Dash));
     }
-    let Some(logger) = line.windows(LOGGER.len()).position(|window| window == LOGGER) else {
+    let find = |logger: &[u8]| Some((line.windows(logger.len()).position(|window| window == logger)?, logger.len()));
+    let Some((logger, length)) = LOGGERS.into_iter().find_map(find) else {
         return is_operation(line, Style::Bare).then_some((0, Style::Bare));
     };
     let (place, style) = match &line[logger..] {
         rest if rest.starts_with(DASH) => (logger + DASH.len(), Style::Dash),
-        rest if rest.get(LOGGER.len()) == Some(&b':') => (logger + LOGGER.len() + 1, Style::Logger),
-        _ => (logger + LOGGER.len(), Style::Logger),
+        rest if rest.get(length) == Some(&b':') => (logger + length + 1, Style::Logger),
+        _ => (logger + length, Style::Logger),
     };
     is_operation(&line[place..], style).then_some((place, style))
+}
+
+/// Where an operation begins in a line with any logger and layout: at a process that is followed by a kind and a keyword.
+pub(super) fn operation_anywhere(line: &[u8]) -> Option<(usize, Style)> {
+    let words = line.split(u8::is_ascii_whitespace).scan(0, |at, word| {
+        let start = std::mem::replace(at, *at + word.len() + 1);
+        Some((start, word))
+    });
+    let mut before: [(usize, &[u8]); 2] = Default::default();
+    words.filter(|(_, word)| !word.is_empty()).find_map(|word @ (_, name)| {
+        let [(at, process), second @ (_, kind)] = before;
+        before = [second, word];
+        // Without Jepsen's tab, a keyword before a kind may be the key of a map: `:type :ok :f`.
+        let is_process =
+            || integer(process).is_some() || process.starts_with(b":") && line[at + process.len()] == b'\t';
+        let is_kind = kind.starts_with(b":") && Kind::parse(kind).is_some();
+        (is_kind && name.starts_with(b":") && is_process()).then_some((at, Style::Logger))
+    })
 }
 
 /// Whether a process comes first, and what looks like a kind after it.
@@ -116,12 +142,12 @@ fn event(cursor: &mut Cursor<'_>, recording: &mut Recording) -> Result<(), Bad> 
     // Text after the value is an error message of any form. A compare-and-set that ended with an error found no value.
     let error = String::from_utf8_lossy(cursor.rest().trim_ascii());
     let is_error = kind == Kind::Fail && !error.is_empty() && !is_refusal(&error);
-    let value = if is_error { recording.values.token(":error") } else { value };
+    let value = if is_error { refusals::reason(&error, &mut recording.values) } else { value };
     recording.events.push(Event { at: at as u32, process: number, kind, deed, key: NIL, value, time: UNTIMED });
     Ok(())
 }
 
-const LOGGER: &[u8] = b"jepsen.util";
+const LOGGERS: [&[u8]; 2] = [b"jepsen.util", b"jepsen.print"];
 
 const DASH: &[u8] = b"jepsen.util - ";
 

@@ -30,8 +30,8 @@
 //! {"client":1,"invoked":35,"returned":40,"f":"cas","key":"a","from":5,"to":6,"found":5,"outcome":"ok"}
 //! ```
 //!
-//! `f` is one of read, write, cas; get, put, append; enqueue, dequeue; add, remove, contains (with `found`: true or false); acquire,
-//! release. `value` is what was written, or what was found; of a `read` that found a whole set, an array. A `cas` that is `ok` and
+//! `f` is one of read, write, cas; get, put, append, delete; enqueue, dequeue; add, remove, contains (with `found`: true or false);
+//! acquire, release. `value` is what was written, or what was found; of a `read` that found a whole set, an array. A `cas` that is `ok` and
 //! `found` something other than `from` changed nothing. Keys that are not known are passed over, and counted. The lines may stand in an
 //! array as well.
 
@@ -50,7 +50,7 @@ use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::pair::{self, Effect, Keys, Kind, OperationKind, bare, initial_of, say};
 use crate::history::format::parse_error::{Bad, ParseErrorKind};
 use crate::history::format::skipped::Skipped;
-use crate::history::format::{Dialect, Subject, elsewhere, locks};
+use crate::history::format::{Dialect, Subject, deletes, elsewhere, locks};
 use crate::history::objects::{Action, Clock, Failed, ObjectHistory};
 use crate::history::{ClientId, Completion, Invocation, Model, Operation, Outcome, value};
 use crate::time::Instant;
@@ -224,7 +224,8 @@ impl Lines {
 
     /// The subject of all lines. An explicit `--model` keeps only its operations.
     fn subject(self, model: Option<Model>, dialect: &Dialect, passed: &mut Skipped) -> Result<Subject, Bad> {
-        let Lines { log, is_of_log, has_producers, objects, has_others, values, .. } = self;
+        let Lines { log, is_of_log, has_producers, mut objects, has_others, values, .. } = self;
+        rewrite_deletes(&mut objects, model)?;
         let wants_log = model.is_none_or(|model| matches!(model, Model::Log | Model::Producer));
         let wants_objects = model.is_none_or(|model| !matches!(model, Model::Log | Model::Producer));
         let mismatch = |at, name: &str| {
@@ -345,6 +346,7 @@ struct Object {
     deed: OperationKind,
     /// Whether a whole set was read, or written.
     is_whole: bool,
+    has_value: bool,
     process: u32,
     invoked: u64,
     returned: Option<u64>,
@@ -374,6 +376,7 @@ impl Object {
             at: at as u32,
             deed,
             is_whole: matches!(line.value, Some(Form::Row(..) | Form::Set(..))),
+            has_value: line.value.is_some(),
             process: line.client.ok_or(missing("\"client\""))?,
             invoked: line.invoked.ok_or(missing("\"invoked\""))?,
             returned: line.returned,
@@ -393,6 +396,27 @@ impl Object {
             _ => None,
         }
     }
+}
+
+/// Turns deletes into writes of nil. The `remove` of a set needs its element.
+fn rewrite_deletes(objects: &mut [Object], model: Option<Model>) -> Result<(), Bad> {
+    let write = deletes::as_write(objects.iter().map(|object| (object.deed, object.has_value)), model);
+    let has_keys = objects.iter().any(|object| object.key != NOTHING);
+    for object in objects.iter_mut().filter(|object| object.deed == OperationKind::Remove) {
+        let missing = |what| Err(Bad { at: object.at as usize, wrong: ParseErrorKind::Missing { what } });
+        match write {
+            None if !object.has_value => return missing("\"value\""),
+            None => {}
+            Some(_) if has_keys && object.key == NOTHING && object.has_value => return missing("\"key\""),
+            Some(write) => {
+                object.deed = write;
+                if let LineContent::Asked { given, .. } = &mut object.saying {
+                    *given = NOTHING;
+                }
+            }
+        }
+    }
+    Ok(())
 }
 
 /// The history of operations on objects.
@@ -512,7 +536,9 @@ fn saying(deed: OperationKind, line: &Line<'_>, values: &mut Values) -> Result<L
             }
             (NOTHING, told)
         }
-        OperationKind::Acquire | OperationKind::Release => (line.value.unwrap_or(NOTHING), NOTHING),
+        OperationKind::Acquire | OperationKind::Release | OperationKind::Remove => {
+            (line.value.unwrap_or(NOTHING), NOTHING)
+        }
         _ => (line.value.ok_or(missing("\"value\""))?, NOTHING),
     };
     Ok(LineContent::Asked { given, kind, told })

@@ -6,7 +6,7 @@
 //! | [`Format::Edn`] | `{:process 0, :type :ok, :f :append, :value ["c0-1"], :offset 7}`: a log, as our export has it | [`logs`] |
 //! | [`Format::PorcupineKv`] | the same with `:key`, as Porcupine's key-value histories have it | [`jepsen`] |
 //! | [`Format::Json`] | `{"process": 0, "type": "invoke", "f": "read"}`, the same in JSON: lines, an array, an object | [`jepsen`] |
-//! | [`Format::JepsenLog`] | `… jepsen.util: 0 :invoke :read nil`, the lines of a Jepsen log and of `history.txt` | [`jepsen_log`] |
+//! | [`Format::JepsenLog`] | `… jepsen.print: 0 :invoke :read nil`, the lines of a Jepsen log and of `history.txt` | [`jepsen_log`] |
 //! | [`Format::EtcdLog`] | `INFO  jepsen.util - 0 :invoke :read nil`, those of 2015, with Porcupine's meaning | [`jepsen_log`] |
 //! | [`Format::Columns`] | `client call return key kind a b ambiguous`, eight columns | [`columns`] |
 //! | [`Format::Lines`] | `{"client":3,"invoked":10,"returned":20,"f":"append",…}`: our own, a line for each operation | [`lines`] |
@@ -27,12 +27,14 @@ mod alike;
 pub mod allowance;
 mod body;
 pub mod columns;
+mod deletes;
 pub mod edn;
 mod elsewhere;
 pub mod import;
 pub mod intervals;
 pub mod jepsen;
 pub mod jepsen_log;
+mod json_log;
 mod keys;
 mod line;
 pub mod lines;
@@ -44,12 +46,15 @@ mod number;
 pub mod operation_kind;
 pub mod pair;
 pub mod parse_error;
+mod porcupine;
 pub mod prefix;
+mod refusals;
 pub mod skipped;
 mod text;
 pub mod times;
 
 pub use allowance::Allowance;
+pub(crate) use import::import_with_refusals;
 pub use import::{format_of, import, import_within, is_value};
 pub use parse_error::{ParseError, ParseErrorKind};
 pub use times::Order;

@@ -35,7 +35,7 @@ pub enum OperationKind {
     Dequeue,
     /// Into a set.
     Add,
-    /// Out of a set.
+    /// Out of a set. In a history of registers or keys, it deletes the value.
     Remove,
     /// Is it in the set?
     Contains,
@@ -95,7 +95,7 @@ impl OperationKind {
             b"enqueue" => OperationKind::Enqueue,
             b"dequeue" => OperationKind::Dequeue,
             b"add" => OperationKind::Add,
-            b"remove" => OperationKind::Remove,
+            b"remove" | b"delete" | b"del" => OperationKind::Remove,
             b"contains" => OperationKind::Contains,
             b"acquire" => OperationKind::Acquire,
             b"release" => OperationKind::Release,

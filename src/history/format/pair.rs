@@ -455,7 +455,7 @@ fn contains(given: Form, kind: Kind, told: Form, values: &Values) -> Result<Effe
 
 /// Whether values are `[key value]`: every value that was asked for is a pair, and one at least could not be one otherwise.
 /// (`jepsen.independent`.)
-fn is_keyed(events: &[Event], values: &Values) -> bool {
+pub(super) fn is_keyed(events: &[Event], values: &Values) -> bool {
     let mut calls = events.iter().filter(|event| event.kind == Kind::Invoke);
     let is_proof = |event: &Event| match values.pair(event.value) {
         Some((_, value)) => event.deed != OperationKind::Cas || values.pair(value).is_some(),

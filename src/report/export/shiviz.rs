@@ -1,6 +1,10 @@
-//! A log for ShiViz, in the form of its default parser: for each event a line of text, and a line with its vector clock.
+//! A log for ShiViz: for each event a line of text, and a line with its vector clock.
+//!
+//! ShiViz reads the first line of an uploaded file as its parser, and the second as the delimiter of executions, which is empty here.
 //!
 //! ```text
+//! (?<event>.*)\n(?<host>\S*) (?<clock>{.*})
+//!
 //! becomes leader of epoch 4, leader n2
 //! n2 {"n2":17,"n1":9}
 //! ```
@@ -26,7 +30,7 @@ pub fn export(events: &[Event]) -> String {
     let shown: Vec<&Event> =
         events[..end].iter().filter(|event| !matches!(event.kind, EventKind::Tick | EventKind::State { .. })).collect();
     let cut = shown.len().saturating_sub(EVENTS_MAX);
-    let mut log = Log::default();
+    let mut log = Log { text: format!("{PARSER}\n\n"), ..Log::default() };
     if cut > 0 {
         let what = format!("{cut} earlier events are left out: ShiViz takes long for many");
         log.add(Place::World, None, &what);
@@ -73,6 +77,9 @@ impl Log {
         clock.clone()
     }
 }
+
+/// ShiViz's default parser.
+const PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
 /// Events of a log, at most.
 pub const EVENTS_MAX: usize = 2_000;
