@@ -22,6 +22,7 @@ pub enum Verdict {
     /// A property did not hold (exit 1; liveness exits 5).
     Violated(Violation),
     /// The run reached its limit of events, the checker its limit for one key, or another core did not answer (exit 3).
+    /// Or another core served no client and showed no fact, so that nothing was judged (exit 4).
     Undecided(String),
 }
 
@@ -77,7 +78,7 @@ impl Outcome {
             Verdict::Passed => Exit::Passed,
             Verdict::Violated(violation) if is_liveness(violation.property) => Exit::NoProgress,
             Verdict::Violated(_) => Exit::Violated,
-            Verdict::Undecided(_) => Exit::Undecided,
+            Verdict::Undecided(why) => Exit::of_undecided(why),
         }
     }
 
@@ -123,7 +124,7 @@ pub enum Exit {
     Usage,
     /// 3: a budget ran out, and no violation was found until then.
     Undecided,
-    /// 4: nothing was selected to run.
+    /// 4: nothing was selected to run, or nothing was judged.
     NothingSelected,
     /// 5: no progress after faults were over.
     NoProgress,
@@ -194,6 +195,11 @@ impl Exit {
         if runs < within { Exit::Undecided } else { Exit::Missed }
     }
 
+    /// The exit code of a run that is undecided for this reason.
+    pub(crate) fn of_undecided(why: &str) -> Exit {
+        if why == NOTHING_JUDGED { Exit::NothingSelected } else { Exit::Undecided }
+    }
+
     /// The exit code of a command that this signal has stopped.
     pub fn of_signal(signal: i32) -> Exit {
         const SIGTERM: i32 = 15;
@@ -206,6 +212,9 @@ impl From<Exit> for std::process::ExitCode {
         std::process::ExitCode::from(exit.code())
     }
 }
+
+/// Why a run is undecided in which a core gave the judge nothing to look at. Stored results are read by these words.
+pub(crate) const NOTHING_JUDGED: &str = "nothing was judged: a core served no client and showed no fact";
 
 #[cfg(test)]
 mod tests {

@@ -1,5 +1,7 @@
 //! The simulated world from end to end: what ships passes, what is planted is caught, and equal seeds are equal runs.
 
+#[path = "world/busy_loops.rs"]
+mod busy_loops;
 #[path = "world/cache.rs"]
 mod cache;
 #[path = "world/check.rs"]
@@ -20,6 +22,8 @@ mod embed;
 mod folder;
 #[path = "world/foreign.rs"]
 mod foreign;
+#[path = "world/judged.rs"]
+mod judged;
 #[path = "world/library.rs"]
 mod library;
 #[path = "world/memory.rs"]

@@ -15,8 +15,9 @@ use crate::check;
 use crate::encoding;
 use crate::foreign;
 use crate::scenario::plan::Plan;
-use crate::scenario::{Scenario, ScenarioError};
+use crate::scenario::{FaultKind, Scenario, ScenarioError};
 use crate::sim::foreign::CoreError;
+use crate::sim::foreign::faults::without_effect;
 
 /// A scenario and the file it came from.
 #[derive(Clone, Debug)]
@@ -31,24 +32,38 @@ pub struct Named {
 
 /// Starts the cores that play these scenarios, so that one which cannot is refused before anything is run. `core` plays the
 /// nodes to which a scenario gives none. Scenarios that their cores cannot play are taken out. `tell` is called with a line for
-/// each of them, and for a core that must be built first.
+/// each of them, for the random faults that are left out, and for a core that must be built first.
 pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str)) -> Result<(), CoreError> {
     if let Some(core) = core {
         scenarios.iter_mut().for_each(|named| named.scenario.set_core(core));
     }
     let cores: BTreeSet<&str> = scenarios.iter().flat_map(|named| named.scenario.cores()).collect();
     cores.into_iter().try_for_each(|core| foreign::open(core, tell))?;
-    let mut without_observers = 0;
+    let (mut without_observers, mut left_out) = (0, BTreeSet::new());
     scenarios.retain(|named| {
-        let (least, most) = named.scenario.observers();
-        let with_observers = |observers| Plan { observers, ..named.scenario.draw(1, &named.name) };
-        let refusal = foreign::refusal(&with_observers(least));
-        match &refusal {
-            Some(why) => tell(&format!("{} is left out: {why}", named.path)),
-            None => without_observers += u32::from(foreign::fit(with_observers(most)).observers < most),
+        if named.scenario.cores().next().is_none() {
+            return true;
         }
-        refusal.is_none()
+        let (least, most) = named.scenario.observers();
+        let plan = named.scenario.draw_with_all_faults(&named.name);
+        if let Some(why) = foreign::refusal(&Plan { observers: least, ..plan.clone() }) {
+            tell(&format!("{} is left out: {why}", named.path));
+            return false;
+        }
+        let fitted = foreign::fit(Plan { observers: most, ..plan.clone() });
+        without_observers += u32::from(fitted.observers < most);
+        left_out.extend(plan.faults.into_keys().filter(|kind| !fitted.faults.contains_key(kind)));
+        // Datagrams overtake each other even without a fault.
+        left_out.extend((plan.datagram && !fitted.datagram).then_some(FaultKind::Reorder));
+        true
     });
+    let (idle, refused): (Vec<_>, Vec<_>) = left_out.into_iter().partition(|&kind| without_effect(kind).is_some());
+    for (kinds, why) in [(refused, "the core cannot take them"), (idle, "they cannot affect the core")] {
+        let names: Vec<&str> = kinds.into_iter().map(FaultKind::name).collect();
+        if !names.is_empty() {
+            tell(&format!("random faults are left out, because {why}: {}", names.join(", ")));
+        }
+    }
     match without_observers {
         0 => {}
         1 => tell("one scenario is played without observers, because the core has none"),

@@ -483,7 +483,9 @@ impl Sweep {
             () if self.nondeterminism.is_some() => Exit::Nondeterminism,
             () if self.failed > 0 && liveness_only => Exit::NoProgress,
             () if self.failed > 0 => Exit::Violated,
-            () if self.runs == 0 => Exit::NothingSelected,
+            () if self.runs == 0 || self.made.iter().any(|run| run.exit == Exit::NothingSelected) => {
+                Exit::NothingSelected
+            }
             () if self.undecided > 0 => Exit::Undecided,
             () => Exit::Passed,
         }

@@ -1,5 +1,7 @@
 //! The list of all built-in properties, and the lookups in their descriptions.
 
+use std::collections::BTreeMap;
+
 use crate::check::built_in::boxed;
 use crate::check::process::canary::{Canary, CanaryProperty};
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Property, Subject, UNTIL};
@@ -96,6 +98,15 @@ pub fn is_liveness(property: &str) -> bool {
 pub fn unjudged(shown: Evidence) -> impl Iterator<Item = &'static str> {
     let unjudged = descriptions().filter(move |property| !property.needs.iter().all(|&needed| shown.has(needed)));
     unjudged.map(|property| property.name)
+}
+
+/// How many properties have judged something, in a sentence. `exercised` are the marks of a run or a sweep.
+pub(crate) fn judged_words(exercised: &BTreeMap<String, u64>, left_out: &[String]) -> String {
+    let names = || descriptions().map(|property| property.name);
+    let on: Vec<&str> = names().filter(|name| !left_out.iter().any(|left_out| left_out == name)).collect();
+    let judged = on.iter().filter(|name| exercised.get(&format!("property:{name}")) > Some(&0)).count();
+    let (all, idle) = (names().count(), on.len() - judged);
+    format!("{judged} of {all} properties were judged ({} left out, {idle} with nothing to judge)", all - on.len())
 }
 
 /// The missing evidence that a property needs, in words.

@@ -157,7 +157,7 @@ fn ended(exit: Result<Exit, Box<dyn Error>>) -> ExitCode {
 }
 
 const AFTER_HELP: &str = "\
-Exit codes: 0 passed, 1 safety violated, 2 usage or scenario error, 3 undecided, 4 nothing selected, 5 no progress,
+Exit codes: 0 passed, 1 safety violated, 2 usage or scenario error, 3 undecided, 4 nothing run or judged, 5 no progress,
 6 nondeterminism, 7 threshold or coverage missed, 101 panic of the testbed, 130/143 interrupted.
 The commands from `serve` to `quorum` have Kafka's exit codes: 1 is any failure.
 `serve` and `quorum` end with 2 if an argument is wrong.";

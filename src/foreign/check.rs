@@ -17,7 +17,7 @@ use crate::check::CORE;
 use crate::foreign::process::PATIENCE;
 use crate::foreign::tape::{Tape, compare};
 use crate::foreign::{Process, built_in, runs};
-use crate::outcome::{Outcome, Verdict};
+use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
 use crate::plain;
 use crate::scenario::Scenario;
 use crate::sim::RunOptions;
@@ -153,9 +153,10 @@ fn play(
     let (Played { outcome, tape, core }, known) = play_cured(name, scenario, &run);
     known.into_iter().for_each(|what| report(&RuleResult::Known { what, scenario: name }));
     let failed = |why: String| Some(RuleResult::Failed { why, scenario: name, core });
-    let is_spinning = outcome.details.as_ref().is_some_and(|details| details.kind == IDLE_TICKS);
+    let is_spinning = outcome.details.as_ref().is_some_and(|details| SPINS.contains(&details.kind.as_str()));
     let result = match outcome.verdict {
-        Verdict::Passed if outcome.operations == 0 => failed("no client was served".to_owned()),
+        Verdict::Passed if outcome.operations == 0 => failed(NOT_SERVED.to_owned()),
+        Verdict::Undecided(why) if why == NOTHING_JUDGED => failed(NOT_SERVED.to_owned()),
         Verdict::Passed => None,
         Verdict::Violated(violation) if violation.property == CORE => Some(RuleResult::Broken(violation.message)),
         Verdict::Violated(violation) if is_spinning => Some(RuleResult::of(&Rule::TicksWork.broken(violation.message))),
@@ -335,8 +336,11 @@ const RUNS: [(&str, &str); 2] = [
     ("check_faults", include_str!("../../scenarios/cores/check_faults.json")),
 ];
 
-/// The kind of violation by which a core breaks [`Rule::TicksWork`]. Too many steps or connections have other causes.
-const IDLE_TICKS: &str = "idle_ticks";
+/// The kinds of violation by which a core breaks [`Rule::TicksWork`]. Too many steps or connections have other causes.
+const SPINS: [&str; 2] = ["idle_ticks", "ticks_without_progress"];
+
+/// Why a run fails with an adapter that offers no operations yet. The rules are tried all the same.
+const NOT_SERVED: &str = "no client was served";
 
 /// The seed of these runs.
 pub const SEED: u64 = 1;

@@ -87,6 +87,18 @@ impl Scenario {
         plan
     }
 
+    /// The plan of seed 1 with every random fault that other seeds may switch on, and with datagrams if they may have them.
+    pub(crate) fn draw_with_all_faults(&self, name: &str) -> Plan {
+        let mut plan = self.draw(1, name);
+        // At the least of every range, a swarm has all its kinds on that the smallest cluster allows.
+        plan.faults.extend(&self.least.faults);
+        for other in (2..=SEEDS_FOR_FAULTS).map(|seed| self.draw(seed, name)) {
+            plan.faults.extend(other.faults);
+            plan.datagram |= other.datagram;
+        }
+        plan
+    }
+
     /// Lets another core than ours play the nodes, by its name or its command: those to which the text gives none, or
     /// all, if the text gives the same to all.
     pub fn set_core(&mut self, core: &str) {
@@ -479,3 +491,6 @@ pub const OPERATIONS_MAX: u64 = 10_000_000;
 pub const VALUE_BYTES_MAX: u64 = 1 << 20;
 
 const OBSERVERS_MAX: u64 = 16;
+
+/// The number of seeds whose plans show the faults that need more voters than the fewest, or datagrams.
+const SEEDS_FOR_FAULTS: u64 = 32;

@@ -22,10 +22,10 @@ use crate::campaign::store::files::{LINEARIZABILITY, PAGE, SCENARIO, VERDICT, Wr
 use crate::campaign::store::history::{linearizability, text_of_run};
 use crate::campaign::store::place::{self, Source};
 use crate::campaign::store::{build, evidence};
-use crate::check::kinds;
+use crate::check::{self, kinds};
 use crate::foreign::builds;
-use crate::outcome::Verdict;
 use crate::outcome::core_build::{CoreBuild, WithBuilds};
+use crate::outcome::{Outcome, Verdict};
 use crate::plain;
 use crate::report;
 use crate::report::result::Core;
@@ -199,7 +199,13 @@ fn summary(plan: &Plan, finished: &Finished) -> String {
             format!("{}\n{rule}\n{}", plain::line(format_args!("FAILED {violation}")), evidence::of_run(plan, finished))
         }
     };
-    format!("{}\n{verdict}\n", parameters(plan))
+    let judged = judged_words(plan, outcome).map_or(String::new(), |judged| judged + "\n");
+    format!("{}\n{judged}{verdict}\n", parameters(plan))
+}
+
+/// How many properties a run has judged, in a sentence; `None` if kraftbed's own core played all nodes.
+pub(crate) fn judged_words(plan: &Plan, outcome: &Outcome) -> Option<String> {
+    (!plan.cores.is_empty()).then(|| check::judged_words(&outcome.exercised, &plan.waive))
 }
 
 /// Panics in these folders are a node's.

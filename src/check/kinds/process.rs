@@ -32,6 +32,17 @@ kinds! { on node;
         ("node {node} took {steps} steps within a second")
         [rule: "A node does not spin: it handles only as many events in a second as its timers, its clients and \
                 replication cause."]
+    MessagesWithoutProgress "messages_without_progress" { messages: u64, peer: usize }
+        ("nodes answered each other with {messages} messages that added no record to a log, committed none and served no \
+          client; node {node} sent the last one to node {peer}")
+        [rule: "Nodes do not answer each other for ever: an exchange of messages ends, or it copies records, commits \
+                them or serves a client."]
+        [remedy: "node {node} waits for a timer before it sends again"]
+    TicksWithoutProgress "ticks_without_progress" { ticks: u64 }
+        ("node {node} asked for its next tick at once {ticks} times in a row, and meanwhile added no record to its log, \
+          committed none and served no client")
+        [rule: "A node that has no records to copy or commit and no client to serve sets its timer to a later time."]
+        [remedy: "node {node} asks for its next tick at a later time"]
 
     // canary
     Planted "planted" {}

@@ -1,4 +1,6 @@
-//! No node ticks twice at one instant without effect, takes steps without measure, or asks for connections without pause.
+//! No node ticks, sends messages or takes steps again and again without progress, or asks for connections without pause.
+//!
+//! This file judges the end of a run. `sim/observe/busy_loops.rs` finds the loops that would keep a run from ending.
 //!
 //! Source: KAFKA-17751 and KAFKA-19605 (poll timers that spin).
 
@@ -14,7 +16,7 @@ const STEPS_PER_SECOND_MAX: u64 = 50_000;
 /// The steps that an operation, or the copy of a batch, causes on one node, besides a fetch of every other node.
 const STEPS_PER_OPERATION: u64 = 4;
 
-/// The name of this property, which the simulator also reports when a node would tick for ever.
+/// The name of this property, which the simulator also reports when a run would not end.
 pub const NO_BUSY_LOOP: &str = "no_busy_loop";
 
 #[derive(Debug, Default)]
@@ -25,7 +27,7 @@ pub struct NoBusyLoop {
 impl BuiltIn for NoBusyLoop {
     const DESCRIPTION: Description = Description {
         name: NO_BUSY_LOOP,
-        statement: "No node ticks twice at one instant without effect, takes steps without measure, or asks for \
+        statement: "No node ticks, sends messages or takes steps again and again without progress, or asks for \
                     connections without pause (KAFKA-17751, KAFKA-19605).",
         ..Description::LIVENESS
     };
@@ -61,7 +63,12 @@ fn steps_with_work_max(end: &End<'_>, ledger: &Ledger) -> u64 {
         *operations.entry(operation.invoked.0 / 1_000_000_000).or_default() += 1;
     }
     let most = operations.into_values().max().unwrap_or(0) + ledger.committed().len() as u64;
-    STEPS_PER_SECOND_MAX + most * (STEPS_PER_OPERATION + end.efforts.len() as u64)
+    steps_max(most, end.efforts.len())
+}
+
+/// The most steps of a node within a second in which so many operations arrive or batches are copied.
+pub(crate) fn steps_max(work: u64, nodes: usize) -> u64 {
+    STEPS_PER_SECOND_MAX + work * (STEPS_PER_OPERATION + nodes as u64)
 }
 
 #[cfg(test)]

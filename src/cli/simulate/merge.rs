@@ -94,7 +94,7 @@ fn print(joined: &Index, exit: Exit, page: Option<&Path>) -> Result<(), Unwritte
         say(format_args!("interrupted: {share}"))?;
     }
     let failed = joined.failed();
-    let (runs, passed, undecided) = (joined.runs.len(), joined.count(Exit::Passed), joined.count(Exit::Undecided));
+    let (runs, passed, undecided) = (joined.runs.len(), joined.count(Exit::Passed), joined.undecided());
     let caught = show::caught(joined.caught());
     let cut = if joined.is_partial() { ", cut short" } else { "" };
     let (shards, shares) = (joined.shards.len(), joined.shares());
@@ -105,6 +105,7 @@ fn print(joined: &Index, exit: Exit, page: Option<&Path>) -> Result<(), Unwritte
         say(format_args!("index: {}", page.display()))?;
     }
     say(format_args!("digest 0x{:016x}", joined.digest()))?;
+    joined.judged_words().map_or(Ok(()), say)?;
     say(exit.word().to_uppercase())
 }
 
@@ -124,7 +125,7 @@ fn say_undecided(joined: &Index) -> Result<(), Unwritten> {
         let (first, second) = (show::digest(*first), show::digest(*second));
         say(format_args!("NONDETERMINISM {scenario} seed {seed}: digests {first} and {second}"))?;
     }
-    let undecided = joined.runs.iter().filter(|run| run.exit == Exit::Undecided);
+    let undecided = joined.runs.iter().filter(|run| matches!(run.exit, Exit::Undecided | Exit::NothingSelected));
     let Some(run) = undecided.min_by_key(|run| run.seed) else { return Ok(()) };
     let (path, why) =
         (&joined.scenarios[run.scenario].path, run.trouble.as_ref().map_or("", |trouble| &trouble.message));

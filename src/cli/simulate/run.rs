@@ -105,8 +105,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let digest = finished.outcome.digest;
     let case = case.with_digests((arguments.expect_digest.unwrap_or(digest), digest));
     let junit = arguments.junit.as_ref().map(|file| write_junit(file, named, &plan, case));
+    let judged = results::judged_words(&plan, again.as_ref().map_or(&finished.outcome, |again| &again.outcome));
     unsaid = unsaid.or(match as_json {
         true => {
+            judged.iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
             let output = show::run_output(&finished.outcome, &plan.expect, &replay);
             say_lines(schema::pretty(&RunOutput { known: cured, ..output })).err()
         }
@@ -114,7 +116,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             let is_expected = finished.outcome.as_expected(&plan.expect) == Some(true);
             let word = if again.is_some() { "KNOWN" } else { show::word_of(is_expected) };
             let failure = show::failure(&finished.outcome, word, &evidence, &replay, folder.as_deref().ok());
-            let said = print(arguments, &finished.outcome, &failure, folder.as_deref().ok());
+            let said = print(arguments, &finished.outcome, (&failure, judged), folder.as_deref().ok());
             said.and_then(|()| say_escape(&finished.outcome, &plan.expect)).err()
         }
     });
@@ -157,7 +159,12 @@ fn properties(named: &Named, plan: &Plan) -> Vec<(&'static str, String)> {
     properties.into_iter().chain(core).collect()
 }
 
-fn print(arguments: &Arguments, outcome: &Outcome, failure: &str, folder: Option<&Path>) -> Result<(), Unwritten> {
+fn print(
+    arguments: &Arguments,
+    outcome: &Outcome,
+    (failure, judged): (&str, Option<String>),
+    folder: Option<&Path>,
+) -> Result<(), Unwritten> {
     if arguments.trace {
         for event in &outcome.trace {
             say(timeline::line(event))?;
@@ -176,14 +183,17 @@ fn print(arguments: &Arguments, outcome: &Outcome, failure: &str, folder: Option
         say(format_args!("faults: {}", show::faults(outcome)))?;
         say(format_args!("files: {} (`kraftbed report` makes a page of them)", folder.display()))?;
     }
+    let judged = judged.map_or(String::new(), |judged| judged + "\n");
     match &outcome.verdict {
-        Verdict::Passed if outcome.is_stopped => say(format_args!("PASSED until it was stopped: {summary}")),
-        Verdict::Passed => say(format_args!("PASSED {summary}")),
+        Verdict::Passed if outcome.is_stopped => {
+            say_lines(format_args!("{judged}PASSED until it was stopped: {summary}"))
+        }
+        Verdict::Passed => say_lines(format_args!("{judged}PASSED {summary}")),
         Verdict::Undecided(why) => {
             say(format_args!("UNDECIDED {why}"))?;
-            say(summary)
+            say_lines(format_args!("{judged}{summary}"))
         }
-        Verdict::Violated(_) => say_lines(format_args!("{failure}{summary}")),
+        Verdict::Violated(_) => say_lines(format_args!("{failure}{judged}{summary}")),
     }
 }
 

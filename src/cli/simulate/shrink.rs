@@ -85,7 +85,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
                 return Ok(Exit::NothingSelected);
             };
             complain(format_args!("kraftbed: {run} came to no verdict: {}", plain::line(why)));
-            return Ok(Exit::Undecided);
+            return Ok(finished.outcome.exit());
         }
         Err(NotShrunk::Unreadable(error)) => {
             return Err(format!("this is a fault of kraftbed: it cannot read the smaller scenario: {error}").into());

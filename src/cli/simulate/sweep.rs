@@ -141,11 +141,14 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     // A signal may have come meanwhile.
     let exit = exit();
     let said = match arguments.output.as_str() {
-        "json" => say_lines(schema::pretty(&output(&result, &options, (exit, cpu)))),
+        "json" => {
+            index.judged_words().into_iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
+            say_lines(schema::pretty(&output(&result, &options, (exit, cpu))))
+        }
         _ => {
             let unjudged = unjudged(&options, &index.maker.unjudged);
             let hints = index.escapes().into_iter().chain(unjudged).chain(hints(arguments, &options));
-            let hints: Vec<String> = hints.collect();
+            let hints: Vec<String> = hints.filter(|_| result.failed == 0).chain(index.judged_words()).collect();
             print_sweep(&result, &options, &folders, (&hints, exit, cpu))
         }
     };
@@ -362,9 +365,7 @@ fn print_sweep(
         say(format_args!("from the end of faults to quiet: p50 {p50:.2} s, p99 {p99:.2} s, most {most:.2} s"))?;
     }
     say(format_args!("digest {}", show::digest(result.digest)))?;
-    for hint in hints.iter().filter(|_| result.failed == 0) {
-        say(hint)?;
-    }
+    hints.iter().try_for_each(say)?;
     say(exit.word().to_uppercase())
 }
 

@@ -164,6 +164,8 @@ class Node:
     def on_append(self, request):
         if self.role != "leader":
             return self.refuse(request)
+        if len(self.clients) >= 32:  # Otherwise a slow disk falls ever further behind clients that wait for no answer.
+            return self.say("error", in_reply_to=request["msg_id"], code=14, text="too many records are not committed")
         self.clients[len(self.log)] = request["msg_id"]
         self.append(request["value"])
 

@@ -36,7 +36,9 @@ pub fn map(index: &Index) -> String {
 fn cell(index: &Index, runs: &[&Run], slowest: u64, signatures: &[&str]) -> String {
     let worst = runs
         .iter()
-        .min_by_key(|run| (index.judged(run) == Exit::Passed, run.exit == Exit::Undecided, run.exit))
+        .min_by_key(|run| {
+            (index.judged(run) == Exit::Passed, matches!(run.exit, Exit::Undecided | Exit::NothingSelected), run.exit)
+        })
         .expect("invariant: no block is empty");
     let wall = runs.iter().map(|run| run.wall_ms).max().unwrap_or_default();
     let told = match runs {

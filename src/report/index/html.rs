@@ -62,13 +62,14 @@ fn sentence(index: &Index) -> String {
         1 => text.push_str(" in one way"),
         ways => write!(text, " in {ways} ways").expect(WRITES),
     }
-    write!(text, ", {} undecided", index.count(Exit::Undecided)).expect(WRITES);
+    write!(text, ", {} undecided", index.undecided()).expect(WRITES);
     if index.caught() > 0 {
         write!(text, ", {} caught a planted bug as expected", index.caught()).expect(WRITES);
     }
     if index.is_partial() {
         text.push_str("; cut short");
     }
+    text.extend(index.judged_words().map(|judged| format!("; {judged}")));
     text
 }
 

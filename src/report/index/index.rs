@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::check;
 use crate::digest::Digest;
 use crate::outcome::Exit;
 use crate::report::index::{FailureGroup, Index, Run, Swept, run_text};
@@ -17,6 +18,16 @@ impl Index {
     /// The number of runs with this result.
     pub fn count(&self, exit: Exit) -> u64 {
         self.runs.iter().filter(|run| run.exit == exit).count() as u64
+    }
+
+    /// The number of runs without a verdict, including those in which nothing was judged.
+    pub(crate) fn undecided(&self) -> u64 {
+        self.count(Exit::Undecided) + self.count(Exit::NothingSelected)
+    }
+
+    /// How many properties were judged, in a sentence; `None` if kraftbed's own core played all nodes.
+    pub(crate) fn judged_words(&self) -> Option<String> {
+        (!self.maker.unjudged.is_empty()).then(|| check::judged_words(&self.exercised, &self.maker.unjudged))
     }
 
     /// Whether a run caught its scenario's planted bug as the scenario says.
@@ -176,7 +187,7 @@ impl Index {
             () if !self.nondeterminism.is_empty() => Exit::Nondeterminism,
             () if came_to(Exit::Violated) => Exit::Violated,
             () if came_to(Exit::NoProgress) => Exit::NoProgress,
-            () if self.runs.is_empty() => Exit::NothingSelected,
+            () if self.runs.is_empty() || came_to(Exit::NothingSelected) => Exit::NothingSelected,
             () if escaped_to(Exit::Missed) => Exit::Missed,
             () if came_to(Exit::Undecided) || escaped_to(Exit::Undecided) => Exit::Undecided,
             () if !self.missing_shares().is_empty() || !self.interrupted_shares().is_empty() => Exit::Missed,

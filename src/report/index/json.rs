@@ -60,7 +60,7 @@ fn file_of(index: &Index) -> SweepFile {
         passed: index.count(Exit::Passed),
         failed: index.failed(),
         as_expected: index.caught(),
-        undecided: index.count(Exit::Undecided),
+        undecided: index.undecided(),
         events: index.runs.iter().fold(0u64, |sum, run| sum.saturating_add(run.events)),
         messages: index.totals.messages,
         operations: index.totals.operations,
@@ -296,11 +296,11 @@ fn read_run(number: usize, told: &RunLine, scenarios: &[ScenarioLine]) -> Result
 
 /// The verdict that belongs to a failure with or without a property.
 fn verdict_due(trouble: Option<&RunFailure>) -> Exit {
-    match trouble.map(|trouble| trouble.property.as_deref()) {
-        None => Exit::Passed,
-        Some(None) => Exit::Undecided,
-        Some(Some(property)) if is_liveness(property) => Exit::NoProgress,
-        Some(Some(_)) => Exit::Violated,
+    let Some(trouble) = trouble else { return Exit::Passed };
+    match &trouble.property {
+        None => Exit::of_undecided(&trouble.message),
+        Some(property) if is_liveness(property) => Exit::NoProgress,
+        Some(_) => Exit::Violated,
     }
 }
 

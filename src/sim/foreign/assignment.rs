@@ -6,9 +6,10 @@ use crate::check::{self, Evidence};
 use crate::client::{Kind, Reads};
 use crate::log::FileName;
 use crate::scenario::FaultKind;
-use crate::scenario::plan::{Action, Moment, Plan, Target, Work};
+use crate::scenario::plan::{Action, Plan, Target, Work};
 use crate::sim::HostId;
 use crate::sim::foreign::core::{Core, CoreError, Rule, split_settings};
+use crate::sim::foreign::faults;
 use crate::sim::foreign::messages::{self, Address, Answer, Fact, Fields, Format, Hello, Message, Operation, Setting};
 use crate::sim::roster::Roster;
 
@@ -35,6 +36,8 @@ pub struct ForeignNodes<'c> {
     alive: BTreeSet<HostId>,
     /// The questions of the current event, in order.
     questions: VecDeque<Question>,
+    /// The cores that play a node, and have neither served a client nor shown a fact so far.
+    unjudged: BTreeSet<usize>,
 }
 
 /// A message to a node's core that waits for its answer.
@@ -77,13 +80,12 @@ impl Cores {
         let mut plan = plan.clone();
         let roster = Roster::initial(&plan);
         let hellos: Vec<&Hello> = self.hellos().collect();
-        plan.faults.retain(|kind, _| hellos.iter().all(|hello| hello.faults.contains(kind)));
+        plan.faults.retain(|kind, _| hellos.iter().all(|hello| faults::takes(hello, *kind)));
         if !hellos.iter().all(|hello| hello.observers) {
             plan.observers = 0;
             plan.cores.retain(|&node, _| roster.is_voter(HostId(node)));
         }
-        let takes_datagrams = |hello: &&Hello| OF_DATAGRAMS.iter().all(|kind| hello.faults.contains(kind));
-        plan.datagram &= hellos.iter().all(|hello| hello.wire == Format::Opaque && takes_datagrams(hello));
+        plan.datagram &= hellos.iter().all(|hello| faults::takes_datagrams(hello));
         let evidence = self.evidence();
         match evidence.has(Evidence::CLIENTS) {
             true => plan.workload.iter_mut().for_each(|work| simplify(work, evidence)),
@@ -104,12 +106,15 @@ impl Cores {
     /// or needs a fact that one does not tell.
     pub fn refuse(&self, plan: &Plan) -> Option<String> {
         let roster = Roster::initial(plan);
-        let mut kinds = Vec::new();
-        plan.steps.iter().flat_map(|step| &step.actions).for_each(|action| asked_for(action, &mut kinds));
-        for hello in self.hellos() {
+        for (index, hello) in self.players() {
             let name = &hello.name;
-            if let Some(kind) = kinds.iter().find(|kind| !hello.faults.contains(kind)) {
-                return Some(format!("the scenario asks for the fault `{}`, which {name} cannot take", kind.name()));
+            if let Some(why) = faults::refuse(hello, plan, &|node| self.of.get(node as usize) == Some(&Some(index))) {
+                return Some(why);
+            }
+            if plan.workload.is_empty() && self.evidence().has(Evidence::CLIENTS) && !has_facts(evidence_of(hello)) {
+                return Some(format!(
+                    "the scenario has no clients, and {name} tells no facts, so nothing would be judged"
+                ));
             }
             if roster.observers().next().is_some() && !hello.observers {
                 return Some(format!("the scenario is about observers, and {name} has none"));
@@ -145,8 +150,12 @@ impl Cores {
 
     /// The cores that play nodes.
     fn hellos(&self) -> impl Iterator<Item = &Hello> {
-        let plays = |index: &usize| self.of.contains(&Some(*index));
-        (0..self.cores.len()).filter(plays).map(|index| self.cores[index].hello())
+        self.players().map(|(_, hello)| hello)
+    }
+
+    /// The same, each with its index.
+    fn players(&self) -> impl Iterator<Item = (usize, &Hello)> {
+        self.cores.iter().map(Core::hello).enumerate().filter(|(index, _)| self.of.contains(&Some(*index)))
     }
 
     async fn ask(&mut self, core: usize, line: Vec<u8>) -> Result<(Answer, u32), CoreError> {
@@ -168,6 +177,7 @@ impl<'c> ForeignNodes<'c> {
             files: Vec::new(),
             alive: BTreeSet::new(),
             questions: VecDeque::new(),
+            unjudged: BTreeSet::new(),
         }
     }
 
@@ -175,7 +185,8 @@ impl<'c> ForeignNodes<'c> {
     pub fn new(cores: &'c mut Cores, nodes: usize) -> ForeignNodes<'c> {
         assert!(cores.of.len() >= nodes, "every node has a core, ours or another");
         let evidence = cores.evidence();
-        ForeignNodes { cores: Some(cores), evidence, files: vec![Vec::new(); nodes], ..ForeignNodes::none() }
+        let unjudged = cores.of[..nodes].iter().flatten().copied().collect();
+        ForeignNodes { cores: Some(cores), evidence, files: vec![Vec::new(); nodes], unjudged, ..ForeignNodes::none() }
     }
 
     /// The core's description of itself; `None` for kraftbed's own nodes.
@@ -192,6 +203,25 @@ impl<'c> ForeignNodes<'c> {
     /// Whether the core of this foreign node can take this kind of fault.
     pub(super) fn can_take(&self, host: HostId, kind: FaultKind) -> bool {
         self.hello(host).is_some_and(|hello| hello.faults.contains(&kind))
+    }
+
+    /// A node has served a client, or shown a fact.
+    pub(super) fn note_judged(&mut self, host: HostId) {
+        if let Some(core) = self.cores.as_ref().and_then(|cores| cores.of[host.index()]) {
+            self.unjudged.remove(&core);
+        }
+    }
+
+    /// A node has told a view. Only facts that its core has declared are judged.
+    pub(super) fn tells_view(&mut self, host: HostId) {
+        if !self.unjudged.is_empty() && self.hello(host).is_some_and(|hello| has_facts(evidence_of(hello))) {
+            self.note_judged(host);
+        }
+    }
+
+    /// Whether one of the cores has served no client and shown no fact.
+    pub(crate) fn has_unjudged_core(&self) -> bool {
+        !self.unjudged.is_empty()
     }
 
     /// Whether there is a foreign node.
@@ -305,6 +335,11 @@ fn evidence_of(hello: &Hello) -> Evidence {
     shown.fold(Evidence::NONE, |all, (_, evidence)| all | evidence)
 }
 
+/// Whether the evidence has a fact of a view that some property uses.
+fn has_facts(shown: Evidence) -> bool {
+    shown & (Evidence::VIEW | Evidence::VOTE) != Evidence::NONE
+}
+
 /// The times of a scenario by the names of the protocol, and the switches behind the command of the node's core.
 pub fn settings(plan: &Plan, host: HostId) -> BTreeMap<&str, Setting> {
     let settings = &plan.settings;
@@ -319,24 +354,6 @@ pub fn settings(plan: &Plan, host: HostId) -> BTreeMap<&str, Setting> {
     let times = times.map(|(name, time)| (name, Setting::Time(time.as_millis() as u64)));
     let switches = plan.cores.get(&host.0).map(|core| split_settings(core).1).unwrap_or_default();
     times.into_iter().chain(switches.into_iter().map(|name| (name, Setting::Switch(true)))).collect()
-}
-
-/// The faults that an action gives nodes, as far as a core must be able to take them.
-fn asked_for(action: &Action, kinds: &mut Vec<FaultKind>) {
-    match action {
-        Action::Crash(_) => kinds.push(FaultKind::Power),
-        Action::Wipe(_) => kinds.push(FaultKind::Wipe),
-        Action::Rot(_) => kinds.push(FaultKind::Rot),
-        Action::Resign(_) => kinds.push(FaultKind::Resign),
-        Action::OneOf(actions) => actions.iter().for_each(|action| asked_for(action, kinds)),
-        Action::Timed { during: Some(Moment::Recovery), .. } => kinds.push(FaultKind::KillInRecovery),
-        Action::Timed { action, .. } => asked_for(action, kinds),
-        Action::Impair { impairment, .. } | Action::ImpairLinks { impairment, .. } => {
-            let is_hard = impairment.kind == FaultKind::FailedSync || OF_DATAGRAMS.contains(&impairment.kind);
-            kinds.extend(is_hard.then_some(impairment.kind));
-        }
-        _ => {}
-    }
 }
 
 /// Whether an action is about the leader, or about all voters but the leader.
@@ -385,9 +402,6 @@ pub const WORLD: u32 = 0;
 
 /// Where Kafka keeps the log and the votes.
 const DIRECTORY: &str = "__cluster_metadata-0/";
-
-/// The faults of messages that do not keep the order of a connection.
-const OF_DATAGRAMS: [FaultKind; 3] = [FaultKind::Drop, FaultKind::Duplicate, FaultKind::Reorder];
 
 #[cfg(test)]
 mod tests {

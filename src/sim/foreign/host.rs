@@ -41,6 +41,7 @@ enum Next {
 impl World<'_> {
     /// Starts a process. The core gets its files, and recovers from them by itself.
     pub(crate) fn start_foreign(&mut self, host: HostId) {
+        self.forget_activity(host);
         let plan = self.plan;
         let state = &mut self.hosts[host.index()];
         state.begin_boot(plan);
@@ -107,6 +108,7 @@ impl World<'_> {
     }
 
     fn on_foreign_input(&mut self, host: HostId, input: Input, from: Option<HostId>) {
+        self.follow_exchange(host, &input);
         let is_client = from.is_some_and(|from| from.index() >= self.hosts.len());
         let is_kafka = self.foreign_nodes.hello(host).is_some_and(|hello| hello.wire == Format::Kafka);
         let Some(node) = self.foreign(host) else { return };
@@ -184,12 +186,14 @@ impl World<'_> {
         }
         let Some(node) = self.foreign(host) else { return };
         let effects = answer.outputs.iter().filter(|output| node.is_effect(output)).count();
-        let effort = &mut self.hosts[host.index()].effort;
-        effort.stepped(self.now, effects);
+        self.count_step(host, effects);
         // After any other message, a `next` in the past is fine, because the node may have waited for its disk.
         let is_spinning = kind == "tick" && answer.next.is_some_and(|next| next <= now);
-        if is_spinning {
-            effort.spins();
+        match is_spinning {
+            true if effects == 0 => self.hosts[host.index()].effort.spins(),
+            true => self.count_spin(host),
+            false if kind == "tick" => self.end_spins(host),
+            false => {}
         }
         let earliest = now + u64::from(is_spinning);
         let Some(node) = self.foreign(host) else { return };
@@ -237,7 +241,7 @@ impl World<'_> {
             Output::Frame { connection, bytes } => self.node_sends(host, connection_of(connection), framed(&bytes.0)),
             Output::Close { connection } => {
                 self.peer_requests.closed(host, connection_of(connection));
-                self.network.close(context!(self), host, connection_of(connection));
+                self.close_foreign(host, connection_of(connection));
             }
             Output::Write { .. }
             | Output::Truncate { .. }

@@ -33,6 +33,8 @@ impl World<'_> {
         if node.view().log_end != end_before {
             self.record_state(host);
         }
+        self.foreign_nodes.tells_view(host);
+        self.follow_progress(host);
         let place = self.place(host);
         for note in notes {
             self.recorder.record(self.now, place, || EventKind::Note(note));

@@ -22,6 +22,7 @@
 pub mod assignment;
 pub mod blob;
 pub mod core;
+pub(crate) mod faults;
 pub(crate) mod gateway;
 pub mod host;
 mod judging;

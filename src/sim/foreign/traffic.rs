@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 
-use crate::node;
+use crate::node::{self, Input};
 use crate::protocol::ConnectionId;
 use crate::sim::HostId;
 use crate::sim::foreign::blob::Blob;
@@ -26,6 +26,7 @@ impl World<'_> {
                 format!("there is no node {}, the last is {}", to.0, self.hosts.len() - 1),
             ));
         }
+        self.continue_exchange(host, to, &bytes);
         let node = self.foreign(host).expect("invariant: only a process has outputs");
         if let Some(peer) = node.peers.get_mut(&to) {
             match peer.is_open {
@@ -87,6 +88,7 @@ impl World<'_> {
     pub(super) fn client_told(&mut self, host: HostId, number: u64, done: Done) -> Result<(), Breach> {
         let node = self.foreign(host).expect("invariant: only a process has outputs");
         node.gateway.check(number, &done).map_err(|what| (Rule::ValidJson, what))?;
+        let is_served = !matches!(done, Done::Failed { .. });
         let mut replies = Vec::new();
         if !node.gateway.on_done(number, done, &mut replies) {
             return Err((
@@ -94,15 +96,33 @@ impl World<'_> {
                 format!("`in_reply_to` is {number}, which names no open operation of this kind"),
             ));
         }
+        if is_served {
+            self.foreign_nodes.note_judged(host);
+            self.makes_progress(host);
+        }
         self.reply(host, replies);
         Ok(())
+    }
+
+    /// Closes a connection, and drops its inputs that wait for the node's disk. The node no longer knows the connection, and
+    /// would take a client's frame for a message of a peer.
+    pub(super) fn close_foreign(&mut self, host: HostId, closed: ConnectionId) {
+        if let Some(node) = self.foreign(host) {
+            node.inbox.retain(|(input, _)| match input {
+                Input::Opened { connection, .. } | Input::Frame { connection, .. } | Input::Closed { connection } => {
+                    *connection != closed
+                }
+                _ => true,
+            });
+        }
+        self.network.close(context!(self), host, closed);
     }
 
     fn reply(&mut self, host: HostId, replies: Vec<node::Output>) {
         for reply in replies {
             match reply {
                 node::Output::Frame { connection, frame } => self.node_sends(host, connection, frame),
-                node::Output::Close { connection } => self.network.close(context!(self), host, connection),
+                node::Output::Close { connection } => self.close_foreign(host, connection),
                 other => unreachable!("a gateway answers or closes, and does not {other:?}"),
             }
         }

@@ -8,10 +8,12 @@
 //! | [`client_frames`] | the frames between clients and nodes |
 //! | [`marks`] | the batches in the log files of a node |
 //! | [`audit`] | the recovery of a copy of a disk, as a power loss would leave it |
+//! | [`busy_loops`] | the messages, ticks and steps that make no progress |
 //! | [`coverage`] | the situations that a run reached |
 //! | [`recorder`] | the trace |
 
 pub mod audit;
+pub(crate) mod busy_loops;
 pub(crate) mod client_frames;
 pub mod coverage;
 pub(crate) mod inputs;

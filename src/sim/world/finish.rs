@@ -6,7 +6,7 @@ use std::time::Duration;
 use crate::check::{self, DiskView, End, WorkDone};
 use crate::examiner::Examiner;
 use crate::history::Operation;
-use crate::outcome::Outcome;
+use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
 use crate::scenario::plan::Decisions;
 use crate::sim::faults::enacted::EnactedAction;
 use crate::sim::host::Host;
@@ -48,10 +48,15 @@ impl World<'_> {
             disk.into_files().into_iter().map(|(file, bytes)| (foreign_nodes.path(id, file), bytes)).collect()
         };
         let disks = std::mem::take(&mut self.hosts).into_iter().map(contents).collect();
+        let (mut verdict, mut exercised) = (self.run_judge.verdict(), self.exercised());
+        if verdict == Verdict::Passed && foreign_nodes.has_unjudged_core() {
+            verdict = Verdict::Undecided(NOTHING_JUDGED.to_owned());
+            exercised.retain(|mark, _| !mark.starts_with("property:"));
+        }
         let outcome = Outcome {
             scenario: self.plan.name.clone(),
             seed: self.plan.seed,
-            verdict: self.run_judge.verdict(),
+            verdict,
             details: self.run_judge.details().cloned(),
             digest: self.digest.value(),
             events: self.events,
@@ -59,7 +64,7 @@ impl World<'_> {
             operations: self.clients.ended(),
             virtual_time: Duration::from_nanos(self.now.0),
             doses: self.fault_counts.to_map(),
-            exercised: self.exercised(),
+            exercised,
             leader_changes: self.leader_changes(),
             settled_in: self.settle.took(),
             is_stopped,

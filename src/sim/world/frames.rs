@@ -98,8 +98,12 @@ impl World<'_> {
                 Outbound::Sent { request: &asked.request, version: asked.version, pause },
             );
         }
-        if peer.is_some_and(|peer| peer.index() >= self.hosts.len()) {
-            self.show_inbound(host, connection, Inbound::Responded(&ToClient(&bytes)));
+        match peer {
+            Some(peer) if peer.index() >= self.hosts.len() => {
+                self.show_inbound(host, connection, Inbound::Responded(&ToClient(&bytes)));
+            }
+            Some(peer) if self.foreign_nodes.has_any() => self.continue_exchange(host, peer, &bytes),
+            _ => {}
         }
         let to = peer.map_or(Place::World, |peer| self.place(peer));
         let place = self.place(host);

@@ -28,6 +28,7 @@ use crate::sim::foreign::ForeignNodes;
 use crate::sim::host::{Host, State, host_at, node_config};
 use crate::sim::network::{FlowControl, HostState, Network};
 use crate::sim::observe::audit::COMMITS_BETWEEN_AUDITS;
+use crate::sim::observe::busy_loops::Activity;
 use crate::sim::observe::coverage::Coverage;
 use crate::sim::observe::peer_requests::PeerRequests;
 use crate::sim::observe::recorder::{Recorder, Trace};
@@ -66,6 +67,8 @@ pub struct World<'p> {
     pub(crate) drills: Drills,
     pub(crate) coverage: Coverage,
     pub(crate) peer_requests: PeerRequests,
+    /// By node.
+    pub(crate) activity: Vec<Activity>,
     pub(crate) audits: Stream,
     pub(super) decider: Decider,
     pub(super) digest: Digest,
@@ -112,6 +115,7 @@ impl<'p> World<'p> {
             drills: Drills::new(&decider),
             coverage: Coverage::default(),
             peer_requests: PeerRequests::new(Names::of(&node_config(plan, HostId(0)))),
+            activity: vec![Activity::default(); nodes],
             audits: decider.stream("audit"),
             decider,
             digest: Digest::new(),
@@ -253,6 +257,9 @@ impl<'p> World<'p> {
         let now = self.hosts[host.index()].clock.read(self.now);
         if self.hosts[host.index()].node().is_some() {
             self.show_input(host, now, &input);
+            if self.foreign_nodes.has_any() {
+                self.follow_exchange(host, &input);
+            }
         }
         let State::Up(node) = &mut self.hosts[host.index()].state else { return self.foreign_step(host, input) };
         let outputs = &mut self.outputs;
@@ -262,9 +269,8 @@ impl<'p> World<'p> {
         }
         // Before the replica has adopted its log, these are the records that recovery has read from the files.
         let unflushed = node.replica().unflushed_bytes().filter(|_| node.replica().has_adopted());
-        let state = &mut self.hosts[host.index()];
-        state.effort.stepped(self.now, self.outputs.len());
-        state.effort.holds(unflushed.unwrap_or(0));
+        self.hosts[host.index()].effort.holds(unflushed.unwrap_or(0));
+        self.count_step(host, self.outputs.len());
         if let Some(view) = self.hosts[host.index()].view() {
             self.script.reached(host, view.high_watermark, view.log_end);
             self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Stepped { view });

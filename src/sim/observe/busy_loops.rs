@@ -1,0 +1,152 @@
+//! Finds busy loops while a run lasts, because such a run may never reach the checks at its end.
+//!
+//! An *exchange* is all messages between nodes that follow from one timer, one request of a client or one event of a connection:
+//! the messages of that step, the answers to them, the answers to those, and so on. A sound exchange ends after a few messages,
+//! or it makes progress: a log grows, a high watermark rises, or a client is served. Its messages are counted since its last
+//! progress, so the limit depends neither on the latency nor on the load.
+//!
+//! Exchanges are followed only in worlds with another core. `requests_keep_rules` judges the pauses of kraftbed's own nodes. The
+//! limit of steps holds for all nodes.
+
+use std::cell::Cell;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use bytes::Bytes;
+
+use crate::check::kinds::ViolationKind;
+use crate::check::kinds::process::Kind;
+use crate::check::{Evidence, NO_BUSY_LOOP, steps_max};
+use crate::ids::Offset;
+use crate::node::Input;
+use crate::sim::HostId;
+use crate::sim::world::World;
+
+/// What the search for busy loops knows of one node.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Activity {
+    /// The exchange of the node's current step. A step that begins one has none until it sends.
+    exchange: Option<Rc<Exchange>>,
+    /// The messages on their way to the node, the oldest first.
+    incoming: VecDeque<(Bytes, Rc<Exchange>)>,
+    /// The largest log end and high watermark of the node's process.
+    reached: (Offset, Option<Offset>),
+    /// The ticks in a row that had outputs, made no progress, and asked for the next tick at once.
+    spins: u64,
+}
+
+#[derive(Debug, Default)]
+struct Exchange {
+    /// The messages of other cores since the last progress.
+    messages: Cell<u64>,
+    /// The longest log when these messages passed [`MESSAGES_MAX`].
+    records: Cell<u64>,
+}
+
+impl World<'_> {
+    /// A new process of a node begins without an exchange, and with nothing reached.
+    pub(crate) fn forget_activity(&mut self, host: HostId) {
+        let activity = &mut self.activity[host.index()];
+        *activity = Activity { incoming: std::mem::take(&mut activity.incoming), ..Activity::default() };
+    }
+
+    /// A node begins a step with this input.
+    pub(crate) fn follow_exchange(&mut self, host: HostId, input: &Input) {
+        let activity = &mut self.activity[host.index()];
+        activity.exchange = match input {
+            Input::DiskDone { .. } | Input::Loaded { .. } => return,
+            // The network passes on the sender's buffer. Its address tells equal messages of different exchanges apart.
+            Input::Frame { frame, .. } | Input::PeerFrame { frame, .. } => {
+                let at = activity.incoming.iter().rposition(|(sent, _)| sent.as_ptr() == frame.as_ptr());
+                at.and_then(|at| activity.incoming.remove(at)).map(|(_, exchange)| exchange)
+            }
+            _ => None,
+        };
+    }
+
+    /// A node sends a message to a node, which may be itself.
+    pub(crate) fn continue_exchange(&mut self, from: HostId, to: HostId, message: &Bytes) {
+        let exchange = Rc::clone(self.activity[from.index()].exchange.get_or_insert_default());
+        let incoming = &mut self.activity[to.index()].incoming;
+        if incoming.len() == INCOMING_MAX {
+            incoming.pop_front();
+        }
+        incoming.push_back((message.clone(), Rc::clone(&exchange)));
+        // The progress of kraftbed's own nodes is not followed, so their messages do not count.
+        if self.foreign_nodes.hello(from).is_none() {
+            return;
+        }
+        let messages = exchange.messages.get() + 1;
+        exchange.messages.set(messages);
+        if messages == MESSAGES_MAX {
+            let ends = self.hosts.iter().filter_map(|host| Some(host.view()?.log_end.0));
+            exchange.records.set(ends.max().unwrap_or(0));
+        }
+        // Without the log's end, the copying of records cannot be seen. Each operation of a client may have added one.
+        let is_log_shown = self.foreign_nodes.evidence.has(Evidence::LOG_END);
+        let records = if is_log_shown { exchange.records.get() } else { self.clients.history().len() as u64 };
+        // A leader may search for the matching record of each follower one by one, and every node may tell every other.
+        let nodes = self.hosts.len() as u64;
+        if messages > MESSAGES_MAX.saturating_add(records.saturating_add(nodes).saturating_mul(2 * nodes)) {
+            self.accuse_of_loop(from, &Kind::MessagesWithoutProgress { messages, peer: to.index() });
+        }
+    }
+
+    /// Notes how far a node's log is, after its core has told a view.
+    pub(crate) fn follow_progress(&mut self, host: HostId) {
+        let Some(view) = self.hosts[host.index()].view() else { return };
+        let reached = &mut self.activity[host.index()].reached;
+        let now = (reached.0.max(view.log_end), reached.1.max(view.high_watermark));
+        if std::mem::replace(reached, now) != now {
+            self.makes_progress(host);
+        }
+    }
+
+    /// The current step of a node has served a client, or its log has come further than before.
+    pub(crate) fn makes_progress(&mut self, host: HostId) {
+        let activity = &mut self.activity[host.index()];
+        activity.spins = 0;
+        if let Some(exchange) = &activity.exchange {
+            exchange.messages.set(0);
+        }
+    }
+
+    /// A tick had outputs and asked for the next tick at once. `WorkCounter` counts those without outputs.
+    pub(crate) fn count_spin(&mut self, host: HostId) {
+        self.activity[host.index()].spins += 1;
+        let ticks = self.activity[host.index()].spins;
+        if ticks > SPINS_MAX {
+            self.accuse_of_loop(host, &Kind::TicksWithoutProgress { ticks });
+        }
+    }
+
+    /// A tick asked for the next one at a later time.
+    pub(crate) fn end_spins(&mut self, host: HostId) {
+        self.activity[host.index()].spins = 0;
+    }
+
+    /// Counts a step of a node with this many outputs. Ends the run if the node has taken more steps within a second than all
+    /// work so far explains.
+    pub(crate) fn count_step(&mut self, host: HostId, outputs: usize) {
+        let counter = &mut self.hosts[host.index()].effort;
+        counter.stepped(self.now, outputs);
+        let steps = counter.effort.steps_in_busiest_second;
+        let work = || self.clients.history().len() + self.run_judge.judge().ledger().committed().len();
+        if steps > steps_max(0, 0) && steps > steps_max(work() as u64, self.hosts.len()) {
+            self.accuse_of_loop(host, &Kind::TooManySteps { steps });
+        }
+    }
+
+    fn accuse_of_loop(&mut self, host: HostId, kind: &Kind) {
+        self.violate(kind.violation(NO_BUSY_LOOP, self.now, Some(host.index())));
+    }
+}
+
+/// The messages of an exchange without progress, besides those that the sizes of the log and the cluster explain.
+const MESSAGES_MAX: u64 = 1_000;
+
+/// The ticks in a row without progress that may ask for the next one at once: they take a second.
+const SPINS_MAX: u64 = 1_000;
+
+/// The messages to a node that are remembered. Lost ones are never taken out otherwise.
+const INCOMING_MAX: usize = 1_024;

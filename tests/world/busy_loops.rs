@@ -1,0 +1,92 @@
+//! Runs that would not end: the toy of `src/foreign` with a loop in it.
+#![expect(clippy::disallowed_methods, reason = "cores and scenarios are files")]
+
+use serde_json::Value;
+
+use crate::program::{Desk, ROOT};
+
+/// The result of a run in which the leader's ticks carry out `begin` from second 3 on, and a message `ping` is answered by `answer`.
+fn run(name: &str, (begin, answer): (&str, &str), more: &str, code: i32) -> Value {
+    let desk = Desk::new(name);
+    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let tick = "    def on_tick(self, _):\n";
+    assert!(toy.contains(tick), "the toy has ticks");
+    let looping = format!(
+        "    def on_ping(self, src, hops):\n        {answer}\n\n\
+         {tick}        if self.role == 'leader' and self.now > 3000:\n            {begin}\n"
+    );
+    std::fs::write(desk.folder.join("loops.py"), toy.replace(tick, &looping)).expect("a file");
+    let scenario = format!(
+        r#"{{ "about": "No faults.", "version": 1, "voters": 3, "duration": "5s", {more}
+            "workload": [{{ "clients": 1, "kind": "append", "rate": "5/s" }}] }}"#
+    );
+    std::fs::write(desk.folder.join("calm.json"), scenario).expect("a file");
+    desk.json(&["run", "calm.json", "--core", "python3 loops.py", "--events-max", "60000"], code)
+}
+
+const PING: &str = "self.send(self.others[0], 'ping', 0)";
+
+const PONG: &str = "self.send(src, 'ping', 0)";
+
+/// The clients are served all the while, so the progress of the cluster must not hide the loop.
+#[test]
+fn messages_without_progress_end_the_run() {
+    let once = format!("self.__dict__.setdefault('pinged', False) or {PING}; self.pinged = True");
+    let to_itself = "self.send(self.id, 'ping', 0)";
+    let twice = format!("{PONG}; {PONG}");
+    let with_sync = format!("self.save(self.term, self.vote, len(self.log), []); {PONG}; {PONG}");
+    for (name, mistake, more) in [
+        ("loop_at_one_instant", (PING, PONG), r#""settings": { "latency": "0s" },"#),
+        ("loop_with_latency", (&*once, PONG), ""),
+        ("loop_to_itself", (to_itself, to_itself), ""),
+        ("loop_that_doubles", (PING, &*twice), ""),
+        ("loop_that_syncs", (PING, &*with_sync), ""),
+    ] {
+        let told = run(name, mistake, more, 5);
+        assert_eq!(told["property"], "no_busy_loop", "{name}: {told}");
+        assert_eq!(told["kind"], "messages_without_progress", "{name}: {told}");
+        let messages = told["facts"]["messages"].as_u64().expect("a number");
+        assert!((1_000..1_300).contains(&messages), "{name}: {told}");
+    }
+}
+
+#[test]
+fn ticks_that_write_for_ever_end_the_run() {
+    let writes = "self.replicate() if self.now % 100 == 0 else None; self.next = self.now; \
+                  return self.save(self.term, self.vote, len(self.log), [])";
+    let told = run("loop_of_writes", (writes, "pass"), r#""settings": { "sync": "100us" },"#, 5);
+    assert_eq!(
+        (&told["property"], &told["kind"]),
+        (&"no_busy_loop".into(), &"ticks_without_progress".into()),
+        "{told}"
+    );
+}
+
+/// Each tick begins an exchange of its own. Together they have several times the messages that one may have.
+#[test]
+fn long_exchanges_that_end_are_no_loop() {
+    let told = run("loop_that_ends", (PING, "hops < 200 and self.send(src, 'ping', hops + 1)"), "", 0);
+    assert!(told["messages"].as_u64() > Some(3_000), "{told}");
+}
+
+/// The follower gets more records than an exchange may have messages, one at a time.
+#[test]
+fn a_follower_that_copies_record_by_record_makes_progress() {
+    let desk = Desk::new("loop_that_copies");
+    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let slow = toy.replace("at + 100]", "at + 1]");
+    assert_ne!(slow, toy, "the toy sends a hundred entries at a time");
+    let scenario = r#"{
+        "about": "A follower is down while the log grows.", "version": 1, "voters": 3, "duration": "12s",
+        "workload": [{ "clients": 1, "kind": "append", "rate": "100/s", "reads": "none" }],
+        "steps": [{ "at": "0s", "do": { "kill": 2 } }]
+    }"#;
+    std::fs::write(desk.folder.join("late.json"), scenario).expect("a file");
+    let facts = r#""role", "epoch", "leader", "vote", "high_watermark", "log_end""#;
+    assert!(slow.contains(facts), "the toy lists its facts");
+    for core in [slow.replacen(facts, r#""role", "epoch", "leader""#, 1), slow] {
+        std::fs::write(desk.folder.join("slow.py"), core).expect("a file");
+        let told = desk.json(&["run", "late.json", "--core", "python3 slow.py"], 0);
+        assert!(told["operations"].as_u64() > Some(700), "{told}");
+    }
+}
