@@ -280,8 +280,10 @@
 //! use kraftbed::outcome::Verdict;
 //! use kraftbed::sim::{RunOptions, run_with_properties};
 //!
-//! #[derive(Debug)]
-//! struct LogStaysShort;
+//! #[derive(Debug, Default)]
+//! struct LogStaysShort {
+//!     checks: u64,
+//! }
 //!
 //! impl Property<Detailed> for LogStaysShort {
 //!     fn name(&self) -> &'static str {
@@ -297,6 +299,7 @@
 //!     }
 //!
 //!     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+//!         self.checks += 1;
 //!         let records = seen.ledger.committed_end().0;
 //!         if records <= 3 {
 //!             return Ok(());
@@ -305,11 +308,15 @@
 //!         let violation = Violation { property: self.name(), message, at: seen.observation.at, node: None };
 //!         Err(Detailed { violation, details: None })
 //!     }
+//!
+//!     fn exercised(&self) -> u64 {
+//!         self.checks
+//!     }
 //! }
 //!
 //! let light = Library::built_in().find("light").expect("a scenario of this name").remove(0);
 //! let plan = light.scenario.draw(1, &light.name);
-//! let finished = run_with_properties(&plan, RunOptions::default(), vec![Box::new(LogStaysShort)]);
+//! let finished = run_with_properties(&plan, RunOptions::default(), vec![Box::new(LogStaysShort::default())]);
 //! assert!(matches!(finished.outcome.verdict, Verdict::Violated(found) if found.property == "log_stays_short"));
 //! ```
 //!
