@@ -51,6 +51,13 @@ fn messages_without_progress_end_the_run() {
 }
 
 #[test]
+fn a_loop_of_large_messages_ends_sooner() {
+    let told = run("loop_of_large", (PING, "self.send(src, 'ping', 'x' * 5000)"), "", 5);
+    assert_eq!(told["kind"], "messages_without_progress", "{told}");
+    assert!(told["facts"]["messages"].as_u64().is_some_and(|messages| (100..120).contains(&messages)), "{told}");
+}
+
+#[test]
 fn ticks_that_write_for_ever_end_the_run() {
     let writes = "self.replicate() if self.now % 100 == 0 else None; self.next = self.now; \
                   return self.save(self.term, self.vote, len(self.log), [])";

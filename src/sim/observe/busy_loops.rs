@@ -8,8 +8,8 @@
 //! Exchanges are followed only in worlds with another core. `requests_keep_rules` judges the pauses of kraftbed's own nodes. The
 //! limit of steps holds for all nodes.
 
-use std::cell::Cell;
-use std::collections::VecDeque;
+use std::cell::{Cell, RefCell};
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use bytes::Bytes;
@@ -41,6 +41,22 @@ struct Exchange {
     messages: Cell<u64>,
     /// The longest log when these messages passed [`MESSAGES_MAX`].
     records: Cell<u64>,
+    /// The last large message on each link.
+    last_large: RefCell<BTreeMap<(HostId, HostId), Bytes>>,
+    /// The large messages since the last progress that were equal to the one before on their link.
+    repeats: Cell<u64>,
+}
+
+impl Exchange {
+    /// Notes a message, and returns whether large ones were repeated too often. A loop of those would take minutes to reach
+    /// [`MESSAGES_MAX`]. Small ones may repeat: a follower gives the same refusal for each record that does not match.
+    fn repeats_too_often(&self, link: (HostId, HostId), message: &Bytes) -> bool {
+        if message.len() >= LARGE_BYTES {
+            let last = self.last_large.borrow_mut().insert(link, message.clone());
+            self.repeats.set(self.repeats.get() + u64::from(last.as_ref() == Some(message)));
+        }
+        self.repeats.get() > REPEATS_MAX
+    }
 }
 
 impl World<'_> {
@@ -87,7 +103,8 @@ impl World<'_> {
         let records = if is_log_shown { exchange.records.get() } else { self.clients.history().len() as u64 };
         // A leader may search for the matching record of each follower one by one, and every node may tell every other.
         let nodes = self.hosts.len() as u64;
-        if messages > MESSAGES_MAX.saturating_add(records.saturating_add(nodes).saturating_mul(2 * nodes)) {
+        let allowed = MESSAGES_MAX.saturating_add(records.saturating_add(nodes).saturating_mul(2 * nodes));
+        if messages > allowed || exchange.repeats_too_often((from, to), message) {
             self.accuse_of_loop(from, &Kind::MessagesWithoutProgress { messages, peer: to.index() });
         }
     }
@@ -108,6 +125,7 @@ impl World<'_> {
         activity.spins = 0;
         if let Some(exchange) = &activity.exchange {
             exchange.messages.set(0);
+            exchange.repeats.set(0);
         }
     }
 
@@ -144,6 +162,12 @@ impl World<'_> {
 
 /// The messages of an exchange without progress, besides those that the sizes of the log and the cluster explain.
 const MESSAGES_MAX: u64 = 1_000;
+
+/// The least size of a large message.
+const LARGE_BYTES: usize = 4_096;
+
+/// The large messages of an exchange without progress that may be equal to the one before.
+const REPEATS_MAX: u64 = 100;
 
 /// The ticks in a row without progress that may ask for the next one at once: they take a second.
 const SPINS_MAX: u64 = 1_000;
