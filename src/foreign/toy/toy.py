@@ -5,8 +5,8 @@ import base64, json, random, sys, zlib
 VOTE_TWICE = "--vote-twice" in sys.argv
 HELLO = {
     "type": "hello_ok", "protocol": 1, "name": "toy", "version": "1", "wire": "opaque", "files": "opaque",
-    "runtime": "Python " + sys.version.split()[0],
     "disk": "blocking", "operations": ["append", "read"], "reads": "committed", "observers": False,
+    "runtime": "Python " + sys.version.split()[0],
     "view": ["role", "epoch", "leader", "vote", "high_watermark", "log_end"],
     "faults": ["cut", "cut_one_way", "isolate", "reset", "stall", "jitter", "drop", "duplicate", "reorder", "pause", "drift",
                "kill", "power", "torn", "lost_sectors", "lost_entries", "slow_sync", "failed_sync", "kill_in_recovery"],
