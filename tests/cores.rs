@@ -7,18 +7,20 @@
 #[path = "support/swarm.rs"]
 mod swarm;
 
+use std::collections::BTreeSet;
 use std::convert::Infallible;
 use std::io::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use kraftbed::campaign::{Known, Library, Named};
-use kraftbed::foreign::{fit, open, run};
+use kraftbed::foreign::{built_in, fit, open, run};
 use kraftbed::history::Outcome as Answer;
 use kraftbed::outcome::{Outcome, Verdict};
+use kraftbed::plain::word;
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::RunOptions;
 use kraftbed::sim::recorder::Trace;
+use kraftbed::sim::{Finished, RunOptions};
 use kraftbed::trace::{EventKind, Place};
 
 use swarm::SCENARIO;
@@ -151,6 +153,81 @@ fn kafka_and_ours_commit_in_one_quorum_whoever_leads() {
     );
 }
 
+/// A shipped scenario, played by a core.
+fn play_shipped(name: &str, core: &str, seed: u64) -> Finished {
+    let mut named = Library::new(format!("{ROOT}/scenarios")).find(name).expect("a scenario").remove(0);
+    named.scenario.set_core(core);
+    run(&fit(named.scenario.draw(seed, &named.name)), RunOptions::default())
+}
+
+/// The JDKs from 17 on beside the one on the path, and those in `KRAFTBED_JDKS`.
+fn other_jdks() -> BTreeSet<PathBuf> {
+    let folders = |variable| std::env::var_os(variable).map_or(Vec::new(), |all| std::env::split_paths(&all).collect());
+    let java = folders("PATH").into_iter().find_map(|folder| folder.join("java").canonicalize().ok());
+    let home = java.as_deref().and_then(|java| java.ancestors().nth(2)).expect("java is in a folder `bin`");
+    let beside = home.parent().and_then(|all| all.read_dir().ok()).into_iter().flatten().flatten();
+    let is_recent = |jdk: &PathBuf| {
+        let release = std::fs::read_to_string(jdk.join("release")).unwrap_or_default();
+        let version = release.lines().find_map(|line| line.strip_prefix("JAVA_VERSION=\""));
+        version.and_then(|version| version.split(['.', '"', '-']).next()?.parse::<u32>().ok()) >= Some(17)
+    };
+    let beside = beside.filter_map(|entry| entry.path().canonicalize().ok()).filter(is_recent);
+    beside.filter(|jdk| jdk != home).chain(folders("KRAFTBED_JDKS")).collect()
+}
+
+/// Connections fail in both runs, so the jitter of the backoff is part of them. The first ends with an exception.
+#[test]
+fn a_seed_has_one_digest_with_every_jdk_and_any_identity_hashes() {
+    if !is_there(KAFKA, &["javac", "mvn"]) {
+        return;
+    }
+    let digests = |core: &str| {
+        let swarm = play(&format!("{core} +sync_on_start"), 2).digest;
+        [play_shipped("restart_after_split_vote", core, 4).outcome.digest, swarm]
+    };
+    let command = built_in::command(KAFKA, &|_| ()).expect("the core is built");
+    let with_jdk = |jdk: PathBuf| format!("PATH={}:$PATH", word(jdk.join("bin").display().to_string()));
+    let equal_hashes = "JDK_JAVA_OPTIONS='-XX:+UnlockExperimentalVMOptions -XX:hashCode=2'".to_owned();
+    let expected = digests(KAFKA);
+    for variable in other_jdks().into_iter().map(with_jdk).chain([equal_hashes]) {
+        assert_eq!(digests(&format!("export {variable}; {command}")), expected, "{variable}");
+    }
+}
+
+#[test]
+fn the_loser_of_three_voters_fails_with_default_settings() {
+    if is_there(KAFKA, &["javac", "mvn"]) {
+        let verdict = play_shipped("loser_of_three_restarts", &format!("{KAFKA} +real_fetch_wait"), 2).outcome.verdict;
+        assert!(verdict.message().is_some_and(|told| told.contains("unexpected invalid request")), "{verdict:?}");
+    }
+}
+
+/// A broker does not sync, so a power loss takes its log; that violates nothing. A controller that is no voter keeps its log.
+#[test]
+fn an_observer_is_a_broker_and_is_not_accused_of_its_unsynced_log() {
+    if !is_there(KAFKA, &["javac", "mvn"]) {
+        return;
+    }
+    let text = r#"{
+        "about": "An observer loses power.",
+        "version": 1, "voters": 3, "observers": 1,
+        "workload": [{ "clients": 1, "kind": "append", "rate": "10/s" }],
+        "steps": [{ "at": "4s", "do": { "crash": 3, "lasting": "100ms" } }],
+        "duration": "5s"
+    }"#;
+    let syncs_of_log = |switch: &str| {
+        let mut scenario = Scenario::parse("broker.json", text, &[]).expect("the text is a scenario");
+        scenario.set_core(&format!("{KAFKA} +rest_as_observer {switch}"));
+        let options = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
+        let outcome = run(&fit(scenario.draw(1, "broker")), options).outcome;
+        assert_eq!(outcome.verdict, Verdict::Passed, "{switch}");
+        let is_sync = |kind: &EventKind| matches!(kind, EventKind::Disk { what } if what.contains("sync") && what.contains(".log"));
+        outcome.trace.iter().filter(|event| event.place == Place::Node(3) && is_sync(&event.kind)).count()
+    };
+    assert_eq!(syncs_of_log("+real_fetch_wait"), 0);
+    assert!(syncs_of_log("+controller_observers") > 10);
+}
+
 /// The seeds by which findings show in their scenarios: a version of Kafka, a finding, a seed.
 const PINNED: &[(&str, &str, u64)] = &[
     ("kafka:3.9.0", "candidates_retry_in_step", 11),
@@ -158,7 +235,9 @@ const PINNED: &[(&str, &str, u64)] = &[
     ("kafka:3.9.0", "returning_voter_deposes_leader", 1),
     ("kafka:3.9.0", "single_candidate_fails_to_start_again", 1),
     ("kafka:4.1.0", "follower_spins_while_its_fetch_waits", 1),
+    (KAFKA, "candidate_times_out_in_its_own_sync", 1),
     (KAFKA, "first_successor_loses_its_pre_vote", 1),
+    (KAFKA, "observer_spins_after_fetch_timeout", 1),
     (KAFKA, "observer_spins_without_leader", 1),
     (KAFKA, "restarted_loser_fails", 4),
     (KAFKA, "restarted_voter_vouches_for_unsynced_records", 1),
@@ -204,20 +283,27 @@ fn a_voter_that_spins_is_not_taken_for_a_known_observer() {
     assert!(matches!(cured.made.verdict, Verdict::Violated(_)), "{:?}", cured.found);
 }
 
+/// The observer polls without a pause until it has found a leader. That is reported at the end of the run, when it follows one.
+#[test]
+fn a_short_spin_has_the_role_in_which_it_happened() {
+    let core = "kafka:3.9.0";
+    if is_there(core, &["javac", "mvn"]) {
+        let outcome = play_shipped("observer_loses_its_leader", &format!("{core} +keep_vote"), 1).outcome;
+        let details = outcome.details.expect("a violation");
+        assert_eq!(details.kind, "idle_ticks");
+        assert_eq!(details.facts.texts("circumstance")[..2], ["unattached", "observer"]);
+    }
+}
+
 /// The finding `restarted_voter_vouches_for_unsynced_records` can cost a client its record.
 #[test]
 fn an_acknowledged_record_is_lost_unless_restarted_voters_sync() {
     if !is_there(KAFKA, &["javac", "mvn"]) {
         return;
     }
-    let library = Library::new(format!("{ROOT}/scenarios"));
-    let lost = |core: &str| {
-        let mut named = library.find("acknowledged_record_is_lost").expect("a scenario").remove(0);
-        named.scenario.set_core(core);
-        match run(&fit(named.scenario.draw(1, &named.name)), RunOptions::default()).outcome.verdict {
-            Verdict::Violated(violation) => Some(violation.property),
-            _ => None,
-        }
+    let lost = |core: &str| match play_shipped("acknowledged_record_is_lost", core, 1).outcome.verdict {
+        Verdict::Violated(violation) => Some(violation.property),
+        _ => None,
     };
     assert_eq!(lost(KAFKA), Some("acked_writes_survive"));
     assert_eq!(lost(&format!("{KAFKA} +sync_on_start")), None);

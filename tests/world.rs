@@ -18,6 +18,8 @@ mod determinism;
 mod dialects;
 #[path = "world/embed.rs"]
 mod embed;
+#[path = "world/findings.rs"]
+mod findings;
 #[path = "support/folder.rs"]
 mod folder;
 #[path = "world/foreign.rs"]

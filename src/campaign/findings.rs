@@ -1,12 +1,11 @@
 //! Looks for the known findings of a core in each of its versions: after how many seeds is each seen, and where is it gone?
 
 use std::collections::BTreeMap;
-use std::convert::Infallible;
 
 use crate::campaign::known::{FindingList, ListedFinding};
 use crate::campaign::library::Library;
-use crate::campaign::play;
 use crate::campaign::sweep::plan_of;
+use crate::campaign::{Named, play};
 use crate::foreign;
 use crate::outcome::Verdict;
 use crate::plant::Plants;
@@ -96,11 +95,10 @@ fn search_one(
     let seeds = wanted.shown_by.seeds;
     let mut undecided = None;
     for seed in 1..=seeds {
-        let run = |named: &_| -> Result<_, Infallible> {
-            Ok(Some(foreign::run(&plan_of(named, seed, Plants::NONE), RunOptions::default()).outcome))
-        };
-        let Ok(Some(last)) = others.run(named, run) else { continue };
-        if this.finding(&last.named, &last.made).is_some() {
+        let run = |named: &Named| foreign::run(&plan_of(named, seed, Plants::NONE), RunOptions::default()).outcome;
+        let before = others.go_on((named, run(named)), run);
+        let last = this.go_on((&before.named, before.made), run);
+        if !last.found.is_empty() {
             return Ok(Search::Seen { seed });
         }
         if let Verdict::Undecided(_) = last.made.verdict {

@@ -1,14 +1,15 @@
 //! Known findings: violations of another core that a sweep counts apart, so that it fails for new ones alone.
 //!
-//! A file lists them for each version of a core (`FindingList`). Each finding names the violations by which it shows, and its *cure*: a
-//! setting of the adapter that takes it away. A run that ends in a known finding is made again with the cure, because a run ends at
-//! its first violation, and others may lie behind it. Without a cure, the violated property is waived in that run. The last of these
-//! runs gives the result of the seed.
+//! A file lists them for each version of a core (`FindingList`). Each finding names the violations by which it shows, their
+//! circumstances, and its *cure*: a setting of the adapter that takes it away. A run that ends in a known finding is made again with
+//! the cure, because a run ends at its first violation, and others may lie behind it. Without a cure, the violated property is waived
+//! in that run. The last of these runs gives the result of the seed. A violation that survives the cure was not that finding.
 //!
 //! Where several cores play the nodes, each has its own list, and a finding belongs only to nodes of its core.
 
 use std::borrow::{Borrow, Cow};
 use std::collections::{BTreeMap, BTreeSet};
+use std::convert::Infallible;
 use std::path::{Path, PathBuf};
 
 use serde::Deserialize;
@@ -20,8 +21,9 @@ use crate::foreign::lists;
 use crate::outcome::{Outcome, Verdict};
 use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::{Scenario, nearest};
-use crate::sim::foreign::core::{is_switch, with_setting};
+use crate::sim::foreign::core::{is_switch, split_settings, with_setting};
 use crate::sim::foreign::turns::wait;
+use crate::sim::observe::circumstances;
 
 pub use crate::compat::campaign::known::*;
 
@@ -78,9 +80,12 @@ pub(crate) struct ListedViolation {
     pub property: String,
     /// The kind of violation.
     pub kind: String,
-    /// Facts that the violation must have.
+    /// Facts that the violation must have; `null` for one that it must not have.
     #[serde(default)]
     pub facts: BTreeMap<String, Value>,
+    /// Words that must all be among the circumstances of the violation.
+    #[serde(default)]
+    pub circumstances: Vec<String>,
     /// The scenario's name, if the violation is of a demand that only this scenario makes.
     pub scenario: Option<String>,
 }
@@ -88,11 +93,11 @@ pub(crate) struct ListedViolation {
 /// A run that ended in no known finding, or not without a cure.
 #[derive(Debug)]
 pub struct Cured<'a, T> {
-    /// The scenario as this run played it: with the cures of all that was found before.
+    /// The scenario as this run played it: with all cures that were tried.
     pub named: Cow<'a, Named>,
     /// The run.
     pub made: T,
-    /// The findings by which the runs before it ended.
+    /// The findings by which the runs before it ended, without those whose violation survived the cure.
     pub found: Vec<Found>,
 }
 
@@ -128,9 +133,14 @@ pub struct Seen {
 }
 
 impl Tally {
-    /// Counts the findings of a run.
+    /// Counts the findings of a run. `named` is the scenario as its last run played it.
     pub fn note(&mut self, named: &Named, seed: u64, found: &[Found]) {
-        let cures: Vec<String> = found.iter().filter_map(|found| found.cure.clone()).collect();
+        // A cure that did not help is not among the findings, but the last run had it, as a switch of every core.
+        let switches: Vec<Vec<&str>> = named.scenario.cores().map(|core| split_settings(core).1).collect();
+        let common = switches.first().into_iter().flatten().filter(|one| switches.iter().all(|of| of.contains(one)));
+        let mut cures: Vec<String> = found.iter().filter_map(|found| found.cure.clone()).collect();
+        let tried: Vec<String> = common.map(|&one| one.to_owned()).filter(|one| !cures.contains(one)).collect();
+        cures.extend(tried);
         if !cures.is_empty() {
             self.cures.insert((named.path.clone(), seed), cures);
         }
@@ -198,7 +208,6 @@ impl FindingList {
     /// new. Expected violations and those of kraftbed's own nodes are no findings.
     pub fn finding<'o>(&self, named: &Named, outcome: &'o Outcome) -> Option<(&ListedFinding, &'o str)> {
         let Verdict::Violated(violation) = &outcome.verdict else { return None };
-        let details = outcome.details.as_ref()?;
         if self.findings.is_empty() || outcome.as_expected(named.scenario.expect()) == Some(true) {
             return None;
         }
@@ -207,15 +216,11 @@ impl FindingList {
             plan.cores.iter().filter(|(node, _)| violation.node.is_none_or(|culprit| culprit == **node as usize));
         let cores: Vec<&str> = cores.map(|(_, core)| core.as_str()).collect();
         let is_waived = plan.waive.iter().any(|name| name == violation.property);
-        let is_it = |symptom: &ListedViolation| {
-            let is_here = symptom.scenario.as_ref().is_none_or(|scenario| *scenario == named.name);
-            symptom.property == violation.property && symptom.fits(details) && is_here
-        };
         let is_open = |finding: &&ListedFinding| match finding.cure {
             Some(_) => cores.iter().any(|core| finding.is_open(core)),
             None => !is_waived && cores.iter().any(|core| finding.is_open(core)),
         };
-        let mut fitting = self.findings.iter().filter(is_open).filter(|finding| finding.violations.iter().any(is_it));
+        let mut fitting = self.findings.iter().filter(is_open).filter(|finding| finding.fits(named, outcome));
         // Two findings may show in the same way. The scenario of one shows that one.
         let first = fitting.next()?;
         let is_shown = |finding: &&ListedFinding| finding.shown_by.scenario == named.name;
@@ -239,15 +244,37 @@ impl FindingList {
         mut run: impl AsyncFnMut(&Named) -> Result<Option<T>, E>,
     ) -> Result<Option<Cured<'a, T>>, E> {
         let (mut named, mut found) = (Cow::Borrowed(named), Vec::new());
+        let mut suspected: Option<(&ListedFinding, Option<String>)> = None;
         loop {
             let Some(made) = run(&named).await? else { return Ok(None) };
-            let Some((finding, message)) = self.finding(&named, made.borrow()) else {
+            let next = self.finding(&named, made.borrow());
+            if let Some((finding, signature)) = suspected.take() {
+                // Two findings can have one signature, in different circumstances.
+                let is_same = next.is_none() && signature == made.borrow().signature();
+                if is_same || finding.fits(&named, made.borrow()) {
+                    found.pop();
+                }
+            }
+            let Some((finding, message)) = next else {
                 return Ok(Some(Cured { named, made, found }));
             };
             let (name, cure, message) = (finding.name.clone(), finding.cure.clone(), message.to_owned());
             finding.cure(&mut named.to_mut().scenario, made.borrow());
             found.push(Found { name, cure, message });
+            suspected = Some((finding, made.borrow().signature()));
         }
+    }
+
+    /// The same for a run that has been made: `again` makes the further ones.
+    pub fn go_on<'a>(
+        &self,
+        (named, outcome): (&'a Named, Outcome),
+        mut again: impl FnMut(&Named) -> Outcome,
+    ) -> Cured<'a, Outcome> {
+        let mut first = Some(outcome);
+        let run = |named: &Named| Ok::<_, Infallible>(Some(first.take().unwrap_or_else(|| again(named))));
+        let Ok(cured) = self.run(named, run);
+        cured.expect("invariant: every run is made")
     }
 
     /// The findings of a run, for its results.
@@ -274,6 +301,15 @@ impl FindingList {
 }
 
 impl ListedFinding {
+    /// Whether a run ended in one of its violations.
+    fn fits(&self, named: &Named, outcome: &Outcome) -> bool {
+        let (Verdict::Violated(violation), Some(details)) = (&outcome.verdict, &outcome.details) else { return false };
+        self.violations.iter().any(|listed| {
+            let is_here = listed.scenario.as_ref().is_none_or(|scenario| *scenario == named.name);
+            listed.property == violation.property && listed.fits(details) && is_here
+        })
+    }
+
     /// Whether a core has it, as far as is known, and not its cure.
     fn is_open(&self, core: &str) -> bool {
         let is_listed = lists::known(core).is_some_and(|(path, _)| self.lists.contains(&path));
@@ -298,8 +334,14 @@ impl ListedFinding {
 
 impl ListedViolation {
     fn fits(&self, details: &Details) -> bool {
-        let has = |(name, expected): (&String, &Value)| details.facts.get(name).is_some_and(|fact| is(fact, expected));
-        self.kind == details.kind && self.facts.iter().all(has)
+        let has = |(name, expected): (&String, &Value)| {
+            details.facts.get(name).map_or(expected.is_null(), |fact| is(fact, expected))
+        };
+        let holds = |word: &String| match details.facts.get(circumstances::FACT) {
+            Some(Fact::List(words)) => words.iter().any(|found| found.text() == Some(word)),
+            _ => false,
+        };
+        self.kind == details.kind && self.facts.iter().all(has) && self.circumstances.iter().all(holds)
     }
 }
 
@@ -344,6 +386,15 @@ fn mistake(finding: &ListedFinding) -> Option<String> {
     }
     if finding.shown_by.seeds == 0 {
         return Some("\"seeds\" is 0, expected the number of runs after which it counts as gone".to_owned());
+    }
+    let words = circumstances::words();
+    let mut demanded = finding.violations.iter().flat_map(|listed| &listed.circumstances);
+    if let Some(unknown) = demanded.find(|word| !words.contains(&word.as_str())) {
+        let hint = match nearest(unknown, &words) {
+            Some(near) => format!("did you mean {near:?}?"),
+            None => format!("expected one of {}", words.join(", ")),
+        };
+        return Some(format!("no circumstance is called {unknown:?}; {hint}"));
     }
     let properties: Vec<&str> = check::all().iter().chain(&check::OF_SCENARIOS).map(|(name, _)| *name).collect();
     let unknown = finding.violations.iter().find(|symptom| !properties.contains(&symptom.property.as_str()))?;

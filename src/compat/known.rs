@@ -14,10 +14,11 @@ use crate::campaign::{Library, Named};
 use crate::cli::simulate::known::Arguments;
 use crate::outcome::Outcome;
 use crate::report::schema::sweep::KnownViolation;
+use crate::sim::observe::circumstances;
 
 /// The findings of a file, or of several.
 #[derive(Clone, Debug, Default, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(from = "FindingList")]
 pub struct Known {
     /// The core and the version that have them.
     pub about: String,
@@ -26,13 +27,12 @@ pub struct Known {
     /// The findings. The first that fits a violation counts.
     pub findings: Vec<Finding>,
     /// The value of `--known` that chose this list.
-    #[serde(skip)]
     pub asked: Option<PathBuf>,
 }
 
 /// A finding that is known.
 #[derive(Clone, Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(from = "ListedFinding")]
 pub struct Finding {
     /// A word for it.
     pub name: String,
@@ -47,19 +47,17 @@ pub struct Finding {
     /// The violations by which it shows.
     pub violations: Vec<Symptom>,
     /// The built-in lists that have it, by path; empty for a list of the user, which is for all cores.
-    #[serde(skip)]
     pub lists: Vec<&'static str>,
 }
 
 /// A violation by which a finding shows.
 #[derive(Clone, Debug, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(from = "ListedViolation")]
 pub struct Symptom {
     pub property: String,
     /// The kind of violation.
     pub kind: String,
-    /// Facts that the violation must have.
-    #[serde(default)]
+    /// Facts that the violation must have. Of the words in `circumstances` it may have more.
     pub facts: BTreeMap<String, Value>,
     /// The scenario's name, if the violation is of a demand that only this scenario makes.
     pub scenario: Option<String>,
@@ -79,12 +77,12 @@ pub struct Searched {
 impl Known {
     /// The findings for these cores: those of a file, none for `none`, or else those that come with kraftbed.
     pub fn choose<'a>(asked: Option<&Path>, cores: impl IntoIterator<Item = &'a str>) -> Result<Known, String> {
-        FindingList::choose(asked, cores).map(Known::of)
+        FindingList::choose(asked, cores).map(Known::from)
     }
 
     /// The lists of all versions of a core that comes with kraftbed, or the list of a file.
     pub fn lists(asked: Option<&Path>, name: &str) -> Result<Vec<Known>, String> {
-        Ok(FindingList::lists(asked, name)?.into_iter().map(Known::of).collect())
+        Ok(FindingList::lists(asked, name)?.into_iter().map(Known::from).collect())
     }
 
     /// The finding by which a run ended, and its violation in words.
@@ -120,10 +118,6 @@ impl Known {
         self.list().gone(tally, scenarios, runs_of).into_iter().filter_map(|gone| self.own(gone)).collect()
     }
 
-    fn of(FindingList { about, core, findings, asked, .. }: FindingList) -> Known {
-        Known { about, core, findings: findings.into_iter().map(Finding::of).collect(), asked }
-    }
-
     pub(super) fn list(&self) -> FindingList {
         let Known { about, core, findings, asked } = self.clone();
         let findings = findings.into_iter().map(Finding::listed).collect();
@@ -141,31 +135,45 @@ impl Finding {
         self.ticket.as_deref().unwrap_or("none found")
     }
 
-    fn of(ListedFinding { name, about, ticket, cure, shown_by, violations, lists, .. }: ListedFinding) -> Finding {
-        let symptom =
-            |ListedViolation { property, kind, facts, scenario, .. }| Symptom { property, kind, facts, scenario };
-        Finding {
-            name,
-            about,
-            ticket,
-            cure,
-            shown_by,
-            violations: violations.into_iter().map(symptom).collect(),
-            lists,
-        }
-    }
-
     fn listed(self) -> ListedFinding {
         let Finding { name, about, ticket, cure, shown_by, violations, lists } = self;
-        let listed = |Symptom { property, kind, facts, scenario }| ListedViolation {
-            property,
-            kind,
-            facts,
-            scenario,
-            ..Default::default()
+        let listed = |Symptom { property, kind, mut facts, scenario }| {
+            let words = facts.remove(circumstances::FACT).and_then(|words| serde_json::from_value(words).ok());
+            ListedViolation {
+                property,
+                kind,
+                facts,
+                scenario,
+                circumstances: words.unwrap_or_default(),
+                ..Default::default()
+            }
         };
         let violations = violations.into_iter().map(listed).collect();
         ListedFinding { name, about, ticket, cure, shown_by, violations, lists, ..Default::default() }
+    }
+}
+
+impl From<FindingList> for Known {
+    fn from(FindingList { about, core, findings, asked, .. }: FindingList) -> Known {
+        Known { about, core, findings: findings.into_iter().map(Finding::from).collect(), asked }
+    }
+}
+
+impl From<ListedFinding> for Finding {
+    fn from(ListedFinding { name, about, ticket, cure, shown_by, violations, lists, .. }: ListedFinding) -> Finding {
+        let violations = violations.into_iter().map(Symptom::from).collect();
+        Finding { name, about, ticket, cure, shown_by, violations, lists }
+    }
+}
+
+impl From<ListedViolation> for Symptom {
+    fn from(
+        ListedViolation { property, kind, mut facts, scenario, circumstances: words, .. }: ListedViolation,
+    ) -> Symptom {
+        if !words.is_empty() {
+            facts.insert(circumstances::FACT.to_owned(), words.into());
+        }
+        Symptom { property, kind, facts, scenario }
     }
 }
 
@@ -190,18 +198,18 @@ impl Searched {
 pub fn search(lists: &[Known], library: &Library, tell: &(dyn Fn(&str) + Sync)) -> Result<Vec<Searched>, String> {
     let found = search_lists(&lists.iter().map(Known::list).collect::<Vec<_>>(), library, tell)?;
     let released =
-        |FindingSearch { finding, searches, listed }| Searched { finding: Finding::of(finding), searches, listed };
+        |FindingSearch { finding, searches, listed }| Searched { finding: Finding::from(finding), searches, listed };
     Ok(found.into_iter().map(released).collect())
 }
 
 impl Arguments {
     /// The findings that are known of the cores of these scenarios.
     pub fn of(&self, scenarios: &[Named]) -> Result<Known, String> {
-        self.list_for(scenarios).map(Known::of)
+        self.list_for(scenarios).map(Known::from)
     }
 
     /// The findings that are known of this core.
     pub fn of_core(&self, core: &str) -> Result<Known, String> {
-        self.list_for_core(core).map(Known::of)
+        self.list_for_core(core).map(Known::from)
     }
 }

@@ -119,7 +119,7 @@ pub fn run_cured(
     (named, seed, quirks): (&Named, u64, &[Quirk]),
     run: (&Outcome, RunOptions),
 ) -> Option<Again> {
-    known::run_cured(&known.list(), (named, seed, &plants_of(quirks)), run)
+    known::run_cured(&known.list(), (named, seed, &plants_of(quirks)), run).map(|(again, _)| again)
 }
 
 fn plants_of(quirks: &[Quirk]) -> Vec<Plant> {

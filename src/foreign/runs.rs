@@ -8,6 +8,7 @@ use std::task::Poll;
 
 use crate::check::Evidence;
 use crate::foreign::hub::Hub;
+use crate::foreign::lists;
 use crate::foreign::pool::{self, Choice};
 use crate::foreign::tape::Tape;
 use crate::foreign::{builds, built_in};
@@ -156,7 +157,10 @@ fn begin(core: &str, choice: Choice, tape: &Rc<RefCell<Tape>>) -> Result<(Core, 
         Poll::Ready(tape.borrow_mut().note(line, &answer).map(|()| answer))
     }));
     match opened {
-        Ok(core) => Ok((core, hub)),
+        Ok(opened) => {
+            lists::remember(core, opened.hello());
+            Ok((opened, hub))
+        }
         Err(error) => {
             pool::retire(&[hub]);
             Err(error)

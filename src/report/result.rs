@@ -102,8 +102,10 @@ impl Summary {
     }
 
     fn of(verdict: RunVerdict, builds: &StoredBuilds) -> Summary {
+        let is_cured = verdict.known.as_ref().is_some_and(|cured| cured.verdict == "passed");
+        let cured = if is_cured { ": passed without this known finding" } else { "" };
         Summary {
-            title: format!("{}, seed {}", verdict.scenario, verdict.seed),
+            title: format!("{}, seed {}{cured}", verdict.scenario, verdict.seed),
             facts: facts(&verdict, builds),
             verdict: verdict.verdict,
             property: verdict.property,
@@ -220,7 +222,7 @@ fn known(cured: &CuredRun) -> String {
     let finding =
         |found: &KnownViolation| format!("{} ({})", found.name, found.ticket.as_deref().unwrap_or("no ticket"));
     let findings: Vec<String> = cured.findings.iter().map(finding).collect();
-    format!("{}; made again: {}", findings.join(", "), cured.verdict)
+    format!("{} when made again without {}", cured.verdict, findings.join(", "))
 }
 
 /// The fields of a `verdict.json` that every page needs, and what they should be.

@@ -18,7 +18,7 @@ impl BuiltIn for NodesCatchUp {
         name: "nodes_catch_up",
         statement: "When faults are over, every node is up, may vote, and ends with the leader's log, durable and \
                     known to be committed (Raft §5.3).",
-        // A node that also shows its files must have a durable log.
+        // A voter that also shows its files must have a durable log.
         needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::HIGH_WATERMARK, Evidence::LOG_END],
         ..Description::LIVENESS
     };
@@ -34,7 +34,9 @@ impl BuiltIn for NodesCatchUp {
             if view.is_recovering || view.is_unsure {
                 return self.violated_in_the_end(end, Some(node), Kind::VoteWithheld {});
             }
-            let durable = end.disks.get(node).map_or(view.flushed, |disk| disk.durable_end());
+            // Kafka's brokers never sync. An observer is taken at its word; for ours, `flushed_is_durable` checks that word.
+            let is_voter = view.voters.find(view.key.id).is_some();
+            let durable = end.disks.get(node).filter(|_| is_voter).map_or(view.flushed, |disk| disk.durable_end());
             if view.log_end == owed && durable == owed && view.high_watermark == Some(owed) {
                 continue;
             }

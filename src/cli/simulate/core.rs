@@ -69,6 +69,11 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 }
 
 fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error>> {
+    match foreign::open(core, &|line| complain(format_args!("kraftbed: {line}"))) {
+        // The check finds a greeting that breaks a rule again, and says what to mend.
+        Ok(()) | Err(CoreError::Broken(..)) => {}
+        Err(silent) => return Err(silent.into()),
+    }
     let known = known.list_for_core(core)?;
     let play_cured = |name: &'static str, scenario: Scenario, run: &dyn Fn(&Scenario) -> Played| {
         let named = Named { name: name.to_owned(), path: name.to_owned(), scenario };
@@ -77,11 +82,6 @@ fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error
         (made, found.iter().map(|found| format!("{}: {}", plain::line(&found.name), found.message)).collect())
     };
     let (mut exit, mut unwritten, mut mistakes) = (Exit::Passed, None, 0);
-    match foreign::open(core, &|line| complain(format_args!("kraftbed: {line}"))) {
-        // The check finds a greeting that breaks a rule again, and says what to mend.
-        Ok(()) | Err(CoreError::Broken(..)) => {}
-        Err(silent) => return Err(silent.into()),
-    }
     check(core, &play_cured, &mut |result| {
         exit = match result {
             RuleResult::Broken(..) | RuleResult::Failed { .. } => Exit::Violated,

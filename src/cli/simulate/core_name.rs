@@ -3,7 +3,7 @@
 use crate::campaign::{FindingList, Named, play};
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::consent;
-use crate::foreign::built_in;
+use crate::foreign::{built_in, lists};
 use crate::scenario::nearest;
 use crate::sim::foreign::CoreError;
 use crate::sim::foreign::core::{split_settings, with_setting};
@@ -44,7 +44,8 @@ pub fn parse(text: &str) -> Result<String, String> {
         .flat_map(|list| list.findings)
         .filter_map(|finding| finding.cure)
         .collect();
-    let known: Vec<&str> = known.iter().map(String::as_str).collect();
+    let known: Vec<&str> =
+        known.iter().map(String::as_str).chain(lists::other_switches(name).iter().copied()).collect();
     let is_wrong = |switch: &&&str| !known.is_empty() && !known.contains(*switch);
     if let Some(wrong) = switches.iter().find(is_wrong) {
         let hint = nearest(wrong, &known).map_or(String::new(), |near| format!("; did you mean \"+{near}\"?"));

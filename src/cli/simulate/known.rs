@@ -1,7 +1,6 @@
 //! Prints the known findings of `run` and `sweep`.
 
 use std::collections::BTreeSet;
-use std::convert::Infallible;
 use std::path::PathBuf;
 
 use crate::campaign::known::{Cured, FindingList, ListedFinding};
@@ -9,21 +8,20 @@ use crate::campaign::sweep::plan_of;
 use crate::campaign::{Named, Sweep, SweepSettings};
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
-use crate::foreign;
+use crate::foreign::{self, lists};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain;
 use crate::plant::{Plant, Plants};
 use crate::report::schema::run::CuredRun;
 use crate::report::schema::sweep::KnownFinding;
-use crate::sim::RunOptions;
-use crate::sim::foreign::core::split_settings;
+use crate::sim::{Finished, RunOptions};
 
 /// The arguments about known findings.
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Arguments {
     /// Findings of the core that are known: a file, or none. They fail no run: it is made again with a cure for what was found, and
-    /// judged by that. [default: the list that comes with the core]
+    /// judged by that. [default: the list for the name and version that the core reports]
     #[arg(long, value_name = "FILE")]
     known: Option<PathBuf>,
 }
@@ -39,15 +37,19 @@ impl Arguments {
         self.of_cores(BTreeSet::from([core]))
     }
 
-    /// Says so if the list was made for another core.
+    /// Says so if the list was made for another core, or for an older version. The cores have been opened.
     fn of_cores(&self, cores: BTreeSet<&str>) -> Result<FindingList, String> {
-        let name = |core: &str| split_settings(core).0.split(':').next().unwrap_or_default().to_owned();
+        let name = |core: &str| lists::name_and_version(core).0;
         let known = FindingList::choose(self.known.as_deref(), cores.iter().copied())?;
         if let (Some(file), Some(core)) = (&known.asked, &known.core)
             && !cores.iter().any(|played| name(played) == name(core))
         {
             let (file, core) = (plain::line(file.display()), plain::line(core));
             complain(format_args!("kraftbed: {file} lists findings of {core}, which plays no node here"));
+        }
+        let notes: BTreeSet<String> = cores.iter().filter_map(|core| lists::note(core)).collect();
+        for note in notes.iter().filter(|_| known.asked.is_none()) {
+            complain(format_args!("kraftbed: {}", plain::line(note)));
         }
         Ok(known)
     }
@@ -106,21 +108,33 @@ pub struct Again {
     pub result: CuredRun,
 }
 
+impl Again {
+    /// The words before the violation that `run` prints. The result with the cures comes first.
+    pub(crate) fn heading(&self) -> &'static str {
+        match self.outcome.verdict {
+            Verdict::Passed => "PASSED when it was made again without the known finding below\nKNOWN",
+            Verdict::Violated(_) | Verdict::Undecided(_) => show::word_of(self.exit == Exit::Passed),
+        }
+    }
+}
+
 /// Makes a run that ended in a known finding again with its cure, and again for as long as it ends in one. `None` where the run ended
-/// in no known finding.
+/// in no known finding. If the last run did not pass, it is returned with its scenario, and is shown in place of the first.
 pub(crate) fn run_cured(
     known: &FindingList,
     (named, seed, plants): (&Named, u64, &[Plant]),
     (outcome, options): (&Outcome, RunOptions),
-) -> Option<Again> {
-    known.finding(named, outcome)?;
+) -> Option<(Again, Option<(Named, Finished)>)> {
+    let (suspected, _) = known.finding(named, outcome)?;
     let quirks = plants.iter().copied().fold(Plants::NONE, Plants::and);
-    let mut first = Some(outcome.clone());
-    let again = |named: &Named| -> Result<_, Infallible> {
-        Ok(Some(first.take().unwrap_or_else(|| foreign::run(&plan_of(named, seed, quirks), options).outcome)))
-    };
-    let Ok(Some(Cured { named, made, found })) = known.run(named, again) else { return None };
+    let mut last = None;
+    let again = |named: &Named| last.insert(foreign::run(&plan_of(named, seed, quirks), options)).outcome.clone();
+    let Cured { named, made, found } = known.go_on((named, outcome.clone()), again);
     let mut text = String::new();
+    if found.iter().all(|found| found.name != suspected.name) {
+        let (name, cure) = (plain::line(&suspected.name), suspected.cure.as_deref().unwrap_or_default());
+        text += &format!("this is not the known finding {name}: the violation also occurs with its cure, +{cure}\n");
+    }
     for finding in found.iter().filter_map(|found| known.findings.iter().find(|finding| finding.name == found.name)) {
         let (name, about) = (plain::line(&finding.name), plain::line(&finding.about));
         let cure = match &finding.cure {
@@ -139,5 +153,6 @@ pub(crate) fn run_cured(
     text += &format!("{how}: {}\nreplay: {replay}\n", plain::line(verdict));
     let exit = made.exit_expecting(named.scenario.expect());
     let result = CuredRun { findings: known.violations(found), replay, verdict: made.exit().word().to_owned() };
-    Some(Again { exit, outcome: made, text, result })
+    let shown = last.filter(|_| made.verdict != Verdict::Passed).map(|last| (named.into_owned(), last));
+    Some((Again { exit, outcome: made, text, result }, shown))
 }

@@ -91,18 +91,21 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let began = std::time::Instant::now();
     let (until, events_max) = (arguments.until, arguments.events_max);
     let options = RunOptions { trace: Trace::Recorded, until, events_max };
-    let finished = foreign::run(&plan, options);
+    let first = foreign::run(&plan, options);
+    let (took, first_digest) = (began.elapsed(), first.outcome.digest);
+    let (again, last) = known::run_cured(&known, (named, seed, &arguments.plant), (&first.outcome, options)).unzip();
+    let (named, finished) = &last.flatten().unwrap_or_else(|| (named.clone(), first));
+    let plan = plan_of(named, seed, quirks);
     let replay = show::replay(named, seed, &arguments.plant, &known, events_max);
-    let (took, evidence) = (began.elapsed(), evidence::of_run(&plan, &finished));
-    let again = known::run_cured(&known, (named, seed, &arguments.plant), (&finished.outcome, options));
-    let cured = again.as_ref().map(|again| again.result.clone());
+    let evidence = evidence::of_run(&plan, finished);
+    let cured = again.as_ref().map(|again| again.result.clone()).filter(|cured| !cured.findings.is_empty());
     let told = (until, Some(replay.as_str()), cured.clone());
-    let folder = results::write_known(named, &show::results_root(), &plan, &finished, told);
+    let folder = results::write_known(named, &show::results_root(), &plan, finished, told);
     let case = match &again {
-        Some(again) => Case::of(&again.outcome, &plan.expect, took, &again.result.replay, ""),
+        Some(again) => Case::of(&again.outcome, &plan.expect, took, &again.result.replay, &evidence),
         None => Case::of(&finished.outcome, &plan.expect, took, &replay, &evidence),
     };
-    let digest = finished.outcome.digest;
+    let digest = if arguments.expect_digest == Some(first_digest) { first_digest } else { finished.outcome.digest };
     let case = case.with_digests((arguments.expect_digest.unwrap_or(digest), digest));
     let junit = arguments.junit.as_ref().map(|file| write_junit(file, named, &plan, case));
     let judged = results::judged_words(&plan, again.as_ref().map_or(&finished.outcome, |again| &again.outcome));
@@ -114,7 +117,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         }
         false => {
             let is_expected = finished.outcome.as_expected(&plan.expect) == Some(true);
-            let word = if again.is_some() { "KNOWN" } else { show::word_of(is_expected) };
+            let word = again.as_ref().map_or(show::word_of(is_expected), known::Again::heading);
             let failure = show::failure(&finished.outcome, word, &evidence, &replay, folder.as_deref().ok());
             let said = print(arguments, &finished.outcome, (&failure, judged), folder.as_deref().ok());
             said.and_then(|()| say_escape(&finished.outcome, &plan.expect)).err()

@@ -10,10 +10,12 @@
 //! | [`audit`] | the recovery of a copy of a disk, as a power loss would leave it |
 //! | [`busy_loops`] | the messages, ticks and steps that make no progress |
 //! | [`coverage`] | the situations that a run reached |
+//! | [`circumstances`] | what was true when another core violated a property |
 //! | [`recorder`] | the trace |
 
 pub mod audit;
 pub(crate) mod busy_loops;
+pub(crate) mod circumstances;
 pub(crate) mod client_frames;
 pub mod coverage;
 pub(crate) mod inputs;

@@ -4,6 +4,7 @@ use crate::check::{Detailed, Details, DiskView, Disks, End, Judge, Observation, 
 use crate::outcome::Verdict;
 use crate::sim::HostId;
 use crate::sim::host::Host;
+use crate::sim::observe::circumstances::{self, Circumstances};
 use crate::time::Instant;
 
 pub use crate::compat::sim::run_judge::*;
@@ -15,12 +16,19 @@ pub struct RunJudge {
     found: Option<Detailed>,
     /// Why the run is undecided, if it is.
     undecided: Option<String>,
+    /// Only in a run with another core.
+    circumstances: Option<Circumstances>,
 }
 
 impl RunJudge {
     /// A judge that has seen no event.
     pub fn new(options: &Options) -> RunJudge {
-        RunJudge { judge: Judge::new(options), found: None, undecided: None }
+        RunJudge { judge: Judge::new(options), found: None, undecided: None, circumstances: None }
+    }
+
+    /// The same judge, which adds these circumstances to the facts of a violation.
+    pub(crate) fn with_circumstances(self, circumstances: Option<Circumstances>) -> RunJudge {
+        RunJudge { circumstances, ..self }
     }
 
     /// Shows the judge what happened on a host, or on none.
@@ -30,12 +38,21 @@ impl RunJudge {
         }
         let node = host.map_or(Observation::NO_NODE, HostId::index);
         let incarnation = hosts.get(node).map_or(0, |host| host.starts.saturating_sub(1));
+        if let (Some(circumstances), Some(host)) = (&mut self.circumstances, hosts.get(node)) {
+            circumstances.on_event(host, &what);
+        }
         let observation = Observation { at, node, incarnation, disks: &HostDisks(hosts), what };
-        self.found = self.judge.observe_in_detail(&observation);
+        if let Some(found) = self.judge.observe_in_detail(&observation) {
+            self.accuse(found);
+        }
     }
 
     /// Reports a violation that the simulator itself has found.
-    pub fn accuse(&mut self, found: Detailed) {
+    pub fn accuse(&mut self, mut found: Detailed) {
+        if let (Some(circumstances), Some(details)) = (&self.circumstances, &mut found.details) {
+            let fact = circumstances.fact(found.violation.node, details);
+            details.facts = std::mem::take(&mut details.facts).with(circumstances::FACT, Some(fact));
+        }
         self.found.get_or_insert(found);
     }
 
@@ -51,8 +68,10 @@ impl RunJudge {
 
     /// Judges the end, unless a violation has ended the run already.
     pub fn close(&mut self, end: &End<'_>) {
-        if self.found.is_none() {
-            self.found = self.judge.finish_in_detail(end);
+        if self.found.is_none()
+            && let Some(found) = self.judge.finish_in_detail(end)
+        {
+            self.accuse(found);
         }
     }
 

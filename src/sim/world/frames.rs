@@ -11,6 +11,7 @@ use crate::check::{Inbound, ObservedEvent, Outbound};
 use crate::node::Input;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::protocol::{ConnectionId, Frame, old_voters};
+use crate::raft::message::{FetchRequest, Request};
 use crate::scenario::plan::Settings;
 use crate::sim::HostId;
 use crate::sim::network::{Arrival, Packet};
@@ -78,10 +79,18 @@ impl World<'_> {
         let bytes = frame.into_payload();
         let heard = self.peer_requests.hear(host, connection, &bytes);
         let peer = self.network.peer(host, connection);
+        let without_offset;
         let what = match &heard {
             // A request of a node to itself, which Kafka sends as well, promises nothing to others.
             _ if peer == Some(host) => None,
-            PeerMessage::Asked(asked) => Some(ObservedEvent::Asked { request: &asked.request }),
+            PeerMessage::Asked(asked) => match &asked.request {
+                // Kafka's brokers do not sync what they fetch, and no leader counts their copy: the offset promises nothing.
+                Request::Fetch(fetch) if self.foreign_nodes.hello(host).is_some() && !self.roster.is_voter(host) => {
+                    without_offset = Request::Fetch(FetchRequest { offset: None, ..*fetch });
+                    Some(ObservedEvent::Asked { request: &without_offset })
+                }
+                request => Some(ObservedEvent::Asked { request }),
+            },
             PeerMessage::Answered(asked, response) => {
                 Some(ObservedEvent::Answered { request: &asked.request, response })
             }

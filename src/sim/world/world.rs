@@ -29,6 +29,7 @@ use crate::sim::host::{Host, State, host_at, node_config};
 use crate::sim::network::{FlowControl, HostState, Network};
 use crate::sim::observe::audit::COMMITS_BETWEEN_AUDITS;
 use crate::sim::observe::busy_loops::Activity;
+use crate::sim::observe::circumstances::Circumstances;
 use crate::sim::observe::coverage::Coverage;
 use crate::sim::observe::peer_requests::PeerRequests;
 use crate::sim::observe::recorder::{Recorder, Trace};
@@ -93,6 +94,7 @@ impl<'p> World<'p> {
         assert!(nodes <= NODES_MAX, "a world holds at most {NODES_MAX} nodes");
         let decider = Decider::new(plan, trace);
         let clients = Clients::new(plan, &decider, nodes);
+        let circumstances = (!plan.cores.is_empty()).then(|| Circumstances::new(&roster));
         World {
             plan,
             now: Instant::ZERO,
@@ -103,7 +105,7 @@ impl<'p> World<'p> {
             network: Network::new(plan, &decider, clients.len() + 1),
             examiner: None,
             clients,
-            run_judge: RunJudge::new(&judge_options(plan)),
+            run_judge: RunJudge::new(&judge_options(plan)).with_circumstances(circumstances),
             recorder: Recorder::new(trace),
             fault_counts: FaultCounts::new(trace == Trace::Recorded),
             nemesis: Nemesis::new(plan, &decider),

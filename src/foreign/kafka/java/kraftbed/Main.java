@@ -78,10 +78,16 @@ public final class Main {
         outputs.endStep(next);
     }
 
-    /** Where it was thrown. The exceptions of the package common.errors have no stack trace. */
+    /**
+     * Where it was thrown, without the JDK's own frames, whose lines differ between JDKs. The exceptions of the package common.errors have
+     * no stack trace.
+     */
     private static String place(Throwable fault) {
-        StackTraceElement[] trace = fault.getStackTrace();
-        return trace.length == 0 ? "" : " at " + trace[0];
+        for (StackTraceElement frame : fault.getStackTrace()) {
+            if (frame.getModuleName() == null)
+                return " at " + frame;
+        }
+        return "";
     }
 
     private static final List<String> FAULTS = List.of("cut", "cut_one_way", "isolate", "reset", "stall", "jitter", "pause", "drift",

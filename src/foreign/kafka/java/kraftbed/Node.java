@@ -66,16 +66,19 @@ final class Node {
             log.syncOnAppend();
         boolean isVoteKept = start.settings.path("keep_vote").asBoolean();
         Votes votes = new Votes(Optional.ofNullable(start.files.get(Votes.FILE)), isVoteKept, outputs);
-        // Cures for a voter and for an observer that ask to be polled again and again while they have nothing to do. The cure of an
-        // observer must not hide a voter that does the same.
-        String rest = start.voters.contains(id) ? "rest_when_idle" : "rest_as_observer";
-        restMs = start.settings.path(rest).asBoolean() ? REST_MS : 0;
-        // A Fetch that waits longer than its request may take is never answered in time. Kafka's are 500 ms and 2 s unless configured.
-        int fetchWaitMs = Math.min(start.settings.path("fetch_max_wait_ms").asInt(500), config.requestTimeoutMs() * 3 / 4);
+        boolean isVoter = start.voters.contains(id);
+        // Cures for a node that asks to be polled again and again while it has nothing to do. The cure of an observer must not hide a
+        // voter that does the same.
+        boolean isResting = start.settings.path("rest_when_idle").asBoolean()
+            || !isVoter && start.settings.path("rest_as_observer").asBoolean();
+        restMs = isResting ? REST_MS : 0;
+        // An observer is a broker: it cannot become a voter, has no listener for the quorum, and does not sync what it fetches.
+        boolean isController = isVoter || start.settings.path("controller_observers").asBoolean();
+        Endpoints listeners = isController ? Endpoints.fromInetSocketAddresses(Map.of(LISTENER, address(id))) : Endpoints.empty();
         Uuid directory = start.directory == null ? new Uuid(1, id) : Uuid.fromString(start.directory);
         core = Versions.raftClient(log, name, OptionalInt.of(id), directory, Clients.BYTES, channel, mailbox.asQueue(),
-            new Buffers(), clock, clock, fetchWaitMs, true, start.cluster, List.of(),
-            Endpoints.fromInetSocketAddresses(Map.of(LISTENER, address(id))), new SupportedVersionRange((short) 0, (short) 1), random, config);
+            new Buffers(), clock, clock, fetchWaitMs(start.settings, config), isController, start.cluster, List.of(),
+            listeners, new SupportedVersionRange((short) 0, (short) 1), random, config);
         core.register(clients);
         TreeMap<Integer, InetSocketAddress> addresses = new TreeMap<>();
         for (int voter : start.voters)
@@ -165,6 +168,16 @@ final class Node {
         return new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, values, false));
     }
 
+    /**
+     * A server has no setting for the wait of a Fetch; only Kafka's tests can choose it. Scenarios with short timeouts need a shorter one,
+     * because a Fetch that waits longer than its request may take is never answered in time.
+     */
+    private static int fetchWaitMs(JsonNode settings, QuorumConfig config) {
+        if (settings.path("real_fetch_wait").asBoolean())
+            return REAL_FETCH_WAIT_MS;
+        return Math.min(settings.path("fetch_max_wait_ms").asInt(REAL_FETCH_WAIT_MS), config.requestTimeoutMs() * 3 / 4);
+    }
+
     private static InetSocketAddress address(int id) {
         return InetSocketAddress.createUnresolved("n" + id, 9092);
     }
@@ -175,6 +188,8 @@ final class Node {
     }
 
     private static final ListenerName LISTENER = new ListenerName("PLAINTEXT");
+    /** KafkaRaftClient.MAX_FETCH_WAIT_MS. */
+    private static final int REAL_FETCH_WAIT_MS = 500;
     /** How long Kafka's RaftManager lets a leader wait for its successor. */
     private static final int SHUTDOWN_MS = 5000;
     /** After so many polls in which it neither acts nor waits, the core is spinning. */

@@ -1,0 +1,177 @@
+//! The circumstances of a violation in a run with another core: what was true of the accused node and of the quorum.
+//!
+//! They become the fact `circumstances` of the violation. An entry in a list of known findings can demand some of them, so that
+//! it does not match another mistake that violates the same property. `src/foreign/README.md` defines each word.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::check::{Details, Fact, ObservedEvent};
+use crate::ids::{Epoch, Offset};
+use crate::raft::message::{Request, ResponseBody};
+use crate::raft::view::{RoleKind, View};
+use crate::sim::host::Host;
+use crate::sim::roster::Roster;
+
+/// The name of the fact.
+pub(crate) const FACT: &str = "circumstances";
+
+/// Follows a run up to its violation.
+#[derive(Debug)]
+pub(crate) struct Circumstances {
+    nodes: Vec<NodeHistory>,
+    voters: usize,
+    /// The highest epoch that has had a leader.
+    led: Option<Epoch>,
+    elections: Elections,
+    is_leader_challenged: bool,
+    is_power_lost_after_kill: bool,
+}
+
+#[derive(Debug, Default)]
+struct NodeHistory {
+    is_voter: bool,
+    /// The last role and epoch that the node reported; `None` while it is down.
+    state: Option<(RoleKind, Epoch)>,
+    has_stopped: bool,
+    is_shutting_down: bool,
+    /// Whether a process was killed since the last power loss. Its unsynced writes can still be in the page cache.
+    was_killed: bool,
+    end_at_start: Offset,
+    has_log_grown: bool,
+    /// The last epoch in which the node sent a Vote request that was no pre-vote.
+    asked_in: Option<Epoch>,
+    /// The number of ticks without effect, and the role at the last one. A few such ticks are reported only at the end of the run.
+    idle: (u64, Option<RoleKind>),
+}
+
+/// The attempts to elect a leader since the last one was elected.
+#[derive(Debug, Default)]
+struct Elections {
+    candidates: BTreeMap<Epoch, BTreeSet<usize>>,
+    has_leader_resigned: bool,
+    is_pre_vote_refused: bool,
+    /// How often a candidate timed out before it had sent a Vote request.
+    silent_candidacies: usize,
+}
+
+impl Circumstances {
+    pub(crate) fn new(roster: &Roster) -> Circumstances {
+        let node = |host| NodeHistory { is_voter: roster.is_voter(host), ..NodeHistory::default() };
+        Circumstances {
+            nodes: roster.nodes().map(node).collect(),
+            voters: roster.voters().len(),
+            led: None,
+            elections: Elections::default(),
+            is_leader_challenged: false,
+            is_power_lost_after_kill: false,
+        }
+    }
+
+    pub(crate) fn on_event(&mut self, host: &Host, event: &ObservedEvent<'_>) {
+        let (index, idle_ticks) = (host.id.index(), host.effort.effort.idle_ticks);
+        let node = &mut self.nodes[index];
+        if node.idle.0 != idle_ticks {
+            node.idle = (idle_ticks, node.state.map(|(role, _)| role));
+        }
+        match event {
+            ObservedEvent::Started { view, .. } => {
+                node.end_at_start = view.log_end;
+                self.on_view(index, view);
+            }
+            ObservedEvent::Stepped { view } => self.on_view(index, view),
+            ObservedEvent::Asked { request: Request::Vote(vote) } if !vote.pre_vote => node.asked_in = Some(vote.epoch),
+            ObservedEvent::Answered { request: Request::Vote(vote), response } if vote.pre_vote => {
+                self.elections.is_pre_vote_refused |= matches!(response.body, ResponseBody::Vote { granted: false });
+            }
+            ObservedEvent::Closed => node.is_shutting_down = true,
+            ObservedEvent::Down { power } => {
+                self.is_power_lost_after_kill |= *power && node.was_killed;
+                let was_killed = !power && (node.was_killed || !node.is_shutting_down);
+                *node = NodeHistory {
+                    is_voter: node.is_voter,
+                    has_stopped: true,
+                    was_killed,
+                    idle: node.idle,
+                    ..NodeHistory::default()
+                };
+            }
+            _ => {}
+        }
+    }
+
+    fn on_view(&mut self, index: usize, view: &View<'_>) {
+        let node = &mut self.nodes[index];
+        node.has_log_grown |= view.log_end > node.end_at_start;
+        let before = node.state.replace((view.role, view.epoch));
+        if before == node.state {
+            return;
+        }
+        if let Some((RoleKind::Candidate, epoch)) = before
+            && matches!(view.role, RoleKind::Prospective | RoleKind::Candidate)
+            && node.asked_in != Some(epoch)
+        {
+            self.elections.silent_candidacies += 1;
+        }
+        match view.role {
+            RoleKind::Leader if self.led < Some(view.epoch) => {
+                (self.led, self.elections) = (Some(view.epoch), Elections::default());
+            }
+            RoleKind::Candidate => {
+                self.elections.candidates.entry(view.epoch).or_default().insert(index);
+                let leads =
+                    |node: &NodeHistory| matches!(node.state, Some((RoleKind::Leader, led)) if led < view.epoch);
+                let had_pre_vote = matches!(before, Some((RoleKind::Prospective, _)));
+                self.is_leader_challenged |= !had_pre_vote && self.nodes.iter().any(leads);
+            }
+            RoleKind::Resigned => self.elections.has_leader_resigned = true,
+            _ => {}
+        }
+    }
+
+    /// The words that are true now, for a violation of this node or of none.
+    pub(crate) fn fact(&self, accused: Option<usize>, details: &Details) -> Fact {
+        let node = accused.and_then(|index| self.nodes.get(index));
+        let of_node = OF_NODE.iter().filter(|(_, holds)| node.is_some_and(|node| holds(node, self)));
+        let of_quorum = OF_QUORUM.iter().filter(|(_, holds)| holds(self));
+        let role = node.and_then(|node| match details.facts.get("ticks") {
+            Some(Fact::Number(ticks)) if *ticks == node.idle.0 => node.idle.1,
+            _ => node.state.map(|(role, _)| role),
+        });
+        let role = role.map(RoleKind::name);
+        let words = role.into_iter().chain(of_node.map(|(word, _)| *word)).chain(of_quorum.map(|(word, _)| *word));
+        Fact::List(words.map(|word| Fact::Text(word.to_owned())).collect())
+    }
+}
+
+/// The words of all circumstances.
+pub(crate) fn words() -> Vec<&'static str> {
+    let roles = RoleKind::ALL.into_iter().map(RoleKind::name);
+    roles.chain(OF_NODE.iter().map(|(word, _)| *word)).chain(OF_QUORUM.iter().map(|(word, _)| *word)).collect()
+}
+
+type OfNode = fn(&NodeHistory, &Circumstances) -> bool;
+
+const OF_NODE: &[(&str, OfNode)] = &[
+    ("voter", |node, _| node.is_voter),
+    ("observer", |node, _| !node.is_voter),
+    ("restarted", |node, _| node.has_stopped),
+    ("restarted_after_kill", |node, _| node.was_killed),
+    ("log_not_grown", |node, _| node.state.is_some() && !node.has_log_grown),
+    ("epoch_has_had_leader", |node, run| node.state.is_some_and(|(_, epoch)| run.led >= Some(epoch))),
+];
+
+type OfQuorum = fn(&Circumstances) -> bool;
+
+const OF_QUORUM: &[(&str, OfQuorum)] = &[
+    ("one_voter", |run| run.voters == 1),
+    ("more_than_three_voters", |run| run.voters > 3),
+    ("power_lost_after_kill", |run| run.is_power_lost_after_kill),
+    ("leader_challenged", |run| run.is_leader_challenged),
+    ("leader_resigned", |run| run.elections.has_leader_resigned),
+    ("pre_vote_refused", |run| run.elections.is_pre_vote_refused),
+    ("votes_split", |run| run.elections.candidates.values().filter(|nodes| nodes.len() > 1).count() >= REPEATED),
+    ("candidates_gave_up_unheard", |run| run.elections.silent_candidacies >= REPEATED),
+];
+
+/// A failed election is normal. This many in a row are a circumstance.
+const REPEATED: usize = 3;

@@ -1,0 +1,171 @@
+//! A known finding hides no new one: circumstances, cures that do not help, and the list that a command gets.
+#![expect(clippy::disallowed_methods, reason = "cores, lists and scenarios are files")]
+
+use std::path::Path;
+
+use kraftbed::campaign::Known;
+use serde_json::{Value, json};
+
+use crate::program::{Answer, Desk, ROOT};
+
+/// The toy under another name and version. A node fails at its first tick, in the life that the third argument counts from 0.
+/// The switch `mended` takes that away; with `half_mended` the node fails in another way.
+const ADAPTER: &str = r#"
+import json, sys
+name, version, life, path = sys.argv[1:]
+toy = {}
+exec(open(path).read().split("for line in sys.stdin")[0], toy)
+toy["HELLO"].update(name=name, version=version)
+failures = {}
+def answer(message):
+    place = message.get("world"), message.get("node")
+    if message["type"] == "start":
+        fails = int(bool(message["files"])) == int(life) and not message["settings"].get("mended")
+        failures[place] = fails and ("second" if message["settings"].get("half_mended") else "first")
+    if message["type"] == "tick" and failures[place]:
+        return {"outputs": [{"type": "crashed", "text": failures[place]}]}
+    return toy["answer"](message)
+for line in sys.stdin:
+    print(json.dumps([answer(message) for message in json.loads(line)]), flush=True)
+"#;
+
+const SCENARIO: &str = r#"{
+    "about": "A node is killed and starts again.",
+    "version": 1, "voters": 3,
+    "settings": { "election_timeout": "300ms" },
+    "workload": [{ "clients": 1, "kind": "append", "rate": "5/s" }],
+    "steps": [{ "at": "2s", "do": { "kill": "all", "lasting": "100ms" } }],
+    "duration": "4s"
+}"#;
+
+const FAILS_AT_ONCE: &str = "python3 adapter.py toy 1 0 toy.py";
+const FAILS_AFTER_RESTART: &str = "python3 adapter.py toy 1 1 toy.py";
+
+/// A folder with the adapter, the scenario, and a list of one finding.
+fn desk(name: &str, cure: Option<&str>, circumstances: &[&str]) -> Desk {
+    let desk = Desk::new(name);
+    let violation = json!({
+        "property": "never_panics", "kind": "panicked", "facts": { "assertion": "first", "epoch": null },
+        "circumstances": circumstances,
+    });
+    let list = json!({ "about": "One finding.", "findings": [{
+        "name": "fails", "about": "A node fails.", "ticket": null, "cure": cure,
+        "shown_by": { "scenario": "kill", "seeds": 10 }, "violations": [violation],
+    }] });
+    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let files = [("adapter.py", ADAPTER), ("toy.py", &toy), ("kill.json", SCENARIO), ("list.json", &list.to_string())];
+    for (file, text) in files {
+        std::fs::write(desk.folder.join(file), text).expect("the folder can be written");
+    }
+    desk
+}
+
+fn run(desk: &Desk, core: &str) -> Answer {
+    desk.call(&["run", "kill.json", "--core", core, "--known", "list.json"])
+}
+
+fn run_json(desk: &Desk, core: &str, code: i32) -> Value {
+    desk.json(&["run", "kill.json", "--core", core, "--known", "list.json"], code)
+}
+
+/// The first line that gives a verdict.
+fn headline(answer: &Answer) -> &str {
+    let is_verdict = |line: &&str| ["PASSED", "FAILED", "KNOWN"].iter().any(|word| line.starts_with(word));
+    answer.stdout.lines().find(is_verdict).unwrap_or_else(|| panic!("{}{}", answer.stdout, answer.stderr))
+}
+
+#[test]
+fn a_finding_matches_only_in_its_circumstances() {
+    let desk = desk("circumstances", Some("mended"), &["voter", "restarted_after_kill"]);
+    let known = run(&desk, FAILS_AFTER_RESTART);
+    assert!(headline(&known).starts_with("PASSED when it was made again"), "{}", known.stdout);
+    assert!(known.code == 0 && known.stdout.contains("\nKNOWN fails: "), "{}", known.stdout);
+    // The cure would take this failure away too.
+    let new = run_json(&desk, FAILS_AT_ONCE, 1);
+    assert_eq!(new["known"], Value::Null);
+    assert_eq!(new["facts"]["circumstances"], json!(["unattached", "voter", "log_not_grown"]));
+}
+
+#[test]
+fn a_finding_without_a_cure_waives_nothing_in_other_circumstances() {
+    let desk = desk("circumstances without cure", None, &["restarted"]);
+    assert_eq!(run_json(&desk, FAILS_AT_ONCE, 1)["known"], Value::Null);
+}
+
+#[test]
+fn a_violation_that_survives_the_cure_is_not_the_finding() {
+    let desk = desk("survives", Some("useless"), &[]);
+    let told = run(&desk, FAILS_AT_ONCE);
+    assert!(told.code == 1 && headline(&told).starts_with("FAILED never_panics"), "{}", told.stdout);
+    assert!(told.stdout.contains("this is not the known finding fails") && !told.stdout.contains("KNOWN"));
+    assert_eq!(run_json(&desk, FAILS_AT_ONCE, 1)["known"], Value::Null);
+
+    let sweep = desk.call(&["sweep", "kill.json", "--seeds", "2", "--core", FAILS_AT_ONCE, "--known", "list.json"]);
+    assert!(sweep.code == 1 && !sweep.stdout.contains("KNOWN"), "{}", sweep.stdout);
+    let read = |file: &str| std::fs::read_to_string(desk.folder.join("sim-results/sweep").join(file)).expect(file);
+    let index: Value = serde_json::from_str(&read("sweep.json")).expect("JSON");
+    assert_eq!(index["known"], Value::Null);
+    assert!(index["runs"][0]["replay"].as_str().is_some_and(|line| line.contains("+useless")), "{index}");
+    assert!(!read("index.html").contains("Known: "));
+
+    let check = desk.call(&["core", "check", FAILS_AT_ONCE, "--known", "list.json"]);
+    assert!(check.code == 1 && !check.stdout.lines().any(|line| line.starts_with("known")), "{}", check.stdout);
+}
+
+#[test]
+fn a_new_violation_behind_a_known_one_is_the_result() {
+    let desk = desk("behind", Some("half_mended"), &[]);
+    let told = run(&desk, FAILS_AT_ONCE);
+    assert!(headline(&told).starts_with("FAILED") && headline(&told).contains("second"), "{}", told.stdout);
+    let result = run_json(&desk, FAILS_AT_ONCE, 1);
+    assert_eq!(result["facts"]["assertion"], "second");
+    assert_eq!(result["known"]["findings"][0]["name"], "fails");
+}
+
+#[test]
+fn an_unknown_circumstance_is_refused() {
+    let told = run(&desk("unknown circumstance", None, &["restartet"]), FAILS_AT_ONCE);
+    assert_eq!(told.code, 2);
+    assert!(
+        told.stderr.contains(r#"no circumstance is called "restartet"; did you mean "restarted"?"#),
+        "{}",
+        told.stderr
+    );
+}
+
+#[test]
+fn a_command_gets_the_list_of_the_version_that_it_reports() {
+    let desk = desk("reported version", None, &[]);
+    let toy = desk.folder.join("toy.py");
+    let list_of = |name: &str, version: &str| {
+        let (adapter, toy) = (desk.folder.join("adapter.py"), toy.display().to_string());
+        let [adapter, toy] = [adapter.display().to_string(), toy].map(kraftbed::plain::word);
+        let core = format!("python3 {adapter} {name} {version} 2 {toy}");
+        kraftbed::foreign::open(&core, &|_| ()).expect("the adapter starts");
+        Known::choose(None, [core.as_str()]).expect("a list").core
+    };
+    assert_eq!(list_of("kafka", "4.3.1").as_deref(), Some("kafka:4.3.1"));
+    assert_eq!(list_of("Kafka", "3.9.2-SNAPSHOT").as_deref(), Some("kafka:3.9.0"));
+    assert_eq!(list_of("kafka", "4.10.0").as_deref(), Some("kafka:4.4.0"));
+    assert_eq!(list_of("kafka", "3.8.1"), None);
+    assert_eq!(list_of("other", "4.3.1"), None);
+
+    let notes = |version: &str| {
+        desk.call(&["run", "kill.json", "--core", &format!("python3 adapter.py kafka {version} 2 toy.py")]).stderr
+    };
+    assert!(
+        notes("5.0.0").contains("kafka 5.0.0 is newer than all lists of known findings; the list of kafka 4.4 is used")
+    );
+    assert!(!notes("4.3.1").contains("newer"));
+}
+
+#[test]
+fn every_shipped_finding_names_its_circumstances() {
+    for (path, text) in kraftbed::foreign::built_in::known_of_all("kafka") {
+        let list: Known = serde_json::from_str(text).expect(path);
+        for violation in list.findings.iter().flat_map(|finding| &finding.violations) {
+            assert!(violation.facts.contains_key("circumstances"), "{path}: {}", violation.kind);
+        }
+        Known::choose(Some(&Path::new(ROOT).join("src/foreign").join(path)), []).expect("its words exist");
+    }
+}
