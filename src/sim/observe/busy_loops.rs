@@ -80,6 +80,11 @@ impl World<'_> {
         };
     }
 
+    /// The next message of the node's current step begins a new exchange.
+    pub(crate) fn end_exchange(&mut self, host: HostId) {
+        self.activity[host.index()].exchange = None;
+    }
+
     /// A node sends a message to a node, which may be itself.
     pub(crate) fn continue_exchange(&mut self, from: HostId, to: HostId, message: &Bytes) {
         let exchange = Rc::clone(self.activity[from.index()].exchange.get_or_insert_default());

@@ -11,7 +11,7 @@ use crate::check::{Inbound, ObservedEvent, Outbound};
 use crate::node::Input;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::protocol::{ConnectionId, Frame, old_voters};
-use crate::raft::message::{FetchRequest, Request};
+use crate::raft::message::{ErrorCode, FetchRequest, Request};
 use crate::scenario::plan::Settings;
 use crate::sim::HostId;
 use crate::sim::network::{Arrival, Packet};
@@ -106,6 +106,13 @@ impl World<'_> {
                 connection,
                 Outbound::Sent { request: &asked.request, version: asked.version, pause },
             );
+        }
+        if let PeerMessage::Answered(asked, response) = &heard
+            && matches!(asked.request, Request::Fetch(_))
+            && response.error == ErrorCode::NotLeaderOrFollower
+        {
+            // Kafka fetches again without a backoff until a leader is elected. The limit of steps bounds that search.
+            self.end_exchange(host);
         }
         match peer {
             Some(peer) if peer.index() >= self.hosts.len() => {
