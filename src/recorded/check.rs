@@ -510,7 +510,8 @@ mod tests {
         let hints = Hints { model: Some(model), ..Hints::default() };
         let options = Options { hints, time_max: None, bytes_max: 1 << 20, steps_max: 1_000, jobs: 1 };
         let (text, watch) = (lines.join("\n"), Watch::new(None, None));
-        let (subject, checked) = read_and_decide(text.as_bytes(), &options, &watch, &|_, _| ()).expect("a history");
+        let (subject, checked) =
+            read_and_decide(text.as_bytes(), (&options, &[]), &watch, &|_, _| (), |_| ()).expect("a history");
         match checked.verdict {
             Verdict::NotLinearizable { core, .. } => (subject.log, core),
             other => panic!("{other:?}"),

@@ -2,7 +2,6 @@
 //!
 //! A scenario or a list of findings may come from a stranger, and its core is any command. So a user at a terminal is
 //! asked. Scripts of the released commits expect no question, so without a terminal the command is printed and started.
-#![expect(clippy::disallowed_methods, reason = "answers are kept in a file")]
 
 use std::io::{IsTerminal, Write, stderr, stdin};
 use std::os::unix::ffi::OsStrExt;

@@ -39,6 +39,9 @@ const (
 	never = math.MaxInt64
 	// ticksOfElection is etcd's usual ratio: ten heartbeats fit into the shortest election time-out.
 	ticksOfElection = 10
+	// uncommittedBytesMax makes a flooded leader refuse appends. Each append costs this adapter a sync, and the messages of the
+	// followers wait behind them.
+	uncommittedBytesMax = 64 << 10
 )
 
 func newNode(start *message, out *output) *node {
@@ -57,7 +60,7 @@ func newNode(start *message, out *output) *node {
 	core, err := raft.NewRawNode(&raft.Config{
 		ID: uint64(start.Node) + 1, Storage: n.journal, ElectionTick: ticksOfElection, HeartbeatTick: 1,
 		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256, CheckQuorum: true, PreVote: true, DisableProposalForwarding: true,
-		Logger: &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)},
+		MaxUncommittedEntriesSize: uncommittedBytesMax, Logger: &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)},
 	})
 	check(err)
 	n.core = core

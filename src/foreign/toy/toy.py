@@ -79,7 +79,9 @@ class Node:
 
     # Elections.
     def rest(self):
-        self.next = self.now + self.patience + self.random.randrange(self.patience)
+        # Each failed election adds to the wait. Otherwise a disk that is slower than the timeout would prevent every election.
+        wait = self.patience + 100 * min(max(self.term - self.up_to_date()[0] - 1, 0), 20)
+        self.next = self.now + wait + self.random.randrange(wait)
 
     def follow(self, leader):
         self.role, self.leader = "follower", leader
