@@ -1,5 +1,4 @@
 //! A failure states the rule of the check that failed, wherever it is shown.
-#![expect(clippy::disallowed_methods, reason = "tests read what the program wrote")]
 
 use std::collections::BTreeSet;
 
