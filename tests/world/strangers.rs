@@ -113,6 +113,17 @@ fn without_a_terminal_the_command_is_shown_and_started() {
 }
 
 #[test]
+fn a_replay_line_starts_only_the_command_that_it_shows() {
+    let desk = folder_of_a_stranger("stranger replay");
+    for verb in ["run", "shrink"] {
+        let answer = desk.call(&[verb, "calm", "--file-command", "python3 harmless.py"]);
+        assert_eq!((answer.code, was_started(&desk)), (2, false));
+        assert!(answer.stderr.contains("--file-command expects 'python3 harmless.py'"), "{}", answer.stderr);
+    }
+    assert_eq!((desk.call(&["run", "calm", "--file-command", COMMAND]).code, was_started(&desk)), (0, true));
+}
+
+#[test]
 fn a_line_without_end_is_refused_by_its_limit() {
     let answer = Desk::new("stranger line").call(&["run", "light", "--core", "read l; exec cat /dev/zero"]);
     assert_eq!(answer.code, 2);

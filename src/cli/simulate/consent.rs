@@ -54,9 +54,7 @@ impl Arguments {
             answer => answer.unwrap_or(true),
         };
         if !is_allowed {
-            return Err(format!(
-                "{named}; it was not started. `--run-commands yes` starts it, `--core` takes another core"
-            ));
+            return Err(format!("{named}; it was not started. `--run-commands yes` starts it"));
         }
         complain(format_args!("kraftbed: {named}; starting it"));
         Ok(())

@@ -15,7 +15,7 @@ pub struct Arguments {
     /// Let another core play the nodes: toy, etcd, kafka:VERSION, or a command that speaks the protocol of
     /// src/foreign/README.md. It also takes the place of the one core that a scenario gives to all nodes.
     #[arg(long, value_parser = parse, allow_hyphen_values = true)]
-    core: Option<String>,
+    pub(super) core: Option<String>,
     #[command(flatten)]
     consent: consent::Arguments,
 }

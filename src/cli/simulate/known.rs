@@ -45,7 +45,9 @@ impl Arguments {
             && !cores.iter().any(|played| name(played) == name(core))
         {
             let (file, core) = (plain::line(file.display()), plain::line(core));
-            complain(format_args!("kraftbed: {file} lists findings of {core}, which plays no node here"));
+            complain(format_args!(
+                "kraftbed: {file} lists findings of {core}, which plays no node here; they apply to the cores that do"
+            ));
         }
         let notes: BTreeSet<String> = cores.iter().filter_map(|core| lists::note(core)).collect();
         for note in notes.iter().filter(|_| known.asked.is_none()) {

@@ -24,27 +24,29 @@ pub struct Arguments {
     /// The version, libraries and runtime of another core in that run. Another build prints a warning.
     #[arg(long, value_name = "BUILD", allow_hyphen_values = true)]
     core_build: Vec<String>,
-    /// A command that the scenario file started in that run. Another command prints a warning. This option starts nothing.
+    /// A command that the scenario file started in that run. A file that names another one is refused.
     #[arg(long, value_name = "COMMAND", allow_hyphen_values = true)]
     file_command: Vec<String>,
 }
 
 impl Arguments {
-    /// Warns if this program, its cores or this file may not repeat the run.
-    pub fn compare(&self, named: &Named) {
-        let differences = [
-            self.commit.as_deref().and_then(build::other_than),
-            self.other_file(named),
-            self.other_command(named),
-            self.other_core(named),
-        ];
-        differences.iter().flatten().for_each(|difference| complain(format_args!("kraftbed: {difference}")));
+    /// Refuses a file that would start another command than the replay line shows. `chosen` is the value of `--core`.
+    pub(crate) fn check_commands(&self, scenarios: &[Named], chosen: Option<&str>) -> Result<(), String> {
+        let shown = builds::commands(self.file_command.iter().map(String::as_str).chain(chosen));
+        for named in scenarios.iter().filter(|_| !self.file_command.is_empty()) {
+            if let Some(other) = builds::commands(named.scenario.cores()).iter().find(|it| !shown.contains(it)) {
+                let (found, expected) = (plain::word(other), plain::word(&self.file_command[0]));
+                return Err(format!("{} names the command {found}, and --file-command expects {expected}", named.path));
+            }
+        }
+        Ok(())
     }
 
-    fn other_command(&self, named: &Named) -> Option<String> {
-        let commands = builds::commands(named.scenario.cores());
-        let asked = self.file_command.iter().find(|asked| !commands.contains(asked))?;
-        Some(format!("the run was made with the command {}, which is not started now", plain::word(asked)))
+    /// Warns if this program, its cores or this file may not repeat the run.
+    pub fn compare(&self, named: &Named) {
+        let differences =
+            [self.commit.as_deref().and_then(build::other_than), self.other_file(named), self.other_core(named)];
+        differences.iter().flatten().for_each(|difference| complain(format_args!("kraftbed: {difference}")));
     }
 
     /// The scenarios in the folder of a result need no option: the verdict beside them names the builds.

@@ -71,6 +71,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
     let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
     let is_any = !found.is_empty();
+    arguments.origin.check_commands(&found, arguments.core.core.as_deref())?;
     arguments.core.play(&mut found)?;
     let known = arguments.known.list_for(&found)?;
     if found.is_empty() && is_any {
