@@ -45,7 +45,9 @@ async def produce(bootstrap, topic, rate):
     producer = AIOKafkaProducer(
         bootstrap_servers=bootstrap.split(","),
         enable_idempotence=True,
-        request_timeout_ms=REQUEST_TIMEOUT_MS,
+        # aiokafka 0.14 drops a batch that has had no leader for this long, and never fills the gap in its sequence. So
+        # the timeout must outlast an election with several split votes.
+        request_timeout_ms=4 * REQUEST_TIMEOUT_MS,
     )
     await producer.start()
     over = end_of_stdin()
