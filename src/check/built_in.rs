@@ -94,7 +94,7 @@ pub(crate) enum Subject {
     History,
 }
 
-/// What a plan must contain to exercise a property. A sweep demands the property only of such plans.
+/// The content that a plan needs to exercise a property. A sweep demands the property only of such plans.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ExercisedBy {
     AnyPlan,

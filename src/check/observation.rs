@@ -1,4 +1,4 @@
-//! What a driver shows the judge: the events of a run, the disks of the nodes, and the end of the run.
+//! The observations that a driver shows the judge: the events of a run, the disks of the nodes, and the end of the run.
 
 use std::fmt;
 use std::time::Duration;

@@ -44,7 +44,7 @@ impl Family {
     }
 }
 
-/// What injects a kind of fault.
+/// The part of the simulator that injects a kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Source {
     /// The nemesis, at random times.
@@ -55,7 +55,7 @@ pub(crate) enum Source {
     Ambient,
 }
 
-/// What a cluster needs for a kind of fault.
+/// The traits that a cluster needs for a kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Needs {
     Nothing,

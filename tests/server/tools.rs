@@ -12,7 +12,7 @@ use crate::{client, folder, numbers, produce, read_all, with_arguments};
 /// The working directory of a test's commands.
 struct Place(PathBuf);
 
-/// What a command has printed, and its exit code.
+/// The output and the exit code of a command.
 #[derive(Debug)]
 struct Ran {
     out: String,

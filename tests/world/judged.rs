@@ -1,4 +1,4 @@
-//! What a run with another core has judged, and what it has left out.
+//! The properties and faults that a run with another core judges or leaves out.
 #![expect(clippy::disallowed_methods, reason = "cores and scenarios are files")]
 
 use serde_json::Value;

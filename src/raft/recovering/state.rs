@@ -3,7 +3,7 @@
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::time::Instant;
 
-/// What a replica that may have forgotten its votes waits for. The default is a replica that has lost nothing.
+/// The state of a replica that may have forgotten its votes. The default is a replica that has lost nothing.
 #[derive(Debug, Default)]
 pub(in crate::raft) struct VoteRecovery {
     /// The answers of the other voters, while this voter has no quorum-state.

@@ -22,7 +22,7 @@ use crate::node::Input;
 use crate::sim::HostId;
 use crate::sim::world::World;
 
-/// What the search for busy loops knows of one node.
+/// The state of one node in the search for busy loops.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Activity {
     /// The exchange of the node's current step. A step that begins one has none until it sends.
