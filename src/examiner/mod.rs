@@ -1,4 +1,13 @@
 //! The examiner: a client that sends a quiet cluster requests whose correct answers are known.
+//!
+//! It begins after the faults. For some requests the seed chooses the API version, so 15 consecutive seeds send every
+//! version of the APIs of clients.
+//!
+//! If `connections_max` or `producers_max` is at most 64, the examiner also reaches the limit: more clients connect than
+//! the leader serves, and a producer passes the largest sequence number, 2³¹ − 1.
+//!
+//! The examiner needs nine connections. It sends nothing if `connections_max` has no room for them beside one for each
+//! client and, for each node, one for each listener.
 
 pub mod examiner;
 pub(crate) mod finding;

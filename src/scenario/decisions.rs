@@ -2,6 +2,20 @@
 //!
 //! One entry decides one draw (`is`), or some in a row (`are`), so that a resolved scenario, which lists every draw of a
 //! run, has a line for a dozen of them.
+//!
+//! | stream | its draws | the neutral choice |
+//! |---|---|---|
+//! | `link 1>2` | for each message: latency, then, where the fault is on, jitter, stall, reset (datagrams: drop, duplicate, for each copy latency and reorder) | least latency, nothing else |
+//! | `disk 2` | for each operation its duration, for a sync also slowness and failure; after a power loss, which unsynced data survives | the shortest; only synced data |
+//! | `clock 1` | drift | none |
+//! | `nemesis` | when faults begin: the mean pause, the offsets of the wall clocks, then for each turn the kind of fault (0 is none) and the pause | no fault, the longest pause |
+//! | `fault 0` | the details of the fault that turn 0 of `nemesis` chose: which nodes, how long | the first, the shortest |
+//! | `role 0` | the role for which the fault of turn 0 waits (0 is none), then how long after it the fault hits | the fault hits at once |
+//! | `restart 1` | the time until the node comes back | at once |
+//! | `script` | `any` and `one_of` | the first |
+//! | `answers`, `compression 0` | answers that clients lose, the compression that a client uses | none |
+//! | `ties` | for each event: its place among the events of the same instant | order of scheduling |
+//! | `drills`, `audit` | the test of a healthy cluster after the faults; the moments at which the checker tries a recovery from the disks | resign; none |
 
 use std::collections::BTreeMap;
 

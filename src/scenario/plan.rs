@@ -114,6 +114,9 @@ pub struct Settings {
     /// Duration of a sync: least and most.
     pub sync: (Duration, Duration),
     /// Duration of a read of records that are no longer in memory: least and most.
+    ///
+    /// Half of the reads above 200us return the bytes from the time when they began. Reads that begin after the faults
+    /// take at most 200us. If the range reaches 600ms, the reads for the examiner's last request take 600ms.
     pub read: (Duration, Duration),
     /// Largest drift of a clock, parts per million.
     pub drift_ppm: u32,
@@ -123,9 +126,11 @@ pub struct Settings {
     pub connections_max: usize,
     /// Idempotent producers that a node remembers.
     pub producers_max: usize,
-    /// So many voters, from node 0 on, offer other nodes only older versions of the quorum's APIs.
+    /// So many voters, from node 0 on, offer other nodes only older versions of the quorum's APIs. A number above
+    /// that of the voters means all of them. Voters with another core keep their own versions.
     pub old_voters: usize,
-    /// The newest version of Fetch that they offer. The versions of the other APIs follow from it.
+    /// The newest version of Fetch that they offer. With 17 they offer version 1 of Vote, BeginQuorumEpoch and
+    /// EndQuorumEpoch (KIP-853). Below 17 they offer version 0, and each new connection needs a second ApiVersions request.
     pub old_fetch_version: usize,
 }
 

@@ -1,9 +1,12 @@
 //! The commands on the pages work: those that take no minutes run as written, with the built program, and print the
 //! output that the page shows. Of the others, the flags are looked up in `--help`.
+//!
+//! The test takes the reader's other steps, too. It saves a block that follows "Save this as `NAME`:" under that
+//! name, and runs the lines with `cp` and `sed`.
 
 use std::path::Path;
 
-use crate::program::{Desk, ROOT};
+use crate::program::{Answer, Desk, ROOT};
 
 /// Every page, from the root of the repository.
 const PAGES: [&str; 7] = [
@@ -22,6 +25,29 @@ struct Command {
     words: Vec<String>,
     /// The lines below it. A line `…` stands for lines that are left out.
     output: Vec<String>,
+    /// The reader's steps since the previous command.
+    preparations: Vec<Preparation>,
+}
+
+/// A step of a task that does not call the program.
+enum Preparation {
+    Save { name: String, text: String },
+    Shell(String),
+}
+
+impl Preparation {
+    fn make(&self, desk: &Desk) {
+        match self {
+            Preparation::Save { name, text } => {
+                std::fs::write(desk.folder.join(name), text).expect("the folder can be written");
+            }
+            Preparation::Shell(line) => {
+                let mut shell = std::process::Command::new("sh");
+                let status = shell.args(["-c", line]).current_dir(&desk.folder).env("HOME", &desk.folder).status();
+                assert!(status.expect("there is a shell").success(), "{line}");
+            }
+        }
+    }
 }
 
 impl Command {
@@ -32,14 +58,19 @@ impl Command {
     /// The exit code: that of a violation if the command plants a bug, or if its output shows one. `shrink` succeeds if the
     /// run fails.
     fn code(&self) -> i32 {
-        let is_violated = self.output.iter().any(|line| line.contains("NOT linearizable"));
+        let is_violated =
+            self.output.iter().any(|line| line.contains("NOT linearizable") || line.starts_with("FAILED "));
         let is_planted = self.words[0] != "shrink" && self.words.iter().any(|word| word == "--plant");
         i32::from(is_violated || is_planted)
     }
 
     /// Runs the command and compares its output with that of the page.
     fn holds(&self, desk: &Desk) {
-        let answer = desk.call(&self.words.iter().map(String::as_str).collect::<Vec<_>>());
+        self.preparations.iter().for_each(|preparation| preparation.make(desk));
+        let mut call = desk.command(&self.words.iter().map(String::as_str).collect::<Vec<_>>());
+        // The lines for the shell have the desk as their home.
+        let output = call.env("XDG_CACHE_HOME", desk.folder.join(".cache")).output();
+        let answer = Answer::of(output.expect("the built program starts"));
         assert_eq!(answer.code, self.code(), "{}: {}{}", self.text(), answer.stdout, answer.stderr);
         let mut said = answer.stdout.lines().map(str::trim_end);
         let mut may_skip = false;
@@ -74,20 +105,33 @@ impl Command {
 /// The program's commands on a page, in order.
 fn commands(page: &str) -> Vec<Command> {
     let text = std::fs::read_to_string(Path::new(ROOT).join(page)).expect("the page is there");
-    let mut commands: Vec<Command> = Vec::new();
-    for block in text.split("\n```console\n").skip(1) {
-        let block = block.split("\n```").next().unwrap_or_default();
-        for typed in format!("\n{block}").split("\n$ ").skip(1) {
+    let (mut commands, mut preparations) = (Vec::new(), Vec::new());
+    let mut parts = text.split("\n```");
+    while let (Some(before), Some(block)) = (parts.next(), parts.next()) {
+        let (language, block) = block.split_once('\n').expect("a block has lines");
+        if let Some((_, name)) = before.strip_suffix("`:\n").and_then(|before| before.rsplit_once("Save this as `")) {
+            preparations.push(Preparation::Save { name: name.to_owned(), text: format!("{block}\n") });
+        }
+        for typed in format!("\n{block}").split("\n$ ").skip(1).filter(|_| language == "console") {
             let mut lines = typed.lines().map(str::to_owned);
             let line = lines.next().unwrap_or_default();
             let called = ["kraftbed ", "cargo run --release -- "].iter().find_map(|program| line.strip_prefix(program));
             if let Some(words) = called {
-                let words = words.split_whitespace().map(str::to_owned).collect();
-                commands.push(Command { words, output: lines.collect() });
+                let preparations = std::mem::take(&mut preparations);
+                commands.push(Command { words: words_of(words), output: lines.collect(), preparations });
+            } else if ["cp ", "sed "].iter().any(|program| line.starts_with(program)) {
+                preparations.push(Preparation::Shell(line));
             }
         }
     }
     commands
+}
+
+/// Splits a line at blanks. A text in single quotes is one word.
+fn words_of(line: &str) -> Vec<String> {
+    let parts = line.split('\'').enumerate();
+    let words = parts.flat_map(|(at, part)| if at % 2 == 1 { vec![part] } else { part.split_whitespace().collect() });
+    words.map(str::to_owned).collect()
 }
 
 fn holds(page: &str) {
@@ -104,6 +148,7 @@ fn holds(page: &str) {
             }
             "check" if command.words[1].starts_with("--") => command.has_flags(&desk),
             "sweep" | "run" | "shrink" | "list" | "report" | "export" | "merge" | "check" => command.holds(&desk),
+            "core" if command.words[1] == "check" => command.holds(&desk),
             "hunt" if command.words.len() > 1 => command.holds(&desk),
             "serve" => assert!(desk.folder.join(&command.words[1]).is_file(), "{}", command.text()),
             // Real ports are for tests/server.rs and tests/clients.rs.
@@ -135,13 +180,9 @@ fn readme_of_the_server_names_flags_that_exist() {
     holds("src/server/README.md");
 }
 
-/// Its commands take minutes, or an adapter that the reader writes.
 #[test]
-fn readme_of_the_cores_names_flags_that_exist() {
-    let desk = Desk::new("pages/cores");
-    let commands = commands("src/foreign/README.md");
-    assert!(!commands.is_empty());
-    commands.iter().for_each(|command| command.has_flags(&desk));
+fn readme_of_the_cores_shows_what_its_commands_print() {
+    holds("src/foreign/README.md");
 }
 
 #[test]
@@ -167,7 +208,7 @@ fn readme_pages_show_every_kind_of_command() {
 }
 
 #[test]
-fn readme_links_lead_to_files() {
+fn readme_links_lead_to_files_and_headings() {
     for page in PAGES {
         let path = Path::new(ROOT).join(page);
         let text = std::fs::read_to_string(&path).expect("the page is there");
@@ -175,10 +216,23 @@ fn readme_links_lead_to_files() {
         for link in links.filter(|link| !link.is_empty() && !link.contains("://")) {
             assert!(path.with_file_name(link).exists(), "{page} links to {link}");
         }
+        for link in text.split("](").skip(1).filter_map(|rest| rest.split(')').next()) {
+            let Some((file, anchor)) = link.split_once('#').filter(|_| !link.contains("://")) else { continue };
+            let target = if file.is_empty() { path.clone() } else { path.with_file_name(file) };
+            assert!(anchors(&target).iter().any(|heading| heading == anchor), "{page} links to {link}");
+        }
         for binary in text.split("cargo test --test ").skip(1).filter_map(|rest| rest.split([' ', '`', '\n']).next()) {
             assert!(Path::new(ROOT).join(format!("tests/{binary}.rs")).is_file(), "{page} calls {binary}");
         }
     }
+}
+
+/// The anchors that GitHub gives to the headings of a page.
+fn anchors(page: &Path) -> Vec<String> {
+    let text = std::fs::read_to_string(page).expect("the page is there");
+    let headings = text.lines().filter_map(|line| line.strip_prefix('#')?.trim_start_matches('#').strip_prefix(' '));
+    let is_dropped = |letter: char| !letter.is_alphanumeric() && !" -_".contains(letter);
+    headings.map(|heading| heading.to_lowercase().replace(is_dropped, "").replace(' ', "-")).collect()
 }
 
 /// The part of a line that is the same in every run. Lines with `replay:` differ in the program and its commit.
