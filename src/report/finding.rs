@@ -15,8 +15,9 @@ use crate::raft::view::RoleKind;
 use crate::report::result::{Core, Summary};
 use crate::report::story::{self, Moment, Story};
 use crate::report::{Ending, Finding, Operation, Prefix};
+use crate::scenario::fault::FaultKind;
 use crate::trace::words;
-use crate::trace::{Event, EventKind, Place, phrase};
+use crate::trace::{Event, EventKind, Place, phrase, timeline};
 
 /// The finding of a run, from its results. `history` has the operations of its clients.
 pub fn of_run(summary: &Summary, core: Option<&Core>, events: &[Event], history: &[history::Operation]) -> Finding {
@@ -103,14 +104,7 @@ fn rule(summary: &Summary) -> Option<(String, String)> {
 fn causes(events: &[Event]) -> Vec<usize> {
     let is_violation = |event: &Event| matches!(event.kind, EventKind::Violated { .. });
     let Some(last) = events.iter().rposition(is_violation) else { return Vec::new() };
-    let row_of = |event: &Event| events.binary_search_by_key(&event.cause?, |event| event.id).ok();
-    let mut chosen = BTreeSet::from([last]);
-    let mut next = row_of(&events[last]);
-    // A trace that was tampered with may go in circles.
-    while let Some(row) = next.filter(|row| chosen.len() < CAUSES_SHOWN && !chosen.contains(row)) {
-        chosen.insert(row);
-        next = row_of(&events[row]);
-    }
+    let mut chosen: BTreeSet<usize> = timeline::chain(events, last).take(CAUSES_SHOWN - 1).chain([last]).collect();
     let places: BTreeSet<Place> = chosen.iter().map(|&row| events[row].place).collect();
     let is_of_world = places.iter().all(|place| *place == Place::World);
     for (row, event) in events[..last].iter().enumerate().rev() {
@@ -196,18 +190,21 @@ fn leaders_named(summary: &Summary, events: &[Event]) -> Vec<(String, Option<usi
 }
 
 /// The last fault before the first event of the chain, and how many there were. A story has few events of a long time, and no
-/// faults, so the last fault before its end counts.
+/// faults, so the last fault before its end counts. Jitter is left out, because it hits hundreds of messages.
 fn faults_before(finding: &Finding, events: &[Event]) -> Option<(String, Option<usize>)> {
     let (end, what_follows) = match finding.words.is_empty() {
         true => (*finding.causes.first()?, "these events"),
         false => (*finding.causes.last()?, "the violation"),
     };
-    let is_fault = |event: &Event| matches!(event.kind, EventKind::Fault { kind: Some(_), .. });
+    let kind = |event: &Event| if let EventKind::Fault { kind, .. } = event.kind { kind } else { None };
+    let is_fault = |event: &Event| kind(event).is_some_and(|kind| kind != FaultKind::Jitter);
     let row = events[..end].iter().rposition(is_fault)?;
     let count = events[..end].iter().filter(|event| is_fault(event)).count();
-    let (what, at) = (words::event(&events[row]), events[row].at);
+    let (what, at) = (words::what(&events[row]), events[row].at);
     let which = if count == 1 { "a fault".to_owned() } else { format!("the last of {count} faults") };
-    Some((format!("{which} before {what_follows}: {what}, at {at}"), Some(row)))
+    let has_jitter = events[..end].iter().any(|event| kind(event) == Some(FaultKind::Jitter));
+    let besides = if has_jitter { ", not counting jitter" } else { "" };
+    Some((format!("{which} before {what_follows}{besides}: {what}, at {at}"), Some(row)))
 }
 
 /// The operations that conflict, and the number of answers before the last of them.
@@ -249,8 +246,9 @@ fn operations_named(summary: &Summary, history: &[history::Operation]) -> Vec<(u
 fn before_violation(events: &[Event], history: &[history::Operation]) -> Prefix {
     let told = history.iter().filter(|operation| operation.returned.is_some()).count();
     let allowed = events.len() - 1;
+    let answers = if told == 1 { "answer" } else { "answers" };
     Prefix {
-        sentence: format!("The {allowed} events and {told} answers before it violate nothing."),
+        sentence: format!("The {allowed} events and {told} {answers} before it violate nothing."),
         order: Vec::new(),
     }
 }
@@ -267,7 +265,6 @@ mod tests {
     use crate::check::{Details, Fact, Facts};
     use crate::history::{ClientId, Completion};
     use crate::ids::{Epoch, ReplicaId};
-    use crate::scenario::fault::FaultKind;
     use crate::time::Instant;
     use crate::trace::EventId;
 

@@ -1,12 +1,13 @@
 //! A trace as text: the last causes of a violation in one column per place, an event a line, an event as JSON.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use serde::Serialize;
 
 use crate::plain;
-use crate::trace::{Event, EventId, EventKind, Place, words};
+use crate::trace::phrase::SegmentOp;
+use crate::trace::{Event, EventKind, Place, words};
 
 /// Columns of a terminal that a timeline fills at most.
 const WIDTH: usize = 120;
@@ -16,11 +17,13 @@ const TIME_WIDTH: usize = 14;
 const LINES_MAX: usize = 4;
 
 /// A table of the last violation and the events that led to it, `count` in all, with a column for each node or client.
-/// If the chain of causes is shorter, the latest earlier events of the same places are added. In a trace without a
-/// violation, the last event takes its place.
+/// If the chain of causes is shorter, the latest earlier events of the same places are added. Routine disk operations are
+/// left out. In a trace without a violation, the last event takes its place.
 pub fn last_causes(events: &[Event], count: usize) -> String {
-    let is_violation = |event: &&Event| matches!(event.kind, EventKind::Violated { .. });
-    let Some(last) = events.iter().rev().find(is_violation).or(events.last()) else { return String::new() };
+    let is_violation = |event: &Event| matches!(event.kind, EventKind::Violated { .. });
+    let Some(last) = events.iter().rposition(is_violation).or(events.len().checked_sub(1)) else {
+        return String::new();
+    };
     table(&causes(events, last, count))
 }
 
@@ -108,29 +111,36 @@ pub fn kind(kind: &EventKind) -> &'static str {
     }
 }
 
-fn causes<'a>(events: &'a [Event], last: &'a Event, count: usize) -> Vec<&'a Event> {
-    let mut chosen = BTreeMap::from([(last.id, last)]);
-    let mut next = last.cause;
-    while let (true, Some(cause)) = (chosen.len() < count, next.and_then(|id| find(events, id))) {
-        // A trace that was tampered with may go in circles.
-        if chosen.insert(cause.id, cause).is_some() {
-            break;
-        }
-        next = cause.cause;
-    }
-    let places: BTreeSet<Place> = chosen.values().map(|event| event.place).collect();
-    let before = events.iter().rev().filter(|event| event.id < last.id && places.contains(&event.place));
-    for event in before {
+/// The rows of the causes of the event `last`, the nearest first, without routine disk operations. A disk operation that is
+/// the direct cause stays, because the violation was found in what it did.
+pub(crate) fn chain(events: &[Event], last: usize) -> impl Iterator<Item = usize> {
+    let cause = move |&row: &usize| {
+        let found = events.binary_search_by_key(&events[row].cause?, |event| event.id).ok();
+        // An altered trace may name a later event as the cause.
+        found.filter(|&found| found < row)
+    };
+    let direct = cause(&last);
+    std::iter::successors(direct, cause).filter(move |&row| Some(row) == direct || !is_routine_disk(&events[row].kind))
+}
+
+/// Whether an event is a disk operation that does not shorten the log.
+fn is_routine_disk(kind: &EventKind) -> bool {
+    let shortens = |what: &str| matches!(SegmentOp::parse(what), Some(SegmentOp::Truncate | SegmentOp::Remove));
+    matches!(kind, EventKind::Disk { what } if !shortens(what))
+}
+
+fn causes(events: &[Event], last: usize, count: usize) -> Vec<&Event> {
+    let mut chosen: BTreeSet<usize> = chain(events, last).take(count.saturating_sub(1)).chain([last]).collect();
+    let places: BTreeSet<Place> = chosen.iter().map(|&row| events[row].place).collect();
+    for (row, event) in events[..last].iter().enumerate().rev() {
         if chosen.len() >= count {
             break;
         }
-        chosen.insert(event.id, event);
+        if places.contains(&event.place) && !is_routine_disk(&event.kind) {
+            chosen.insert(row);
+        }
     }
-    chosen.into_values().collect()
-}
-
-fn find(events: &[Event], id: EventId) -> Option<&Event> {
-    events.binary_search_by_key(&id, |event| event.id).ok().map(|index| &events[index])
+    chosen.into_iter().map(|row| &events[row]).collect()
 }
 
 /// These events, in one column per node or client.

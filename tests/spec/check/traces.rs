@@ -109,6 +109,27 @@ time          n0                                                   n1
 }
 
 #[test]
+fn a_timeline_skips_routine_disk_operations() {
+    let disk = |what: &str| EventKind::Disk { what: what.into() };
+    let events = [
+        event(1, 0, N0, received(N1, "Fetch@3 diverging")),
+        event(2, 1, N0, disk("truncate 0.log 70")),
+        event(3, 2, N0, disk("write quorum-state.tmp 0+181")),
+        event(4, 3, N0, disk("sync directory Partition")),
+        event(5, 0, N0, disk("reserve 0.log 4096")),
+        event(6, 4, N0, disk("write 0.log 70+9")),
+        event(7, 6, N0, EventKind::Violated { property: "files_match_log", message: "a gap".into() }),
+    ];
+    let text = timeline::last_causes(&events, 8);
+    let told: Vec<&str> = text.lines().skip(1).map(|line| line[14..].trim()).collect();
+    let direct_cause = "disk write 0.log 70+9";
+    assert_eq!(
+        told,
+        ["← n1  Fetch@3 diverging", "disk truncate 0.log 70", direct_cause, "VIOLATED files_match_log: a gap"]
+    );
+}
+
+#[test]
 fn a_trace_without_a_violation_ends_with_its_last_event() {
     let events: Vec<Event> = failure().into_iter().take(3).collect();
     assert!(timeline::last_causes(&events, 8).ends_with("→ n0  Fetch#7 6@3\n"));
