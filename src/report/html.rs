@@ -106,11 +106,14 @@ const PAGE: &str = include_str!("page/page.html");
 const STYLE: &str = include_str!("page/page.css");
 
 /// In the order in which they use each other.
-const SCRIPTS: [&str; 10] = [
+const SCRIPTS: [&str; 13] = [
     include_str!("page/run.js"),
+    include_str!("page/story.js"),
     include_str!("page/view.js"),
+    include_str!("page/labels.js"),
     include_str!("page/lanes.js"),
     include_str!("page/density.js"),
+    include_str!("page/steps.js"),
     include_str!("page/draw.js"),
     include_str!("page/overview.js"),
     include_str!("page/finding.js"),

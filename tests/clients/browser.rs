@@ -46,15 +46,16 @@ fn shows_a_conflict() -> Result<(), Failed> {
         ending: if returned.is_some() { Ending::Done } else { Ending::Open },
         places: Operation::CONCURRENT,
     };
+    let long_write = "write 2, with words that need more room than its bar has";
     let operations = vec![
         operation("p0", "write 1", 1_000, Some(Instant(2_000))),
-        operation("p1", "write 2", 3_000, Some(Instant(4_000))),
+        operation("p10-of-another-host", long_write, 3_000, Some(Instant(4_000))),
         operation("p2", "read ⇒ 1", 5_000, Some(Instant(6_000))),
         operation("p0", "write 3", 5_500, None),
     ];
     let finding = Finding {
         verdict: "violated".into(),
-        sentence: "p2 read 1 at 6µs, after p1 had been told that 2 was written.".into(),
+        sentence: "p2 read 1 at 6µs, after p10 had been told that 2 was written.".into(),
         conflict: vec![(1, "returned before the read began".into()), (2, "sees what was overwritten".into())],
         prefix: Some(Prefix { sentence: "The first 2 of 4 operations can be put in order.".into(), order: vec![0] }),
         ..Finding::default()

@@ -76,7 +76,7 @@ const Density = (() => {
     const columns = Math.ceil(width)
     const unit = 1 / Math.log2(1 + measure(from, to, columns))
     lanes.forEach((lane, number) => {
-      if (lane.kind === 'world') return
+      if (lane.kind === 'world' || lane.height === 0) return
       const room = lane.kind === 'node' ? 26 : 8
       const base = lane.top + lane.height - 3
       const start = number * columns

@@ -1,29 +1,33 @@
 'use strict'
 // Draws the lanes. A few events are drawn one by one, with their messages. Of many, bars show the number, so the cost
-// of a frame depends on the width of the window and not on the length of the run.
+// of a frame depends on the width of the window and not on the length of the run. A folded diagram has only the story.
 
 const Draw = (() => {
   const { lanes, of, colours, GUTTER } = Lanes
   const { K } = Run
+  const { RANK } = Labels
   const ONE_BY_ONE = 2000
   const hint = document.getElementById('hint')
   let c = null
   let width = 0
+  let isFew = true
 
   function draw() {
-    const fitted = Lanes.fit(Lanes.canvas, Lanes.height)
+    const fitted = Lanes.fit(Lanes.canvas, Lanes.height())
     c = fitted.context
     width = fitted.width
     c.fillStyle = colours.ground
-    c.fillRect(0, 0, width, Lanes.height)
+    c.fillRect(0, 0, width, Lanes.height())
     const from = View.rowAt(View.from)
     const to = View.rowAt(View.to)
+    isFew = to - from <= ONE_BY_ONE
     drawGround()
     for (const lane of lanes) if (lane.kind === 'node') drawNode(lane, from, to)
     drawOperations(from, to)
     drawFaultLines(from, to)
-    const isFew = to - from <= ONE_BY_ONE
-    if (isFew) {
+    if (View.isFolded) {
+      drawStory()
+    } else if (isFew) {
       drawMessages(from, to)
       drawEvents(from, to)
     } else {
@@ -31,8 +35,10 @@ const Draw = (() => {
       for (const row of Run.violations) if (row >= from && row < to) drawEvent(row)
     }
     drawSelection()
-    c.clearRect(0, 0, GUTTER, Lanes.height)
-    hint.hidden = isFew
+    Steps.draw()
+    Labels.write(c, GUTTER, width)
+    c.clearRect(0, 0, GUTTER, Lanes.height())
+    hint.hidden = isFew || View.isFolded
     hint.textContent = `${(to - from).toLocaleString('en')} events here: bars say how many; zoom in for each of them`
   }
 
@@ -40,20 +46,17 @@ const Draw = (() => {
   const clampX = pixel => Math.min(Math.max(pixel, GUTTER - 4), width + 4)
 
   function drawGround() {
-    c.font = '11px system-ui, sans-serif'
-    for (const lane of lanes) {
-      c.fillStyle = colours.line
-      c.fillRect(GUTTER, lane.top, width, 1)
-    }
+    c.fillStyle = colours.line
+    for (const lane of lanes) if (lane.height > 0) c.fillRect(GUTTER, View.isFolded && lane.kind !== 'world' ? lane.middle : lane.top, width, 1)
+    if (View.by === 'story') return Steps.drawAxis(c)
     const step = niceStep((View.to - View.from) / (width / 110))
-    c.fillStyle = colours.dim
     for (let mark = Math.ceil(View.from / step) * step; mark < View.to; mark += step) {
       const x = Lanes.toX(mark)
       if (mark < 0 || x < GUTTER) continue
       c.fillStyle = colours.line
-      c.fillRect(Math.round(x), Lanes.AXIS - 5, 1, Lanes.height)
-      c.fillStyle = colours.dim
-      c.fillText(View.bySteps ? `#${mark}` : Run.isUntimed ? Run.time(mark) : axisTime(mark, step), x + 3, 13)
+      c.fillRect(Math.round(x), Lanes.AXIS - 5, 1, Lanes.height())
+      const text = View.by === 'steps' ? `#${mark}` : Run.isUntimed ? Run.time(mark) : axisTime(mark, step)
+      Labels.add({ rank: RANK.axis, text, colour: colours.dim, spots: [{ x: x + 3, y: 10 }] })
     }
   }
 
@@ -84,6 +87,7 @@ const Draw = (() => {
     }
     drawChanges(lane, epoch, role, from, to)
     drawPauses(lane, node.paused, from, to)
+    if (View.isFolded) return
     drawCursor(lane, node.hw, from, to, colours.hw, [])
     drawCursor(lane, node.end, from, to, colours.end, [2, 3])
   }
@@ -92,30 +96,18 @@ const Draw = (() => {
     const name = Run.roles[value]
     c.fillStyle = Lanes.roleColour(value)
     const isThin = ['follower', 'unattached', 'starting'].includes(name)
-    c.fillRect(begin, lane.top + (isThin ? 11 : 3), Math.max(end - begin, 1), isThin ? 5 : 13)
+    const [offset, thickness] = !isThin ? [2, 15] : View.isFolded ? [7, 5] : [11, 5]
+    c.fillRect(begin, lane.band + offset, Math.max(end - begin, 1), thickness)
     if (name === 'down') {
       c.fillStyle = colours.ground
-      for (let x = begin + 3; x < end - 2; x += 6) c.fillRect(x, lane.top + 6, 3, 7)
+      for (let x = begin + 3; x < end - 2; x += 6) c.fillRect(x, lane.band + 6, 3, 7)
     }
-    if (end - begin < 46) return
-    c.save()
-    c.beginPath()
-    c.rect(begin, lane.top, end - begin, 20)
-    c.clip()
+    if (end - Math.max(begin, GUTTER) < 28) return
     const at = epochIndex < 0 || name === 'down' || name === 'starting' ? '' : `@${epoch.value[epochIndex]}`
-    const label = `${name}${at}`
-    c.font = name === 'leader' ? 'bold 11px system-ui, sans-serif' : '11px system-ui, sans-serif'
-    const labelWidth = c.measureText(label).width
-    const x = Math.max(begin, GUTTER) + 4
-    if (isThin || name === 'down') {
-      c.fillStyle = colours.ground
-      c.fillRect(x - 2, lane.top + 1, labelWidth + 4, 14)
-      c.fillStyle = colours.dim
-    } else {
-      c.fillStyle = '#000000'
-    }
-    c.fillText(label, x, lane.top + 13)
-    c.restore()
+    const look = isThin || name === 'down' ? { colour: colours.dim, back: colours.ground } : { colour: '#000000' }
+    // The number of a step may stand where the band begins.
+    const spots = (View.isFolded ? [9, 17, 34, 60, 100] : [4]).map(gap => Math.max(begin, GUTTER) + gap).map(x => ({ x, y: lane.band + 9.5, room: end - x - 2 }))
+    Labels.add({ rank: RANK.band, text: `${name}${at}`, weight: name === 'leader' ? 700 : 400, spots, ...look })
   }
 
   // An epoch that changes while the role stays is a notch in the band.
@@ -123,12 +115,11 @@ const Draw = (() => {
     let drawn = -9
     for (let index = Math.max(Nodes.index(epoch, from), 0); index < epoch.at.length && epoch.at[index] <= to; index++) {
       const x = px(epoch.at[index])
-      if (x - drawn < 1 || x < GUTTER) continue
+      if (x - drawn < 1 || x < GUTTER || (View.isFolded && role.at.includes(epoch.at[index]))) continue
       c.fillStyle = colours.text
-      c.fillRect(x, lane.top + 2, 1, 15)
+      c.fillRect(x, lane.band + 2, 1, 15)
       if (x - drawn > 44 && !role.at.includes(epoch.at[index])) {
-        c.font = '11px system-ui, sans-serif'
-        c.fillText(`@${epoch.value[index]}`, x + 3, lane.top + 10)
+        Labels.add({ rank: RANK.change, text: `@${epoch.value[index]}`, colour: colours.text, back: colours.ground, spots: [{ x: x + 4, y: lane.band + 9.5 }] })
       }
       drawn = x
     }
@@ -140,7 +131,7 @@ const Draw = (() => {
       const begin = clampX(px(paused.at[index]))
       const end = index + 1 < paused.at.length ? clampX(px(paused.at[index + 1])) : width
       c.fillStyle = colours.down
-      for (let x = begin; x < end; x += 5) c.fillRect(x, lane.top + 20, 2, 4)
+      for (let x = begin; x < end; x += 5) c.fillRect(x, lane.band + 20, 2, 4)
     }
   }
 
@@ -207,25 +198,28 @@ const Draw = (() => {
   // From invoke to return. An operation without an answer fades out.
   function drawOperations(from, to) {
     const drawn = new Map()
-    c.font = '11px system-ui, sans-serif'
+    const onTop = []
     const end = Run.lowerBound(begins, to)
     for (let place = Run.lowerBound(reaches, from); place < end; place++) {
       const index = inOrder[place]
       const operation = Run.operations[index]
       const lane = of[operation.place]
       if (lane === null || operation.drawnTo < from || operation.begin < 0) continue
+      if (View.isFolded && !Lanes.isOfStory(operation)) continue
       const begin = px(operation.begin)
       const end = operation.drawnTo >= Run.n ? Lanes.toX(Math.max(View.last(), View.to)) : px(operation.drawnTo)
       const cell = Math.floor(end) * 8 + operation.depth
       if (end - begin < 1 && drawn.get(lane) === cell && !conflict.has(index)) continue
       drawn.set(lane, cell)
-      drawOperation(lane, operation, clampX(begin), clampX(end), conflict.has(index))
+      if (conflict.has(index)) onTop.push(() => drawOperation(operation, clampX(begin), clampX(end), true))
+      else drawOperation(operation, clampX(begin), clampX(end), false)
     }
+    for (const drawLater of onTop) drawLater()
   }
 
-  function drawOperation(lane, operation, begin, end, isInConflict) {
-    const top = lane.top + 2 + operation.depth * Lanes.BAR
-    const breadth = Math.max(end - begin, 1.5)
+  function drawOperation(operation, begin, end, isInConflict) {
+    const top = Lanes.barTop(operation)
+    const breadth = Math.max(end - begin - 1, 1.5)
     c.fillStyle = [colours.follower, colours.unattached, colours.follower][operation.ending]
     if (operation.ending === 2) {
       const fading = c.createLinearGradient(begin, 0, begin + Math.max(breadth, 40), 0)
@@ -239,48 +233,68 @@ const Draw = (() => {
       c.lineWidth = 2.5
       c.strokeRect(begin - 1, top - 1, breadth + 2, 15)
     }
-    if (breadth < 50) return
-    c.save()
-    c.beginPath()
-    c.rect(begin, top, breadth, 13)
-    c.clip()
-    c.fillStyle = colours.text
-    const mark = ['', '✕ ', '? '][operation.ending]
-    c.fillText(mark + Run.texts[operation.text], Math.max(begin, GUTTER) + 4, top + 10)
-    c.restore()
+    // The caption of a step has the words of its operation.
+    if (View.isFolded && Story.stepAt.has(operation.end)) return
+    labelOperation(operation, top + 6.5, Math.max(begin, GUTTER), begin + breadth, isInConflict)
+  }
+
+  // A label that is longer than its bar takes the free room after the bar, or before it.
+  function labelOperation(operation, y, begin, end, isInConflict) {
+    const [before, after] = [operation.previous, operation.next].map(other => (View.isFolded && other && !Lanes.isOfStory(other) ? undefined : other))
+    const left = before === undefined ? GUTTER : Math.max(px(Math.min(before.drawnTo, Run.n - 1)), GUTTER)
+    const right = after === undefined ? width : Math.min(px(after.begin), width)
+    if (right - left < 40 || (end - begin < 50 && !isFew && !isInConflict)) return
+    const text = ['', '✕ ', '? '][operation.ending] + Run.texts[operation.text]
+    const inside = { x: begin + 4, y, room: right - begin - 8 }
+    const beside = [{ x: end + 6, y, room: right - end - 10 }, { x: begin - 6, y, side: 1, room: begin - left - 10 }]
+    const across = [inside, { x: end - 4, y, side: 1, room: end - left - 8 }]
+    const spots = [{ ...inside, room: end - begin - 6 }, ...beside, ...across]
+    if (Labels.breadth(text, Labels.font(11)) > Math.max(right - begin, end - left) - 8) spots.push({ x: left + 4, y, room: right - left - 8 })
+    if (end - begin >= 50 || isInConflict) spots.push({ ...inside, mayCut: true })
+    Labels.add({ rank: RANK.operation - (isInConflict ? 0.5 : 0), text, colour: colours.text, spots })
   }
 
   function drawFaultLines(from, to) {
-    const begin = Run.lowerBound(Run.faults, from)
-    let drawn = -9
-    let labelEnd = -9
     const lane = lanes.find(one => one.kind === 'world')
     if (lane === undefined) return
-    for (let index = begin; index < Run.faults.length && Run.faults[index] < to; index++) {
+    // The last column of pixels with a frequent fault, and with another one.
+    const drawn = [-9, -9]
+    for (let index = Run.lowerBound(Run.faults, from); index < Run.faults.length && Run.faults[index] < to; index++) {
       const row = Run.faults[index]
-      if (!View.shown[row]) continue
       const x = px(row)
-      if (x - drawn < 2) continue
-      drawn = x
+      // Among many events, the frequent faults would hide the others.
+      const weight = Number(Story.has(row))
+      const isFaint = !isFew && weight === 0
+      if (!isDrawn(row) || x - drawn[weight] < 2) continue
+      drawn[weight] = x
       c.fillStyle = colours.fault
       c.globalAlpha = 0.25
-      c.fillRect(x, lane.top, 1, Lanes.height)
+      if (!View.isFolded) c.fillRect(x, lane.top, 1, isFaint ? 8 : Lanes.height())
       c.globalAlpha = 1
-      triangle(x, lane.top + 9, 5, colours.fault)
-      if (x > labelEnd) {
-        const label = Run.words(row).replace(/^(fault \w+|script): /, '')
-        c.font = '11px system-ui, sans-serif'
-        const room = index + 1 < Run.faults.length ? Math.max(px(Run.faults[index + 1]) - x, 130) : 400
-        c.fillStyle = colours.fault
-        c.save()
-        c.beginPath()
-        c.rect(x, lane.top, room, 34)
-        c.clip()
-        c.fillText(label, x + 1, lane.top + 27)
-        c.restore()
-        labelEnd = x + Math.min(c.measureText(label).width, room) + 6
-      }
+      if (isFaint) continue
+      triangle(x, lane.top + 9, View.isFolded ? 4 : 5, colours.fault)
+      if (Story.stepAt.has(row)) continue
+      const words = Run.words(row).replace(/^(fault \w+|script): /, '')
+      const text = View.isFolded || !isFew ? words.replace(/( for \d|: ).*/, '') : words
+      const spots = [{ x: x - 4, y: lane.top + 23, room: 400, mayCut: true, slides: true }]
+      Labels.add({ rank: RANK.fault - weight / 4, text, colour: colours.fault, back: colours.ground, spots })
     }
+  }
+
+  const isDrawn = row => View.shown[row] && (!View.isFolded || Story.has(row))
+
+  // The messages of the story. An arrow ends at the step to which its message led.
+  function drawStory() {
+    const batches = new Map()
+    for (const row of Story.messages) gatherMessage(batches, row, Story.leadsTo.get(row) ?? Run.arrives[row])
+    for (const line of [...batches.values()].flat()) {
+      const [x, y, endX, endY, row] = line
+      if (Run.arrives[row] < 0) continue
+      const share = (Story.leadsTo.has(row) ? 12 : 8) / Math.hypot(endX - x, endY - y)
+      line.splice(2, 2, endX - (endX - x) * share, endY - (endY - y) * share)
+      if (!Story.stepAt.has(row)) Steps.labelMessage(row, line)
+    }
+    drawBatches(batches, 1.4, true)
   }
 
   function triangle(x, y, size, colour) {
@@ -311,10 +325,10 @@ const Draw = (() => {
     if (lane === null || other === null) return
     if (arrival < 0) {
       const way = other.middle - lane.middle
-      return put(batches, Run.isLost(row) ? 'lost' : 'open', [px(row), lane.middle, px(row) + 7, lane.middle + Math.sign(way) * Math.min(Math.abs(way) / 2, 30)])
+      return put(batches, Run.isLost(row) ? 'lost' : 'open', [px(row), lane.middle, px(row) + 7, lane.middle + Math.sign(way) * Math.min(Math.abs(way) / 2, 30), row])
     }
     const isSlow = Run.at[arrival] - Run.at[row] > Run.slow
-    put(batches, `${isSlow ? 'slow' : 'soon'} ${Lanes.messageColour(row)}`, [px(row), lane.middle, px(arrival), other.middle])
+    put(batches, `${isSlow ? 'slow' : 'soon'} ${Lanes.messageColour(row)}`, [px(row), lane.middle, px(arrival), other.middle, row])
   }
 
   function put(batches, style, line) {
@@ -339,7 +353,7 @@ const Draw = (() => {
       c.fillStyle = c.strokeStyle
       c.beginPath()
       if (style === 'lost') for (const [, , x, y] of lines) cross(x, y)
-      else if (hasHeads && style !== 'open') for (const line of lines) arrowHead(...line, lineWidth)
+      else if (hasHeads && style !== 'open') for (const line of lines) arrowHead(line, lineWidth)
       if (style === 'lost') c.stroke()
       else c.fill()
     }
@@ -359,48 +373,36 @@ const Draw = (() => {
     c.lineTo(x - 3, y + 3)
   }
 
-  function arrowHead(x, y, endX, endY, lineWidth) {
+  function arrowHead([x, y, endX, endY], lineWidth) {
     const angle = Math.atan2(endY - y, endX - x)
-    const size = 5 + lineWidth
+    const size = 3.5 + 2.5 * Math.min(lineWidth, 2)
     c.moveTo(endX, endY)
     c.lineTo(endX - size * Math.cos(angle - 0.4), endY - size * Math.sin(angle - 0.4))
     c.lineTo(endX - size * Math.cos(angle + 0.4), endY - size * Math.sin(angle + 0.4))
   }
 
-  // Which labels come first where there is no room for all.
-  const RANKS = [
-    kind => kind === K.violated,
-    kind => kind === K.down || kind === K.started,
-    kind => kind === K.note || kind === K.state,
-    kind => kind === K.sent || kind === K.received || kind === K.lost || kind === K.disk,
-  ]
   const isImportant = kind => kind === K.violated || kind === K.down || kind === K.started || kind === K.note || kind === K.state
+  const isRoutine = kind => kind === K.sent || kind === K.received || kind === K.lost || kind === K.disk
 
   function drawEvents(from, to) {
-    for (let row = from; row < to; row++) if (View.shown[row]) drawEvent(row)
-    if (to - from > 500) return
-    const taken = new Map(lanes.map(lane => [lane, [[], []]]))
-    RANKS.forEach((isOfRank, rank) => {
-      if (rank === RANKS.length - 1 && to - from > 150) return
-      for (let row = from; row < to; row++) if (View.shown[row] && isOfRank(Run.kind[row])) drawLabel(row, taken, rank < 3 ? 0 : 1)
-    })
+    for (let row = from; row < to; row++) {
+      if (!View.shown[row] || Story.stepAt.has(row)) continue
+      drawEvent(row)
+      if (isImportant(Run.kind[row]) ? to - from <= 500 : isRoutine(Run.kind[row]) && to - from <= 150) drawLabel(row)
+    }
   }
 
   // Changes of a node stand above its line, messages and disk operations below it. Without room on the right of its
   // event, a label stands on the left.
-  function drawLabel(row, taken, line) {
+  function drawLabel(row) {
     const lane = of[Run.place[row]]
     if (lane === null || lane.kind !== 'node') return
-    const x = px(row)
-    const label = Run.words(row).replace(/^note: /, '').replace('__cluster_metadata-0/', '').replace(/^(VIOLATED \w+): .*/, '$1')
-    c.font = Run.kind[row] === K.violated ? 'bold 12px system-ui, sans-serif' : '11px system-ui, sans-serif'
-    const breadth = c.measureText(label).width
-    const isFree = (begin, end) => begin > GUTTER && end < width && taken.get(lane)[line].every(([from, to]) => end < from || begin > to)
-    const begin = [x + 8, x - breadth - 8].find(begin => isFree(begin, begin + breadth))
-    if (begin === undefined || x < GUTTER) return
-    taken.get(lane)[line].push([begin - 6, begin + breadth + 6])
-    c.fillStyle = Run.kind[row] === K.violated ? colours.bad : line === 0 ? colours.text : colours.dim
-    c.fillText(label, begin, lane.middle + (line === 0 ? -9 : 20))
+    const kind = Run.kind[row]
+    const text = Run.words(row).replace(/^note: /, '').replaceAll('__cluster_metadata-0/', '').replace(/^(VIOLATED \w+): .*/, '$1')
+    const [x, y] = [px(row), lane.middle + (isImportant(kind) ? -13 : 17)]
+    const rank = isRoutine(kind) ? RANK.message : kind === K.note || kind === K.state ? RANK.change + 0.5 : RANK.change
+    const look = kind === K.violated ? { colour: colours.bad, size: 12, weight: 700 } : { colour: isImportant(kind) ? colours.text : colours.dim }
+    Labels.add({ rank, text, back: colours.ground, spots: [{ x: x + 8, y }, { x: x - 8, y, side: 1 }], ...look })
   }
 
   function drawEvent(row) {
@@ -419,7 +421,7 @@ const Draw = (() => {
       case K.started: return triangle(x, y, -6, colours.note)
       case K.down: return triangle(x, y, 6, colours.fault)
       case K.violated: return star(x, y)
-      default: return square(x, y + 8, 1.5, colours.dim)
+      default: return square(x, y, 1.5, colours.dim)
     }
   }
 
@@ -448,17 +450,19 @@ const Draw = (() => {
   function star(x, y) {
     dot(x, y, 8, colours.bad)
     c.fillStyle = colours.ground
-    c.font = 'bold 13px system-ui, sans-serif'
-    c.fillText('!', x - 2, y + 5)
+    c.fillRect(x - 1, y - 5, 2, 6)
+    c.fillRect(x - 1, y + 3, 2, 2)
   }
 
   // The selected event, the chain of its causes, what it caused; and the violation, as a line through everything.
   function drawSelection() {
-    for (const row of Run.violations) {
+    for (const row of View.isFolded ? [] : Run.violations) {
       c.fillStyle = colours.bad
-      c.fillRect(px(row) - 1, Lanes.AXIS, 2, Lanes.height)
+      c.fillRect(px(row) - 1, Lanes.AXIS, 2, Lanes.height())
     }
     if (Run.n === 0) return
+    c.strokeStyle = colours.select
+    if (View.isFolded) return ring(View.row, 12, 2)
     const chain = [View.row]
     while (chain.length < 200 && Run.cause[chain[chain.length - 1]] >= 0) chain.push(Run.cause[chain[chain.length - 1]])
     for (const row of chain) {
@@ -466,20 +470,21 @@ const Draw = (() => {
     }
     for (const effect of Run.effects(View.row)) if (Run.kind[effect] === K.received) drawMessage(View.row, 2.5, effect)
     c.strokeStyle = colours.select
-    for (const row of chain.slice(1)) ring(row, 6, 1.5)
-    ring(View.row, 9, 2.5)
+    for (const row of chain.slice(1)) if (!Run.isRoutineDisk(row)) ring(row, 6, 1.5)
+    ring(View.row, Story.stepAt.has(View.row) ? 12 : 9, 2.5)
     c.fillStyle = colours.select
     const x = px(View.row)
     c.globalAlpha = 0.7
-    c.fillRect(x - 0.5, Lanes.AXIS - 6, 1, Lanes.height)
+    c.fillRect(x - 0.5, Lanes.AXIS - 6, 1, Lanes.height())
     c.globalAlpha = 1
     triangle(x, Lanes.AXIS - 4, 5, colours.select)
   }
 
   function ring(row, size, lineWidth) {
-    const lane = of[Run.place[row]]
+    const step = Story.stepAt.get(row)
+    const lane = of[step?.place ?? Run.place[row]]
     if (lane === null) return
-    const y = Run.kind[row] === K.fault ? lane.top + 9 : lane.middle
+    const y = Run.kind[row] === K.fault && step === undefined ? lane.top + 9 : lane.middle
     c.lineWidth = lineWidth
     c.beginPath()
     c.arc(px(row), y, size, 0, 7)
@@ -489,7 +494,7 @@ const Draw = (() => {
   // The event that is meant by a point of the canvas: the nearest of that lane; -1 if none is near.
   function eventAt(x, y) {
     const lane = Lanes.laneAt(y)
-    if (lane === null) return -1
+    if (lane === null || Steps.at(x, y) >= 0) return Steps.at(x, y)
     const near = View.rowAt(Lanes.fromX(x))
     const reach = 14 / Lanes.scale()
     let best = -1
@@ -497,7 +502,7 @@ const Draw = (() => {
       for (let row = direction < 0 ? near - 1 : near; row >= 0 && row < Run.n; row += direction) {
         const distance = Math.abs(View.x(row) - Lanes.fromX(x))
         if (distance > reach) break
-        if (Run.place[row] !== lane.place || !View.shown[row]) continue
+        if (Run.place[row] !== lane.place || !isDrawn(row)) continue
         const isBetter = best < 0 || distance < Math.abs(View.x(best) - Lanes.fromX(x)) || (View.x(best) === View.x(row) && isImportant(Run.kind[row]) && !isImportant(Run.kind[best]))
         if (isBetter) best = row
         if (distance > 0 && best >= 0 && direction > 0) break

@@ -5,6 +5,7 @@ const Finding = (() => {
   const { finding } = Run
   const UNKNOWN = 2 // how an operation ends that was not answered
   const SHOWN = 12 // so many operations of a core, and no more at once
+  const FONT = Labels.font(12)
   const byId = id => document.getElementById(id)
 
   function element(tag, className, text) {
@@ -14,12 +15,16 @@ const Finding = (() => {
     return made
   }
 
-  // A button with time, place and words of an event, which selects it. The words are those of the story, if it has any.
-  function step(row, times = 1, words = '') {
-    const button = element('button', `step${Run.kind[row] === Run.K.violated ? ' bad' : ''}`)
+  // A button with number, place, words and time of a step of the story, which selects its event.
+  function step({ number, row, place, words, isViolation }) {
+    const button = element('button', `step${isViolation ? ' bad' : ''}`)
     button.type = 'button'
     button.dataset.row = row
-    button.append(element('span', 'when', Run.time(Run.at[row])), element('span', '', Run.places[Run.place[row]]), element('span', '', (words || Run.words(row)) + (times > 1 ? `, ${times} times in a row` : '')))
+    const when = element('span', 'when', Story.time(row))
+    when.title = Run.time(Run.at[row])
+    const what = element('span', 'what')
+    what.append(element('b', '', Run.places[place] === 'world' ? '' : `${Run.places[place]} `), words)
+    button.append(element('span', 'number', number), what, when)
     button.addEventListener('click', () => View.select(row))
     return button
   }
@@ -65,25 +70,34 @@ const Finding = (() => {
   }
 
   function chain() {
-    for (const [number, row] of finding.causes.entries()) {
+    for (const told of Story.steps) {
       const item = element('li')
-      item.append(step(row, finding.times[number], finding.words[number]))
+      item.append(step(told))
       byId('causes').append(item)
     }
     // A conflict of answers is found when the run ends. The events are then those during the operations, without the
     // violation.
     if (finding.words.length === 0 && finding.causes.every(row => Run.kind[row] !== Run.K.violated)) byId('led').textContent = 'Events during these operations'
     byId('chain').hidden = finding.causes.length === 0
+    if (finding.causes.length === 0) return
+    document.querySelector('main').classList.add('told')
+    byId('chain').append(byId('besides'))
   }
 
   function besides() {
     const notes = byId('notes')
-    if (finding.prefix !== null) notes.append(element('li', '', finding.prefix.sentence))
+    const REMEDY = 'correct behaviour: '
     for (const [text, row] of finding.notes) {
+      if (text.startsWith(REMEDY)) {
+        byId('remedy').append(element('b', '', 'Correct behaviour: '), text.slice(REMEDY.length))
+        byId('remedy').hidden = false
+        continue
+      }
       const item = element('li')
       item.append(row === null ? element('span', '', text) : jump(row, text))
       notes.append(item)
     }
+    if (finding.prefix !== null) notes.append(element('li', '', finding.prefix.sentence))
     byId('besides').hidden = notes.childElementCount === 0
   }
 
@@ -151,7 +165,7 @@ const Finding = (() => {
   // One line for each client; more where operations of one client were under way at once.
   function inLines(drawn, rows) {
     const lines = []
-    const places = [...new Set(drawn.map(operation => operation.place))].sort((a, b) => a - b)
+    const places = [...new Set(drawn.map(operation => operation.place))].sort(Run.byName)
     for (const place of places) {
       const ends = []
       for (const operation of drawn.filter(operation => operation.place === place).sort((a, b) => a.invoke - b.invoke)) {
@@ -173,9 +187,11 @@ const Finding = (() => {
   function figure(drawn, width) {
     const rows = [...new Set(drawn.flatMap(operation => [operation.invoke, operation.end]))].filter(row => row >= 0).sort((a, b) => a - b)
     const { lines, places, count } = inLines(drawn, rows)
-    const [left, lane] = [70, 46]
+    const names = places.map(place => Labels.breadth(Run.places[place], FONT))
+    const [left, lane] = [Math.min(Math.max(34, ...names) + 16, width / 4), 46]
     const unit = (width - left - 30) / Math.max(rows.length, 1)
-    const x = step => (step >= rows.length ? width - 1 : left + 10 + unit * (Math.max(step, 0) + 0.25))
+    // A call stands early in its unit and a return late, which leaves most of the line to the bars.
+    const x = (step, share) => (step >= rows.length ? width - 1 : left + 10 + unit * (Math.max(step, 0) + share))
     const y = line => line * lane + 30
     const svg = shape('svg', { viewBox: `0 0 ${width} ${count * lane + 22}`, width, height: count * lane + 22, role: 'img' })
     for (const place of places) {
@@ -184,32 +200,36 @@ const Finding = (() => {
     }
     for (let line = 0; line < count; line++) svg.append(shape('line', { class: 'lane', x1: left, x2: width, y1: y(line), y2: y(line) }))
     const lastEnd = Math.max(...drawn.filter(operation => !operation.isBefore && !isOpen(operation)).map(operation => operation.end))
+    // How far the bars and labels of each line reach so far.
+    const reaches = new Array(count).fill(left)
     for (const bar of lines) {
       const { operation, line } = bar
-      const [begin, end] = [x(bar.from), Math.max(x(bar.to), x(bar.from) + 6)]
+      const [begin, end] = [x(bar.from, 0.05), Math.max(x(bar.to, 0.75), x(bar.from, 0.05) + 6)]
       const box = { x: begin, y: y(line) - 10, width: end - begin, height: 20, rx: 3 }
-      const after = Math.min(width, ...lines.filter(other => other.line === line && other.from > bar.from).map(other => x(other.from)))
+      const after = Math.min(width, ...lines.filter(other => other.line === line && other.from > bar.from).map(other => x(other.from, 0.05)))
       svg.append(shape('rect', { class: operation.isBefore ? 'bar before' : 'bar', ...box }))
-      svg.append(fitted({ x: begin + 5, y: y(line) + 4 }, said(operation), end - begin - 10))
+      const [from, to] = labelRoom(said(operation), [begin, end], [reaches[line], after])
+      svg.append(fitted({ class: from === begin ? '' : 'beside', x: from + 5, y: y(line) + 4 }, said(operation), to - from - 9))
+      reaches[line] = Math.max(end, to)
       svg.append(fitted({ class: 'dim', x: begin, y: y(line) - 14 }, moment(operation.invoke), after - begin - 6))
       if (!operation.isBefore && operation.end === lastEnd) svg.append(shape('text', { class: 'dim', x: end, y: y(line) + 23, 'text-anchor': 'end' }, 'the last answer ▴'))
     }
     return svg
   }
 
+  // Where the words of an operation stand: in its bar, beside it, or across it. They get less room than they need only if
+  // the free part of the line is too short.
+  function labelRoom(text, [begin, end], [before, after]) {
+    const needed = Math.ceil(Labels.breadth(text, FONT)) + 10
+    const rooms = [[begin, end], [end, after], [Math.max(begin - needed - 1, before), begin], [begin, after]]
+    const from = rooms.find(([from, to]) => to - from >= needed)?.[0] ?? Math.max(after - needed, before)
+    return [from, Math.min(from + needed, after)]
+  }
+
   // A text that is cut to its room. The tooltip has all of it.
-  const pen = document.createElement('canvas').getContext('2d')
   function fitted(attributes, text, room) {
-    pen.font = '12px system-ui, sans-serif'
-    let [low, high] = [0, text.length]
-    const cut = length => (length === text.length ? text : `${text.slice(0, length)}…`)
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2)
-      if (pen.measureText(cut(middle)).width <= room) low = middle
-      else high = middle - 1
-    }
-    const made = shape('text', attributes, low === 0 ? '' : cut(low))
-    if (low < text.length) made.append(shape('title', {}, text))
+    const made = shape('text', attributes, Labels.cut(text, FONT, room))
+    if (made.textContent !== text) made.append(shape('title', {}, text))
     return made
   }
 
@@ -230,7 +250,7 @@ const Finding = (() => {
 
   // Marks the steps that are the selected event.
   function mark() {
-    for (const button of document.querySelectorAll('#finding .step')) button.classList.toggle('on', Number(button.dataset.row) === View.row)
+    for (const button of document.querySelectorAll('.step')) button.classList.toggle('on', Number(button.dataset.row) === View.row)
   }
 
   function build() {
@@ -238,7 +258,7 @@ const Finding = (() => {
     core()
     chain()
     besides()
-    byId('finding').hidden = ['core', 'chain', 'besides'].every(id => byId(id).hidden)
+    byId('finding').hidden = [...byId('finding').children].every(part => part.hidden)
     facts()
   }
 

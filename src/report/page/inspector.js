@@ -43,6 +43,7 @@ const Inspector = (() => {
   function causes(row) {
     const links = []
     for (let cause = Run.cause[row]; cause >= 0 && links.length < 6; cause = Run.cause[cause]) {
+      if (Run.isRoutineDisk(cause)) continue
       links.push(link(links.length === 0 ? 'caused by' : '⤷ caused by', cause))
     }
     return links

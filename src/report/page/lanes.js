@@ -2,9 +2,16 @@
 // The lanes: one for the faults, one for each client and each node. Also the colours.
 
 const Lanes = (() => {
-  const GUTTER = 64
   const AXIS = 22
-  const HEIGHT = { world: 34, client: 14, node: 70 }
+  // The height of a lane and the distance of its line from the bottom. A lane with steps of the story has room for captions.
+  const SIZES = {
+    world: { plain: [34, 17], told: [112, 42] },
+    client: { plain: [14, 6], told: [86, 42] },
+    node: { plain: [70, 26], told: [102, 42] },
+  }
+  // In a folded diagram, the band of a node and the first operation of a client lie on the line.
+  const ON_LINE = { plain: [40, 20], told: [82, 41] }
+  const FOLDED_SIZES = { world: { plain: [34, 17], told: [90, 14] }, client: ON_LINE, node: ON_LINE }
   // Browsers draw no canvas above a certain height.
   const CLIENTS_MAX = 100
   // Operations of one client that are under way at once stand above each other, so many at most.
@@ -32,7 +39,8 @@ const Lanes = (() => {
     if (depth < 0) depth = taken.length < DEPTH_MAX ? taken.length : taken.indexOf(Math.min(...taken))
     // An operation is drawn until the next one at its depth begins.
     const before = tails[operation.place][depth]
-    if (before !== undefined) before.drawnTo = Math.min(before.drawnTo, begin)
+    if (before !== undefined) Object.assign(before, { drawnTo: Math.min(before.drawnTo, begin), next: operation })
+    operation.previous = before
     operation.drawnTo = operation.end < 0 ? Run.n : operation.end
     tails[operation.place][depth] = operation
     taken[depth] = operation.drawnTo
@@ -47,30 +55,61 @@ const Lanes = (() => {
   for (const { place, begin } of Run.operations) distance[place] = Math.min(distance[place], Math.abs(focus - begin) + 1)
   for (const { place } of conflict) distance[place] = 0
 
-  // The clients or nodes of the violation come first. Of too many clients, only the nearest have a lane.
+  // Clients come before nodes if their answers conflict. Of too many clients, only the nearest have a lane.
   const kindOf = place => (Run.places[place] === 'world' ? 'world' : Nodes.of.has(place) ? 'node' : 'client')
   const order = conflict.length > 0 ? ['world', 'client', 'node'] : ['world', 'node', 'client']
-  const rank = place => order.indexOf(kindOf(place)) * 2 + (distance[place] === 0 ? 0 : 1)
-  const inOrder = [...Run.places.keys()].sort((a, b) => rank(a) - rank(b) || a - b)
+  const rank = place => order.indexOf(kindOf(place))
+  const inOrder = [...Run.places.keys()].sort((a, b) => rank(a) - rank(b) || Run.byName(a, b))
+  const told = new Set(Story.steps.map(step => step.place))
+  for (const place of told) distance[place] = 0
   const clients = inOrder.filter(place => isUsed[place] && kindOf(place) === 'client')
-  const left = new Set(clients.sort((a, b) => distance[a] - distance[b]).slice(CLIENTS_MAX))
-  let top = AXIS
+  const left = new Set(clients.sort((a, b) => distance[a] - distance[b]).slice(CLIENTS_MAX).filter(place => !told.has(place)))
   for (const place of inOrder) {
     const [name, kind] = [Run.places[place], kindOf(place)]
     if ((!isUsed[place] && kind !== 'node') || left.has(place)) continue
-    const height = HEIGHT[kind] + (kind === 'client' ? Math.max(depths[place], 1) * BAR : 0)
-    const middle = kind === 'node' ? top + 44 : kind === 'client' ? top + height - 6 : top + height / 2
-    const lane = { place, name, kind, top, height, middle }
-    lanes.push(lane)
-    of[place] = lane
-    top += lane.height
     const label = document.createElement('div')
     label.textContent = name === 'world' ? 'faults' : name
-    label.style.top = `${lane.top}px`
-    label.style.height = `${lane.height}px`
+    label.className = conflict.some(operation => operation.place === place) ? 'bad' : ''
     labels.append(label)
+    lanes.push({ place, name, kind, label, top: 0, height: 0, middle: 0, band: 0 })
   }
-  const height = top + 4
+  const names = lanes.map(lane => Labels.breadth(lane.label.textContent, Labels.font(12, 600)))
+  const GUTTER = Math.ceil(Math.min(Math.max(34, ...names) + 16, 240))
+  labels.style.width = `${GUTTER}px`
+
+  // While the diagram is folded, it has only the operations of the story, and only their clients.
+  const isOfStory = operation => Story.operations.includes(operation) || Story.stepAt.has(operation.end)
+  const storyDepths = Run.places.map(() => [])
+  for (const { place, depth } of Story.steps.length > 0 ? Run.operations.filter(isOfStory) : []) {
+    if (!storyDepths[place].includes(depth)) storyDepths[place].push(depth)
+  }
+
+  // The upper edge of an operation's bar.
+  function barTop({ place, depth }) {
+    const level = View.isFolded ? storyDepths[place].indexOf(depth) - 1 : depth
+    return level < 0 ? of[place].middle - 6.5 : of[place].top + 2 + level * BAR
+  }
+
+  let height = 0
+  function arrange() {
+    let top = AXIS
+    for (const lane of lanes) {
+      const { place, kind } = lane
+      const isAway = View.isFolded && kind === 'client' && !Story.places.has(place)
+      const [own, below] = (View.isFolded ? FOLDED_SIZES : SIZES)[kind][told.has(place) ? 'told' : 'plain']
+      const levels = View.isFolded ? Math.max(storyDepths[place].length - 1, 0) : Math.max(depths[place], 1)
+      const bars = kind === 'client' ? levels * BAR : 0
+      Object.assign(lane, { top, height: isAway ? 0 : own + bars, middle: top + own + bars - below })
+      lane.band = View.isFolded ? lane.middle - 9.5 : top
+      of[place] = isAway ? null : lane
+      lane.label.hidden = isAway
+      lane.label.style.top = `${top}px`
+      lane.label.style.height = `${lane.height}px`
+      lane.label.style.paddingTop = `${View.isFolded && kind !== 'world' ? lane.middle - top - 9 : 2}px`
+      top += lane.height
+    }
+    height = top + 4
+  }
   document.getElementById('left').hidden = left.size === 0
   document.getElementById('left').textContent = `Clients without a lane: ${left.size}. The list of events includes them.`
 
@@ -123,5 +162,8 @@ const Lanes = (() => {
   const fromX = pixel => View.from + (pixel - GUTTER) / scale()
   const laneAt = pixel => lanes.find(lane => pixel >= lane.top && pixel < lane.top + lane.height) ?? null
 
-  return { GUTTER, AXIS, BAR, canvas, lanes, of, height, measure, colours, readColours, fit, roleColour, messageColour, scale, toX, fromX, laneAt }
+  return {
+    GUTTER, AXIS, canvas, lanes, of, height: () => height, arrange, isOfStory, barTop, measure, colours, readColours, fit, roleColour,
+    messageColour, scale, toX, fromX, laneAt,
+  }
 })()

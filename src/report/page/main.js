@@ -7,11 +7,12 @@ const Main = (() => {
   const { K } = Run
   const to = row => { if (row >= 0) View.select(row) }
   const isFault = row => Run.kind[row] === K.fault
+  const isWalked = row => !View.isFolded || Story.stepAt.has(row)
   const inLane = row => Run.place[row] === Run.place[View.row]
 
   const ACTIONS = [
-    [['ArrowRight', 'l'], 'next', 'next event', () => to(View.find(1))],
-    [['ArrowLeft', 'h'], 'previous', 'previous event', () => to(View.find(-1))],
+    [['ArrowRight', 'l'], 'next', 'next event; while the diagram is folded, next step of the story', () => to(View.find(1, isWalked))],
+    [['ArrowLeft', 'h'], 'previous', 'previous event, or step', () => to(View.find(-1, isWalked))],
     [['Shift+ArrowRight', 'L'], null, 'next event of the same lane', () => to(View.find(1, inLane))],
     [['Shift+ArrowLeft', 'H'], null, 'previous event of the same lane', () => to(View.find(-1, inLane))],
     [['c', 'ArrowUp'], 'cause', 'what caused it', () => to(Run.cause[View.row] ?? -1)],
@@ -26,7 +27,10 @@ const Main = (() => {
     [['[', ','], null, 'move the window left', () => View.pan(-0.25)],
     [[']', '.'], null, 'move the window right', () => View.pan(0.25)],
     [['0'], 'all', 'the whole run', () => View.all()],
-    [['t'], 'order', 'by time, or one step for each event', () => View.toggleSteps()],
+    [['s'], 'story', 'the story of the failure', () => View.story()],
+    [['m'], 'unfold', 'all messages, or only those of the story', () => View.fold(!View.isFolded)],
+    [['T'], 'time', 'by time', () => View.rescale('time')],
+    [['t'], 'order', 'one step for each event, or by time again', () => View.rescale(View.by === 'steps' ? 'time' : 'steps')],
     [['/'], null, 'search', () => byId('query').focus()],
     [['?'], 'help', 'this help', () => byId('keys').showModal()],
   ]
@@ -40,9 +44,11 @@ const Main = (() => {
     for (const [, id, , act] of ACTIONS) if (id !== null) byId(id).addEventListener('click', act)
     byId('violation').disabled = violations.length === 0
     byId('fault').disabled = Run.faults.length === 0
+    for (const id of ['story', 'unfold']) byId(id).hidden = Story.steps.length === 0
     // With a single kind of event, there is nothing to choose.
     const present = new Set(Run.kind)
     const groups = Object.keys(View.GROUPS).filter(group => View.GROUPS[group].some(kind => present.has(K[kind])))
+    byId('filter').hidden = groups.length <= 1
     for (const group of groups.length > 1 ? groups : []) {
       const label = Finding.element('label')
       const box = Finding.element('input')
@@ -135,19 +141,22 @@ const Main = (() => {
 
   // Sets the controls to the current view.
   function reflect() {
-    byId('order').setAttribute('aria-pressed', String(View.bySteps))
+    const pressed = { story: View.by === 'story', time: View.by === 'time', order: View.by === 'steps', unfold: !View.isFolded }
+    for (const [id, isPressed] of Object.entries(pressed)) byId(id).setAttribute('aria-pressed', String(isPressed))
+    document.querySelector('main').classList.toggle('folded', View.isFolded)
     for (const box of document.querySelectorAll('#kinds input')) box.checked = !View.hidden.has(box.dataset.group)
     if (document.activeElement !== byId('query')) byId('query').value = View.query
   }
 
-  // Shows the operations and events of the finding; without any, the whole run.
+  // Shows the story; without one, the operations that conflict; without them, the whole run.
   function begin() {
     const { causes, conflict } = Run.finding
     const rows = conflict.flatMap(([index]) => [Run.operations[index].invoke, Run.operations[index].end]).filter(row => row >= 0)
     const core = [...rows, ...causes].sort((a, b) => a - b)
     View.filter()
     View.row = core.length > 0 ? core[core.length - 1] : firstLed()
-    if (core.length > 0) View.show(core)
+    if (causes.length > 0) View.story()
+    else if (core.length > 0) View.show(core)
     else View.all()
     View.changed('row')
   }
@@ -161,19 +170,21 @@ const Main = (() => {
 
   function start() {
     Finding.build()
+    Lanes.arrange()
     buttons()
     search()
     mouse()
     document.addEventListener('keydown', keys)
     View.onChange(['size'], Lanes.measure)
+    View.onChange(['fold'], Lanes.arrange)
     View.onChange(['shown', 'scale', 'size'], Overview.forget)
     View.onChange(['shown', 'scale'], Density.forget)
-    View.onChange(['window', 'row', 'shown', 'size'], Draw.draw)
+    View.onChange(['window', 'row', 'shown', 'fold', 'size'], Draw.draw)
     View.onChange(['size'], () => { Finding.fitSentence(); Finding.draw() })
     View.onChange(['window', 'shown', 'size'], Overview.draw)
     View.onChange(['row'], () => { Inspector.show(); Finding.mark(); List.reveal() })
     View.onChange(['shown'], List.gather)
-    View.onChange(['window', 'shown'], reflect)
+    View.onChange(['window', 'shown', 'fold'], reflect)
     if (!View.readAddress()) begin()
     addEventListener('hashchange', View.readAddress)
     addEventListener('resize', () => View.changed('size'))

@@ -7,8 +7,12 @@ const Overview = (() => {
   const still = document.createElement('canvas')
   let isStale = true
 
-  const toX = (value, width) => (value / View.last()) * (width - 8) + 4
-  const fromX = (x, width) => ((x - 4) / (width - 8)) * View.last()
+  // The scale of the story would distort the run, so the strip then goes by time.
+  const scale = () => View.SCALES[View.by === 'story' ? 'time' : View.by]
+  const toX = (value, width) => (value / scale().last) * (width - 8) + 4
+  const fromX = (x, width) => ((x - 4) / (width - 8)) * scale().last
+  const toStrip = value => (View.by === 'story' ? Run.at[Math.min(View.rowAt(value), Run.n - 1)] : value)
+  const toView = value => (View.by === 'story' ? View.x(scale().rowAt(value)) : value)
 
   function drawStill(width, ratio) {
     still.width = width * ratio
@@ -18,7 +22,7 @@ const Overview = (() => {
     c.fillStyle = Lanes.colours.ground
     c.fillRect(0, 0, width, HEIGHT)
     const columns = new Uint32Array(Math.ceil(width))
-    for (let row = 0; row < Run.n; row++) columns[toX(View.x(row), width) | 0] += View.shown[row]
+    for (let row = 0; row < Run.n; row++) columns[toX(scale().x(row), width) | 0] += View.shown[row]
     const most = columns.reduce((one, other) => Math.max(one, other), 1)
     c.fillStyle = Lanes.colours.unattached
     columns.forEach((count, x) => { if (count > 0) c.fillRect(x, HEIGHT - Math.max(1, (count / most) * 20), 1, 20) })
@@ -26,17 +30,17 @@ const Overview = (() => {
     Nodes.places.forEach((place, number) => {
       const { role } = Nodes.of.get(place)
       role.value.forEach((value, index) => {
-        const begin = toX(View.x(role.at[index]), width)
-        const end = index + 1 < role.at.length ? toX(View.x(role.at[index + 1]), width) : width - 4
+        const begin = toX(scale().x(role.at[index]), width)
+        const end = index + 1 < role.at.length ? toX(scale().x(role.at[index + 1]), width) : width - 4
         c.fillStyle = Lanes.roleColour(value)
         c.fillRect(begin, 4 + number * rowHeight, Math.max(end - begin, 0.6), rowHeight - 1)
       })
     })
     c.fillStyle = Lanes.colours.fault
-    for (const row of Run.faults) c.fillRect(toX(View.x(row), width), HEIGHT - 24, 1, 4)
+    for (const row of Run.faults) c.fillRect(toX(scale().x(row), width), HEIGHT - 24, 1, 4)
     c.fillStyle = Lanes.colours.bad
     for (const row of Run.violations) {
-      c.fillRect(toX(View.x(row), width) - 1.5, 0, 3, HEIGHT)
+      c.fillRect(toX(scale().x(row), width) - 1.5, 0, 3, HEIGHT)
     }
   }
 
@@ -46,7 +50,7 @@ const Overview = (() => {
     if (isStale || still.width !== Math.round(width * ratio)) drawStill(width, ratio)
     isStale = false
     c.drawImage(still, 0, 0, width, HEIGHT)
-    const [from, to] = [toX(View.from, width), toX(View.to, width)]
+    const [from, to] = [toX(toStrip(View.from), width), toX(toStrip(View.to), width)]
     c.fillStyle = Lanes.colours.select
     c.globalAlpha = 0.15
     c.fillRect(from, 0, Math.max(to - from, 2), HEIGHT)
@@ -57,7 +61,7 @@ const Overview = (() => {
   }
 
   function lookAt(event) {
-    const middle = fromX(event.clientX - canvas.getBoundingClientRect().left, canvas.clientWidth)
+    const middle = toView(fromX(event.clientX - canvas.getBoundingClientRect().left, canvas.clientWidth))
     const half = (View.to - View.from) / 2
     View.look(middle - half, middle + half)
   }

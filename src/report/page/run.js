@@ -91,11 +91,19 @@ const Run = (() => {
     return from
   }
 
+  // A disk operation is routine unless the finding names it, or it shortens the log.
+  const named = new Set(data.finding.causes)
+  const isRoutineDisk = row => kind[row] === K.disk && !named.has(row) && !/^disk (truncate|remove) .*\.log( |$)/.test(texts[text[row]])
+
+  // Compares two places by their names: `c2` comes before `c10`.
+  const collator = new Intl.Collator('en', { numeric: true })
+  const byName = (one, other) => collator.compare(places[one], places[other])
+
   const effects = row => caused.subarray(first[row], first[row + 1])
   const operations = data.operations.map(([of, said, ending, invoke, end]) => ({ place: of, text: said, ending, invoke, end }))
   return {
     n, at, place, kind, text, peer, cause, arrives, isRepeated, isLost, effects, slow, violations, faults, operations,
-    places, kinds, texts, roles, K, words, time, lowerBound,
+    places, kinds, texts, roles, K, words, time, lowerBound, byName, isRoutineDisk,
     isUntimed, title: data.title, finding: data.finding, facts: data.facts, tracks: data.tracks,
     end, origin,
   }

@@ -9,17 +9,25 @@ const View = (() => {
   const groupOf = new Array(Run.kinds.length).fill(null)
   for (const [name, kinds] of Object.entries(GROUPS)) for (const kind of kinds) groupOf[Run.K[kind]] = name
 
-  const view = { from: 0, to: 1, bySteps: false, row: 0, query: '', hidden: new Set() }
+  // `by` is the scale: 'time', 'steps' (one for each event) or 'story'. While `isFolded`, the diagram shows only the story.
+  const view = { from: 0, to: 1, by: 'time', isFolded: false, row: 0, query: '', hidden: new Set() }
   const shown = new Uint8Array(Run.n).fill(1)
   let shownCount = Run.n
   const listeners = []
   let isDue = false
   let addressTimer = 0
 
-  const x = row => (view.bySteps ? row : Run.at[row])
-  const last = () => (view.bySteps ? Math.max(1, Run.n) : Math.max(1, Run.end))
-  // The first row whose `x` is not below the value.
-  const rowAt = value => (view.bySteps ? Math.min(Run.n, Math.max(0, Math.ceil(value))) : Run.lowerBound(Run.at, value))
+  const inRun = row => Math.min(Run.n, Math.max(0, Math.ceil(row)))
+  // Where a row stands, where the run ends, and the first row that does not stand before a value.
+  const SCALES = {
+    time: { x: row => Run.at[row], last: Math.max(1, Run.end), rowAt: value => Run.lowerBound(Run.at, value) },
+    steps: { x: row => row, last: Math.max(1, Run.n), rowAt: inRun },
+    story: { x: Story.x, last: Story.last, rowAt: value => inRun(Story.rowAt(value)) },
+  }
+  const x = row => SCALES[view.by].x(row)
+  const last = () => SCALES[view.by].last
+  const rowAt = value => SCALES[view.by].rowAt(value)
+  const isCounted = () => view.by === 'steps' || Run.isUntimed
 
   function changed(what) {
     for (const listener of listeners) if (listener.on.includes(what)) listener.isDue = true
@@ -37,11 +45,11 @@ const View = (() => {
     })
   }
 
-  // Calls `act` before the next frame whenever one of these has changed: 'window', 'scale', 'row', 'shown', 'size'.
+  // Calls `act` before the next frame whenever one of these has changed: 'window', 'scale', 'row', 'shown', 'fold', 'size'.
   const onChange = (on, act) => listeners.push({ on, act, isDue: true })
 
   function look(from, to) {
-    const least = view.bySteps || Run.isUntimed ? 4 : 1000
+    const least = isCounted() ? 4 : 1000
     const span = Math.min(Math.max(to - from, least), last() * 1.1)
     const middle = (from + to) / 2
     const margin = last() * 0.05
@@ -56,11 +64,37 @@ const View = (() => {
   }
 
   const pan = share => look(view.from + (view.to - view.from) * share, view.to + (view.to - view.from) * share)
-  const all = () => look(-last() * 0.01, last() * 1.02)
+
+  function all() {
+    if (view.by === 'story') use('time')
+    fold(false)
+    look(-last() * 0.01, last() * 1.02)
+  }
+
+  // The view with which the page of a failure opens.
+  function story() {
+    if (Story.steps.length === 0) return
+    use('story')
+    fold(true)
+    look(Story.frame.from, Story.frame.to)
+    if (!Story.stepAt.has(view.row)) select(Story.steps[Story.steps.length - 1].row)
+  }
+
+  function use(scale) {
+    view.by = scale
+    changed('scale')
+  }
+
+  function fold(isFolded) {
+    if (view.isFolded === (isFolded && Story.steps.length > 0)) return
+    view.isFolded = !view.isFolded
+    changed('fold')
+  }
 
   function select(row) {
     if (row < 0 || row >= Run.n) return
     view.row = row
+    if (!Story.has(row)) fold(false)
     const span = view.to - view.from
     if (x(row) < view.from + span * 0.02 || x(row) > view.to - span * 0.02) look(x(row) - span / 2, x(row) + span / 2)
     changed('row')
@@ -69,14 +103,14 @@ const View = (() => {
   // The window around these rows.
   function show(rows) {
     const [low, high] = [x(rows[0]), x(rows[rows.length - 1])]
-    const margin = Math.max((high - low) * 0.15, view.bySteps || Run.isUntimed ? 5 : 200000)
+    const margin = Math.max((high - low) * 0.15, isCounted() ? 5 : 200000)
     look(low - margin, high + 2 * margin)
   }
 
-  function toggleSteps() {
+  // Changes the scale, and keeps the events of the window.
+  function rescale(scale) {
     const [from, to] = [rowAt(view.from), Math.max(rowAt(view.to) - 1, 0)]
-    view.bySteps = !view.bySteps
-    changed('scale')
+    use(scale)
     look(x(Math.min(from, Run.n - 1)), x(Math.min(Math.max(to, from), Run.n - 1)))
     select(view.row)
   }
@@ -117,6 +151,7 @@ const View = (() => {
 
   function search(query) {
     view.query = query
+    if (query !== '') fold(false)
     filter()
     const moment = query.split(/\s+/).find(isPlaceInTime)
     if (moment !== undefined) goTo(moment)
@@ -141,7 +176,8 @@ const View = (() => {
 
   function address() {
     const parts = [`run=${run}`, `e=${view.row}`, `from=${view.from.toFixed(0)}`, `to=${view.to.toFixed(0)}`]
-    if (view.bySteps) parts.push('by=steps')
+    if (view.by !== 'time') parts.push(`by=${view.by}`)
+    if (view.isFolded) parts.push('only=story')
     if (view.query !== '') parts.push(`q=${encodeURIComponent(view.query)}`)
     if (view.hidden.size > 0) parts.push(`hide=${[...view.hidden].join(',')}`)
     return `#${parts.join('&')}`
@@ -158,12 +194,12 @@ const View = (() => {
     const said = new Map(location.hash.slice(1).split('&').map(part => part.split('=')))
     const number = name => (said.has(name) && /^-?\d+$/.test(said.get(name)) ? Number(said.get(name)) : null)
     if (number('e') === null || (said.get('run') ?? run) !== run) return false
-    view.bySteps = said.get('by') === 'steps'
+    use(said.get('by') === 'steps' || (said.get('by') === 'story' && Story.steps.length > 0) ? said.get('by') : 'time')
+    fold(said.get('only') === 'story')
     view.hidden = new Set((said.get('hide') ?? '').split(',').filter(name => name in GROUPS))
     try { view.query = decodeURIComponent(said.get('q') ?? '') } catch { view.query = '' }
     view.row = Math.min(Math.max(number('e'), 0), Math.max(Run.n - 1, 0))
     filter()
-    changed('scale')
     if (number('from') !== null && number('to') > number('from')) look(number('from'), number('to'))
     else all()
     changed('row')
@@ -171,7 +207,7 @@ const View = (() => {
   }
 
   return Object.assign(view, {
-    GROUPS, shown, shownCount: () => shownCount, x, last, rowAt, changed, onChange, look, zoom, pan, all, select, show,
-    toggleSteps, filter, search, hide, find, readAddress,
+    GROUPS, SCALES, shown, shownCount: () => shownCount, x, last, rowAt, changed, onChange, look, zoom, pan, all, select, show,
+    story, fold, rescale, filter, search, hide, find, readAddress,
   })
 })()

@@ -18,9 +18,24 @@ async function open(folder, colorScheme) {
   await context.addInitScript(() => {
     document.addEventListener('securitypolicyviolation', event => window.complain(`policy: ${event.violatedDirective} ${event.blockedURI}`))
   })
+  await context.addInitScript(recordTexts)
   context.on('page', page => listen(page, complaints))
   context.pages().forEach(page => listen(page, complaints))
   return { context, complaints, close: async () => { await context.close(); fs.rmSync(profile, { recursive: true, force: true }) } }
+}
+
+// Runs in the page: `window.texts` has the box of each text in the last frame of the diagram.
+function recordTexts() {
+  const { fillText, setTransform } = CanvasRenderingContext2D.prototype
+  CanvasRenderingContext2D.prototype.setTransform = function (...values) {
+    if (this.canvas.id === 'lanes') window.texts = []
+    setTransform.apply(this, values)
+  }
+  CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
+    const { width, actualBoundingBoxAscent: above, actualBoundingBoxDescent: below } = this.measureText(text)
+    if (this.canvas.id === 'lanes') window.texts.push({ text, left: x, right: x + width, top: y - above, bottom: y + below })
+    fillText.call(this, text, x, y)
+  }
 }
 
 function listen(page, complaints) {
@@ -57,6 +72,61 @@ const colours = (page, id) => page.evaluate(id => {
   return new Set(pixels).size
 }, id)
 
+// The texts of the diagram, after the check that all of them are within it and that none covers another.
+async function texts(page) {
+  await settled(page)
+  const [all, width] = await page.evaluate(() => [window.texts, Lanes.canvas.clientWidth])
+  all.forEach((one, index) => {
+    assert.ok(one.left >= 0 && one.right <= width, `${one.text} leaves the diagram`)
+    const covers = other => one.left < other.right && other.left < one.right && one.top < other.bottom && other.top < one.bottom
+    assert.deepEqual(all.slice(0, index).filter(covers), [], `${one.text} covers another text`)
+  })
+  return all
+}
+
+async function resize(page, width) {
+  await page.setViewportSize({ width, height: 1000 })
+  await page.waitForFunction(() => Lanes.canvas.width === Lanes.canvas.clientWidth)
+}
+
+// The diagram opens on the story: the numbers of the list, from left to right, and few messages.
+async function opensOnStory(page) {
+  const numbers = await page.locator('#causes .number').allInnerTexts()
+  assert.deepEqual(numbers, numbers.map((_, index) => String(index + 1)))
+  for (const width of [800, 1400]) {
+    await resize(page, width)
+    const shown = (await texts(page)).sort((a, b) => a.left - b.left).map(({ text }) => text)
+    assert.deepEqual(shown.filter(text => numbers.includes(text)), numbers, `at ${width} pixels`)
+    assert.ok(shown.some(text => text.startsWith('VIOLATED')) && shown.some(text => text.startsWith('starts again')), shown.join('\n'))
+    assert.deepEqual(shown.filter(text => /Fetch@|^disk /.test(text)), [])
+  }
+  const [list, diagram] = [await page.locator('#causes').boundingBox(), await page.locator('#lanes').boundingBox()]
+  assert.ok(list.x + list.width <= diagram.x && diagram.y + diagram.height <= 1000, 'list and diagram are side by side in the window')
+
+  // The arrow keys walk through the steps, and a click on a number selects its step.
+  const rows = await page.evaluate(() => Run.finding.causes)
+  await press(page, 'ArrowLeft')
+  assert.equal(await row(page), rows.at(-2))
+  const first = (await texts(page)).find(({ text }) => text === '1')
+  await page.mouse.click(diagram.x + first.left, diagram.y + first.bottom - 3)
+  await settled(page)
+  assert.equal(await row(page), rows[0])
+  assert.doesNotMatch(await page.locator('#links').innerText(), /caused by .* disk /)
+
+  // One button shows all messages. Labels keep apart on every scale.
+  const folded = await texts(page)
+  const clients = page.locator('#labels div:visible', { hasText: /^c\d/ })
+  assert.equal(await clients.count(), 0)
+  await page.locator('#unfold').click()
+  assert.ok((await texts(page)).length > folded.length && await clients.count() > 0)
+  for (const key of 'T+++t++0') {
+    await press(page, key)
+    await texts(page)
+  }
+  await press(page, 's')
+  assert.deepEqual(await texts(page), folded, 'the story is back')
+}
+
 async function walk(file, folder) {
   const url = pathToFileURL(file).href
   const { context, complaints, close } = await open(folder, 'light')
@@ -73,13 +143,17 @@ async function walk(file, folder) {
   assert.ok(await colours(page, 'lanes') > 10 && await colours(page, 'overview') > 5)
   await page.screenshot({ path: path.join(folder, 'light.png'), fullPage: true })
 
+  await opensOnStory(page)
+
   // A click on a step, on the canvas, on a line of the list selects that event.
   await page.locator('#causes .step', { hasText: 'starts again' }).last().click()
   await settled(page)
   assert.match(await event(page), /starts again/)
   const down = await page.evaluate(() => {
     const row = Run.kind.lastIndexOf(Run.K.down)
+    View.all()
     View.show([row])
+    Lanes.arrange()
     Lanes.canvas.scrollIntoView()
     const box = Lanes.canvas.getBoundingClientRect()
     return { row, x: box.x + Lanes.toX(View.x(row)), y: box.y + Lanes.of[Run.place[row]].middle }
@@ -148,6 +222,7 @@ async function walk(file, folder) {
   await page.keyboard.press('Enter')
   await settled(page)
   assert.match(await event(page), /becomes/)
+  await page.locator('#filter summary').click()
   await page.locator('#kinds input[data-group="disk"]').uncheck()
   await settled(page)
   assert.ok(await page.evaluate(() => Run.kind.every((kind, row) => kind !== Run.K.disk || !View.shown[row])))
@@ -155,7 +230,7 @@ async function walk(file, folder) {
   // The address carries all of that to another page.
   await page.waitForFunction(() => location.hash.includes('q=') && location.hash.includes('hide=disk'))
   await page.waitForTimeout(300)
-  const state = page => page.evaluate(() => [View.row, Math.round(View.from), Math.round(View.to), View.bySteps, View.query, [...View.hidden]])
+  const state = page => page.evaluate(() => [View.row, Math.round(View.from), Math.round(View.to), View.by, View.isFolded, View.query, [...View.hidden]])
   const other = await visit(context, page.url())
   assert.deepEqual(await state(other), await state(page))
   assert.equal(await other.locator('#query').inputValue(), 'n2 becomes')
@@ -173,6 +248,10 @@ async function walk(file, folder) {
   await dark.close()
 }
 
+// A name that is longer than most, and an operation whose words are longer than its bar.
+const LONG_NAME = 'p10-of-another-host'
+const LONG_WRITE = 'write 2, with words that need more room than its bar has'
+
 async function conflict(file, folder) {
   const { context, complaints, close } = await open(folder, 'light')
   const page = await visit(context, pathToFileURL(file).href)
@@ -183,12 +262,21 @@ async function conflict(file, folder) {
   assert.equal(await page.locator('#figure rect').count(), 3)
   assert.equal(await page.locator('#figure .before').count(), 1)
   assert.match(await page.locator('#figure .caption').innerText(), /The pale operations are not in conflict/)
-  assert.deepEqual(await page.locator('#labels div').allInnerTexts(), ['p1', 'p2', 'p0'])
+  assert.deepEqual(await page.locator('#labels div').allInnerTexts(), ['p0', 'p2', LONG_NAME])
+  for (const width of [800, 1400]) {
+    await resize(page, width)
+    const shown = (await texts(page)).map(({ text }) => text)
+    assert.ok(shown.includes(LONG_WRITE), shown.join('\n'))
+    const figure = await page.locator('#figure text').allTextContents()
+    assert.deepEqual(figure.slice(0, 3), ['p0', 'p2', LONG_NAME])
+    assert.deepEqual(figure.filter(text => text.includes('…')), [])
+    assert.ok(await page.locator('#labels div').evaluateAll(names => names.every(name => name.scrollWidth <= name.clientWidth)))
+  }
   assert.equal(await page.locator('#kinds input').count(), 0)
   assert.match(await page.locator('#notes').innerText(), /The first 2 of 4/)
   await page.locator('#conflict .step').first().click()
   await settled(page)
-  assert.match(await event(page), /p1\s+write 2/)
+  assert.match(await event(page), /p10-of-another-host\s+write 2/)
   await page.locator('#lanes').focus()
   await press(page, 'v')
   assert.match(await event(page), /p2\s+read ⇒ 1/)

@@ -1,0 +1,107 @@
+'use strict'
+// The story of a failure: its numbered steps, the messages between them, and a scale that gives each step its own room.
+
+const Story = (() => {
+  const { K, finding } = Run
+  // The distance of two steps on the scale. It is large because the address of the page keeps whole numbers.
+  const UNIT = 1e9
+  // Before the first step and after the last one, so many events take the room of one step.
+  const ROWS_OUTSIDE = 24
+  // Faults of single messages, connections and syncs, of which a run has hundreds.
+  const FREQUENT = /^fault (jitter|drop|duplicate|reorder|reset|stall|slow_sync):/
+  const isFrequent = Run.texts.map(text => FREQUENT.test(text))
+
+  const steps = finding.causes.map((row, index) => {
+    const said = finding.words[index] || Run.words(row).replace(/^(note|script|fault \w+): /, '').replace(/^(VIOLATED \w+): .*/s, '$1')
+    const times = finding.times[index] > 1 ? `, ${finding.times[index]} times in a row` : ''
+    // A fault that hits one node stands in the lane of this node.
+    const hit = Run.kind[row] === K.fault ? Run.places.indexOf(said.split(' ')[0]) : -1
+    const [place, words] = Nodes.of.has(hit) ? [hit, said.slice(said.indexOf(' ') + 1)] : [Run.place[row], said]
+    return { number: index + 1, row, place, words: words + times, isViolation: Run.kind[row] === K.violated }
+  })
+  const stepAt = new Map(steps.map(step => [step.row, step]))
+  const operations = finding.conflict.slice(-12).map(([index]) => Run.operations[index])
+
+  // The arrival of the message that a node or client was handling at this event; -1 if there is none.
+  function trigger(row) {
+    let found = row
+    while (found >= 0 && Run.place[found] === Run.place[row] && Run.kind[found] !== K.received) found = Run.cause[found]
+    return found >= 0 && Run.place[found] === Run.place[row] && Run.cause[found] >= 0 ? found : -1
+  }
+
+  // The response to a request for a vote that has arrived; -1 if there is none. It may have waited for the disk.
+  function ballot(arrival) {
+    const isVote = row => Run.texts[Run.text[row]].startsWith('Vote@')
+    const after = isVote(arrival) ? [...Run.effects(arrival)] : []
+    for (const row of after) {
+      if (Run.kind[row] === K.disk) after.push(...Run.effects(row))
+      if (Run.kind[row] === K.sent && Run.peer[row] === Run.peer[arrival] && isVote(row)) return row
+    }
+    return -1
+  }
+
+  // By the rows of their sending: the messages that are steps, those that led to a step, and the votes that they asked for.
+  const messages = new Set()
+  // The first step to which a message led.
+  const leadsTo = new Map()
+  for (const { row, number } of steps) {
+    if (Run.kind[row] === K.sent) messages.add(row)
+    const arrival = Run.kind[row] === K.sent ? -1 : trigger(row)
+    if (arrival < 0) continue
+    if (!leadsTo.has(Run.cause[arrival])) leadsTo.set(Run.cause[arrival], row)
+    // The story begins with its first step, not with what led to that.
+    if (number > 1 || row === arrival) messages.add(Run.cause[arrival])
+    const back = ballot(arrival)
+    if (back >= 0 && Run.arrives[back] >= 0 && Run.arrives[back] <= steps[steps.length - 1].row) messages.add(back)
+  }
+
+  const ends = operations.flatMap(({ invoke, end }) => [invoke, end]).filter(row => row >= 0)
+  const rows = new Set([...stepAt.keys(), ...ends, ...[...messages].flatMap(row => [row, Run.arrives[row]])])
+  rows.delete(-1)
+  const places = new Set([...[...rows].map(row => Run.place[row]), ...[...messages].map(row => Run.peer[row])])
+
+  // Whether the diagram shows an event while the other messages are folded.
+  function has(row) {
+    if (Run.kind[row] === K.fault) return rows.has(row) || !isFrequent[Run.text[row]]
+    return rows.has(row) || Run.kind[row] === K.down || Run.kind[row] === K.started
+  }
+
+  // The scale is linear in the number of events between two marks: the steps, the ends of the conflicting operations, and
+  // the crash before a restart.
+  const crashes = steps.filter(({ row }) => Run.kind[row] === K.started).map(({ row, place }) => {
+    const { role } = Nodes.of.get(place)
+    return role.at[Nodes.index(role, row - 1)]
+  })
+  const marks = [...new Set([...stepAt.keys(), ...ends, ...crashes.filter(row => row > steps[0].row)])].sort((a, b) => a - b)
+  const lasts = Run.at[marks[marks.length - 1]] - Run.at[marks[0]]
+  // Whether much of the story's time passes between two of its events.
+  const isLong = (from, to) => Run.at[to] - Run.at[from] > Math.max(lasts / 4, 5e7)
+  function room(from, to) {
+    const [before, after] = [stepAt.get(from), stepAt.get(to)]
+    const least = before === undefined || after === undefined ? 0.7 : before.place === after.place ? 1.1 : 1
+    return (least + (isLong(from, to) ? 0.5 : 0)) * UNIT
+  }
+  const outside = UNIT / ROWS_OUTSIDE
+  const values = [marks.length > 0 ? marks[0] * outside + 2 * UNIT : 0]
+  for (let index = 1; index < marks.length; index++) values.push(values[index - 1] + room(marks[index - 1], marks[index]))
+
+  // Takes a value from one ascending list to the other; `slope` holds beyond their ends.
+  function convert(value, from, to, slope) {
+    const next = Run.lowerBound(from, value)
+    if (next === 0) return to[0] + (value - from[0]) * slope
+    if (next === from.length) return to[next - 1] + (value - from[next - 1]) * slope
+    return to[next - 1] + ((value - from[next - 1]) / (from[next] - from[next - 1])) * (to[next] - to[next - 1])
+  }
+
+  const x = row => convert(row, marks, values, outside)
+  const rowAt = value => convert(value, values, marks, 1 / outside)
+  const margin = Math.max(0.6 * UNIT, (values[values.length - 1] - values[0]) / 14)
+  const frame = { from: values[0] - margin, to: values[values.length - 1] + margin }
+  const last = steps.length > 0 ? Math.max(x(Run.n), frame.to) : 1
+
+  // The time of a step, in milliseconds if the story is long enough for that.
+  const digits = lasts === 0 || lasts > 5e6 ? 3 : 6
+  const time = row => `${((Run.origin + Run.at[row]) / 1e9).toFixed(digits)} s`
+
+  return { steps, stepAt, operations, messages, leadsTo, places, has, isLong, x, rowAt, frame, last, time }
+})()
