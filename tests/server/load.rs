@@ -283,3 +283,28 @@ fn a_server_loads_itself_while_it_leads() {
     assert!((150_000.0..250_000.0).contains(&numbers[0]), "{line}");
     assert_eq!(numbers.len(), 4, "{line}");
 }
+
+/// Steps 3 and 4 of the server's page, with the shipped `producer.properties`: on free ports, and with fewer records.
+#[test]
+fn the_steps_of_kafkas_raft_readme_work_as_the_page_shows_them() {
+    let quorum = Quorum::start("page", 3);
+    quorum.await_leader(1);
+    let page = include_str!("../../src/server/README.md");
+    let step = |name: &str, more: &[&str]| {
+        let line = page.lines().find_map(|line| line.strip_prefix(&format!("$ kraftbed {name} "))).expect("a command");
+        let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        command.current_dir(env!("CARGO_MANIFEST_DIR")).arg(name).args(line.split(' ')).args(more);
+        command.args(["--bootstrap-server", &quorum.bootstrap()]);
+        last_line(&run(command))
+    };
+    let summary: Value = serde_json::from_str(&step("verifiable-producer", &["--max-messages", "3"])).expect("JSON");
+    assert_eq!((&summary["sent"], &summary["acked"]), (&3.into(), &3.into()));
+    for id in 1..=3 {
+        let printed = || Some(quorum.said(id, "stdout")).filter(|said| said.matches('\n').count() == 3);
+        let printed = quorum.wait_for("three records on stdout", printed);
+        let values: Vec<&str> = printed.lines().filter_map(|line| line.split(": ").nth(1)).collect();
+        assert_eq!(values, ["0", "1", "2"]);
+    }
+    let measured = step("producer-perf-test", &["--num-records", "100"]);
+    assert!(measured.starts_with("100 records sent, "), "{measured}");
+}
