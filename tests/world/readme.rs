@@ -9,11 +9,12 @@ use std::path::Path;
 use crate::program::{Answer, Desk, ROOT};
 
 /// Every page, from the root of the repository.
-const PAGES: [&str; 7] = [
+const PAGES: [&str; 8] = [
     "README.md",
     "scenarios/README.md",
     "sim-results/README.md",
     "src/foreign/README.md",
+    "src/foreign/kafka/README.md",
     "src/server/README.md",
     "tests/README.md",
     "tests/histories/README.md",
@@ -140,6 +141,8 @@ fn holds(page: &str) {
     histories.expect("a link can be made");
     for mut command in commands(page) {
         match command.words[0].as_str() {
+            // These need a JDK, so tests/cores.rs runs them.
+            _ if command.words.iter().any(|word| word.starts_with("kafka:")) => command.has_flags(&desk),
             // The sweep of a minute is the gate's; here the same sweep is cut to its first runs.
             "sweep" if command.words.iter().any(|word| word == "1000") => {
                 command.words.iter_mut().filter(|word| *word == "1000").for_each(|seeds| *seeds = "38".to_owned());
@@ -160,8 +163,8 @@ fn holds(page: &str) {
 #[test]
 fn readme_shows_what_its_commands_print() {
     let commands = commands("README.md");
-    let shown = commands.iter().filter(|command| command.words[0] == "sweep" && command.output.len() >= 6);
-    assert_eq!(shown.count(), 2, "README.md shows a sweep that passes and one that fails");
+    let codes: Vec<i32> = commands.iter().filter(|command| !command.output.is_empty()).map(Command::code).collect();
+    assert_eq!(codes, [0, 1, 1], "README.md shows a sweep that passes, a planted bug, and a finding in Kafka");
     holds("README.md");
 }
 
@@ -173,6 +176,11 @@ fn readme_of_the_scenarios_shows_what_its_commands_print() {
 #[test]
 fn readme_of_the_results_shows_what_its_commands_print() {
     holds("sim-results/README.md");
+}
+
+#[test]
+fn readme_of_kafkas_core_names_flags_that_exist() {
+    holds("src/foreign/kafka/README.md");
 }
 
 #[test]
