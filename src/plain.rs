@@ -38,6 +38,11 @@ pub fn path_word(path: impl AsRef<[u8]>) -> String {
     }
 }
 
+/// A count with a noun whose plural ends in `s`: `1 run`, `2 runs`.
+pub(crate) fn counted<N: Display + PartialEq + From<u8>>(count: N, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == N::from(1) { "" } else { "s" })
+}
+
 /// How line feeds and tabs are written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Breaks {

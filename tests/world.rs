@@ -24,6 +24,8 @@ mod findings;
 mod folder;
 #[path = "world/foreign.rs"]
 mod foreign;
+#[path = "world/help.rs"]
+mod help;
 #[path = "world/judged.rs"]
 mod judged;
 #[path = "world/library.rs"]

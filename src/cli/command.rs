@@ -1,9 +1,10 @@
 //! The command line: which commands there are, and what each one calls.
 
 use std::error::Error;
+use std::ffi::OsString;
 use std::process::ExitCode;
 
-use clap::{CommandFactory, Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use crate::campaign::store::build;
 use crate::cli::histories::check;
@@ -18,6 +19,7 @@ use crate::cli::servers::torture;
 use crate::cli::servers::verifiable_producer;
 use crate::cli::shared::examples;
 use crate::cli::shared::manual;
+use crate::cli::shared::overview;
 use crate::cli::shared::signals;
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::core;
@@ -44,7 +46,7 @@ enum Command {
     /// Runs one simulation: a scenario with a seed.
     #[command(after_help = examples::RUN)]
     Run(run::Arguments),
-    /// Runs many simulations: many scenarios, each with many seeds.
+    /// Runs many simulations, over many scenarios and seeds.
     #[command(after_help = examples::SWEEP)]
     Sweep(sweep::Arguments),
     /// Finds the smallest scenario that fails like a given run.
@@ -52,49 +54,49 @@ enum Command {
     Shrink(shrink::Arguments),
     /// Joins the results of the shards of a sweep.
     Merge(merge::Arguments),
-    /// Converts the trace of a run for other tools.
+    /// Converts a run for Perfetto, ShiViz, Jepsen or Porcupine.
     #[command(after_help = examples::EXPORT)]
     Export(export::Arguments),
-    /// Runs every planted bug, and shows which property catches it after how many seeds.
+    /// Shows which property catches each planted bug, and after how many runs.
     #[command(after_help = examples::HUNT)]
     Hunt(hunt::Arguments),
-    /// Makes a page of a run or of a recorded history.
+    /// Makes an HTML page of a run or of a recorded history.
     #[command(after_help = examples::REPORT)]
     Report(report::Arguments),
     /// Checks whether recorded histories are linearizable.
     Check(check::Arguments),
-    /// Lists scenarios, faults, properties or planted bugs, one on each line.
+    /// Lists scenarios, faults, properties, planted bugs or cores.
     #[command(after_help = examples::LIST)]
     List(list::Arguments),
-    /// Runs a real node on real ports.
+    /// Runs one node on real ports.
     #[command(after_help = examples::SERVE)]
     Serve(serve::Arguments),
-    /// Measures the throughput of a producer, as kafka-producer-perf-test.sh does.
+    /// Measures a producer's throughput, like kafka-producer-perf-test.sh.
     #[command(long_about = producer_perf_test::LONG_ABOUT)]
     ProducerPerfTest(Box<producer_perf_test::Arguments>),
-    /// Produces increasing integers and prints the result of each, as kafka-verifiable-producer.sh does.
+    /// Produces integers and prints each result, like kafka-verifiable-producer.sh.
     #[command(long_about = verifiable_producer::LONG_ABOUT, after_help = examples::VERIFIABLE_PRODUCER)]
     VerifiableProducer(verifiable_producer::Arguments),
-    /// Prints segments and indexes, as kafka-dump-log.sh does.
+    /// Prints segments and indexes, like kafka-dump-log.sh.
     #[command(after_help = examples::DUMP_LOG)]
     DumpLog(dump_log::Arguments),
-    /// Formats or describes a data directory, as kafka-storage.sh does.
+    /// Formats or describes a data directory, like kafka-storage.sh.
     #[command(after_help = examples::STORAGE)]
     Storage(storage::Arguments),
-    /// Starts a local quorum, or describes any quorum, as kafka-metadata-quorum.sh does.
+    /// Starts a local quorum, or describes one like kafka-metadata-quorum.sh.
     #[command(after_help = examples::QUORUM)]
     Quorum(quorum::Arguments),
-    /// Tests whether another Raft core speaks the simulator's protocol.
+    /// Checks a core's adapter, or looks for its known findings.
     Core(core::Arguments),
-    /// Runs a real quorum under load and faults, and checks it after every round.
+    /// Runs a quorum under load and faults, and checks it after every round.
     #[command(after_help = examples::TORTURE)]
     Torture(torture::Arguments),
-    /// Measures a real quorum, and compares it with the limits of the machine.
+    /// Measures a quorum, and compares it with the limits of the machine.
     #[command(after_help = examples::BENCH)]
     Bench(bench::Arguments),
     /// Prints the completions of commands and options for a shell.
     Completions(manual::Completions),
-    /// Manual pages, one for each command.
+    /// Writes a manual page for each command.
     Man(manual::Man),
     /// One process of what `bench` measures beside a quorum.
     #[command(hide = true)]
@@ -108,13 +110,19 @@ pub fn main() -> ExitCode {
     if line.asks_for_help() {
         return line.help(Arguments::command());
     }
-    match Arguments::try_parse_from(&line.words) {
+    match parse(line.words.iter().cloned()) {
         Ok(arguments) => run(arguments.command),
         Err(error) => {
-            let same = Arguments::try_parse_from(line.printable()).err().filter(|same| same.kind() == error.kind());
+            let same = parse(line.printable()).err().filter(|same| same.kind() == error.kind());
             line.refuse(&same.unwrap_or(error))
         }
     }
+}
+
+fn parse(words: impl Iterator<Item = OsString>) -> Result<Arguments, clap::Error> {
+    let mut program = overview::with_groups(Arguments::command());
+    let mut matches = program.try_get_matches_from_mut(words)?;
+    Arguments::from_arg_matches_mut(&mut matches).map_err(|error| error.format(&mut program))
 }
 
 fn run(command: Command) -> ExitCode {
@@ -157,7 +165,12 @@ fn ended(exit: Result<Exit, Box<dyn Error>>) -> ExitCode {
 }
 
 const AFTER_HELP: &str = "\
-Exit codes: 0 passed, 1 safety violated, 2 usage or scenario error, 3 undecided, 4 nothing run or judged, 5 no progress,
-6 nondeterminism, 7 threshold or coverage missed, 101 panic of the testbed, 130/143 interrupted.
-The commands from `serve` to `quorum` have Kafka's exit codes: 1 is any failure.
-`serve` and `quorum` end with 2 if an argument is wrong.";
+Examples:
+  kraftbed sweep --seeds 1000               a thousand simulated runs of kraftbed's own core
+  kraftbed sweep --seeds 100 --core etcd    a hundred of another core; `kraftbed list cores` names them
+  kraftbed help sweep                       the options of a command
+
+Exit codes: 0 passed, 1 safety violated, 2 usage or scenario error, 3 undecided, 4 nothing run or judged,
+5 no progress, 6 nondeterminism, 7 threshold or coverage missed, 101 panic of the testbed, 130/143 interrupted.
+`quorum`, `serve`, `storage`, `dump-log` and the two producers have Kafka's exit codes: 1 is any failure.
+`quorum` and `serve` end with 2 if an argument is wrong.";

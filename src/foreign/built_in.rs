@@ -67,6 +67,18 @@ pub(crate) fn is_command(core: &str) -> bool {
     BuiltIn::find(split_settings(core).0).is_none()
 }
 
+/// The programs that a core needs, in words; `None` unless it comes with kraftbed.
+pub(crate) fn needs(core: &str) -> Option<&'static str> {
+    BuiltIn::find(core).map(|built_in| built_in.needs)
+}
+
+/// The Go module that the core `etcd` is built with, and its version.
+pub(crate) fn etcd_library() -> &'static str {
+    const MODULE: &str = "go.etcd.io/raft/v3";
+    let lines = SOURCES.iter().filter(|(path, _)| *path == "etcd/go.mod").flat_map(|(_, text)| text.lines());
+    lines.map(str::trim).find(|line| line.starts_with(MODULE)).unwrap_or(MODULE)
+}
+
 /// `kafka` with the version that it stands for. Any other text stays as it is.
 pub fn with_version(core: &str) -> String {
     if core == "kafka" { format!("{core}:{KAFKA}") } else { core.to_owned() }

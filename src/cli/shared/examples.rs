@@ -47,7 +47,8 @@ Examples:
 pub const LIST: &str = "\
 Examples:
   kraftbed list scenarios
-  kraftbed list faults";
+  kraftbed list cores                      the values of --core, and the programs that each needs
+  kraftbed list faults --output json";
 
 pub const SERVE: &str = "\
 Examples:

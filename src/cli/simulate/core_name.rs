@@ -12,8 +12,8 @@ use crate::sim::foreign::core::{split_settings, with_setting};
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Arguments {
-    /// Let another core play the nodes: toy, etcd, kafka:VERSION, or a command that speaks the protocol of
-    /// src/foreign/README.md. It also takes the place of the one core that a scenario gives to all nodes.
+    /// Let another core play the nodes: one of `kraftbed list cores`, such as toy, etcd or kafka:VERSION, or a command
+    /// that speaks the protocol of src/foreign/README.md. It also replaces a core that a scenario gives to all nodes.
     #[arg(long, value_parser = parse, allow_hyphen_values = true)]
     pub(super) core: Option<String>,
     #[command(flatten)]

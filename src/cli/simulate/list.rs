@@ -1,13 +1,18 @@
-//! `kraftbed list scenarios|faults|properties|plants`: prints them, one on each line.
+//! `kraftbed list scenarios|faults|properties|plants|cores`: prints them, one on each line.
 
+use std::collections::BTreeMap;
 use std::error::Error;
 use std::path::PathBuf;
 
-use crate::campaign::Library;
+use crate::campaign::{FindingList, Library};
 use crate::check;
-use crate::cli::shared::stdout::say;
+use crate::cli::shared::stdout::{say, say_lines};
+use crate::foreign::built_in;
 use crate::outcome::Exit;
+use crate::plain::counted;
 use crate::plant::Plant;
+use crate::report::schema;
+use crate::report::schema::list::ListEntry;
 use crate::scenario::fault::AnyFault;
 use crate::scenario::keys;
 
@@ -17,6 +22,9 @@ pub struct Arguments {
     /// The things to list.
     #[arg(value_enum)]
     what: What,
+    /// One JSON object on stdout.
+    #[arg(long, value_parser = ["text", "json"], default_value = "text")]
+    output: String,
     /// Use the scenarios in this folder, not those in `scenarios` or in the program.
     #[arg(long, alias = "scenarios", value_name = "FOLDER")]
     library: Option<PathBuf>,
@@ -32,32 +40,59 @@ enum What {
     Properties,
     /// Planted bugs.
     Plants,
+    /// The Raft implementations that come with kraftbed, for --core.
+    Cores,
 }
 
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
-    match arguments.what {
+    let (key, width, entries): (&str, usize, Vec<ListEntry>) = match arguments.what {
         What::Scenarios => {
-            for named in Library::choose(arguments.library.as_deref()).all()? {
-                say(format_args!("{:<70} {}", named.path, named.scenario.about()))?;
-            }
+            let all = Library::choose(arguments.library.as_deref()).all()?;
+            ("scenarios", 70, all.iter().map(|named| entry(&named.path, named.scenario.about())).collect())
         }
-        What::Faults => {
-            for &kind in AnyFault::ALL {
-                let step = keys::action_of_any(kind).map(|action| format!(" (step: {action})")).unwrap_or_default();
-                say(format_args!("{:<20} {}{step}", kind.row().name, kind.row().about))?;
-            }
-        }
+        What::Faults => ("faults", 20, AnyFault::ALL.iter().copied().map(fault).collect()),
         What::Properties => {
-            for (name, statement) in check::all().iter().chain(&check::OF_SCENARIOS) {
-                say(format_args!("{name:<36} {statement}"))?;
-            }
+            let all = check::all().into_iter().chain(check::OF_SCENARIOS);
+            ("properties", 36, all.map(|(name, statement)| entry(name, statement)).collect())
         }
-        What::Plants => {
-            for plant in Plant::ALL {
-                say(format_args!("{:<34} {}", plant.name(), plant.about()))?;
-            }
-        }
+        What::Plants => ("plants", 34, Plant::ALL.iter().map(|plant| entry(plant.name(), plant.about())).collect()),
+        What::Cores => ("cores", 12, cores()?),
+    };
+    if arguments.output == "json" {
+        say_lines(schema::pretty(&BTreeMap::from([(key, entries)])))?;
+        return Ok(Exit::Passed);
+    }
+    for ListEntry { about, name, needs, step } in entries {
+        let needs = needs.map(|needs| format!(" Needs {needs}.")).unwrap_or_default();
+        let step = step.map(|action| format!(" (step: {action})")).unwrap_or_default();
+        say(format_args!("{name:<width$} {about}{needs}{step}"))?;
     }
     Ok(Exit::Passed)
+}
+
+fn entry(name: &str, about: &str) -> ListEntry {
+    ListEntry { name: name.to_owned(), about: about.to_owned(), ..ListEntry::default() }
+}
+
+fn fault(kind: AnyFault) -> ListEntry {
+    ListEntry { step: keys::action_of_any(kind).map(str::to_owned), ..entry(kind.row().name, kind.row().about) }
+}
+
+/// Builds and starts nothing. Of Kafka, it lists the versions that have a list of known findings.
+fn cores() -> Result<Vec<ListEntry>, String> {
+    let core =
+        |name: &str, about: &str| ListEntry { needs: built_in::needs(name).map(str::to_owned), ..entry(name, about) };
+    let mut cores = vec![
+        core("(default)", "kraftbed's own Kafka Raft. It plays the nodes unless --core names another core."),
+        core("toy", "A small Raft in Python, the example for an adapter of your own."),
+        core("etcd", &format!("etcd's Raft library, {}.", built_in::etcd_library())),
+    ];
+    for list in FindingList::lists(None, "kafka")? {
+        let Some(name) = &list.core else { continue };
+        let findings = counted(list.findings.len(), "known finding");
+        let short = if *name == built_in::with_version("kafka") { " `kafka` means this version." } else { "" };
+        cores.push(core(name, &format!("Apache Kafka's KafkaRaftClient, with {findings}.{short}")));
+    }
+    Ok(cores)
 }

@@ -20,6 +20,7 @@
 pub mod bench;
 pub mod history;
 pub mod hunt;
+pub(crate) mod list;
 pub mod perf;
 pub mod read;
 pub mod run;

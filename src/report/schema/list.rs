@@ -1,0 +1,18 @@
+//! `list --output json`: one object, whose only key is the name of the list.
+
+use serde::Serialize;
+
+/// A scenario, fault, property, planted bug or core.
+#[derive(Clone, Debug, Default, Serialize)]
+pub(crate) struct ListEntry {
+    /// Its description, in a sentence.
+    pub about: String,
+    /// The word by which commands and scenarios name it. kraftbed's own core has none, and is listed as `(default)`.
+    pub name: String,
+    /// Of a core: the programs that must be installed; absent if it needs none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub needs: Option<String>,
+    /// Of a fault: the action by which a step of a scenario injects it; absent if there is none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub step: Option<String>,
+}
