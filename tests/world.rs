@@ -66,5 +66,7 @@ mod stories;
 mod strangers;
 #[path = "support/swarm.rs"]
 mod swarm;
+#[path = "world/sweep_page.rs"]
+mod sweep_page;
 #[path = "world/texts.rs"]
 mod texts;

@@ -6,6 +6,7 @@
 pub mod coverage;
 pub mod findings;
 pub mod hunt;
+mod judged;
 pub mod known;
 pub mod library;
 pub mod marks;

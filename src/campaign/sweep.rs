@@ -16,11 +16,12 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use crate::campaign::judged;
 use crate::campaign::known::{Cured, FindingList, Tally};
 use crate::campaign::library::Named;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results;
-use crate::check::{CORE, Details};
+use crate::check::{CORE, Details, Violation};
 use crate::foreign::{self, Tape, run, take_turns};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plant::Plants;
@@ -205,17 +206,17 @@ pub(crate) fn run_sweep(
             let named = &options.scenarios[scenario];
             let _underway = RunUnderway { named, seed, shared: &shared };
             let began_run = Instant::now();
-            let run = async |named: &Named| run_one(named, seed, options, interrupted).await;
-            let made = options.known.take_turns(named, run).await;
+            let (made, violations) = run_with_cures(named, seed, options, interrupted).await;
             // Runs that take turns share the time.
             let wall_ms = u64::try_from(began_run.elapsed().as_millis()).unwrap_or(u64::MAX) / worlds;
             let (sweep, failures) = &mut *lock();
-            let Ok(Some(Cured { named, made, found })) = made else {
+            let Some(Cured { named, made, found }) = made else {
                 sweep.partial = true;
                 return;
             };
             sweep.known.note(&named, seed, &found);
             sweep.count(&named, &made);
+            judged::count_run(&mut sweep.exercised, &made.outcome, &violations, &found);
             sweep.made.push(run_made(scenario, &made.outcome, options.known.violations(found), wall_ms));
             note_failure(failures, &named, &made.outcome);
             report(&Progress { done: sweep.runs, total, failed: sweep.failed, virtual_time: sweep.virtual_time });
@@ -236,6 +237,7 @@ pub(crate) fn run_sweep(
         .failures
         .sort_by(|a, b| (a.is_as_expected, b.count, &a.signature).cmp(&(b.is_as_expected, a.count, &b.signature)));
     sweep.record_failures(options);
+    judged::count_missing_evidence(&mut sweep, options);
     sweep.partial |= sweep.runs < total;
     sweep.wall = began.elapsed();
     sweep
@@ -336,6 +338,25 @@ impl Borrow<Outcome> for Made {
     fn borrow(&self) -> &Outcome {
         &self.outcome
     }
+}
+
+/// Runs a seed, and again with a cure for each known finding. Returns the last run, and the violations of all.
+async fn run_with_cures<'a>(
+    named: &'a Named,
+    seed: u64,
+    options: &SweepSettings,
+    interrupted: &AtomicBool,
+) -> (Option<Cured<'a, Made>>, Vec<Violation>) {
+    let mut violations = Vec::new();
+    let run = async |named: &Named| {
+        let Ok(made) = run_one(named, seed, options, interrupted).await;
+        if let Some(Verdict::Violated(violation)) = made.as_ref().map(|made| &made.outcome.verdict) {
+            violations.push(violation.clone());
+        }
+        Ok::<_, Infallible>(made)
+    };
+    let Ok(cured) = options.known.take_turns(named, run).await;
+    (cured, violations)
 }
 
 /// Runs a seed, and runs it again if it was drawn for the check of determinism. `None` if a signal has cut the run short.

@@ -39,6 +39,11 @@ impl Evidence {
         self.0 & these.0 == these.0
     }
 
+    /// The names of the kinds of evidence that are not in the set.
+    pub(crate) fn missing(self) -> impl Iterator<Item = &'static str> {
+        WORDS.iter().filter(move |(evidence, _)| !self.has(*evidence)).map(|(_, words)| *words)
+    }
+
     /// The names of the needed kinds of evidence that are not in the set.
     pub(super) fn lacks(self, needs: &[Evidence]) -> Vec<&'static str> {
         let is_missing = |(evidence, _): &&(Evidence, _)| needs.contains(evidence) && !self.has(*evidence);

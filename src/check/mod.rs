@@ -108,6 +108,6 @@ pub const CORE: &str = "core_keeps_rules";
 
 /// The properties that a scenario itself defines, with their statements.
 pub const OF_SCENARIOS: [(&str, &str); 2] = [
-    (UNTIL, "What the scenario waits for comes true in time."),
+    (UNTIL, "Each condition that the scenario waits for comes true in time."),
     (LEADER_CHANGES, "While faults last, leadership changes as often as the scenario expects."),
 ];

@@ -56,7 +56,7 @@ impl fmt::Display for RuleResult {
             RuleResult::Kept(rule, how) => write!(f, "kept    {rule} ({how})"),
             RuleResult::Known { what, scenario } => write!(f, "known   {scenario}, seed {SEED}: {}", plain::line(what)),
             RuleResult::Broken(what) => {
-                write!(f, "BROKEN  {}\nmend    {}", plain::line(what), rule_of(what).map_or("", advice))
+                write!(f, "BROKEN  {}\nfix     {}", plain::line(what), rule_of(what).map_or("", advice))
             }
             RuleResult::Failed { why, scenario, .. } => {
                 write!(f, "FAILED  {scenario}, seed {SEED}: {}", plain::line(why))
@@ -104,7 +104,9 @@ pub fn check(core: &str, play_cured: PlayCured<'_>, report: &mut dyn FnMut(&Rule
     let is_same = report_trial((Rule::SameAnswers, "another process gives the same answers"), report, || {
         in_another_process(command, &tape)
     });
-    report_trial((Rule::SpeakWhenAsked, "nothing comes in a pause"), report, || in_a_pause(command, &tape));
+    report_trial((Rule::SpeakWhenAsked, "the core writes nothing during a pause"), report, || {
+        in_a_pause(command, &tape)
+    });
     // If two processes differ, every other comparison of answers would fail for the same reason.
     if is_same {
         for (rule, how, trial) in TRIALS {
@@ -119,8 +121,8 @@ type Trial = fn(&str, &Tape) -> Result<(), CoreError>;
 
 /// Trials that compare what a core answers with what it answered before.
 const TRIALS: &[(Rule, &str, Trial)] = &[
-    (Rule::NoClock, "answers do not depend on how long it takes to ask", slowly),
-    (Rule::FilesAreOutputs, "nodes that start again know what lies in their files", twice),
+    (Rule::NoClock, "pauses between messages change no answer", slowly),
+    (Rule::FilesAreOutputs, "restarted nodes know only their files", twice),
     (Rule::Strangers, "two worlds at a time get the same answers as one", in_two_worlds),
     (Rule::ValidJson, "unknown fields are ignored, unknown messages refused", with_unknown_fields),
 ];
@@ -167,7 +169,7 @@ fn play(
 }
 
 /// The rule with which a message begins.
-fn rule_of(message: &str) -> Option<Rule> {
+pub(crate) fn rule_of(message: &str) -> Option<Rule> {
     RULES.into_iter().find(|rule| message.starts_with(&rule.to_string()))
 }
 
@@ -277,7 +279,7 @@ fn advice(rule: Rule) -> &'static str {
     match rule {
         Rule::SpeakWhenAsked => {
             "Write one line for each line read, and nothing else to standard output: logs go to standard error. No thread \
-             writes by itself. If the process ended, its last words say why."
+             writes by itself. If the process ended, its standard error says why."
         }
         Rule::OneAnswerEach => {
             "A line holds an array of messages. Answer with an array of as many answers, in the same order."
@@ -290,21 +292,21 @@ fn advice(rule: Rule) -> &'static str {
              not come from `seed`, an address, a thread, the time."
         }
         Rule::NoClock => {
-            "Take the time from `now` alone. Look for clocks, sleeps and time-outs of the core and its libraries."
+            "Take the time only from `now`. Look for clocks, sleeps and time-outs of the core and its libraries."
         }
         Rule::Strangers => {
-            "Keep a map from (world, node) to a node, and no state beside it: no counter, cache or generator for all."
+            "Keep a map from (world, node) to a node, and no state beside it: no shared counter, cache or random generator."
         }
         Rule::FilesAreOutputs => {
-            "After `kill`, and after `end`, forget all that the node knew. What it needs again, it writes into its files."
+            "After `kill`, and after `end`, drop all state of the node. A node must write the state that it needs again to its files."
         }
-        Rule::TicksWork => "In a `tick`, do what is due at `now`, and return the next time that is later.",
+        Rule::TicksWork => "In a `tick`, do all work that is due at `now`, and ask for the next tick at a later time.",
         Rule::ReferencesExist => {
-            "Answer an operation once, by the `msg_id` that it came with, and name only nodes and files that are there: a file \
+            "Answer an operation once, by the `msg_id` that it came with, and name only nodes and files that exist: a file \
              exists from its first `write` on. Open each connection with a new number."
         }
         Rule::CompleteView => {
-            "Tell all facts that `hello_ok` lists in the first `view` after each `start`, `null` where one is unknown."
+            "Report all facts that `hello_ok` lists in the first `view` after each `start`, `null` where one is unknown."
         }
         Rule::EndsWithInput => "Leave the loop at the end of standard input, and stop all threads.",
     }

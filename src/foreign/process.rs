@@ -255,7 +255,7 @@ impl Process {
             true => String::new(),
             false => format!(" after the beginning of an answer, {}", shown(&self.buffer)),
         };
-        let last = self.last_words().map_or(String::new(), |line| format!("; its last words: {line}"));
+        let last = self.last_words().map_or(String::new(), |line| format!("; its standard error says: {line}"));
         Rule::SpeakWhenAsked.broken(format!("{end}{beginning}; it was asked {}{last}", shown(asked)))
     }
 
@@ -462,7 +462,7 @@ mod tests {
     fn a_core_that_ends_leaves_its_last_words() {
         let command = "read line; echo $line; read line; echo no idea >&2; exit 3";
         let error = ask_twice(command, PATIENCE).unwrap_err();
-        let expected = "the core has ended (exit status: 3); it was asked two; its last words: no idea";
+        let expected = "the core has ended (exit status: 3); it was asked two; its standard error says: no idea";
         assert_eq!(error, Rule::SpeakWhenAsked.broken(expected));
     }
 

@@ -10,6 +10,7 @@ use crate::check::kinds;
 use crate::compat::outcome::older;
 use crate::history;
 use crate::history::{Invocation, Outcome, value};
+use crate::plain::counted;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::result::{Core, Summary};
@@ -88,7 +89,7 @@ fn sentence(summary: &Summary, operations: usize) -> String {
         (Some(message), Some(at)) => format!("At {at}: {message}."),
         (Some(message), None) => format!("{message}."),
         (None, _) if summary.verdict == "passed" => {
-            format!("No violation in {events} events and {operations} operations.")
+            format!("No violation in {} and {}.", counted(events, "event"), counted(operations, "operation"))
         }
         (None, _) => format!("The run ended without a verdict, after {events} events."),
     }

@@ -76,6 +76,7 @@ fn sentence(judged: &Judged<'_>, operations: usize) -> String {
             format!("{}{}.", first.collect::<String>(), letters.as_str())
         }
         (None, "nothing_to_check") => "No operation has an answer that could be checked.".to_owned(),
+        (None, _) if operations == 1 => "The only operation is linearizable.".to_owned(),
         (None, _) => format!("One order explains all {operations} operations."),
     }
 }

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use crate::plain;
+use crate::plain::counted;
 use crate::scenario::fault::STRENGTHS;
 use crate::scenario::keys;
 use crate::scenario::plan::{DefaultDraw, Plan, Work};
@@ -102,8 +103,8 @@ impl Plan {
 
 fn work_words(work: &Work) -> String {
     let kind = work.kind.name();
-    let mut words = format!("{} clients {kind}", work.clients);
-    words += &work.operations.map_or(String::new(), |operations| format!(", {operations} operations"));
+    let mut words = format!("{} {kind}", counted(work.clients, "client"));
+    words += &work.operations.map_or(String::new(), |operations| format!(", {}", counted(operations, "operation")));
     words += &work.rate.map_or(String::new(), |rate| format!(", {}", show_rate(rate)));
     words + &format!(", values of {} bytes, reads {}", work.value_bytes, keys::word_for(keys::READS, &work.reads))
 }

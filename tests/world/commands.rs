@@ -263,6 +263,7 @@ fn what_exists_is_listed_a_line_each() {
         ("faults", "lost_sectors"),
         ("properties", "committed_stays"),
         ("plants", "restarts_as_leader"),
+        ("cores", "toy"),
     ] {
         let answer = desk.call(&["list", what]);
         assert_eq!(answer.code, 0);
@@ -286,7 +287,7 @@ fn mistakes_are_usage_errors_that_say_what_instead() {
         (&["sweep", "standard", "--partition", "slice:3/2"], "is no partition"),
         (&["sweep", "standard", "--jobs", "0"], "at least one job"),
         (&["sweep", "standard", "--jobs", "99999999"], "expected 1 to 1024"),
-        (&["sweep", "standard", "--seeds", "-1"], "is no number of seeds"),
+        (&["sweep", "standard", "--seeds", "-1"], "is no number of runs"),
         (&["sweep", "standard", "--time-limit", "-5s"], "is no time limit"),
         (&["sweep", "standard", "--check-determinism", "99999999999999999"], "is no ratio"),
         (&["run", "standard", "-1"], "is no seed"),
@@ -568,7 +569,7 @@ fn an_interrupted_sweep_keeps_what_it_found() {
         desk.command(&words).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
     // The first line of progress says that runs were made.
     let mut progress = BufReader::new(sweep.stderr.take().expect("piped")).lines();
-    assert!(progress.next().expect("a line").expect("text").contains("/1000000 seeds"));
+    assert!(progress.next().expect("a line").expect("text").contains("/1000000 runs"));
     // `timeout` sends each signal twice, too.
     let process = sweep.id().to_string();
     let kill = shell::kill().args(["-INT", &process, &process]).status().expect("a shell starts");

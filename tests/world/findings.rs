@@ -78,8 +78,10 @@ fn headline(answer: &Answer) -> &str {
 fn a_finding_matches_only_in_its_circumstances() {
     let desk = desk("circumstances", Some("mended"), &["voter", "restarted_after_kill"]);
     let known = run(&desk, FAILS_AFTER_RESTART);
-    assert!(headline(&known).starts_with("PASSED when it was made again"), "{}", known.stdout);
-    assert!(known.code == 0 && known.stdout.contains("\nKNOWN fails: "), "{}", known.stdout);
+    assert!(known.code == 0 && headline(&known).starts_with("KNOWN fails: "), "{}", known.stdout);
+    assert!(known.stdout.ends_with("\nPASSED when the run was repeated with the cure\n"), "{}", known.stdout);
+    let counts = ["PASSED", "KNOWN", "replay: "].map(|word| known.stdout.matches(word).count());
+    assert_eq!(counts, [1, 1, 1], "{}", known.stdout);
     // The cure would take this failure away too.
     let new = run_json(&desk, FAILS_AT_ONCE, 1);
     assert_eq!(new["known"], Value::Null);
@@ -117,6 +119,7 @@ fn a_new_violation_behind_a_known_one_is_the_result() {
     let desk = desk("behind", Some("half_mended"), &[]);
     let told = run(&desk, FAILS_AT_ONCE);
     assert!(headline(&told).starts_with("FAILED") && headline(&told).contains("second"), "{}", told.stdout);
+    assert_eq!(["FAILED", "replay: "].map(|word| told.stdout.matches(word).count()), [1, 1], "{}", told.stdout);
     let result = run_json(&desk, FAILS_AT_ONCE, 1);
     assert_eq!(result["facts"]["assertion"], "second");
     assert_eq!(result["known"]["findings"][0]["name"], "fails");

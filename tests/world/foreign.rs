@@ -151,9 +151,8 @@ fn lists_and_cores_are_read_as_people_write_them() {
     assert!(refused.stderr.contains(told), "{}", refused.stderr);
     assert!(run("foreign.json", "etcd.json").stderr.contains("lists findings of etcd, which plays no node here"));
     // The flag takes the place of the core of all nodes, and the line that replays the cured run has its switch.
-    let replaced = run("of_all.json", "notepad.json");
-    assert_eq!(replaced.code, 0, "{}{}", replaced.stdout, replaced.stderr);
-    assert!(replaced.stdout.contains("--vote-twice +vote_once'"), "{}", replaced.stdout);
+    let replaced = desk.json(&["run", "of_all.json", "--seed", &seed, "--core", &core, "--known", "notepad.json"], 0);
+    assert!(replaced["known"]["replay"].to_string().contains("--vote-twice +vote_once'"), "{replaced}");
     let unknown = desk.call(&["run", "foreign.json", "--core", "Kafka:4.3.1"]);
     assert_eq!(unknown.code, 2, "{}", unknown.stderr);
     let told = unknown.stderr;
@@ -187,6 +186,7 @@ fn known_findings_are_counted_apart_and_cured() {
     assert_eq!((name, &index["known"][0]["ticket"]), ("votes_twice", &"TOY-1".into()));
     let page = std::fs::read_to_string(desk.folder.join("sim-results/sweep/index.html")).expect("the page");
     assert!(page.contains("Known: votes_twice"), "the page shows the finding");
+    assert!(page.contains("violated, known") && page.contains("\"#known0\">votes_twice"), "its property has not held");
     assert_eq!(desk.call(&["merge", "sim-results/sweep", "-o", "joined"]).code, 0, "the result is read again");
 
     let seed = &seed.to_string();
@@ -195,8 +195,8 @@ fn known_findings_are_counted_apart_and_cured() {
     assert_eq!(told["known"]["findings"][0]["name"], "votes_twice");
     let run = desk.call(&["run", "foreign.json", "--seed", seed, "--core", &core, "--known", "known.json"]);
     assert_eq!(run.code, 0, "{}{}", run.stdout, run.stderr);
-    assert!(run.stdout.contains("\nKNOWN ") && run.stdout.contains("with the cure: PASSED"), "{}", run.stdout);
-    assert!(run.stdout.contains("+vote_once'"), "the replay line carries the cure: {}", run.stdout);
+    assert!(run.stdout.contains("\nKNOWN ") && run.stdout.ends_with("repeated with the cure\n"), "{}", run.stdout);
+    assert!(told["known"]["replay"].to_string().contains("+vote_once'"), "that replay line carries the cure: {told}");
 
     let check = |known: &str| desk.call(&["core", "check", &core, "--known", known]);
     assert_eq!(check("none").code, 1);
@@ -344,7 +344,7 @@ fn core_check_says_what_to_mend() {
         std::fs::write(desk.folder.join(&file), toy.replace(of, by)).expect("the folder can be written");
         let bad = desk.call(&["core", "check", &format!("python3 {file}")]);
         let told = format!("{}{}", bad.stdout, bad.stderr);
-        let is_named = told.contains(&format!("BROKEN  rule {rule}, ")) && told.contains("\nmend    ");
+        let is_named = told.contains(&format!("BROKEN  rule {rule}, ")) && told.contains("\nfix     ");
         assert!(bad.code == 1 && is_named, "{by}: {told}");
     };
     // Most of the time of a check are pauses.
@@ -365,7 +365,7 @@ fn core_check_says_what_is_wrong_with_a_greeting() {
         std::fs::write(desk.folder.join("greets.py"), toy.replace(of, by)).expect("a file");
         let told = desk.call(&["core", "check", "python3 greets.py"]);
         assert_eq!(told.code, 1, "{}{}", told.stdout, told.stderr);
-        assert!(told.stdout.contains(expected) && told.stdout.contains("\nmend    "), "{}", told.stdout);
+        assert!(told.stdout.contains(expected) && told.stdout.contains("\nfix     "), "{}", told.stdout);
     }
 }
 

@@ -79,13 +79,16 @@ fn a_sweep_and_its_merged_shards_end_with_4_too() {
             folder,
         ]);
         assert_eq!((told.code, counts(&told)[0]), (4, 0), "{}", told.stdout);
+        assert!(!told.stdout.contains("UNDECIDED") && !told.stdout.contains("not judged without"), "{}", told.stdout);
     }
     let told = desk.call(&["merge", "one", "two", "--output", "both", "--junit", "junit.xml"]);
     assert_eq!((told.code, counts(&told)[0]), (4, 0), "{}", told.stdout);
     assert!(told.stdout.contains(NOTHING_JUDGED) && told.stdout.contains("0 passed, 0 failed, 4 undecided"));
     assert!(read(&desk, "junit.xml").contains("tests=\"4\" failures=\"0\" errors=\"4\""));
     assert!(read(&desk, "both/sweep.json").contains("\n  \"verdict\": \"nothing_selected\""));
-    assert!(read(&desk, "both/index.html").contains("4 undecided; 0 of "));
+    assert!(!told.stdout.contains("UNDECIDED") && told.stdout.ends_with("\nNOTHING_SELECTED\n"), "{}", told.stdout);
+    let page = read(&desk, "both/index.html");
+    assert!(page.contains("4 undecided") && page.contains(&format!("○ {} not judged", kraftbed::check::all().len())));
 }
 
 #[test]
@@ -93,6 +96,7 @@ fn core_check_tries_the_rules_of_an_adapter_that_offers_nothing() {
     let told = desk("unjudged_check").call(&["core", "check", CORE]).stdout;
     assert!(told.contains("FAILED  check_calm, seed 1: no client was served"), "{told}");
     assert_eq!(told.matches("kept    rule ").count(), 7, "{told}");
+    assert!(told.contains("rule 6, nodes share no state") && told.ends_with("\nFAILED: 2 runs failed\n"), "{told}");
 }
 
 #[test]

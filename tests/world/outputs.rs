@@ -143,7 +143,7 @@ fn a_share_that_is_missing_is_named_and_has_not_passed() {
     assert!(report.contains("errors=\"1\"") && report.contains("message=\"missing: slice:1/12, "), "{report}");
     let named = "slice:1/12, slice:3/12, slice:4/12, slice:5/12, slice:6/12, slice:7/12, slice:8/12, slice:9/12";
     assert!(alone.stdout.contains(&format!("missing: {named} and 3 more: 11 of 12 shares\n")), "{}", alone.stdout);
-    assert!(alone.stdout.contains("1 runs of 1 of 12 shares: 1 passed"), "{}", alone.stdout);
+    assert!(alone.stdout.contains("1 run of 1 of 12 shares: 1 passed"), "{}", alone.stdout);
     let index = json(&desk, "alone/sweep.json");
     assert_eq!((&index["verdict"], &index["joined"]), (&"missed".into(), &true.into()));
     let missing = index["missing_shares"].as_array().expect("a list");
@@ -162,7 +162,7 @@ fn a_share_that_was_interrupted_has_not_passed() {
     let words = ["sweep", "calm.json", "--seeds", "1000000", "--index", "shard", "--junit", "shard.xml"];
     let mut sweep = desk.command(&words).stderr(Stdio::piped()).stdout(Stdio::null()).spawn().expect("it starts");
     let mut progress = BufReader::new(sweep.stderr.take().expect("piped")).lines();
-    assert!(progress.next().expect("a line").expect("text").contains("/1000000 seeds"));
+    assert!(progress.next().expect("a line").expect("text").contains("/1000000 runs"));
     assert!(shell::kill().args(["-TERM", &sweep.id().to_string()]).status().expect("a shell starts").success());
     progress.for_each(drop);
     assert_eq!(sweep.wait().expect("it ends").code(), Some(143));
@@ -196,7 +196,7 @@ fn a_killed_job_leaves_no_earlier_result_of_its_share() {
     }
     let mut killed = job("1000000", "1").spawn().expect("it starts");
     let mut progress = BufReader::new(killed.stderr.take().expect("piped")).lines();
-    assert!(progress.next().expect("a line").expect("text").contains("/500000 seeds"));
+    assert!(progress.next().expect("a line").expect("text").contains("/500000 runs"));
     killed.kill().expect("it runs");
     killed.wait().expect("it ends");
     let joined = desk.call(&["merge", "sim-results/shards/1-of-2"]);

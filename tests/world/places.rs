@@ -91,3 +91,19 @@ fn a_command_says_that_it_takes_json_for_a_path() {
         let _ = std::fs::remove_file(&written);
     }
 }
+
+#[test]
+fn the_replay_of_a_result_is_named_after_its_scenario() {
+    let desk = desk("replay of a result");
+    assert_eq!(desk.call(&["run", "fails.json"]).code, 1);
+    for result in ["sim-results/fails/1", "sim-results/fails-replay/1"] {
+        let answer = desk.call(&["run", result]);
+        assert!(answer.stdout.contains("\nfiles: sim-results/fails-replay/1\n"), "{}", answer.stdout);
+    }
+    // A name that is a path is not taken.
+    let file = desk.folder.join("sim-results/fails/1/verdict.json");
+    let verdict = std::fs::read_to_string(&file).expect("a verdict");
+    std::fs::write(file, verdict.replace("\"scenario\": \"fails\"", "\"scenario\": \"../out\"")).expect("written");
+    let answer = desk.call(&["run", "sim-results/fails/1"]);
+    assert!(answer.stdout.contains("\nfiles: sim-results/scenario/1\n"), "{}", answer.stdout);
+}

@@ -121,6 +121,20 @@ pub(crate) fn folder_of(file: &Path) -> Option<&Path> {
     file.parent().filter(|folder| file.ends_with(SCENARIO) && folder.join(VERDICT).is_file())
 }
 
+/// Names the resolved scenario of a result `NAME-replay`, after the scenario of that result. Other scenarios keep their names.
+#[expect(clippy::disallowed_methods, reason = "results are files")]
+pub(crate) fn name_replay(named: &mut Named) {
+    let verdict = folder_of(Path::new(&named.path)).and_then(|folder| std::fs::read(folder.join(VERDICT)).ok());
+    let verdict = verdict.and_then(|text| serde_json::from_slice::<RunVerdict>(&text).ok());
+    // The name becomes that of a folder, and the result may come from anywhere.
+    let is_plain = |name: &String| {
+        (1..=NAME_BYTES_MAX).contains(&name.len()) && name.chars().all(|it| it.is_alphanumeric() || "_-.".contains(it))
+    };
+    if let Some(name) = verdict.map(|verdict| verdict.scenario).filter(is_plain) {
+        named.name = format!("{}-replay", name.trim_end_matches("-replay"));
+    }
+}
+
 /// The line that runs what is in a result's folder.
 pub fn replay_of(folder: &Path) -> String {
     format!("kraftbed run {}", plain::path_word(folder.join(SCENARIO).as_os_str().as_bytes()))
@@ -207,6 +221,9 @@ fn summary(plan: &Plan, finished: &Finished) -> String {
 pub(crate) fn judged_words(plan: &Plan, outcome: &Outcome) -> Option<String> {
     (!plan.cores.is_empty()).then(|| check::judged_words(&outcome.exercised, &plan.waive))
 }
+
+/// The longest name that a replay takes from a result. The name of a folder has at most 255 bytes.
+const NAME_BYTES_MAX: usize = 128;
 
 /// Panics in these folders are a node's.
 const NODE_FOLDERS: [&str; 7] =

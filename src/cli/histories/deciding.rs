@@ -18,7 +18,7 @@ pub struct Flags {
     /// The format of the files, if it is not recognised.
     #[arg(long, value_parser = parse_format, value_name = FORMATS)]
     format: Option<Format>,
-    /// What a register holds at first, as the history would write it: 0, "a", [1 2]. [default: nil]
+    /// The initial value of a register, as the history would write it: 0, "a", [1 2]. [default: nil]
     #[arg(long, value_parser = parse_value, value_name = "VALUE", allow_hyphen_values = true)]
     initial: Option<String>,
     /// The meaning of a failed compare-and-set: it did not happen, or it found another value.

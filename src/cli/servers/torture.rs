@@ -14,6 +14,7 @@ use crate::cli::simulate::show;
 use crate::lab::torture::{Fault, Options, Round, RoundError, Torture};
 use crate::outcome::Exit;
 use crate::plain;
+use crate::plain::counted;
 use crate::report::schema;
 use crate::report::schema::torture::{FailedRound, TortureOutput, TortureRound, WaitAfterFault};
 use crate::scenario::text::parse_duration;
@@ -25,7 +26,7 @@ pub struct Arguments {
     /// The number of rounds.
     #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u64).range(1..))]
     rounds: u64,
-    /// The seed of all draws: faults, victims, moments, loads. Decimal, 0x…, or a git hash.
+    /// The seed of all random choices: faults, nodes, times, loads. Decimal, 0x…, or a git hash.
     #[arg(long, default_value = "1", value_parser = show::parse_seed)]
     seed: u64,
     /// The number of the first round. With `--rounds 1`, only this round runs.
@@ -142,7 +143,7 @@ fn exit_of(trouble: &RoundError) -> Exit {
 /// The options, and the folder, which is this command's own until the file is dropped.
 fn options(arguments: &Arguments) -> Result<(Options, File), Box<dyn Error>> {
     if let Some((key, _)) = arguments.overrides.iter().find(|(key, _)| OWNED.contains(&key.as_str())) {
-        return Err(format!("--override {key}: torture decides it, for every node anew").into());
+        return Err(format!("--override {key}: torture sets this property itself, for each node").into());
     }
     let may = |fault: &Fault| arguments.nodes > 2 || !fault.needs_followers();
     if let Some(refused) = arguments.faults.iter().copied().find(|fault| !may(fault)) {
@@ -291,8 +292,8 @@ impl TortureResult<'_> {
         }
         let acked: u64 = self.rounds.iter().map(|round| round.records[0]).sum();
         say(format_args!(
-            "{} rounds: {} clean, {} failed; {acked} records acknowledged, all of them there, in {:.0?}",
-            self.rounds.len() + usize::from(self.failed.is_some()),
+            "{}: {} clean, {} failed; {acked} records acknowledged, all of them there, in {:.0?}",
+            counted(self.rounds.len() + usize::from(self.failed.is_some()), "round"),
             self.rounds.len(),
             usize::from(self.failed.is_some()),
             self.took

@@ -1,6 +1,6 @@
 //! `--run-commands`: whether kraftbed starts a shell command that a file names as a core.
 //!
-//! A scenario or a list of findings may come from a stranger, and its core is any command. So a user at a terminal is
+//! A scenario or a list of findings may come from an untrusted source, and its core is any command. So a user at a terminal is
 //! asked. Scripts of the released commits expect no question, so without a terminal the command is printed and started.
 
 use std::io::{IsTerminal, Write, stderr, stdin};
@@ -19,7 +19,7 @@ use crate::plain;
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub(crate) struct Arguments {
-    /// Whether to start a command that a scenario or a list of findings names as its core. Use no for a stranger's files.
+    /// Whether to start a command that a scenario or a list of findings names as its core. Use no for untrusted files.
     /// [default: ask at a terminal, yes elsewhere] [env: KRAFTBED_RUN_COMMANDS]
     #[arg(long, value_name = "yes|no", value_parser = parse)]
     run_commands: Option<bool>,
@@ -71,8 +71,10 @@ fn parse(text: &str) -> Result<bool, String> {
 
 /// Asks at the terminal, and remembers a yes.
 fn ask(command: &str) -> bool {
-    let _ =
-        write!(stderr(), "It can do all that you can. Start it, now and whenever you run it in this folder? [y/N] ");
+    let _ = write!(
+        stderr(),
+        "It runs with all your permissions. Start it, now and whenever you run it in this folder? [y/N] "
+    );
     let mut answer = String::new();
     // Unlike a read, a poll ends at Ctrl-C in a command that catches the signal.
     let has_line = poll(&mut [PollFd::new(&stdin(), PollFlags::IN)], None).is_ok();

@@ -1,5 +1,6 @@
 //! `kraftbed core check COMMAND`: tries an adapter for another core. `kraftbed core findings NAME`: looks for its known findings.
 
+use std::collections::BTreeSet;
 use std::convert::Infallible;
 use std::error::Error;
 use std::path::{Path, PathBuf};
@@ -12,9 +13,10 @@ use crate::cli::shared::stdout::{complain, say, say_lines};
 use crate::cli::simulate::{consent, core_name, known, show};
 use crate::foreign;
 use crate::foreign::builds;
-use crate::foreign::check::{Played, RuleResult, SEED, check};
+use crate::foreign::check::{Played, RuleResult, SEED, check, rule_of};
 use crate::outcome::Exit;
 use crate::plain;
+use crate::plain::counted;
 use crate::scenario::Scenario;
 use crate::sim::foreign::CoreError;
 
@@ -27,7 +29,7 @@ pub struct Arguments {
 
 #[derive(Debug, clap::Subcommand)]
 enum Action {
-    /// Tries the rules of the protocol one by one, and says what to mend.
+    /// Tries the rules of the protocol one by one, and says how to fix each broken one.
     #[command(after_help = "\
 Exit codes: 0 all rules were kept, as far as they were tried; 1 a rule was broken, or a run failed; 2 the core does not start, or does
 not answer `hello`; 3 it does not answer later.")]
@@ -38,7 +40,7 @@ not answer `hello`; 3 it does not answer later.")]
         #[command(flatten)]
         known: known::Arguments,
     },
-    /// Looks for the known findings of a core in each of its versions, and prints a table in Markdown: after how many seeds each is
+    /// Looks for the known findings of a core in each of its versions, and prints a table in Markdown: after how many runs each is
     /// seen. Takes minutes.
     #[command(after_help = "\
 Exit codes: 0 all is as listed; 1 a version shows a finding that its list lacks; 3 a run came to no verdict; 4 no findings are
@@ -70,7 +72,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 
 fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error>> {
     match foreign::open(core, &|line| complain(format_args!("kraftbed: {line}"))) {
-        // The check finds a greeting that breaks a rule again, and says what to mend.
+        // The check finds a greeting that breaks a rule again, and says how to fix it.
         Ok(()) | Err(CoreError::Broken(..)) => {}
         Err(silent) => return Err(silent.into()),
     }
@@ -81,14 +83,18 @@ fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error
         let Ok(Some(Cured { made, found, .. })) = cured else { unreachable!("every run is made") };
         (made, found.iter().map(|found| format!("{}: {}", plain::line(&found.name), found.message)).collect())
     };
-    let (mut exit, mut unwritten, mut mistakes) = (Exit::Passed, None, 0);
+    let (mut exit, mut unwritten, mut broken, mut failed) = (Exit::Passed, None, BTreeSet::new(), 0u32);
     check(core, &play_cured, &mut |result| {
         exit = match result {
             RuleResult::Broken(..) | RuleResult::Failed { .. } => Exit::Violated,
             RuleResult::Silent(_) if exit == Exit::Passed => Exit::Undecided,
             RuleResult::Silent(_) | RuleResult::Kept(..) | RuleResult::Known { .. } => exit,
         };
-        mistakes += u32::from(matches!(result, RuleResult::Broken(..) | RuleResult::Failed { .. }));
+        if let RuleResult::Broken(message) = result {
+            // Two trials can break one rule.
+            broken.insert(rule_of(message));
+        }
+        failed += u32::from(matches!(result, RuleResult::Failed { .. }));
         unwritten = unwritten.take().or(say_lines(result).err());
         if let RuleResult::Failed { scenario, core, .. } = result {
             let (program, core) = (show::program(), plain::word(core));
@@ -97,11 +103,19 @@ fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error
         }
     })?;
     let end = match exit {
-        Exit::Passed => "PASSED the core keeps the rules as far as they were tried".to_owned(),
-        Exit::Undecided => "UNDECIDED the core gave no answer".to_owned(),
-        _ => format!("FAILED {mistakes} to mend"),
+        Exit::Passed => "PASSED: the core keeps the rules as far as they were tried".to_owned(),
+        Exit::Undecided => "UNDECIDED: the core gave no answer".to_owned(),
+        _ => failure_line(broken.len(), failed),
     };
     unwritten.or(say(end).err()).map_or(Ok(exit), |error| Err(error.into()))
+}
+
+/// The last line of a check that has failed: `FAILED: 3 rules are broken, and 1 run failed`.
+fn failure_line(broken_rules: usize, failed_runs: u32) -> String {
+    let verb = if broken_rules == 1 { "is" } else { "are" };
+    let rules = (broken_rules > 0).then(|| format!("{} {verb} broken", counted(broken_rules, "rule")));
+    let runs = (failed_runs > 0).then(|| format!("{} failed", counted(failed_runs, "run")));
+    format!("FAILED: {}", rules.into_iter().chain(runs).collect::<Vec<_>>().join(", and "))
 }
 
 /// A finding that a list lacks is a violation, one that its core has lost is missed. The first of these that there is
@@ -145,8 +159,8 @@ fn run_findings(
             is_new = true;
         }
         for list in searched.gone() {
-            let (core, seeds) = (cores[list], shown_by.seeds);
-            complain(format_args!("GONE {finding}: {seeds} runs of {scenario} with {core} should have shown it"));
+            let (core, runs) = (cores[list], counted(shown_by.seeds, "run"));
+            complain(format_args!("GONE {finding}: {runs} of {scenario} with {core} should have shown it"));
             is_gone = true;
         }
         for (core, search) in cores.iter().zip(&searched.searches) {

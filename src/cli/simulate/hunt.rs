@@ -11,6 +11,7 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{say, say_lines};
 use crate::cli::simulate::{consent, environment, show};
 use crate::outcome::Exit;
+use crate::plain::counted;
 use crate::plant::Plant;
 use crate::report::schema;
 use crate::report::schema::hunt::{HuntOutput, HuntedPlant};
@@ -21,7 +22,7 @@ pub struct Arguments {
     /// Planted bugs. Without them, all.
     #[arg(value_parser = show::parse_plant)]
     plants: Vec<Plant>,
-    /// Seeds of the standard scenario for each plant.
+    /// Runs of the scenario `standard` for each planted bug.
     #[arg(long, default_value_t = 200)]
     standard_seeds: u64,
     /// The number of parallel runs. Without it, one for each processor.
@@ -80,8 +81,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             unexpected,
         }),
         false => format!(
-            "{} plants, {unexpected} not as expected, {also} also caught in standard{}",
-            catches.len(),
+            "{}, {unexpected} not as expected, {also} also caught in standard{}",
+            counted(catches.len(), "plant"),
             if cut_short.is_some() { "; cut short" } else { "" }
         ),
     };

@@ -11,6 +11,7 @@ use crate::cli::simulate::show;
 use crate::foreign::{self, lists};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain;
+use crate::plain::counted;
 use crate::plant::{Plant, Plants};
 use crate::report::schema::run::CuredRun;
 use crate::report::schema::sweep::KnownFinding;
@@ -20,8 +21,8 @@ use crate::sim::{Finished, RunOptions};
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Arguments {
-    /// Findings of the core that are known: a file, or none. They fail no run: it is made again with a cure for what was found, and
-    /// judged by that. [default: the list for the name and version that the core reports]
+    /// The known findings of the core: a file, or none. A run that ends in one is repeated with the finding's cure, and the
+    /// repeated run gives the verdict. [default: the list for the name and version that the core reports]
     #[arg(long, value_name = "FILE")]
     known: Option<PathBuf>,
 }
@@ -87,13 +88,18 @@ pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings) -> Result<(), Un
             options.known.findings.iter().find(|finding| finding.name == name).map_or("", |finding| &finding.about);
         say(format_args!("KNOWN {}: {}", plain::line(&name), plain::line(about)))?;
         let ticket = ticket.unwrap_or_else(|| "none found".to_owned());
-        say(format_args!("ticket: {}; {runs} of {} runs show it", plain::line(&ticket), result.runs))?;
+        let (all, verb) = (counted(result.runs, "run"), if runs == 1 { "shows" } else { "show" });
+        say(format_args!("ticket: {}; {runs} of {all} {verb} it", plain::line(&ticket)))?;
         say(format_args!("seed {seed}: {}", plain::line(&message)))?;
         say_lines(format_args!("replay: {replay}\n"))?;
     }
     for finding in options.known.gone(&result.known, &options.scenarios, &result.runs_of) {
         let (name, shown_by) = (plain::line(&finding.name), &finding.shown_by);
-        say(format_args!("GONE {name}: {} runs of {} should have shown it", shown_by.seeds, shown_by.scenario))?;
+        say(format_args!(
+            "GONE {name}: {} of {} should have shown it",
+            counted(shown_by.seeds, "run"),
+            shown_by.scenario
+        ))?;
     }
     Ok(())
 }
@@ -111,10 +117,10 @@ pub struct Again {
 }
 
 impl Again {
-    /// The words before the violation that `run` prints. The result with the cures comes first.
+    /// The words before the violation that `run` prints. If the repeated run has passed, its verdict follows in [`Again::text`].
     pub(crate) fn heading(&self) -> &'static str {
         match self.outcome.verdict {
-            Verdict::Passed => "PASSED when it was made again without the known finding below\nKNOWN",
+            Verdict::Passed => "violation of",
             Verdict::Violated(_) | Verdict::Undecided(_) => show::word_of(self.exit == Exit::Passed),
         }
     }
@@ -140,19 +146,17 @@ pub(crate) fn run_cured(
     for finding in found.iter().filter_map(|found| known.findings.iter().find(|finding| finding.name == found.name)) {
         let (name, about) = (plain::line(&finding.name), plain::line(&finding.about));
         let cure = match &finding.cure {
-            Some(cure) => format!("its cure is {cure}"),
+            Some(cure) => format!("its cure is +{cure}"),
             None => "it has no cure, so the property is waived".to_owned(),
         };
         text += &format!("KNOWN {name}: {about}\nticket: {}; {cure}\n", plain::line(finding.ticket()));
     }
-    let verdict = match &made.verdict {
-        Verdict::Passed => "PASSED".to_owned(),
-        Verdict::Violated(violation) => format!("FAILED {violation}"),
-        Verdict::Undecided(why) => format!("UNDECIDED {why}"),
+    let how = if found.iter().all(|found| found.cure.is_some()) { "with the cure" } else { "without the property" };
+    text += &match made.verdict {
+        Verdict::Passed => format!("PASSED when the run was repeated {how}\n"),
+        Verdict::Violated(_) | Verdict::Undecided(_) => format!("the result above is that of the run repeated {how}\n"),
     };
     let replay = show::replay(&named, seed, plants, known, options.events_max);
-    let how = if found.iter().all(|found| found.cure.is_some()) { "with the cure" } else { "without the property" };
-    text += &format!("{how}: {}\nreplay: {replay}\n", plain::line(verdict));
     let exit = made.exit_expecting(named.scenario.expect());
     let result = CuredRun { findings: known.violations(found), replay, verdict: made.exit().word().to_owned() };
     let shown = last.filter(|_| made.verdict != Verdict::Passed).map(|last| (named.into_owned(), last));

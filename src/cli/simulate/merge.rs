@@ -12,6 +12,7 @@ use crate::cli::simulate::show;
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::plain;
+use crate::plain::counted;
 use crate::report::index::join::join;
 use crate::report::index::{Index, Nondeterminism};
 use crate::report::junit;
@@ -94,15 +95,15 @@ fn print(joined: &Index, exit: Exit, page: Option<&Path>) -> Result<(), Unwritte
         say(format_args!("interrupted: {share}"))?;
     }
     let failed = joined.failed();
-    let (runs, passed, undecided) = (joined.runs.len(), joined.count(Exit::Passed), joined.undecided());
+    let (runs, passed, undecided) = (counted(joined.runs.len(), "run"), joined.count(Exit::Passed), joined.undecided());
     let caught = show::caught(joined.caught());
     let cut = if joined.is_partial() { ", cut short" } else { "" };
-    let (shards, shares) = (joined.shards.len(), joined.shares());
+    let (shards, shares) = (joined.shards.len(), counted(joined.shares(), "share"));
     say(format_args!(
-        "{runs} runs of {shards} of {shares} shares: {passed} passed, {failed} failed, {undecided} undecided{caught}{cut}"
+        "{runs} of {shards} of {shares}: {passed} passed, {failed} failed, {undecided} undecided{caught}{cut}"
     ))?;
     if let Some(page) = page {
-        say(format_args!("index: {}", page.display()))?;
+        say(format_args!("page: {}", page.display()))?;
     }
     say(format_args!("digest 0x{:016x}", joined.digest()))?;
     joined.judged_words().map_or(Ok(()), say)?;
@@ -129,7 +130,7 @@ fn say_undecided(joined: &Index) -> Result<(), Unwritten> {
     let Some(run) = undecided.min_by_key(|run| run.seed) else { return Ok(()) };
     let (path, why) =
         (&joined.scenarios[run.scenario].path, run.trouble.as_ref().map_or("", |trouble| &trouble.message));
-    say(format_args!("UNDECIDED {path} seed {}: {why}", run.seed))
+    say(show::undecided(path, run.seed, why))
 }
 
 const AFTER_HELP: &str = "\

@@ -12,6 +12,7 @@ use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::{core_name, environment, known, origin, show};
 use crate::foreign;
 use crate::outcome::{Exit, Outcome, Verdict};
+use crate::plain::counted;
 use crate::plant::{Plant, Plants};
 use crate::report::junit::{self, Case, Suite};
 use crate::report::schema;
@@ -26,7 +27,7 @@ use crate::trace::timeline;
 /// Arguments of `run`.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// The name of a scenario, or the path of its file.
+    /// The name of a scenario, the path of its file, or the folder of a result.
     scenario: String,
     /// The seed, as in `--seed`.
     #[arg(value_name = "SEED", value_parser = show::parse_seed, allow_negative_numbers = true, conflicts_with = "seed")]
@@ -70,6 +71,7 @@ pub struct Arguments {
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
     let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
+    found.iter_mut().for_each(results::name_replay);
     let is_any = !found.is_empty();
     arguments.origin.check_commands(&found, arguments.core.core.as_deref())?;
     arguments.core.play(&mut found)?;
@@ -130,7 +132,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         return Ok(Exit::Nondeterminism);
     }
     if let Some(again) = again.as_ref().filter(|_| !as_json) {
-        unsaid = unsaid.or(say_lines(&again.text).err());
+        unsaid = unsaid.or(say_lines(again.text.trim_end()).err());
     }
     let exit = again.map_or_else(|| finished.outcome.exit_expecting(&plan.expect), |again| again.exit);
     let exit = show::unless_unwritten(exit, folder.err().or(junit.and_then(Result::err)));
@@ -175,11 +177,10 @@ fn print(
         }
     }
     let summary = format!(
-        "{} events, {} operations, {} leader change{}, {:.1} virtual seconds, digest {}",
-        outcome.events,
-        outcome.operations,
-        outcome.leader_changes,
-        if outcome.leader_changes == 1 { "" } else { "s" },
+        "{}, {}, {}, {:.1} virtual seconds, digest {}",
+        counted(outcome.events, "event"),
+        counted(outcome.operations, "operation"),
+        counted(outcome.leader_changes, "leader change"),
         outcome.virtual_time.as_secs_f64(),
         show::digest(outcome.digest),
     );
@@ -204,8 +205,8 @@ fn print(
 /// Says so if the run has not caught the planted bug of its scenario.
 fn say_escape(outcome: &Outcome, expect: &Expect) -> Result<(), Unwritten> {
     let (Verdict::Passed, Some(property)) = (&outcome.verdict, &expect.violates) else { return Ok(()) };
-    let within = expect.seeds_to_catch();
-    say(format_args!("{property} has not caught the planted bug; it has {within} seeds for that"))
+    let within = counted(expect.seeds_to_catch(), "run");
+    say(format_args!("{property} has not caught the planted bug; the scenario allows {within} for that"))
 }
 
 /// A virtual time: a duration since the start, in seconds where no unit is given.

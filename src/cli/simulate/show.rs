@@ -169,6 +169,11 @@ pub fn caught(runs: u64) -> String {
     if runs == 0 { String::new() } else { format!(", {runs} caught a planted bug as expected") }
 }
 
+/// The line about a run without a verdict. It begins with the word that the last line of its sweep has.
+pub(crate) fn undecided(path: &str, seed: u64, why: &str) -> String {
+    format!("{} {path} seed {seed}: {why}", Exit::of_undecided(why).word().to_uppercase())
+}
+
 /// A digest as it is printed everywhere.
 pub fn digest(digest: u64) -> String {
     format!("0x{digest:016x}")

@@ -18,6 +18,7 @@ use crate::cli::simulate::{core_name, environment, origin, show};
 use crate::foreign::builds;
 use crate::outcome::{Exit, Verdict};
 use crate::plain;
+use crate::plain::counted;
 use crate::plant::{Plant, Plants};
 use crate::scenario::plan::Plan;
 
@@ -89,11 +90,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             return Ok(finished.outcome.exit());
         }
         Err(NotShrunk::Unreadable(error)) => {
-            return Err(format!("this is a fault of kraftbed: it cannot read the smaller scenario: {error}").into());
+            return Err(format!("this is a bug in kraftbed: it cannot read the smaller scenario: {error}").into());
         }
         Err(NotShrunk::Unstable(text)) => {
-            let cause =
-                if plan.cores.is_empty() { "a fault of kraftbed" } else { "a core that acts otherwise each time" };
+            let cause = if plan.cores.is_empty() { "a bug in kraftbed" } else { "that the core is not deterministic" };
             say_lines(&text)?;
             return Err(format!("this scenario did not fail the second time, which shows {cause}").into());
         }
@@ -108,7 +108,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let replay = replay_of(&file) + &builds::replay_options(shrunk.plan.cores.values(), None);
     say_lines(show::failure(&shrunk.finished.outcome, show::word_of(is_expected), &evidence, &replay, None))?;
     let (parts, runs) = (parts_in_words(&shrunk.plan), shrunk.progress.runs);
-    say(format_args!("left after {runs} runs: {parts}; file: {}", plain::line(file.display())))?;
+    say(format_args!("left after {}: {parts}; file: {}", counted(runs, "run"), plain::line(file.display())))?;
     if shrunk.progress.events >= options.events_max {
         let longer = options.events_max.saturating_mul(4);
         say(format_args!("the search ended at its limit; with --events-max {longer} it may find a smaller one"))?;
@@ -121,7 +121,8 @@ pub fn search(plan: &Plan, options: &ShrinkOptions, interrupted: &Interrupted) -
     let line = ProgressLine::new("{bar:32} {percent}% of the events  {msg}");
     let shrunk = shrink(plan, options, interrupted.flag(), &|Progress { runs, events, parts }| {
         let percent = events * 100 / options.events_max;
-        let message = format!("{runs} runs, {parts} parts left of {} seed {}", plain::line(&plan.name), plan.seed);
+        let (runs, parts) = (counted(runs, "run"), counted(parts, "part"));
+        let message = format!("{runs}, {parts} left of {} seed {}", plain::line(&plan.name), plan.seed);
         line.show((events, options.events_max), &format!("{percent}% of the events"), message);
     });
     line.clear();

@@ -21,6 +21,7 @@ use crate::foreign::builds;
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::plain;
+use crate::plain::counted;
 use crate::plant::{Plant, Plants};
 use crate::report::index::Index;
 use crate::report::junit;
@@ -32,8 +33,8 @@ use crate::report::schema::{self, Hexadecimal};
 pub struct Arguments {
     /// Scenarios: names, files or folders. Without them, all but those in `planted` and `cores`.
     scenarios: Vec<String>,
-    /// The number of runs, spread evenly over the scenarios. [default: 1000]
-    #[arg(long, value_parser = parse_seeds, allow_hyphen_values = true)]
+    /// The number of runs in all. The scenarios take turns, each with consecutive seeds. [default: 1000]
+    #[arg(long, value_name = "RUNS", value_parser = parse_seeds, allow_hyphen_values = true)]
     seeds: Option<u64>,
     /// The first seed: decimal, 0x…, or a git hash. [default: 1]
     #[arg(long, value_parser = show::parse_seed, allow_hyphen_values = true)]
@@ -41,8 +42,8 @@ pub struct Arguments {
     /// The number of parallel runs. Without it, one for each processor.
     #[arg(long, short = 'j', value_parser = show::parse_jobs, allow_hyphen_values = true)]
     jobs: Option<usize>,
-    /// Run only the m-th of n shares of the runs: slice:m/n. With auto, the variables of the engine say which job this is:
-    /// of Slurm, GitLab and others; of Kubernetes with auto/n, for n jobs.
+    /// Run only the m-th of n shares of the runs: slice:m/n. With auto, the share is read from the environment of a job
+    /// in Slurm, GitLab and others. Kubernetes needs auto/n, for n jobs.
     #[arg(long, value_parser = shards::parse, default_value = "slice:1/1")]
     partition: Share,
     /// Begin no run after this time, such as 90s or 5m.
@@ -58,10 +59,10 @@ pub struct Arguments {
     core: core_name::Arguments,
     #[command(flatten)]
     known: known::Arguments,
-    /// Run this share of the seeds twice and compare: a ratio from 0 to 1. [default: 0.05; 1 without a ratio]
+    /// Make this share of the runs twice, and compare them: a ratio from 0 to 1. [default: 0.05; 1 without a ratio]
     #[arg(long, num_args = 0..=1, default_missing_value = "1", value_parser = parse_ratio, value_name = "RATIO")]
     check_determinism: Option<(u64, u64)>,
-    /// Which seeds' results to keep: the smallest of each failure, or all. `--keep` alone means all.
+    /// The runs whose results are kept: the smallest seed of each failure, or all. `--keep` alone means all.
     #[arg(long, num_args = 0..=1, value_parser = ["failures", "all"], default_value = "failures", default_missing_value = "all")]
     keep: String,
     /// Look for the smallest scenario that fails like the smallest seed of each failure, and write it to its folder.
@@ -94,7 +95,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let options = options(arguments)?;
     if options.scenarios.is_empty() || options.seeds == 0 {
         let why = match options.seeds {
-            0 => "0 seeds are asked for".to_owned(),
+            0 => "--seeds asks for 0 runs".to_owned(),
             _ => format!("no scenario is in {}", arguments.scenarios.join(", ")),
         };
         complain(format_args!("kraftbed: nothing to run: {why}"));
@@ -114,7 +115,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     }
     // The sweep is made even if its output is on a full disk.
     let unannounced = if arguments.output == "text" { announce(arguments, &options).err() } else { None };
-    let line = ProgressLine::new("{bar:32} {pos}/{len} seeds  {msg}");
+    let line = ProgressLine::new("{bar:32} {pos}/{len} runs  {msg}");
     let mut result = run_sweep(&options, interrupted.flag(), &|progress| report(&line, progress));
     line.clear();
     // The speed of the sweep does not include the time to write results and to make failures smaller.
@@ -146,10 +147,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             say_lines(schema::pretty(&output(&result, &options, (exit, cpu))))
         }
         _ => {
-            let unjudged = unjudged(&options, &index.maker.unjudged);
-            let hints = index.escapes().into_iter().chain(unjudged).chain(hints(arguments, &options));
-            let hints: Vec<String> = hints.filter(|_| result.failed == 0).chain(index.judged_words()).collect();
-            print_sweep(&result, &options, &folders, (&hints, exit, cpu))
+            let page = unindexed.is_none().then(|| index_folder.join(index::HTML));
+            let notes = notes(arguments, &options, &index);
+            print_sweep(&result, &options, &folders, (page.as_deref(), &notes, exit, cpu))
         }
     };
     let exit = show::unless_unwritten(exit, unwritten.or(unkept).or(unindexed));
@@ -167,7 +167,7 @@ fn announce(arguments: &Arguments, options: &SweepSettings) -> Result<(), Unwrit
         () if are_files => named,
         () => format!("{named}, from {library}"),
     };
-    say(format_args!("{} runs of {from}", options.seeds))?;
+    say(format_args!("{} of {from}", counted(options.seeds, "run")))?;
     builds_of(options).iter().try_for_each(|build| say(format_args!("core: {build}")))
 }
 
@@ -277,6 +277,20 @@ fn make_smaller(
     Ok(())
 }
 
+/// The lines before the verdict, about the limits of this sweep. A sweep that has failed only counts its properties.
+fn notes(arguments: &Arguments, options: &SweepSettings, index: &Index) -> Vec<String> {
+    let mut notes = Vec::new();
+    if index.failed() == 0 {
+        notes.extend(index.escapes());
+        // If no run has judged anything, one line has already said why.
+        if index.count(Exit::NothingSelected) < index.runs.len() as u64 {
+            notes.extend(unjudged(options, &index.maker.unjudged));
+        }
+        notes.extend(hints(arguments, options));
+    }
+    notes.into_iter().chain(index.judged_words()).collect()
+}
+
 /// The scenarios that are made for the bugs of this sweep, as far as they are not part of it.
 fn hints(arguments: &Arguments, options: &SweepSettings) -> Vec<String> {
     if arguments.plant.is_empty() {
@@ -312,7 +326,7 @@ fn print_sweep(
     result: &Sweep,
     options: &SweepSettings,
     folders: &[Option<PathBuf>],
-    (hints, exit, cpu): (&[String], Exit, Duration),
+    (page, notes, exit, cpu): (Option<&Path>, &[String], Exit, Duration),
 ) -> Result<(), Unwritten> {
     for (failure, folder) in result.failures.iter().zip(folders) {
         say_lines(failure_text(failure, result.runs, folder.as_deref(), options))?;
@@ -325,7 +339,9 @@ fn print_sweep(
         ))?;
     }
     if let Some((seed, path, why)) = &result.first_undecided {
-        say(format_args!("UNDECIDED {path} seed {seed}: {why}; of {} such runs the smallest seed", result.undecided))?;
+        let others =
+            (result.undecided > 1).then(|| format!("; the smallest seed of {} undecided runs", result.undecided));
+        say(show::undecided(path, *seed, why) + &others.unwrap_or_default())?;
     }
     known::say_seen(result, options)?;
     for what in coverage::missing_marks(result, options) {
@@ -336,8 +352,8 @@ fn print_sweep(
     }
     let per_cpu = |count: u64| count as f64 / cpu.as_secs_f64().max(1e-9);
     say(format_args!(
-        "{} runs: {} passed, {} failed{}, {} undecided{}{}",
-        result.runs,
+        "{}: {} passed, {} failed{}, {} undecided{}{}",
+        counted(result.runs, "run"),
         result.passed,
         result.failed,
         match result.failures.iter().filter(|failure| !failure.is_as_expected).count() {
@@ -350,10 +366,10 @@ fn print_sweep(
         if result.partial { ", cut short" } else { "" },
     ))?;
     say(format_args!(
-        "{} events, {} messages, {} operations, {:.1} virtual hours in {:.1} s; {:.0} events and {:.1} seeds per CPU-second",
-        result.events,
-        result.messages,
-        result.operations,
+        "{}, {}, {}, {:.1} virtual hours in {:.1} s; {:.0} events and {:.1} runs per CPU-second",
+        counted(result.events, "event"),
+        counted(result.messages, "message"),
+        counted(result.operations, "operation"),
         result.virtual_time.as_secs_f64() / 3600.0,
         result.wall.as_secs_f64(),
         per_cpu(result.events),
@@ -364,8 +380,9 @@ fn print_sweep(
     if let Some([p50, p99, most]) = settle_times(result) {
         say(format_args!("from the end of faults to quiet: p50 {p50:.2} s, p99 {p99:.2} s, most {most:.2} s"))?;
     }
+    page.map_or(Ok(()), |page| say(format_args!("page: {}", page.display())))?;
     say(format_args!("digest {}", show::digest(result.digest)))?;
-    hints.iter().try_for_each(say)?;
+    notes.iter().try_for_each(say)?;
     say(exit.word().to_uppercase())
 }
 
@@ -396,7 +413,8 @@ fn failure_text(failure: &Failure, runs: u64, folder: Option<&Path>, options: &S
     let smaller = folder.map(|folder| folder.join(files::SMALLER)).filter(|file| file.exists());
     let cores = builds::replay_options(failure.named.scenario.cores(), None);
     let smaller = smaller.map_or(String::new(), |file| format!("smaller: {}{cores}\n", shrink::replay_of(&file)));
-    format!("{told}{smaller}{count} of {runs} runs fail this way, {scenarios}; seed {seed} is the smallest\n")
+    let (runs, verb) = (counted(runs, "run"), if count == 1 { "fails" } else { "fail" });
+    format!("{told}{smaller}{count} of {runs} {verb} this way, {scenarios}; seed {seed} is the smallest\n")
 }
 
 fn replay(failure: &Failure, options: &SweepSettings) -> String {
@@ -469,17 +487,17 @@ fn output(result: &Sweep, options: &SweepSettings, (exit, cpu): (Exit, Duration)
     }
 }
 
-/// How far a sweep is, how fast, and how many seeds failed.
+/// How far a sweep is, how fast, and how many runs failed.
 fn report(line: &ProgressLine, progress: &Progress) {
-    let seeds = progress.done as f64 / line.seconds();
+    let runs = progress.done as f64 / line.seconds();
     let hours = progress.virtual_time.as_secs_f64() / 3600.0 / line.seconds();
     let rate = |number: f64| if number < 10.0 { format!("{number:.1}") } else { format!("{number:.0}") };
-    let message = format!("{} seeds/s  {} virtual hours/s  {} failed", rate(seeds), rate(hours), progress.failed);
-    line.show((progress.done, progress.total), &format!("{}/{} seeds", progress.done, progress.total), message);
+    let message = format!("{} runs/s  {} virtual hours/s  {} failed", rate(runs), rate(hours), progress.failed);
+    line.show((progress.done, progress.total), &format!("{}/{} runs", progress.done, progress.total), message);
 }
 
 fn parse_seeds(text: &str) -> Result<u64, String> {
-    text.parse().map_err(|_| format!("\"{text}\" is no number of seeds: expected 0 to {}", u64::MAX))
+    text.parse().map_err(|_| format!("\"{text}\" is no number of runs: expected 0 to {}", u64::MAX))
 }
 
 fn parse_limit(text: &str) -> Result<Duration, String> {

@@ -13,7 +13,8 @@ pub fn map(index: &Index) -> String {
     index.runs.iter().for_each(|run| rows[run.scenario].push(run));
     let longest = rows.iter().map(Vec::len).max().unwrap_or_default();
     let block = longest.div_ceil(CELLS_MAX).max(1);
-    let slowest = index.runs.iter().map(|run| run.wall_ms).max().unwrap_or_default();
+    let times = || index.runs.iter().map(|run| run.wall_ms);
+    let range = (times().min().unwrap_or_default(), times().max().unwrap_or_default());
     let signatures: Vec<&str> =
         index.ways().iter().map(|way| way.trouble.signature.as_deref().unwrap_or_default()).collect();
     let mut text = String::new();
@@ -26,14 +27,14 @@ pub fn map(index: &Index) -> String {
         )
         .expect(WRITES);
         for runs in runs.chunks(block) {
-            text.push_str(&cell(index, runs, slowest, &signatures));
+            text.push_str(&cell(index, runs, range, &signatures));
         }
         text.push_str("</tr>\n");
     }
     text
 }
 
-fn cell(index: &Index, runs: &[&Run], slowest: u64, signatures: &[&str]) -> String {
+fn cell(index: &Index, runs: &[&Run], range: (u64, u64), signatures: &[&str]) -> String {
     let worst = runs
         .iter()
         .min_by_key(|run| {
@@ -53,7 +54,7 @@ fn cell(index: &Index, runs: &[&Run], slowest: u64, signatures: &[&str]) -> Stri
     let shown = if judged == Exit::Passed { "" } else { sign(judged) };
     format!(
         "<td class=\"w{}{verdict}\" tabindex=\"-1\" title=\"{told}\" data-replay=\"{}\"{way}>{shown}</td>",
-        shade(wall, slowest),
+        shade(wall, range),
         escaped_text(&replay(index, worst))
     )
 }
@@ -65,17 +66,20 @@ fn told_of(index: &Index, runs: &[&Run], worst: &Run, wall: u64) -> String {
         0 => "all passed".to_owned(),
         _ => format!("{wrong} did not pass, the worst is seed {}: {}", worst.seed, worst.exit.word()),
     };
-    format!("{} seeds, {first} to {last}: {what}; at most {wall} ms", runs.len())
+    format!("{} runs, seeds {first} to {last}: {what}; at most {wall} ms", runs.len())
 }
 
-/// From 0 for what took no time to 7 for the slowest; each shade is as many times as slow as the one before.
-fn shade(wall: u64, slowest: u64) -> u32 {
-    let size = |ms: u64| (ms.saturating_add(1)).ilog2();
-    (SHADES - 1) * size(wall) / size(slowest).max(1)
+/// From 0 for the fastest run to at most 7 for the slowest; each shade is as many times as slow as the one before.
+fn shade(wall: u64, (fastest, slowest): (u64, u64)) -> u32 {
+    let size = |ms: u64| ms.saturating_add(1).ilog2() - fastest.saturating_add(1).ilog2();
+    (SHADES - 1) * size(wall) / size(slowest).max(DOUBLINGS_MIN)
 }
 
 /// Cells of a row, at most.
 const CELLS_MAX: usize = 120;
+
+/// The shades span at least so many doublings of time, so that small differences do not look large.
+const DOUBLINGS_MIN: u32 = 4;
 
 /// As many as the style has.
 const SHADES: u32 = 8;
@@ -88,7 +92,7 @@ mod tests {
 
     #[test]
     fn shades_go_from_the_fastest_to_the_slowest() {
-        assert_eq!((shade(0, 0), shade(0, 1000), shade(1000, 1000)), (0, 0, 7));
-        assert!((0..1000).all(|ms| shade(ms, 1000) <= shade(ms + 1, 1000)));
+        assert_eq!((shade(0, (0, 0)), shade(50, (50, 1000)), shade(1000, (50, 1000))), (0, 0, 7));
+        assert!((0..1000).all(|ms| shade(ms, (0, 1000)) <= shade(ms + 1, (0, 1000))));
     }
 }

@@ -10,7 +10,8 @@ use crate::check::kinds;
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::report::html::{escaped_text, filled, hash};
-use crate::report::index::{FailureGroup, Index, Run, SweepOrigin, heat, table};
+use crate::report::index::numbers::{digits, grouped};
+use crate::report::index::{FailureGroup, Index, Run, SweepOrigin, heat, property_tables, table};
 use crate::report::schema::sweep::KnownFinding;
 
 pub use crate::compat::report::index_html::*;
@@ -35,7 +36,8 @@ pub(crate) fn page_with(index: &Index, builds: &[CoreBuild]) -> String {
         ("badge", badge(exit)),
         ("sentence", sentence(index)),
         ("facts", facts(index, builds)),
-        ("ways", ways(index) + &known(index)),
+        ("properties", property_tables::section(index)),
+        ("ways", failures(index)),
         ("heat", heat::map(index)),
         ("pairs", table::pairs(index)),
         ("marks", table::marks(index)),
@@ -50,26 +52,25 @@ fn badge(exit: Exit) -> String {
 }
 
 fn sentence(index: &Index) -> String {
-    let failed = index.failed();
+    let failed = digits(index.failed());
     let mut text = format!(
-        "{} runs of {} scenarios: {} passed, {failed} failed",
-        index.runs.len(),
-        index.scenarios.len(),
-        index.count(Exit::Passed)
+        "{} of {}: {} passed, {failed} failed",
+        grouped(index.runs.len() as u64, "run"),
+        grouped(index.scenarios.len() as u64, "scenario"),
+        digits(index.count(Exit::Passed))
     );
     match index.ways().iter().filter(|way| !way.is_as_expected).count() {
         0 => {}
         1 => text.push_str(" in one way"),
         ways => write!(text, " in {ways} ways").expect(WRITES),
     }
-    write!(text, ", {} undecided", index.undecided()).expect(WRITES);
+    write!(text, ", {} undecided", digits(index.undecided())).expect(WRITES);
     if index.caught() > 0 {
-        write!(text, ", {} caught a planted bug as expected", index.caught()).expect(WRITES);
+        write!(text, ", {} caught a planted bug as expected", digits(index.caught())).expect(WRITES);
     }
     if index.is_partial() {
         text.push_str("; cut short");
     }
-    text.extend(index.judged_words().map(|judged| format!("; {judged}")));
     text
 }
 
@@ -80,24 +81,19 @@ fn made_by(maker: &SweepOrigin) -> String {
 }
 
 fn facts(index: &Index, builds: &[CoreBuild]) -> String {
-    let seconds = index.totals.virtual_time.as_secs();
     let mut facts = vec![
         ("digest", format!("0x{:016x}", index.digest())),
-        ("events", index.runs.iter().map(|run| run.events).sum::<u64>().to_string()),
-        ("messages", index.totals.messages.to_string()),
-        ("operations", index.totals.operations.to_string()),
-        ("virtual time", format!("{} h {} min", seconds / 3600, seconds / 60 % 60)),
-        ("kraftbed", made_by(&index.maker)),
+        ("events", digits(index.runs.iter().map(|run| run.events).sum())),
+        ("messages", digits(index.totals.messages)),
+        ("operations", digits(index.totals.operations)),
+        ("virtual time", virtual_time(index.totals.virtual_time.as_secs())),
     ];
     let shards: Vec<String> = index.shards.iter().map(shard).collect();
     facts.push(("swept", shards.join("; ")));
     facts.extend(index.maker.core.iter().map(|core| ("core", core.clone())));
     facts.extend(builds.iter().map(CoreBuild::fact));
-    for (name, values) in [("not judged", &index.maker.unjudged), ("plants", &index.maker.plants)] {
-        if !values.is_empty() {
-            facts.push((name, values.join(", ")));
-        }
-    }
+    facts.extend((!index.maker.plants.is_empty()).then(|| ("planted", index.maker.plants.join(", "))));
+    facts.extend(index.never_exercised().into_iter().map(|mark| ("never exercised", mark.to_owned())));
     facts.extend(index.escapes().into_iter().map(|told| ("not caught", told)));
     facts.extend(index.missing_words().map(|missing| ("missing", missing)));
     for found in &index.nondeterminism {
@@ -105,15 +101,23 @@ fn facts(index: &Index, builds: &[CoreBuild]) -> String {
         let told = format!("{} seed {}: digests 0x{first:016x} and 0x{second:016x}", found.scenario, found.seed);
         facts.push(("nondeterminism", told));
     }
+    facts.push(("kraftbed", made_by(&index.maker)));
     facts.iter().map(|(name, value)| format!("<span>{name} <b>{}</b></span>\n", escaped_text(value))).collect()
+}
+
+fn virtual_time(seconds: u64) -> String {
+    match seconds / 3600 {
+        0 => format!("{} min {} s", seconds / 60, seconds % 60),
+        hours => format!("{hours} h {} min", seconds / 60 % 60),
+    }
 }
 
 fn shard(shard: &crate::report::index::Shard) -> String {
     let (share, of) = shard.partition;
     let ms = shard.wall.as_millis();
     format!(
-        "{} seeds from {}{} in {}.{} s{}",
-        shard.seeds,
+        "{} from seed {}{} in {}.{} s{}",
+        grouped(shard.seeds, "run"),
         shard.seed_base,
         if of == 1 { String::new() } else { format!(", slice:{share}/{of}") },
         ms / 1000,
@@ -122,60 +126,79 @@ fn shard(shard: &crate::report::index::Shard) -> String {
     )
 }
 
-fn ways(index: &Index) -> String {
-    let ways = index.ways();
-    match ways.is_empty() {
-        true => "<p>None.</p>".to_owned(),
-        false => ways.iter().enumerate().map(|(number, way)| way_to_fail(index, number, way)).collect(),
+/// The section with the groups of failures and the known findings; empty if there are none.
+fn failures(index: &Index) -> String {
+    let groups: String = index.ways().iter().enumerate().map(|(number, way)| way_to_fail(index, number, way)).collect();
+    match groups + &known(index) {
+        articles if articles.is_empty() => articles,
+        articles => {
+            format!("<section id=\"failures\">\n<h2>Failures, by what they have in common</h2>\n{articles}</section>")
+        }
     }
 }
 
 /// The known findings, which fail no run.
 fn known(index: &Index) -> String {
-    let article = |found: KnownFinding| {
+    let article = |(number, found): (usize, KnownFinding)| {
         let KnownFinding { message, name, replay, runs, seed, ticket, scenario } = found;
         let [message, name, replay, scenario] = [message, name, replay, scenario].map(|text| escaped_text(&text));
         let ticket = escaped_text(ticket.as_deref().unwrap_or("none found"));
+        let (runs, all) = (digits(runs), grouped(index.runs.len() as u64, "run"));
         format!(
-            "<article class=\"unsure\">\n<h3>Known: {name}</h3>\n<p>{message}</p>\n<p>{runs} of {} runs showed it, and were made again \
-             with its cure or, if there is none, without the violated property. Ticket: {ticket}. The smallest seed is {seed} of \
-             {scenario}.</p>\n<p><code>{replay}</code></p>\n</article>\n",
-            index.runs.len()
+            "<article id=\"known{number}\" class=\"unsure\">\n<h3>Known: {name}</h3>\n<p>{message}</p>\n<dl>\n\
+             <dt>runs</dt><dd><b>{runs}</b> of {all}. Each was repeated with the finding's cure or, if there is none, without the \
+             violated property.</dd>\n<dt>ticket</dt><dd>{ticket}</dd>\n<dt>smallest seed</dt><dd>{seed} of {scenario}</dd>\n\
+             <dt>replay</dt><dd><code>{replay}</code></dd>\n</dl>\n</article>\n"
         )
     };
-    index.known().into_iter().map(article).collect()
+    index.known().into_iter().enumerate().map(article).collect()
 }
 
 fn way_to_fail(index: &Index, number: usize, way: &FailureGroup<'_>) -> String {
-    let FailureGroup { smallest, trouble, count, runs_of, .. } = way;
+    let FailureGroup { smallest, trouble, count, .. } = way;
     let judged = index.judged(smallest);
     let property = trouble.property.as_deref().unwrap_or_default();
-    let scenarios: Vec<String> = runs_of.iter().map(|(name, runs)| format!("{name} ×{runs}")).collect();
-    let known = trouble.signature.as_deref().and_then(|signature| index.failures.get(signature));
+    let details = trouble.signature.as_deref().and_then(|signature| index.failures.get(signature));
     let mut text = format!("<article id=\"way{number}\" class=\"{}\">\n", class(judged));
-    writeln!(text, "<h3>{} {}: {}</h3>", sign(judged), escaped_text(property), escaped_text(&trouble.message))
-        .expect(WRITES);
+    let (name, message) = (escaped_text(property), escaped_text(&trouble.message));
+    writeln!(text, "<h3>{} {}. {name}: {message}</h3>", sign(judged), number + 1).expect(WRITES);
     if let Some(rule) = kinds::rule(property, trouble.details.as_ref()) {
         writeln!(text, "<p>The rule: {}</p>", escaped_text(rule)).expect(WRITES);
     }
-    let scenario = escaped_text(&index.scenarios[smallest.scenario].name);
     writeln!(
         text,
-        "<p>{count} of {} runs: {}. The smallest seed is {} of {scenario}{}.</p>",
-        index.runs.len(),
-        escaped_text(&scenarios.join(", ")),
+        "<dl>\n<dt>runs</dt><dd><b>{}</b> of {}: {}</dd>\n<dt>smallest seed</dt><dd>{} of {}{}</dd>\n\
+         <dt>replay</dt><dd><code>{}</code></dd>\n</dl>",
+        digits(*count),
+        grouped(index.runs.len() as u64, "run"),
+        scenarios_of(way),
         smallest.seed,
-        known.and_then(|failure| failure.folder.as_deref()).map(link).unwrap_or_default()
+        escaped_text(&index.scenarios[smallest.scenario].name),
+        details.and_then(|failure| failure.folder.as_deref()).map(link).unwrap_or_default(),
+        escaped_text(&trouble.replay)
     )
     .expect(WRITES);
-    writeln!(text, "<p><code>{}</code></p>", escaped_text(&trouble.replay)).expect(WRITES);
-    if let Some(failure) = known.filter(|failure| !failure.causes.is_empty()) {
+    if let Some(failure) = details.filter(|failure| !failure.causes.is_empty()) {
         let causes = escaped_lines(&failure.causes);
         writeln!(text, "<details><summary>the events that led to it</summary><pre>{causes}</pre></details>")
             .expect(WRITES);
     }
     text.push_str("</article>\n");
     text
+}
+
+/// The scenarios of a group with their runs, the most frequent first. All but the first few are folded.
+fn scenarios_of(way: &FailureGroup<'_>) -> String {
+    let mut scenarios: Vec<_> = way.runs_of.iter().collect();
+    scenarios.sort_by_key(|(_, runs)| std::cmp::Reverse(**runs));
+    let words: Vec<String> =
+        scenarios.iter().map(|(name, runs)| format!("{}&nbsp;×{runs}", escaped_text(name))).collect();
+    let (named, folded) = words.split_at(words.len().min(SCENARIOS_NAMED));
+    if folded.is_empty() {
+        return named.join(", ");
+    }
+    let more = grouped(folded.len() as u64, "more scenario");
+    format!("{} <details class=\"more\"><summary>and {more}</summary>{}</details>", named.join(", "), folded.join(", "))
 }
 
 /// A link to the page of a failure, from its folder. Only the parts of a relative path get that far, and each is spelled as in an address.
@@ -187,7 +210,7 @@ fn link(folder: &str) -> String {
             other => write!(address, "%{other:02X}").expect(WRITES),
         }
     }
-    format!(" (<a href=\"./{address}/report.html\">{}</a>)", escaped_text(folder))
+    format!(": <a href=\"./{address}/report.html\">the page of this run</a>, in {}", escaped_text(folder))
 }
 
 fn slowest(index: &Index) -> String {
@@ -197,8 +220,8 @@ fn slowest(index: &Index) -> String {
         format!(
             "<tr><td class=\"number\">{}</td><td class=\"number\">{}</td><td>{} {}</td><td>{}</td>\
              <td class=\"number\">{}</td><td><code>{}</code></td></tr>\n",
-            run.wall_ms,
-            run.events,
+            digits(run.wall_ms),
+            digits(run.events),
             sign(index.judged(run)),
             run.exit.word(),
             escaped_text(&index.scenarios[run.scenario].name),
@@ -216,6 +239,9 @@ fn escaped_lines(text: &str) -> String {
 const PAGE: &str = include_str!("page/index.html");
 const STYLE: &str = include_str!("page/index.css");
 const SCRIPT: &str = include_str!("page/index.js");
+
+/// A group of failures names so many scenarios, and folds the others.
+const SCENARIOS_NAMED: usize = 3;
 
 const SLOWEST_SHOWN: usize = 12;
 

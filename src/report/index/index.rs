@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::check;
 use crate::digest::Digest;
 use crate::outcome::Exit;
+use crate::plain::counted;
 use crate::report::index::{FailureGroup, Index, Run, Swept, run_text};
 use crate::report::schema::sweep::{KnownFinding, KnownViolation};
 
@@ -206,7 +207,8 @@ impl Index {
 
 /// The sentence about a planted bug that none of `runs` runs caught.
 pub fn not_caught(property: &str, runs: u64, within: u64) -> String {
-    format!("{property} caught nothing in {runs} runs; it has {within} seeds to catch the planted bug")
+    let (runs, within) = (counted(runs, "run"), counted(within, "run"));
+    format!("{property} caught nothing in {runs}; the scenario allows {within} to catch the planted bug")
 }
 
 /// A run's part of the digest of a sweep.

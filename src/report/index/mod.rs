@@ -16,6 +16,9 @@ pub mod html;
 pub mod index;
 pub mod join;
 pub mod json;
+mod numbers;
+pub(crate) mod properties;
+mod property_tables;
 pub(crate) mod run_text;
 mod table;
 
@@ -52,7 +55,7 @@ pub struct Index {
     /// In how many runs two kinds of fault were given, the names of a pair ascending; a kind with itself is how many runs
     /// it was given in.
     pub pairs: BTreeMap<(String, String), u64>,
-    /// How often each mark was reached: `property:NAME`, `note:NAME`, `left:ROLE`, `fault:KIND`.
+    /// How often each mark was reached: `property:NAME`, `note:NAME`, `left:ROLE`, `fault:KIND`, `judged:NAME`.
     pub exercised: BTreeMap<String, u64>,
     /// The marks that the scenarios should reach, once each has had its runs.
     pub expected: BTreeSet<String>,

@@ -5,18 +5,23 @@ use std::fmt::Write;
 
 use crate::report::html::escaped_text;
 use crate::report::index::Index;
+use crate::report::index::numbers::{digits, grouped};
 use crate::scenario::FaultKind;
 
-/// The lower half of the matrix of fault kinds, its head included.
+/// The lower half of the matrix of the fault kinds that this sweep allows, its head included.
 ///
 /// A cell is a number of runs; `○` where these scenarios give both kinds and no run had both; empty where they do not give them.
 pub fn pairs(index: &Index) -> String {
-    let names: Vec<&str> = FaultKind::ALL.iter().map(|kind| kind.name()).collect();
     let is_meant = |name: &str| index.expected.contains(&format!("fault:{name}"));
     let given = |one: &str, other: &str| {
         let pair = if one <= other { (one, other) } else { (other, one) };
         index.pairs.get(&(pair.0.to_owned(), pair.1.to_owned())).copied().unwrap_or_default()
     };
+    let names = FaultKind::ALL.iter().map(|kind| kind.name());
+    let names: Vec<&str> = names.filter(|name| is_meant(name) || given(name, name) > 0).collect();
+    if names.is_empty() {
+        return "<p class=\"note\">These runs had no faults.</p>".to_owned();
+    }
     let (mut reached, mut meant) = (0, 0);
     let mut rows = String::new();
     for (number, row) in names.iter().enumerate() {
@@ -30,7 +35,8 @@ pub fn pairs(index: &Index) -> String {
                 (0, false) => "<td class=\"off\"></td>".to_owned(),
                 (0, true) => format!("<td class=\"never\" title=\"{what}: never\">○</td>"),
                 (runs, _) => {
-                    format!("<td class=\"w{}\" title=\"{what}: in {runs} runs\">{}</td>", shade(runs), short(runs))
+                    let told = grouped(runs, "run");
+                    format!("<td class=\"w{}\" title=\"{what}: in {told}\">{}</td>", shade(runs), short(runs))
                 }
             };
             rows.push_str(&cell);
@@ -39,7 +45,8 @@ pub fn pairs(index: &Index) -> String {
     }
     let heads: String = names.iter().map(|name| format!("<th scope=\"col\"><span>{name}</span></th>")).collect();
     format!(
-        "<p>Of two kinds that these scenarios give, {reached} of {meant} pairs met in a run; ○ is one that never did.</p>\n\
+        "<p class=\"note\">A cell counts the runs that had both kinds of fault. {reached} of the {meant} pairs that these \
+         scenarios allow have occurred; ○ marks the others.</p>\n\
          <table id=\"pairs\">\n{rows}<tr><td></td>{heads}</tr>\n</table>\n"
     )
 }
@@ -57,12 +64,11 @@ pub fn marks(index: &Index) -> String {
         ("truncated:", "truncations"),
         ("recovery_cut:", "cuts in recovery"),
         ("limit:", "limits reached"),
-        ("property:", "properties judged"),
     ];
     let group = |(prefix, title): &(&str, &str)| {
         let of_group = known.iter().filter_map(|what| Some((*what, what.strip_prefix(prefix)?)));
         let rows: String = of_group.map(|(what, name)| mark(index, what, name, never.contains(what))).collect();
-        format!("<table><caption>{title}</caption>\n{rows}</table>\n")
+        if rows.is_empty() { rows } else { format!("<table><caption>{title}</caption>\n{rows}</table>\n") }
     };
     groups.iter().map(group).collect()
 }
@@ -72,7 +78,7 @@ fn mark(index: &Index, what: &str, name: &str, is_lacking: bool) -> String {
     let (class, told) = match (count, is_lacking) {
         (0, true) => (" class=\"never\"", "○ never".to_owned()),
         (0, false) => ("", "not yet".to_owned()),
-        (count, _) => ("", count.to_string()),
+        (count, _) => ("", digits(count)),
     };
     format!("<tr{class}><td>{}</td><td class=\"number\">{told}</td></tr>\n", escaped_text(name))
 }

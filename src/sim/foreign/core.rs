@@ -16,7 +16,7 @@ pub use crate::compat::sim::foreign_core::*;
 /// other runs have their turn, and then the pipe is called with the same line again.
 pub type Pipe = Box<dyn FnMut(&[u8]) -> Poll<Result<Vec<u8>, CoreError>>>;
 
-/// A rule of the protocol, by its number in `src/foreign/README.md`. [`Rule::demand`] has them in words.
+/// A rule of the protocol, by its number in `src/foreign/README.md`. It is displayed with its title on that page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rule {
     SpeakWhenAsked = 1,
@@ -33,7 +33,7 @@ pub enum Rule {
 }
 
 impl Rule {
-    /// The rule in words.
+    /// The text of the fact `rule` in a violation. It is part of a signature, so it never changes.
     pub fn demand(self) -> &'static str {
         match self {
             Rule::SpeakWhenAsked => "speak when asked",
@@ -50,6 +50,15 @@ impl Rule {
         }
     }
 
+    /// The rule as messages name it.
+    fn title(self) -> &'static str {
+        match self {
+            Rule::NoClock => "take the time from `now`, and random numbers from `seed`",
+            Rule::Strangers => "nodes share no state",
+            other => other.demand(),
+        }
+    }
+
     /// The error of a core that breaks it.
     pub fn broken(self, what: impl fmt::Display) -> CoreError {
         CoreError::Broken(self, what.to_string())
@@ -58,7 +67,7 @@ impl Rule {
 
 impl fmt::Display for Rule {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "rule {}, {}", *self as u8, self.demand())
+        write!(f, "rule {}, {}", *self as u8, self.title())
     }
 }
 

@@ -1,0 +1,46 @@
+//! Counts for the page of a sweep: the runs in which each property was judged, and the reasons why it was not.
+//!
+//! They are marks in [`Sweep::exercised`], so `sweep.json` has them, and `merge` adds up those of the shards.
+//! [`crate::report::index::properties`] names the marks and reads them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::campaign::known::Found;
+use crate::campaign::sweep::{Sweep, SweepSettings, plan_of};
+use crate::check::{Violation, descriptions};
+use crate::foreign;
+use crate::outcome::Outcome;
+use crate::report::index::properties::{CHECKS, CORE_LACKS, JUDGED, KNOWN};
+
+/// Counts one run. It was made once more for each known finding: `violations` are those of all attempts, `outcome` is the last.
+pub(super) fn count_run(
+    marks: &mut BTreeMap<String, u64>,
+    outcome: &Outcome,
+    violations: &[Violation],
+    found: &[Found],
+) {
+    let checked = outcome.exercised.iter().filter(|(_, checks)| **checks > 0);
+    let checked = checked.filter_map(|(mark, _)| mark.strip_prefix(CHECKS));
+    let violated = violations.iter().map(|violation| violation.property);
+    // The properties of a scenario, such as `until`, count no checks. So their runs are not known either.
+    let violated = violated.filter(|name| descriptions().any(|property| property.name == *name));
+    let judged: BTreeSet<&str> = checked.chain(violated).collect();
+    let known = found.iter().filter_map(|found| {
+        let violation = violations.iter().find(|violation| violation.message == found.message)?;
+        Some(format!("{KNOWN}{}:{}", violation.property, found.name))
+    });
+    for mark in judged.into_iter().map(|name| format!("{JUDGED}{name}")).chain(known) {
+        *marks.entry(mark).or_default() += 1;
+    }
+}
+
+/// Counts, for each kind of evidence, the runs whose cores do not provide it.
+pub(super) fn count_missing_evidence(sweep: &mut Sweep, options: &SweepSettings) {
+    for named in options.scenarios.iter().filter(|named| named.scenario.cores().next().is_some()) {
+        let Some(&runs) = sweep.runs_of.get(&named.path) else { continue };
+        let Some(shown) = foreign::evidence(&plan_of(named, options.seed_base, options.plants)) else { continue };
+        for words in shown.missing() {
+            *sweep.exercised.entry(format!("{CORE_LACKS}{words}")).or_default() += runs;
+        }
+    }
+}
