@@ -1,39 +1,57 @@
 package kraftbed;
 
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
-import org.apache.kafka.common.message.ResponseHeaderData;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.network.Send;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.SendBuilder;
 import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.requests.RequestUtils;
+import org.apache.kafka.common.requests.ResponseHeader;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftUtil;
+import org.slf4j.LoggerFactory;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.function.IntSupplier;
 
 /**
  * The connections that peers open. Like Kafka's socket server it answers ApiVersions itself, takes the next request of a connection after
  * the response to the one before, and closes a connection on which it cannot understand a request.
+ *
+ * <p>A Fetch response names a range of a segment, and the network thread reads that range when it sends the response. If that is late, the
+ * core may have truncated the segment and appended other records (KAFKA-18723).
  */
 final class Incoming {
+    /** A response that the network thread sends at a later time. A connection has at most one. */
+    private record Late(long at, int connection, Send response) { }
+
     private final Outputs outputs;
     private final Time clock;
     private final ListenerName listener;
     /** Requests without a response, the one that is being handled first. */
     private final Map<Integer, Deque<ByteBuffer>> connections = new HashMap<>();
+    private final PriorityQueue<Late> late = new PriorityQueue<>(Comparator.comparingLong(Late::at).thenComparingInt(Late::connection));
+    /** The time from a response with records to its sending, in milliseconds. */
+    private final IntSupplier sendDelay;
 
-    Incoming(Outputs outputs, Time clock, ListenerName listener) {
+    Incoming(Outputs outputs, Time clock, ListenerName listener, IntSupplier sendDelay) {
+        this.sendDelay = sendDelay;
         this.outputs = outputs;
         this.clock = clock;
         this.listener = listener;
@@ -56,6 +74,17 @@ final class Incoming {
             handle(connection, request, core);
     }
 
+    void sendDue(KafkaRaftClient<?> core) {
+        while (deadline() <= clock.milliseconds()) {
+            Late due = late.poll();
+            send(due.connection, due.response, core);
+        }
+    }
+
+    long deadline() {
+        return late.isEmpty() ? Node.NEVER : late.peek().at;
+    }
+
     private void handle(int connection, ByteBuffer request, KafkaRaftClient<?> core) {
         try {
             RequestHeader header = RequestHeader.parse(request);
@@ -74,23 +103,46 @@ final class Incoming {
                 respond(connection, header, body, core);
             });
         } catch (InvalidRequestException | UnsupportedVersionException error) {
-            connections.remove(connection);
-            outputs.tell("close", "connection", connection);
+            close(connection, error);
         }
     }
 
     private void respond(int connection, RequestHeader header, ApiMessage body, KafkaRaftClient<?> core) {
+        // A peer that asks in an unknown version of ApiVersions understands version 0.
+        short version = header.apiKey().isVersionSupported(header.apiVersion()) ? header.apiVersion() : 0;
+        ResponseHeader head = new ResponseHeader(header.correlationId(), header.apiKey().responseHeaderVersion(version));
+        Send response = SendBuilder.buildResponseSend(head, body, version);
+        int delayMs = hasRecords(body) ? sendDelay.getAsInt() : 0;
+        if (delayMs > 0)
+            late.add(new Late(clock.milliseconds() + delayMs, connection, response));
+        else
+            send(connection, response, core);
+    }
+
+    private void send(int connection, Send response, KafkaRaftClient<?> core) {
         Deque<ByteBuffer> requests = connections.get(connection);
         if (requests == null)
             return;
-        // A peer that asks in an unknown version of ApiVersions understands version 0.
-        short version = header.apiKey().isVersionSupported(header.apiVersion()) ? header.apiVersion() : 0;
-        ResponseHeaderData head = new ResponseHeaderData().setCorrelationId(header.correlationId());
-        outputs.tell("frame", "connection", connection,
-            "bytes", RequestUtils.serialize(head, header.apiKey().responseHeaderVersion(version), body, version));
+        try {
+            outputs.tell("frame", "connection", connection, "bytes", FrameBuffer.of(response));
+        } catch (IOException | KafkaException truncated) {
+            close(connection, truncated);
+            return;
+        }
         requests.remove();
         if (!requests.isEmpty())
             handle(connection, requests.peek(), core);
+    }
+
+    private void close(int connection, Exception cause) {
+        LoggerFactory.getLogger(Incoming.class).warn("Closing connection {}", connection, cause);
+        connections.remove(connection);
+        outputs.tell("close", "connection", connection);
+    }
+
+    private static boolean hasRecords(ApiMessage body) {
+        return body instanceof FetchResponseData fetched && fetched.responses().stream().flatMap(topic -> topic.partitions().stream())
+            .anyMatch(partition -> partition.records() != null && partition.records().sizeInBytes() > 0);
     }
 
     private static ApiVersionsResponseData offer(boolean isUnderstood) {

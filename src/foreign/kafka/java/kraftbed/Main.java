@@ -37,10 +37,7 @@ public final class Main {
         Map<Integer, Node> nodes = worlds.computeIfAbsent(message.world, world -> new HashMap<>());
         int id = message.node;
         switch (message.type) {
-            case "hello" -> outputs.tell("hello_ok", "protocol", 1, "name", "kafka", "version", Versions.version(),
-                "runtime", Build.runtime(), "libraries", Build.libraries(),
-                "wire", "kafka", "files", "kafka", "disk", "blocking", "operations", List.of("append", "read"),
-                "reads", "committed", "records", "new", "view", View.FACTS, "faults", FAULTS);
+            case "hello" -> greet();
             case "start" -> step(message, nodes);
             case "opened", "frame", "closed", "tick", "append", "read", "resign", "shutdown" -> {
                 if (nodes.containsKey(id))
@@ -60,6 +57,18 @@ public final class Main {
         }
     }
 
+    private void greet() {
+        try {
+            outputs.tell("hello_ok", "protocol", 1, "name", "kafka", "version", Versions.version(),
+                "runtime", Build.runtime(), "libraries", Build.libraries(), "features", List.of("log"),
+                "wire", "kafka", "files", "kafka", "disk", "blocking", "operations", List.of("append", "read"),
+                "reads", "committed", "records", "new", "view", View.FACTS, "faults", FAULTS);
+        } catch (Misfit misfit) {
+            System.err.println(misfit.getMessage());
+            System.exit(1);
+        }
+    }
+
     private void step(Message message, Map<Integer, Node> nodes) {
         int id = message.node;
         outputs.beginStep();
@@ -69,13 +78,15 @@ public final class Main {
                 nodes.put(id, new Node(message, outputs));
             next = nodes.get(id).step(message);
         } catch (Throwable fault) {
+            Misfit.recognise(fault);
             // An uncaught exception ends a Kafka controller too.
             fault.printStackTrace();
             nodes.remove(id);
             outputs.setView(Outputs.NO_VIEW);
             outputs.tell("crashed", "text", fault + place(fault));
         }
-        outputs.endStep(next);
+        outputs.endStep(next, Misfit.take());
+        LogLines.enter(outputs, LogLines.OFF);
     }
 
     /**

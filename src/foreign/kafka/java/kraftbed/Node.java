@@ -17,14 +17,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 
 /** One KafkaRaftClient. Production runs it on a thread; here it runs while a message is answered, until it would wait. */
 final class Node {
@@ -38,34 +40,31 @@ final class Node {
     private final Incoming incoming;
     private final KafkaNetworkChannel channel;
     private final Clients clients;
+    private final Storage storage;
     private final KafkaRaftClient<byte[]> core;
     private final View view;
     /** The shortest time for which the node waits when the core has nothing to do. */
     private final int restMs;
+    private final int logLevel;
 
     Node(Message start, Outputs outputs) throws IOException {
         this.outputs = outputs;
+        logLevel = LogLines.level(start.settings);
+        LogLines.enter(outputs, logLevel);
         int id = start.node;
         String name = "n" + id;
         clock.set(start.now);
         QuorumConfig config = config(start.settings);
-        long seed = new SplittableRandom(31 * start.seed + id).nextLong();
+        SplittableRandom seeds = new SplittableRandom(31 * start.seed + id);
+        long seed = seeds.nextLong();
         boolean isBackoffRandom = start.settings.path("random_backoff").asBoolean();
         random = isBackoffRandom ? new RandomBackoff(seed, config.electionBackoffMaxMs()) : new Random(seed);
         outgoing = new Outgoing(outputs, clock);
-        incoming = new Incoming(outputs, clock, LISTENER);
+        incoming = new Incoming(outputs, clock, LISTENER, sendDelay(start.settings, seeds.split()));
         channel = new KafkaNetworkChannel(clock, LISTENER,
             Versions.networkClient(outgoing, Node::resolve, name, config.requestTimeoutMs(), clock), config.requestTimeoutMs(), name);
         clients = new Clients(id, outputs);
-        Log log = new Log(Optional.ofNullable(start.files.get(Log.FILE)), outputs);
-        // A cure: Kafka counts on what a restarted node has read from its log, whether or not the disk holds it.
-        if (start.settings.path("sync_on_start").asBoolean())
-            log.flush(true);
-        // Another: a leader without followers counts a record as committed, and only then syncs it.
-        if (start.settings.path("sync_on_append").asBoolean() && start.voters.size() == 1)
-            log.syncOnAppend();
-        boolean isVoteKept = start.settings.path("keep_vote").asBoolean();
-        Votes votes = new Votes(Optional.ofNullable(start.files.get(Votes.FILE)), isVoteKept, outputs);
+        storage = new Storage(start, clock, new Random(seeds.nextLong()), outputs);
         boolean isVoter = start.voters.contains(id);
         // Cures for a node that asks to be polled again and again while it has nothing to do. The cure of an observer must not hide a
         // voter that does the same.
@@ -76,19 +75,22 @@ final class Node {
         boolean isController = isVoter || start.settings.path("controller_observers").asBoolean();
         Endpoints listeners = isController ? Endpoints.fromInetSocketAddresses(Map.of(LISTENER, address(id))) : Endpoints.empty();
         Uuid directory = start.directory == null ? new Uuid(1, id) : Uuid.fromString(start.directory);
-        core = Versions.raftClient(log, name, OptionalInt.of(id), directory, Clients.BYTES, channel, mailbox.asQueue(),
-            new Buffers(), clock, clock, fetchWaitMs(start.settings, config), isController, start.cluster, List.of(),
-            listeners, new SupportedVersionRange((short) 0, (short) 1), random, config);
+        core = Versions.raftClient(storage.log, name, OptionalInt.of(id), directory, Clients.BYTES, channel, mailbox.asQueue(),
+            new Buffers(), clock, clock, fetchWaitMs(start.settings, config), isController, start.cluster,
+            isVoter ? List.of() : bootstrapServers(start, seeds.split()), listeners,
+            new SupportedVersionRange((short) 0, (short) 1), random, config);
         core.register(clients);
         TreeMap<Integer, InetSocketAddress> addresses = new TreeMap<>();
         for (int voter : start.voters)
             addresses.put(voter, address(voter));
-        Versions.initialize(core, addresses, votes, new Metrics(clock));
-        view = new View(core, votes, start.voters, outputs);
+        Versions.initialize(core, addresses, storage.elections, new Metrics(clock));
+        view = new View(core, storage.elections, start.voters, outputs);
     }
 
     /** Returns the time at which the node wants to be asked again. */
-    long step(Message message) throws IOException {
+    long step(Message message) throws Exception {
+        storage.enter();
+        LogLines.enter(outputs, logLevel);
         outputs.setView(view::tell);
         outputs.setNetwork(() -> outgoing.run(channel));
         clock.set(message.now);
@@ -101,11 +103,14 @@ final class Node {
             case "shutdown" -> core.shutdown(SHUTDOWN_MS);
             default -> { }
         }
+        incoming.sendDue(core);
+        storage.tasks.runDue();
         run();
         if (core.isRunning())
             return Clock.toSimulator(deadline());
         outputs.setView(Outputs.NO_VIEW);
         core.close();
+        storage.close();
         outputs.tell("stopped");
         return NEVER;
     }
@@ -140,7 +145,8 @@ final class Node {
     private long deadline() {
         if (outputs.hasSynced())
             return clock.milliseconds() + 1;
-        return Math.min(Math.min(clock.milliseconds() + Math.max(restMs, mailbox.patience()), outgoing.deadline()), clock.nextExpiry());
+        long ofCore = Math.min(clock.milliseconds() + Math.max(restMs, mailbox.patience()), clock.nextExpiry());
+        return Math.min(Math.min(ofCore, storage.tasks.deadline()), Math.min(outgoing.deadline(), incoming.deadline()));
     }
 
     /**
@@ -176,6 +182,24 @@ final class Node {
         if (settings.path("real_fetch_wait").asBoolean())
             return REAL_FETCH_WAIT_MS;
         return Math.min(settings.path("fetch_max_wait_ms").asInt(REAL_FETCH_WAIT_MS), config.requestTimeoutMs() * 3 / 4);
+    }
+
+    /**
+     * The controller.quorum.bootstrap.servers of an observer: some of the voters, so that the leader may be missing. Without any, Kafka
+     * takes all voters, and so does the cure for KAFKA-19354.
+     */
+    private static List<InetSocketAddress> bootstrapServers(Message start, SplittableRandom random) {
+        List<Integer> voters = new ArrayList<>(start.voters);
+        Collections.shuffle(voters, new Random(random.nextLong()));
+        int drawn = random.nextBoolean() ? 0 : 1 + random.nextInt(voters.size());
+        int count = start.settings.path("bootstrap_from_all").asBoolean() ? 0 : start.settings.path("bootstrap_servers").asInt(drawn);
+        return voters.stream().limit(count).map(Node::address).toList();
+    }
+
+    /** Half of the responses with records are sent at once. So are all with the cure for KAFKA-18723. */
+    private static IntSupplier sendDelay(JsonNode settings, SplittableRandom random) {
+        int longestMs = settings.path("send_at_once").asBoolean() ? 0 : settings.path("send_delay_ms").asInt(0);
+        return () -> longestMs > 0 && random.nextBoolean() ? 1 + random.nextInt(longestMs) : 0;
     }
 
     private static InetSocketAddress address(int id) {

@@ -4,13 +4,11 @@ import org.apache.kafka.common.network.ChannelState;
 import org.apache.kafka.common.network.NetworkReceive;
 import org.apache.kafka.common.network.NetworkSend;
 import org.apache.kafka.common.network.Selectable;
-import org.apache.kafka.common.network.TransferableChannel;
 import org.apache.kafka.raft.KafkaNetworkChannel;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -94,14 +92,11 @@ final class Outgoing implements Selectable {
     }
 
     @Override public void send(NetworkSend send) {
-        Frame frame = new Frame(ByteBuffer.allocate((int) send.size()));
         try {
-            send.writeTo(frame);
+            outputs.tell("frame", "connection", connections.get(send.destinationId()), "bytes", FrameBuffer.of(send));
         } catch (IOException error) {
-            throw new IllegalStateException("memory does not fail", error);
+            throw new IllegalStateException("a request is in memory, and cannot fail to be read", error);
         }
-        // The first four bytes are the length.
-        outputs.tell("frame", "connection", connections.get(send.destinationId()), "bytes", frame.bytes.flip().position(4));
     }
 
     @Override public void poll(long timeout) {
@@ -142,38 +137,4 @@ final class Outgoing implements Selectable {
     @Override public void unmute(String peer) { }
     @Override public void muteAll() { }
     @Override public void unmuteAll() { }
-
-    /** Takes the bytes of a request in place of a socket. */
-    private record Frame(ByteBuffer bytes) implements TransferableChannel {
-        @Override public int write(ByteBuffer source) {
-            int count = source.remaining();
-            bytes.put(source);
-            return count;
-        }
-
-        @Override public long write(ByteBuffer[] sources) {
-            return write(sources, 0, sources.length);
-        }
-
-        @Override public long write(ByteBuffer[] sources, int from, int count) {
-            long written = 0;
-            for (int i = from; i < from + count; i++)
-                written += write(sources[i]);
-            return written;
-        }
-
-        @Override public long transferFrom(FileChannel file, long position, long count) {
-            throw new UnsupportedOperationException("the log is in memory");
-        }
-
-        @Override public boolean hasPendingWrites() {
-            return false;
-        }
-
-        @Override public boolean isOpen() {
-            return true;
-        }
-
-        @Override public void close() { }
-    }
 }

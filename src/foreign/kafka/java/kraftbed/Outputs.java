@@ -64,7 +64,8 @@ final class Outputs {
         });
     }
 
-    void endStep(long next) {
+    /** A misfit makes the answer an error, whatever the node has done before. */
+    void endStep(long next, Misfit misfit) {
         view.run();
         view = NO_VIEW;
         network = NO_NETWORK;
@@ -72,6 +73,11 @@ final class Outputs {
             json.writeEndArray();
             if (next != Node.NEVER)
                 json.writeNumberField("next", next);
+            if (misfit != null) {
+                json.writeStringField("type", "error");
+                json.writeNumberField("code", 10);
+                json.writeStringField("text", misfit.getMessage());
+            }
             json.writeEndObject();
         });
     }
@@ -90,6 +96,15 @@ final class Outputs {
             network.run();
         }
         view.run();
+        writeObject(type, fields);
+    }
+
+    /** No view stands before a line of the log: the other outputs must be the same with and without these lines. */
+    void log(String level, String text) {
+        writeObject("log", "level", level, "text", text);
+    }
+
+    private void writeObject(String type, Object... fields) {
         write(() -> {
             json.writeStartObject();
             json.writeStringField("type", type);

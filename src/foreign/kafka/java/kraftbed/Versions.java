@@ -1,11 +1,17 @@
 package kraftbed;
 
+import kraftbed.disk.Folder;
+
 import org.apache.kafka.clients.ApiVersions;
 import org.apache.kafka.clients.HostResolver;
 import org.apache.kafka.clients.KafkaClient;
 import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.MetadataRecoveryStrategy;
 import org.apache.kafka.clients.NetworkClient;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.Selectable;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -14,6 +20,7 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.RequestAndSize;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.raft.ElectionState;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.QuorumState;
 import org.apache.kafka.raft.QuorumStateStore;
@@ -22,7 +29,6 @@ import org.apache.kafka.raft.RaftResponse;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
-import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -30,7 +36,6 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,15 +44,10 @@ import java.util.concurrent.CompletionStage;
 /**
  * All that differs between Kafka 3.9 and 4.4 in what this adapter touches. Here Kafka is called by name and not by type, so that one source
  * is compiled for each version. What Kafka keeps to its package is reached in the same way.
- *
- * <p>One difference is elsewhere: records moved to the package `common.record.internal` in 4.3, so the log imports both packages whole.
  */
 final class Versions {
     /** ReplicatedLog is named RaftLog since 4.3. */
     private static final Class<?> LOG = classNamed("org.apache.kafka.raft.RaftLog", "org.apache.kafka.raft.ReplicatedLog");
-    /** It moved from Kafka's `raft` to its `server.common` in 4.1. */
-    private static final Constructor<?> OFFSET_AND_EPOCH =
-        methodOf(LOG, "endOffsetForEpoch").getReturnType().getDeclaredConstructors()[0];
     /** Kafka moved it and others to `internals` in 4.4. */
     private static final Class<?> LOG_CONTEXT =
         classNamed("org.apache.kafka.common.utils.internals.LogContext", "org.apache.kafka.common.utils.LogContext");
@@ -56,21 +56,58 @@ final class Versions {
     private static final Field COMPLETION = HANDLE.getReturnType() == void.class ? fieldOf(RaftRequest.Inbound.class, "completion") : null;
     private static final Method PARSE_REQUEST = methodOf(AbstractRequest.class, "parseRequest");
     private static final boolean PARSES_BUFFERS = PARSE_REQUEST.getParameterTypes()[2] == ByteBuffer.class;
-    /** The log's method for a method of Kafka's interface, or none. A proxy always brings the same objects, so identity is enough. */
-    private static final Map<Method, Optional<Method>> LOG_METHODS = new IdentityHashMap<>();
 
     static String version() {
         Class<?> info = classNamed("org.apache.kafka.common.utils.internals.AppInfoParser", "org.apache.kafka.common.utils.AppInfoParser");
         return (String) call(methodOf(info, "getVersion"), null);
     }
 
-    /** Kafka's own client, with the constructor that its tests use: it takes the queue and the source of chance. */
+    /** Kafka's own client, with the constructor that its tests use: it takes the queue and the source of random numbers. */
     @SuppressWarnings("unchecked")
-    static KafkaRaftClient<byte[]> raftClient(Log log, String name, Object... others) {
+    static KafkaRaftClient<byte[]> raftClient(Object log, String name, Object... others) {
         List<Object> arguments = new ArrayList<>(Arrays.asList(others));
-        arguments.add(5, implement(LOG, (method, values) -> callLog(log, method, values)));
+        arguments.add(5, log);
         arguments.add(15, create(LOG_CONTEXT, "[" + name + "] "));
         return (KafkaRaftClient<byte[]>) create(KafkaRaftClient.class, arguments.toArray());
+    }
+
+    /** Kafka's own log: KafkaRaftLog since 4.3, and Scala's KafkaMetadataLog before. Its settings are a Scala class until 4.0. */
+    static Object log(int node, long segmentMs, Time time, Tasks tasks) {
+        List<Object> arguments = new ArrayList<>(
+            List.of(new TopicPartition("__cluster_metadata", 0), Uuid.METADATA_TOPIC_ID, Folder.PATH.toFile(), time, tasks));
+        Class<?> config = classNamed("org.apache.kafka.raft.MetadataLogConfig", "kafka.raft.MetadataLogConfig");
+        if (isScala(config)) {
+            int batchBytes = KafkaRaftClient.MAX_BATCH_SIZE_BYTES;
+            // The defaults of retention in bytes and milliseconds, and of the delay before a file is deleted.
+            arguments.add(create(config, Storage.SEGMENT_BYTES, batchBytes, segmentMs, 100L << 20, 604_800_000L, batchBytes, batchBytes,
+                60_000L, node));
+        } else {
+            Map<String, Object> values = Map.of("metadata.log.segment.bytes", Storage.SEGMENT_BYTES, "metadata.log.segment.ms", segmentMs);
+            arguments.add(create(config, new AbstractConfig((ConfigDef) read(fieldOf(config, "CONFIG_DEF"), null), values, false)));
+            arguments.add(node);
+        }
+        Class<?> log = classNamed("org.apache.kafka.raft.internals.KafkaRaftLog", "kafka.raft.KafkaMetadataLog");
+        return call(methodOf(log, isScala(log) ? "apply" : "createLog"), null, arguments.toArray());
+    }
+
+    static void flush(Object log) {
+        call(methodOf(LOG, "flush"), log, true);
+    }
+
+    /** The same log, which does something more after each call of one method. */
+    static Object after(Object log, String name, Runnable more) {
+        return implement(LOG, (method, values) -> {
+            Object result = method.invoke(log, values);
+            if (method.getName().equals(name))
+                more.run();
+            return result;
+        });
+    }
+
+    /** The class of a vote moved in 4.0. */
+    static ElectionState withVote(ElectionState state, Optional<?> vote) {
+        Object voters = read(fieldOf(ElectionState.class, "voters"), state);
+        return (ElectionState) create(ElectionState.class, state.epoch(), state.optionalLeaderId(), vote, voters);
     }
 
     /** Since 4.0 it takes a fourth argument, for metrics. */
@@ -90,11 +127,7 @@ final class Versions {
     @SuppressWarnings("unchecked")
     static CompletionStage<RaftResponse.Outbound> handle(KafkaRaftClient<?> client, RaftRequest.Inbound request) {
         Object response = call(HANDLE, client, request);
-        try {
-            return (CompletionStage<RaftResponse.Outbound>) (COMPLETION == null ? response : COMPLETION.get(request));
-        } catch (ReflectiveOperationException error) {
-            throw new IllegalStateException(error);
-        }
+        return (CompletionStage<RaftResponse.Outbound>) (COMPLETION == null ? response : read(COMPLETION, request));
     }
 
     /** Since 4.1 it reads a `Readable`; before, a buffer. */
@@ -113,18 +146,10 @@ final class Versions {
             arguments.add(Long.MAX_VALUE);
         arguments.add(MetadataRecoveryStrategy.NONE);
         if (count > 21) {
-            arguments.add(constant("org.apache.kafka.clients.BootstrapConfiguration", "DISABLED"));
+            arguments.add(read(fieldOf(classNamed("org.apache.kafka.clients.BootstrapConfiguration"), "DISABLED"), null));
             arguments.add(false);
         }
         return (KafkaClient) create(NetworkClient.class, arguments.toArray());
-    }
-
-    static Object offsetAndEpoch(long offset, int epoch) {
-        try {
-            return OFFSET_AND_EPOCH.newInstance(offset, epoch);
-        } catch (ReflectiveOperationException error) {
-            throw new IllegalStateException(error);
-        }
     }
 
     interface Handler {
@@ -136,27 +161,15 @@ final class Versions {
     static <T> T implement(Class<T> type, Handler handler) {
         return (T) Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
             try {
-                return method.isDefault() ? InvocationHandler.invokeDefault(proxy, method, arguments) : handler.call(method, arguments);
+                return handler.call(method, arguments);
             } catch (InvocationTargetException error) {
                 throw error.getCause();
             }
         });
     }
 
-    /** Later versions give `appendAsFollower` an epoch and `read` a size: the log has both shapes. Of snapshots it has none. */
-    private static Object callLog(Log log, Method method, Object[] arguments) throws ReflectiveOperationException {
-        Optional<Method> ours = LOG_METHODS.computeIfAbsent(method, Versions::logMethod);
-        if (ours.isPresent())
-            return ours.get().invoke(log, arguments);
-        return method.getReturnType() == Optional.class ? Optional.empty() : method.getReturnType() == boolean.class ? false : null;
-    }
-
-    private static Optional<Method> logMethod(Method theirs) {
-        Optional<Method> found = Arrays.stream(Log.class.getDeclaredMethods())
-            .filter(ours -> ours.getName().equals(theirs.getName()) && ours.getParameterCount() == theirs.getParameterCount())
-            .findAny();
-        found.ifPresent(ours -> ours.setAccessible(true));
-        return found;
+    private static boolean isScala(Class<?> type) {
+        return type.getName().startsWith("kafka.");
     }
 
     private static Class<?> classNamed(String... names) {
@@ -167,22 +180,24 @@ final class Versions {
                 // It has the next name.
             }
         }
-        throw new IllegalStateException("this Kafka has none of " + List.of(names));
-    }
-
-    private static Object constant(String type, String name) {
-        try {
-            return classNamed(type).getField(name).get(null);
-        } catch (ReflectiveOperationException error) {
-            throw new IllegalStateException(error);
-        }
+        throw new Misfit("it has no class " + String.join(" or ", names));
     }
 
     private static Field fieldOf(Class<?> type, String name) {
         try {
-            return type.getField(name);
-        } catch (ReflectiveOperationException error) {
-            throw new IllegalStateException(error);
+            Field field = type.getDeclaredField(name);
+            field.setAccessible(true);
+            return field;
+        } catch (NoSuchFieldException error) {
+            throw new Misfit("it has no field " + type.getName() + "." + name);
+        }
+    }
+
+    private static Object read(Field field, Object target) {
+        try {
+            return field.get(target);
+        } catch (IllegalAccessException error) {
+            throw new IllegalStateException("fieldOf has made it accessible", error);
         }
     }
 
@@ -193,7 +208,7 @@ final class Versions {
                 return method;
             }
         }
-        throw new IllegalStateException("this Kafka has no " + type.getName() + "." + name);
+        throw new Misfit("it has no method " + type.getName() + "." + name);
     }
 
     private static Object call(Method method, Object target, Object... arguments) {
@@ -201,25 +216,29 @@ final class Versions {
             return method.invoke(target, arguments);
         } catch (InvocationTargetException error) {
             throw unchecked(error);
-        } catch (ReflectiveOperationException error) {
-            throw new IllegalStateException(error);
+        } catch (IllegalAccessException | IllegalArgumentException error) {
+            throw new Misfit("it has " + method + ", and the adapter passes " + types(arguments));
         }
     }
 
     private static Object create(Class<?> type, Object... arguments) {
-        try {
-            for (Constructor<?> constructor : type.getDeclaredConstructors()) {
-                if (constructor.getParameterCount() == arguments.length) {
-                    constructor.setAccessible(true);
-                    return constructor.newInstance(arguments);
-                }
+        for (Constructor<?> constructor : type.getDeclaredConstructors()) {
+            if (constructor.getParameterCount() != arguments.length)
+                continue;
+            try {
+                constructor.setAccessible(true);
+                return constructor.newInstance(arguments);
+            } catch (InvocationTargetException error) {
+                throw unchecked(error);
+            } catch (ReflectiveOperationException | IllegalArgumentException error) {
+                throw new Misfit("it has " + constructor + ", and the adapter passes " + types(arguments));
             }
-            throw new IllegalStateException("this Kafka's " + type.getName() + " does not take " + arguments.length + " arguments");
-        } catch (InvocationTargetException error) {
-            throw unchecked(error);
-        } catch (ReflectiveOperationException error) {
-            throw new IllegalStateException(error);
         }
+        throw new Misfit("no constructor of " + type.getName() + " takes " + arguments.length + " arguments: " + types(arguments));
+    }
+
+    private static List<String> types(Object[] arguments) {
+        return Arrays.stream(arguments).map(argument -> argument == null ? "null" : argument.getClass().getSimpleName()).toList();
     }
 
     private static RuntimeException unchecked(InvocationTargetException error) {

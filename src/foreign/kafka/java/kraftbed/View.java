@@ -13,12 +13,12 @@ final class View {
 
     private final KafkaRaftClient<?> core;
     private final QuorumState quorum;
-    private final Votes votes;
+    private final ElectionFile votes;
     private final List<Integer> voters;
     private final Outputs outputs;
     private Object[] told;
 
-    View(KafkaRaftClient<?> core, Votes votes, List<Integer> voters, Outputs outputs) {
+    View(KafkaRaftClient<?> core, ElectionFile votes, List<Integer> voters, Outputs outputs) {
         this.core = core;
         this.quorum = Versions.quorum(core);
         this.votes = votes;

@@ -1,0 +1,90 @@
+package kraftbed;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import org.slf4j.Logger;
+import org.slf4j.event.Level;
+import org.slf4j.helpers.FormattingTuple;
+import org.slf4j.helpers.MarkerIgnoringBase;
+import org.slf4j.helpers.MessageFormatter;
+
+/** A logger of Kafka's. Its lines become outputs of the node that runs, if the simulator has asked for them. */
+public final class LogLines extends MarkerIgnoringBase {
+    /** Above all levels. */
+    static final int OFF = Integer.MAX_VALUE;
+    private static final long serialVersionUID = 1;
+
+    private static Outputs outputs;
+    private static int least = OFF;
+
+    private LogLines(String name) {
+        this.name = name;
+    }
+
+    public static Logger named(String name) {
+        return new LogLines(name);
+    }
+
+    /** The lowest level that these settings ask for. */
+    static int level(JsonNode settings) {
+        Level level = settings.path("log_trace").asBoolean() ? Level.TRACE
+            : settings.path("log_debug").asBoolean() ? Level.DEBUG
+            : Level.INFO;
+        return settings.path("log").asBoolean() ? level.toInt() : OFF;
+    }
+
+    /** The lines from this level on go to these outputs, until the next call. */
+    static void enter(Outputs target, int level) {
+        outputs = target;
+        least = level;
+    }
+
+    private static boolean isOn(Level level) {
+        return level.toInt() >= least;
+    }
+
+    /** An exception as the last argument follows the text. */
+    private void log(Level level, String format, Object... arguments) {
+        if (!isOn(level))
+            return;
+        FormattingTuple line = MessageFormatter.arrayFormat(format, arguments);
+        String fault = line.getThrowable() == null ? "" : ": " + line.getThrowable();
+        String source = name.substring(name.lastIndexOf('.') + 1);
+        outputs.log(level.name(), line.getMessage() + fault + " (" + source + ")");
+    }
+
+    @Override public boolean isTraceEnabled() { return isOn(Level.TRACE); }
+    @Override public void trace(String text) { log(Level.TRACE, text); }
+    @Override public void trace(String text, Throwable fault) { log(Level.TRACE, text, fault); }
+    @Override public void trace(String format, Object one) { log(Level.TRACE, format, one); }
+    @Override public void trace(String format, Object one, Object two) { log(Level.TRACE, format, one, two); }
+    @Override public void trace(String format, Object... all) { log(Level.TRACE, format, all); }
+
+    @Override public boolean isDebugEnabled() { return isOn(Level.DEBUG); }
+    @Override public void debug(String text) { log(Level.DEBUG, text); }
+    @Override public void debug(String text, Throwable fault) { log(Level.DEBUG, text, fault); }
+    @Override public void debug(String format, Object one) { log(Level.DEBUG, format, one); }
+    @Override public void debug(String format, Object one, Object two) { log(Level.DEBUG, format, one, two); }
+    @Override public void debug(String format, Object... all) { log(Level.DEBUG, format, all); }
+
+    @Override public boolean isInfoEnabled() { return isOn(Level.INFO); }
+    @Override public void info(String text) { log(Level.INFO, text); }
+    @Override public void info(String text, Throwable fault) { log(Level.INFO, text, fault); }
+    @Override public void info(String format, Object one) { log(Level.INFO, format, one); }
+    @Override public void info(String format, Object one, Object two) { log(Level.INFO, format, one, two); }
+    @Override public void info(String format, Object... all) { log(Level.INFO, format, all); }
+
+    @Override public boolean isWarnEnabled() { return isOn(Level.WARN); }
+    @Override public void warn(String text) { log(Level.WARN, text); }
+    @Override public void warn(String text, Throwable fault) { log(Level.WARN, text, fault); }
+    @Override public void warn(String format, Object one) { log(Level.WARN, format, one); }
+    @Override public void warn(String format, Object one, Object two) { log(Level.WARN, format, one, two); }
+    @Override public void warn(String format, Object... all) { log(Level.WARN, format, all); }
+
+    @Override public boolean isErrorEnabled() { return isOn(Level.ERROR); }
+    @Override public void error(String text) { log(Level.ERROR, text); }
+    @Override public void error(String text, Throwable fault) { log(Level.ERROR, text, fault); }
+    @Override public void error(String format, Object one) { log(Level.ERROR, format, one); }
+    @Override public void error(String format, Object one, Object two) { log(Level.ERROR, format, one, two); }
+    @Override public void error(String format, Object... all) { log(Level.ERROR, format, all); }
+}

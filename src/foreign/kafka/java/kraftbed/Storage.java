@@ -1,0 +1,49 @@
+package kraftbed;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import kraftbed.disk.Folder;
+
+import java.util.Random;
+
+/** Kafka's own log and quorum-state on the node's simulated disk, with the cures that concern them. */
+final class Storage {
+    /** The least that a user can set. Segments of a short run end by their age, and not by their size. */
+    static final int SEGMENT_BYTES = 8 << 20;
+    /** The default of metadata.log.segment.ms, a week. */
+    private static final long SEGMENT_MS_DEFAULT = 604_800_000;
+
+    final Tasks tasks;
+    final ElectionFile elections;
+    /** Kafka's RaftLog, which is called ReplicatedLog before 4.3. */
+    final Object log;
+    private final Folder folder;
+
+    /** Recovers the log from the files of the message. */
+    Storage(Message start, Clock clock, Random random, Outputs outputs) {
+        JsonNode settings = start.settings;
+        folder = new Folder(start.files, outputs::tell);
+        enter();
+        tasks = new Tasks(clock, random);
+        elections = new ElectionFile(settings);
+        long segmentMs = random.nextBoolean() ? SEGMENT_MS_DEFAULT : 500 + random.nextInt(5000);
+        Object kafkas = Versions.log(start.node, settings.path("segment_ms").asLong(segmentMs), clock, tasks);
+        // A cure: Kafka counts on what a restarted node has read from its log, whether or not the disk holds it.
+        if (settings.path("sync_on_start").asBoolean())
+            Versions.flush(kafkas);
+        // Another: a leader without followers counts a record as committed, and only then syncs it.
+        boolean isAppendSynced = settings.path("sync_on_append").asBoolean() && start.voters.size() == 1;
+        log = isAppendSynced ? Versions.after(kafkas, "appendAsLeader", () -> Versions.flush(kafkas)) : kafkas;
+    }
+
+    /** Must be called before any code of Kafka's runs for this node. */
+    void enter() {
+        folder.enter();
+    }
+
+    /** In the order of Kafka's RaftManager. */
+    void close() throws Exception {
+        tasks.shutdown();
+        ((AutoCloseable) log).close();
+    }
+}

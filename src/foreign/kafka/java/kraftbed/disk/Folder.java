@@ -1,0 +1,132 @@
+package kraftbed.disk;
+
+import kraftbed.Misfit;
+
+import java.nio.ByteBuffer;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * A node's directory as its process sees it, in memory. Each change becomes an output of the protocol, in the order in
+ * which Kafka makes it. The simulator decides which of them survive.
+ */
+public final class Folder {
+    /** Takes an output: its type, and its fields as name, value, name, value. */
+    public interface Outputs {
+        void tell(String type, Object... fields);
+    }
+
+    /** The same for all nodes. It does not exist on the machine. */
+    public static final Path PATH = Path.of("/simulated/__cluster_metadata-0");
+
+    /** That of the node which runs. Kafka's calls name only a path. */
+    private static Folder current;
+
+    /** The file behind each buffer that Kafka takes for a memory mapping. */
+    final Map<ByteBuffer, Inode> mappings = new IdentityHashMap<>();
+    private final TreeMap<String, Inode> files = new TreeMap<>();
+    private final Outputs outputs;
+    /** Whether a name may not be durable. An earlier process may have left such names. */
+    private boolean hasUnsyncedNames = true;
+
+    public Folder(Map<String, byte[]> contents, Outputs outputs) {
+        this.outputs = outputs;
+        contents.forEach((name, bytes) -> files.put(name, new Inode(name, bytes, outputs)));
+    }
+
+    /** Kafka's file operations go to this folder from here on. */
+    public void enter() {
+        current = this;
+    }
+
+    static Folder current() {
+        return current;
+    }
+
+    /** Whether this is the node's directory, or one above it. */
+    static boolean isDirectory(Path path) {
+        return PATH.startsWith(path);
+    }
+
+    Inode create(Path path) throws FileAlreadyExistsException {
+        if (find(path) != null)
+            throw new FileAlreadyExistsException(path.toString());
+        return findOrCreate(path);
+    }
+
+    Inode findOrCreate(Path path) {
+        Inode file = find(path);
+        if (file == null) {
+            file = new Inode(name(path), new byte[0], outputs);
+            files.put(file.name, file);
+            changeNames("write", "file", file.name, "at", 0, "bytes", new byte[0]);
+        }
+        return file;
+    }
+
+    void rename(Path from, Path to) throws NoSuchFileException {
+        Inode file = open(from);
+        files.remove(file.name);
+        file.name = name(to);
+        Inode replaced = files.put(file.name, file);
+        if (replaced != null)
+            replaced.name = null;
+        changeNames("rename", "file", name(from), "to", file.name);
+    }
+
+    /** Returns whether there was such a file. */
+    boolean remove(Path path) {
+        Inode file = files.remove(name(path));
+        if (file != null) {
+            file.name = null;
+            changeNames("remove", "file", name(path));
+        }
+        return file != null;
+    }
+
+    void syncNames() {
+        if (hasUnsyncedNames)
+            outputs.tell("sync_names");
+        hasUnsyncedNames = false;
+    }
+
+    /** Makes all files and names durable. Only cures do that. */
+    public void syncAll() {
+        files.values().forEach(Inode::sync);
+        syncNames();
+    }
+
+    /** The file, or null. */
+    Inode find(Path path) {
+        return isDirectory(path) ? null : files.get(name(path));
+    }
+
+    Inode open(Path path) throws NoSuchFileException {
+        Inode file = find(path);
+        if (file == null)
+            throw new NoSuchFileException(path.toString());
+        return file;
+    }
+
+    List<Path> list(Path directory) {
+        if (!PATH.equals(directory))
+            throw new Misfit("it lists " + directory + ", and only " + PATH + " is simulated");
+        return files.keySet().stream().map(PATH::resolve).toList();
+    }
+
+    private void changeNames(String type, Object... fields) {
+        hasUnsyncedNames = true;
+        outputs.tell(type, fields);
+    }
+
+    private static String name(Path path) {
+        if (!PATH.equals(path.getParent()))
+            throw new Misfit("it uses " + path + ", and only the files in " + PATH + " are simulated");
+        return path.getFileName().toString();
+    }
+}

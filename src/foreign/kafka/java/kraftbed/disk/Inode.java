@@ -1,0 +1,78 @@
+package kraftbed.disk;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+
+/** The content of a file. An open file outlives its name; the simulator is told nothing about it from then on. */
+final class Inode {
+    /** Null if the file is removed or replaced. */
+    String name;
+    private final Folder.Outputs outputs;
+    /** Zeros follow the content. */
+    private byte[] bytes;
+    private int length;
+    /** Whether a sync has work to do. An earlier process may have left bytes that are not durable. */
+    private boolean isDirty = true;
+
+    Inode(String name, byte[] bytes, Folder.Outputs outputs) {
+        this.name = name;
+        this.bytes = bytes;
+        this.length = bytes.length;
+        this.outputs = outputs;
+    }
+
+    /** Returns the number of bytes, which are all that remain in the source. */
+    int write(ByteBuffer source, long position) {
+        int count = source.remaining();
+        int at = Math.toIntExact(position);
+        if (count > 0) {
+            reserve(at + count);
+            source.get(bytes, at, count);
+            length = Math.max(length, at + count);
+            change("write", "file", name, "at", at, "bytes", read(at, count));
+        }
+        return count;
+    }
+
+    void resize(long size) {
+        int end = Math.toIntExact(size);
+        if (end == length)
+            return;
+        reserve(end);
+        Arrays.fill(bytes, Math.min(end, length), length, (byte) 0);
+        length = end;
+        change("truncate", "file", name, "length", end);
+    }
+
+    /** Kafka syncs both indexes with each sync of a segment. They seldom change, and then that takes no time. */
+    void sync() {
+        if (isDirty && name != null)
+            outputs.tell("sync", "file", name);
+        isDirty = false;
+    }
+
+    int length() {
+        return length;
+    }
+
+    /** At most so many bytes. The next change of the file may overwrite them. */
+    ByteBuffer read(long position, long countMax) {
+        int at = (int) Math.min(position, length);
+        return ByteBuffer.wrap(bytes, at, (int) Math.min(countMax, length - at));
+    }
+
+    byte[] copy() {
+        return Arrays.copyOf(bytes, length);
+    }
+
+    private void change(String type, Object... fields) {
+        isDirty = true;
+        if (name != null)
+            outputs.tell(type, fields);
+    }
+
+    private void reserve(int size) {
+        if (bytes.length < size)
+            bytes = Arrays.copyOf(bytes, Math.max(size, 2 * bytes.length));
+    }
+}
