@@ -52,8 +52,6 @@
       <version>${kafka}</version>
       <exclusions>
         <exclusion><groupId>org.apache.zookeeper</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>org.apache.logging.log4j</groupId><artifactId>*</artifactId></exclusion>
-        <exclusion><groupId>commons-validator</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.bitbucket.b_c</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
