@@ -97,7 +97,9 @@ impl Command {
             help += &desk.call(&[verb, action, "--help"]).stdout;
         }
         for flag in self.words.iter().filter(|word| word.starts_with("--")) {
-            let is_known = help.split(|c: char| !c.is_ascii_alphanumeric() && c != '-').any(|word| word == flag);
+            let is_known = help
+                .split(|c: char| !c.is_ascii_alphanumeric() && !"-.".contains(c))
+                .any(|word| word.trim_end_matches('.') == flag);
             assert!(is_known, "{}: {flag} is not in\n{help}", self.text());
         }
     }
