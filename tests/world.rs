@@ -8,6 +8,8 @@ mod cache;
 mod check;
 #[path = "world/commands.rs"]
 mod commands;
+#[path = "world/core_settings.rs"]
+mod core_settings;
 #[path = "world/cores.rs"]
 mod cores;
 #[path = "world/decisions.rs"]

@@ -22,6 +22,7 @@ use crate::plain;
 use crate::scenario::Scenario;
 use crate::sim::RunOptions;
 use crate::sim::foreign::core::split_settings;
+use crate::sim::foreign::messages::{Fields, Message, PROTOCOL};
 use crate::sim::foreign::turns::wait;
 use crate::sim::foreign::{CoreError, Rule};
 
@@ -175,7 +176,7 @@ pub(crate) fn rule_of(message: &str) -> Option<Rule> {
 
 fn greeted(command: &str) -> Result<Process, CoreError> {
     let mut process = Process::start(command, PATIENCE)?;
-    process.exchange(br#"[{"type":"hello","protocol":1}]"#)?;
+    process.exchange(&Message { kind: "hello", to: None, fields: Fields::Hello { protocol: PROTOCOL } }.line())?;
     Ok(process)
 }
 

@@ -36,7 +36,17 @@ pub(crate) fn note(core: &str) -> Option<String> {
 
 /// The switches of a shipped adapter that are not the cure of a finding.
 pub(crate) fn other_switches(name: &str) -> &'static [&'static str] {
-    if name == "kafka" { &["controller_observers", "real_fetch_wait"] } else { &[] }
+    match name {
+        "kafka" => {
+            &["bootstrap_from_all", "controller_observers", "log_debug", "log_trace", "real_fetch_wait", "send_at_once"]
+        }
+        _ => &[],
+    }
+}
+
+/// The settings of a shipped adapter that are numbers.
+pub(crate) fn numbers(name: &str) -> &'static [&'static str] {
+    if name == "kafka" { &["bootstrap_servers", "segment_ms", "send_delay_ms"] } else { &[] }
 }
 
 /// Remembers what a command has said of itself.

@@ -1,5 +1,7 @@
 //! The messages and answers of a run, so that another run can be compared with it line by line.
 
+use serde_json::Value;
+
 use crate::sim::foreign::core::{difference, shown};
 use crate::sim::foreign::{CoreError, Rule};
 
@@ -68,12 +70,35 @@ impl Tape {
     }
 }
 
-/// Two answers to the same line must be the same, or a core breaks this rule.
+/// Two answers to the same line must be the same, apart from log lines, or a core breaks this rule.
 pub fn compare(rule: Rule, asked: &[u8], expected: &[u8], answer: &[u8]) -> Result<(), CoreError> {
     if expected == answer {
         return Ok(());
     }
-    let (before, now) = difference(expected, answer);
+    let (before, now) = match (without_logs(expected), without_logs(answer)) {
+        (Some((before, had_logs)), Some((now, has_logs))) if had_logs || has_logs => {
+            if before == now {
+                return Ok(());
+            }
+            difference(before.as_bytes(), now.as_bytes())
+        }
+        _ => difference(expected, answer),
+    };
     let asked = shown(asked);
     Err(rule.broken(format!("two answers to one line; it was asked {asked}, answered {before} and then {now}")))
+}
+
+/// A line of answers in one spelling, without log lines and without empty lists of outputs, and whether it had log lines.
+fn without_logs(line: &[u8]) -> Option<(String, bool)> {
+    let mut answers: Vec<Value> = serde_json::from_slice(line).ok()?;
+    let mut has_logs = false;
+    for answer in answers.iter_mut().filter_map(Value::as_object_mut) {
+        let Some(Value::Array(outputs)) = answer.get_mut("outputs") else { continue };
+        has_logs |= outputs.iter().any(|output| output["type"] == "log");
+        outputs.retain(|output| output["type"] != "log");
+        if outputs.is_empty() {
+            answer.remove("outputs");
+        }
+    }
+    Some((Value::from(answers).to_string(), has_logs))
 }

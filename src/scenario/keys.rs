@@ -18,6 +18,7 @@ pub const SCENARIO: &[&str] = &[
     "voters",
     "observers",
     "core",
+    "core_settings",
     "settings",
     "workload",
     "faults",

@@ -7,6 +7,7 @@ use crate::client::work::{Kind, Reads};
 use crate::client::workload::Acks;
 use crate::digest::Digest;
 use crate::plant::{Plant, Plants};
+use crate::scenario::core_settings;
 use crate::scenario::decisions::read_decisions;
 use crate::scenario::draw::Draws;
 use crate::scenario::error::{ScenarioError, either, nearest};
@@ -60,6 +61,7 @@ impl Scenario {
         let mut least = read(&Reader { file, draws: Draws::Least, properties }, &root)?;
         let hash = Digest::of(text.as_bytes());
         least.hash = hash;
+        core_settings::read(&Reader { file, draws: Draws::Least, properties }, &root)?;
         let properties = properties.iter().map(|name| name.to_string()).collect();
         let (core, replaced_cores, waived) = (None, BTreeMap::new(), Vec::new());
         let file = file.into();
@@ -78,12 +80,16 @@ impl Scenario {
         plan.seed = seed;
         plan.waive.extend(self.waived.iter().filter(|name| !plan.waive.contains(name)).cloned().collect::<Vec<_>>());
         for core in plan.cores.values_mut() {
-            self.replaced_cores.get(core).into_iter().for_each(|other| core.clone_from(other));
+            if let Some(other) = self.replaced_cores.get(core) {
+                *core = core_settings::in_place_of(core, other);
+            }
         }
         if let Some(core) = &self.core {
             let nodes = 0..plan.voters + plan.observers;
             nodes.for_each(|node| _ = plan.cores.entry(node).or_insert_with(|| core.clone()));
         }
+        let settings = core_settings::read(&reader, &self.root).expect("invariant: both ends of its ranges were read");
+        plan.cores.values_mut().for_each(|core| *core = core_settings::with_defaults(core, &settings));
         plan
     }
 

@@ -4,6 +4,7 @@ use crate::campaign::{FindingList, Named, play};
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::consent;
 use crate::foreign::{built_in, lists};
+use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
 use crate::scenario::nearest;
 use crate::sim::foreign::CoreError;
 use crate::sim::foreign::core::{split_settings, with_setting};
@@ -37,21 +38,45 @@ pub fn parse(text: &str) -> Result<String, String> {
     if command.starts_with('+') {
         return Err(format!("{command:?} is a switch; expected the core before it"));
     }
+    if let Some((before, last)) = command.rsplit_once(' ')
+        && last.starts_with('+')
+        && !built_in::is_command(before)
+    {
+        return Err(format!(
+            "{last:?} is no setting; expected +name, or +name=VALUE with a whole number, true or false"
+        ));
+    }
     let core = built_in::with_version(command);
     let (name, _) = core.split_once(':').unwrap_or((&core, ""));
-    let known: Vec<String> = FindingList::lists(None, name)?
-        .into_iter()
-        .flat_map(|list| list.findings)
-        .filter_map(|finding| finding.cure)
-        .collect();
-    let known: Vec<&str> =
-        known.iter().map(String::as_str).chain(lists::other_switches(name).iter().copied()).collect();
-    let is_wrong = |switch: &&&str| !known.is_empty() && !known.contains(*switch);
-    if let Some(wrong) = switches.iter().find(is_wrong) {
-        let hint = nearest(wrong, &known).map_or(String::new(), |near| format!("; did you mean \"+{near}\"?"));
-        return Err(format!("{name} has no switch \"+{wrong}\"{hint}"));
+    let lists = FindingList::lists(None, name)?;
+    let cures = lists.iter().flat_map(|list| &list.findings).filter_map(|finding| finding.cure.as_deref());
+    let known: Vec<&str> = cures.chain(lists::other_switches(name).iter().copied()).collect();
+    match settings_of(text).find_map(|setting| mistake(name, &known, setting)) {
+        Some(mistake) => Err(mistake),
+        None => Ok(switches.iter().fold(core, |core, switch| with_setting(&core, switch))),
     }
-    Ok(switches.iter().fold(core, |core, switch| with_setting(&core, switch)))
+}
+
+/// What is wrong with a setting of the core that has these switches. Without any, the core's settings are not known.
+fn mistake(core: &str, switches: &[&str], (name, value): (&str, CoreSetting)) -> Option<String> {
+    let numbers = lists::numbers(core);
+    match value {
+        _ if TIMES.contains(&name) => {
+            Some(format!("\"+{name}\" is a time that the judge must know too; set it in the scenario's \"settings\""))
+        }
+        CoreSetting::Number(_) if switches.contains(&name) => {
+            Some(format!("\"+{name}\" is a switch of {core}, and takes no number"))
+        }
+        CoreSetting::Switch(_) if numbers.contains(&name) => {
+            Some(format!("\"+{name}\" is a number of {core}; expected \"+{name}=NUMBER\""))
+        }
+        _ if switches.is_empty() || switches.contains(&name) || numbers.contains(&name) => None,
+        _ => {
+            let kind = if matches!(value, CoreSetting::Switch(_)) { "switch" } else { "setting" };
+            let near = nearest(name, &[switches, numbers].concat()).map(|near| format!("; did you mean \"+{near}\"?"));
+            Some(format!("{core} has no {kind} \"+{name}\"{}", near.unwrap_or_default()))
+        }
+    }
 }
 
 #[cfg(test)]

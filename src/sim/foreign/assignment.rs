@@ -6,11 +6,14 @@ use crate::check::{self, Evidence};
 use crate::client::{Kind, Reads};
 use crate::log::FileName;
 use crate::scenario::FaultKind;
+use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
 use crate::scenario::plan::{Action, Plan, Target, Work};
 use crate::sim::HostId;
-use crate::sim::foreign::core::{Core, CoreError, Rule, split_settings};
+use crate::sim::foreign::core::{Core, CoreError, Rule};
 use crate::sim::foreign::faults;
+use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{self, Address, Answer, Fact, Fields, Format, Hello, Message, Operation, Setting};
+use crate::sim::foreign::reply::Reply;
 use crate::sim::roster::Roster;
 
 pub use crate::compat::sim::foreign_assignment::*;
@@ -158,11 +161,11 @@ impl Cores {
         self.cores.iter().map(Core::hello).enumerate().filter(|(index, _)| self.of.contains(&Some(*index)))
     }
 
-    async fn ask(&mut self, core: usize, line: Vec<u8>) -> Result<(Answer, u32), CoreError> {
+    async fn ask(&mut self, core: usize, line: Vec<u8>) -> Result<Reply, CoreError> {
         if let Some(error) = &self.error {
             return Err(error.clone());
         }
-        let answer = self.cores[core].ask(line).await;
+        let answer = self.cores[core].reply(line).await;
         self.error = answer.as_ref().err().cloned();
         answer
     }
@@ -193,6 +196,12 @@ impl<'c> ForeignNodes<'c> {
     pub fn hello(&self, host: HostId) -> Option<&Hello> {
         let cores = self.cores.as_ref()?;
         cores.of[host.index()].map(|core| cores.cores[core].hello())
+    }
+
+    /// Whether the core of a node has this feature. kraftbed's own node has none.
+    pub(crate) fn has_feature(&self, host: HostId, feature: Feature) -> bool {
+        let has = |cores: &Cores| cores.of[host.index()].is_some_and(|core| cores.cores[core].has(feature));
+        self.cores.as_deref().is_some_and(has)
     }
 
     /// Whether a node tells the end of its log. Another core may not.
@@ -246,8 +255,13 @@ impl<'c> ForeignNodes<'c> {
         !self.questions.is_empty()
     }
 
-    /// The first question that has no answer yet, with the answer and the checksum of its line.
+    /// The first question that has no answer yet, with the answer and its checksum, as [`Core::ask`] gives them.
     pub async fn next_answer(&mut self) -> Option<(Question, Result<(Answer, u32), CoreError>)> {
+        self.next_reply().await.map(|(question, reply)| (question, reply.map(Reply::into_basic)))
+    }
+
+    /// The first question that has no answer yet, with the answer.
+    pub(crate) async fn next_reply(&mut self) -> Option<(Question, Result<Reply, CoreError>)> {
         let mut question = self.questions.pop_front()?;
         let cores = self.cores.as_mut().expect("invariant: only foreign nodes ask");
         let answer = cores.ask(question.core, std::mem::take(&mut question.line)).await;
@@ -272,7 +286,7 @@ impl<'c> ForeignNodes<'c> {
         let Some(cores) = &mut self.cores else { return Ok(()) };
         let to = Some(Address { world: WORLD, node: None, now: None });
         for core in 0..cores.cores.len() {
-            let (answer, _) = cores.ask(core, Message { kind: "end", to, fields: Fields::Nothing {} }.line()).await?;
+            let answer = cores.ask(core, Message { kind: "end", to, fields: Fields::Nothing {} }.line()).await?;
             if !answer.is_empty() {
                 return Err(cores.cores[core].broken(Rule::ValidJson, "the answer to `end` must be {}"));
             }
@@ -340,20 +354,26 @@ fn has_facts(shown: Evidence) -> bool {
     shown & (Evidence::VIEW | Evidence::VOTE) != Evidence::NONE
 }
 
-/// The times of a scenario by the names of the protocol, and the switches behind the command of the node's core.
+/// The times of a scenario by the names of the protocol, and the settings behind the command of the node's core.
 pub fn settings(plan: &Plan, host: HostId) -> BTreeMap<&str, Setting> {
+    let of_core = plan.cores.get(&host.0).into_iter().flat_map(|core| settings_of(core));
+    let of_core = of_core.map(|(name, value)| match value {
+        CoreSetting::Switch(is_on) => (name, Setting::Switch(is_on)),
+        CoreSetting::Number(number) => (name, Setting::Time(number)),
+    });
     let settings = &plan.settings;
     let times = [
-        ("election_timeout_ms", settings.election_timeout),
-        ("fetch_timeout_ms", settings.fetch_timeout),
-        ("election_backoff_max_ms", settings.election_backoff_max),
-        ("request_timeout_ms", settings.request_timeout),
-        ("retry_backoff_ms", settings.retry_backoff),
-        ("fetch_max_wait_ms", settings.fetch_max_wait),
+        settings.election_timeout,
+        settings.fetch_timeout,
+        settings.election_backoff_max,
+        settings.request_timeout,
+        settings.retry_backoff,
+        settings.fetch_max_wait,
     ];
-    let times = times.map(|(name, time)| (name, Setting::Time(time.as_millis() as u64)));
-    let switches = plan.cores.get(&host.0).map(|core| split_settings(core).1).unwrap_or_default();
-    times.into_iter().chain(switches.into_iter().map(|name| (name, Setting::Switch(true)))).collect()
+    let times = TIMES.into_iter().zip(times.map(|time| Setting::Time(time.as_millis() as u64)));
+    let mut all: BTreeMap<&str, Setting> = of_core.chain(times).collect();
+    all.retain(|_, value| !matches!(value, Setting::Switch(false)));
+    all
 }
 
 /// Whether an action is about the leader, or about all voters but the leader.

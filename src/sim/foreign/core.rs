@@ -6,11 +6,14 @@ use std::task::Poll;
 
 use serde::de::DeserializeOwned;
 
+use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Answer, Fields, Hello, Message, PROTOCOL};
 use crate::sim::foreign::reader;
+use crate::sim::foreign::reply::Reply;
 use crate::sim::foreign::turns::wait;
 
 pub use crate::compat::sim::foreign_core::*;
+pub use crate::scenario::core_settings::{is_switch, split_settings, with_setting};
 
 /// Gives a line to a core and returns its answer, both without the end of the line. While the answer is `Pending`,
 /// other runs have their turn, and then the pipe is called with the same line again.
@@ -95,6 +98,7 @@ impl std::error::Error for CoreError {}
 pub struct Core {
     pipe: Pipe,
     hello: Hello,
+    features: Vec<Feature>,
     line: Vec<u8>,
 }
 
@@ -117,7 +121,7 @@ impl Core {
         if hello.protocol != PROTOCOL {
             return broken(format!("the core speaks protocol {}, expected {PROTOCOL}", hello.protocol));
         }
-        Ok(Core { pipe, hello, line })
+        Ok(Core { pipe, hello, features: Feature::listed_in(&answer), line })
     }
 
     /// The core's description of itself.
@@ -125,49 +129,32 @@ impl Core {
         &self.hello
     }
 
-    /// Asks, and returns the answer with the checksum of its line.
+    /// Whether its `hello_ok` lists this feature.
+    pub(crate) fn has(&self, feature: Feature) -> bool {
+        self.features.contains(&feature)
+    }
+
+    /// Asks, and returns the answer with its checksum. Outputs that belong to a feature, such as `log`, are left out.
     pub async fn ask(&mut self, line: Vec<u8>) -> Result<(Answer, u32), CoreError> {
+        self.reply(line).await.map(Reply::into_basic)
+    }
+
+    /// Asks, and returns the answer with all its outputs.
+    pub(crate) async fn reply(&mut self, line: Vec<u8>) -> Result<Reply, CoreError> {
         self.line = line;
         let line = poll_fn(|_| (self.pipe)(&self.line)).await?;
-        let answer = reader::answer(&line).map_or_else(|| read(&self.line, &line), Ok)?;
+        let answer = reader::answer(&line).map(Reply::from).map_or_else(|| read(&self.line, &line), Ok)?;
         if let Some(kind) = &answer.kind {
             let text = answer.text.as_deref().unwrap_or("no reason");
             let what = format!("the core refuses a message with `{kind}`: {text}");
             return Err(Rule::ValidJson.broken(format!("{what}; it was asked {}", shown(&self.line))));
         }
-        Ok((answer, crc32c::crc32c(&line)))
+        Ok(answer)
     }
 
     /// An error that was found in the answer to the last message.
     pub fn broken(&self, rule: Rule, what: &str) -> CoreError {
         rule.broken(format!("{what}; the core was asked {}", shown(&self.line)))
-    }
-}
-
-/// The command of a core, and the switches behind it: `kafka:4.3.1` and `sync_on_start` for
-/// `kafka:4.3.1 +sync_on_start`.
-pub fn split_settings(core: &str) -> (&str, Vec<&str>) {
-    let (mut command, mut settings) = (core.trim(), Vec::new());
-    while let Some((rest, last)) = command.rsplit_once(' ')
-        && let Some(setting) = last.strip_prefix('+')
-        && is_switch(setting)
-    {
-        command = rest.trim_end();
-        settings.insert(0, setting);
-    }
-    (command, settings)
-}
-
-/// Whether a core can have a switch of this name.
-pub fn is_switch(name: &str) -> bool {
-    !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'_')
-}
-
-/// The core with this switch.
-pub fn with_setting(core: &str, setting: &str) -> String {
-    match split_settings(core).1.contains(&setting) {
-        true => core.to_owned(),
-        false => format!("{core} +{setting}"),
     }
 }
 

@@ -15,9 +15,11 @@ use crate::sim::HostId;
 use crate::sim::foreign::assignment::{Question, WORLD, settings};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::{CoreError, Rule};
+use crate::sim::foreign::features::{Feature, FeatureOutput};
 use crate::sim::foreign::gateway::{Done, Gateway};
-use crate::sim::foreign::messages::{Address, Answer, Fields, Format, Message, Output, Records, Start};
+use crate::sim::foreign::messages::{Address, Fields, Format, Message, Output, Records, Setting, Start};
 use crate::sim::foreign::node::{Foreign, ToldRecords};
+use crate::sim::foreign::reply::{AnyOutput, Reply};
 use crate::sim::host::{Host, State, host_at, listener, node_config};
 use crate::sim::world::World;
 use crate::sim::world::context::context;
@@ -58,7 +60,7 @@ impl World<'_> {
         let contents = state.disk.names.iter().map(|(&file, &number)| {
             (self.foreign_nodes.name(host, file), Blob(Bytes::copy_from_slice(&state.disk.files[number].cache)))
         });
-        let start = Start {
+        let mut start = Start {
             seed: state.incarnation_prng(plan).word() >> 11,
             voters: &self.roster.voters().iter().map(|voter| voter.0).collect::<Vec<u32>>(),
             observers: &self.roster.observers().map(|observer| observer.0).collect::<Vec<u32>>(),
@@ -67,6 +69,9 @@ impl World<'_> {
             cluster_id: config.cluster_id.to_string(),
             directory_id: uuid_to_text(state.meta(plan).directory_id.0),
         };
+        if self.recorder.is_on() && self.foreign_nodes.has_feature(host, Feature::Log) {
+            start.settings.insert(Feature::Log.name(), Setting::Switch(true));
+        }
         let what = format!("{} files", start.files.len());
         let incarnation = state.starts - 1;
         self.roles[host.index()] = None;
@@ -94,7 +99,7 @@ impl World<'_> {
     fn foreign_resumes(&mut self, host: HostId) {
         let Some(node) = self.foreign(host) else { return };
         node.is_blocked = false;
-        let behind = std::mem::take(&mut node.behind);
+        let behind = std::mem::take(&mut node.after_sync);
         self.execute_foreign(host, behind);
         self.drain_inbox(host);
     }
@@ -162,19 +167,19 @@ impl World<'_> {
 
     /// Carries out the answers to the questions of the last event, and to the questions that follow from these answers.
     pub(crate) async fn await_answers(&mut self) {
-        while let Some((question, answer)) = self.foreign_nodes.next_answer().await {
+        while let Some((question, answer)) = self.foreign_nodes.next_reply().await {
             self.on_answer(question, answer);
         }
         self.record_faults();
     }
 
-    fn on_answer(&mut self, question: Question, answer: Result<(Answer, u32), CoreError>) {
+    fn on_answer(&mut self, question: Question, answer: Result<Reply, CoreError>) {
         let Question { host, incarnation, kind, now, .. } = question;
-        let (answer, checksum) = match answer {
+        let answer = match answer {
             Ok(answer) => answer,
             Err(error) => return self.accuse_core(Some(host), error),
         };
-        self.mark(u64::from(host.0), 8, u64::from(checksum));
+        self.mark(u64::from(host.0), 8, answer.checksum());
         if kind == "kill" {
             if !answer.is_empty() {
                 self.breaks_rule(host, Rule::ValidJson, "the answer to `kill` must be {}");
@@ -185,7 +190,11 @@ impl World<'_> {
             return;
         }
         let Some(node) = self.foreign(host) else { return };
-        let effects = answer.outputs.iter().filter(|output| node.is_effect(output)).count();
+        let is_effect = |output: &&AnyOutput| match output {
+            AnyOutput::Basic(output) => node.is_effect(output),
+            AnyOutput::Feature(output) => output.is_effect(),
+        };
+        let effects = answer.outputs.iter().filter(is_effect).count();
         self.count_step(host, effects);
         // After any other message, a `next` in the past is fine, because the node may have waited for its disk.
         let is_spinning = kind == "tick" && answer.next.is_some_and(|next| next <= now);
@@ -204,14 +213,18 @@ impl World<'_> {
     }
 
     /// Carries outputs out, in order, up to the next sync.
-    fn execute_foreign(&mut self, host: HostId, mut outputs: VecDeque<Output>) {
+    fn execute_foreign(&mut self, host: HostId, mut outputs: VecDeque<AnyOutput>) {
         while let Some(output) = outputs.pop_front() {
-            match self.carry_out_foreign(host, output) {
+            let next = match output {
+                AnyOutput::Basic(output) => self.carry_out_foreign(host, output),
+                AnyOutput::Feature(output) => self.carry_out_feature(host, output).map(|()| Next::Output),
+            };
+            match next {
                 Ok(Next::Output) => {}
                 Ok(Next::Disk) => {
                     self.show_foreign(host);
                     if let Some(node) = self.foreign(host) {
-                        node.behind = outputs;
+                        node.after_sync = outputs;
                     }
                     return self.kick_disk(host);
                 }
@@ -277,6 +290,13 @@ impl World<'_> {
             }
         }
         Ok(Next::Output)
+    }
+
+    fn carry_out_feature(&mut self, host: HostId, output: FeatureOutput) -> Result<(), Breach> {
+        match output {
+            FeatureOutput::Log { level, text } => _ = (host, level, text),
+        }
+        Ok(())
     }
 
     /// Writes are in the operating system's hands at once; a sync takes its time, and the process waits for it.

@@ -11,6 +11,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use crate::raft::RoleKind;
 use crate::scenario::FaultKind;
 use crate::sim::foreign::blob::Blob;
+use crate::sim::foreign::features::Feature;
 
 /// The version of the protocol that the simulator speaks.
 pub const PROTOCOL: u32 = 1;
@@ -84,7 +85,7 @@ pub struct Start<'a> {
 #[derive(Clone, Copy, Debug, Serialize)]
 #[serde(untagged)]
 pub enum Setting {
-    /// A time in milliseconds.
+    /// A time in milliseconds, or another number.
     Time(u64),
     /// A switch of the adapter.
     Switch(bool),
@@ -104,7 +105,10 @@ impl Message<'_> {
         }
         match &self.fields {
             Fields::Nothing {} => {}
-            Fields::Hello { protocol } => line.number(r#","protocol":"#, *protocol),
+            Fields::Hello { protocol } => {
+                line.number(r#","protocol":"#, *protocol);
+                line.field(r#","features":"#, Feature::ALL.iter().map(|feature| feature.name()).collect::<Vec<_>>());
+            }
             Fields::Start(start) => line.start(start),
             Fields::Message { src, bytes } => {
                 line.number(r#","src":"#, *src);

@@ -11,6 +11,7 @@
 //! ```
 //!
 //! - [`messages`] are the protocol as types; a [`Core`] asks, and finds out whether an answer keeps the rules.
+//! - The protocol grows by `features`. A `reply` is an answer with their outputs among the others.
 //! - The answer comes when the event that asked is over. Until then other runs may have their [`turns`], so that the
 //!   questions of several worlds can travel together.
 //! - A [`Foreign`] node keeps the facts that the core told, and the inputs and outputs that wait for the disk. Outputs
@@ -23,12 +24,14 @@ pub mod assignment;
 pub mod blob;
 pub mod core;
 pub(crate) mod faults;
+pub(crate) mod features;
 pub(crate) mod gateway;
 pub mod host;
 mod judging;
 pub mod messages;
 pub mod node;
 pub mod reader;
+pub(crate) mod reply;
 mod traffic;
 pub mod turns;
 

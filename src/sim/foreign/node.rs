@@ -12,12 +12,13 @@ use crate::raft::{Note, RoleKind, View, VoterSet};
 use crate::sim::HostId;
 use crate::sim::foreign::gateway::Gateway;
 use crate::sim::foreign::messages::{Fact, Facts, Output};
+use crate::sim::foreign::reply::AnyOutput;
 use crate::time::Instant;
 
 /// A process of a foreign node.
 ///
 /// **Invariants**
-/// - while it `is_blocked`, a sync is under way: `behind` and `inbox` wait for its end.
+/// - while it `is_blocked`, a sync is under way: `after_sync` and `inbox` wait for its end.
 /// - while it `is_asked`, `inbox` waits for the core's answer, which comes before virtual time goes on.
 /// - facts that the core does not report have a value that is never used: properties and conditions that need them are
 ///   left out.
@@ -43,8 +44,10 @@ pub struct Foreign {
     pub is_blocked: bool,
     /// Whether its core has not answered the last message yet.
     pub is_asked: bool,
-    /// Outputs that happen after the sync.
+    /// Always empty: it cannot hold the outputs of features, so the outputs behind a sync wait in a private field.
     pub behind: VecDeque<Output>,
+    /// Outputs that happen after the sync.
+    pub(crate) after_sync: VecDeque<AnyOutput>,
     /// Inputs that arrived meanwhile, with their senders.
     pub inbox: VecDeque<(Input, Option<HostId>)>,
     /// How many syncs it has begun.
@@ -117,6 +120,7 @@ impl Foreign {
             is_blocked: false,
             is_asked: false,
             behind: VecDeque::new(),
+            after_sync: VecDeque::new(),
             inbox: VecDeque::new(),
             syncs: 0,
             gateway,
