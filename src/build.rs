@@ -24,8 +24,8 @@ fn main() {
         .expect("the folder can be written");
     // Beside the module's own files there is a folder for each core.
     let foreign = root.join("src/foreign");
-    fs::write(out.join("cores.rs"), included(&foreign, |path| path.parent() != Some(&foreign)))
-        .expect("the folder can be written");
+    let is_of_core = |path: &Path| path.parent() != Some(&foreign) && path.extension().is_none_or(|end| end != "rs");
+    fs::write(out.join("cores.rs"), included(&foreign, is_of_core)).expect("the folder can be written");
     // A change of any of these decides whether the commit gets a `+`, so it must run this script again.
     for path in ["Cargo.toml", "Cargo.lock", "scenarios", "src"] {
         println!("cargo::rerun-if-changed={path}");

@@ -21,7 +21,7 @@ use crate::cli::shared::examples;
 use crate::cli::shared::manual;
 use crate::cli::shared::overview;
 use crate::cli::shared::signals;
-use crate::cli::shared::stdout::complain;
+use crate::cli::shared::stdout::{complain, complain_lines};
 use crate::cli::simulate::core;
 use crate::cli::simulate::export;
 use crate::cli::simulate::hunt;
@@ -32,6 +32,7 @@ use crate::cli::simulate::run;
 use crate::cli::simulate::shrink;
 use crate::cli::simulate::sweep;
 use crate::outcome::Exit;
+use crate::sim::foreign::CoreError;
 
 /// Kafka Raft as a deterministic simulation testbed.
 #[derive(Debug, Parser)]
@@ -86,7 +87,7 @@ enum Command {
     /// Starts a local quorum, or describes one like kafka-metadata-quorum.sh.
     #[command(after_help = examples::QUORUM)]
     Quorum(quorum::Arguments),
-    /// Checks a core's adapter, or looks for its known findings.
+    /// Checks a core's adapter, looks for its findings, or fetches a source of Kafka.
     Core(core::Arguments),
     /// Runs a quorum under load and faults, and checks it after every round.
     #[command(after_help = examples::TORTURE)]
@@ -157,8 +158,12 @@ fn run(command: Command) -> ExitCode {
 
 /// A command of our own ends with one of our codes.
 fn ended(exit: Result<Exit, Box<dyn Error>>) -> ExitCode {
-    let usage = |error| {
-        complain(format_args!("kraftbed: {error}"));
+    let usage = |error: Box<dyn Error>| {
+        match error.downcast_ref() {
+            // It can end with the lines of a compiler.
+            Some(CoreError::Silent(why)) => complain_lines(format_args!("kraftbed: {why}")),
+            _ => complain(format_args!("kraftbed: {error}")),
+        }
         Exit::Usage
     };
     exit.unwrap_or_else(usage).into()

@@ -4,7 +4,8 @@
 //!
 //! The folder of a core is called `NAME-RECIPE-CONTENT`. `RECIPE` is a hash of its sources and of the settings of its
 //! build, and `CONTENT` a hash of all its files. So a folder shows by itself whether it is whole, and a build with other
-//! libraries never replaces a folder that a running sweep uses.
+//! libraries never replaces a folder that a running sweep uses. Its files are read again only if their sizes or times
+//! differ from those at the last check.
 #![expect(clippy::disallowed_methods, reason = "the cache is a folder")]
 
 use std::fs::{self, DirBuilder, Metadata};
@@ -60,12 +61,14 @@ pub(super) fn whole_folders(root: &Path, recipe: &str) -> impl Iterator<Item = P
 pub(super) fn add(root: &Path, recipe: &str, build: impl Fn(&Path) -> Result<(), String>) -> Result<PathBuf, String> {
     let place = new_folder(root, recipe).map_err(|error| format!("{}: {error}", root.display()))?;
     let named = || {
-        let folder = root.join(format!("{recipe}-{}", content_hash(&place)?));
-        if !is_whole(&folder) {
-            let _ = fs::remove_dir_all(&folder);
+        let (folder, stamp) = (root.join(format!("{recipe}-{}", content_hash(&place)?)), stamp_of(&place)?);
+        if is_whole(&folder) {
+            return Ok(folder);
         }
+        let _ = fs::remove_dir_all(&folder);
         // Another process may have been faster.
         fs::rename(&place, &folder).or_else(|error| if is_whole(&folder) { Ok(()) } else { Err(error) })?;
+        note_check(&folder, &stamp);
         io::Result::Ok(folder)
     };
     let added = build(&place).and_then(|()| named().map_err(|error| format!("{}: {error}", place.display())));
@@ -80,21 +83,60 @@ pub(super) fn hash<Part: AsRef<[u8]>>(parts: impl IntoIterator<Item = Part>) -> 
     all.finalize()[..6].iter().map(|byte| format!("{byte:02x}")).collect()
 }
 
+/// The SHA-256 of these bytes, as `sha256sum` prints it.
+pub(super) fn sha256(bytes: &[u8]) -> String {
+    Sha256::digest(bytes).iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// A hash that changes when one of these files or folders is written. No file is read for it.
+pub(super) fn stamp(paths: &[impl AsRef<Path>]) -> io::Result<String> {
+    let of = |path: &Path| Ok(format!("{} {}", path.display(), stamp_of(path)?));
+    paths.iter().map(|path| of(path.as_ref())).collect::<io::Result<Vec<_>>>().map(hash)
+}
+
 /// Whether a folder is this user's alone, and has the files that it was built with.
-fn is_whole(folder: &Path) -> bool {
+pub(super) fn is_whole(folder: &Path) -> bool {
     let is_private = |found: Metadata| found.uid() == geteuid().as_raw() && found.mode() & 0o777 == PRIVATE;
     let is_its_name = |hash: String| folder.as_os_str().as_bytes().ends_with(format!("-{hash}").as_bytes());
-    fs::symlink_metadata(folder).is_ok_and(is_private) && content_hash(folder).is_ok_and(is_its_name)
+    let is_unchanged = |stamp: String| {
+        fs::read_to_string(last_check(folder)).is_ok_and(|checked| checked == stamp)
+            || content_hash(folder).is_ok_and(is_its_name).then(|| note_check(folder, &stamp)).is_some()
+    };
+    fs::symlink_metadata(folder).is_ok_and(is_private) && stamp_of(folder).is_ok_and(is_unchanged)
+}
+
+/// If the stamp cannot be written, the next check reads the files again.
+fn note_check(folder: &Path, stamp: &str) {
+    let _ = fs::write(last_check(folder), stamp);
+}
+
+/// The hidden file beside a folder that has its stamp at the last check.
+fn last_check(folder: &Path) -> PathBuf {
+    folder.with_file_name(format!(".{}", folder.file_name().unwrap_or_default().display()))
+}
+
+fn stamp_of(path: &Path) -> io::Result<String> {
+    let found = fs::metadata(path)?;
+    if found.is_dir() {
+        return hash_of_entries(path, |entry| stamp_of(&entry.path()));
+    }
+    let times = [found.mtime(), found.mtime_nsec(), found.ctime(), found.ctime_nsec()];
+    Ok(format!("{} {} {times:?}", found.ino(), found.len()))
 }
 
 fn content_hash(folder: &Path) -> io::Result<String> {
+    hash_of_entries(folder, |entry| match entry.file_type()?.is_dir() {
+        true => content_hash(&entry.path()),
+        false => Ok(hash([fs::read(entry.path())?])),
+    })
+}
+
+fn hash_of_entries(folder: &Path, of: fn(&fs::DirEntry) -> io::Result<String>) -> io::Result<String> {
     let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
     entries.sort_by_key(fs::DirEntry::file_name);
     let mut parts = Vec::new();
     for entry in entries {
-        let path = entry.path();
-        let content = if entry.file_type()?.is_dir() { content_hash(&path)? } else { hash([fs::read(&path)?]) };
-        parts.extend([entry.file_name(), content.into()]);
+        parts.extend([entry.file_name(), of(&entry)?.into()]);
     }
     Ok(hash(parts.iter().map(|part| part.as_bytes())))
 }

@@ -1,13 +1,15 @@
 //! The lists of known findings that come with kraftbed, and which of them a core gets.
 //!
-//! The list follows from the core's name and version: those in `kafka:4.3.1`, or for a command those in its `hello_ok`.
+//! The list follows from the core's name and version: those in `kafka:4.3.1`, or for a command and for
+//! `kafka:PATH` those in its `hello_ok`.
 //! Nothing here starts a command, so a command has a list only after it has been opened.
 #![expect(clippy::disallowed_types, reason = "all threads share what the cores have said of themselves")]
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
-use crate::foreign::built_in::{KAFKA, KNOWN, SOURCES};
+use crate::foreign::built_in::{KNOWN, SOURCES};
+use crate::foreign::kafka_build::name::{Kafka, Origin};
 use crate::sim::foreign::core::split_settings;
 use crate::sim::foreign::messages::Hello;
 
@@ -27,9 +29,14 @@ pub fn known_of_all(name: &str) -> Vec<(&'static str, &'static str)> {
     SOURCES.iter().filter(|(path, _)| path.starts_with(&folder)).copied().collect()
 }
 
-/// A note for the user if the core gets the list of an older version.
+/// A note for the user if the core gets the list of an older version, or none for lack of a version.
 pub(crate) fn note(core: &str) -> Option<String> {
     let (name, version) = name_and_version(core);
+    if major_and_minor(&version).is_none() && !known_of_all(&name).is_empty() {
+        return Some(format!(
+            "the version of this {name} is \"{version}\", so no findings are known; --known names a list"
+        ));
+    }
     let listed = version_of(newest_before(&name, &version)?.0);
     Some(format!("{name} {version} is newer than all lists of known findings; the list of {name} {listed} is used"))
 }
@@ -59,9 +66,12 @@ pub(super) fn remember(command: &str, hello: &Hello) {
 /// The name and the version of a core. The name of a shipped core says them, whether or not it has been opened.
 pub(crate) fn name_and_version(core: &str) -> (String, String) {
     let core = split_settings(core).0;
-    let (name, version) = core.split_once(':').unwrap_or((core, KAFKA));
     let said = || GREETINGS.lock().unwrap_or_else(PoisonError::into_inner).get(core).cloned();
-    known_of_all(name).is_empty().then(said).flatten().unwrap_or_else(|| (name.to_owned(), version.to_owned()))
+    match Kafka::parse(core).map(|kafka| kafka.origin) {
+        Some(Origin::Version(version)) => ("kafka".to_owned(), version.to_owned()),
+        Some(Origin::Folder(_)) => said().unwrap_or_else(|| ("kafka".to_owned(), String::new())),
+        None => said().unwrap_or_else(|| (core.split(':').next().unwrap_or(core).to_owned(), String::new())),
+    }
 }
 
 /// The newest list of a core, if it is for an earlier minor version than this one.

@@ -15,11 +15,13 @@ pub mod built_in;
 pub(crate) mod cache;
 pub mod check;
 pub mod hub;
+pub(crate) mod kafka_build;
 pub(crate) mod lists;
 pub mod pool;
 pub mod process;
 pub mod runs;
 pub mod tape;
+mod tool;
 
 pub use process::Process;
 pub use runs::{evidence, fit, open, refusal, run, run_while, take_turns};

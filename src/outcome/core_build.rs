@@ -43,7 +43,8 @@ impl CoreBuild {
         let mut digest = Digest::new();
         self.libraries.values().for_each(|hash| digest.word(Digest::of(hash.as_bytes())));
         let libraries = (!self.libraries.is_empty()).then(|| format!(", libraries {:08x}", digest.value() as u32));
-        format!("{} {}{}", self.name, self.version, libraries.unwrap_or_default())
+        let patch = self.libraries.get("patch").map(|hash| format!(" with patch {hash:.8}"));
+        format!("{} {}{}{}", self.name, self.version, patch.unwrap_or_default(), libraries.unwrap_or_default())
     }
 
     /// The row for the table of facts on a page.

@@ -70,8 +70,8 @@ pub const CRATES: &[(&str, &str)] = &[
     ("rand", "prng server/entropy"),
     // Batches are checksummed; the simulator folds payloads into its digest by the same sum, which processors have built in.
     ("crc32c", "record sim"),
-    // The codecs of compressed batches; histories may be gzipped too.
-    ("flate2", "record recorded/reading"),
+    // The codecs of compressed batches; histories may be gzipped too, and jars are deflated.
+    ("flate2", "record recorded/reading foreign/kafka_build/jar"),
     ("miniz_oxide", "record"),
     ("snap", "record"),
     ("lz4_flex", "record"),

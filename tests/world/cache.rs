@@ -1,4 +1,4 @@
-//! The cache of built cores, and the builds that results name. Scripts stand in for Maven and Java: the jar is the toy.
+//! The cache of built cores, and the builds that results name. Scripts stand in for Maven and the JDK: the jar is the toy.
 #![expect(clippy::disallowed_methods, reason = "the cache is a folder")]
 
 use std::fs::{self, Permissions};
@@ -13,8 +13,15 @@ const CALM: &str =
     r#"{"about": "Calm.", "version": 1, "voters": 1, "workload": [{"clients": 1, "kind": "append", "operations": 2}]}"#;
 
 const MAVEN: &str = r#"#!/bin/sh
+printf %s "$DESK/kafka.jar" > jars.txt
+"#;
+
+const JAVAC: &str = r#"#!/bin/sh
 echo built >> "$DESK/builds"
-mkdir -p target/jars && cp "$DESK/kafka.jar" target/jars && printf %s "$DESK/kafka.jar" > target/origins.txt
+"#;
+
+const JAVA: &str = r#"#!/bin/sh
+exec python3 "${3##*:}"
 "#;
 
 struct Machine(Desk);
@@ -24,7 +31,7 @@ impl Machine {
         let desk = Desk::new(name);
         fs::create_dir_all(desk.folder.join("tmp")).unwrap();
         fs::write(desk.folder.join("calm.json"), CALM).unwrap();
-        for (program, text) in [("mvn", MAVEN), ("java", "#!/bin/sh\nexec python3 target/jars/kafka.jar\n")] {
+        for (program, text) in [("mvn", MAVEN), ("javac", JAVAC), ("java", JAVA)] {
             fs::write(desk.folder.join(program), text).unwrap();
             fs::set_permissions(desk.folder.join(program), Permissions::from_mode(0o755)).unwrap();
         }
@@ -65,20 +72,24 @@ impl Machine {
         self.0.folder.join(path)
     }
 
+    /// The folders whose names begin with a k: those of the adapter, of `kafka.jar`, and of kraftbed's temporary cache.
     fn folders(&self, below: &str) -> Vec<PathBuf> {
-        fs::read_dir(self.path(below)).unwrap().map(|entry| entry.unwrap().path()).collect()
+        let entries = fs::read_dir(self.path(below)).unwrap().map(Result::unwrap);
+        entries.filter(|entry| entry.file_name().to_string_lossy().starts_with('k')).map(|entry| entry.path()).collect()
     }
 }
 
 #[test]
 fn a_version_that_is_published_again_is_built_again() {
-    for (core, builds) in [("kafka:4.3.1", [1, 1, 2]), ("kafka:4.3.2-SNAPSHOT", [1, 2, 3])] {
+    for core in ["kafka:4.3.1", "kafka:4.3.2-SNAPSHOT"] {
         let machine = Machine::new("cache published");
-        assert_eq!(machine.play(core), (json!("first"), builds[0]));
-        assert_eq!(machine.play(core), (json!("first"), builds[1]));
+        assert_eq!(machine.play(core), (json!("first"), 1));
+        assert_eq!(machine.play(core), (json!("first"), 1));
+        let is_fetched = machine.call(&["run", "calm.json", "--core", core]).stderr.contains("with Maven");
+        assert_eq!(is_fetched, core.ends_with("SNAPSHOT"));
         assert_eq!(machine.folders("cache/kraftbed").len(), 1, "equal builds have one folder");
         machine.publish("second");
-        assert_eq!(machine.play(core), (json!("second"), builds[2]));
+        assert_eq!(machine.play(core), (json!("second"), 2));
     }
 }
 
@@ -89,7 +100,7 @@ fn a_folder_that_lacks_a_file_or_was_changed_is_built_again() {
     let folder = machine.folders("cache/kraftbed").remove(0);
     fs::remove_file(folder.join("java.args")).unwrap();
     assert_eq!(machine.play("kafka"), (json!("first"), 2));
-    fs::write(folder.join("target/jars/kafka.jar"), "raise SystemExit").unwrap();
+    fs::write(machine.folders("cache/kraftbed/jars")[0].join("kafka.jar"), "raise SystemExit").unwrap();
     assert_eq!(machine.play("kafka"), (json!("first"), 3));
     fs::set_permissions(&folder, Permissions::from_mode(0o777)).unwrap();
     assert_eq!(machine.play("kafka"), (json!("first"), 4));

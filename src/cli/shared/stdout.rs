@@ -29,6 +29,11 @@ pub fn complain(text: impl Display) {
     let _ = writeln!(stderr(), "{}", plain::line(text));
 }
 
+/// The same for a text of several lines. Users' texts in it must be escaped with [`plain::line`].
+pub(crate) fn complain_lines(text: impl Display) {
+    let _ = writeln!(stderr(), "{}", plain::lines(text));
+}
+
 /// Writes a line, whatever line ends are in the names and values that it quotes.
 pub fn say(text: impl Display) -> Result<(), Unwritten> {
     write(plain::line(text))

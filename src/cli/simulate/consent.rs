@@ -12,6 +12,7 @@ use rustix::event::{PollFd, PollFlags, poll};
 use crate::campaign::Named;
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::environment;
+use crate::foreign::kafka_build::name::Kafka;
 use crate::foreign::{builds, cache};
 use crate::plain;
 
@@ -19,7 +20,8 @@ use crate::plain;
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub(crate) struct Arguments {
-    /// Whether to start a command that a scenario or a list of findings names as its core. Use no for untrusted files.
+    /// Whether to start a command, a kafka:PATH or a patch that a scenario or a list of findings names as its core. Use no
+    /// for untrusted files.
     /// [default: ask at a terminal, yes elsewhere] [env: KRAFTBED_RUN_COMMANDS]
     #[arg(long, value_name = "yes|no", value_parser = parse)]
     run_commands: Option<bool>,
@@ -45,7 +47,8 @@ impl Arguments {
 
     /// Succeeds if this command from this file may be started.
     pub fn allow(&self, file: &str, command: &str) -> Result<(), String> {
-        let named = format!("{file} names a command as its core: {}", plain::word(command));
+        let what = if Kafka::parse(command).is_some() { "code in a folder" } else { "a command" };
+        let named = format!("{} names {what} as its core: {}", plain::line(file), plain::word(command));
         let is_allowed = match environment::RUN_COMMANDS.or_flag(self.run_commands, parse)? {
             None if stdin().is_terminal() && stderr().is_terminal() && !is_remembered(command) => {
                 complain(format_args!("kraftbed: {named}"));

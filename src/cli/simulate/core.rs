@@ -1,8 +1,10 @@
 //! `kraftbed core check COMMAND`: tries an adapter for another core. `kraftbed core findings NAME`: looks for its known findings.
+//! `kraftbed core source`: fetches a file of Kafka for a patch.
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;
 use std::error::Error;
+use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
 use crate::campaign::findings::{FindingSearch, Search, search_lists};
@@ -14,6 +16,8 @@ use crate::cli::simulate::{consent, core_name, known, show};
 use crate::foreign;
 use crate::foreign::builds;
 use crate::foreign::check::{Played, RuleResult, SEED, check, rule_of};
+use crate::foreign::kafka_build::name::{self, Kafka, Origin};
+use crate::foreign::kafka_build::source;
 use crate::outcome::Exit;
 use crate::plain;
 use crate::plain::counted;
@@ -34,11 +38,23 @@ enum Action {
 Exit codes: 0 all rules were kept, as far as they were tried; 1 a rule was broken, or a run failed; 2 the core does not start, or does
 not answer `hello`; 3 it does not answer later.")]
     Check {
-        /// A command that speaks the protocol of src/foreign/README.md; or toy, etcd, kafka:VERSION.
+        /// A command that speaks the protocol of src/foreign/README.md; or toy, etcd, kafka:VERSION, kafka:PATH.
         #[arg(value_name = "COMMAND", value_parser = core_name::parse)]
         core: String,
         #[command(flatten)]
+        patch: core_name::Patch,
+        #[command(flatten)]
         known: known::Arguments,
+    },
+    /// Writes the source of one of Kafka's classes into a folder, so that you can change it and test it with --core-patch.
+    Source {
+        /// The version, such as kafka:4.3.1.
+        #[arg(value_name = "kafka:VERSION")]
+        core: String,
+        /// The class, with or without its package, such as KafkaRaftClient.
+        class: String,
+        /// The folder of the patch. It is created if it is missing.
+        folder: String,
     },
     /// Looks for the known findings of a core in each of its versions, and prints a table in Markdown: after how many runs each is
     /// seen. Takes minutes.
@@ -63,11 +79,27 @@ known; 7 a listed finding is gone.")]
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     match &arguments.action {
-        Action::Check { core, known } => run_check(core, known),
+        Action::Check { core, patch, known } => {
+            patch.check([core.as_str()])?;
+            run_check(&patch.on(core), known)
+        }
+        Action::Source { core, class, folder } => run_source(core, class, &name::folder(folder)),
         Action::Findings { name, known, library, consent } => {
             run_findings(name, known.as_deref(), &Library::choose(library.as_deref()), consent)
         }
     }
+}
+
+fn run_source(core: &str, class: &str, folder: &Path) -> Result<Exit, Box<dyn Error>> {
+    let Some(Kafka { origin: Origin::Version(version), patch: None }) = Kafka::parse(core) else {
+        return Err(format!("found \"{core}\", expected kafka:VERSION; a checkout has its sources already").into());
+    };
+    let tell = |line: &str| complain(format_args!("kraftbed: {line}"));
+    let file = source::fetch(version, class, folder, &tell).map_err(CoreError::Silent)?;
+    let (program, folder) = (show::program(), plain::word(folder.as_os_str().as_bytes()));
+    say(format_args!("wrote {}; change it, and then:", file.display()))?;
+    say(format_args!("{program} sweep --core kafka:{version} --core-patch {folder} --seeds 20"))?;
+    Ok(Exit::Passed)
 }
 
 fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error>> {
@@ -97,8 +129,8 @@ fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error
         failed += u32::from(matches!(result, RuleResult::Failed { .. }));
         unwritten = unwritten.take().or(say_lines(result).err());
         if let RuleResult::Failed { scenario, core, .. } = result {
-            let (program, core) = (show::program(), plain::word(core));
-            let line = format!("replay  {program} run {scenario} --seed {SEED} --core {core} --known none");
+            let (program, core) = (show::program(), builds::core_options(Some(core), []));
+            let line = format!("replay  {program} run {scenario} --seed {SEED}{core} --known none");
             unwritten = unwritten.take().or(say(line).err());
         }
     })?;

@@ -1,8 +1,9 @@
-//! The argument `--core`, and how it is read.
+//! The arguments `--core` and `--core-patch`, and how they are read.
 
 use crate::campaign::{FindingList, Named, play};
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::consent;
+use crate::foreign::kafka_build::name::{Kafka, with_patch};
 use crate::foreign::{built_in, lists};
 use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
 use crate::scenario::nearest;
@@ -13,19 +14,56 @@ use crate::sim::foreign::core::{split_settings, with_setting};
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Arguments {
-    /// Let another core play the nodes: one of `kraftbed list cores`, such as toy, etcd or kafka:VERSION, or a command
-    /// that speaks the protocol of src/foreign/README.md. It also replaces a core that a scenario gives to all nodes.
+    /// Let another core play the nodes: one of `kraftbed list cores`, such as toy, etcd, kafka:VERSION or kafka:PATH,
+    /// or a command that speaks the protocol of src/foreign/README.md. It also replaces a core that
+    /// a scenario gives to all nodes.
     #[arg(long, value_parser = parse, allow_hyphen_values = true)]
     pub(super) core: Option<String>,
     #[command(flatten)]
+    pub(super) patch: Patch,
+    #[command(flatten)]
     consent: consent::Arguments,
+}
+
+/// The user's changes to Kafka.
+#[derive(Debug, clap::Args)]
+#[group(skip)]
+pub(crate) struct Patch {
+    /// Put the .java and .class files of this folder in front of Kafka's classes. `kraftbed core source` fetches a file to
+    /// begin with.
+    #[arg(long, value_name = "FOLDER", value_parser = parse_patch, allow_hyphen_values = true)]
+    core_patch: Option<String>,
+}
+
+impl Patch {
+    /// The core with the patch, if there is one and the core is Kafka.
+    pub fn on(&self, core: &str) -> String {
+        self.core_patch.as_deref().map_or_else(|| core.to_owned(), |patch| with_patch(core, Some(patch)))
+    }
+
+    /// Refuses a patch that none of these cores takes.
+    pub fn check<'a>(&self, cores: impl IntoIterator<Item = &'a str>) -> Result<(), String> {
+        match self.core_patch.is_none() || cores.into_iter().any(|core| Kafka::parse(core).is_some()) {
+            true => Ok(()),
+            false => {
+                Err("--core-patch changes Apache Kafka, so it needs the core kafka:VERSION or kafka:PATH".to_owned())
+            }
+        }
+    }
 }
 
 impl Arguments {
     /// Starts the cores that play these scenarios. Takes out the scenarios that they cannot play, and says so.
     pub fn play(&self, scenarios: &mut Vec<Named>) -> Result<(), CoreError> {
         self.consent.allow_scenarios(scenarios, self.core.as_deref()).map_err(CoreError::Silent)?;
-        play(scenarios, self.core.as_deref(), &|line| complain(format_args!("kraftbed: {line}")))
+        let core = self.core.as_deref().map(|core| self.patch.on(core));
+        if let Some(core) = &core {
+            self.patch.check([core.as_str()]).map_err(CoreError::Silent)?;
+        } else if self.patch.core_patch.is_some() {
+            self.patch.check(scenarios.iter().flat_map(|named| named.scenario.cores())).map_err(CoreError::Silent)?;
+            scenarios.iter_mut().for_each(|named| named.scenario.change_cores(|core| self.patch.on(core)));
+        }
+        play(scenarios, core.as_deref(), &|line| complain(format_args!("kraftbed: {line}")))
     }
 }
 
@@ -33,7 +71,7 @@ impl Arguments {
 pub fn parse(text: &str) -> Result<String, String> {
     let (command, switches) = split_settings(text);
     if command.is_empty() {
-        return Err("expected toy, etcd, kafka:VERSION or a command".to_owned());
+        return Err("expected toy, etcd, kafka:VERSION, kafka:PATH or a command".to_owned());
     }
     if command.starts_with('+') {
         return Err(format!("{command:?} is a switch; expected the core before it"));
@@ -76,6 +114,15 @@ fn mistake(core: &str, switches: &[&str], (name, value): (&str, CoreSetting)) ->
             let near = nearest(name, &[switches, numbers].concat()).map(|near| format!("; did you mean \"+{near}\"?"));
             Some(format!("{core} has no {kind} \"+{name}\"{}", near.unwrap_or_default()))
         }
+    }
+}
+
+/// The folder becomes part of the core's name, where a space or a switch at its end would be cut off.
+fn parse_patch(text: &str) -> Result<String, String> {
+    match text {
+        "" => Err("expected a folder".to_owned()),
+        _ if split_settings(text).0 == text => Ok(text.to_owned()),
+        _ => Ok(format!("{text}/")),
     }
 }
 

@@ -94,5 +94,6 @@ fn cores() -> Result<Vec<ListEntry>, String> {
         let short = if *name == built_in::with_version("kafka") { " `kafka` means this version." } else { "" };
         cores.push(core(name, &format!("Apache Kafka's KafkaRaftClient, with {findings}.{short}")));
     }
+    cores.push(core("kafka:PATH", "A built checkout, a release or a folder of jars. --core-patch changes any Kafka."));
     Ok(cores)
 }

@@ -6,7 +6,7 @@ use crate::campaign::Named;
 use crate::campaign::store::build;
 use crate::campaign::store::files::{SCENARIO, SMALLER, VERDICT, builds_in};
 use crate::cli::shared::stdout::complain;
-use crate::cli::simulate::show;
+use crate::cli::simulate::{core_name, show};
 use crate::foreign::builds;
 use crate::outcome::core_build::CoreBuild;
 use crate::plain;
@@ -30,11 +30,12 @@ pub struct Arguments {
 }
 
 impl Arguments {
-    /// Refuses a file that would start another command than the replay line shows. `chosen` is the value of `--core`.
-    pub(crate) fn check_commands(&self, scenarios: &[Named], chosen: Option<&str>) -> Result<(), String> {
-        let shown = builds::commands(self.file_command.iter().map(String::as_str).chain(chosen));
+    /// Refuses a file that would start another command than the replay line shows.
+    pub(crate) fn check_commands(&self, scenarios: &[Named], chosen: &core_name::Arguments) -> Result<(), String> {
+        let shown = builds::commands(self.file_command.iter().chain(&chosen.core).map(|core| chosen.patch.on(core)));
         for named in scenarios.iter().filter(|_| !self.file_command.is_empty()) {
-            if let Some(other) = builds::commands(named.scenario.cores()).iter().find(|it| !shown.contains(it)) {
+            let cores = named.scenario.cores().map(|core| chosen.patch.on(core));
+            if let Some(other) = builds::commands(cores).iter().find(|it| !shown.contains(it)) {
                 let (found, expected) = (plain::word(other), plain::word(&self.file_command[0]));
                 return Err(format!("{} names the command {found}, and --file-command expects {expected}", named.path));
             }

@@ -73,7 +73,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
     found.iter_mut().for_each(results::name_replay);
     let is_any = !found.is_empty();
-    arguments.origin.check_commands(&found, arguments.core.core.as_deref())?;
+    arguments.origin.check_commands(&found, &arguments.core)?;
     arguments.core.play(&mut found)?;
     let known = arguments.known.list_for(&found)?;
     if found.is_empty() && is_any {

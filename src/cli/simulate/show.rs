@@ -82,7 +82,7 @@ pub(crate) fn replay(
         None => format!(" --seed {seed}"),
         Some(_) => String::new(),
     };
-    let core = named.scenario.core().map_or(String::new(), |core| format!(" --core {}", plain::word(core)));
+    let core = builds::core_options(named.scenario.core(), named.scenario.cores());
     let known = known.asked.as_ref().map(|file| format!(" --known {}", plain::path_word(file.as_os_str().as_bytes())));
     let plants: String = plants.iter().map(|plant| format!(" --plant {plant}")).collect();
     let cores = builds::replay_options(named.scenario.cores(), named.scenario.core());

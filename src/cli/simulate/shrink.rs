@@ -58,7 +58,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     warn_of_format("-o", arguments.file.as_deref());
     let interrupted = Interrupted::catch()?;
     let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
-    arguments.origin.check_commands(&found, arguments.core.core.as_deref())?;
+    arguments.origin.check_commands(&found, &arguments.core)?;
     arguments.core.play(&mut found)?;
     let [named] = &found[..] else {
         let scenario = &arguments.scenario;

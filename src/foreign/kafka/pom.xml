@@ -89,13 +89,11 @@
         <version>3.6.1</version>
         <configuration>
           <outputDirectory>${project.build.directory}/jars</outputDirectory>
-          <!-- kraftbed compares the copies with their origins, and builds again if they differ. -->
-          <outputFile>${project.build.directory}/origins.txt</outputFile>
         </configuration>
         <executions>
           <execution>
             <phase>package</phase>
-            <goals><goal>copy-dependencies</goal><goal>build-classpath</goal></goals>
+            <goals><goal>copy-dependencies</goal></goals>
           </execution>
         </executions>
       </plugin>

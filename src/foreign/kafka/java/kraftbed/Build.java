@@ -21,18 +21,32 @@ final class Build {
         return "Java " + System.getProperty("java.version");
     }
 
-    /** The SHA-256 of each jar on the class path, and of each folder there that has classes of Kafka. */
+    /**
+     * The SHA-256 of each jar on the class path, and of each folder there that has classes of Kafka. kraftbed puts the hash
+     * beside each entry, which saves the time to read all jars.
+     */
     static Map<String, String> libraries() {
         Map<String, String> hashes = new TreeMap<>();
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
             Path path = Path.of(entry);
-            if (Files.isRegularFile(path)) {
+            Path beside = Path.of(entry + ".sha256");
+            if (Files.exists(beside)) {
+                hashes.putIfAbsent(path.getFileName().toString(), text(beside));
+            } else if (Files.isRegularFile(path)) {
                 hashes.putIfAbsent(path.getFileName().toString(), hash(path));
             } else if (Files.isDirectory(path.resolve("org/apache/kafka")) && !Files.exists(path.resolve("kraftbed"))) {
                 hashes.put(entry, hash(path));
             }
         }
         return hashes;
+    }
+
+    private static String text(Path file) {
+        try {
+            return Files.readString(file).strip();
+        } catch (IOException error) {
+            throw new UncheckedIOException(error);
+        }
     }
 
     private static String hash(Path path) {

@@ -1,0 +1,146 @@
+//! Copies a build of Kafka into the cache, compiles the adapter against it, and makes the command that runs both.
+#![expect(clippy::disallowed_methods, reason = "cores are built from files")]
+
+use std::collections::BTreeSet;
+use std::ffi::OsString;
+use std::fs;
+use std::os::unix::ffi::OsStrExt;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::foreign::built_in::sources;
+use crate::foreign::kafka_build::layout::{self, Library};
+use crate::foreign::kafka_build::maven::Request;
+use crate::foreign::kafka_build::name::{Kafka, Origin};
+use crate::foreign::kafka_build::patch::Patch;
+use crate::foreign::{cache, tool};
+use crate::plain;
+
+/// The shell command of this Kafka, which is built if necessary. `tell` is called before each slow step.
+pub(crate) fn command(kafka: Kafka<'_>, tell: &dyn Fn(&str)) -> Result<String, String> {
+    let patch = kafka.patch.map(Patch::read).transpose()?;
+    let root = cache::root(tell)?;
+    let libraries = match kafka.origin {
+        Origin::Version(version) => Request::kafka(version).jars(&root, tell)?.into_iter().map(Library::jar).collect(),
+        Origin::Folder(folder) => with_own_libraries(layout::libraries(folder)?, &root, tell)?,
+    };
+    let (folder, copies) = find_or_build(&libraries, &root, tell)?;
+    let patch = patch.map(|patch| patch.find_or_build(&copies, &root, tell)).transpose()?;
+    let word = |path: &Path| plain::word(path.as_os_str().as_bytes());
+    // Paths from the adapter's folder keep the command short.
+    let from_folder = |path: &PathBuf| Path::new("..").join(path.strip_prefix(&root).unwrap_or(path));
+    let entries = [PathBuf::from(CLASSES)].into_iter().chain(patch.iter().chain(&copies).map(from_folder));
+    let class_path = plain::word(class_path(entries).as_bytes());
+    Ok(format!("cd {} && exec java @java.args -cp {class_path} {MAIN}", word(&folder)))
+}
+
+/// javac with the options for the adapter and for patches. Its classes run on every JDK from 17 on.
+pub(super) fn javac(class_path: impl IntoIterator<Item = PathBuf>, classes: &Path) -> Command {
+    let mut javac = Command::new("javac");
+    // javac ends before the optimizing compiler or a parallel collector pays off.
+    javac.args(["-J-XX:TieredStopAtLevel=1", "-J-XX:-UsePerfData", "-J-Xshare:auto", "-J-Xms256m"]);
+    javac.args(["--release", "17", "-encoding", "UTF-8", "-g", "-nowarn", "-proc:none", "-sourcepath", ""]);
+    javac.arg("-cp").arg(self::class_path(class_path)).arg("-d").arg(classes);
+    javac
+}
+
+fn class_path(entries: impl IntoIterator<Item = PathBuf>) -> OsString {
+    entries.into_iter().map(PathBuf::into_os_string).collect::<Vec<_>>().join(":".as_ref())
+}
+
+/// Kafka has no ASM, and a later version may have another SLF4J. The adapter's libraries stand first.
+fn with_own_libraries(kafkas: Vec<Library>, root: &Path, tell: &dyn Fn(&str)) -> Result<Vec<Library>, String> {
+    let has = |beginning: &str| kafkas.iter().any(|library| library.name.starts_with(beginning));
+    if ["asm-9.", "asm-commons-9.", "slf4j-api-1.7."].into_iter().all(has) {
+        return Ok(kafkas);
+    }
+    let own: Vec<Library> = Request::own_libraries().jars(root, tell)?.into_iter().map(Library::jar).collect();
+    let others: Vec<Library> = kafkas.into_iter().filter(|it| own.iter().all(|own| own.name != it.name)).collect();
+    Ok(own.into_iter().chain(others).collect())
+}
+
+/// The folder of the adapter, and the copies of the libraries.
+fn find_or_build(libraries: &[Library], root: &Path, tell: &dyn Fn(&str)) -> Result<(PathBuf, Vec<PathBuf>), String> {
+    let sources = sources("kafka");
+    let origins: Vec<&PathBuf> = libraries.iter().flat_map(|library| &library.parts).collect();
+    let stamp = cache::stamp(&origins).map_err(|error| format!("its libraries cannot be read: {error}"))?;
+    let texts = sources.iter().flat_map(|&(path, text)| [path, text]);
+    let recipe = format!("kafka-{}", cache::hash(texts.chain([stamp.as_str()])));
+    let with_copies = |folder: PathBuf| {
+        let listed = fs::read_to_string(folder.join(COPIES)).ok()?;
+        let copies: Vec<PathBuf> = listed.lines().map(|copy| root.join(copy)).collect();
+        copies.iter().all(|copy| copy.parent().is_some_and(cache::is_whole)).then_some((folder, copies))
+    };
+    if let Some(found) = cache::whole_folders(root, &recipe).find_map(with_copies) {
+        return Ok(found);
+    }
+    tell(&format!("building the adapter for this Kafka in {}, once", root.display()));
+    let copies = libraries.iter().map(|library| copy(library, root)).collect::<Result<Vec<_>, _>>()?;
+    let folder = cache::add(root, &recipe, |place| {
+        sources.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;
+        let line = |copy: &PathBuf| format!("{}\n", copy.strip_prefix(root).unwrap_or(copy).display());
+        tool::write(&place.join(COPIES), copies.iter().map(line).collect::<String>())?;
+        let mut javac = javac(copies.iter().cloned(), Path::new(CLASSES));
+        javac.current_dir(place).args(sources.iter().map(|(path, _)| path).filter(|path| path.ends_with(".java")));
+        tool::run(&mut javac, NEEDS, || MISFIT.to_owned()).map_err(|error| with_differences(&error))
+    })?;
+    Ok((folder, copies))
+}
+
+/// Equal libraries share one copy. The file beside it has its hash, which each process would otherwise compute for
+/// `hello_ok`.
+fn copy(library: &Library, root: &Path) -> Result<PathBuf, String> {
+    let (shelf, name) = (root.join(LIBRARIES), &library.name);
+    fs::create_dir_all(&shelf).map_err(tool::at(&shelf))?;
+    let folder = cache::add(&shelf, name, |place| {
+        let mut contents = Vec::new();
+        for (path, file) in library.files()? {
+            let content = fs::read(&file).map_err(tool::at(&file))?;
+            tool::write(&place.join(path), &content)?;
+            contents.extend(content);
+        }
+        tool::write(&place.join(format!("{name}.sha256")), cache::sha256(&contents))
+    })?;
+    Ok(folder.join(name))
+}
+
+/// Adds to the first line of an error the names that javac has missed.
+fn with_differences(error: &str) -> String {
+    let Some(printed) = error.strip_prefix(MISFIT).and_then(|rest| rest.strip_prefix(":\n")) else {
+        return error.to_owned();
+    };
+    let lines: Vec<&str> = printed.lines().map(str::trim).collect();
+    let missed = |pair: &[&str]| {
+        let (symbol, location) = (pair[0].strip_prefix("symbol:")?, pair[1].strip_prefix("location:")?);
+        // A name that is missing in a class of the adapter follows from a failed import.
+        let owner = location.split_whitespace().last().filter(|_| !is_of_adapter(location))?;
+        Some(format!("{} in {owner}", symbol.trim()))
+    };
+    let missed: BTreeSet<String> = lines.windows(2).filter_map(missed).collect();
+    let missed: Vec<String> = missed.into_iter().take(DIFFERENCES_MAX).collect();
+    let lacks = if missed.is_empty() { String::new() } else { format!(": it has no {}", missed.join(", no ")) };
+    format!("{MISFIT}{lacks}; javac says:\n{printed}")
+}
+
+fn is_of_adapter(location: &str) -> bool {
+    let file = location.trim().strip_prefix("class ").map(|class| format!("/{class}.java"));
+    file.is_some_and(|file| sources("kafka").iter().any(|(path, _)| path.ends_with(&file)))
+}
+
+/// What the user must install for javac.
+pub(super) const NEEDS: &str = "a JDK from 17 on";
+
+const MISFIT: &str = "the adapter does not fit this build of Kafka";
+
+const MAIN: &str = "kraftbed.loader.Launcher";
+
+const CLASSES: &str = "target/classes";
+
+/// The folder in the cache with the copies of all libraries.
+const LIBRARIES: &str = "jars";
+
+/// The file in the adapter's folder that lists its copies.
+const COPIES: &str = "libraries.txt";
+
+/// The number of missing names in the first line of an error.
+const DIFFERENCES_MAX: usize = 5;

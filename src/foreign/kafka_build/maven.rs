@@ -1,0 +1,113 @@
+//! Asks Maven for jars. They stay in its local repository, and the cache keeps the list of their paths.
+//!
+//! A user can install other jars there under any version. So a list holds only while its jars are unchanged.
+#![expect(clippy::disallowed_methods, reason = "Maven is another program, and its settings are files")]
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::foreign::built_in::sources;
+use crate::foreign::{cache, tool};
+
+/// One request to Maven.
+pub(super) struct Request {
+    /// The jars in words, for messages.
+    what: String,
+    pom: String,
+    version: String,
+    needs: &'static str,
+}
+
+impl Request {
+    /// All that the adapter needs for this version of Kafka.
+    pub fn kafka(version: &str) -> Request {
+        Request { what: format!("Kafka {version}"), pom: pom().to_owned(), version: version.to_owned(), needs: NEEDS }
+    }
+
+    /// The adapter's own libraries, which a build of Kafka may lack.
+    pub fn own_libraries() -> Request {
+        let is_own = |dependency: &&str| dependency.contains("org.slf4j") || dependency.contains("org.ow2.asm");
+        let all = pom().split("<dependency>").filter_map(|rest| Some(rest.split_once("</dependency>")?.0));
+        Request {
+            what: "ASM and SLF4J for the adapter".to_owned(),
+            pom: pom_of(all.filter(is_own)),
+            version: String::new(),
+            needs: "Maven, or else the jars asm-9.x, asm-commons-9.x and slf4j-api-1.7.x beside Kafka's libraries",
+        }
+    }
+
+    /// The jar with the sources of one of Kafka's modules, such as `kafka-raft`.
+    pub fn sources(module: &str, version: &str) -> Request {
+        let dependency = format!(
+            "<groupId>org.apache.kafka</groupId><artifactId>{module}</artifactId><version>{version}</version>\
+             <classifier>sources</classifier>\
+             <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>"
+        );
+        let (what, pom) = (format!("the sources of {module} {version}"), pom_of([dependency.as_str()]));
+        Request { what, pom, version: version.to_owned(), needs: NEEDS }
+    }
+
+    /// The paths of the jars. `tell` is called before Maven is started.
+    pub fn jars(&self, root: &Path, tell: &dyn Fn(&str)) -> Result<Vec<PathBuf>, String> {
+        let recipe = self.recipe();
+        let is_snapshot = self.version.ends_with("-SNAPSHOT");
+        if !is_snapshot && let Some(jars) = cache::whole_folders(root, &recipe).find_map(|it| unchanged_jars(&it)) {
+            return Ok(jars);
+        }
+        let when = if is_snapshot { "anew, because a snapshot can change" } else { "once" };
+        tell(&format!("fetching {} with Maven, {when}", self.what));
+        listed(&cache::add(root, &recipe, |place| self.ask(place))?)
+    }
+
+    /// A hash of the request, and of the settings that tell Maven where jars come from.
+    fn recipe(&self) -> String {
+        let variable = |name| std::env::var_os(name).unwrap_or_default().into_encoded_bytes();
+        let file = |path| std::fs::read(std::env::home_dir().unwrap_or_default().join(path)).unwrap_or_default();
+        let settings = [["MAVEN_ARGS", "MAVEN_OPTS"].map(variable), [".m2/settings.xml", ".mavenrc"].map(file)];
+        let request = [self.pom.as_bytes(), self.version.as_bytes()];
+        format!("maven-{}", cache::hash(request.into_iter().chain(settings.iter().flatten().map(Vec::as_slice))))
+    }
+
+    fn ask(&self, place: &Path) -> Result<(), String> {
+        tool::write(&place.join("pom.xml"), &self.pom)?;
+        // Maven ends before the optimizing compiler pays off.
+        tool::write(&place.join(".mvn/jvm.config"), "-XX:TieredStopAtLevel=1")?;
+        let mut maven = Command::new("mvn");
+        maven.current_dir(place).args(["--batch-mode", "--quiet", "--update-snapshots"]);
+        maven.args([&format!("-Dkafka={}", self.version), &format!("-Dmdep.outputFile={LIST}"), GOAL]);
+        tool::run(&mut maven, self.needs, || format!("Maven cannot fetch {}", self.what))?;
+        tool::write(&place.join(STAMP), cache::stamp(&listed(place)?).map_err(tool::at(&place.join(LIST)))?)
+    }
+}
+
+fn listed(folder: &Path) -> Result<Vec<PathBuf>, String> {
+    let list = folder.join(LIST);
+    Ok(std::fs::read_to_string(&list).map_err(tool::at(&list))?.trim().split(':').map(PathBuf::from).collect())
+}
+
+fn unchanged_jars(folder: &Path) -> Option<Vec<PathBuf>> {
+    let jars = listed(folder).ok()?;
+    (cache::stamp(&jars).ok()? == std::fs::read_to_string(folder.join(STAMP)).ok()?).then_some(jars)
+}
+
+fn pom() -> &'static str {
+    sources("kafka").into_iter().find(|(path, _)| *path == "pom.xml").expect("invariant: the adapter has a pom.xml").1
+}
+
+fn pom_of<'a>(dependencies: impl IntoIterator<Item = &'a str>) -> String {
+    let listed: String = dependencies.into_iter().map(|it| format!("<dependency>{it}</dependency>")).collect();
+    format!(
+        "<project><modelVersion>4.0.0</modelVersion><groupId>kraftbed</groupId><artifactId>jars</artifactId>\
+         <version>1</version><dependencies>{listed}</dependencies></project>"
+    )
+}
+
+const GOAL: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:build-classpath";
+
+const NEEDS: &str = "a JDK and Maven";
+
+/// The file with the paths of the jars.
+const LIST: &str = "jars.txt";
+
+/// The file with their [`cache::stamp`].
+const STAMP: &str = "stamp.txt";

@@ -1,0 +1,49 @@
+//! Runs a program that builds a core: Go, Maven or javac.
+#![expect(clippy::disallowed_methods, reason = "cores are built from files, by other programs")]
+
+use std::io::{self, ErrorKind};
+use std::path::Path;
+use std::process::Command;
+
+use crate::plain;
+
+/// Runs it to its end. `needs` names what the user must install if the program is missing. If it fails, the error is the
+/// line `failure`, and below it all that the program has printed.
+pub(super) fn run(command: &mut Command, needs: &str, failure: impl FnOnce() -> String) -> Result<(), String> {
+    let program = command.get_program().display().to_string();
+    let output = command.output().map_err(|error| match error.kind() {
+        // A missing folder gives the same error.
+        ErrorKind::NotFound if command.get_current_dir().is_none_or(Path::is_dir) => {
+            format!("it needs {needs}, and there is no program {program}")
+        }
+        _ => format!("{program}: {error}"),
+    })?;
+    if output.status.success() {
+        return Ok(());
+    }
+    let printed = without_colors(&String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));
+    let printed = if printed.trim().is_empty() { format!("{program}: {}", output.status) } else { printed };
+    Err(format!("{}:\n{}", plain::line(failure()), printed.trim_end()))
+}
+
+/// Writes a file, and the folders above it.
+pub(super) fn write(file: &Path, content: impl AsRef<[u8]>) -> Result<(), String> {
+    let folder = file.parent().map_or(Ok(()), std::fs::create_dir_all);
+    folder.and_then(|()| std::fs::write(file, content)).map_err(at(file))
+}
+
+/// Puts the path before an error.
+pub(super) fn at(path: &Path) -> impl Fn(io::Error) -> String {
+    move |error| format!("{}: {error}", plain::line(path.display()))
+}
+
+/// Some builds of Maven reset the terminal's colors even in batch mode.
+fn without_colors(text: &str) -> String {
+    let mut parts = text.split("\u{1b}[");
+    let first = parts.next().unwrap_or_default();
+    let rest = parts.map(|part| {
+        let after = part.trim_start_matches(|letter: char| letter.is_ascii_digit() || letter == ';');
+        after.strip_prefix('m').unwrap_or(part)
+    });
+    [first].into_iter().chain(rest).collect()
+}
