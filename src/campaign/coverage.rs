@@ -10,13 +10,13 @@ use std::collections::BTreeSet;
 
 use crate::campaign::library::Named;
 use crate::campaign::marks::{DEMANDED, RARE};
-use crate::campaign::sweep::{Sweep, SweepSettings, plan_of};
+use crate::campaign::sweep::{Sweep, SweepSettings, full_plan_of};
 use crate::check::{self, ExercisedBy};
 use crate::client::workload::Acks;
 use crate::plant::{Plant, Plants};
 use crate::raft::RoleKind;
-use crate::scenario::FaultKind;
 use crate::scenario::plan::{Plan, Reads, Work};
+use crate::scenario::{FaultKind, FullPlan};
 
 pub use crate::compat::campaign::coverage::*;
 
@@ -27,8 +27,8 @@ pub use crate::compat::campaign::coverage::*;
 pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
     let mut expected = BTreeSet::new();
     for named in scenarios.iter().filter(|named| !is_pinned(named)) {
-        let drawn = (0..DRAWS).map(|draw| plan_of(named, seed_base.wrapping_add(draw), Plants::NONE));
-        let drawn: Vec<Plan> = drawn.collect();
+        let drawn = (0..DRAWS).map(|draw| full_plan_of(named, seed_base.wrapping_add(draw), Plants::NONE));
+        let drawn: Vec<FullPlan> = drawn.collect();
         let (mut faults, mut properties) = (BTreeSet::new(), BTreeSet::new());
         for plan in &drawn {
             faults.extend(plan.faults.keys().copied());
@@ -61,7 +61,7 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
                 .iter()
                 .all(|kind| !kind.is_in_swarms() || kind.needs_datagrams() || faults.contains(kind));
             let is_examined = !is_waived(&first.waive, "answers_are_right") && !first.workload.is_empty();
-            if has_all && is_examined && drawn.iter().any(fills_files_and_memory) {
+            if has_all && is_examined && drawn.iter().any(|plan| fills_files_and_memory(plan)) {
                 let marks =
                     DEMANDED.iter().flat_map(|(group, names)| names.iter().map(move |name| format!("{group}:{name}")));
                 expected.extend(marks);

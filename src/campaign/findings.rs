@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::campaign::known::{FindingList, ListedFinding};
 use crate::campaign::library::Library;
-use crate::campaign::sweep::plan_of;
+use crate::campaign::sweep::full_plan_of;
 use crate::campaign::{Named, play};
 use crate::foreign;
 use crate::outcome::Verdict;
@@ -95,7 +95,8 @@ fn search_one(
     let seeds = wanted.shown_by.seeds;
     let mut undecided = None;
     for seed in 1..=seeds {
-        let run = |named: &Named| foreign::run(&plan_of(named, seed, Plants::NONE), RunOptions::default()).outcome;
+        let run =
+            |named: &Named| foreign::run_full(&full_plan_of(named, seed, Plants::NONE), RunOptions::default()).outcome;
         let before = others.go_on((named, run(named)), run);
         let last = this.go_on((&before.named, before.made), run);
         if !last.found.is_empty() {

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::campaign::known::Found;
-use crate::campaign::sweep::{Sweep, SweepSettings, plan_of};
+use crate::campaign::sweep::{Sweep, SweepSettings, full_plan_of};
 use crate::check::{Violation, descriptions};
 use crate::foreign;
 use crate::outcome::Outcome;
@@ -38,7 +38,7 @@ pub(super) fn count_run(
 pub(super) fn count_missing_evidence(sweep: &mut Sweep, options: &SweepSettings) {
     for named in options.scenarios.iter().filter(|named| named.scenario.cores().next().is_some()) {
         let Some(&runs) = sweep.runs_of.get(&named.path) else { continue };
-        let Some(shown) = foreign::evidence(&plan_of(named, options.seed_base, options.plants)) else { continue };
+        let Some(shown) = foreign::evidence(&full_plan_of(named, options.seed_base, options.plants)) else { continue };
         for words in shown.missing() {
             *sweep.exercised.entry(format!("{CORE_LACKS}{words}")).or_default() += runs;
         }

@@ -46,13 +46,13 @@ pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str))
         }
         let (least, most) = named.scenario.observers();
         let plan = named.scenario.draw_with_all_faults(&named.name);
-        if let Some(why) = foreign::refusal(&Plan { observers: least, ..plan.clone() }) {
+        if let Some(why) = foreign::refusal(&Plan { observers: least, ..Plan::clone(&plan) }) {
             tell(&format!("{} is left out: {why}", named.path));
             return false;
         }
-        let fitted = foreign::fit(Plan { observers: most, ..plan.clone() });
+        let fitted = foreign::fit(Plan { observers: most, ..Plan::clone(&plan) });
         without_observers += u32::from(fitted.observers < most);
-        left_out.extend(plan.faults.into_keys().filter(|kind| !fitted.faults.contains_key(kind)));
+        left_out.extend(plan.faults.keys().copied().filter(|kind| !fitted.faults.contains_key(kind)));
         // Datagrams overtake each other even without a fault.
         left_out.extend((plan.datagram && !fitted.datagram).then_some(FaultKind::Reorder));
         true

@@ -20,16 +20,16 @@ use crate::campaign::judged;
 use crate::campaign::known::{Cured, FindingList, Tally};
 use crate::campaign::library::Named;
 use crate::campaign::store::files::WriteError;
-use crate::campaign::store::results;
+use crate::campaign::store::results::{self, Remarks};
 use crate::check::{CORE, Details, Violation};
-use crate::foreign::{self, Tape, run, take_turns};
+use crate::foreign::{self, Tape, run_full, take_turns_full};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plant::Plants;
 use crate::prng::Prng;
 use crate::report::index::{Run, RunFailure, count_pairs, digest_of};
 use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::plan::Plan;
-use crate::scenario::{FaultKind, Scenario};
+use crate::scenario::{FaultKind, FullPlan, Scenario};
 use crate::sim::foreign::turns::in_turn;
 use crate::sim::observe::recorder::Trace;
 use crate::sim::{Finished, RunOptions};
@@ -244,10 +244,10 @@ pub(crate) fn run_sweep(
 }
 
 /// The plan of a scenario with a seed and additional planted bugs, as the cores that play it can play it.
-pub fn plan_of(named: &Named, seed: u64, quirks: Plants) -> Plan {
-    let mut plan = named.scenario.draw(seed, &named.name);
+pub(crate) fn full_plan_of(named: &Named, seed: u64, quirks: Plants) -> FullPlan {
+    let mut plan = named.scenario.draw_full(seed, &named.name);
     plan.quirks = quirks.each().fold(plan.quirks, Plants::and);
-    foreign::fit(plan)
+    foreign::fit_full(plan)
 }
 
 /// The order of runs: the scenarios take turns, except that one with a pinned seed is run once, in the first round. The order
@@ -366,23 +366,23 @@ async fn run_one(
     options: &SweepSettings,
     interrupted: &AtomicBool,
 ) -> Result<Option<Made>, Infallible> {
-    let plan = plan_of(named, seed, options.plants);
+    let plan = full_plan_of(named, seed, options.plants);
     let is_wanted = || !interrupted.load(Ordering::Relaxed);
     let trace = if options.keep_all_below.is_some() { Trace::Recorded } else { Trace::default() };
     let is_checked = is_made_twice(&named.scenario, seed, options.check_determinism);
     let tape = Rc::new(RefCell::new(if is_checked { Tape::recording() } else { Tape::default() }));
-    let finished = take_turns(&plan, RunOptions { trace, ..options.run() }, &is_wanted, &tape).await;
+    let finished = take_turns_full(&plan, RunOptions { trace, ..options.run() }, &is_wanted, &tape).await;
     if finished.outcome.is_stopped && !is_wanted() {
         return Ok(None);
     }
     let root = options.keep_all_below.as_ref();
-    let unwritten = root.and_then(|root| results::write_of(named, root, &plan, &finished, (None, None)).err());
+    let unwritten = root.and_then(|root| results::write_run(named, root, &plan, &finished, Remarks::default()).err());
     let outcome = Outcome { trace: Vec::new(), ..finished.outcome };
     if !is_checked {
         return Ok(Some(Made { outcome, digests: None, unwritten }));
     }
     tape.borrow_mut().play();
-    let again = take_turns(&plan, options.run(), &is_wanted, &tape).await.outcome;
+    let again = take_turns_full(&plan, options.run(), &is_wanted, &tape).await.outcome;
     let is_cut_short = again.is_stopped && !outcome.is_stopped && !is_wanted();
     let is_comparable = !is_cut_short && !is_silent(&plan, &outcome) && !is_silent(&plan, &again);
     let digests = (again.digest != outcome.digest && is_comparable).then_some((outcome.digest, again.digest));
@@ -481,8 +481,8 @@ impl Sweep {
     /// Runs the smallest seed of each way to fail again, recorded; it must fail as it did in the sweep.
     fn record_failures(&mut self, options: &SweepSettings) {
         for failure in self.failures.iter_mut().take(RECORDED_MAX) {
-            let plan = plan_of(&failure.named, failure.seed, options.plants);
-            let finished = run(&plan, RunOptions { trace: Trace::Recorded, ..options.run() });
+            let plan = full_plan_of(&failure.named, failure.seed, options.plants);
+            let finished = run_full(&plan, RunOptions { trace: Trace::Recorded, ..options.run() });
             if is_silent(&plan, &finished.outcome) {
                 continue;
             }

@@ -52,6 +52,7 @@ pub(crate) mod root {
         };
         pub use crate::campaign::store::history::{checked, write_history};
         pub use crate::campaign::store::results::*;
+        pub use crate::compat::plans::{write, write_known, write_of};
     }
     pub use crate::lab::bench;
     pub use crate::lab::torture;
@@ -73,6 +74,7 @@ pub(crate) mod root {
 }
 
 pub(crate) mod sweep {
+    pub use crate::compat::plans::plan_of;
     pub use crate::compat::sweeps::{SweepOptions, sweep};
 }
 

@@ -43,6 +43,9 @@ pub(crate) mod root {
         pub use crate::compat::first_release::{outcome_json, quoted};
         pub use crate::compat::plants::{parse_plant, replay};
     }
-    pub use crate::cli::simulate::shrink;
+    pub mod shrink {
+        pub use crate::cli::simulate::shrink::*;
+        pub use crate::compat::plans::{search, write_smaller as write};
+    }
     pub use crate::cli::simulate::sweep;
 }

@@ -24,5 +24,6 @@ pub mod tape;
 mod tool;
 
 pub use process::Process;
-pub use runs::{evidence, fit, open, refusal, run, run_while, take_turns};
+pub(crate) use runs::take_turns_full;
+pub use runs::{evidence, fit, fit_full, open, refusal, run, run_full, run_while, take_turns};
 pub use tape::Tape;

@@ -12,7 +12,7 @@ use crate::foreign::lists;
 use crate::foreign::pool::{self, Choice};
 use crate::foreign::tape::Tape;
 use crate::foreign::{builds, built_in};
-use crate::scenario::plan::Plan;
+use crate::scenario::{FullPlan, Plan};
 use crate::sim::foreign::core::split_settings;
 use crate::sim::foreign::turns::wait;
 use crate::sim::foreign::{Core, CoreError, Cores};
@@ -24,6 +24,11 @@ pub use crate::compat::foreign::runs::*;
 /// Runs a plan to its end, with the cores that it names.
 pub fn run(plan: &Plan, options: RunOptions) -> Finished {
     run_while(plan, options, || true)
+}
+
+/// Like [`run()`], with every key of the scenario. [`FullPlan`] has an example.
+pub fn run_full(plan: &FullPlan, options: RunOptions) -> Finished {
+    wait(take_turns_full(plan, options, &|| true, &Rc::default()))
 }
 
 /// Runs a plan to its end, or until `is_wanted` returns false, with the cores that it names.
@@ -39,8 +44,17 @@ pub async fn take_turns(
     is_wanted: &impl Fn() -> bool,
     tape: &Rc<RefCell<Tape>>,
 ) -> Finished {
+    take_turns_full(&plan.clone().into(), options, is_wanted, tape).await
+}
+
+pub(crate) async fn take_turns_full(
+    plan: &FullPlan,
+    options: RunOptions,
+    is_wanted: &impl Fn() -> bool,
+    tape: &Rc<RefCell<Tape>>,
+) -> Finished {
     if plan.cores.is_empty() {
-        return sim::run_while(plan, options, is_wanted);
+        return sim::run::run_full_while(plan, options, is_wanted);
     }
     let mut choice = if tape.borrow().is_played() { Choice::Other } else { Choice::Own };
     loop {
@@ -49,7 +63,7 @@ pub async fn take_turns(
             Ok(team) => team,
             Err(error) => return sim::not_run(plan, error),
         };
-        let mut finished = sim::take_turns(plan, options, &mut team.cores, is_wanted).await;
+        let mut finished = sim::run::take_turns_full(plan, options, &mut team.cores, is_wanted).await;
         finished.core_log = team.hubs.iter().map(|hub| hub.take_log()).collect();
         if team.cores.error().is_none() {
             return finished;
@@ -75,11 +89,16 @@ pub fn open(core: &str, tell: &dyn Fn(&str)) -> Result<(), CoreError> {
 /// The plan that its cores can play: without the faults that one of them cannot take, and without the properties for
 /// which one of them shows too little. The plan as it is, if a core cannot be started.
 pub fn fit(plan: Plan) -> Plan {
+    fit_full(plan.into()).into_plan()
+}
+
+/// Like [`fit`], with every key of the scenario.
+pub fn fit_full(plan: FullPlan) -> FullPlan {
     if plan.cores.is_empty() {
         return plan;
     }
     match Team::take(&plan, Choice::Any, &Rc::default()) {
-        Ok(team) => team.cores.fit(&plan),
+        Ok(team) => plan.with(team.cores.fit(&plan)),
         Err(_) => plan,
     }
 }

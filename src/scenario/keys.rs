@@ -32,6 +32,7 @@ pub const SCENARIO: &[&str] = &[
     "waive",
     "expect",
     "covers_within",
+    "power_loss",
     "decisions",
     "otherwise",
     "$schema",

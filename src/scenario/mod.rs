@@ -2,7 +2,7 @@
 //!
 //! A file is parsed into a [`Scenario`], which still has ranges. A seed draws a [`Plan`] from it, in which every value
 //! is explicit. A plan can be written as a scenario again: the *resolved* scenario. This module opens no file, and does
-//! not know the code that runs a plan.
+//! not know the code that runs a plan. A [`FullPlan`] is a plan with the keys that came after the release of `Plan`.
 //!
 //! ```text
 //! text ──json──▶ Value ──read, at the least and the most of every range──▶ Scenario (or ScenarioError: file:line:column)
@@ -23,10 +23,12 @@ pub mod describe;
 pub mod draw;
 pub mod error;
 pub mod fault;
+pub(crate) mod full_plan;
 pub mod impairment;
 pub mod json;
 pub mod keys;
 pub mod plan;
+pub(crate) mod power_loss;
 pub mod reader;
 pub mod scenario;
 pub mod settings;
@@ -37,5 +39,6 @@ pub mod write;
 
 pub use error::{ScenarioError, nearest};
 pub use fault::{Family, FaultKind};
+pub use full_plan::FullPlan;
 pub use plan::Plan;
 pub use scenario::Scenario;

@@ -11,9 +11,11 @@ use crate::scenario::core_settings;
 use crate::scenario::decisions::read_decisions;
 use crate::scenario::draw::Draws;
 use crate::scenario::error::{ScenarioError, either, nearest};
+use crate::scenario::full_plan::{COVERS_WITHIN, FullPlan, LaterKeys};
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
 use crate::scenario::plan::{Decisions, DefaultDraw, Expect, Plan, Settings, Work};
+use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::reader::{DAY, Node, Object, Reader};
 use crate::scenario::settings::{SETTINGS, Unit};
 use crate::scenario::steps::ScriptReader;
@@ -31,6 +33,8 @@ pub struct Scenario {
     properties: Vec<String>,
     /// The plan at the least of every range: for everything that no seed changes.
     least: Plan,
+    /// The later keys at the least of every range.
+    least_later: LaterKeys,
     /// The most observers that a seed gives it.
     observers_most: u32,
     /// The seed that the text pins.
@@ -41,6 +45,8 @@ pub struct Scenario {
     replaced_cores: BTreeMap<String, String>,
     /// Properties that are waived beside those of the text.
     waived: Vec<String>,
+    /// The model that counts instead of that of the text.
+    power_loss: Option<PowerLoss>,
 }
 
 impl Scenario {
@@ -57,24 +63,44 @@ impl Scenario {
             let reader = Reader { file, draws: Draws::Least, properties };
             read_seed(&reader, &root)?
         };
-        let observers_most = read(&Reader { file, draws: Draws::Most, properties }, &root)?.observers;
-        let mut least = read(&Reader { file, draws: Draws::Least, properties }, &root)?;
+        let observers_most = read(&Reader { file, draws: Draws::Most, properties }, &root)?.0.observers;
+        let (mut least, least_later) = read(&Reader { file, draws: Draws::Least, properties }, &root)?;
         let hash = Digest::of(text.as_bytes());
         least.hash = hash;
         core_settings::read(&Reader { file, draws: Draws::Least, properties }, &root)?;
         let properties = properties.iter().map(|name| name.to_string()).collect();
-        let (core, replaced_cores, waived) = (None, BTreeMap::new(), Vec::new());
-        let file = file.into();
-        Ok(Scenario { file, hash, root, properties, least, observers_most, seed, core, replaced_cores, waived })
+        Ok(Scenario {
+            file: file.into(),
+            hash,
+            root,
+            properties,
+            least,
+            least_later,
+            observers_most,
+            seed,
+            core: None,
+            replaced_cores: BTreeMap::new(),
+            waived: Vec::new(),
+            power_loss: None,
+        })
     }
 
     /// Settles every range with this seed, even if the text pins another one: see [`Scenario::seed`]. `name` is the
     /// scenario's name: its file name without `.json`.
+    ///
+    /// A `Plan` has no place for later keys such as `power_loss`; [`Scenario::draw_full`] draws them, too. Here they have
+    /// their defaults. If the scenario rules a default out, a run of the plan is undecided.
     pub fn draw(&self, seed: u64, name: &str) -> Plan {
+        self.draw_full(seed, name).with_later(self.overridden(self.least_later.clone())).into_plan()
+    }
+
+    /// Like [`Scenario::draw`], with every key of the scenario.
+    pub fn draw_full(&self, seed: u64, name: &str) -> FullPlan {
         let properties: Vec<&str> = self.properties.iter().map(String::as_str).collect();
         let reader = Reader { file: &self.file, draws: Draws::Seeded(seed), properties: &properties };
         let drawn = read(&reader, &self.root);
-        let mut plan = drawn.expect("invariant: what was read at both ends of every range can be drawn between them");
+        let (mut plan, later) =
+            drawn.expect("invariant: what was read at both ends of every range can be drawn between them");
         plan.name = name.into();
         plan.hash = self.hash;
         plan.seed = seed;
@@ -90,12 +116,17 @@ impl Scenario {
         }
         let settings = core_settings::read(&reader, &self.root).expect("invariant: both ends of its ranges were read");
         plan.cores.values_mut().for_each(|core| *core = core_settings::with_defaults(core, &settings));
-        plan
+        FullPlan::new(plan, self.overridden(later))
+    }
+
+    fn overridden(&self, mut later: LaterKeys) -> LaterKeys {
+        later.power_loss = self.power_loss.unwrap_or(later.power_loss);
+        later
     }
 
     /// The plan of seed 1 with every random fault that other seeds may switch on, and with datagrams if they may have them.
-    pub(crate) fn draw_with_all_faults(&self, name: &str) -> Plan {
-        let mut plan = self.draw(1, name);
+    pub(crate) fn draw_with_all_faults(&self, name: &str) -> FullPlan {
+        let mut plan = self.draw_full(1, name);
         // At the least of every range, a swarm has all its kinds on that the smallest cluster allows.
         plan.faults.extend(&self.least.faults);
         for other in (2..=SEEDS_FOR_FAULTS).map(|seed| self.draw(seed, name)) {
@@ -127,6 +158,16 @@ impl Scenario {
     /// Waives a property in addition to those of the text.
     pub fn waive(&mut self, property: &str) {
         self.waived.push(property.to_owned());
+    }
+
+    /// Chooses what a power loss may do, whatever the text says.
+    pub(crate) fn set_power_loss(&mut self, model: PowerLoss) {
+        self.power_loss = Some(model);
+    }
+
+    /// The model that was set instead of that of the text.
+    pub(crate) fn power_loss(&self) -> Option<PowerLoss> {
+        self.power_loss
     }
 
     /// All cores but ours that play nodes.
@@ -183,7 +224,7 @@ impl Scenario {
 }
 
 /// Reads a whole scenario in one way: at the least or the most of every range, or drawn.
-fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioError> {
+fn read(reader: &Reader<'_>, root: &Value) -> Result<(Plan, LaterKeys), ScenarioError> {
     let root = Node { path: String::new(), value: root };
     let object = reader.object(&root, keys::SCENARIO)?;
     let about = read_about(reader, &object)?;
@@ -230,10 +271,10 @@ fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioError> {
         shuffle_ties: optional(&object, "shuffle_ties", false, |node| reader.truth(node))?,
         decisions: optional(&object, "decisions", Decisions::new(), |node| read_decisions(reader, node))?,
         otherwise: optional(&object, "otherwise", DefaultDraw::Seed, |node| reader.word(node, OTHERWISE))?,
-        covers_within: optional(&object, "covers_within", 1_000, |node| reader.number(node, 1, u64::MAX))?,
+        covers_within: optional(&object, "covers_within", COVERS_WITHIN, |node| reader.number(node, 1, u64::MAX))?,
     };
     check_whole(reader, &object, &plan)?;
-    Ok(plan)
+    Ok((plan, LaterKeys::read(reader, &object)?))
 }
 
 /// Rules that bind several keys.

@@ -22,6 +22,10 @@ impl Plan {
 
     /// The scenario without what a reader need not know: defaults are left out.
     pub fn to_short_text(&self) -> String {
+        Value::object(self.short_members()).to_pretty()
+    }
+
+    pub(super) fn short_members(&self) -> Vec<(&'static str, Value)> {
         let text = r#"{"about": "Every default.", "version": 1, "voters": 1, "workload": [{"clients": 1, "kind": "append", "rate": "1/s"}]}"#;
         let mut plain =
             Scenario::parse("defaults", text, &[]).expect("invariant: the text above is a scenario").draw(0, "");
@@ -47,10 +51,10 @@ impl Plan {
                 || matches!(&value.shape, Shape::List(values) if values.is_empty());
             ["about", "version", "seed", "voters"].contains(name) || (!is_empty && default(name) != Some(value))
         });
-        Value::object(members).to_pretty()
+        members
     }
 
-    fn members(&self) -> Vec<(&'static str, Value)> {
+    pub(super) fn members(&self) -> Vec<(&'static str, Value)> {
         let mut members = vec![
             ("about", Value::text(&*self.about)),
             ("version", Value::number(1)),

@@ -48,7 +48,9 @@ pub(crate) mod roster;
 pub mod run;
 pub mod world;
 
-pub use run::{Finished, RunOptions, not_run, run, run_while, run_with, run_with_properties, take_turns};
+pub use run::{
+    Finished, RunOptions, not_run, run, run_full_with, run_while, run_with, run_with_properties, take_turns,
+};
 pub use world::{World, WorldSize};
 
 pub use crate::compat::sim::root::*;

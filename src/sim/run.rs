@@ -2,7 +2,8 @@
 
 use crate::check::{Detailed, Property};
 use crate::outcome::Verdict;
-use crate::scenario::plan::Plan;
+use crate::scenario::full_plan::{COVERS_WITHIN, LaterKeys};
+use crate::scenario::{FullPlan, Plan};
 use crate::sim::foreign::turns::wait;
 use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
 use crate::sim::observe::recorder::Trace;
@@ -31,16 +32,21 @@ pub fn run(plan: &Plan, options: RunOptions) -> Finished {
 
 /// Runs a plan until it is done, or until `is_wanted` returns false. Like [`run()`], it starts no other core.
 pub fn run_while(plan: &Plan, options: RunOptions, is_wanted: impl Fn() -> bool) -> Finished {
-    run_own_nodes(plan, options, Vec::new(), is_wanted)
+    run_own_nodes((plan, LaterKeys::default()), options, Vec::new(), is_wanted)
 }
 
 /// Like [`run()`], and judges these properties after the built-in ones. [The first page](crate#adding-a-property) has an example.
 pub fn run_with_properties(plan: &Plan, options: RunOptions, properties: Vec<Box<dyn Property<Detailed>>>) -> Finished {
-    run_own_nodes(plan, options, properties, || true)
+    run_own_nodes((plan, LaterKeys::default()), options, properties, || true)
+}
+
+/// Like [`run_while`], with every key of the scenario.
+pub(crate) fn run_full_while(plan: &FullPlan, options: RunOptions, is_wanted: impl Fn() -> bool) -> Finished {
+    run_own_nodes((plan, plan.later().clone()), options, Vec::new(), is_wanted)
 }
 
 fn run_own_nodes(
-    plan: &Plan,
+    (plan, later): (&Plan, LaterKeys),
     options: RunOptions,
     properties: Vec<Box<dyn Property<Detailed>>>,
     is_wanted: impl Fn() -> bool,
@@ -50,7 +56,7 @@ fn run_own_nodes(
         let why = format!("the core {core:?} was not started: `kraftbed::foreign::run` runs plans with other cores");
         return not_run(plan, CoreError::Silent(why));
     }
-    let mut world = World::new(plan, options.trace);
+    let mut world = World::with_later_keys(plan, later, options.trace, ForeignNodes::none());
     world.run_judge.judge.add(properties);
     wait(run_world(world, options, is_wanted))
 }
@@ -60,20 +66,41 @@ pub fn run_with(plan: &Plan, options: RunOptions, cores: &mut Cores, is_wanted: 
     wait(take_turns(plan, options, cores, is_wanted))
 }
 
-/// The same, while other runs have their turns: see [`crate::sim::foreign::turns`].
+/// Like [`run_with`], with every key of the scenario. [`FullPlan`] has an example of such a run.
+pub fn run_full_with(
+    plan: &FullPlan,
+    options: RunOptions,
+    cores: &mut Cores,
+    is_wanted: impl Fn() -> bool,
+) -> Finished {
+    wait(take_turns_full(plan, options, cores, is_wanted))
+}
+
+/// Like [`run_with`], while other runs have their turns: see [`crate::sim::foreign::turns`].
 pub async fn take_turns(plan: &Plan, options: RunOptions, cores: &mut Cores, is_wanted: impl Fn() -> bool) -> Finished {
-    let plan = cores.fit(plan);
+    take_turns_full(&plan.clone().into(), options, cores, is_wanted).await
+}
+
+pub(crate) async fn take_turns_full(
+    plan: &FullPlan,
+    options: RunOptions,
+    cores: &mut Cores,
+    is_wanted: impl Fn() -> bool,
+) -> Finished {
+    let plan = plan.with(cores.fit(plan));
     if let Some(why) = cores.refuse(&plan) {
         return not_run(&plan, CoreError::Silent(why));
     }
-    let nodes = Roster::initial(&plan).node_count();
-    run_world(World::with_foreign_nodes(&plan, options.trace, ForeignNodes::new(cores, nodes)), options, is_wanted)
-        .await
+    let foreign_nodes = ForeignNodes::new(cores, Roster::initial(&plan).node_count());
+    let world = World::with_later_keys(&plan, plan.later().clone(), options.trace, foreign_nodes);
+    run_world(world, options, is_wanted).await
 }
 
 /// The result of a run that could not begin because of its cores.
 pub fn not_run(plan: &Plan, error: CoreError) -> Finished {
-    let mut world = World::new(plan, Trace::Digest);
+    // The error is the reason, even if the plan lacks its later keys.
+    let plan = Plan { covers_within: COVERS_WITHIN, ..plan.clone() };
+    let mut world = World::new(&plan, Trace::Digest);
     world.accuse_core(None, error);
     world.finish()
 }

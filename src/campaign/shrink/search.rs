@@ -6,6 +6,8 @@ use crate::campaign::shrink::simplifications::{PASSES, Pass, as_steps, count_par
 use crate::campaign::shrink::trials::{Failed, Trials, read};
 use crate::foreign;
 use crate::outcome::Verdict;
+use crate::scenario::FullPlan;
+use crate::scenario::full_plan::COVERS_WITHIN;
 use crate::scenario::plan::{Expect, Plan};
 use crate::sim::observe::recorder::Trace;
 use crate::sim::{Finished, RunOptions};
@@ -43,11 +45,21 @@ pub fn shrink(
     interrupted: &AtomicBool,
     report: &dyn Fn(Progress),
 ) -> Result<Shrunk, NotShrunk> {
+    shrink_full(&plan.clone().into(), options, interrupted, report)
+}
+
+/// The same with every key of the scenario. The later keys stay as they are.
+pub(crate) fn shrink_full(
+    plan: &FullPlan,
+    options: &ShrinkOptions,
+    interrupted: &AtomicBool,
+    report: &dyn Fn(Progress),
+) -> Result<Shrunk, NotShrunk> {
     let recorded = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
-    let original = foreign::run(plan, recorded);
+    let original = foreign::run_full(plan, recorded);
     let Some(first) = Failed::of(&original.outcome) else { return Err(NotShrunk::Passed(Box::new(original))) };
-    let mut trials = Trials::new(options, interrupted, &first);
-    let (mut best, mut failed) = (plan.clone(), first.clone());
+    let mut trials = Trials::new(options, interrupted, &first).with_later_keys(plan.later());
+    let (mut best, mut failed) = (Plan::clone(plan), first.clone());
     if let Some(found) = trials.first(&as_steps(plan, &original.actions, &failed), TRIES_AS_STEPS) {
         (best, failed) = found;
     }
@@ -65,18 +77,20 @@ pub fn shrink(
         }
     }
     let progress = trials.progress(count_parts(&best));
-    let text = file_of(best, &original);
+    let text = file_of(plan.with(best), &original);
     let scenario = read(&text).map_err(|error| NotShrunk::Unreadable(error.to_string()))?;
-    let plan = scenario.draw(scenario.seed().unwrap_or(1), &plan.name);
-    let finished = foreign::run(&plan, recorded);
+    let plan = scenario.draw_full(scenario.seed().unwrap_or(1), &plan.name);
+    let finished = foreign::run_full(&plan, recorded);
     match Failed::of(&finished.outcome) {
-        Some(again) if again.signature == first.signature => Ok(Shrunk { text, plan, finished, original, progress }),
+        Some(again) if again.signature == first.signature => {
+            Ok(Shrunk { text, plan: plan.into_plan(), finished, original, progress })
+        }
         _ => Err(NotShrunk::Unstable(text)),
     }
 }
 
 /// The scenario as a file that says where it comes from, and expects its violation if a bug is planted.
-fn file_of(mut plan: Plan, original: &Finished) -> String {
+fn file_of(mut plan: FullPlan, original: &Finished) -> String {
     let Verdict::Violated(violation) = &original.outcome.verdict else {
         unreachable!("only failures are made smaller")
     };
@@ -86,7 +100,7 @@ fn file_of(mut plan: Plan, original: &Finished) -> String {
     // The search has removed the expected changes of leadership, unless they are what is violated.
     let violates = is_planted.then(|| violation.property.to_owned());
     plan.expect = Expect { violates, within_seeds: None, leader_changes: plan.expect.leader_changes };
-    plan.covers_within = 1_000;
+    plan.covers_within = COVERS_WITHIN;
     plan.to_short_text()
 }
 

@@ -12,8 +12,8 @@ use crate::check::is_liveness;
 use crate::foreign;
 use crate::foreign::pool::{self, Lent};
 use crate::outcome::{Outcome, Verdict};
-use crate::scenario::plan::Plan;
-use crate::scenario::{Scenario, ScenarioError};
+use crate::scenario::full_plan::LaterKeys;
+use crate::scenario::{FullPlan, Plan, Scenario, ScenarioError};
 use crate::sim::RunOptions;
 use crate::sim::foreign::turns::in_turn;
 use crate::time::Instant;
@@ -58,6 +58,8 @@ pub struct Trials<'a> {
     events: u64,
     /// Processes of other cores than ours, for the threads to come.
     processes: Vec<Lent>,
+    /// The later keys of every plan.
+    later: LaterKeys,
 }
 
 /// A run that was tried: its number, its events, and how it failed, if it did.
@@ -67,7 +69,20 @@ impl<'a> Trials<'a> {
     /// No runs yet. All must fail like this one.
     pub fn new(options: &'a ShrinkOptions, interrupted: &'a AtomicBool, failed: &Failed) -> Trials<'a> {
         let (signature, last) = (failed.signature.clone(), failed.clone());
-        Trials { options, interrupted, signature, last, runs: 0, events: 0, processes: Vec::new() }
+        Trials {
+            options,
+            interrupted,
+            signature,
+            last,
+            runs: 0,
+            events: 0,
+            processes: Vec::new(),
+            later: LaterKeys::default(),
+        }
+    }
+
+    pub(super) fn with_later_keys(self, later: &LaterKeys) -> Trials<'a> {
+        Trials { later: later.clone(), ..self }
     }
 
     /// Whether no more runs may be made.
@@ -94,7 +109,8 @@ impl<'a> Trials<'a> {
         // Batches bound the work that other threads do in vain, and let the search end in time. The plan of a long run
         // has thousands of steps, so there are never more copies than for one batch.
         loop {
-            let batch: Vec<Plan> = all.by_ref().take(BATCH).collect();
+            let batch: Vec<FullPlan> =
+                all.by_ref().take(BATCH).map(|plan| FullPlan::new(plan, self.later.clone())).collect();
             if batch.is_empty() || self.is_over() {
                 return None;
             }
@@ -105,13 +121,13 @@ impl<'a> Trials<'a> {
             self.events += counted.iter().map(|(_, events, _)| events).sum::<u64>();
             if let Some((index, _, Some(failed))) = counted.last() {
                 self.last = failed.clone();
-                return Some((batch[*index].clone(), failed.clone()));
+                return Some((Plan::clone(&batch[*index]), failed.clone()));
             }
         }
     }
 
     /// Runs these plans, up to the first that fails; in order.
-    fn run_all(&mut self, plans: &[Plan]) -> Vec<Tried> {
+    fn run_all(&mut self, plans: &[FullPlan]) -> Vec<Tried> {
         let (next, found) = (AtomicUsize::new(0), AtomicUsize::new(usize::MAX));
         let tried = Mutex::new(Vec::new());
         let (limits, interrupted, signature) = (self.limits(), self.interrupted, &self.signature);
@@ -123,7 +139,7 @@ impl<'a> Trials<'a> {
                 if !is_wanted() {
                     return;
                 }
-                let outcome = foreign::take_turns(plan, limits, &is_wanted, &Rc::default()).await.outcome;
+                let outcome = foreign::take_turns_full(plan, limits, &is_wanted, &Rc::default()).await.outcome;
                 let failed = Failed::of(&outcome).filter(|failed| failed.signature == *signature && is_readable(plan));
                 if failed.is_some() {
                     found.fetch_min(index, Ordering::Relaxed);
@@ -161,7 +177,7 @@ impl<'a> Trials<'a> {
 
 /// Whether this plan can be a scenario. If a step is removed, another may use a name that nothing binds, and
 /// `beyond_budget` needs a waived property.
-fn is_readable(plan: &Plan) -> bool {
+fn is_readable(plan: &FullPlan) -> bool {
     read(&plan.to_short_text()).is_ok()
 }
 

@@ -31,60 +31,48 @@ use crate::report;
 use crate::report::result::Core;
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::{self, Hexadecimal};
-use crate::scenario::plan::Plan;
+use crate::scenario::{FullPlan, Plan};
 use crate::sim::Finished;
 use crate::time::Instant;
 use crate::trace;
 use crate::trace::timeline;
 
-/// Writes a recorded run below `root`, and returns its folder. Without `replay`, the command that repeats the run names the
-/// resolved scenario. A run with `until` has another folder than the whole run, whose result stays.
-pub fn write(
-    root: &Path,
-    plan: &Plan,
-    finished: &Finished,
-    (until, replay): (Option<Instant>, Option<&str>),
-) -> Result<PathBuf, WriteError> {
-    let folder = root.join(&plan.name).join(run_name(plan, until));
-    place::remove(&folder)?;
-    fill(folder, None, plan, finished, (replay, None))
+/// What a result says beside the run itself.
+#[derive(Debug, Default)]
+pub(crate) struct Remarks<'a> {
+    /// The time at which the run was stopped. Such a run has another folder than the whole run, whose result stays.
+    pub until: Option<Instant>,
+    /// The command that repeats the run. Without it, the result names its resolved scenario.
+    pub replay: Option<&'a str>,
+    /// The known findings in which the run ended.
+    pub known: Option<CuredRun>,
 }
 
-/// Writes a run of a scenario file, as [`write()`] does. The result of another file with the same name stays; [`place`] says
-/// where the new one goes then.
-pub fn write_of(
+/// Writes a recorded run of a scenario file below `root`, and returns its folder. The result of another file with the same
+/// name stays; [`place`] says where the new one goes then.
+pub(crate) fn write_run(
     named: &Named,
     root: &Path,
-    plan: &Plan,
+    plan: &FullPlan,
     finished: &Finished,
-    (until, replay): (Option<Instant>, Option<&str>),
-) -> Result<PathBuf, WriteError> {
-    write_known(named, root, plan, finished, (until, replay, None))
-}
-
-/// Writes a run of a scenario file, as [`write_of()`] does, with the known findings in which it ended.
-pub fn write_known(
-    named: &Named,
-    root: &Path,
-    plan: &Plan,
-    finished: &Finished,
-    (until, replay, known): (Option<Instant>, Option<&str>, Option<CuredRun>),
+    remarks: Remarks<'_>,
 ) -> Result<PathBuf, WriteError> {
     let source = Source { name: &plan.name, file: &named.path, hash: plan.hash };
-    let (folder, _claimed) = place::claim(root, source, &run_name(plan, until), finished.outcome.digest)?;
-    fill(folder, Some(&named.path), plan, finished, (replay, known))
+    let (folder, _claimed) = place::claim(root, source, &run_name(plan, remarks.until), finished.outcome.digest)?;
+    fill(folder, Some(&named.path), plan, finished, remarks)
 }
 
-fn run_name(plan: &Plan, until: Option<Instant>) -> String {
+pub(crate) fn run_name(plan: &Plan, until: Option<Instant>) -> String {
     until.map_or(plan.seed.to_string(), |_| format!("{}-until", plan.seed))
 }
 
-fn fill(
+/// Writes the files of a result into its folder.
+pub(crate) fn fill(
     folder: PathBuf,
     scenario_file: Option<&str>,
-    plan: &Plan,
+    plan: &FullPlan,
     finished: &Finished,
-    (replay, known): (Option<&str>, Option<CuredRun>),
+    Remarks { replay, known, .. }: Remarks<'_>,
 ) -> Result<PathBuf, WriteError> {
     let outcome = &finished.outcome;
     let (core_builds, cores) = (&builds::of(plan.cores.values()), builds::replay_options(plan.cores.values(), None));
@@ -141,7 +129,7 @@ pub fn replay_of(folder: &Path) -> String {
 }
 
 /// The plan in which everything that this run drew is decided.
-fn resolved(plan: &Plan, finished: &Finished) -> Plan {
+fn resolved(plan: &FullPlan, finished: &Finished) -> FullPlan {
     plan.decided(finished.decisions.clone())
 }
 
@@ -198,12 +186,12 @@ fn verdict(plan: &Plan, finished: &Finished, (scenario_file, replay): (Option<&s
 }
 
 /// The drawn parameters of a run, and the builds of its cores.
-pub(crate) fn parameters(plan: &Plan) -> String {
+pub(crate) fn parameters(plan: &FullPlan) -> String {
     let line = |build: CoreBuild| format!("{:<10}{}\n", "build", plain::line(build));
     plan.to_string() + &builds::of(plan.cores.values()).into_iter().map(line).collect::<String>()
 }
 
-fn summary(plan: &Plan, finished: &Finished) -> String {
+fn summary(plan: &FullPlan, finished: &Finished) -> String {
     let outcome = &finished.outcome;
     let verdict = match &outcome.verdict {
         Verdict::Passed => "PASSED".to_owned(),

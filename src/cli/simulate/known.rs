@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use crate::campaign::known::{Cured, FindingList, ListedFinding};
-use crate::campaign::sweep::plan_of;
+use crate::campaign::sweep::full_plan_of;
 use crate::campaign::{Named, Sweep, SweepSettings};
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
@@ -136,7 +136,8 @@ pub(crate) fn run_cured(
     let (suspected, _) = known.finding(named, outcome)?;
     let quirks = plants.iter().copied().fold(Plants::NONE, Plants::and);
     let mut last = None;
-    let again = |named: &Named| last.insert(foreign::run(&plan_of(named, seed, quirks), options)).outcome.clone();
+    let again =
+        |named: &Named| last.insert(foreign::run_full(&full_plan_of(named, seed, quirks), options)).outcome.clone();
     let Cured { named, made, found } = known.go_on((named, outcome.clone()), again);
     let mut text = String::new();
     if found.iter().all(|found| found.name != suspected.name) {

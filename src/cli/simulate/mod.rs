@@ -10,6 +10,7 @@ pub mod known;
 pub mod list;
 pub mod merge;
 pub mod origin;
+mod power_loss;
 pub mod report;
 pub mod run;
 pub mod shards;

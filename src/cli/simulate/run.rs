@@ -5,11 +5,12 @@ use std::error::Error;
 use std::path::{Path, PathBuf};
 
 use crate::campaign::store::files::WriteError;
+use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{build, evidence, files, results};
-use crate::campaign::sweep::plan_of;
+use crate::campaign::sweep::full_plan_of;
 use crate::campaign::{Library, Named};
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
-use crate::cli::simulate::{core_name, environment, known, origin, show};
+use crate::cli::simulate::{core_name, environment, known, origin, power_loss, show};
 use crate::foreign;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain::counted;
@@ -52,6 +53,8 @@ pub struct Arguments {
     #[command(flatten)]
     core: core_name::Arguments,
     #[command(flatten)]
+    power_loss: power_loss::Arguments,
+    #[command(flatten)]
     known: known::Arguments,
     /// Print every event.
     #[arg(long)]
@@ -73,8 +76,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
     found.iter_mut().for_each(results::name_replay);
     let is_any = !found.is_empty();
-    arguments.origin.check_commands(&found, &arguments.core)?;
-    arguments.core.play(&mut found)?;
+    prepare(arguments, &mut found)?;
     let known = arguments.known.list_for(&found)?;
     if found.is_empty() && is_any {
         return Ok(Exit::NothingSelected);
@@ -87,23 +89,23 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     arguments.origin.compare(named);
     let seed = seed_of(arguments, named)?;
     let quirks = arguments.plant.iter().copied().fold(Plants::NONE, Plants::and);
-    let plan = plan_of(named, seed, quirks);
+    let plan = full_plan_of(named, seed, quirks);
     let as_json = arguments.output == "json";
     // The run is made and judged even if its output is on a full disk.
     let mut unsaid = if as_json { None } else { say_lines(results::parameters(&plan)).err() };
     let began = std::time::Instant::now();
     let (until, events_max) = (arguments.until, arguments.events_max);
     let options = RunOptions { trace: Trace::Recorded, until, events_max };
-    let first = foreign::run(&plan, options);
+    let first = foreign::run_full(&plan, options);
     let (took, first_digest) = (began.elapsed(), first.outcome.digest);
     let (again, last) = known::run_cured(&known, (named, seed, &arguments.plant), (&first.outcome, options)).unzip();
     let (named, finished) = &last.flatten().unwrap_or_else(|| (named.clone(), first));
-    let plan = plan_of(named, seed, quirks);
+    let plan = full_plan_of(named, seed, quirks);
     let replay = show::replay(named, seed, &arguments.plant, &known, events_max);
     let evidence = evidence::of_run(&plan, finished);
     let cured = again.as_ref().map(|again| again.result.clone()).filter(|cured| !cured.findings.is_empty());
-    let told = (until, Some(replay.as_str()), cured.clone());
-    let folder = results::write_known(named, &show::results_root(), &plan, finished, told);
+    let remarks = Remarks { until, replay: Some(&replay), known: cured.clone() };
+    let folder = results::write_run(named, &show::results_root(), &plan, finished, remarks);
     let case = match &again {
         Some(again) => Case::of(&again.outcome, &plan.expect, took, &again.result.replay, &evidence),
         None => Case::of(&finished.outcome, &plan.expect, took, &replay, &evidence),
@@ -137,6 +139,14 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let exit = again.map_or_else(|| finished.outcome.exit_expecting(&plan.expect), |again| again.exit);
     let exit = show::unless_unwritten(exit, folder.err().or(junit.and_then(Result::err)));
     Ok(show::unless_unwritten(exit, unsaid))
+}
+
+/// Gives the scenarios their cores and their disks. Those that the cores cannot play are taken out.
+fn prepare(arguments: &Arguments, found: &mut Vec<Named>) -> Result<(), Box<dyn Error>> {
+    arguments.origin.check_commands(found, &arguments.core)?;
+    arguments.core.play(found)?;
+    arguments.power_loss.apply(found);
+    Ok(())
 }
 
 /// Writes JUnit's report, which says what the exit code says.

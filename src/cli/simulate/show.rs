@@ -85,10 +85,11 @@ pub(crate) fn replay(
     let core = builds::core_options(named.scenario.core(), named.scenario.cores());
     let known = known.asked.as_ref().map(|file| format!(" --known {}", plain::path_word(file.as_os_str().as_bytes())));
     let plants: String = plants.iter().map(|plant| format!(" --plant {plant}")).collect();
+    let disks = named.scenario.power_loss().map_or(String::new(), |model| format!(" --power-loss {}", model.name()));
     let cores = builds::replay_options(named.scenario.cores(), named.scenario.core());
     let limit = events_max.map_or(String::new(), |most| format!(" --events-max {most}"));
     format!(
-        "{} run {}{seed}{core}{}{plants}{limit}{cores}{} --scenario-hash {}",
+        "{} run {}{seed}{core}{}{plants}{disks}{limit}{cores}{} --scenario-hash {}",
         program(),
         plain::path_word(&named.path),
         known.unwrap_or_default(),

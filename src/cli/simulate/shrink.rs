@@ -4,23 +4,25 @@ use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
+use crate::campaign::shrink::search::shrink_full;
 use crate::campaign::shrink::simplifications::parts_in_words;
-use crate::campaign::shrink::{NotShrunk, Progress, ShrinkOptions, Shrunk, shrink};
+use crate::campaign::shrink::{NotShrunk, Progress, ShrinkOptions, Shrunk};
 use crate::campaign::store::files::WriteError;
+use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{evidence, files, results};
-use crate::campaign::sweep::plan_of;
+use crate::campaign::sweep::full_plan_of;
 use crate::campaign::{FindingList, Library, Named};
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{complain, say, say_lines};
-use crate::cli::simulate::{core_name, environment, origin, show};
+use crate::cli::simulate::{core_name, environment, origin, power_loss, show};
 use crate::foreign::builds;
 use crate::outcome::{Exit, Verdict};
 use crate::plain;
 use crate::plain::counted;
 use crate::plant::{Plant, Plants};
-use crate::scenario::plan::Plan;
+use crate::scenario::{FullPlan, Plan};
 
 /// Arguments of `shrink`.
 #[derive(Debug, clap::Args)]
@@ -35,6 +37,8 @@ pub struct Arguments {
     plant: Vec<Plant>,
     #[command(flatten)]
     core: core_name::Arguments,
+    #[command(flatten)]
+    power_loss: power_loss::Arguments,
     #[command(flatten)]
     origin: origin::Arguments,
     /// Where the smaller scenario goes. [default: smaller.json in the folder of the run's result]
@@ -60,6 +64,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
     arguments.origin.check_commands(&found, &arguments.core)?;
     arguments.core.play(&mut found)?;
+    arguments.power_loss.apply(&mut found);
     let [named] = &found[..] else {
         let scenario = &arguments.scenario;
         return match found.len() {
@@ -75,10 +80,11 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         None => environment::SEED.or_flag(arguments.seed, show::parse_seed)?,
         pinned => pinned,
     };
-    let plan = plan_of(named, chosen.unwrap_or(1), arguments.plant.iter().copied().fold(Plants::NONE, Plants::and));
+    let plan =
+        full_plan_of(named, chosen.unwrap_or(1), arguments.plant.iter().copied().fold(Plants::NONE, Plants::and));
     let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
     let options = ShrinkOptions { jobs, events_max: arguments.events_max.unwrap_or(events_max(&plan)) };
-    let shrunk = match search(&plan, &options, &interrupted) {
+    let shrunk = match search_smaller(&plan, &options, &interrupted) {
         Ok(shrunk) => shrunk,
         Err(NotShrunk::Passed(finished)) => {
             let run = format!("{} with seed {}", named.path, plan.seed);
@@ -99,7 +105,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         }
     };
     let replay = show::replay(named, plan.seed, &arguments.plant, &FindingList::default(), None);
-    let file = write(named, &plan, &shrunk, (&replay, arguments.file.as_deref()));
+    let file = write_smaller(named, &plan, &shrunk, (&replay, arguments.file.as_deref()));
     // The search took minutes, so its result is shown even if it cannot be written.
     say_lines(&shrunk.text)?;
     let file = file?;
@@ -117,9 +123,13 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 }
 
 /// Makes the failure of a plan smaller, and shows how far the search is.
-pub fn search(plan: &Plan, options: &ShrinkOptions, interrupted: &Interrupted) -> Result<Shrunk, NotShrunk> {
+pub(crate) fn search_smaller(
+    plan: &FullPlan,
+    options: &ShrinkOptions,
+    interrupted: &Interrupted,
+) -> Result<Shrunk, NotShrunk> {
     let line = ProgressLine::new("{bar:32} {percent}% of the events  {msg}");
-    let shrunk = shrink(plan, options, interrupted.flag(), &|Progress { runs, events, parts }| {
+    let shrunk = shrink_full(plan, options, interrupted.flag(), &|Progress { runs, events, parts }| {
         let percent = events * 100 / options.events_max;
         let (runs, parts) = (counted(runs, "run"), counted(parts, "part"));
         let message = format!("{runs}, {parts} left of {} seed {}", plain::line(&plan.name), plan.seed);
@@ -130,15 +140,18 @@ pub fn search(plan: &Plan, options: &ShrinkOptions, interrupted: &Interrupted) -
 }
 
 /// Writes the smaller scenario, and returns its file. The original run gets a result, unless it was read from one.
-pub fn write(
+pub(crate) fn write_smaller(
     named: &Named,
-    plan: &Plan,
+    plan: &FullPlan,
     shrunk: &Shrunk,
     (replay, file): (&str, Option<&Path>),
 ) -> Result<PathBuf, WriteError> {
     let folder = match results::folder_of(Path::new(&named.path)) {
         Some(folder) => folder.to_owned(),
-        None => results::write_of(named, &show::results_root(), plan, &shrunk.original, (None, Some(replay)))?,
+        None => {
+            let remarks = Remarks { replay: Some(replay), ..Remarks::default() };
+            results::write_run(named, &show::results_root(), plan, &shrunk.original, remarks)?
+        }
     };
     let file = file.map_or_else(|| folder.join(files::SMALLER), Path::to_owned);
     files::put(&file, shrunk.text.as_bytes())?;

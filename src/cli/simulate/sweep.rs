@@ -7,15 +7,16 @@ use std::time::Duration;
 
 use crate::campaign::shrink::ShrinkOptions;
 use crate::campaign::store::files::WriteError;
+use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{evidence, files, index, results};
-use crate::campaign::sweep::{plan_of, run_sweep};
+use crate::campaign::sweep::{full_plan_of, run_sweep};
 use crate::campaign::{Failure, Library, Named, Progress, Sweep, SweepSettings, coverage};
 use crate::check;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::shards::{self, Share};
-use crate::cli::simulate::{core_name, environment, known, show, shrink};
+use crate::cli::simulate::{core_name, environment, known, power_loss, show, shrink};
 use crate::foreign;
 use crate::foreign::builds;
 use crate::outcome::Exit;
@@ -57,6 +58,8 @@ pub struct Arguments {
     plant: Vec<Plant>,
     #[command(flatten)]
     core: core_name::Arguments,
+    #[command(flatten)]
+    power_loss: power_loss::Arguments,
     #[command(flatten)]
     known: known::Arguments,
     /// Make this share of the runs twice, and compare them: a ratio from 0 to 1. [default: 0.05; 1 without a ratio]
@@ -217,6 +220,7 @@ fn options(arguments: &Arguments) -> Result<SweepSettings, Box<dyn Error>> {
         scenarios = library.sound()?;
     }
     arguments.core.play(&mut scenarios)?;
+    arguments.power_loss.apply(&mut scenarios);
     let known = arguments.known.list_for(&scenarios)?;
     let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?;
     let seed_base = environment::SEED.or_flag(arguments.seed_base, show::parse_seed)?;
@@ -244,9 +248,10 @@ fn keep(options: &SweepSettings, result: &Sweep) -> (Vec<Option<PathBuf>>, Optio
     let mut unwritten = None;
     for failure in &result.failures {
         let folder = failure.finished.as_ref().filter(|_| unwritten.is_none()).map(|finished| {
-            let plan = plan_of(&failure.named, failure.seed, options.plants);
+            let plan = full_plan_of(&failure.named, failure.seed, options.plants);
             let replay = replay(failure, options);
-            results::write_of(&failure.named, &show::results_root(), &plan, finished, (None, Some(&replay)))
+            let remarks = Remarks { replay: Some(&replay), ..Remarks::default() };
+            results::write_run(&failure.named, &show::results_root(), &plan, finished, remarks)
         });
         match folder {
             None => folders.push(None),
@@ -269,9 +274,9 @@ fn make_smaller(
 ) -> Result<(), WriteError> {
     for (failure, folder) in result.failures.iter().zip(folders) {
         let Some(folder) = folder.as_ref().filter(|_| interrupted.exit().is_none()) else { continue };
-        let plan = plan_of(&failure.named, failure.seed, options.plants);
+        let plan = full_plan_of(&failure.named, failure.seed, options.plants);
         let search = ShrinkOptions { jobs: options.jobs, events_max: shrink::events_max(&plan) };
-        let Ok(shrunk) = shrink::search(&plan, &search, interrupted) else { continue };
+        let Ok(shrunk) = shrink::search_smaller(&plan, &search, interrupted) else { continue };
         files::put(&folder.join(files::SMALLER), shrunk.text.as_bytes())?;
     }
     Ok(())
@@ -309,7 +314,7 @@ fn hints(arguments: &Arguments, options: &SweepSettings) -> Vec<String> {
 /// The properties that the core of a sweep leaves unjudged: a line for all that lack the same.
 fn unjudged(options: &SweepSettings, properties: &[String]) -> Vec<String> {
     let foreign = options.scenarios.iter().find(|named| named.scenario.cores().next().is_some());
-    let shown = foreign.and_then(|named| foreign::evidence(&plan_of(named, options.seed_base, options.plants)));
+    let shown = foreign.and_then(|named| foreign::evidence(&full_plan_of(named, options.seed_base, options.plants)));
     let mut by_reason = BTreeMap::<Vec<&str>, Vec<&str>>::new();
     for property in properties {
         let missing = shown.map_or(Vec::new(), |shown| check::missing(property, shown));
@@ -390,7 +395,7 @@ fn failure_text(failure: &Failure, runs: u64, folder: Option<&Path>, options: &S
     let replay = replay(failure, options);
     let told = match &failure.finished {
         Some(finished) => {
-            let plan = plan_of(&failure.named, failure.seed, options.plants);
+            let plan = full_plan_of(&failure.named, failure.seed, options.plants);
             show::failure(
                 &finished.outcome,
                 show::word_of(failure.is_as_expected),

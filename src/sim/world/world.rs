@@ -15,6 +15,7 @@ use crate::prng::Prng;
 use crate::raft::RoleKind;
 use crate::raft::note::Note;
 use crate::scenario::FaultKind;
+use crate::scenario::full_plan::{LATER_KEYS_MISSING, LaterKeys};
 use crate::scenario::plan::Plan;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::ending::drills::Drills;
@@ -48,6 +49,7 @@ pub use crate::sim::world::event::ScheduledEvent;
 #[derive(Debug)]
 pub struct World<'p> {
     pub(crate) plan: &'p Plan,
+    pub(crate) later: LaterKeys,
     pub(crate) now: Instant,
     pub(crate) queue: Queue<ScheduledEvent>,
     pub(crate) hosts: Vec<Host>,
@@ -89,14 +91,24 @@ impl<'p> World<'p> {
 
     /// The same, with other cores on some nodes.
     pub fn with_foreign_nodes(plan: &'p Plan, trace: Trace, foreign_nodes: ForeignNodes<'p>) -> World<'p> {
+        World::with_later_keys(plan, LaterKeys::default(), trace, foreign_nodes)
+    }
+
+    pub(crate) fn with_later_keys(
+        plan: &'p Plan,
+        later: LaterKeys,
+        trace: Trace,
+        foreign_nodes: ForeignNodes<'p>,
+    ) -> World<'p> {
         let roster = Roster::initial(plan);
         let nodes = roster.node_count();
         assert!(nodes <= NODES_MAX, "a world holds at most {NODES_MAX} nodes");
         let decider = Decider::new(plan, trace);
         let clients = Clients::new(plan, &decider, nodes);
         let circumstances = (!plan.cores.is_empty()).then(|| Circumstances::new(&roster));
-        World {
+        let mut world = World {
             plan,
+            later,
             now: Instant::ZERO,
             queue: Queue::new(plan.shuffle_ties.then(|| decider.stream("ties"))),
             hosts: roster.nodes().map(|id| Host::new(plan, &decider, id)).collect(),
@@ -126,7 +138,11 @@ impl<'p> World<'p> {
             roles: vec![None; nodes],
             leaders: Vec::new(),
             foreign_nodes,
+        };
+        if world.later.are_missing_from(plan) {
+            world.run_judge.give_up(LATER_KEYS_MISSING.to_owned());
         }
+        world
     }
 
     /// The next event, and the receiver if it is an arrival. Profilers use it.

@@ -1,0 +1,162 @@
+//! [`FullPlan`]: a [`Plan`], and the keys of a scenario that came after its release.
+//!
+//! `Plan` is released and gets no further field. A new key is a field of `LaterKeys`, and this file reads, writes and
+//! describes it. Code that needs no later key takes a `&Plan`, which a `&FullPlan` becomes by itself.
+//!
+//! **Invariants**
+//! - if a later key differs from its default, the inner plan is marked as incomplete. A run of that plan alone is
+//!   undecided, so a function that takes only the `Plan` cannot judge another scenario than the one that was meant.
+
+use std::fmt;
+use std::ops::{Deref, DerefMut};
+
+use crate::scenario::error::ScenarioError;
+use crate::scenario::json::Value;
+use crate::scenario::plan::{Decisions, Plan};
+use crate::scenario::power_loss::PowerLoss;
+use crate::scenario::reader::{Object, Reader};
+
+/// The plan of one run, with every key of its scenario.
+///
+/// ```
+/// use kraftbed::foreign::run_full;
+/// use kraftbed::outcome::Verdict;
+/// use kraftbed::scenario::Scenario;
+///
+/// let text = r#"{"about": "Order.", "version": 1, "voters": 1, "duration": "1s", "power_loss": "ordered"}"#;
+/// let plan = Scenario::parse("order.json", text, &[]).unwrap().draw_full(1, "order");
+/// assert_eq!(plan.voters, 1);
+/// assert_eq!(run_full(&plan, Default::default()).outcome.verdict, Verdict::Passed);
+/// ```
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FullPlan {
+    plan: Plan,
+    later: LaterKeys,
+}
+
+/// The keys that [`Plan`] has no field for. The default of each is the behaviour without it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct LaterKeys {
+    pub power_loss: PowerLoss,
+}
+
+impl FullPlan {
+    pub(crate) fn new(mut plan: Plan, later: LaterKeys) -> FullPlan {
+        if later != LaterKeys::default() {
+            plan.covers_within = INCOMPLETE;
+        }
+        FullPlan { plan, later }
+    }
+
+    /// Another plan with the same later keys.
+    pub fn with(&self, plan: Plan) -> FullPlan {
+        FullPlan::new(plan, self.later.clone())
+    }
+
+    /// The same plan with other later keys.
+    pub(crate) fn with_later(&self, later: LaterKeys) -> FullPlan {
+        FullPlan::new(self.unmarked(), later)
+    }
+
+    /// The same plan with all choices of a run fixed, and neutral ones for the rest.
+    pub fn decided(&self, decisions: Decisions) -> FullPlan {
+        self.with(self.plan.decided(decisions))
+    }
+
+    /// The resolved scenario.
+    pub fn to_scenario_text(&self) -> String {
+        self.later.after(self.unmarked().members()).to_pretty()
+    }
+
+    /// The scenario without its defaults.
+    pub fn to_short_text(&self) -> String {
+        self.later.after(self.unmarked().short_members()).to_pretty()
+    }
+
+    pub(crate) fn later(&self) -> &LaterKeys {
+        &self.later
+    }
+
+    /// The inner plan, for a released function that returns one.
+    pub(crate) fn into_plan(self) -> Plan {
+        self.plan
+    }
+
+    /// The inner plan without the mark that these later keys gave it.
+    fn unmarked(&self) -> Plan {
+        match self.later == LaterKeys::default() {
+            true => self.plan.clone(),
+            false => Plan { covers_within: COVERS_WITHIN, ..self.plan.clone() },
+        }
+    }
+}
+
+impl LaterKeys {
+    pub(super) fn read(reader: &Reader<'_>, scenario: &Object<'_>) -> Result<LaterKeys, ScenarioError> {
+        let power_loss = scenario.get("power_loss").map(|node| PowerLoss::read(reader, &node)).transpose()?;
+        Ok(LaterKeys { power_loss: power_loss.unwrap_or_default() })
+    }
+
+    /// Whether this plan came from a scenario with later keys, and these are not its keys.
+    pub(crate) fn are_missing_from(&self, plan: &Plan) -> bool {
+        plan.covers_within == INCOMPLETE && *self == LaterKeys::default()
+    }
+
+    /// The keys that differ from their defaults. The others are not written, so that earlier versions read the file.
+    fn members(&self) -> Vec<(&'static str, Value)> {
+        let mut members = Vec::new();
+        if self.power_loss != PowerLoss::default() {
+            members.push(("power_loss", Value::text(self.power_loss.name())));
+        }
+        members
+    }
+
+    /// A scenario with these keys after those of its plan, but before the long list of decisions.
+    fn after(&self, mut members: Vec<(&'static str, Value)>) -> Value {
+        let place = members.iter().position(|(name, _)| *name == "decisions").unwrap_or(members.len());
+        members.splice(place..place, self.members());
+        Value::object(members)
+    }
+}
+
+impl From<Plan> for FullPlan {
+    /// The plan with the default of every later key.
+    fn from(plan: Plan) -> FullPlan {
+        FullPlan { plan, later: LaterKeys::default() }
+    }
+}
+
+impl Deref for FullPlan {
+    type Target = Plan;
+
+    fn deref(&self) -> &Plan {
+        &self.plan
+    }
+}
+
+impl DerefMut for FullPlan {
+    fn deref_mut(&mut self) -> &mut Plan {
+        &mut self.plan
+    }
+}
+
+impl fmt::Display for FullPlan {
+    /// The header of the plan, and a line for each later key that differs from its default.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.plan.fmt(f)?;
+        if self.later.power_loss == PowerLoss::Ordered {
+            writeln!(f, "{:<10}a power loss keeps metadata in order", "disks")?;
+        }
+        Ok(())
+    }
+}
+
+/// Why a plan that lacks its later keys is not run.
+pub(crate) const LATER_KEYS_MISSING: &str =
+    "the scenario has keys that a `Plan` cannot hold: use `Scenario::draw_full` and `kraftbed::foreign::run_full`";
+
+/// The default of `covers_within`.
+pub(crate) const COVERS_WITHIN: u64 = 1_000;
+
+/// The mark of an incomplete plan, in `covers_within`. No run reads that field, and every copy of a plan keeps it.
+const INCOMPLETE: u64 = u64::from_be_bytes(*b"\0laterky");
