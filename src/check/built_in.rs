@@ -61,6 +61,9 @@ pub(crate) struct Description {
     pub statement: &'static str,
     /// The property is not judged if a core does not provide all of this evidence.
     pub needs: &'static [Evidence],
+    /// Why Kafka's core is not judged by it, in a few words; `None` if it is. If the property needs [`Evidence::OURS`], the
+    /// reason holds for every other core.
+    pub not_for_kafka: Option<&'static str>,
     /// Whether the property is about progress (exit code 5) and not about safety (exit code 1).
     pub is_liveness: bool,
     pub judges: Subject,
@@ -73,6 +76,7 @@ impl Description {
         name: "",
         statement: "",
         needs: &[],
+        not_for_kafka: None,
         is_liveness: false,
         judges: Subject::Cluster,
         exercised_by: ExercisedBy::AnyPlan,

@@ -32,7 +32,24 @@ impl Evidence {
     pub const READS: Evidence = Evidence(1 << 9);
     /// Facts that only kraftbed's own node shows, or promises.
     pub const OURS: Evidence = Evidence(1 << 10);
-    pub const ALL: Evidence = Evidence((1 << 11) - 1);
+    /// The first view of a process shows the result of its recovery.
+    pub(crate) const RECOVERY: Evidence = Evidence(1 << 11);
+    /// What a node tells its application: leaders and committed records.
+    pub(crate) const LISTENER: Evidence = Evidence(1 << 12);
+    /// The promise to vote, resign and hand over as KIP-595 says.
+    pub(crate) const ELECTIONS: Evidence = Evidence(1 << 13);
+    pub const ALL: Evidence = Evidence((1 << 14) - 1);
+
+    /// The evidence without which a run has no drill.
+    pub(crate) const OF_DRILLS: [Evidence; 7] = [
+        Evidence::ELECTIONS,
+        Evidence::WIRE,
+        Evidence::ROLE,
+        Evidence::EPOCH,
+        Evidence::LEADER,
+        Evidence::HIGH_WATERMARK,
+        Evidence::LOG_END,
+    ];
 
     /// Whether all of these are in the set.
     pub fn has(self, these: Evidence) -> bool {
@@ -78,4 +95,7 @@ const WORDS: &[(Evidence, &str)] = &[
     (Evidence::CLIENTS, "the operations `append` and `read`"),
     (Evidence::READS, "linearizable reads"),
     (Evidence::OURS, "kraftbed's own core"),
+    (Evidence::RECOVERY, "the feature `recovery`"),
+    (Evidence::LISTENER, "the feature `listener`"),
+    (Evidence::ELECTIONS, "the feature `elections`"),
 ];

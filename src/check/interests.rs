@@ -66,6 +66,8 @@ impl Interests {
     pub const INBOUND: Interests = Interests(1 << 27);
     /// A leader showed the progress of the replicas.
     pub const PROGRESS: Interests = Interests(1 << 28);
+    /// A node with another core told its application something.
+    pub(crate) const REPORTED: Interests = Interests(1 << 29);
 
     /// The number of kinds that a set has room for.
     pub(super) const KINDS_MAX: usize = u64::BITS as usize;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::{Canary, Detailed, End, Interests, Ledger, Observation, Property, Seen, Violation};
+use crate::check::{Canary, Detailed, End, Interests, Ledger, Observation, Property, Report, Seen, Violation};
 use crate::check::{interests, registry};
 
 /// The options of a judge.
@@ -51,6 +51,27 @@ impl Judge {
     /// The same, with the data of the violation.
     pub fn observe_in_detail(&mut self, observation: &Observation<'_>) -> Option<Detailed> {
         let kinds = self.ledger.enter(observation);
+        self.call(observation, kinds)
+    }
+
+    /// Judges a look at a node with another core, and its report.
+    pub(crate) fn observe_report(&mut self, observation: &Observation<'_>, report: Report) -> Option<Detailed> {
+        if let Some(found) = self.observe_in_detail(observation) {
+            return Some(found);
+        }
+        self.ledger.report = Some(report);
+        let found = self.call(observation, Interests::REPORTED);
+        self.ledger.report = None;
+        found
+    }
+
+    /// Notes that another core plays this node, so that no habit of kraftbed's own node is demanded of it.
+    pub(crate) fn note_foreign(&mut self, node: usize) {
+        self.ledger.mirror(node).is_foreign = true;
+    }
+
+    #[inline]
+    fn call(&mut self, observation: &Observation<'_>, kinds: Interests) -> Option<Detailed> {
         if kinds == Interests::NONE {
             return None;
         }

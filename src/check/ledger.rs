@@ -15,7 +15,7 @@
 use std::collections::BTreeMap;
 
 use crate::check::voters::SeenVoters;
-use crate::check::{BatchMark, Damage, DiskView, Interests, MarkLog, NodeTime, Observation, ObservedEvent};
+use crate::check::{BatchMark, Damage, DiskView, Interests, MarkLog, NodeTime, Observation, ObservedEvent, Report};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{Request, ResponseBody};
 use crate::raft::note::Note;
@@ -34,6 +34,8 @@ pub struct Ledger {
     granted: BTreeMap<(Epoch, usize), ReplicaKey>,
     epoch_max: Epoch,
     epoch_max_before: Epoch,
+    /// The report that comes with the current observation.
+    pub(super) report: Option<Report>,
 }
 
 /// A node as of the last look at it.
@@ -66,6 +68,10 @@ pub struct Mirror {
     lost: MarkLog,
     damage: Damage,
     voters: SeenVoters,
+    /// Whether another core than kraftbed's plays it.
+    pub(super) is_foreign: bool,
+    /// For another core, the last epoch that it won, and its last batch at that moment.
+    won: Option<(Epoch, Option<BatchMark>)>,
 }
 
 /// The part of a quorum-state that elections are about.
@@ -233,7 +239,7 @@ impl Ledger {
         self.epoch_max_before
     }
 
-    fn mirror(&mut self, node: usize) -> &mut Mirror {
+    pub(super) fn mirror(&mut self, node: usize) -> &mut Mirror {
         of_node(&mut self.nodes, node)
     }
 
@@ -252,6 +258,9 @@ impl Ledger {
         }
         if let Some(disk) = observation.disks.of(observation.node) {
             kinds = kinds | mirror.take_in(&disk);
+        }
+        if mirror.is_foreign && state.role == RoleKind::Leader && mirror.won.is_none_or(|(won, _)| won < state.epoch) {
+            mirror.won = Some((state.epoch, mirror.log.last().copied()));
         }
         if mirror.damage == Damage::None && !mirror.lost.is_empty() {
             mirror.lost.truncate(0);
@@ -297,6 +306,15 @@ impl Mirror {
     /// The voters in force on the node; empty before the first look at it.
     pub(crate) fn voters(&self) -> &VoterSet {
         self.voters.latest()
+    }
+
+    /// The epoch that this node has won with a log that ended at `end` as it does now. Kafka enters an epoch into its
+    /// `leader-epoch-checkpoint` when it wins, and names it as its last one even if it resigns before its first record. That
+    /// is as safe as an empty record of the epoch: the voters have judged this very log.
+    pub(super) fn empty_epoch_at(&self, end: Offset) -> Option<Epoch> {
+        let (epoch, last) = self.won?;
+        let is_same = last.map_or(end == Offset::ZERO, |last| last.end == end && self.holds(&last));
+        is_same.then_some(epoch)
     }
 
     /// Whether this batch lies in the files.

@@ -64,6 +64,7 @@ mod process;
 mod property;
 mod registry;
 mod replication;
+mod report;
 mod step;
 mod storage;
 mod timing;
@@ -90,7 +91,8 @@ pub use step::{
 };
 
 pub(crate) use built_in::{Description, ExercisedBy, Subject};
-pub(crate) use registry::{descriptions, judging};
+pub(crate) use registry::{descriptions, judging, not_for_kafka, only_for_ours};
+pub(crate) use report::Report;
 
 use built_in::BuiltIn;
 use ledger::of_node;

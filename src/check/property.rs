@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::check::{Details, End, Interests, Ledger, Observation, State};
+use crate::check::{Details, End, Interests, Ledger, Observation, Report, State};
 use crate::time::Instant;
 
 /// A property that did not hold.
@@ -46,6 +46,16 @@ impl Seen<'_> {
     /// The state of the node after the observation; `None` while it is down.
     pub(crate) fn state(&self) -> Option<State> {
         self.ledger.node(self.observation.node)?.state
+    }
+
+    /// Whether the observation is of a node with another core than kraftbed's.
+    pub(crate) fn is_foreign(&self) -> bool {
+        self.ledger.node(self.observation.node).is_some_and(|mirror| mirror.is_foreign)
+    }
+
+    /// The report that comes with the observation.
+    pub(crate) fn report(&self) -> Option<&Report> {
+        self.ledger.report.as_ref()
     }
 }
 

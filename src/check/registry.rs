@@ -114,6 +114,16 @@ pub fn missing(property: &str, shown: Evidence) -> Vec<&'static str> {
     descriptions().find(|known| known.name == property).map_or(Vec::new(), |known| shown.lacks(known.needs))
 }
 
+/// Why Kafka's core is not judged by a property; `None` if it is.
+pub(crate) fn not_for_kafka(property: &str) -> Option<&'static str> {
+    descriptions().find(|known| known.name == property)?.not_for_kafka
+}
+
+/// Why a property judges only kraftbed's own core; `None` if it can judge others.
+pub(crate) fn only_for_ours(property: &str) -> Option<&'static str> {
+    descriptions().find(|known| known.name == property && known.needs.contains(&Evidence::OURS))?.not_for_kafka
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -135,6 +145,14 @@ mod tests {
         let found: Vec<_> = made.iter().map(|made| (made.name(), made.statement(), made.is_liveness())).collect();
         let listed: Vec<_> = all().into_iter().map(|(name, statement)| (name, statement, is_liveness(name))).collect();
         assert_eq!(found, listed);
+    }
+
+    #[test]
+    fn exactly_the_properties_that_kafka_lacks_evidence_for_have_a_reason() {
+        for property in descriptions() {
+            let lacks = [Evidence::OURS, Evidence::READS].iter().any(|lacked| property.needs.contains(lacked));
+            assert_eq!(property.not_for_kafka.is_some(), lacks, "{}", property.name);
+        }
     }
 
     #[test]

@@ -25,6 +25,10 @@ impl BuiltIn for AnswersAreRight {
         statement: "In a quiet cluster every request is answered as Kafka's protocol says, and without waiting for a \
                     timer (KIP-98, KIP-320).",
         needs: &[Evidence::OURS],
+        not_for_kafka: Some(
+            "the simulator answers the clients of another core, and has no producer ids, fencing or search \
+             by time",
+        ),
         ..Description::SAFETY
     };
 

@@ -74,6 +74,10 @@ impl BuiltIn for ClientsAreAnswered {
         statement: "A node answers each request of a client as soon as it can, and the answer fits its role and its \
                     epoch (DelayedProduce, DelayedFetch).",
         needs: &[Evidence::OURS],
+        not_for_kafka: Some(
+            "the simulator answers the clients of another core, so the waits and errors of Produce and \
+             Fetch are not the core's",
+        ),
         judges: Subject::Steps,
         ..Description::SAFETY
     };

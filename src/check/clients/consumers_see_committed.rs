@@ -4,11 +4,20 @@
 //! the one before ended; the first contains the offset that was asked for. No high watermark that a consumer is told is
 //! above what is committed.
 //!
+//! The application above another core is a consumer too: it is given nothing above what is committed. The clients of such a core get
+//! batches that the simulator has made, so the records that the core tells are compared with the committed batches in its files.
+//!
 //! Source: KIP-392 and Kafka's consumer contract (read up to the high watermark); a bug of other logs (records served
 //! before they are durable).
 
+use std::ops::Range;
+
+use bytes::Bytes;
+
 use crate::check::kinds::clients::Kind;
-use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, ObservedEvent, Seen};
+use crate::check::{
+    BatchMark, BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, ObservedEvent, Report, Seen,
+};
 use crate::ids::Offset;
 use crate::record::RecordBatch;
 
@@ -61,23 +70,56 @@ impl ConsumersSeeCommitted {
     }
 }
 
+/// The records that a core tells for a range of offsets are those of the batches.
+fn records_are_stored(range: Range<Offset>, told: &[(Offset, Bytes)], stored: &[RecordBatch]) -> Result<(), Kind> {
+    let mut records = Vec::new();
+    for batch in stored.iter().filter(|batch| !batch.is_control()) {
+        let read =
+            batch.each_value(|offset, value| records.push((offset, Bytes::copy_from_slice(value.unwrap_or_default()))));
+        if read.is_err() {
+            return Ok(());
+        }
+    }
+    records.retain(|(offset, _)| range.contains(offset));
+    let Some(index) = (0..told.len().max(records.len())).find(|&index| told.get(index) != records.get(index)) else {
+        return Ok(());
+    };
+    let (given, owed) = (told.get(index).map(|(offset, _)| *offset), records.get(index).map(|(offset, _)| *offset));
+    let from_offset = range.start;
+    match given.filter(|&given| owed.is_none_or(|owed| given <= owed)) {
+        Some(offset) => Err(Kind::ConsumerGivenOtherValue { from_offset, offset }),
+        None => Err(Kind::ConsumerMissesRecord { from_offset, offset: owed.unwrap_or(range.end) }),
+    }
+}
+
 impl BuiltIn for ConsumersSeeCommitted {
     const DESCRIPTION: Description = Description {
         name: "consumers_see_committed",
         statement: "Consumers see committed records only, without gaps, and never see one change (Kafka's consumer \
                     contract, KIP-392).",
-        needs: &[Evidence::OURS],
+        needs: &[Evidence::LISTENER, Evidence::FILES, Evidence::HIGH_WATERMARK, Evidence::CLIENTS],
         exercised_by: ExercisedBy::LogReads,
         ..Description::SAFETY
     };
 
     fn interests(&self) -> Interests {
-        Interests::CONSUMED
+        Interests::CONSUMED | Interests::REPORTED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        let ObservedEvent::Consumed { from, batches, high_watermark } = seen.observation.what else { return Ok(()) };
-        self.judge(seen, from, batches, high_watermark).or_else(|kind| self.violated(seen, kind))
+        let judged = match (seen.observation.what, seen.report()) {
+            // A client does not know whether a gateway has made its batches.
+            (ObservedEvent::Consumed { .. }, _) if seen.ledger.nodes().iter().any(|node| node.is_foreign) => Ok(()),
+            (ObservedEvent::Consumed { from, batches, high_watermark }, _) => {
+                self.judge(seen, from, batches, high_watermark)
+            }
+            (_, Some(&Report::Applied { from, end, .. })) => self.judge(seen, from, &[], end),
+            (_, Some(Report::Read { from, end, records, stored })) => {
+                self.judge(seen, *from, stored, *end).and_then(|()| records_are_stored(*from..*end, records, stored))
+            }
+            _ => Ok(()),
+        };
+        judged.or_else(|kind| self.violated(seen, kind))
     }
 
     fn exercised(&self) -> u64 {

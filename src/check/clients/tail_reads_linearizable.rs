@@ -74,6 +74,7 @@ impl BuiltIn for TailReadsLinearizable {
                     (linearizability of a log with offsets).",
         // Without high watermarks, the judge does not know what is committed.
         needs: &[Evidence::READS, Evidence::HIGH_WATERMARK, Evidence::FILES],
+        not_for_kafka: Some("Kafka's core reads committed records, and does not confirm that they are the newest"),
         exercised_by: ExercisedBy::TailReads,
         ..Description::SAFETY
     };

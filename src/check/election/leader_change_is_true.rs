@@ -9,7 +9,7 @@
 use std::collections::BTreeMap;
 
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Ledger, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Ledger, ObservedEvent, Report, Seen};
 use crate::ids::{Epoch, ReplicaId};
 use crate::raft::view::RoleKind;
 use crate::raft::voters::VoterSet;
@@ -59,16 +59,28 @@ impl BuiltIn for LeaderChangeIsTrue {
         name: "leader_change_is_true",
         statement: "The first record of an epoch names its leader, the voters, and the voters that granted their \
                     vote (KIP-595).",
-        needs: &[Evidence::OURS],
+        needs: &[
+            Evidence::ELECTIONS,
+            Evidence::LISTENER,
+            Evidence::WIRE,
+            Evidence::FILES,
+            Evidence::ROLE,
+            Evidence::EPOCH,
+        ],
         ..Description::SAFETY
     };
 
     fn interests(&self) -> Interests {
-        Interests::ELECTION | Interests::APPLIED
+        Interests::ELECTION | Interests::APPLIED | Interests::REPORTED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        if let ObservedEvent::Applied { batches, .. } = seen.observation.what {
+        let applied = match (seen.observation.what, seen.report()) {
+            (ObservedEvent::Applied { batches, .. }, _) => Some(batches),
+            (_, Some(Report::Applied { firsts, .. })) => Some(firsts.as_slice()),
+            _ => None,
+        };
+        if let Some(batches) = applied {
             for batch in batches {
                 let epoch = batch.leader_epoch();
                 if self.judged < Some(epoch) {

@@ -7,14 +7,18 @@
 //! more, and resign. So the node counts as leader if it leads at this look or led at the one before, and has not noted another
 //! role since.
 //!
+//! Another core reports each leader that it tells its application, itself or not. A process tells epochs in ascending order, each
+//! at most once without a leader and then once with the leader that its view has. It names itself only while it leads, and after
+//! its application has got the first record of the epoch.
+//!
 //! Source: Kafka's `RaftClient.Listener.handleLeaderChange` (called when the listener has reached
 //! the start offset of the epoch); KAFKA-17333 (a resigned node that announces itself).
 
 use std::collections::BTreeMap;
 
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
-use crate::ids::{Epoch, Offset};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Report, Seen, of_node};
+use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 
@@ -23,9 +27,45 @@ pub struct LeadershipAnnouncedOnce {
     announced: BTreeMap<Epoch, usize>,
     /// In which epoch a node noted that it became something else than a leader, where that was its last such note.
     left: BTreeMap<usize, Epoch>,
+    /// By node, if it has another core.
+    listeners: Vec<Listener>,
+}
+
+/// The knowledge of the application in a running process.
+#[derive(Clone, Copy, Debug, Default)]
+struct Listener {
+    applied: Offset,
+    /// The last epoch that it was told, and whether that had a leader.
+    told: Option<(Epoch, bool)>,
 }
 
 impl LeadershipAnnouncedOnce {
+    fn on_leadership(&mut self, seen: &Seen<'_>, epoch: Epoch, leader: Option<ReplicaId>) -> Result<(), Kind> {
+        let node = seen.observation.node;
+        let (Some(mirror), Some(state)) = (seen.ledger.node(node), seen.state()) else { return Ok(()) };
+        let listener = of_node(&mut self.listeners, node);
+        let (applied_offset, told) = (listener.applied, (epoch, leader.is_some()));
+        let before = listener.told.replace(told);
+        if leader == Some(state.key.id) {
+            let first = mirror.log.get(mirror.log.partition_point(|mark| mark.epoch < epoch));
+            let offset = first.map_or(state.log_end, |mark| mark.base);
+            if (state.role, state.epoch) != (RoleKind::Leader, epoch) {
+                return Err(Kind::AnnouncedByOther { epoch });
+            }
+            self.judge(seen, epoch, offset)?;
+            if applied_offset <= offset {
+                return Err(Kind::AnnouncedBeforeApplied { epoch, offset, applied_offset });
+            }
+        }
+        match (before, leader) {
+            (Some(before), _) if before >= told => Err(Kind::AnnouncedOutOfOrder { epochs: [before.0, epoch] }),
+            (_, Some(named_node)) if state.epoch == epoch && state.leader != leader => {
+                Err(Kind::AnnouncedOtherLeader { epoch, named_node, leader_node: state.leader })
+            }
+            _ => Ok(()),
+        }
+    }
+
     fn judge(&mut self, seen: &Seen<'_>, epoch: Epoch, start: Offset) -> Result<(), Kind> {
         let node = seen.observation.node;
         if let Some(by) = self.announced.insert(epoch, node) {
@@ -55,17 +95,35 @@ impl BuiltIn for LeadershipAnnouncedOnce {
         name: "leadership_announced_once",
         statement: "Leadership of an epoch is announced once, by its leader, after the epoch's first record is \
                     committed (Kafka's RaftClient.Listener).",
-        needs: &[Evidence::OURS],
+        needs: &[
+            Evidence::LISTENER,
+            Evidence::FILES,
+            Evidence::ROLE,
+            Evidence::EPOCH,
+            Evidence::LEADER,
+            Evidence::HIGH_WATERMARK,
+        ],
         ..Description::SAFETY
     };
 
     fn interests(&self) -> Interests {
-        Interests::NOTED
+        Interests::NOTED | Interests::REPORTED | Interests::DOWN
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
+        match seen.report() {
+            Some(&Report::Applied { end, .. }) => of_node(&mut self.listeners, node).applied = end,
+            Some(&Report::Leadership { epoch, leader }) => {
+                return self.on_leadership(seen, epoch, leader).or_else(|kind| self.violated(seen, kind));
+            }
+            Some(Report::Read { .. }) | None => {}
+        }
         let (epoch, start) = match seen.observation.what {
+            ObservedEvent::Down { .. } => {
+                *of_node(&mut self.listeners, node) = Listener::default();
+                return Ok(());
+            }
             ObservedEvent::Noted(Note::Became { role: RoleKind::Leader, .. }) => {
                 self.left.remove(&node);
                 return Ok(());

@@ -11,6 +11,9 @@
 //! A lone voter has no other to wait for: it campaigns or leads at once, whatever its file says. `leaders_are_elected` checks that
 //! no node leads an epoch again that it led before.
 //!
+//! Raft gives two more choices to another core: a lone voter may wait for its timer, and a node that voted for itself and knows
+//! the winner may follow it.
+//!
 //! Source: Kafka's `QuorumState.initialize`; KAFKA-10527.
 
 use crate::check::kinds::election::Kind;
@@ -71,12 +74,27 @@ fn role_is_kept(view: &View<'_>, voters: &VoterSet, recovered: &Recovered) -> Re
     is_kept.then_some(()).ok_or_else(differs)
 }
 
+/// Whether the node follows the leader of its file, in that epoch and with that vote.
+fn follows_winner(view: &View<'_>, recovered: &Recovered) -> bool {
+    let told = (view.epoch, view.leader, view.vote.map(|key| key.id));
+    let file = recovered.quorum.as_ref().map(|file| (file.epoch, file.leader, file.vote.map(|key| key.id)));
+    view.role == RoleKind::Follower && file == Some(told)
+}
+
 impl BuiltIn for RestartsKeepRoles {
     const DESCRIPTION: Description = Description {
         name: "restarts_keep_roles",
         statement: "A node starts in the epoch, with the vote and in the role that its quorum-state file gives \
                     (QuorumState.initialize).",
-        needs: &[Evidence::OURS],
+        needs: &[
+            Evidence::RECOVERY,
+            Evidence::FILES,
+            Evidence::ROLE,
+            Evidence::EPOCH,
+            Evidence::LEADER,
+            Evidence::VOTE,
+            Evidence::LOG_END,
+        ],
         ..Description::SAFETY
     };
 
@@ -90,11 +108,14 @@ impl BuiltIn for RestartsKeepRoles {
         let voters = mirror.voters();
         if voters.len() == 1 && voters.contains(view.key) {
             let has_begun = matches!(view.role, RoleKind::Prospective | RoleKind::Candidate | RoleKind::Leader);
-            let is_free = !view.is_recovering && !view.is_unsure;
+            let is_free = !view.is_recovering && !view.is_unsure && !mirror.is_foreign;
             let kind = Kind::LoneVoterWaits { role: view.role };
             return if is_free && !has_begun { self.violated(seen, kind) } else { Ok(()) };
         }
         self.starts += 1;
+        if mirror.is_foreign && follows_winner(&view, recovered) {
+            return Ok(());
+        }
         role_is_kept(&view, voters, recovered).or_else(|kind| self.violated(seen, kind))
     }
 

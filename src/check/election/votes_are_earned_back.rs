@@ -170,6 +170,9 @@ impl BuiltIn for VotesAreEarnedBack {
         statement: "A voter that has lost records or its vote does not vote before it has its committed records \
                     again, under a later leader (Raft 5.4.1).",
         needs: &[Evidence::OURS],
+        not_for_kafka: Some(
+            "it is a rule of kraftbed's own node; Raft and KIP-595 assume that a voter never loses its disk",
+        ),
         ..Description::SAFETY
     };
 

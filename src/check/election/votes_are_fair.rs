@@ -12,13 +12,17 @@
 //! A voter first moves to the epoch of the request. A candidate that repeats its request gets its vote again, because the first
 //! answer may be lost. The voter's log is that of its files. While a write or truncation waits for the disk, it is not judged.
 //!
+//! KIP-996 lets a follower refuse pre-votes once it has fetched from its leader, so another core may do so even after that leader
+//! has resigned. `handover_is_prompt` reports it where it costs the first successor its election. Such a core may also count an
+//! epoch that it has won and written no record of.
+//!
 //! Source: KIP-595, KIP-996.
 
 use litemap::LiteMap;
 
 use crate::check::kinds::election::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Observation, ObservedEvent, Seen, State};
-use crate::ids::Epoch;
+use crate::ids::{Epoch, ReplicaKey};
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody, VoteRequest};
 use crate::raft::view::RoleKind;
 
@@ -36,7 +40,15 @@ impl BuiltIn for VotesAreFair {
         name: "votes_are_fair",
         statement: "A voter grants no pre-vote to a log that is behind its own, and refuses no pre-vote or vote \
                     without a reason (KIP-595, KIP-996).",
-        needs: &[Evidence::OURS],
+        needs: &[
+            Evidence::ELECTIONS,
+            Evidence::WIRE,
+            Evidence::FILES,
+            Evidence::ROLE,
+            Evidence::EPOCH,
+            Evidence::VOTE,
+            Evidence::LOG_END,
+        ],
         ..Description::SAFETY
     };
 
@@ -52,7 +64,7 @@ impl BuiltIn for VotesAreFair {
         match seen.observation.what {
             ObservedEvent::Started { .. } => self.resigned.retain(|&of, _| of != node),
             ObservedEvent::Answered { response, .. } if response.error != ErrorCode::None => {}
-            ObservedEvent::Answered { request: Request::EndQuorumEpoch(end), .. } => {
+            ObservedEvent::Answered { request: Request::EndQuorumEpoch(end), .. } if !seen.is_foreign() => {
                 self.resigned.insert(node, end.epoch);
             }
             ObservedEvent::Answered { request: Request::Vote(asked), response } => {
@@ -88,8 +100,9 @@ impl VotesAreFair {
         }
         let has_reason = match asked.pre_vote {
             true => response.leader.is_some() && self.resigned.get(&node) != Some(&epoch),
-            false => response.leader.is_some() || !is_free_for(&state, asked),
+            false => response.leader.is_some() || !is_free_for(seen, &state, asked),
         };
+        let own = (seen.ledger.node(node)?.empty_epoch_at(own.1).unwrap_or_default().max(own.0), own.1);
         let what = if asked.pre_vote { "pre-vote" } else { "vote" };
         let is_unfair = !has_reason && theirs >= own && self.withheld.get(&node) < Some(&epoch);
         is_unfair.then_some(Kind::VoteRefusedWithoutReason { epoch, candidate_node, what })
@@ -97,9 +110,11 @@ impl VotesAreFair {
 }
 
 /// Whether the voter can still vote for this candidate. Its answer may have waited for its disk, and left in a later state.
-fn is_free_for(voter: &State, asked: &VoteRequest) -> bool {
+fn is_free_for(seen: &Seen<'_>, voter: &State, asked: &VoteRequest) -> bool {
     let is_waiting = matches!(voter.role, RoleKind::Unattached | RoleKind::Prospective);
-    voter.epoch == asked.epoch && is_waiting && voter.vote.is_none_or(|vote| Some(vote) == asked.candidate)
+    // The view of another core names no directories.
+    let candidate = asked.candidate.map(|key| if seen.is_foreign() { ReplicaKey::of(key.id) } else { key });
+    voter.epoch == asked.epoch && is_waiting && voter.vote.is_none_or(|vote| Some(vote) == candidate)
 }
 
 #[cfg(test)]

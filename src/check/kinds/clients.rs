@@ -19,6 +19,12 @@ kinds! { on node;
         ("a consumer that asked for {from_offset} is given offset {offset}, but the committed log ends at {committed_offset}")
         [rule: "A consumer gets only committed records."]
         [remedy: "the node gives consumers only records below its high watermark"]
+    ConsumerMissesRecord "consumer_misses_record" { from_offset: Offset, offset: Offset }
+        ("a consumer that asked node {node} for {from_offset} is not given the committed record at offset {offset}")
+        [rule: "A consumer gets every committed record from the requested offset up to the end of the answer."]
+    ConsumerGivenOtherValue "consumer_given_another_value" { from_offset: Offset, offset: Offset }
+        ("a consumer that asked node {node} for {from_offset} gets a value at offset {offset} that the committed log does not have there")
+        [rule: "The value that a consumer gets at an offset is the value of the record that was committed there."]
     ConsumerGivenOther "consumer_given_other_records" { from_offset: Offset, offset: Offset, epoch: Epoch, committed_epoch: Epoch }
         ("a consumer that asked for {from_offset} gets epoch {epoch} at offset {offset}, but the committed record has epoch {committed_epoch}")
         [rule: "The record that a consumer gets at an offset is the record that was committed at that offset."]

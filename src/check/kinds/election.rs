@@ -160,6 +160,17 @@ kinds! { on node;
     AnnouncedEarly "announced_before_commit" { epoch: Epoch, offset: Offset, committed_offset: Offset }
         ("node {node} announces that it leads epoch {epoch}, which begins at {offset}, and only {committed_offset} is committed")
         [rule: "A leader tells its application that it leads only after the first record of its epoch is committed."]
+    AnnouncedBeforeApplied "announced_before_applied" { epoch: Epoch, offset: Offset, applied_offset: Offset }
+        ("node {node} announces that it leads epoch {epoch}, which begins at {offset}, and its application has records only up to {applied_offset}")
+        [rule: "A leader tells its application that it leads only after it has handed over all records up to the \
+                first one of its epoch."]
+    AnnouncedOutOfOrder "announced_out_of_order" { epochs: [Epoch; 2] }
+        ("node {node} tells its application of epoch {} after it has told it of epoch {}", epochs[1], epochs[0])
+        [rule: "A node tells its application of epochs in ascending order: of each at most once without a leader, \
+                and then once with its leader."]
+    AnnouncedOtherLeader "announced_another_leader" { epoch: Epoch, named_node: ReplicaId, leader_node: Option<ReplicaId> }
+        ("node {node} tells its application that node {named_node} leads epoch {epoch}, but knows {} as its leader", name(leader_node))
+        [rule: "The leader that a node tells its application is the leader that it knows for that epoch."]
     AnnouncedMisplaced "announced_at_wrong_offset" { epoch: Epoch, offset: Offset, committed_epoch: Epoch }
         ("node {node} announces that it leads epoch {epoch}, which begins at {offset}, where epoch {committed_epoch} is committed")
         [rule: "The start offset that a leader announces to its application is the offset of the first record of its \

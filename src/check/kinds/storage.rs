@@ -98,6 +98,16 @@ kinds! { on node;
     RecordsInvented "records_invented" { offset: Offset, epoch: Epoch }
         ("recovery of node {node} kept offset {offset} of epoch {epoch}, which was never written")
         [rule: "A node that starts has only batches in its log that were written to it before."]
+    EndInvented "log_end_invented" { end_offset: Offset, stored_offset: Offset }
+        ("recovery of node {node} ends its log at {end_offset}, but its files have whole batches only up to {stored_offset}")
+        [rule: "A node that starts has a whole batch in its files for every offset below the end of its log."]
+        [remedy: "node {node} ends its log at {stored_offset}"]
+    RecoveredEpochsDiffer "recovered_epochs_differ" { offset: Offset, listed_epoch: Option<Epoch>, epoch: Option<Epoch> }
+        ("after recovery, the leader-epoch-checkpoint of node {node} has {} at offset {offset}, but its segment has {}",
+         epoch_or_none(listed_epoch), epoch_or_none(epoch))
+        [rule: "After recovery, the file leader-epoch-checkpoint gives each record of the log the epoch that its \
+                batch has."]
+        [remedy: "node {node} rebuilds its leader-epoch-checkpoint from the batches when it starts"]
     BatchMisplaced "recovered_batch_misplaced" { offset: Offset }
         ("recovery of node {node} has a batch at {offset}, where the durable log has none")
         [rule: "A node that starts finds each synced batch at the offset where it was written."]
@@ -191,4 +201,8 @@ kinds! { on node;
     TimeIndexMissing "time_index_missing" { file: FileName, missing: usize }
         ("node {node}: {file} is missing, one of {missing}")
         [rule: "A closed segment with records has a time index with at least one entry."]
+}
+
+fn epoch_or_none(epoch: &Option<Epoch>) -> String {
+    epoch.map_or("no epoch".into(), |epoch| format!("epoch {epoch}"))
 }

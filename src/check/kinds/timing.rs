@@ -47,6 +47,10 @@ kinds! { on node;
         ("the leader of epoch {epoch} resigned and node {candidate_node} campaigns, but node {node} does not wait for it")
         [rule: "When a leader resigns, the other voters wait while its first successor asks for votes."]
         [remedy: "node {node} waits, so that node {candidate_node} can win"]
+    SuccessorRefused "successor_refused" { epoch: Epoch, successor_node: ReplicaId, voter_node: usize, leader_node: ReplicaId, took: Duration }
+        ("the leader of epoch {epoch} resigned and named node {successor_node} first, but node {voter_node} knew that and refused its pre-vote; node {leader_node} leads after {took:?}")
+        [rule: "When a leader resigns, the voters that it has told do not keep its first successor from being elected."]
+        [remedy: "node {voter_node} grants the pre-vote, because its leader has resigned"]
     SuccessorsNotTold "successors_not_told" { epoch: Epoch, told: usize, successors: usize }
         ("the leader of epoch {epoch} resigned and told only {told} of {successors} successors")
         [rule: "A leader that resigns sends EndQuorumEpoch to every successor at once."]

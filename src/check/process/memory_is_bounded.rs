@@ -19,6 +19,7 @@ impl BuiltIn for MemoryIsBounded {
         statement: "The records that wait in a leader's memory for its disk stay within a limit, and no request \
                     stays unanswered for ever (Kafka's BatchAccumulator).",
         needs: &[Evidence::OURS],
+        not_for_kafka: Some("an adapter does not tell which records and requests its core keeps in memory"),
         ..Description::SAFETY
     };
 

@@ -50,6 +50,7 @@ impl BuiltIn for LeadersCountFetches {
         statement: "A leader counts each fetch and each flush at once, for its high watermark and for DescribeQuorum \
                     (LeaderState, KIP-836).",
         needs: &[Evidence::OURS],
+        not_for_kafka: Some("an adapter tells neither its leader's flushed offset nor the progress of the replicas"),
         judges: Subject::Steps,
         ..Description::LIVENESS
     };

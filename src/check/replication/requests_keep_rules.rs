@@ -48,6 +48,10 @@ impl BuiltIn for RequestsKeepRules {
         statement: "A node's requests to its peers are complete, travel alone on their connection, and are not \
                     repeated without a pause (RequestManager, KIP-853).",
         needs: &[Evidence::OURS],
+        not_for_kafka: Some(
+            "its limits on connections and its demand for optional fields are those of kraftbed's own \
+             network client",
+        ),
         ..Description::SAFETY
     };
 

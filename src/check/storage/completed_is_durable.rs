@@ -22,6 +22,10 @@ impl BuiltIn for CompletedIsDurable {
         name: "completed_is_durable",
         statement: "No power loss can undo a disk operation that was reported as complete (POSIX fsync).",
         needs: &[Evidence::OURS],
+        not_for_kafka: Some(
+            "an adapter writes single file operations, and does not tell which of them its core counts as \
+             complete",
+        ),
         ..Description::SAFETY
     };
 

@@ -68,6 +68,10 @@ impl BuiltIn for FilesAreInOrder {
         statement: "When a node is idle or stopped, its files have Kafka's format, agree with one another, and no \
                     temporary file is left (LogManager, LogSegment).",
         needs: &[Evidence::OURS],
+        not_for_kafka: Some(
+            "it demands the segment sizes and the recovery point of kraftbed's own log, and no task that is \
+             left for later",
+        ),
         ..Description::SAFETY
     };
 

@@ -19,6 +19,7 @@ impl BuiltIn for FlushedIsDurable {
         name: "flushed_is_durable",
         statement: "A replica counts a record as flushed only if it would survive a power loss (Raft, figure 2).",
         needs: &[Evidence::OURS],
+        not_for_kafka: Some("a view has no fact for the offset that the core counts as flushed"),
         ..Description::SAFETY
     };
 

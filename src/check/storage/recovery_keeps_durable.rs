@@ -10,6 +10,12 @@
 //! - after a stop that was asked for, all of the log is called flushed, and nothing is cut;
 //! - the recovered quorum-state is at least the durable one.
 //!
+//! Another core reads its files itself, and is judged by its files and its first view after each start:
+//! - its repairs cut no durable batch, and keep none that was never written;
+//! - the log end that it tells is at least the durable end, and at most the end of the batches in its files;
+//! - below that end, its `leader-epoch-checkpoint` lists exactly the epochs of the batches. Kafka takes the last epoch of a
+//!   Fetch, and the place where two logs diverge, from that file. Later entries may wait for a task that removes them.
+//!
 //! Source: rules R11 and R12 of [`crate::raft`]; `UnifiedLog`'s recovery, where Java's recovery can lose committed
 //! data silently.
 
@@ -21,7 +27,7 @@ use crate::check::{
     ObservedEvent, Seen,
 };
 use crate::ids::{Epoch, Offset};
-use crate::log::Recovered;
+use crate::log::{EpochStart, Recovered};
 use crate::record::RecordBatch;
 
 #[derive(Debug, Default)]
@@ -60,6 +66,26 @@ impl RecoveryKeepsDurable {
         durable_is_kept(disk, &recovered.tail)?;
         self.was_written(ledger, disk, &recovered.tail)?;
         election_is_kept(disk, recovered)
+    }
+
+    fn judge_foreign(&self, seen: &Seen<'_>, disk: &DiskView<'_>, recovered: &Recovered) -> Result<(), Kind> {
+        let (end_offset, durable_offset) = (recovered.end, disk.durable_end());
+        if end_offset < durable_offset {
+            return Err(Kind::DurableCut { end_offset, durable_offset, cuts: Vec::new() });
+        }
+        repairs_keep_durable(seen)?;
+        let stored_offset = disk.log.last().map_or(Offset::ZERO, |mark| mark.end);
+        if end_offset > stored_offset {
+            return Err(Kind::EndInvented { end_offset, stored_offset });
+        }
+        let mirror = seen.ledger.node(seen.observation.node).filter(|_| seen.kinds.overlap(Interests::LOG));
+        let is_known = |mark: &BatchMark| {
+            seen.ledger.committed().at(mark.base).as_ref() == Some(mark) || self.written.contains(&entry(mark))
+        };
+        match mirror.and_then(|mirror| mirror.added().find(|mark| !is_known(mark))) {
+            Some(mark) => Err(Kind::RecordsInvented { offset: mark.base, epoch: mark.epoch }),
+            None => epochs_fit_batches(disk, recovered),
+        }
     }
 
     /// A node that closed its log knows how far it is durable.
@@ -110,6 +136,23 @@ fn repairs_keep_durable(seen: &Seen<'_>) -> Result<(), Kind> {
     Err(Kind::DurableCut { end_offset: recovered.end, durable_offset: last.end, cuts })
 }
 
+/// The recovered epochs begin where those of the batches do.
+fn epochs_fit_batches(disk: &DiskView<'_>, recovered: &Recovered) -> Result<(), Kind> {
+    let marks = disk.log.iter().take_while(|mark| mark.base < recovered.end);
+    let mut stored: Vec<EpochStart> = marks.map(|mark| EpochStart { epoch: mark.epoch, start: mark.base }).collect();
+    stored.dedup_by_key(|entry| entry.epoch);
+    let epoch_at = |offset: Offset| stored.iter().rfind(|entry| entry.start <= offset).map(|entry| entry.epoch);
+    let starts = stored.iter().chain(recovered.epochs.entries()).map(|entry| entry.start);
+    let Some(offset) = starts.filter(|&start| recovered.epochs.epoch_at(start) != epoch_at(start)).min() else {
+        return Ok(());
+    };
+    Err(Kind::RecoveredEpochsDiffer {
+        offset,
+        listed_epoch: recovered.epochs.epoch_at(offset),
+        epoch: epoch_at(offset),
+    })
+}
+
 fn entry(mark: &BatchMark) -> (Offset, Offset, Epoch, u32) {
     (mark.base, mark.end, mark.epoch, mark.crc)
 }
@@ -153,7 +196,7 @@ impl BuiltIn for RecoveryKeepsDurable {
     const DESCRIPTION: Description = Description {
         name: "recovery_keeps_durable",
         statement: "Recovery after a power loss keeps every durable record and adds none (Raft, figure 2).",
-        needs: &[Evidence::OURS],
+        needs: &[Evidence::RECOVERY, Evidence::FILES, Evidence::LOG_END],
         ..Description::SAFETY
     };
 
@@ -164,13 +207,18 @@ impl BuiltIn for RecoveryKeepsDurable {
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let Observation { node, disks, what, .. } = *seen.observation;
         let judged = match (what, disks.of(node)) {
+            (ObservedEvent::Started { recovered, .. }, Some(disk)) if seen.is_foreign() => {
+                self.recoveries += 1;
+                self.judge_foreign(seen, &disk, recovered)
+            }
+            _ if seen.is_foreign() => Ok(()),
             (ObservedEvent::Started { recovered, .. } | ObservedEvent::Audited { recovered }, Some(disk)) => {
                 self.recoveries += 1;
-                self.judge(seen.ledger, &disk, recovered)
+                let judged = self.judge(seen.ledger, &disk, recovered);
+                judged.and_then(|()| repairs_keep_durable(seen)).and_then(|()| self.remembers_its_stop(seen))
             }
-            _ => Ok(()),
+            _ => self.remembers_its_stop(seen),
         };
-        let judged = judged.and_then(|()| repairs_keep_durable(seen)).and_then(|()| self.remembers_its_stop(seen));
         judged.or_else(|kind| self.violated(seen, kind))?;
         if let Some(mirror) = seen.ledger.node(node).filter(|_| seen.kinds.overlap(Interests::LOG)) {
             let committed = seen.ledger.committed();

@@ -14,11 +14,15 @@
 //! now, the log end in its Fetch or Vote request is not judged: it ignores the answer. Nor is that of a Vote request if the
 //! sender follows another leader of that epoch.
 //!
+//! Another core may name an epoch as its last one that it has won and written no record of (`Mirror::empty_epoch_at`).
+//!
 //! Source: rules R2, R5 and R12 of [`crate::raft`]. Where Kafka is synchronous, this is what an
 //! asynchronous core breaks first.
 
 use crate::check::kinds::storage::Kind;
-use crate::check::{BuiltIn, Description, Detailed, DiskView, Evidence, Interests, Observation, ObservedEvent, Seen};
+use crate::check::{
+    BuiltIn, Description, Detailed, DiskView, Evidence, Interests, Mirror, Observation, ObservedEvent, Seen,
+};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::message::{FetchRequest, Request, Response, ResponseBody, VoteRequest};
 
@@ -63,7 +67,9 @@ impl Fetched {
 }
 
 impl SaidOnlyDurable {
-    fn on_asked(&mut self, disk: &DiskView<'_>, node: usize, request: &Request) -> Result<(), Kind> {
+    fn on_asked(&mut self, disk: &DiskView<'_>, seen: &Seen<'_>, request: &Request) -> Result<(), Kind> {
+        let node = seen.observation.node;
+        let mirror = seen.ledger.node(node);
         let own = ReplicaId(node as u32);
         match request {
             Request::Fetch(fetch) => {
@@ -77,13 +83,13 @@ impl SaidOnlyDurable {
                 let claim = (fetch.epoch, fetch.offset, fetch.last_epoch);
                 let fetched = &mut self.fetched[node];
                 if !fetched.cut.contains(&claim) {
-                    fetch_is_durable(disk, fetch)?;
+                    fetch_is_durable(disk, mirror, fetch)?;
                     fetched.note(claim);
                 }
                 Ok(())
             }
             Request::Vote(vote) if vote.pre_vote => epoch_is_durable(disk, vote.epoch, None),
-            Request::Vote(vote) => candidacy_is_durable(disk, own, vote),
+            Request::Vote(vote) => candidacy_is_durable(disk, mirror, own, vote),
             Request::BeginQuorumEpoch(begin) => epoch_is_durable(disk, begin.epoch, begin.leader),
             Request::EndQuorumEpoch(end) => epoch_is_durable(disk, end.epoch, end.leader),
         }
@@ -158,15 +164,20 @@ fn epoch_is_durable(disk: &DiskView<'_>, epoch: Epoch, leader: Option<ReplicaId>
     }
 }
 
-fn fetch_is_durable(disk: &DiskView<'_>, fetch: &FetchRequest) -> Result<(), Kind> {
+fn fetch_is_durable(disk: &DiskView<'_>, mirror: Option<&Mirror>, fetch: &FetchRequest) -> Result<(), Kind> {
     let Some(offset) = fetch.offset else { return Ok(()) };
-    log_is_durable(disk, offset, fetch.last_epoch).map_err(|undurable| match undurable {
+    log_is_durable(disk, mirror, offset, fetch.last_epoch).map_err(|undurable| match undurable {
         Undurable::End(durable_offset) => Kind::FetchNotDurable { offset, durable_offset },
         Undurable::Epochs(epoch, disk_epoch) => Kind::FetchOfOtherEpoch { offset, epoch, disk_epoch },
     })
 }
 
-fn candidacy_is_durable(disk: &DiskView<'_>, own: ReplicaId, vote: &VoteRequest) -> Result<(), Kind> {
+fn candidacy_is_durable(
+    disk: &DiskView<'_>,
+    mirror: Option<&Mirror>,
+    own: ReplicaId,
+    vote: &VoteRequest,
+) -> Result<(), Kind> {
     epoch_is_durable(disk, vote.epoch, None)?;
     let voted = disk.quorum.and_then(|quorum| quorum.vote).map(|key| key.id);
     if disk.quorum.is_some_and(|quorum| quorum.epoch == vote.epoch) && voted != Some(own) && !leads(disk, own) {
@@ -175,7 +186,7 @@ fn candidacy_is_durable(disk: &DiskView<'_>, own: ReplicaId, vote: &VoteRequest)
     let follows = |leader| leader != own;
     let has_left = disk.quorum.is_some_and(|quorum| quorum.epoch > vote.epoch || quorum.leader.is_some_and(follows));
     let Some(offset) = vote.last_offset.filter(|_| !has_left) else { return Ok(()) };
-    log_is_durable(disk, offset, vote.last_epoch).map_err(|undurable| match undurable {
+    log_is_durable(disk, mirror, offset, vote.last_epoch).map_err(|undurable| match undurable {
         Undurable::End(durable_offset) => Kind::CandidateLogNotDurable { offset, durable_offset },
         Undurable::Epochs(epoch, disk_epoch) => Kind::CandidateLogOfOtherEpoch { offset, epoch, disk_epoch },
     })
@@ -193,13 +204,18 @@ enum Undurable {
     Epochs(Epoch, Epoch),
 }
 
-fn log_is_durable(disk: &DiskView<'_>, end: Offset, last_epoch: Option<Epoch>) -> Result<(), Undurable> {
+fn log_is_durable(
+    disk: &DiskView<'_>,
+    mirror: Option<&Mirror>,
+    end: Offset,
+    last_epoch: Option<Epoch>,
+) -> Result<(), Undurable> {
     let durable_end = disk.durable_end();
     if end > durable_end {
         return Err(Undurable::End(durable_end));
     }
     let (Some(mark), Some(epoch)) = (disk.durable_before(end), last_epoch) else { return Ok(()) };
-    if mark.epoch != epoch {
+    if mark.epoch != epoch && mirror.and_then(|mirror| mirror.empty_epoch_at(end)) != Some(epoch) {
         return Err(Undurable::Epochs(epoch, mark.epoch));
     }
     Ok(())
@@ -222,7 +238,7 @@ impl BuiltIn for SaidOnlyDurable {
         let Observation { node, disks, what, .. } = *seen.observation;
         let Some(disk) = disks.of(node) else { return Ok(()) };
         let judged = match what {
-            ObservedEvent::Asked { request } => self.on_asked(&disk, node, request),
+            ObservedEvent::Asked { request } => self.on_asked(&disk, seen, request),
             ObservedEvent::Answered { request, response } => self.on_answered(&disk, node, request, response),
             ObservedEvent::Stepped { view } => {
                 if let Some(candidate) = view.vote {

@@ -23,7 +23,7 @@ impl BuiltIn for CutOffFollowerDisturbsNobody {
         name: "cut_off_follower_disturbs_nobody",
         statement: "A follower that is cut off from a quiet cluster, and later reconnected, asks for votes, but no \
                     other node changes its role, and no epoch changes (KIP-996).",
-        needs: &[Evidence::OURS],
+        needs: &Evidence::OF_DRILLS,
         ..Description::LIVENESS
     };
 

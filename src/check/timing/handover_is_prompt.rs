@@ -5,6 +5,9 @@
 //! voters or more, because followers refuse its pre-vote until they know of the resignation. With four voters, the second successor
 //! then wins when its wait is over, unless the leader that resigned has ended its epoch before. It does so after an election timeout.
 //!
+//! A voter that knows of the resignation has no such reason. If it refuses all the same and another node wins, that is a violation.
+//! (`votes_are_fair` reports the refusal itself for kraftbed's own node.)
+//!
 //! Source: KIP-595, EndQuorumEpoch.
 
 use std::time::Duration;
@@ -14,7 +17,7 @@ use crate::check::{
     BuiltIn, Description, Detailed, End, Evidence, Handover, Interests, Ledger, Observation, ObservedEvent, Seen, State,
 };
 use crate::ids::ReplicaId;
-use crate::raft::message::Request;
+use crate::raft::message::{ErrorCode, Request, Response, ResponseBody};
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
 
@@ -37,6 +40,10 @@ struct Owed {
     campaigner: Option<usize>,
     /// Whether the best successor has answered such a request.
     has_heard: bool,
+    /// The nodes with another core that have accepted such a request.
+    informed: Vec<usize>,
+    /// The first of them that has then refused its pre-vote to the best successor.
+    refuser: Option<usize>,
     /// The first node that campaigned after the time in which the best successor was alone.
     late_campaigner: Option<usize>,
     /// Whether several elections may be needed.
@@ -50,7 +57,7 @@ impl BuiltIn for HandoverIsPrompt {
         name: "handover_is_prompt",
         statement: "A leader that resigns or stops in a quiet cluster is followed at once, in the next epoch, by the \
                     successor that it names first (KIP-595, EndQuorumEpoch).",
-        needs: &[Evidence::OURS],
+        needs: &Evidence::OF_DRILLS,
         ..Description::LIVENESS
     };
 
@@ -68,6 +75,8 @@ impl BuiltIn for HandoverIsPrompt {
                 told: 0,
                 campaigner: None,
                 has_heard: false,
+                informed: Vec::new(),
+                refuser: None,
                 late_campaigner: None,
                 is_contested: false,
                 is_led: false,
@@ -80,7 +89,10 @@ impl BuiltIn for HandoverIsPrompt {
                 owed.hears(request);
                 return Ok(());
             }
-            ObservedEvent::Answered { request, .. } => {
+            ObservedEvent::Answered { request, response } => {
+                if seen.is_foreign() && response.error == ErrorCode::None {
+                    owed.sees_answer(node, request, response);
+                }
                 owed.has_heard |= matches!(request, Request::EndQuorumEpoch(_)) && owed.is_first(node);
                 return Ok(());
             }
@@ -124,6 +136,18 @@ impl Owed {
         }
     }
 
+    fn sees_answer(&mut self, node: usize, request: &Request, response: &Response) {
+        match request {
+            Request::EndQuorumEpoch(end) if end.epoch == self.handover.epoch => self.informed.push(node),
+            Request::Vote(vote) if vote.pre_vote && self.informed.contains(&node) => {
+                let is_best = vote.candidate.is_some_and(|key| self.is_first(key.id.0 as usize));
+                let is_refused = response.body == ResponseBody::Vote { granted: false };
+                self.refuser = self.refuser.or((is_best && is_refused).then_some(node));
+            }
+            _ => {}
+        }
+    }
+
     /// Whether the leader named this node first.
     fn is_first(&self, node: usize) -> bool {
         self.named.first().is_some_and(|named| named.0 as usize == node)
@@ -162,6 +186,11 @@ impl Owed {
             return Some(Kind::SuccessorsNotTold { epoch, told, successors });
         }
         let (leader_node, leader_epoch) = (state.key.id, state.epoch);
+        if let (Some(voter_node), Some(&successor_node)) = (self.refuser, self.named.first())
+            && successor_node != leader_node
+        {
+            return Some(Kind::SuccessorRefused { epoch, successor_node, voter_node, leader_node, took });
+        }
         (!is_prompt).then_some(Kind::SuccessorLate { epoch, leader_node, leader_epoch, took, owed })
     }
 

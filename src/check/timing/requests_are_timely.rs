@@ -71,6 +71,10 @@ impl BuiltIn for RequestsAreTimely {
         statement: "A node sends the requests of its role when they are due, and repeats them until they are \
                     answered (RequestManager).",
         needs: &[Evidence::OURS],
+        not_for_kafka: Some(
+            "it needs the exact time at which each request is due, and another core's network client adds \
+             waits of its own",
+        ),
         judges: Subject::Steps,
         ..Description::LIVENESS
     };

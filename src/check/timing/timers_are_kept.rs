@@ -82,6 +82,10 @@ impl BuiltIn for TimersAreKept {
         statement: "A voter campaigns, steps down and stops when its timers say so, no earlier and no later \
                     (QuorumState, KIP-595, KIP-996).",
         needs: &[Evidence::OURS],
+        not_for_kafka: Some(
+            "it needs the exact time of each timer, and another core stands still during a sync and counts \
+             whole milliseconds",
+        ),
         judges: Subject::Steps,
         ..Description::LIVENESS
     };

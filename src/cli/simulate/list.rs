@@ -54,7 +54,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         What::Faults => ("faults", 20, AnyFault::ALL.iter().copied().map(fault).collect()),
         What::Properties => {
             let all = check::all().into_iter().chain(check::OF_SCENARIOS);
-            ("properties", 36, all.map(|(name, statement)| entry(name, statement)).collect())
+            ("properties", 36, all.map(property).collect())
         }
         What::Plants => ("plants", 34, Plant::ALL.iter().map(|plant| entry(plant.name(), plant.about())).collect()),
         What::Cores => ("cores", 12, cores()?),
@@ -63,16 +63,21 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         say_lines(schema::pretty(&BTreeMap::from([(key, entries)])))?;
         return Ok(Exit::Passed);
     }
-    for ListEntry { about, name, needs, step } in entries {
+    for ListEntry { about, name, needs, not_for_kafka, step } in entries {
         let needs = needs.map(|needs| format!(" Needs {needs}.")).unwrap_or_default();
         let step = step.map(|action| format!(" (step: {action})")).unwrap_or_default();
-        say(format_args!("{name:<width$} {about}{needs}{step}"))?;
+        let reason = not_for_kafka.map(|reason| format!(" Not judged for Kafka: {reason}.")).unwrap_or_default();
+        say(format_args!("{name:<width$} {about}{needs}{reason}{step}"))?;
     }
     Ok(Exit::Passed)
 }
 
 fn entry(name: &str, about: &str) -> ListEntry {
     ListEntry { name: name.to_owned(), about: about.to_owned(), ..ListEntry::default() }
+}
+
+fn property((name, statement): (&str, &str)) -> ListEntry {
+    ListEntry { not_for_kafka: check::not_for_kafka(name).map(str::to_owned), ..entry(name, statement) }
 }
 
 fn fault(kind: AnyFault) -> ListEntry {

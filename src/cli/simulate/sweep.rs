@@ -311,12 +311,18 @@ fn hints(arguments: &Arguments, options: &SweepSettings) -> Vec<String> {
     found.map(|(path, plant)| format!("nothing failed; {path} is made for {plant}")).collect()
 }
 
-/// The properties that the core of a sweep leaves unjudged: a line for all that lack the same.
+/// The properties that the core of a sweep leaves unjudged: a line for all that lack the same, and one for each that
+/// judges only kraftbed's own core.
 fn unjudged(options: &SweepSettings, properties: &[String]) -> Vec<String> {
     let foreign = options.scenarios.iter().find(|named| named.scenario.cores().next().is_some());
     let shown = foreign.and_then(|named| foreign::evidence(&full_plan_of(named, options.seed_base, options.plants)));
     let mut by_reason = BTreeMap::<Vec<&str>, Vec<&str>>::new();
+    let mut of_ours = Vec::new();
     for property in properties {
+        if let Some(reason) = check::only_for_ours(property) {
+            of_ours.push(format!("not judged: {property}: {reason}"));
+            continue;
+        }
         let missing = shown.map_or(Vec::new(), |shown| check::missing(property, shown));
         by_reason.entry(missing).or_default().push(property);
     }
@@ -324,7 +330,7 @@ fn unjudged(options: &SweepSettings, properties: &[String]) -> Vec<String> {
         true => format!("not judged: {}", properties.join(", ")),
         false => format!("not judged without {}: {}", missing.join(" and "), properties.join(", ")),
     };
-    by_reason.into_iter().map(line).collect()
+    by_reason.into_iter().map(line).chain(of_ours).collect()
 }
 
 fn print_sweep(

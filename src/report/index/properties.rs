@@ -85,7 +85,10 @@ fn reason(index: &Index, name: &str) -> String {
     match (mark(index, CHECKS, name), needs) {
         (Some(_), Some(needs)) => format!("Nothing to check in these runs. Needs {needs}."),
         (Some(_), None) => "Nothing to check in these runs.".to_owned(),
-        (None, _) if !missing.is_empty() => format!("Needs {}.", missing.join(" and ")),
+        (None, _) if !missing.is_empty() => match check::only_for_ours(name) {
+            Some(reason) => format!("Not for another core: {reason}."),
+            None => format!("Needs {}.", missing.join(" and ")),
+        },
         (None, _) if is_left_out => "Left out with this core, or waived by the scenarios.".to_owned(),
         (None, _) if index.runs.is_empty() => "No run was made.".to_owned(),
         (None, _) if index.count(Exit::NothingSelected) > 0 => "A core served no client and showed no fact.".to_owned(),

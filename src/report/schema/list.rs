@@ -12,6 +12,9 @@ pub(crate) struct ListEntry {
     /// Of a core: the programs that must be installed; absent if it needs none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub needs: Option<String>,
+    /// Of a property: why it does not judge Apache Kafka's core; absent if it does.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub not_for_kafka: Option<String>,
     /// Of a fault: the action by which a step of a scenario injects it; absent if there is none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub step: Option<String>,

@@ -9,14 +9,17 @@
 //! that must be refused. Afterwards links are healed, a stopped node starts again, and the cluster must become quiet
 //! again. Then the examiner asks the leader, which may be another one, about the time before the drill. If the scenario
 //! has slow reads, one more request then searches a log whose disk is slow again.
+//!
+//! Another core is drilled if it has the feature `elections`, and only with faults that it can take. It has no examiner.
 
 use std::time::Duration;
 
-use crate::check::{Drill, Handover, ObservedEvent};
+use crate::check::{Drill, Evidence, Handover, ObservedEvent};
 use crate::examiner::ProbeSet;
 use crate::ids::Epoch;
 use crate::node::Input;
 use crate::raft::RoleKind;
+use crate::scenario::FaultKind;
 use crate::scenario::plan::Plan;
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
@@ -85,12 +88,11 @@ impl Drills {
 }
 
 impl World<'_> {
-    /// Draws a drill and begins it. A single voter has no other node to cut off or to lead next, and other cores than
-    /// kraftbed's need not react as expected.
+    /// Draws a drill and begins it. A single voter has no other node to cut off or to lead next.
     pub(crate) fn begin_drill(&mut self, leader: HostId) {
         self.drills.stage = Stage::Over { since: self.now };
         let Some(epoch) = self.hosts[leader.index()].view().map(|view| view.epoch) else { return };
-        if self.foreign_nodes.has_any() {
+        if !Evidence::OF_DRILLS.iter().all(|&needed| self.foreign_nodes.evidence.has(needed)) {
             return;
         }
         let kinds: &[Kind] = match self.roster.voters().len() {
@@ -100,12 +102,46 @@ impl World<'_> {
             _ if self.plan.settings.old_voters > 0 => &[Kind::Resign, Kind::Stop, Kind::CutLeader],
             _ => &[Kind::Resign, Kind::Stop, Kind::CutFollower, Kind::CutLeader],
         };
+        let kinds: Vec<Kind> = kinds.iter().copied().filter(|&kind| self.can_drill(kind)).collect();
+        if kinds.is_empty() {
+            return;
+        }
         match kinds[self.drills.stream.index(kinds.len())] {
             Kind::Resign => self.hand_over(leader, epoch, None),
             Kind::Stop => self.hand_over(leader, epoch, Some(self.plan.settings.fetch_timeout * 2)),
             Kind::CutFollower => self.cut_off_follower(leader),
             Kind::CutLeader => self.cut_off_leader(leader, epoch),
         }
+    }
+
+    /// Whether the cores of all nodes can take this drill.
+    fn can_drill(&self, kind: Kind) -> bool {
+        let fault = match kind {
+            Kind::Resign => FaultKind::Resign,
+            Kind::Stop => FaultKind::Shutdown,
+            Kind::CutFollower | Kind::CutLeader => FaultKind::Isolate,
+        };
+        let core = |host| self.foreign_nodes.hello(host).map(|hello| (&hello.name, &hello.version));
+        let takes = |host| core(host).is_none() || self.foreign_nodes.can_take(host, fault);
+        // KIP-996 lets a follower campaign without a pre-vote when it meets a voter of an older version.
+        let is_uniform = self.roster.nodes().all(|host| core(host) == core(HostId(0)));
+        self.roster.nodes().all(takes) && (is_uniform || kind != Kind::CutFollower)
+    }
+
+    /// The time that another core may need on top of each limit, or be early by: its clock counts milliseconds.
+    fn rounding(&self) -> Duration {
+        if self.foreign_nodes.has_any() { ROUNDING } else { Duration::ZERO }
+    }
+
+    /// The limit for a new leader, if the followers must notice the loss of the old one by themselves.
+    fn elected_within(&self) -> Duration {
+        let (plan, settings) = (self.plan, &self.plan.settings);
+        let rounds = match self.foreign_nodes.has_any() {
+            // KIP-595 lets a candidate that has lost back off. Without a pre-vote, votes are also split more often.
+            true => (settings.election_timeout * 2 + settings.election_backoff_max) * ELECTIONS * 2,
+            false => settings.election_timeout * 2 * ELECTIONS,
+        };
+        by_any_clock(settings.fetch_timeout + rounds, Clocks::Slow, plan) + prompt(plan)
     }
 
     /// Asks the leader to resign, or to stop within a time.
@@ -124,9 +160,9 @@ impl World<'_> {
         let handover = Handover {
             epoch,
             stops: stop_within.map(|_| leader.index()),
-            prompt: prompt(self.plan) * 2 + told_again_after,
-            alone_for: by_any_clock(others_wait, Clocks::Fast, self.plan),
-            elected_within: elected_within(self.plan),
+            prompt: prompt(self.plan) * 2 + told_again_after + self.rounding(),
+            alone_for: by_any_clock(others_wait, Clocks::Fast, self.plan).saturating_sub(self.rounding()),
+            elected_within: self.elected_within(),
         };
         self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::HandedOver(handover));
         let drill = if stop_within.is_some() { NodeFault::StopDrill } else { NodeFault::ResignDrill };
@@ -169,7 +205,7 @@ impl World<'_> {
     }
 
     fn cut_off_leader(&mut self, leader: HostId, epoch: Epoch) {
-        let (resigns_within, elected_within) = (resigns_within(self.plan), elected_within(self.plan));
+        let (resigns_within, elected_within) = (resigns_within(self.plan) + self.rounding(), self.elected_within());
         let drill = Drill::LeaderCut { node: leader.index(), epoch, resigns_within, elected_within };
         self.cut_off(leader, resigns_within.max(elected_within) + prompt(self.plan), Some(epoch));
         self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Drilled(drill));
@@ -222,11 +258,8 @@ fn resigns_within(plan: &Plan) -> Duration {
     by_any_clock(plan.settings.fetch_timeout * 3 / 2, Clocks::Slow, plan) + prompt(plan)
 }
 
-/// A follower reaches its fetch timeout, and the election may need several rounds.
-fn elected_within(plan: &Plan) -> Duration {
-    let rounds = plan.settings.election_timeout * 2 * ELECTIONS;
-    by_any_clock(plan.settings.fetch_timeout + rounds, Clocks::Slow, plan) + prompt(plan)
-}
+/// A millisecond for each step and each sync of an election.
+const ROUNDING: Duration = Duration::from_millis(20);
 
 /// The most election rounds that followers need.
 const ELECTIONS: u32 = 4;

@@ -73,8 +73,8 @@ impl Cores {
     /// The evidence that all nodes provide to the judge.
     pub fn evidence(&self) -> Evidence {
         let ours = if self.hellos().next().is_some() { Evidence::NONE } else { Evidence::OURS };
-        let of = |hello: &Hello| evidence_of(hello) | ours;
-        self.hellos().map(of).fold(Evidence::ALL, |all, one| all & one)
+        let of = |(index, hello): (usize, &Hello)| evidence_of(hello) | promises_of(&self.cores[index]) | ours;
+        self.players().map(of).fold(Evidence::ALL, |all, one| all & one)
     }
 
     /// The plan that these cores can play: without faults that one of them cannot take, without observers where one has
@@ -210,7 +210,7 @@ impl<'c> ForeignNodes<'c> {
     }
 
     /// Whether the core of this foreign node can take this kind of fault.
-    pub(super) fn can_take(&self, host: HostId, kind: FaultKind) -> bool {
+    pub(crate) fn can_take(&self, host: HostId, kind: FaultKind) -> bool {
         self.hello(host).is_some_and(|hello| hello.faults.contains(&kind))
     }
 
@@ -347,6 +347,17 @@ fn evidence_of(hello: &Hello) -> Evidence {
     let facts = facts.into_iter().map(|(fact, evidence)| (hello.view.contains(&fact), evidence));
     let shown = facts.chain(rest).filter(|(is_shown, _)| *is_shown);
     shown.fold(Evidence::NONE, |all, (_, evidence)| all | evidence)
+}
+
+/// The evidence that comes with the features of a core.
+fn promises_of(core: &Core) -> Evidence {
+    let features = [
+        (Feature::Recovery, Evidence::RECOVERY),
+        (Feature::Listener, Evidence::LISTENER),
+        (Feature::Elections, Evidence::ELECTIONS),
+    ];
+    let listed = features.into_iter().filter(|(feature, _)| core.has(*feature));
+    listed.fold(Evidence::NONE, |all, (_, evidence)| all | evidence)
 }
 
 /// Whether the evidence has a fact of a view that some property uses.

@@ -14,15 +14,24 @@ use crate::digest::Digest;
 pub(crate) enum Feature {
     /// The core writes its log lines as outputs, if the `settings` of `start` ask for them.
     Log,
+    /// The first view of a process follows its repairs, and shows the log and the role that its files give.
+    Recovery,
+    /// The core writes `leadership`. Its view is up to date before that output, and before `applied` and `read_ok`.
+    Listener,
+    /// The core votes, resigns and hands over as KIP-595 says.
+    Elections,
 }
 
 impl Feature {
-    pub(crate) const ALL: &[Feature] = &[Feature::Log];
+    pub(crate) const ALL: &[Feature] = &[Feature::Log, Feature::Recovery, Feature::Listener, Feature::Elections];
 
     /// Its name in `features`.
     pub(crate) fn name(self) -> &'static str {
         match self {
             Feature::Log => "log",
+            Feature::Recovery => "recovery",
+            Feature::Listener => "listener",
+            Feature::Elections => "elections",
         }
     }
 
@@ -45,23 +54,35 @@ pub(crate) enum FeatureOutput {
         level: Option<String>,
         text: String,
     },
+    /// The core tells its application the leader of an epoch, or that it knows none.
+    Leadership {
+        epoch: u32,
+        #[serde(default)]
+        leader: Option<u32>,
+    },
 }
 
 impl FeatureOutput {
     /// The `type` of each variant.
-    pub(super) const TYPES: &[&str] = &["log"];
+    pub(super) const TYPES: &[&str] = &["log", "leadership"];
 
     /// Whether it does something, or tells something new, for `no_busy_loop`.
     pub(super) fn is_effect(&self) -> bool {
         match self {
             FeatureOutput::Log { .. } => false,
+            FeatureOutput::Leadership { .. } => true,
         }
     }
 
     /// Adds its content to the checksum of an answer.
-    pub(super) fn fold(&self, _digest: &mut Digest) {
+    pub(super) fn fold(&self, digest: &mut Digest) {
         match self {
             FeatureOutput::Log { .. } => {}
+            FeatureOutput::Leadership { epoch, leader } => {
+                digest.bytes(b"leadership");
+                digest.word(u64::from(*epoch));
+                digest.word(leader.map_or(u64::MAX, u64::from));
+            }
         }
     }
 }

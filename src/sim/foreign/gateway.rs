@@ -8,6 +8,7 @@
 //! expect no gaps. Each offset has its own batch, so that every reader gets a record in the same batch.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use bytes::Bytes;
 use kafka_protocol::messages::api_versions_response::ApiVersion;
@@ -170,6 +171,12 @@ impl Gateway {
         }
     }
 
+    /// The offsets that the result of a read covers, if the request with this number is a Fetch.
+    pub(crate) fn fetched(&self, number: u64, records: &[(Offset, Bytes)], end: Offset) -> Option<Range<Offset>> {
+        let fetch = self.waiting.get(&number).filter(|waiting| waiting.api == Api::Fetch)?;
+        Some(fetch.from..end_of_read(records, end))
+    }
+
     /// Answers the client whose request the core has carried out. Returns false if no request with this number is
     /// under way, or if the result does not fit it.
     pub fn on_done(&mut self, number: u64, done: Done, out: &mut Vec<Output>) -> bool {
@@ -297,10 +304,14 @@ fn check_read(from: Offset, records: &[(Offset, Bytes)], end: Offset) -> Result<
     }
 }
 
+/// A read that has reached its limit says nothing about the offsets behind its last record.
+fn end_of_read(records: &[(Offset, Bytes)], end: Offset) -> Offset {
+    records.last().filter(|_| records.len() as u64 >= RECORDS_MAX).map_or(end, |(last, _)| *last + 1)
+}
+
 /// One batch for each offset from `from` up to `end`, or up to the last record if that is the limit.
 fn batches(from: Offset, records: &[(Offset, Bytes)], end: Offset) -> Vec<RecordBatch> {
-    let is_cut = records.len() as u64 >= RECORDS_MAX;
-    let end = if is_cut { records.last().map_or(end, |(last, _)| *last + 1) } else { end };
+    let end = end_of_read(records, end);
     let mut records = records.iter().peekable();
     let batch = |at: u64| match records.next_if(|(offset, _)| offset.0 == at) {
         Some((offset, value)) => {

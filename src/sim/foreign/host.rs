@@ -5,9 +5,9 @@ use std::collections::VecDeque;
 use bytes::{BufMut, Bytes, BytesMut};
 
 use crate::check::ObservedEvent;
-use crate::ids::{Endpoint, Offset, uuid_to_text};
+use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, uuid_to_text};
 use crate::log::file::Directory;
-use crate::log::{DiskSeq, FileName, FileOp, QueuedOp};
+use crate::log::{DiskSeq, FileName, FileOp, QueuedOp, QuorumState};
 use crate::node::Input;
 use crate::protocol::{ConnectionId, Frame};
 use crate::scenario::FaultKind;
@@ -17,6 +17,7 @@ use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::{CoreError, Rule};
 use crate::sim::foreign::features::{Feature, FeatureOutput};
 use crate::sim::foreign::gateway::{Done, Gateway};
+use crate::sim::foreign::judging::content;
 use crate::sim::foreign::messages::{Address, Fields, Format, Message, Output, Records, Setting, Start};
 use crate::sim::foreign::node::{Foreign, ToldRecords};
 use crate::sim::foreign::reply::{AnyOutput, Reply};
@@ -56,6 +57,8 @@ impl World<'_> {
         let hello = self.foreign_nodes.hello(host);
         node.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
         node.told = hello.filter(|hello| hello.records == Records::New).map(|_| ToldRecords::default());
+        node.quorum_at_start = QuorumState::parse(&content(&state.disk, FileName::QuorumState)).ok();
+        self.run_judge.judge.note_foreign(host.index());
         state.state = State::Foreign(Box::new(node));
         let contents = state.disk.names.iter().map(|(&file, &number)| {
             (self.foreign_nodes.name(host, file), Blob(Bytes::copy_from_slice(&state.disk.files[number].cache)))
@@ -277,6 +280,7 @@ impl World<'_> {
             Output::Error { in_reply_to, code, .. } => self.client_told(host, in_reply_to, Done::Failed { code })?,
             Output::Applied { end, digest } => {
                 let what = ObservedEvent::Applied { batches: &[], end: Offset(end), machine: digest };
+                self.report_applied(host, Offset(end));
                 self.run_judge.see(&self.hosts, self.now, Some(host), what);
             }
             Output::View(facts) => self.learn(host, facts)?,
@@ -294,6 +298,9 @@ impl World<'_> {
 
     fn carry_out_feature(&mut self, host: HostId, output: FeatureOutput) -> Result<(), Breach> {
         match output {
+            FeatureOutput::Leadership { epoch, leader } => {
+                self.report_leadership(host, Epoch(epoch), leader.map(ReplicaId))
+            }
             FeatureOutput::Log { level, text } => _ = (host, level, text),
         }
         Ok(())

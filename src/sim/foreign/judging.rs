@@ -1,14 +1,19 @@
 //! Shows foreign nodes to the judge, and accuses cores that break a rule.
 
+use bytes::Bytes;
+
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::driver::Kind;
 use crate::check::{CORE, ObservedEvent};
 use crate::ids::Offset;
+use crate::log::checkpoint::read_epochs;
 use crate::log::epochs::EpochIndex;
 use crate::log::producers::ProducerTable;
-use crate::log::{MetaProperties, Recovered};
+use crate::log::{FileName, FileRange, MetaProperties, Recovered};
 use crate::sim::HostId;
+use crate::sim::disk::Disk;
 use crate::sim::foreign::core::{CoreError, Rule};
+use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::Facts;
 use crate::sim::world::World;
@@ -47,20 +52,34 @@ impl World<'_> {
     pub(super) fn show_foreign(&mut self, host: HostId) {
         let Some(node) = self.foreign(host).filter(|node| node.has_facts) else { return };
         let is_first = !std::mem::replace(&mut node.is_announced, true);
+        let recovered = is_first.then(|| self.recovered_by(host));
         let Some(view) = self.hosts[host.index()].view() else { return };
         self.script.reached(host, view.high_watermark, view.log_end);
         if view.high_watermark > Some(Offset::ZERO) {
             self.script.knows_commit(view.epoch);
         }
-        match is_first {
-            true => {
-                let recovered = nothing_recovered(self.hosts[host.index()].meta(self.plan));
+        match recovered {
+            Some(recovered) => {
                 let what = ObservedEvent::Started { view, recovered: &recovered };
                 self.run_judge.see(&self.hosts, self.now, Some(host), what);
             }
-            false => self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Stepped { view }),
+            None => self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Stepped { view }),
         }
         self.notice_role(host);
+    }
+
+    /// The result of a recovery, as the node's files and its first view show it. From here on the judge sees the log that the
+    /// node has. Without the feature `recovery`, the node may not have made its repairs yet.
+    fn recovered_by(&mut self, host: HostId) -> Recovered {
+        let nothing = nothing_recovered(self.hosts[host.index()].meta(self.plan));
+        let is_complete = self.foreign_nodes.has_feature(host, Feature::Recovery);
+        let Some(node) = self.foreign(host).filter(|_| is_complete) else { return nothing };
+        let (quorum, end) = (node.quorum_at_start.take(), node.view().log_end);
+        let state = &mut self.hosts[host.index()];
+        state.marks.read_all(&state.disk);
+        let mut epochs = read_epochs(&content(&state.disk, FileName::LeaderEpochCheckpoint)).unwrap_or_default();
+        epochs.truncate_from(end);
+        Recovered { quorum, end, epochs, ..nothing }
     }
 
     /// Records a node's role and epoch, and the end of its log if the node tells it.
@@ -89,7 +108,11 @@ impl World<'_> {
     }
 }
 
-/// The judge is shown an empty recovery, because a foreign node reads its files itself.
+/// The bytes of a file as a process finds them; none if there is no such file.
+pub(super) fn content(disk: &Disk, file: FileName) -> Bytes {
+    disk.read(FileRange { file, at: 0, length: u64::MAX })
+}
+
 fn nothing_recovered(meta: MetaProperties) -> Recovered {
     Recovered {
         meta,

@@ -32,6 +32,7 @@ pub mod messages;
 pub mod node;
 pub mod reader;
 pub(crate) mod reply;
+mod reports;
 mod traffic;
 pub mod turns;
 

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, VecDeque};
 use bytes::Bytes;
 
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
+use crate::log::QuorumState;
 use crate::node::{Config, Input};
 use crate::protocol::ConnectionId;
 use crate::raft::{Note, RoleKind, View, VoterSet};
@@ -48,6 +49,10 @@ pub struct Foreign {
     pub behind: VecDeque<Output>,
     /// Outputs that happen after the sync.
     pub(crate) after_sync: VecDeque<AnyOutput>,
+    /// The end of the records that its state machine has.
+    pub(crate) applied: Offset,
+    /// The quorum-state in its files when it started.
+    pub(crate) quorum_at_start: Option<QuorumState>,
     /// Inputs that arrived meanwhile, with their senders.
     pub inbox: VecDeque<(Input, Option<HostId>)>,
     /// How many syncs it has begun.
@@ -121,6 +126,8 @@ impl Foreign {
             is_asked: false,
             behind: VecDeque::new(),
             after_sync: VecDeque::new(),
+            applied: Offset::ZERO,
+            quorum_at_start: None,
             inbox: VecDeque::new(),
             syncs: 0,
             gateway,

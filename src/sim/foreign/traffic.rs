@@ -88,6 +88,10 @@ impl World<'_> {
     pub(super) fn client_told(&mut self, host: HostId, number: u64, done: Done) -> Result<(), Breach> {
         let node = self.foreign(host).expect("invariant: only a process has outputs");
         node.gateway.check(number, &done).map_err(|what| (Rule::ValidJson, what))?;
+        if let Done::Read { records, end } = &done {
+            self.report_read(host, number, records, *end);
+        }
+        let node = self.foreign(host).expect("invariant: only a process has outputs");
         let is_served = !matches!(done, Done::Failed { .. });
         let mut replies = Vec::new();
         if !node.gateway.on_done(number, done, &mut replies) {

@@ -2,14 +2,19 @@
 //!
 //! The judge must not rely on the replica. So every write to a segment is parsed here again, header by header, and
 //! every sync updates the number of batches that survive any power loss.
+//!
+//! Until a recovery is over, the log ends at the first gap behind its durable batches: the node may still repair that. Another core
+//! need not. So after its recovery all segments are read as they are ([`Marks::read_all`]).
+
+use std::ops::Range;
 
 use bytes::Bytes;
 
 use crate::check::{BatchMark, Damage, DiskView, DurabilityGap, MarkLog};
 use crate::ids::{Epoch, Offset};
 use crate::log::file::Directory;
-use crate::log::{FileName, FileOp, QuorumState};
-use crate::record::{Batches, HEADER_BYTES};
+use crate::log::{FileName, FileOp, FileRange, QuorumState};
+use crate::record::{Batches, HEADER_BYTES, RecordBatch};
 use crate::sim::disk::{Disk, EntryChange};
 
 pub use crate::compat::sim::marks::*;
@@ -109,13 +114,7 @@ impl Marks {
         let from = last.filter(|last| is_sound && is_there(last)).map_or(Offset::ZERO, |last| last.segment);
         let kept = if from > Offset::ZERO { self.places.first_in(from) } else { 0 };
         self.shorten(kept);
-        for (&name, &number) in disk.names.iter() {
-            if let FileName::Segment(base) = name
-                && base >= from
-            {
-                self.read_valid(base, &Bytes::copy_from_slice(&disk.files[number].cache));
-            }
-        }
+        self.read_segments(disk, from);
         self.keep_contiguous(kept.saturating_sub(1));
         if let Some(DamagePoint { segment, at }) = self.rotten {
             self.truncate(|place| place.segment < segment || place.segment == segment && place.end <= at as u64);
@@ -123,6 +122,13 @@ impl Marks {
         self.count_durable(disk);
         self.read_quorum(disk);
         self.share(committed);
+    }
+
+    /// Reads every segment as a recovery has left it, with any gap or overlap between the batches.
+    pub(crate) fn read_all(&mut self, disk: &Disk) {
+        self.shorten(0);
+        self.read_segments(disk, Offset::ZERO);
+        self.count_durable(disk);
     }
 
     /// Follows one operation that the disk has carried out.
@@ -139,6 +145,13 @@ impl Marks {
                 self.cut(|place| place.segment != *base || place.end <= *length);
             }
             FileOp::Remove { file: FileName::Segment(base) } => self.cut(|place| place.segment != *base),
+            // Kafka splits a segment into files with other names, and renames them when they are complete.
+            FileOp::Rename { to: FileName::Segment(_), .. } => {
+                self.read_all(disk);
+                self.keep_contiguous(0);
+            }
+            // Kafka renames a segment before it removes it, and begins with the first of several.
+            FileOp::Rename { from: FileName::Segment(base), .. } => self.truncate(|place| place.segment != *base),
             FileOp::Sync { file: FileName::Segment(_) } => {
                 self.heal(disk);
                 self.count_durable(disk);
@@ -165,6 +178,19 @@ impl Marks {
         let before = index.checked_sub(1).and_then(|before| self.places.get(before));
         let from = before.filter(|before| before.segment == segment).map_or(0, |before| before.end);
         (segment, from as usize, end as usize)
+    }
+
+    /// The indexes of the batches that have a record in this range.
+    pub(crate) fn indexes(&self, offsets: Range<Offset>) -> Range<usize> {
+        let first = self.marks.partition_point(|mark| mark.end <= offsets.start);
+        first..if offsets.is_empty() { first } else { self.marks.partition_point(|mark| mark.base < offsets.end) }
+    }
+
+    /// Reads the batch of that index; `None` if its bytes are no valid batch.
+    pub(crate) fn batch(&self, disk: &Disk, index: usize) -> Option<RecordBatch> {
+        let (segment, from, to) = self.place(index);
+        let range = FileRange { file: FileName::Segment(segment), at: from as u64, length: (to - from) as u64 };
+        RecordBatch::parse(&disk.read(range)).ok()
     }
 
     /// Handles the completion of a disk operation: no power loss may undo it or an earlier one. Index files are exempt.
@@ -272,6 +298,16 @@ impl Marks {
             self.marks.push(mark);
             self.places.push(Place { segment, end });
             from += length;
+        }
+    }
+
+    fn read_segments(&mut self, disk: &Disk, from: Offset) {
+        for (&name, &number) in disk.names.iter() {
+            if let FileName::Segment(base) = name
+                && base >= from
+            {
+                self.read_valid(base, &Bytes::copy_from_slice(&disk.files[number].cache));
+            }
         }
     }
 

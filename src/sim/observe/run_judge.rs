@@ -1,6 +1,8 @@
 //! Passes the events of a run to the judge, with the state of the disks at that time.
 
-use crate::check::{Detailed, Details, DiskView, Disks, End, Judge, Observation, ObservedEvent, Options, Violation};
+use crate::check::{
+    Detailed, Details, DiskView, Disks, End, Judge, Observation, ObservedEvent, Options, Report, Violation,
+};
 use crate::outcome::Verdict;
 use crate::sim::HostId;
 use crate::sim::host::Host;
@@ -43,6 +45,17 @@ impl RunJudge {
         }
         let observation = Observation { at, node, incarnation, disks: &HostDisks(hosts), what };
         if let Some(found) = self.judge.observe_in_detail(&observation) {
+            self.accuse(found);
+        }
+    }
+
+    /// Shows the judge what a node with another core has told its application. A node without a view is not shown.
+    pub(crate) fn see_report(&mut self, hosts: &[Host], at: Instant, host: HostId, report: Report) {
+        let node = host.index();
+        let Some(view) = hosts[node].view().filter(|_| self.found.is_none()) else { return };
+        let (incarnation, what) = (hosts[node].starts.saturating_sub(1), ObservedEvent::Stepped { view });
+        let observation = Observation { at, node, incarnation, disks: &HostDisks(hosts), what };
+        if let Some(found) = self.judge.observe_report(&observation, report) {
             self.accuse(found);
         }
     }

@@ -86,6 +86,8 @@ final class Clients implements RaftClient.Listener<byte[]> {
     }
 
     @Override public void handleLeaderChange(LeaderAndEpoch leader) {
+        Integer id = leader.leaderId().isPresent() ? leader.leaderId().getAsInt() : null;
+        outputs.tell("leadership", "epoch", leader.epoch(), "leader", id);
         epoch = leader.isLeader(node) ? leader.epoch() : -1;
         for (Map.Entry<Long, Integer> append : appends.entrySet())
             outputs.tell("error", "in_reply_to", append.getValue(), "code", 13, "text",

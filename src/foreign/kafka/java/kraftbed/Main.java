@@ -60,7 +60,7 @@ public final class Main {
     private void greet() {
         try {
             outputs.tell("hello_ok", "protocol", 1, "name", "kafka", "version", Versions.version(),
-                "runtime", Build.runtime(), "libraries", Build.libraries(), "features", List.of("log"),
+                "runtime", Build.runtime(), "libraries", Build.libraries(), "features", FEATURES,
                 "wire", "kafka", "files", "kafka", "disk", "blocking", "operations", List.of("append", "read"),
                 "reads", "committed", "records", "new", "view", View.FACTS, "faults", FAULTS);
         } catch (Misfit misfit) {
@@ -101,6 +101,7 @@ public final class Main {
         return "";
     }
 
+    private static final List<String> FEATURES = List.of("log", "recovery", "listener", "elections");
     private static final List<String> FAULTS = List.of("cut", "cut_one_way", "isolate", "reset", "stall", "jitter", "pause", "drift",
         "kill", "power", "torn", "lost_sectors", "lost_entries", "slow_sync", "failed_sync", "kill_in_recovery", "shutdown", "resign");
 }

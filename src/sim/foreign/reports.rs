@@ -1,0 +1,47 @@
+//! Shows the judge what a core with the feature `listener` tells its application, and the batches of its files that belong to it.
+
+use bytes::Bytes;
+
+use crate::check::{Evidence, Report};
+use crate::ids::{Epoch, Offset, ReplicaId};
+use crate::sim::HostId;
+use crate::sim::foreign::node::Foreign;
+use crate::sim::world::World;
+
+impl World<'_> {
+    /// The state machine has all records below `end`.
+    pub(super) fn report_applied(&mut self, host: HostId, end: Offset) {
+        let Some(node) = self.reporting(host) else { return };
+        let from = std::mem::replace(&mut node.applied, end);
+        let state = &self.hosts[host.index()];
+        let log = state.marks.view().log;
+        let begins_epoch = |&index: &usize| index == 0 || log[index - 1].epoch != log[index].epoch;
+        let firsts = state.marks.indexes(from..end).filter(begins_epoch);
+        let firsts = firsts.filter_map(|index| state.marks.batch(&state.disk, index)).collect();
+        self.run_judge.see_report(&self.hosts, self.now, host, Report::Applied { from, end, firsts });
+    }
+
+    /// The core answers the read of this number. A read for the end of the log alone is not reported.
+    pub(super) fn report_read(&mut self, host: HostId, number: u64, records: &[(Offset, Bytes)], end: Offset) {
+        let Some(range) = self.reporting(host).and_then(|node| node.gateway.fetched(number, records, end)) else {
+            return;
+        };
+        let state = &self.hosts[host.index()];
+        let stored = state.marks.indexes(range.clone()).filter_map(|index| state.marks.batch(&state.disk, index));
+        let report =
+            Report::Read { from: range.start, end: range.end, records: records.to_vec(), stored: stored.collect() };
+        self.run_judge.see_report(&self.hosts, self.now, host, report);
+    }
+
+    pub(super) fn report_leadership(&mut self, host: HostId, epoch: Epoch, leader: Option<ReplicaId>) {
+        if self.reporting(host).is_some() {
+            self.run_judge.see_report(&self.hosts, self.now, host, Report::Leadership { epoch, leader });
+        }
+    }
+
+    /// The node, if the judge can use its reports.
+    fn reporting(&mut self, host: HostId) -> Option<&mut Foreign> {
+        let is_judged = self.foreign_nodes.evidence.has(Evidence::LISTENER | Evidence::FILES);
+        self.foreign(host).filter(|node| is_judged && node.is_announced)
+    }
+}
