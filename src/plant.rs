@@ -155,6 +155,8 @@ released {
     HarmlessParksUntilData "harmless_parks_until_data": "harmless: parked fetches ignore the high watermark; must never fail",
 }
 later {
+    RemovesBeforeRename "removes_before_rename": "a node removes its quorum-state before it renames the new one into place",
+    SegmentNameNotSynced "segment_name_not_synced": "a node syncs a new segment, but not its directory; harmless if metadata stays in order",
 }
 }
 

@@ -18,6 +18,8 @@ mod decisions;
 mod determinism;
 #[path = "world/dialects.rs"]
 mod dialects;
+#[path = "world/disks.rs"]
+mod disks;
 #[path = "world/embed.rs"]
 mod embed;
 #[path = "world/findings.rs"]

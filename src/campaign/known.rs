@@ -20,6 +20,7 @@ use crate::check::{self, Details, Fact};
 use crate::foreign::lists;
 use crate::outcome::{Outcome, Verdict};
 use crate::report::schema::sweep::KnownViolation;
+use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::{Scenario, nearest};
 use crate::sim::foreign::core::{is_switch, split_settings, with_setting};
 use crate::sim::foreign::turns::wait;
@@ -54,6 +55,8 @@ pub(crate) struct ListedFinding {
     pub ticket: Option<String>,
     /// The setting of the adapter that takes it away; `None` if there is none.
     pub cure: Option<String>,
+    /// The strictest model of a power loss under which it shows: `posix`, or `ordered` as without the field.
+    pub power_loss: Option<String>,
     /// The runs that show it.
     pub shown_by: ShownBy,
     /// The violations by which it shows.
@@ -211,7 +214,7 @@ impl FindingList {
         if self.findings.is_empty() || outcome.as_expected(named.scenario.expect()) == Some(true) {
             return None;
         }
-        let plan = named.scenario.draw(outcome.seed, &named.name);
+        let plan = named.scenario.draw_full(outcome.seed, &named.name);
         let cores =
             plan.cores.iter().filter(|(node, _)| violation.node.is_none_or(|culprit| culprit == **node as usize));
         let cores: Vec<&str> = cores.map(|(_, core)| core.as_str()).collect();
@@ -220,7 +223,9 @@ impl FindingList {
             Some(_) => cores.iter().any(|core| finding.is_open(core)),
             None => !is_waived && cores.iter().any(|core| finding.is_open(core)),
         };
-        let mut fitting = self.findings.iter().filter(is_open).filter(|finding| finding.fits(named, outcome));
+        let can_show = |finding: &&ListedFinding| !finding.needs_posix() || plan.later().power_loss == PowerLoss::Posix;
+        let mut fitting =
+            self.findings.iter().filter(is_open).filter(can_show).filter(|finding| finding.fits(named, outcome));
         // Two findings may show in the same way. The scenario of one shows that one.
         let first = fitting.next()?;
         let is_shown = |finding: &&ListedFinding| finding.shown_by.scenario == named.name;
@@ -290,7 +295,9 @@ impl FindingList {
     pub fn gone(&self, tally: &Tally, scenarios: &[Named], runs_of: &BTreeMap<String, u64>) -> Vec<&ListedFinding> {
         let runs = |finding: &ListedFinding| {
             let is_open = |named: &Named| named.scenario.cores().any(|core| finding.is_open(core));
-            let shows_it = |named: &&Named| named.name == finding.shown_by.scenario && is_open(named);
+            let can_show = |named: &Named| !finding.needs_posix() || !named.scenario.is_always_ordered();
+            let shows_it =
+                |named: &&Named| named.name == finding.shown_by.scenario && is_open(named) && can_show(named);
             scenarios.iter().filter(shows_it).filter_map(|named| runs_of.get(&named.path)).sum::<u64>()
         };
         let is_gone = |finding: &&ListedFinding| {
@@ -324,6 +331,17 @@ impl ListedFinding {
             (None, Verdict::Violated(violation)) => scenario.waive(violation.property),
             (None, Verdict::Passed | Verdict::Undecided(_)) => {}
         }
+    }
+
+    /// Whether it shows only under POSIX's model of a power loss.
+    pub fn needs_posix(&self) -> bool {
+        self.power_loss.as_deref() == Some(PowerLoss::Posix.name())
+    }
+
+    /// The fault of the core, and the disks that it needs, for people.
+    pub fn description(&self) -> String {
+        let disks = " It shows only under POSIX's model of a power loss, not with --power-loss ordered.";
+        format!("{}{}", self.about, if self.needs_posix() { disks } else { "" })
     }
 
     /// Its ticket, for people.
@@ -383,6 +401,9 @@ fn parse(from: &str, text: &str) -> Result<FindingList, String> {
 fn mistake(finding: &ListedFinding) -> Option<String> {
     if let Some(cure) = finding.cure.as_deref().filter(|cure| !is_switch(cure)) {
         return Some(format!("\"cure\" is {cure:?}, expected the name of a switch: small letters, digits and _"));
+    }
+    if let Some(Err(why)) = finding.power_loss.as_deref().map(PowerLoss::parse) {
+        return Some(format!("\"power_loss\": {why}"));
     }
     if finding.shown_by.seeds == 0 {
         return Some("\"seeds\" is 0, expected the number of runs after which it counts as gone".to_owned());

@@ -10,6 +10,7 @@ mod judged;
 pub mod known;
 pub mod library;
 pub mod marks;
+pub(crate) mod ordered;
 pub mod shrink;
 pub(crate) mod store;
 pub mod sweep;

@@ -136,7 +136,9 @@ impl Finding {
     }
 
     fn listed(self) -> ListedFinding {
-        let Finding { name, about, ticket, cure, shown_by, violations, lists } = self;
+        let Finding { name, about, ticket, cure, shown_by, mut violations, lists } = self;
+        let model = violations.first_mut().and_then(|first| first.facts.remove(POWER_LOSS));
+        let power_loss = model.and_then(|model| serde_json::from_value(model).ok());
         let listed = |Symptom { property, kind, mut facts, scenario }| {
             let words = facts.remove(circumstances::FACT).and_then(|words| serde_json::from_value(words).ok());
             ListedViolation {
@@ -149,7 +151,7 @@ impl Finding {
             }
         };
         let violations = violations.into_iter().map(listed).collect();
-        ListedFinding { name, about, ticket, cure, shown_by, violations, lists, ..Default::default() }
+        ListedFinding { name, about, ticket, cure, power_loss, shown_by, violations, lists, ..Default::default() }
     }
 }
 
@@ -160,8 +162,13 @@ impl From<FindingList> for Known {
 }
 
 impl From<ListedFinding> for Finding {
-    fn from(ListedFinding { name, about, ticket, cure, shown_by, violations, lists, .. }: ListedFinding) -> Finding {
-        let violations = violations.into_iter().map(Symptom::from).collect();
+    fn from(
+        ListedFinding { name, about, ticket, cure, power_loss, shown_by, violations, lists, .. }: ListedFinding,
+    ) -> Finding {
+        let mut violations: Vec<Symptom> = violations.into_iter().map(Symptom::from).collect();
+        if let Some((first, model)) = violations.first_mut().zip(power_loss) {
+            first.facts.insert(POWER_LOSS.to_owned(), model.into());
+        }
         Finding { name, about, ticket, cure, shown_by, violations, lists }
     }
 }
@@ -213,3 +220,6 @@ impl Arguments {
         self.list_for_core(core).map(Known::from)
     }
 }
+
+/// The fact of its first symptom in which a [`Finding`] keeps the field of this name.
+const POWER_LOSS: &str = "power_loss";

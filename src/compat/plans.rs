@@ -56,7 +56,13 @@ pub fn write_known(
     finished: &Finished,
     (until, replay, known): (Option<Instant>, Option<&str>, Option<CuredRun>),
 ) -> Result<PathBuf, WriteError> {
-    results::write_run(named, root, &plan.clone().into(), finished, Remarks { until, replay, known })
+    results::write_run(
+        named,
+        root,
+        &plan.clone().into(),
+        finished,
+        Remarks { until, replay, known, ..Remarks::default() },
+    )
 }
 
 /// Makes the failure of a plan smaller, and shows how far the search is.

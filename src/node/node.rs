@@ -29,7 +29,7 @@ use crate::node::serve::times::TimeIndex;
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::{Config, Input, Output};
-use crate::plant::Plant;
+use crate::plant::{Plant, Plants};
 use crate::prng::Prng;
 use crate::protocol::codec::{RequestStart, client_id};
 use crate::protocol::{Api, ConnectionId};
@@ -350,12 +350,11 @@ impl Node {
                 Effect::Answer { ticket, body } => self.on_answer(now, ticket, body, out),
                 Effect::Disk { seq, op } => {
                     self.layout.plan(seq, op, &mut self.file_ops);
+                    if !self.config.raft.quirks.is_empty() {
+                        plant_bugs(&mut self.file_ops, self.config.raft.quirks);
+                    }
                     let last = self.file_ops.len().checked_sub(1).expect("invariant: a plan is never empty");
-                    let is_unsynced = self.config.raft.quirks.contains(Plant::AppendsNotSynced);
-                    for (index, mut op) in self.file_ops.drain(..).enumerate() {
-                        if is_unsynced && matches!(op, FileOp::Sync { file: FileName::Segment(_) }) {
-                            op = FileOp::SyncDirectory(Directory::Partition);
-                        }
+                    for (index, op) in self.file_ops.drain(..).enumerate() {
                         let completes = (index == last).then_some(seq);
                         out.push(Output::File(QueuedOp { op, completes }));
                     }
@@ -481,5 +480,25 @@ fn print_values(batch: &RecordBatch, lines: &mut Vec<String>) {
         let offset = batch.base_offset() + u64::from(record.offset_delta);
         let value = record.value.as_deref().map(String::from_utf8_lossy);
         lines.push(format!("{offset}: {}", value.as_deref().unwrap_or("null")));
+    }
+}
+
+/// Plants bugs in the file operations of one disk operation.
+fn plant_bugs(ops: &mut Vec<FileOp>, plants: Plants) {
+    let is_segment_sync = |op: &FileOp| matches!(op, FileOp::Sync { file: FileName::Segment(_) });
+    if plants.contains(Plant::SegmentNameNotSynced)
+        && let [.., segment, FileOp::SyncDirectory(Directory::Partition)] = ops.as_slice()
+        && is_segment_sync(segment)
+    {
+        ops.pop();
+    }
+    if plants.contains(Plant::AppendsNotSynced) {
+        let syncs = ops.iter_mut().filter(|op| is_segment_sync(op));
+        syncs.for_each(|op| *op = FileOp::SyncDirectory(Directory::Partition));
+    }
+    if plants.contains(Plant::RemovesBeforeRename)
+        && let Some(rename) = ops.iter().position(|op| matches!(op, FileOp::Rename { to: FileName::QuorumState, .. }))
+    {
+        ops.insert(rename, FileOp::Remove { file: FileName::QuorumState });
     }
 }

@@ -2,12 +2,14 @@
 
 use std::fmt;
 
+use serde::Deserialize;
 use serde_json::{Map, Value};
 
 use crate::check::Details;
 use crate::history;
 use crate::history::objects::Clock;
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
+use crate::report::schema::disks::Disks;
 use crate::report::schema::history::{CoreOperation, HistoryVerdict};
 use crate::report::schema::read::Misfit;
 use crate::report::schema::run::{CuredRun, RunVerdict};
@@ -85,7 +87,7 @@ impl Summary {
         }
         loop {
             let Misfit { place, found, .. } = match schema::read::read::<RunVerdict>(&value) {
-                Ok(verdict) => return Ok(Summary::of(verdict, &serde_json::from_value(value).unwrap_or_default())),
+                Ok(verdict) => return Ok(Summary::of(verdict, &value)),
                 Err(misfit) => misfit,
             };
             if let Some((name, expected)) = NEEDED.into_iter().find(|(name, _)| value.get(name).is_none()) {
@@ -101,12 +103,14 @@ impl Summary {
         }
     }
 
-    fn of(verdict: RunVerdict, builds: &StoredBuilds) -> Summary {
+    fn of(verdict: RunVerdict, whole: &Value) -> Summary {
+        let builds = StoredBuilds::deserialize(whole).unwrap_or_default();
+        let disks = Disks::deserialize(whole).unwrap_or_default();
         let is_cured = verdict.known.as_ref().is_some_and(|cured| cured.verdict == "passed");
         let cured = if is_cured { ": passed without this known finding" } else { "" };
         Summary {
             title: format!("{}, seed {}{cured}", verdict.scenario, verdict.seed),
-            facts: facts(&verdict, builds),
+            facts: facts(&verdict, &builds, &disks),
             verdict: verdict.verdict,
             property: verdict.property,
             message: verdict.message,
@@ -192,7 +196,7 @@ fn operations(events: &[Event]) -> Result<Vec<history::Operation>, ReadError> {
 }
 
 /// The facts that the page lists, by their names there.
-fn facts(verdict: &RunVerdict, builds: &StoredBuilds) -> Vec<(String, String)> {
+fn facts(verdict: &RunVerdict, builds: &StoredBuilds, disks: &Disks) -> Vec<(String, String)> {
     let number = |number: Option<u64>| number.map_or(String::new(), |number| number.to_string());
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
     let faults: Vec<String> = verdict.faults.iter().map(|(name, count)| format!("{name} ×{count}")).collect();
@@ -208,6 +212,7 @@ fn facts(verdict: &RunVerdict, builds: &StoredBuilds) -> Vec<(String, String)> {
         ("operations", number(verdict.operations)),
         ("leader changes", number(verdict.leader_changes)),
         ("faults", faults.join(", ")),
+        disks.fact(),
         ("signature", text(&verdict.signature)),
         ("kraftbed", verdict.kraftbed.clone()),
         ("commit", verdict.commit.clone()),

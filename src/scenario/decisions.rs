@@ -12,6 +12,7 @@
 //! | `fault 0` | the details of the fault that turn 0 of `nemesis` chose: which nodes, how long | the first, the shortest |
 //! | `role 0` | the role for which the fault of turn 0 waits (0 is none), then how long after it the fault hits | the fault hits at once |
 //! | `restart 1` | the time until the node comes back | at once |
+//! | `stops` | whether random kills and power losses wait for file operations in this run; then for each, whether it does, and for which | they do not |
 //! | `script` | `any` and `one_of` | the first |
 //! | `answers`, `compression 0` | answers that clients lose, the compression that a client uses | none |
 //! | `ties` | for each event: its place among the events of the same instant | order of scheduling |

@@ -92,7 +92,7 @@ pub const ACTIONS: &[&str] = &[
 /// Keys that may stand beside the name of an action.
 pub const ACTION_OPTIONS: &[&str] = &["within", "by", "odds", "during", "lasting"];
 
-/// The values of `during`.
+/// The values of `during` that name no file operation.
 pub const MOMENTS: &[(&str, Moment)] = &[("sync", Moment::Sync), ("recovery", Moment::Recovery)];
 
 /// Words that name nodes, and may therefore not be bound by `let`.
@@ -117,6 +117,7 @@ pub const STREAMS: &[&str] = &[
     "restart N",
     "role N",
     "script",
+    "stops",
     "ties",
 ];
 

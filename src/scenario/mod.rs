@@ -23,6 +23,7 @@ pub mod describe;
 pub mod draw;
 pub mod error;
 pub mod fault;
+pub(crate) mod file_moment;
 pub(crate) mod full_plan;
 pub mod impairment;
 pub mod json;

@@ -170,6 +170,11 @@ impl Scenario {
         self.power_loss
     }
 
+    /// Whether every seed keeps metadata in order.
+    pub(crate) fn is_always_ordered(&self) -> bool {
+        self.power_loss.unwrap_or(self.least_later.power_loss) == PowerLoss::Ordered
+    }
+
     /// All cores but ours that play nodes.
     pub fn cores(&self) -> impl Iterator<Item = &str> {
         let of_text = self.least.cores.values().map(|text| self.replaced_cores.get(text).unwrap_or(text).as_str());

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::fault::FaultKind;
+use crate::scenario::file_moment::FileMoment;
 use crate::scenario::impairment::{Entry, Receiver};
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
@@ -284,8 +285,17 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
             "heal" => Action::HealNodes(target()?),
             _ => Action::OneOf(self.alternatives(&value)?),
         };
+        self.timed(action, &object, duration("lasting")?)
+    }
+
+    /// An action with its options `during` and `lasting`.
+    fn timed(&self, action: Action, object: &Object<'a>, lasting: Option<Duration>) -> Result<Action, ScenarioError> {
+        if let Some(node) = object.get("during")
+            && let Some(moment) = FileMoment::read(self.reader, &node)?
+        {
+            return Ok(moment.delay(action, lasting));
+        }
         let during = object.get("during").map(|node| self.reader.word(&node, keys::MOMENTS)).transpose()?;
-        let lasting = duration("lasting")?;
         if during == Some(Moment::Recovery)
             && let Some(node) = object.get("lasting")
         {

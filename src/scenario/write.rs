@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use crate::scenario::decisions::write_decisions;
 use crate::scenario::fault::STRENGTHS;
+use crate::scenario::file_moment::FileMoment;
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
 use crate::scenario::plan::{Action, Condition, Expect, LeaderIs, Plan, Settings, Step, Target, WatermarkScope, Work};
@@ -217,7 +218,11 @@ pub(crate) fn action(of: &Action) -> Value {
         Action::HealNodes(of) => Value::object([("heal", target(of))]),
         Action::OneOf(actions) => Value::object([("one_of", Value::list(actions.iter().map(action)))]),
         Action::Timed { action: of, during, lasting } => {
-            let during = during.map(|moment| ("during", Value::text(keys::word_for(keys::MOMENTS, &moment))));
+            let (of, during) = match FileMoment::of(of) {
+                Some((of, moment)) => (of, Some(moment.to_value())),
+                None => (&**of, during.map(|moment| Value::text(keys::word_for(keys::MOMENTS, &moment)))),
+            };
+            let during = during.map(|moment| ("during", moment));
             let lasting = lasting.map(|lasting| ("lasting", duration(lasting)));
             action(of).with_members(during.into_iter().chain(lasting))
         }

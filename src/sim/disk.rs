@@ -4,6 +4,9 @@
 //! lost, sector by sector and name by name, when the power fails; [`crate::sim::image`] picks what. A killed process
 //! leaves both cache and platter as they are.
 //!
+//! A disk that keeps metadata in order also has a `Journal`. There, every sync makes all earlier changes of names, truncations and
+//! reservations durable.
+//!
 //! **Invariants**
 //! - the durable bytes of a file are `File::platter_length` many: those of the cache up to where `File::parted` begins, and
 //!   from there on those of `parted`, if there is one.
@@ -19,6 +22,7 @@ use litemap::LiteMap;
 use crate::ids::Offset;
 use crate::log::file::Directory;
 use crate::log::{DiskSeq, FileName, FileOp, FileQueue, FileRange, Gone, QueuedOp};
+use crate::scenario::power_loss::PowerLoss;
 use crate::trace::EventId;
 
 pub use crate::compat::sim::disk::*;
@@ -55,6 +59,33 @@ pub enum EntryChange {
     Rename(FileName, FileName, FileNumber),
     /// A name went away.
     Remove(FileName),
+}
+
+/// The state that a disk needs to keep metadata in order.
+#[derive(Debug)]
+pub(super) struct Journal {
+    /// The changes since the last sync of any file or directory, oldest first.
+    pub changes: Vec<Change>,
+    /// A disk with only POSIX's guarantees that gets the same operations. The losses are drawn for it.
+    pub twin: Disk,
+}
+
+/// A change of metadata.
+#[derive(Clone, Debug)]
+pub(super) enum Change {
+    Entry(EntryChange),
+    /// A truncation or a reservation. The file keeps `kept` durable bytes, and gets the others that its new length covers.
+    Resize {
+        file: FileNumber,
+        kept: usize,
+        added: Vec<u8>,
+    },
+    /// A write has made the file longer than `from`. The new length reaches the disk only after the bytes, so the sync of another
+    /// file makes neither durable.
+    Append {
+        file: FileNumber,
+        from: usize,
+    },
 }
 
 /// A simulated disk.
@@ -148,6 +179,8 @@ pub struct Files {
     held: Vec<(FileNumber, File)>,
     created: FileNumber,
     many: usize,
+    /// Only if metadata is kept in order. It stands here because `Disk` is released and gets no further field.
+    pub(super) journal: Option<Box<Journal>>,
 }
 
 impl Files {
@@ -163,11 +196,16 @@ impl Files {
 
     /// A copy in which files that are not wanted are empty.
     pub fn copy(&self, is_wanted: impl Fn(FileNumber, &File) -> bool) -> Files {
+        self.copy_wanted(&is_wanted)
+    }
+
+    fn copy_wanted(&self, is_wanted: &dyn Fn(FileNumber, &File) -> bool) -> Files {
         let copy = |(number, file): &(FileNumber, File)| match is_wanted(*number, file) {
             true => (*number, file.clone()),
             false => (*number, File::default()),
         };
-        Files { held: self.held.iter().map(copy).collect(), ..*self }
+        let journal = self.journal.as_ref().map(|journal| Box::new(journal.copy(is_wanted)));
+        Files { held: self.held.iter().map(copy).collect(), journal, ..*self }
     }
 
     fn create(&mut self) -> FileNumber {
@@ -215,8 +253,45 @@ impl IndexMut<FileNumber> for Files {
 }
 
 impl Disk {
+    /// An empty disk.
+    pub(crate) fn new(model: PowerLoss) -> Disk {
+        let mut disk = Disk::default();
+        if model == PowerLoss::Ordered {
+            disk.begin_journal();
+        }
+        disk
+    }
+
+    /// Keeps metadata in order from here on. Everything on the disk must be durable.
+    pub(crate) fn begin_journal(&mut self) {
+        self.files.journal = None;
+        self.files.journal = Some(Box::new(Journal { changes: Vec::new(), twin: self.copy(&|_, _| true) }));
+    }
+
+    /// Whether metadata is kept in order.
+    pub(crate) fn is_ordered(&self) -> bool {
+        self.files.journal.is_some()
+    }
+
+    /// A copy without the operations of the process, in which files that are not wanted are empty.
+    pub(super) fn copy(&self, is_wanted: &dyn Fn(FileNumber, &File) -> bool) -> Disk {
+        let (names, durable_names) = (self.names.clone(), self.durable_names.clone());
+        Disk {
+            files: self.files.copy_wanted(is_wanted),
+            names,
+            durable_names,
+            pending: self.pending.clone(),
+            ..Disk::default()
+        }
+    }
+
     /// Carries out one operation on the cache, or moves cache to platter.
     pub fn carry_out(&mut self, op: &FileOp) {
+        if let Some(mut journal) = self.files.journal.take() {
+            journal.carry_out(self, op);
+            self.files.journal = Some(journal);
+            return;
+        }
         match op {
             FileOp::Write { file, at, bytes } => {
                 let number = self.create(*file);
@@ -392,6 +467,66 @@ impl File {
     }
 }
 
+impl Journal {
+    /// Carries an operation out on a disk from which this journal was taken.
+    fn carry_out(&mut self, disk: &mut Disk, op: &FileOp) {
+        self.twin.carry_out(op);
+        let name = match op {
+            FileOp::Sync { .. } | FileOp::SyncDirectory(_) => {
+                self.commit(disk);
+                return disk.carry_out(op);
+            }
+            FileOp::Write { file, .. } | FileOp::Preallocate { file, .. } | FileOp::Truncate { file, .. } => Some(file),
+            FileOp::Rename { .. } | FileOp::Remove { .. } => None,
+        };
+        let number = |disk: &Disk| disk.names.get(name?).copied();
+        let (from, entries) = (number(disk).map_or(0, |file| disk.files[file].cache.len()), disk.pending.len());
+        disk.carry_out(op);
+        self.changes.extend(disk.pending[entries..].iter().copied().map(Change::Entry));
+        let Some(file) = number(disk).filter(|&file| disk.files[file].cache.len() != from) else { return };
+        if let FileOp::Write { .. } = op {
+            return self.changes.push(Change::Append { file, from });
+        }
+        let length = |change: &Change| change.resize_of(file).map(|(kept, added)| kept + added.len());
+        let File { cache, platter_length, .. } = &disk.files[file];
+        let kept = self.changes.iter().rev().find_map(length).unwrap_or(*platter_length).min(cache.len());
+        self.changes.push(Change::Resize { file, kept, added: cache[kept..].to_vec() });
+    }
+
+    /// Makes all changes durable, except for appends.
+    fn commit(&mut self, disk: &mut Disk) {
+        disk.pending.drain(..).for_each(|change| change.apply(&mut disk.durable_names));
+        for change in self.changes.drain(..) {
+            let Change::Resize { file, kept, added } = change else { continue };
+            let file = &mut disk.files[file];
+            let durable = [&file.durable()[..kept], &added].concat();
+            let from = durable.iter().zip(&file.cache).take_while(|(old, new)| old == new).count();
+            file.platter_length = durable.len();
+            file.parted = (from < durable.len()).then(|| CacheMismatch { from, bytes: durable[from..].to_vec() });
+        }
+    }
+
+    fn copy(&self, is_wanted: &dyn Fn(FileNumber, &File) -> bool) -> Journal {
+        Journal { changes: self.changes.clone(), twin: self.twin.copy(is_wanted) }
+    }
+}
+
+impl Clone for Journal {
+    fn clone(&self) -> Journal {
+        self.copy(&|_, _| true)
+    }
+}
+
+impl Change {
+    /// The bytes that it keeps and those that it adds, if it is a resize of this file.
+    pub fn resize_of(&self, number: FileNumber) -> Option<(usize, &[u8])> {
+        match self {
+            Change::Resize { file, kept, added } if *file == number => Some((*kept, added)),
+            _ => None,
+        }
+    }
+}
+
 impl EntryChange {
     /// The name that it is about.
     pub fn name(&self) -> FileName {
@@ -427,48 +562,3 @@ const SMALL_FILE_BYTES: usize = 16 << 10;
 
 /// The number of new files after which files without a name are removed.
 const FILES_FEW: usize = 64;
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    const FILE: FileName = FileName::QuorumState;
-
-    fn write(disk: &mut Disk, at: u64, bytes: &'static [u8]) {
-        disk.carry_out(&FileOp::Write { file: FILE, at, bytes: vec![Bytes::from_static(bytes)] });
-    }
-
-    #[test]
-    fn bytes_are_durable_after_file_and_directory_sync_only() {
-        let mut disk = Disk::default();
-        write(&mut disk, 0, b"abc");
-        assert!(!disk.is_durable(FILE, 3));
-        disk.carry_out(&FileOp::Sync { file: FILE });
-        assert!(!disk.is_durable(FILE, 3), "the name is not on the platter");
-        disk.carry_out(&FileOp::SyncDirectory(Directory::Partition));
-        assert!(disk.is_durable(FILE, 3));
-        write(&mut disk, 3, b"d");
-        assert!(disk.is_durable(FILE, 3) && !disk.is_durable(FILE, 4));
-    }
-
-    #[test]
-    fn only_files_that_grow_need_space() {
-        let mut disk = Disk::default();
-        let write = |at, bytes: &'static [u8]| FileOp::Write { file: FILE, at, bytes: vec![Bytes::from_static(bytes)] };
-        assert!(disk.needs_space(&write(0, b"")), "a new file needs its entry");
-        disk.carry_out(&FileOp::Preallocate { file: FILE, length: 4 });
-        assert_eq!([write(1, b"abc"), write(1, b"abcd")].map(|op| disk.needs_space(&op)), [false, true]);
-        assert!(!disk.needs_space(&FileOp::Truncate { file: FILE, length: 2 }));
-        assert!(!disk.needs_space(&FileOp::Sync { file: FILE }));
-    }
-
-    #[test]
-    fn overwriting_keeps_the_durable_bytes_apart() {
-        let mut disk = Disk::default();
-        write(&mut disk, 0, b"abc");
-        disk.carry_out(&FileOp::Sync { file: FILE });
-        disk.carry_out(&FileOp::Truncate { file: FILE, length: 1 });
-        write(&mut disk, 1, b"xyz");
-        assert_eq!((disk.files[0].cache.as_slice(), disk.files[0].durable()), (&b"axyz"[..], Cow::from(&b"abc"[..])));
-    }
-}

@@ -1,17 +1,32 @@
 //! The state of a disk after a power loss.
 //!
-//! In each file any subset of the unsynced sectors may survive, and in each directory any subset of the unsynced
+//! **`posix`.** In each file any subset of the unsynced sectors may survive, and in each directory any subset of the unsynced
 //! changes of names. An unsynced length is either the old or the new one. The kinds of fault that are on limit the
 //! choice; without any, exactly the synced state survives.
+//!
+//! **`ordered`**, as on ext4 and XFS with their default options:
+//! - Creates, renames, removals, truncations and reservations reach the disk in the order in which they were made, across all
+//!   files. The first ones survive. A sync of any file or directory makes all earlier ones durable.
+//! - A length never covers appended bytes that were not written. So the first unsynced bytes of an append may survive, and the
+//!   file ends after them. None survives that was appended after a lost change of metadata.
+//! - Only a sync of the file itself makes its bytes durable: both file systems allocate space, and change the length, when they
+//!   write the bytes back. A file that is renamed without a sync may be empty.
+//! - Of the sectors that were overwritten, also in reserved space, any subset may survive. A file whose truncation or
+//!   reservation is lost loses all unsynced bytes.
+//!
+//! An ordered disk makes no draws of its own. The loss is drawn for a twin with POSIX's model, and the disk takes the nearest state
+//! that its own model allows. So a seed gives the same run under both models, up to the first loss that only `posix` allows.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+
+use litemap::LiteMap;
 
 use crate::ids::Offset;
 use crate::log::FileName;
 use crate::prng::Prng;
 use crate::scenario::FaultKind;
 use crate::sim::decide::{Stream, pick};
-use crate::sim::disk::{Disk, File, FileNumber};
+use crate::sim::disk::{Change, Disk, File, FileNumber, Journal};
 
 pub use crate::compat::sim::image::*;
 
@@ -38,8 +53,11 @@ pub struct Loss {
 
 /// Changes the disk as a power loss would: reads then return the surviving bytes, and these are durable.
 pub fn lose_power(disk: &mut Disk, crash_model: CrashModel, stream: &mut Stream) -> Loss {
-    let mut loss = Loss::default();
     disk.forget_queue();
+    if let Some(journal) = disk.files.journal.take() {
+        return lose_in_order(disk, *journal, crash_model, stream);
+    }
+    let mut loss = Loss::default();
     lose_entries(disk, crash_model, stream, &mut loss);
     let counted: BTreeSet<FileNumber> = counted_files(disk).collect();
     for (number, file) in disk.files.iter_mut().filter(|(_, file)| file.is_dirty()) {
@@ -58,19 +76,119 @@ pub fn imagine(disk: &Disk, from: Offset, crash_model: CrashModel, stream: &mut 
     };
     let below: BTreeSet<FileNumber> =
         disk.names.iter().filter(|(name, _)| is_below(name)).map(|(_, &number)| number).collect();
-    let mut copy = Disk {
-        // The losses of an unsynced file are drawn even if the file is not wanted: later draws depend on them.
-        files: disk.files.copy(|number, file| file.is_dirty() || !below.contains(&number)),
-        names: disk.names.clone(),
-        durable_names: disk.durable_names.clone(),
-        pending: disk.pending.clone(),
-        ..Disk::default()
-    };
+    // The losses of an unsynced file are drawn even if the file is not wanted: later draws depend on them.
+    let mut copy = disk.copy(&|number, file| file.is_dirty() || !below.contains(&number));
     lose_power(&mut copy, crash_model, stream);
+    copy.files.journal = None;
     for names in [&mut copy.names, &mut copy.durable_names] {
         names.retain(|name, _| !is_below(name));
     }
     copy
+}
+
+/// The power loss of a disk from which this journal was taken.
+fn lose_in_order(disk: &mut Disk, journal: Journal, crash_model: CrashModel, stream: &mut Stream) -> Loss {
+    let Journal { changes, twin: mut drawn } = journal;
+    let mut loss = lose_power(&mut drawn, crash_model, stream);
+    let ends = (0..=changes.len()).filter(|&end| !matches!(changes.get(end), Some(Change::Append { .. })));
+    let may_survive = crash_model.torn || crash_model.sectors || crash_model.entries;
+    let ends: Vec<usize> = ends.take(if may_survive { usize::MAX } else { 1 }).collect();
+    // Of equally near states the later one counts. Otherwise a truncation would never survive without the appends after it.
+    let images = ends.iter().step_by(ends.len().div_ceil(PREFIXES_MAX)).rev();
+    let images = images.map(|&end| OrderedImage::new(disk, changes.split_at(end), &drawn));
+    let nearest = images.min_by_key(|image| image.distance(&drawn));
+    let mut image = nearest.expect("invariant: a list has a prefix");
+    loss.kinds.retain(|kind| if *kind == FaultKind::LostEntries { image.lacks_entries } else { image.is_mixed });
+    for (number, file) in disk.files.iter_mut() {
+        match image.contents.remove(&number) {
+            Some(bytes) => file.settle(bytes),
+            // The file has no name any more.
+            None if file.is_dirty() => file.settle(Vec::new()),
+            None => {}
+        }
+    }
+    disk.pending.clear();
+    (disk.names, disk.durable_names) = (image.names.clone(), image.names);
+    disk.begin_journal();
+    loss
+}
+
+/// A state in which a power loss may leave an ordered disk.
+struct OrderedImage {
+    names: LiteMap<FileName, FileNumber>,
+    /// The bytes of the files with a name and with unsynced changes.
+    contents: BTreeMap<FileNumber, Vec<u8>>,
+    lacks_entries: bool,
+    /// Whether some file has a part of its unsynced bytes.
+    is_mixed: bool,
+}
+
+impl OrderedImage {
+    /// The state in which these changes survive and those are lost, with as many of the drawn bytes as the model allows.
+    fn new(disk: &Disk, (kept, lost): (&[Change], &[Change]), drawn: &Disk) -> OrderedImage {
+        let mut names = disk.durable_names.clone();
+        for change in kept {
+            if let Change::Entry(entry) = change {
+                entry.apply(&mut names);
+            }
+        }
+        let (mut contents, mut is_mixed) = (BTreeMap::new(), false);
+        for &number in names.values() {
+            let file = &disk.files[number];
+            let resizes: Vec<_> = kept.iter().filter_map(|change| change.resize_of(number)).collect();
+            if !file.is_dirty() && resizes.is_empty() {
+                continue;
+            }
+            let resized = |bytes: Vec<u8>, (length, added): (usize, &[u8])| [slice(&bytes, 0, length), added].concat();
+            let mut bytes = resizes.into_iter().fold(file.durable().into_owned(), resized);
+            if lost.iter().all(|change| change.resize_of(number).is_none()) {
+                let lost_from = lost.iter().find_map(|change| match *change {
+                    Change::Append { file, from } if file == number => Some(from),
+                    _ => None,
+                });
+                let written = slice(&file.cache, 0, lost_from.unwrap_or(file.cache.len()));
+                let survivors = ordered_sectors(&bytes, written, bytes_of(drawn, number).unwrap_or_default());
+                is_mixed |= survivors != bytes && survivors != file.cache;
+                bytes = survivors;
+            }
+            contents.insert(number, bytes);
+        }
+        let lacks_entries = lost.iter().any(|change| matches!(change, Change::Entry(_)));
+        OrderedImage { names, contents, lacks_entries, is_mixed }
+    }
+
+    /// The number of names and of files in which it differs from a disk.
+    fn distance(&self, other: &Disk) -> usize {
+        let names = self.names.iter().filter(|&(name, number)| other.names.get(name) != Some(number));
+        let missing = other.names.keys().filter(|name| !self.names.contains_key(*name));
+        let files =
+            self.contents.iter().filter(|&(&number, own)| bytes_of(other, number).is_some_and(|bytes| bytes != own));
+        names.count() + missing.count() + files.count()
+    }
+}
+
+/// The bytes of a file; `None` if it has no name.
+fn bytes_of(disk: &Disk, number: FileNumber) -> Option<&[u8]> {
+    disk.names.values().any(|&named| named == number).then(|| disk.files[number].cache.as_slice())
+}
+
+/// The old bytes with the overwritten sectors that were drawn, and with the appended ones up to the first that was not.
+fn ordered_sectors(old: &[u8], new: &[u8], drawn: &[u8]) -> Vec<u8> {
+    let mut image = old.to_vec();
+    for (sector, target) in image.chunks_mut(SECTOR_BYTES).enumerate() {
+        let from_new = slice(new, sector * SECTOR_BYTES, target.len());
+        if from_new == slice(drawn, sector * SECTOR_BYTES, target.len()) {
+            target[..from_new.len()].copy_from_slice(from_new);
+        }
+    }
+    while image.len() < new.len() {
+        let from_new = slice(new, image.len(), SECTOR_BYTES - image.len() % SECTOR_BYTES);
+        if from_new != slice(drawn, image.len(), from_new.len()) {
+            break;
+        }
+        image.extend_from_slice(from_new);
+    }
+    image
 }
 
 fn lose_entries(disk: &mut Disk, crash_model: CrashModel, stream: &mut Stream, loss: &mut Loss) {
@@ -130,6 +248,8 @@ fn first_sectors(old: &[u8], new: &[u8], stream: &mut Stream) -> Vec<u8> {
 
 /// The largest number of sectors in one file that a power loss might change.
 pub fn unsynced_sectors(disk: &Disk) -> usize {
+    // A planned power loss comes at the same time under both models.
+    let disk = disk.files.journal.as_ref().map_or(disk, |journal| &journal.twin);
     let of = |file: &File| if file.is_dirty() { changed_sectors(&file.durable(), &file.cache).len() } else { 0 };
     counted_files(disk).map(|number| of(&disk.files[number])).max().unwrap_or(0)
 }
@@ -178,10 +298,11 @@ fn slice(bytes: &[u8], at: usize, length: usize) -> &[u8] {
     &bytes[from..(from + length).min(bytes.len())]
 }
 
+/// The most prefixes of a journal that are compared with the drawn loss. Only a core that hardly ever syncs has more.
+const PREFIXES_MAX: usize = 64;
+
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeMap;
-
     use bytes::Bytes;
 
     use super::*;

@@ -36,6 +36,8 @@ pub mod clock;
 pub mod connections;
 pub mod decide;
 pub mod disk;
+#[cfg(test)]
+mod disk_tests;
 pub(crate) mod ending;
 pub(crate) mod faults;
 pub mod foreign;

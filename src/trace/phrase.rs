@@ -135,6 +135,20 @@ pub fn file_op(op: &FileOp, path: impl Fn(FileName) -> String) -> String {
     }
 }
 
+/// The details of a kill or a power loss between two file operations. The first may be unknown.
+pub(crate) fn stop(last: Option<String>, next: &str) -> String {
+    match last {
+        Some(last) => format!("between `{last}` and `{next}`"),
+        None => format!("before `{next}`"),
+    }
+}
+
+/// Whether the text of a fault says that this node stopped between two file operations.
+pub(crate) fn is_stop(text: &str, node: u32) -> bool {
+    let details = split_node(text).filter(|(hit, _)| *hit == node).and_then(|(_, said)| said.split_once(": "));
+    details.is_some_and(|(_, details)| details.starts_with("between `") || details.starts_with("before `"))
+}
+
 /// An operation on a segment of the log. Segments are known by `.log` in their names, also those of other cores.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SegmentOp {

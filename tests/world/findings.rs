@@ -95,6 +95,24 @@ fn a_finding_without_a_cure_waives_nothing_in_other_circumstances() {
 }
 
 #[test]
+fn a_finding_that_needs_posix_does_not_match_on_an_ordered_disk() {
+    let desk = desk("needs posix", Some("mended"), &[]);
+    let file = desk.folder.join("list.json");
+    let list = std::fs::read_to_string(&file).expect("the list");
+    let write = |model: &str| {
+        let text = list.replace(r#""cure""#, &format!(r#""power_loss": "{model}", "cure""#));
+        std::fs::write(&file, text).expect("the folder can be written");
+    };
+    write("posix");
+    let known = run(&desk, FAILS_AT_ONCE);
+    assert!(known.code == 0 && headline(&known).contains("only under POSIX's model"), "{}", known.stdout);
+    let ordered = ["run", "kill.json", "--core", FAILS_AT_ONCE, "--known", "list.json", "--power-loss", "ordered"];
+    assert_eq!(desk.json(&ordered, 1)["known"], Value::Null);
+    write("xfs");
+    assert!(desk.call(&ordered).stderr.contains(r#""power_loss": "xfs" is no model"#));
+}
+
+#[test]
 fn a_violation_that_survives_the_cure_is_not_the_finding() {
     let desk = desk("survives", Some("useless"), &[]);
     let told = run(&desk, FAILS_AT_ONCE);

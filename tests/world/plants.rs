@@ -11,7 +11,7 @@ use kraftbed::sim::{RunOptions, run};
 use crate::program::ROOT;
 
 /// A planted scenario and a seed that its property catches.
-pub const CAUGHT: [(&str, u64); 88] = [
+pub const CAUGHT: [(&str, u64); 90] = [
     ("acks_one_early", 2),
     ("acks_tell_next_offset", 1),
     ("acks_when_flushed", 1),
@@ -34,9 +34,9 @@ pub const CAUGHT: [(&str, u64); 88] = [
     ("duplicate_acked_at_end", 1),
     ("emptied_asks_majority", 1),
     ("emptied_votes_at_once", 1),
-    ("epochs_never_end", 11),
+    ("epochs_never_end", 1),
     ("failed_cas_sets", 1),
-    ("fetch_trusts_epoch", 11),
+    ("fetch_trusts_epoch", 1),
     ("fetches_never_wait", 2),
     ("flush_commits_nothing", 1),
     ("follower_grants_pre_votes", 2),
@@ -67,6 +67,7 @@ pub const CAUGHT: [(&str, u64); 88] = [
     ("recovers_without_high_watermark", 826),
     ("recovery_point_stays", 1),
     ("refused_fetch_repeated", 1),
+    ("removes_before_rename", 1),
     ("resignation_told_once", 148),
     ("resigned_forever", 1),
     ("restarts_as_leader", 1),
@@ -74,6 +75,7 @@ pub const CAUGHT: [(&str, u64); 88] = [
     ("retry_acked_early", 1),
     ("retry_fetches_unflushed", 14),
     ("search_ends_at_batch", 2),
+    ("segment_name_not_synced", 1),
     ("sequence_gaps_accepted", 9),
     ("sequences_never_wrap", 2),
     ("silent_batches_answered", 2),

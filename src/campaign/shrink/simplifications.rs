@@ -7,6 +7,7 @@ use std::time::Duration;
 use crate::campaign::shrink::trials::Failed;
 use crate::client::Kind;
 use crate::scenario::FaultKind;
+use crate::scenario::file_moment::FileMoment;
 use crate::scenario::plan::{Action, Decisions, DefaultDraw, Moment, Plan, Reads, Settings, Step, Target, Trigger};
 use crate::scenario::settings::SETTINGS;
 use crate::sim::faults::enacted::EnactedAction;
@@ -242,7 +243,9 @@ fn ids(target: &Target) -> Vec<u32> {
 }
 
 fn target_of(action: &mut Action) -> Option<&mut Target> {
+    let waits_for_file = FileMoment::of(action).is_some();
     match action {
+        Action::OneOf(parts) if waits_for_file => target_of(&mut parts[0]),
         Action::Crash(target)
         | Action::Kill(target)
         | Action::Restart(target)

@@ -29,6 +29,7 @@ use crate::outcome::{Outcome, Verdict};
 use crate::plain;
 use crate::report;
 use crate::report::result::Core;
+use crate::report::schema::disks::{Disks, OrderedRun, WithDisks};
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::{self, Hexadecimal};
 use crate::scenario::{FullPlan, Plan};
@@ -46,6 +47,8 @@ pub(crate) struct Remarks<'a> {
     pub replay: Option<&'a str>,
     /// The known findings in which the run ended.
     pub known: Option<CuredRun>,
+    /// The same run with metadata in order.
+    pub ordered: Option<OrderedRun>,
 }
 
 /// Writes a recorded run of a scenario file below `root`, and returns its folder. The result of another file with the same
@@ -72,12 +75,13 @@ pub(crate) fn fill(
     scenario_file: Option<&str>,
     plan: &FullPlan,
     finished: &Finished,
-    Remarks { replay, known, .. }: Remarks<'_>,
+    Remarks { replay, known, ordered, .. }: Remarks<'_>,
 ) -> Result<PathBuf, WriteError> {
     let outcome = &finished.outcome;
     let (core_builds, cores) = (&builds::of(plan.cores.values()), builds::replay_options(plan.cores.values(), None));
     let replay = replay.map_or_else(|| replay_of(&folder) + &cores + &build::argument(), str::to_owned);
     let verdict = RunVerdict { known, ..verdict(plan, finished, (scenario_file, &replay)) };
+    let verdict = WithDisks { file: verdict, disks: Disks::of(plan, ordered) };
     let verdict = schema::pretty(&WithBuilds { file: verdict, core_builds }) + "\n";
     put_at_once(&folder.join(VERDICT), verdict.as_bytes())?;
     put(&folder.join(SCENARIO), resolved(plan, finished).to_scenario_text().as_bytes())?;

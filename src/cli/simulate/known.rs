@@ -84,8 +84,8 @@ pub(crate) fn seen(result: &Sweep, options: &SweepSettings) -> Vec<KnownFinding>
 /// Says the known findings of a sweep, each with its ticket and a line that shows it; and those that are gone.
 pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings) -> Result<(), Unwritten> {
     for KnownFinding { message, name, replay, runs, seed, ticket, .. } in seen(result, options) {
-        let about =
-            options.known.findings.iter().find(|finding| finding.name == name).map_or("", |finding| &finding.about);
+        let listed = options.known.findings.iter().find(|finding| finding.name == name);
+        let about = listed.map_or(String::new(), ListedFinding::description);
         say(format_args!("KNOWN {}: {}", plain::line(&name), plain::line(about)))?;
         let ticket = ticket.unwrap_or_else(|| "none found".to_owned());
         let (all, verb) = (counted(result.runs, "run"), if runs == 1 { "shows" } else { "show" });
@@ -145,7 +145,7 @@ pub(crate) fn run_cured(
         text += &format!("this is not the known finding {name}: the violation also occurs with its cure, +{cure}\n");
     }
     for finding in found.iter().filter_map(|found| known.findings.iter().find(|finding| finding.name == found.name)) {
-        let (name, about) = (plain::line(&finding.name), plain::line(&finding.about));
+        let (name, about) = (plain::line(&finding.name), plain::line(finding.description()));
         let cure = match &finding.cure {
             Some(cure) => format!("its cure is +{cure}"),
             None => "it has no cure, so the property is waived".to_owned(),

@@ -8,7 +8,7 @@ use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{build, evidence, files, results};
 use crate::campaign::sweep::full_plan_of;
-use crate::campaign::{Library, Named};
+use crate::campaign::{Library, Named, ordered};
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::{core_name, environment, known, origin, power_loss, show};
 use crate::foreign;
@@ -17,6 +17,7 @@ use crate::plain::counted;
 use crate::plant::{Plant, Plants};
 use crate::report::junit::{self, Case, Suite};
 use crate::report::schema;
+use crate::report::schema::disks::{Disks, WithDisks};
 use crate::report::schema::run::RunOutput;
 use crate::scenario::plan::{Expect, Plan};
 use crate::scenario::text::parse_duration;
@@ -102,9 +103,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let (named, finished) = &last.flatten().unwrap_or_else(|| (named.clone(), first));
     let plan = full_plan_of(named, seed, quirks);
     let replay = show::replay(named, seed, &arguments.plant, &known, events_max);
-    let evidence = evidence::of_run(&plan, finished);
+    let ordered = ordered::compare(&plan, &finished.outcome, options);
+    let evidence = ordered::after(evidence::of_run(&plan, finished), ordered.as_ref());
     let cured = again.as_ref().map(|again| again.result.clone()).filter(|cured| !cured.findings.is_empty());
-    let remarks = Remarks { until, replay: Some(&replay), known: cured.clone() };
+    let remarks = Remarks { until, replay: Some(&replay), known: cured.clone(), ordered: ordered.clone() };
     let folder = results::write_run(named, &show::results_root(), &plan, finished, remarks);
     let case = match &again {
         Some(again) => Case::of(&again.outcome, &plan.expect, took, &again.result.replay, &evidence),
@@ -117,8 +119,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     unsaid = unsaid.or(match as_json {
         true => {
             judged.iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
-            let output = show::run_output(&finished.outcome, &plan.expect, &replay);
-            say_lines(schema::pretty(&RunOutput { known: cured, ..output })).err()
+            let file = RunOutput { known: cured, ..show::run_output(&finished.outcome, &plan.expect, &replay) };
+            say_lines(schema::pretty(&WithDisks { file, disks: Disks::of(&plan, ordered) })).err()
         }
         false => {
             let is_expected = finished.outcome.as_expected(&plan.expect) == Some(true);

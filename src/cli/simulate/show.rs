@@ -1,5 +1,6 @@
 //! Code that commands share: reading seeds, printing outcomes, and turning them into JSON.
 
+use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
@@ -16,6 +17,7 @@ use crate::plant::Plant;
 use crate::report::schema::run::RunOutput;
 use crate::report::schema::{self, Hexadecimal};
 use crate::scenario::plan::Expect;
+use crate::sim::observe::coverage::STOPPED_BEFORE;
 use crate::usage::{cpu_time, peak_rss_bytes};
 
 /// Reads a seed: decimal, `0x…`, or a git hash, of which the first 64 bits count.
@@ -113,6 +115,16 @@ pub fn word_of(is_expected: bool) -> &'static str {
 pub fn faults(outcome: &Outcome) -> String {
     let doses: Vec<String> = outcome.doses.iter().map(|(kind, count)| format!("{} ×{count}", kind.name())).collect();
     if doses.is_empty() { "none".to_owned() } else { doses.join(", ") }
+}
+
+/// The line that counts the kills and power losses between two file operations, by the next operation; `None` without any.
+pub(crate) fn stops(exercised: &BTreeMap<String, u64>) -> Option<String> {
+    let stops = exercised.iter().filter_map(|(mark, count)| {
+        let (_, operation) = mark.split_once(':').filter(|(group, _)| *group == STOPPED_BEFORE)?;
+        Some(format!("before {operation} {count}"))
+    });
+    let stops: Vec<String> = stops.collect();
+    (!stops.is_empty()).then(|| format!("stops between file operations: {}", stops.join(", ")))
 }
 
 /// A violation for people: the word, the property, the message, the rule, the events that led to it, the files, the replay line.

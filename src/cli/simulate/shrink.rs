@@ -11,7 +11,7 @@ use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{evidence, files, results};
 use crate::campaign::sweep::full_plan_of;
-use crate::campaign::{FindingList, Library, Named};
+use crate::campaign::{FindingList, Library, Named, ordered};
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
@@ -23,6 +23,7 @@ use crate::plain;
 use crate::plain::counted;
 use crate::plant::{Plant, Plants};
 use crate::scenario::{FullPlan, Plan};
+use crate::sim::RunOptions;
 
 /// Arguments of `shrink`.
 #[derive(Debug, clap::Args)]
@@ -110,7 +111,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     say_lines(&shrunk.text)?;
     let file = file?;
     let is_expected = shrunk.finished.outcome.as_expected(&shrunk.plan.expect) == Some(true);
-    let evidence = evidence::of_run(&shrunk.plan, &shrunk.finished);
+    let ordered = ordered::compare(&plan.with(shrunk.plan.clone()), &shrunk.finished.outcome, RunOptions::default());
+    let evidence = ordered::after(evidence::of_run(&shrunk.plan, &shrunk.finished), ordered.as_ref());
     let replay = replay_of(&file) + &builds::replay_options(shrunk.plan.cores.values(), None);
     say_lines(show::failure(&shrunk.finished.outcome, show::word_of(is_expected), &evidence, &replay, None))?;
     let (parts, runs) = (parts_in_words(&shrunk.plan), shrunk.progress.runs);
@@ -149,7 +151,8 @@ pub(crate) fn write_smaller(
     let folder = match results::folder_of(Path::new(&named.path)) {
         Some(folder) => folder.to_owned(),
         None => {
-            let remarks = Remarks { replay: Some(replay), ..Remarks::default() };
+            let ordered = ordered::compare(plan, &shrunk.original.outcome, RunOptions::default());
+            let remarks = Remarks { replay: Some(replay), ordered, ..Remarks::default() };
             results::write_run(named, &show::results_root(), plan, &shrunk.original, remarks)?
         }
     };

@@ -10,7 +10,7 @@ use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{evidence, files, index, results};
 use crate::campaign::sweep::{full_plan_of, run_sweep};
-use crate::campaign::{Failure, Library, Named, Progress, Sweep, SweepSettings, coverage};
+use crate::campaign::{Failure, Library, Named, Progress, Sweep, SweepSettings, coverage, ordered};
 use crate::check;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
@@ -26,6 +26,7 @@ use crate::plain::counted;
 use crate::plant::{Plant, Plants};
 use crate::report::index::Index;
 use crate::report::junit;
+use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
 use crate::report::schema::{self, Hexadecimal};
 
@@ -127,7 +128,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         complain(format_args!("kraftbed: the run of {path} with seed {seed} panicked; the other results follow"));
     }
     let unwritten = result.unwritten.take();
-    let (folders, mut unkept) = keep(&options, &result);
+    let compared = ordered::compare_failures(&result, &options);
+    let (folders, mut unkept) = keep(&options, &result, &compared);
     let index = index_of(&index_folder, &options, &result, &folders);
     // A folder that cannot be written ends the sweep early, which no limit asked for.
     let must_be_complete = arguments.complete || unwritten.is_some();
@@ -152,7 +154,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         _ => {
             let page = unindexed.is_none().then(|| index_folder.join(index::HTML));
             let notes = notes(arguments, &options, &index);
-            print_sweep(&result, &options, &folders, (page.as_deref(), &notes, exit, cpu))
+            print_sweep(&result, &options, (&folders, &compared), (page.as_deref(), &notes, exit, cpu))
         }
     };
     let exit = show::unless_unwritten(exit, unwritten.or(unkept).or(unindexed));
@@ -243,14 +245,18 @@ fn options(arguments: &Arguments) -> Result<SweepSettings, Box<dyn Error>> {
 }
 
 /// Writes the folders of failures. Where one cannot be written, the others are not tried.
-fn keep(options: &SweepSettings, result: &Sweep) -> (Vec<Option<PathBuf>>, Option<WriteError>) {
+fn keep(
+    options: &SweepSettings,
+    result: &Sweep,
+    compared: &[Option<OrderedRun>],
+) -> (Vec<Option<PathBuf>>, Option<WriteError>) {
     let mut folders = Vec::new();
     let mut unwritten = None;
-    for failure in &result.failures {
+    for (failure, ordered) in result.failures.iter().zip(compared) {
         let folder = failure.finished.as_ref().filter(|_| unwritten.is_none()).map(|finished| {
             let plan = full_plan_of(&failure.named, failure.seed, options.plants);
             let replay = replay(failure, options);
-            let remarks = Remarks { replay: Some(&replay), ..Remarks::default() };
+            let remarks = Remarks { replay: Some(&replay), ordered: ordered.clone(), ..Remarks::default() };
             results::write_run(&failure.named, &show::results_root(), &plan, finished, remarks)
         });
         match folder {
@@ -336,11 +342,11 @@ fn unjudged(options: &SweepSettings, properties: &[String]) -> Vec<String> {
 fn print_sweep(
     result: &Sweep,
     options: &SweepSettings,
-    folders: &[Option<PathBuf>],
+    (folders, compared): (&[Option<PathBuf>], &[Option<OrderedRun>]),
     (page, notes, exit, cpu): (Option<&Path>, &[String], Exit, Duration),
 ) -> Result<(), Unwritten> {
-    for (failure, folder) in result.failures.iter().zip(folders) {
-        say_lines(failure_text(failure, result.runs, folder.as_deref(), options))?;
+    for ((failure, folder), ordered) in result.failures.iter().zip(folders).zip(compared) {
+        say_lines(failure_text(failure, result.runs, (folder.as_deref(), ordered.as_ref()), options))?;
     }
     if let Some((scenario, seed, first, second)) = &result.nondeterminism {
         say(format_args!(
@@ -388,6 +394,7 @@ fn print_sweep(
     ))?;
     let doses: Vec<String> = result.doses.iter().map(|(kind, count)| format!("{} {count}", kind.name())).collect();
     say(format_args!("faults: {}", if doses.is_empty() { "none".to_owned() } else { doses.join(", ") }))?;
+    show::stops(&result.exercised).into_iter().try_for_each(say)?;
     if let Some([p50, p99, most]) = settle_times(result) {
         say(format_args!("from the end of faults to quiet: p50 {p50:.2} s, p99 {p99:.2} s, most {most:.2} s"))?;
     }
@@ -397,7 +404,12 @@ fn print_sweep(
     say(exit.word().to_uppercase())
 }
 
-fn failure_text(failure: &Failure, runs: u64, folder: Option<&Path>, options: &SweepSettings) -> String {
+fn failure_text(
+    failure: &Failure,
+    runs: u64,
+    (folder, ordered): (Option<&Path>, Option<&OrderedRun>),
+    options: &SweepSettings,
+) -> String {
     let replay = replay(failure, options);
     let told = match &failure.finished {
         Some(finished) => {
@@ -405,7 +417,7 @@ fn failure_text(failure: &Failure, runs: u64, folder: Option<&Path>, options: &S
             show::failure(
                 &finished.outcome,
                 show::word_of(failure.is_as_expected),
-                &evidence::of_run(&plan, finished),
+                &ordered::after(evidence::of_run(&plan, finished), ordered),
                 &replay,
                 folder,
             )

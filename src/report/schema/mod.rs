@@ -18,6 +18,7 @@
 //! of earlier versions lack it.
 
 pub mod bench;
+pub(crate) mod disks;
 pub mod history;
 pub mod hunt;
 pub(crate) mod list;

@@ -4,7 +4,7 @@ use crate::report::story::past::{self, Past};
 use crate::report::story::subjects::Subject;
 use crate::report::story::{Moment, Weight};
 use crate::report::story::{clients, elections, records};
-use crate::trace::{EventKind, Place, words};
+use crate::trace::{EventKind, Place, phrase, words};
 
 pub use crate::compat::report::story_chapters::*;
 
@@ -63,13 +63,26 @@ pub fn restarts(past: &Past<'_>, node: u32, (first, last): (usize, usize)) -> Ve
             EventKind::Started { what, .. } if event.place == Place::Node(node) => {
                 told.push(Moment::new(Weight::Around, row, format!("starts again ({end}): {what}")));
             }
-            EventKind::Fault { what, .. } if past::loses_data(what, node.into()) => {
+            EventKind::Fault { what, .. } if past::loses_data(what, node.into()) || phrase::is_stop(what, node) => {
                 told.push(Moment::new(Weight::Helpful, row, what.clone()));
             }
             _ => {}
         }
     }
     told
+}
+
+/// The stop between two file operations that ended the last process of the accused node, if one did. It is essential if the node
+/// has sent nothing since.
+pub(crate) fn last_stop(past: &Past<'_>) -> Option<Moment> {
+    let place @ Place::Node(node) = past.events[past.last()].place else { return None };
+    let is_stop = |kind: &EventKind| matches!(kind, EventKind::Fault { what, .. } if phrase::is_stop(what, node));
+    let row = past.events.iter().rposition(|event| is_stop(&event.kind))?;
+    let since = || past.events[row..].iter().filter(|event| event.place == place).map(|event| &event.kind);
+    let has_sent = since().any(|kind| matches!(kind, EventKind::Sent { .. }));
+    let weight = if has_sent { Weight::Around } else { Weight::Essential };
+    let is_last = since().filter(|kind| matches!(kind, EventKind::Down { .. })).count() == 1;
+    is_last.then(|| Moment::new(weight, row, words::what(&past.events[row])))
 }
 
 /// The last event of a node that was not a tick, and the last tick.

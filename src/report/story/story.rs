@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::check::Details;
 use crate::report::story::beliefs::{self, Belief};
-use crate::report::story::moment::Moment;
+use crate::report::story::moment::{Moment, Weight};
 use crate::report::story::past::Past;
 use crate::report::story::subjects::{self, Subject};
 use crate::report::story::{chapters, clients, remedy};
@@ -27,6 +27,8 @@ impl Story {
         let past = Past::before_violation(events)?;
         let subjects = subjects::of(details);
         let mut moments: Vec<Moment> = subjects.iter().flat_map(|subject| chapters::of(&past, subject)).collect();
+        let has_subjects = !moments.is_empty();
+        moments.extend(chapters::last_stop(&past).filter(|stop| has_subjects || stop.weight == Weight::Essential));
         if moments.is_empty() {
             return None;
         }

@@ -242,6 +242,7 @@ impl World<'_> {
         self.judge_leader_changes();
         self.settle.began = Some(self.now);
         self.nemesis.stop();
+        self.stops.clear();
         self.script.keep_none_down();
         self.network.calm(timely(self.plan));
         self.network.heal_all(context!(self), |_, _| true);

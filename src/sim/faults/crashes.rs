@@ -48,7 +48,7 @@ impl World<'_> {
     pub(crate) fn wipe_disk(&mut self, host: HostId) {
         let state = &mut self.hosts[host.index()];
         assert!(!state.is_started(), "a disk was replaced under a running process");
-        state.disk = Disk::default();
+        state.disk = Disk::new(self.later.power_loss);
         state.wipes += 1;
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
         state.marks.damage = Damage::Wiped;

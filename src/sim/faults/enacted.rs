@@ -49,6 +49,12 @@ impl World<'_> {
         actions.push((self.now, action));
     }
 
+    /// Records an action that has waited since `at`, and has taken effect.
+    pub(crate) fn enact_earlier(&mut self, at: Instant, action: impl FnOnce() -> Action) {
+        let Some(actions) = &mut self.enacted.actions else { return };
+        actions.insert(actions.partition_point(|(earlier, _)| *earlier <= at), (at, action()));
+    }
+
     /// Records a cut of these links: one action for those between nodes, and one for those between nodes and clients.
     pub(crate) fn enact_cut(&mut self, links: &[(HostId, HostId)], lasting: Option<Duration>) {
         if self.enacted.actions.is_none() {

@@ -7,6 +7,7 @@
 //! | [`script`], [`targets`] | the steps of a scenario, and the nodes that they mean |
 //! | [`impaired`], [`held`] | faults that a step puts on single nodes and links, and the list of those in force |
 //! | [`crashes`] | crashes, wipes and pauses of nodes |
+//! | `stops` | kills and power losses that wait for a moment between two file operations |
 //! | [`rot`] | damage to synced bytes |
 //! | [`enacted`] | what nemesis and script did, as actions that steps can repeat |
 //! | [`fault_counts`] | how many faults of each kind took effect |
@@ -23,4 +24,5 @@ pub mod impaired;
 pub mod nemesis;
 pub mod rot;
 pub mod script;
+pub(crate) mod stops;
 pub mod targets;

@@ -304,10 +304,13 @@ impl World<'_> {
         }
     }
 
-    /// Kills a node or cuts its power, at once or during its next sync. Bugs in recovery concern bytes that are written
-    /// but not synced, and mostly there are few.
+    /// Kills a node or cuts its power, at once, between two file operations, or during its next sync. Bugs in recovery concern
+    /// bytes that are written but not synced, and mostly there are few.
     fn inject_crash(&mut self, kind: FaultKind) {
         let Some(host) = self.victim(kind.into()) else { return };
+        if self.try_plan_random_stop(host, kind) {
+            return;
+        }
         let state = &mut self.hosts[host.index()];
         if state.is_up() && !state.is_paused && self.nemesis.stream.chance(1, 2) {
             let (moment, restart) = (CrashMoment::AnySync, PlannedRestart::Drawn);
@@ -352,6 +355,11 @@ impl World<'_> {
         self.kill(victim);
         let lasting = self.restart_later(victim);
         self.enact(|| of_crash(FaultKind::Kill, victim, Some(lasting)));
+        self.maybe_lose_power_soon(victim);
+    }
+
+    /// Lets a power loss follow half of the kills, while the cache may still hold bytes of the killed process.
+    pub(super) fn maybe_lose_power_soon(&mut self, victim: HostId) {
         if self.plan.faults.contains_key(&FaultKind::Power) && self.nemesis.stream.chance(1, 2) {
             let soon = self.nemesis.random_duration(self.plan, 1);
             self.end_after(soon, FaultEnd::PowerLoss(victim));

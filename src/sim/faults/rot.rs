@@ -144,6 +144,9 @@ fn corrupt(disk: &mut Disk, marks: &Marks, below: usize, stream: &mut Stream) ->
     let is_shorter = bytes.len() < before.len();
     let rotten = changed.or(is_shorter.then_some(bytes.len())).map(|at| DamagePoint { segment, at });
     disk.files[number].settle(bytes);
+    if disk.is_ordered() {
+        disk.begin_journal();
+    }
     (corruption, rotten)
 }
 

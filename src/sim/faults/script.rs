@@ -6,6 +6,7 @@ use crate::check::kinds::driver::Kind;
 use crate::ids::{Epoch, Offset};
 use crate::node::Input;
 use crate::scenario::FaultKind;
+use crate::scenario::file_moment::FileMoment;
 use crate::scenario::plan::{Action, Condition, LeaderIs, Moment, Plan, Step, Target, Trigger, WatermarkScope};
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
@@ -371,7 +372,7 @@ impl World<'_> {
     }
 
     /// A node that has just gone down starts again after this time, or when a step starts it.
-    fn stays_down(&mut self, host: HostId, lasting: Option<Duration>) {
+    pub(super) fn stays_down(&mut self, host: HostId, lasting: Option<Duration>) {
         self.script.down.retain(|&down| down != host);
         match lasting {
             None => self.script.down.push(host),
@@ -384,6 +385,8 @@ impl World<'_> {
 
     /// Carries out an action that waits for a moment, or whose effect ends after a time.
     fn act_timed(&mut self, action: &Action, during: Option<Moment>, lasting: Option<Duration>) {
+        let (action, file_moment) = FileMoment::of(action).map_or((action, None), |(of, moment)| (of, Some(moment)));
+        let restart = lasting.map_or(PlannedRestart::ByStep, PlannedRestart::After);
         let (target, kind) = match action {
             Action::Kill(target) => (target, FaultKind::Kill),
             Action::Crash(target) => (target, FaultKind::Power),
@@ -397,14 +400,14 @@ impl World<'_> {
             }
         };
         for host in self.resolve(target, &[]) {
-            match during {
-                None => self.step_crashes(kind, host, lasting),
-                Some(Moment::Sync) => {
-                    let restart = lasting.map_or(PlannedRestart::ByStep, PlannedRestart::After);
+            match (&file_moment, during) {
+                (Some(moment), _) => self.plan_stop(host, kind, moment.clone(), restart),
+                (None, None) => self.step_crashes(kind, host, lasting),
+                (None, Some(Moment::Sync)) => {
                     let planned = PlannedCrash { kind, moment: CrashMoment::AnySync, restart };
                     self.hosts[host.index()].falls_in_sync = Some(planned);
                 }
-                Some(Moment::Recovery) => {
+                (None, Some(Moment::Recovery)) => {
                     self.enact(|| dies_in_recovery(kind, host));
                     self.hosts[host.index()].dies_in_boot_after = Some((0, kind));
                 }

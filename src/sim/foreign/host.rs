@@ -329,6 +329,9 @@ impl World<'_> {
             return Ok(Next::Nothing);
         }
         if !matches!(op, FileOp::Sync { .. } | FileOp::SyncDirectory(_)) {
+            if self.stops_before(host, &op) {
+                return Ok(Next::Nothing);
+            }
             self.carry_out(host, &op);
             return Ok(Next::Output);
         }

@@ -49,7 +49,7 @@ impl World<'_> {
     }
 
     /// Shows the judge and the script how the node looks. A process that has told nothing yet is not shown.
-    pub(super) fn show_foreign(&mut self, host: HostId) {
+    pub(crate) fn show_foreign(&mut self, host: HostId) {
         let Some(node) = self.foreign(host).filter(|node| node.has_facts) else { return };
         let is_first = !std::mem::replace(&mut node.is_announced, true);
         let recovered = is_first.then(|| self.recovered_by(host));

@@ -13,6 +13,9 @@ use crate::scenario::FaultKind;
 use crate::scenario::fault::AnyFault;
 use crate::sim::disk::Disk;
 
+/// The group of the marks that count stops between two file operations.
+pub(crate) const STOPPED_BEFORE: &str = "stopped_before";
+
 /// How often each mark was reached.
 #[derive(Debug, Default)]
 pub struct Coverage {
@@ -71,6 +74,11 @@ impl Coverage {
             _ => return,
         };
         self.count("truncated", shape);
+    }
+
+    /// Counts a kill or a power loss that has waited for a file operation, by the kind of the first one that it prevents.
+    pub(crate) fn stopped_before(&mut self, operation: &'static str) {
+        self.count(STOPPED_BEFORE, operation);
     }
 
     /// Counts the parts that a node has cut from its files in recovery.

@@ -152,17 +152,22 @@ impl Marks {
             }
             // Kafka renames a segment before it removes it, and begins with the first of several.
             FileOp::Rename { from: FileName::Segment(base), .. } => self.truncate(|place| place.segment != *base),
+            // With metadata in order, every sync makes the names of all files durable.
+            FileOp::Sync { .. } | FileOp::SyncDirectory(_) if disk.is_ordered() => self.follow_names(disk),
             FileOp::Sync { file: FileName::Segment(_) } => {
                 self.heal(disk);
                 self.count_durable(disk);
             }
-            FileOp::SyncDirectory(Directory::Partition) => {
-                self.heal(disk);
-                self.count_durable(disk);
-                self.read_quorum(disk);
-            }
+            FileOp::SyncDirectory(Directory::Partition) => self.follow_names(disk),
             _ => {}
         }
+    }
+
+    /// Follows a sync that has made names durable.
+    fn follow_names(&mut self, disk: &Disk) {
+        self.heal(disk);
+        self.count_durable(disk);
+        self.read_quorum(disk);
     }
 
     /// Records that synced bytes of the log were damaged or removed from this place on.

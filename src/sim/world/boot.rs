@@ -91,7 +91,7 @@ impl World<'_> {
                 return self.die_in_boot(host, kind);
             }
         }
-        if self.impairment_fails(host, &op) {
+        if self.stops_before(host, &op) || self.impairment_fails(host, &op) {
             return;
         }
         self.carry_out(host, &op);

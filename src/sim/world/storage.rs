@@ -70,7 +70,7 @@ impl World<'_> {
             return state.waiting.push_back(Deferred::Disk);
         }
         let Some(QueuedOp { op, completes }) = state.disk.current.take() else { return };
-        if self.impairment_fails(host, &op) {
+        if self.stops_before(host, &op) || self.impairment_fails(host, &op) {
             return;
         }
         if self.sync_fails(host, &op) {

@@ -18,6 +18,7 @@ use crate::scenario::FaultKind;
 use crate::scenario::full_plan::{LATER_KEYS_MISSING, LaterKeys};
 use crate::scenario::plan::Plan;
 use crate::sim::decide::{Decider, Stream};
+use crate::sim::disk::Disk;
 use crate::sim::ending::drills::Drills;
 use crate::sim::ending::settle::Settle;
 use crate::sim::faults::enacted::Enacted;
@@ -25,6 +26,7 @@ use crate::sim::faults::fault_counts::FaultCounts;
 use crate::sim::faults::held::Impaired;
 use crate::sim::faults::nemesis::Nemesis;
 use crate::sim::faults::script::Script;
+use crate::sim::faults::stops::Stops;
 use crate::sim::foreign::ForeignNodes;
 use crate::sim::host::{Host, State, host_at, node_config};
 use crate::sim::network::{FlowControl, HostState, Network};
@@ -62,6 +64,7 @@ pub struct World<'p> {
     pub(crate) fault_counts: FaultCounts,
     pub(crate) nemesis: Nemesis,
     pub(crate) script: Script,
+    pub(crate) stops: Stops,
     pub(crate) enacted: Enacted,
     pub(crate) impaired: Impaired<HostId>,
     /// The number of impairments so far.
@@ -106,12 +109,14 @@ impl<'p> World<'p> {
         let decider = Decider::new(plan, trace);
         let clients = Clients::new(plan, &decider, nodes);
         let circumstances = (!plan.cores.is_empty()).then(|| Circumstances::new(&roster));
+        let host = |id| Host { disk: Disk::new(later.power_loss), ..Host::new(plan, &decider, id) };
+        let hosts = roster.nodes().map(host).collect();
         let mut world = World {
             plan,
             later,
             now: Instant::ZERO,
             queue: Queue::new(plan.shuffle_ties.then(|| decider.stream("ties"))),
-            hosts: roster.nodes().map(|id| Host::new(plan, &decider, id)).collect(),
+            hosts,
             roster,
             // One client more: the examiner.
             network: Network::new(plan, &decider, clients.len() + 1),
@@ -122,6 +127,7 @@ impl<'p> World<'p> {
             fault_counts: FaultCounts::new(trace == Trace::Recorded),
             nemesis: Nemesis::new(plan, &decider),
             script: Script::new(plan, &decider),
+            stops: Stops::new(&decider, nodes),
             enacted: Enacted::new(trace),
             impaired: Impaired::default(),
             impairments: 0,

@@ -1,0 +1,182 @@
+//! Kills and power losses between two file operations.
+//!
+//! Operations other than syncs take microseconds, and those of another core no time at all. So a fault at a random time hardly
+//! ever hits a node that has created one file and not yet renamed another. A *stop* is a kill or a power loss that waits for such
+//! a [`FileMoment`]. A step can plan one. In a third of the runs, half of the random kills and power losses do.
+//!
+//! **Invariants**
+//! - a node has at most one planned stop. It stays through restarts of the node, until it hits or the faults end.
+//! - a random stop never replaces that of a step.
+
+use crate::log::{FileName, FileOp};
+use crate::scenario::FaultKind;
+use crate::scenario::file_moment::{FileMoment, Operation, Side};
+use crate::sim::HostId;
+use crate::sim::decide::{Decider, Stream};
+use crate::sim::disk::Disk;
+use crate::sim::faults::enacted::of_crash;
+use crate::sim::host::PlannedRestart;
+use crate::sim::world::World;
+use crate::time::Instant;
+use crate::trace::phrase;
+
+/// The stops that wait for their moments.
+#[derive(Debug)]
+pub(crate) struct Stops {
+    stream: Stream,
+    /// Whether random faults of this run become stops. It is drawn at the first kill or power loss.
+    are_drawn: Option<bool>,
+    /// By node.
+    planned: Vec<Option<Stop>>,
+}
+
+/// A kill or a power loss that waits for a moment.
+#[derive(Debug)]
+pub(crate) struct Stop {
+    kind: FaultKind,
+    moment: FileMoment,
+    restart: PlannedRestart,
+    planned_at: Instant,
+    /// The number of operations that have fitted the moment.
+    fitted: u64,
+    /// The last operation since the stop was planned, with the incarnation that carried it out.
+    last: Option<(u32, Operation, FileOp)>,
+}
+
+impl Stops {
+    /// No stop is planned for any of so many nodes.
+    pub fn new(decider: &Decider, nodes: usize) -> Stops {
+        Stops { stream: decider.stream("stops"), are_drawn: None, planned: (0..nodes).map(|_| None).collect() }
+    }
+
+    /// Forgets all planned stops.
+    pub fn clear(&mut self) {
+        self.planned.fill_with(|| None);
+    }
+
+    fn draw_moment(&mut self) -> Option<FileMoment> {
+        if !*self.are_drawn.get_or_insert_with(|| self.stream.chance(1, 3)) || !self.stream.chance(1, 2) {
+            return None;
+        }
+        let (operation, nth_max) = RANDOM_MOMENTS[self.stream.index(RANDOM_MOMENTS.len())];
+        let side = if self.stream.chance(1, 2) { Side::After } else { Side::Before };
+        Some(FileMoment::new(side, operation, self.stream.between(1, nth_max)))
+    }
+}
+
+impl World<'_> {
+    /// Lets a kill or a power loss wait for a moment.
+    pub(super) fn plan_stop(&mut self, host: HostId, kind: FaultKind, moment: FileMoment, restart: PlannedRestart) {
+        let stop = Stop { kind, moment, restart, planned_at: self.now, fitted: 0, last: None };
+        self.stops.planned[host.index()] = Some(stop);
+    }
+
+    /// Draws whether a random kill or power loss waits for a moment, and returns whether it does.
+    pub(super) fn try_plan_random_stop(&mut self, host: HostId, kind: FaultKind) -> bool {
+        if self.stops.planned[host.index()].as_ref().is_some_and(|stop| stop.restart != PlannedRestart::Drawn) {
+            return false;
+        }
+        let Some(moment) = self.stops.draw_moment() else { return false };
+        self.plan_stop(host, kind, moment, PlannedRestart::Drawn);
+        true
+    }
+
+    /// Stops the node if its moment has come before this operation, and returns whether it did. Every operation passes here
+    /// once, just before it is carried out.
+    #[inline]
+    pub(crate) fn stops_before(&mut self, host: HostId, op: &FileOp) -> bool {
+        self.stops.planned[host.index()].is_some() && self.follow_stop(host, op)
+    }
+
+    #[cold]
+    fn follow_stop(&mut self, host: HostId, op: &FileOp) -> bool {
+        let state = &self.hosts[host.index()];
+        let Some(next) = kind_of(op, &state.disk) else { return false };
+        let stop = self.stops.planned[host.index()].as_mut().expect("invariant: the caller has seen the stop");
+        let last = stop.last.replace((state.incarnation, next, op.clone()));
+        let last = last.filter(|(incarnation, ..)| *incarnation == state.incarnation).map(|(_, kind, op)| (kind, op));
+        let path = |file| self.foreign_nodes.path(host, file);
+        let fits = |kind: Operation, op: &FileOp| {
+            let FileMoment { operation, file, .. } = &stop.moment;
+            operation.includes(kind) && (file.is_empty() || files_of(op).any(|name| path(name).ends_with(file)))
+        };
+        let has_fitted = match stop.moment.side {
+            Side::Before => fits(next, op),
+            Side::After => last.as_ref().is_some_and(|(kind, op)| fits(*kind, op)),
+        };
+        stop.fitted += u64::from(has_fitted);
+        let is_due = |stop: &mut Stop| stop.fitted == stop.moment.nth;
+        let Some(stop) = self.stops.planned[host.index()].take_if(is_due) else { return false };
+        let words = |kind: Operation, op: &FileOp| match (kind, files_of(op).next()) {
+            (Operation::Create, Some(file)) => format!("create {}", path(file)),
+            _ => phrase::file_op(op, path),
+        };
+        let moment = phrase::stop(last.map(|(kind, op)| words(kind, &op)), &words(next, op));
+        self.coverage.stopped_before(next.name());
+        self.carry_out_stop(host, stop, &moment);
+        true
+    }
+
+    fn carry_out_stop(&mut self, host: HostId, Stop { kind, moment, restart, planned_at, .. }: Stop, words: &str) {
+        // The judge has not yet seen what another core has reported in this step.
+        self.show_foreign(host);
+        self.fault_counts.count(kind);
+        if kind == FaultKind::Power {
+            self.fault(Some(kind), || phrase::NodeFault::PowerLoss.detailed(host.0, words));
+            self.power_off(host);
+        } else {
+            self.fault(Some(kind), || format!("n{} killed: {words}", host.0));
+            self.kill(host);
+        }
+        let lasting = match restart {
+            PlannedRestart::Drawn => Some(self.restart_later(host)),
+            PlannedRestart::After(lasting) => Some(lasting),
+            PlannedRestart::ByStep => None,
+        };
+        match restart {
+            PlannedRestart::Drawn if kind == FaultKind::Kill => self.maybe_lose_power_soon(host),
+            PlannedRestart::Drawn => {}
+            PlannedRestart::After(_) | PlannedRestart::ByStep => self.stays_down(host, lasting),
+        }
+        self.enact_earlier(planned_at, || moment.delay(of_crash(kind, host, None), lasting));
+    }
+}
+
+/// The kind of an operation that is not carried out yet; `None` for the removal of a file that is not there.
+fn kind_of(op: &FileOp, disk: &Disk) -> Option<Operation> {
+    let is_there = |file: &FileName| disk.names.contains_key(file);
+    match op {
+        FileOp::Write { file, .. } | FileOp::Preallocate { file, .. } if !is_there(file) => Some(Operation::Create),
+        FileOp::Write { .. } => Some(Operation::Write),
+        FileOp::Preallocate { .. } | FileOp::Truncate { .. } => Some(Operation::Truncate),
+        FileOp::Rename { .. } => Some(Operation::Rename),
+        FileOp::Remove { file } => is_there(file).then_some(Operation::Remove),
+        FileOp::Sync { .. } | FileOp::SyncDirectory(_) => Some(Operation::Sync),
+    }
+}
+
+fn files_of(op: &FileOp) -> impl Iterator<Item = FileName> {
+    let files = match *op {
+        FileOp::Write { file, .. }
+        | FileOp::Preallocate { file, .. }
+        | FileOp::Truncate { file, .. }
+        | FileOp::Sync { file }
+        | FileOp::Remove { file } => [Some(file), None],
+        FileOp::Rename { from, to } => [Some(from), Some(to)],
+        FileOp::SyncDirectory(_) => [None, None],
+    };
+    files.into_iter().flatten()
+}
+
+/// The operations for which random stops wait, each with the highest `nth`. All rows are equally likely. Removals and
+/// truncations have rows of their own, because they are rare, and belong to the changes with the most steps.
+const RANDOM_MOMENTS: [(Operation, u64); 8] = [
+    (Operation::Name, 2),
+    (Operation::Name, 4),
+    (Operation::Name, 8),
+    (Operation::Name, 16),
+    (Operation::Rename, 4),
+    (Operation::Remove, 2),
+    (Operation::Truncate, 2),
+    (Operation::Any, 16),
+];
