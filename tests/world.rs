@@ -1,5 +1,7 @@
 //! The simulated world from end to end: what ships passes, what is planted is caught, and equal seeds are equal runs.
 
+#[path = "world/baselines.rs"]
+mod baselines;
 #[path = "world/busy_loops.rs"]
 mod busy_loops;
 #[path = "world/cache.rs"]
@@ -32,6 +34,8 @@ mod foreign;
 mod help;
 #[path = "world/judged.rs"]
 mod judged;
+#[path = "world/kafka_builds.rs"]
+mod kafka_builds;
 #[path = "world/library.rs"]
 mod library;
 #[path = "world/memory.rs"]

@@ -8,7 +8,8 @@
 
 use std::borrow::Borrow;
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::cmp::Reverse;
+use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
 use std::path::PathBuf;
 use std::rc::Rc;
@@ -26,6 +27,7 @@ use crate::foreign::{self, Tape, run_full, take_turns_full};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plant::Plants;
 use crate::prng::Prng;
+use crate::report::index::baseline::Baseline;
 use crate::report::index::{Run, RunFailure, count_pairs, digest_of};
 use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::plan::Plan;
@@ -59,6 +61,8 @@ pub(crate) struct SweepSettings {
     pub plants: Plants,
     /// Findings of the core that are counted apart.
     pub known: FindingList,
+    /// An earlier sweep. Failures like its own do not count for `failures_max`, and are recorded last.
+    pub baseline: Option<Baseline>,
     /// This share of passing runs is run twice: numerator and denominator.
     pub check_determinism: (u64, u64),
     /// Record every run and write its folder below this one; otherwise only failures are recorded, and none is written.
@@ -77,6 +81,11 @@ impl SweepSettings {
     fn worlds_each(&self) -> u64 {
         let is_foreign = self.scenarios.iter().any(|named| named.scenario.cores().next().is_some());
         if is_foreign && self.keep_all_below.is_none() { WORLDS_EACH } else { 1 }
+    }
+
+    /// Whether the baseline has a failure like that of this run.
+    fn is_in_baseline(&self, run: &Run) -> bool {
+        self.baseline.as_ref().zip(run.trouble.as_deref()).is_some_and(|(baseline, failure)| baseline.has(failure))
     }
 
     /// How each run is run, if it is not recorded.
@@ -184,7 +193,7 @@ pub(crate) fn run_sweep(
     let began = Instant::now();
     let deal = RunSchedule::new(options);
     let total = deal.runs();
-    let next = AtomicU64::new(0);
+    let (next, failed_anew, has_misfit) = (AtomicU64::new(0), AtomicU64::new(0), AtomicBool::new(false));
     let shared = Shared::default();
     let threads = u64::try_from(options.jobs.max(1)).unwrap_or(u64::MAX).min(total);
     // No thread takes the work of another.
@@ -192,7 +201,8 @@ pub(crate) fn run_sweep(
     let lock = || shared.lock().expect("invariant: no run panics while it counts");
     let is_over = |sweep: &Sweep| {
         options.time_limit.is_some_and(|limit| began.elapsed() >= limit)
-            || options.failures_max.is_some_and(|most| sweep.failed >= most)
+            || options.failures_max.is_some_and(|most| failed_anew.load(Ordering::Relaxed) >= most)
+            || has_misfit.load(Ordering::Relaxed)
             || interrupted.load(Ordering::Relaxed)
             || sweep.panicked.is_some()
             || sweep.unwritten.is_some()
@@ -215,9 +225,14 @@ pub(crate) fn run_sweep(
                 return;
             };
             sweep.known.note(&named, seed, &found);
+            let failed = sweep.failed;
             sweep.count(&named, &made);
             judged::count_run(&mut sweep.exercised, &made.outcome, &violations, &found);
-            sweep.made.push(run_made(scenario, &made.outcome, options.known.violations(found), wall_ms));
+            let entry = run_made(scenario, &made.outcome, options.known.violations(found), wall_ms);
+            failed_anew
+                .fetch_add(u64::from(sweep.failed > failed && !options.is_in_baseline(&entry)), Ordering::Relaxed);
+            has_misfit.fetch_or(foreign::misfit(&made.outcome).is_some(), Ordering::Relaxed);
+            sweep.made.push(entry);
             note_failure(failures, &named, &made.outcome);
             report(&Progress { done: sweep.runs, total, failed: sweep.failed, virtual_time: sweep.virtual_time });
             if let Some(error) = made.unwritten {
@@ -232,15 +247,22 @@ pub(crate) fn run_sweep(
         threads.into_iter().for_each(|thread| drop(thread.join()));
     });
     let (mut sweep, failures) = shared.into_inner().expect("invariant: no run panics while it counts");
-    sweep.failures = failures.into_values().collect();
-    sweep
-        .failures
-        .sort_by(|a, b| (a.is_as_expected, b.count, &a.signature).cmp(&(b.is_as_expected, a.count, &b.signature)));
+    sweep.failures = in_order(failures.into_values().collect(), &sweep.made, options);
     sweep.record_failures(options);
     judged::count_missing_evidence(&mut sweep, options);
     sweep.partial |= sweep.runs < total;
     sweep.wall = began.elapsed();
     sweep
+}
+
+/// Unexpected failures first. Among them, those that the baseline lacks; then the most frequent.
+fn in_order(mut failures: Vec<Failure>, made: &[Run], options: &SweepSettings) -> Vec<Failure> {
+    let unseen = made.iter().filter(|run| !options.is_in_baseline(run));
+    let unseen: BTreeSet<&String> = unseen.filter_map(|run| run.trouble.as_ref()?.signature.as_ref()).collect();
+    let rank =
+        |it: &Failure| (it.is_as_expected, !unseen.contains(&it.signature), Reverse(it.count), it.signature.clone());
+    failures.sort_by_cached_key(rank);
+    failures
 }
 
 /// The plan of a scenario with a seed and additional planted bugs, as the cores that play it can play it.
@@ -378,7 +400,7 @@ async fn run_one(
     let root = options.keep_all_below.as_ref();
     let unwritten = root.and_then(|root| results::write_run(named, root, &plan, &finished, Remarks::default()).err());
     let outcome = Outcome { trace: Vec::new(), ..finished.outcome };
-    if !is_checked {
+    if !is_checked || foreign::misfit(&outcome).is_some() {
         return Ok(Some(Made { outcome, digests: None, unwritten }));
     }
     tape.borrow_mut().play();

@@ -14,6 +14,7 @@ pub(crate) mod builds;
 pub mod built_in;
 pub(crate) mod cache;
 pub mod check;
+pub(crate) mod debug;
 pub mod hub;
 pub(crate) mod kafka_build;
 pub(crate) mod lists;
@@ -24,6 +25,7 @@ pub mod tape;
 mod tool;
 
 pub use process::Process;
+pub(crate) use runs::misfit;
 pub(crate) use runs::take_turns_full;
 pub use runs::{evidence, fit, fit_full, open, refusal, run, run_full, run_while, take_turns};
 pub use tape::Tape;

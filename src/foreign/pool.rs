@@ -13,7 +13,7 @@ use std::thread::LocalKey;
 
 use crate::foreign::hub::{Hub, SharedProcess, WorldSlot};
 use crate::foreign::process::PATIENCE;
-use crate::foreign::{Process, built_in};
+use crate::foreign::{Process, built_in, debug};
 use crate::sim::foreign::CoreError;
 
 /// The process that a run gets.
@@ -110,7 +110,8 @@ fn find(core: &str, fits: impl Fn(&Arc<SharedProcess>) -> bool) -> Result<(Arc<S
 }
 
 fn start(core: &str) -> Result<Arc<SharedProcess>, CoreError> {
-    Ok(SharedProcess::new(Process::start(&built_in::command(core, &|_| ())?, PATIENCE)?))
+    let command = built_in::command(core, &|_| ())?;
+    debug::start(core, &command).unwrap_or_else(|| Process::start(&command, PATIENCE)).map(SharedProcess::new)
 }
 
 fn keep(hubs: &'static LocalKey<RefCell<BTreeMap<String, Rc<Hub>>>>, core: &str, hub: Rc<Hub>) -> Rc<Hub> {

@@ -156,6 +156,11 @@ impl Process {
         Ok(())
     }
 
+    /// The id of the process, and of its group.
+    pub(crate) fn id(&self) -> u32 {
+        self.child.id()
+    }
+
     /// The process's standard error since the last call.
     pub fn take_log(&mut self) -> String {
         let mut log = self.log.lock().expect("invariant: nothing panics while it logs");

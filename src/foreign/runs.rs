@@ -12,8 +12,9 @@ use crate::foreign::lists;
 use crate::foreign::pool::{self, Choice};
 use crate::foreign::tape::Tape;
 use crate::foreign::{builds, built_in};
+use crate::outcome::{Outcome, Verdict};
 use crate::scenario::{FullPlan, Plan};
-use crate::sim::foreign::core::split_settings;
+use crate::sim::foreign::core::{is_misfit, split_settings};
 use crate::sim::foreign::turns::wait;
 use crate::sim::foreign::{Core, CoreError, Cores};
 use crate::sim::roster::Roster;
@@ -69,13 +70,18 @@ pub(crate) async fn take_turns_full(
             return finished;
         }
         pool::retire(&team.hubs);
-        if !team.hubs.iter().any(|hub| hub.process().is_shared()) {
+        if misfit(&finished.outcome).is_some() || !team.hubs.iter().any(|hub| hub.process().is_shared()) {
             return finished;
         }
         // Any world of the process may have caused it. A run in a process of its own shows whether it was this one.
         tape.borrow_mut().rewind();
         choice = Choice::Alone;
     }
+}
+
+/// The difference, if a run has ended because its adapter does not fit the build of the core. Other runs would end so too.
+pub(crate) fn misfit(outcome: &Outcome) -> Option<&str> {
+    if let Verdict::Undecided(why) = &outcome.verdict { Some(why.as_str()).filter(|why| is_misfit(why)) } else { None }
 }
 
 /// Starts a core, so that one which cannot be started can be refused before anything is run. The next run of this

@@ -7,6 +7,7 @@ use std::time::Duration;
 
 use crate::check::{Details, kinds};
 use crate::outcome::{Exit, Outcome, Verdict};
+use crate::report::index::baseline::Comparison;
 use crate::report::index::{Index, Nondeterminism, Run, Swept, not_caught};
 use crate::report::schema;
 use crate::scenario::plan::Expect;
@@ -133,6 +134,11 @@ impl Problem {
 
 /// The runs of an index as suites, without those of scenarios that had no run. The command that made them ends with `exit`.
 pub fn suites(index: &Index, exit: Exit) -> Vec<Suite> {
+    suites_with(index, exit, None)
+}
+
+/// The same, where a run with an old failure is skipped.
+pub(crate) fn suites_with(index: &Index, exit: Exit, comparison: Option<&Comparison>) -> Vec<Suite> {
     let of = |swept: &Swept| {
         let core = index.maker.core.iter().map(|core| ("core", core.clone()));
         properties(&swept.path, swept.hash, &index.maker.version).into_iter().chain(core).collect()
@@ -154,9 +160,13 @@ pub fn suites(index: &Index, exit: Exit) -> Vec<Suite> {
             let (property, details) = (trouble.property.as_deref(), trouble.details.as_ref());
             Problem::with_details(property, details, &trouble.message, (&trouble.replay, causes))
         });
+        let (problem, old) = match comparison.is_some_and(|comparison| comparison.is_old(run)) {
+            true => (None, problem.map(|problem| (OLD, format!("{}: {}", problem.kind, problem.message)))),
+            false => (problem, None),
+        };
         let problem = problem.or_else(|| nondeterminism(index, run));
         let details = run.trouble.as_deref().and_then(|trouble| trouble.details.as_ref());
-        let properties = facts(run.digest, run.events, run.exit, details);
+        let properties = facts(run.digest, run.events, run.exit, details).into_iter().chain(old).collect();
         suites[run.scenario].cases.push(Case { seed: run.seed, wall_ms: run.wall_ms, properties, problem });
     }
     // A planted bug that no run caught concerns all runs: the last one reports it.
@@ -225,8 +235,15 @@ fn write_case(out: &mut String, suite: &str, case: &Case) {
         let (kind, message) = (escaped(&problem.kind), escaped(&problem.message));
         let text = problem.text.split('\n').map(escaped).collect::<Vec<_>>().join("\n");
         writeln!(out, "      <{element} type=\"{kind}\" message=\"{message}\">{text}</{element}>").expect(WRITES);
+    } else if let Some(old) = old_failure(case) {
+        writeln!(out, "      <skipped message=\"the baseline has this failure too: {}\"/>", escaped(old))
+            .expect(WRITES);
     }
     out.push_str("    </testcase>\n");
+}
+
+fn old_failure(case: &Case) -> Option<&str> {
+    case.properties.iter().find(|(name, _)| *name == OLD).map(|(_, failure)| failure.as_str())
 }
 
 fn write_properties(out: &mut String, indent: &str, properties: &[(&'static str, String)]) {
@@ -241,18 +258,19 @@ fn write_properties(out: &mut String, indent: &str, properties: &[(&'static str,
 }
 
 fn counts<'a>(cases: impl Iterator<Item = &'a Case>) -> String {
-    let (mut tests, mut failures, mut errors, mut wall_ms) = (0, 0, 0, 0);
+    let (mut tests, mut failures, mut errors, mut skipped, mut wall_ms) = (0, 0, 0, 0, 0);
     for case in cases {
         tests += 1;
         wall_ms = case.wall_ms.saturating_add(wall_ms);
         match &case.problem {
             Some(problem) if problem.is_error => errors += 1,
             Some(_) => failures += 1,
-            None => {}
+            None => skipped += u64::from(old_failure(case).is_some()),
         }
     }
     let time = seconds(wall_ms);
-    format!("tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\" time=\"{time}\"")
+    let skipped = if skipped > 0 { format!(" skipped=\"{skipped}\"") } else { String::new() };
+    format!("tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\"{skipped} time=\"{time}\"")
 }
 
 fn seconds(ms: u64) -> String {
@@ -278,6 +296,9 @@ fn escaped(text: &str) -> String {
     }
     out
 }
+
+/// The property of a case whose failure the baseline has too.
+const OLD: &str = "old_failure";
 
 const WRITES: &str = "invariant: writing to a string succeeds";
 

@@ -8,13 +8,18 @@ use crate::campaign::store::{build, evidence, files};
 use crate::campaign::sweep::{Sweep, SweepSettings, full_plan_of};
 use crate::campaign::{Failure, Named, coverage};
 use crate::outcome::core_build::CoreBuild;
+use crate::report::index::baseline::{Baseline, Comparison};
 use crate::report::index::{self, Index, Nondeterminism, Shard, SweepOrigin, Swept, Totals, html, json};
+use crate::report::schema::baseline::StoredBaseline;
 
 /// The file for machines.
 pub const JSON: &str = "sweep.json";
 
 /// The file for people.
 pub const HTML: &str = "index.html";
+
+/// The copy of a baseline that a sweep has replaced.
+const BASELINE: &str = "sweep.baseline.json";
 
 /// The index of a sweep. `replay` says the line that replays a run.
 pub(crate) fn of(result: &Sweep, options: &SweepSettings, replay: &dyn Fn(&Named, u64) -> String) -> Index {
@@ -103,13 +108,36 @@ pub fn name_folders(index: &mut Index, folders: &BTreeMap<String, PathBuf>, from
 
 /// Writes both files into a folder. `merge` may read them at any time, and a job may be killed at any time.
 pub fn write(index: &Index, folder: &Path) -> Result<(), WriteError> {
-    write_with(index, &[], folder)
+    write_with(index, (&[], None), folder)
 }
 
-/// The same, with the builds of the cores that have played.
-pub(crate) fn write_with(index: &Index, builds: &[CoreBuild], folder: &Path) -> Result<(), WriteError> {
-    put_at_once(&folder.join(JSON), json::write_with(index, builds).as_bytes())?;
-    put_at_once(&folder.join(HTML), html::page_with(index, builds).as_bytes())
+/// The same, with the builds of the cores that have played, and the comparison with a baseline.
+pub(crate) fn write_with(
+    index: &Index,
+    (builds, comparison): (&[CoreBuild], Option<&Comparison>),
+    folder: &Path,
+) -> Result<(), WriteError> {
+    put_at_once(&folder.join(JSON), json::write_with(index, builds, comparison).as_bytes())?;
+    put_at_once(&folder.join(HTML), html::page_with(index, builds, comparison).as_bytes())
+}
+
+/// Reads the earlier sweep in this file or folder, for a command that writes its own index to `output`.
+///
+/// If that replaces the baseline, a copy stays beside it, and the next such command takes the copy too. Otherwise a new
+/// failure would be old as soon as the command is repeated.
+pub(crate) fn read_baseline(asked: &Path, output: &Path) -> Result<Baseline, String> {
+    let mut file = if asked.is_file() { asked.to_owned() } else { find(asked)? };
+    let mut index = read(&file, output)?;
+    if files::is_same(&output.join(JSON), &file) {
+        let text = std::fs::read(&file).map_err(|error| format!("{}: {error}", file.display()))?;
+        let stored = serde_json::from_slice::<StoredBaseline>(&text).ok();
+        file = output.join(BASELINE);
+        match stored.is_some_and(|stored| Path::new(&stored.baseline.file).ends_with(BASELINE)) && file.is_file() {
+            true => index = read(&file, output)?,
+            false => put_at_once(&file, &text).map_err(|error| error.to_string())?,
+        }
+    }
+    Ok(Baseline::new(file.display().to_string(), &index))
 }
 
 /// The builds of the cores of these shards. Their runtimes may differ, but not their code.

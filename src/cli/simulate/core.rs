@@ -23,6 +23,7 @@ use crate::plain;
 use crate::plain::counted;
 use crate::scenario::Scenario;
 use crate::sim::foreign::CoreError;
+use crate::sim::foreign::core::is_misfit;
 
 /// The arguments.
 #[derive(Debug, clap::Args)]
@@ -118,6 +119,7 @@ fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error
     let (mut exit, mut unwritten, mut broken, mut failed) = (Exit::Passed, None, BTreeSet::new(), 0u32);
     check(core, &play_cured, &mut |result| {
         exit = match result {
+            RuleResult::Silent(why) if is_misfit(why) => Exit::Usage,
             RuleResult::Broken(..) | RuleResult::Failed { .. } => Exit::Violated,
             RuleResult::Silent(_) if exit == Exit::Passed => Exit::Undecided,
             RuleResult::Silent(_) | RuleResult::Kept(..) | RuleResult::Known { .. } => exit,
@@ -136,6 +138,7 @@ fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error
     })?;
     let end = match exit {
         Exit::Passed => "PASSED: the core keeps the rules as far as they were tried".to_owned(),
+        Exit::Usage => "UNDECIDED the adapter cannot run this build".to_owned(),
         Exit::Undecided => "UNDECIDED: the core gave no answer".to_owned(),
         _ => failure_line(broken.len(), failed),
     };

@@ -8,11 +8,12 @@ use crate::campaign::store::{files, index};
 use crate::check::kinds;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
-use crate::cli::simulate::show;
+use crate::cli::simulate::{baseline, show};
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::plain;
 use crate::plain::counted;
+use crate::report::index::baseline::Comparison;
 use crate::report::index::join::join;
 use crate::report::index::{Index, Nondeterminism};
 use crate::report::junit;
@@ -30,6 +31,8 @@ pub struct Arguments {
     /// Exit with 7, not with 0, if a time limit cut a shard short.
     #[arg(long)]
     complete: bool,
+    #[command(flatten)]
+    baseline: baseline::Arguments,
     /// Write a JUnit report, too.
     #[arg(long, value_name = "FILE")]
     junit: Option<PathBuf>,
@@ -62,25 +65,38 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     if let Some(junit) = &arguments.junit {
         files::apart(junit, &[&files[..], &written].concat())?;
     }
-    let exit = match joined.exit() {
+    let comparison = arguments.baseline.read(&arguments.output)?.map(|baseline| baseline.compare(&joined));
+    let comparison = comparison.as_ref();
+    let exit = match comparison.map_or_else(|| joined.exit(), |comparison| comparison.report.verdict) {
         Exit::Passed if arguments.complete && joined.is_partial() => Exit::Missed,
         exit => exit,
     };
-    let unwritten = write(arguments, &joined, &builds, exit).err();
+    let unwritten = write(arguments, &joined, (&builds, comparison), exit).err();
     let page = arguments.output.join(index::HTML);
-    let said = print(&joined, exit, unwritten.is_none().then_some(&*page));
+    let said = print((&joined, comparison), exit, unwritten.is_none().then_some(&*page));
     let exit = show::unless_unwritten(exit, unwritten);
     Ok(show::unless_unwritten(exit, said.err()))
 }
 
 /// Prints the result, and where its page is.
-fn print(joined: &Index, exit: Exit, page: Option<&Path>) -> Result<(), Unwritten> {
+fn print(
+    (joined, comparison): (&Index, Option<&Comparison>),
+    exit: Exit,
+    page: Option<&Path>,
+) -> Result<(), Unwritten> {
     for way in joined.ways().iter().filter(|way| !way.is_as_expected) {
+        let signature = way.trouble.signature.as_deref().unwrap_or_default();
+        if let Some(old) = baseline::old_text(comparison, signature) {
+            say_lines(old.trim_end())?;
+            continue;
+        }
         let property = way.trouble.property.as_deref().unwrap_or_default();
         say(format_args!("FAILED {property}: {}", way.trouble.message))?;
         let rule = kinds::rule_line(property, way.trouble.details.as_ref());
-        say_lines(format_args!("{rule}replay: {}", plain::line(&way.trouble.replay)))?;
+        let new = baseline::new_text(comparison, (signature, &way.trouble.replay));
+        say_lines(format!("{rule}replay: {}\n{new}", plain::line(&way.trouble.replay)).trim_end())?;
     }
+    baseline::say_gone(comparison)?;
     say_undecided(joined)?;
     for what in joined.never_exercised() {
         say(format_args!("never exercised: {what}"))?;
@@ -107,16 +123,24 @@ fn print(joined: &Index, exit: Exit, page: Option<&Path>) -> Result<(), Unwritte
     }
     say(format_args!("digest 0x{:016x}", joined.digest()))?;
     joined.judged_words().map_or(Ok(()), say)?;
+    comparison.map(Comparison::words).map_or(Ok(()), say)?;
     say(exit.word().to_uppercase())
 }
 
 /// Writes the joined index, and JUnit's XML where it is asked for.
-fn write(arguments: &Arguments, joined: &Index, builds: &[CoreBuild], exit: Exit) -> Result<(), WriteError> {
-    let indexed = index::write_with(joined, builds, &arguments.output);
+fn write(
+    arguments: &Arguments,
+    joined: &Index,
+    (builds, comparison): (&[CoreBuild], Option<&Comparison>),
+    exit: Exit,
+) -> Result<(), WriteError> {
+    let indexed = index::write_with(joined, (builds, comparison), &arguments.output);
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.
-        Some(file) => files::put(file, junit::document(&junit::suites(joined, exit)).as_bytes()).and(indexed),
+        Some(file) => {
+            files::put(file, junit::document(&junit::suites_with(joined, exit, comparison)).as_bytes()).and(indexed)
+        }
     }
 }
 

@@ -1,8 +1,10 @@
 //! The commands of the simulator, and the options and output that they share.
 
+mod baseline;
 mod consent;
 pub mod core;
 pub(crate) mod core_name;
+mod debug;
 pub mod environment;
 pub mod export;
 pub mod hunt;

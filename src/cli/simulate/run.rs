@@ -8,9 +8,9 @@ use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{build, evidence, files, results};
 use crate::campaign::sweep::full_plan_of;
-use crate::campaign::{Library, Named, ordered};
+use crate::campaign::{FindingList, Library, Named, ordered};
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
-use crate::cli::simulate::{core_name, environment, known, origin, power_loss, show};
+use crate::cli::simulate::{core_name, debug, environment, known, origin, power_loss, show};
 use crate::foreign;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain::counted;
@@ -57,6 +57,8 @@ pub struct Arguments {
     power_loss: power_loss::Arguments,
     #[command(flatten)]
     known: known::Arguments,
+    #[command(flatten)]
+    debug: debug::Arguments,
     /// Print every event.
     #[arg(long)]
     trace: bool,
@@ -74,33 +76,24 @@ pub struct Arguments {
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
-    let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
-    found.iter_mut().for_each(results::name_replay);
-    let is_any = !found.is_empty();
-    prepare(arguments, &mut found)?;
-    let known = arguments.known.list_for(&found)?;
-    if found.is_empty() && is_any {
-        return Ok(Exit::NothingSelected);
-    }
-    let [named] = &found[..] else {
-        return Err(
-            format!("\"{}\" is a folder of {} scenarios; `run` takes one", arguments.scenario, found.len()).into()
-        );
-    };
-    arguments.origin.compare(named);
+    let Some((named, known)) = prepare(arguments)? else { return Ok(Exit::NothingSelected) };
+    let named = &named;
     let seed = seed_of(arguments, named)?;
     let quirks = arguments.plant.iter().copied().fold(Plants::NONE, Plants::and);
     let plan = full_plan_of(named, seed, quirks);
     let as_json = arguments.output == "json";
     // The run is made and judged even if its output is on a full disk.
     let mut unsaid = if as_json { None } else { say_lines(results::parameters(&plan)).err() };
+    arguments.debug.wait(named);
     let began = std::time::Instant::now();
     let (until, events_max) = (arguments.until, arguments.events_max);
     let options = RunOptions { trace: Trace::Recorded, until, events_max };
     let first = foreign::run_full(&plan, options);
     let (took, first_digest) = (began.elapsed(), first.outcome.digest);
+    arguments.debug.end(&first.outcome);
     let (again, last) = known::run_cured(&known, (named, seed, &arguments.plant), (&first.outcome, options)).unzip();
     let (named, finished) = &last.flatten().unwrap_or_else(|| (named.clone(), first));
+    foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
     let plan = full_plan_of(named, seed, quirks);
     let replay = show::replay(named, seed, &arguments.plant, &known, events_max);
     let ordered = ordered::compare(&plan, &finished.outcome, options);
@@ -143,12 +136,25 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     Ok(show::unless_unwritten(exit, unsaid))
 }
 
-/// Gives the scenarios their cores and their disks. Those that the cores cannot play are taken out.
-fn prepare(arguments: &Arguments, found: &mut Vec<Named>) -> Result<(), Box<dyn Error>> {
-    arguments.origin.check_commands(found, &arguments.core)?;
-    arguments.core.play(found)?;
-    arguments.power_loss.apply(found);
-    Ok(())
+/// Starts the cores, and returns the scenario with their known findings; `None` if they cannot play it.
+fn prepare(arguments: &Arguments) -> Result<Option<(Named, FindingList)>, Box<dyn Error>> {
+    let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
+    found.iter_mut().for_each(results::name_replay);
+    let is_any = !found.is_empty();
+    arguments.origin.check_commands(&found, &arguments.core)?;
+    arguments.debug.begin(&arguments.core);
+    arguments.core.play(&mut found)?;
+    arguments.power_loss.apply(&mut found);
+    let known = arguments.known.list_for(&found)?;
+    if found.is_empty() && is_any {
+        return Ok(None);
+    }
+    let several = |found: Vec<Named>| {
+        format!("\"{}\" is a folder of {} scenarios; `run` takes one", arguments.scenario, found.len())
+    };
+    let [named] = <[Named; 1]>::try_from(found).map_err(several)?;
+    arguments.origin.compare(&named);
+    Ok(Some((named, known)))
 }
 
 /// Writes JUnit's report, which says what the exit code says.

@@ -17,7 +17,7 @@ use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{complain, say, say_lines};
 use crate::cli::simulate::{core_name, environment, origin, power_loss, show};
-use crate::foreign::builds;
+use crate::foreign::{self, builds};
 use crate::outcome::{Exit, Verdict};
 use crate::plain;
 use crate::plain::counted;
@@ -88,6 +88,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let shrunk = match search_smaller(&plan, &options, &interrupted) {
         Ok(shrunk) => shrunk,
         Err(NotShrunk::Passed(finished)) => {
+            foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
             let run = format!("{} with seed {}", named.path, plan.seed);
             let Verdict::Undecided(why) = &finished.outcome.verdict else {
                 complain(format_args!("kraftbed: {run} does not fail"));

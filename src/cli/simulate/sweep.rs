@@ -14,9 +14,9 @@ use crate::campaign::{Failure, Library, Named, Progress, Sweep, SweepSettings, c
 use crate::check;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
-use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
+use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, say, say_lines};
 use crate::cli::simulate::shards::{self, Share};
-use crate::cli::simulate::{core_name, environment, known, power_loss, show, shrink};
+use crate::cli::simulate::{baseline, core_name, environment, known, power_loss, show, shrink};
 use crate::foreign;
 use crate::foreign::builds;
 use crate::outcome::Exit;
@@ -25,10 +25,13 @@ use crate::plain;
 use crate::plain::counted;
 use crate::plant::{Plant, Plants};
 use crate::report::index::Index;
+use crate::report::index::baseline::Comparison;
 use crate::report::junit;
+use crate::report::schema::baseline::WithBaseline;
 use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
 use crate::report::schema::{self, Hexadecimal};
+use crate::sim::foreign::core::is_misfit;
 
 /// Arguments of `sweep`.
 #[derive(Debug, clap::Args)]
@@ -63,6 +66,8 @@ pub struct Arguments {
     power_loss: power_loss::Arguments,
     #[command(flatten)]
     known: known::Arguments,
+    #[command(flatten)]
+    baseline: baseline::Arguments,
     /// Make this share of the runs twice, and compare them: a ratio from 0 to 1. [default: 0.05; 1 without a ratio]
     #[arg(long, num_args = 0..=1, default_missing_value = "1", value_parser = parse_ratio, value_name = "RATIO")]
     check_determinism: Option<(u64, u64)>,
@@ -75,7 +80,7 @@ pub struct Arguments {
     /// Where sweep.json and index.html go. [default: sim-results/sweep, and with --partition auto sim-results/shards/M-of-N]
     #[arg(long, value_name = "FOLDER")]
     index: Option<PathBuf>,
-    /// Begin no run after this many failures.
+    /// Begin no run after this many failures, without those that the baseline has too.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
     max_fail: Option<u64>,
     /// Exit with 7, not with 0, if a time limit cut the sweep short.
@@ -96,7 +101,8 @@ pub struct Arguments {
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
     let interrupted = Interrupted::catch()?;
-    let options = options(arguments)?;
+    let index_folder = index_folder(arguments);
+    let options = options(arguments, &index_folder)?;
     if options.scenarios.is_empty() || options.seeds == 0 {
         let why = match options.seeds {
             0 => "--seeds asks for 0 runs".to_owned(),
@@ -105,11 +111,6 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         complain(format_args!("kraftbed: nothing to run: {why}"));
         return Ok(Exit::NothingSelected);
     }
-    let index_folder = arguments.index.clone().unwrap_or_else(|| match arguments.partition {
-        // The jobs may share a folder.
-        Share { share: (m, n), is_chosen: true } => show::results_root().join("shards").join(format!("{m}-of-{n}")),
-        Share { .. } => show::results_root().join(index::SWEEP),
-    });
     if let Some(junit) = &arguments.junit {
         files::apart(junit, &[index::JSON, index::HTML].map(|file| index_folder.join(file)))?;
     }
@@ -131,34 +132,56 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let compared = ordered::compare_failures(&result, &options);
     let (folders, mut unkept) = keep(&options, &result, &compared);
     let index = index_of(&index_folder, &options, &result, &folders);
+    let (comparison, misfit) = (options.baseline.as_ref().map(|baseline| baseline.compare(&index)), misfit(&index));
+    let comparison = comparison.as_ref();
+    let verdict = comparison.map_or_else(|| index.exit(), |comparison| comparison.report.verdict);
     // A folder that cannot be written ends the sweep early, which no limit asked for.
     let must_be_complete = arguments.complete || unwritten.is_some();
     let exit = || match interrupted.exit() {
         Some(exit) => exit,
         None if result.panicked.is_some() => Exit::Panicked,
-        None if must_be_complete && result.partial && index.exit() == Exit::Passed => Exit::Missed,
-        None => index.exit(),
+        None if misfit.is_some() => Exit::Usage,
+        None if must_be_complete && result.partial && verdict == Exit::Passed => Exit::Missed,
+        None => verdict,
     };
-    let unindexed = write(arguments, &index_folder, (&index, &builds_of(&options)), exit()).err();
+    let unindexed = write(arguments, &index_folder, (&index, &builds_of(&options), comparison), exit()).err();
     // The search takes minutes. If the job is killed meanwhile, the result of the sweep is there.
     if arguments.shrink && unkept.is_none() {
-        unkept = make_smaller(&options, &result, &folders, &interrupted).err();
+        unkept = make_smaller(&options, (&result, comparison), &folders, &interrupted).err();
     }
     // A signal may have come meanwhile.
     let exit = exit();
     let said = match arguments.output.as_str() {
+        _ if misfit.is_some() && result.failed == 0 => Ok(()),
         "json" => {
             index.judged_words().into_iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
-            say_lines(schema::pretty(&output(&result, &options, (exit, cpu))))
+            let baseline = comparison.map(|comparison| &comparison.report);
+            say_lines(schema::pretty(&WithBaseline { file: output(&result, &options, (exit, cpu)), baseline }))
         }
         _ => {
             let page = unindexed.is_none().then(|| index_folder.join(index::HTML));
             let notes = notes(arguments, &options, &index);
-            print_sweep(&result, &options, (&folders, &compared), (page.as_deref(), &notes, exit, cpu))
+            print_sweep((&result, comparison), &options, (&folders, &compared), (page.as_deref(), &notes, exit, cpu))
         }
     };
+    misfit.into_iter().for_each(complain_lines);
     let exit = show::unless_unwritten(exit, unwritten.or(unkept).or(unindexed));
     Ok(show::unless_unwritten(exit, unannounced.or(said.err())))
+}
+
+fn index_folder(arguments: &Arguments) -> PathBuf {
+    arguments.index.clone().unwrap_or_else(|| match arguments.partition {
+        // The jobs may share a folder.
+        Share { share: (m, n), is_chosen: true } => show::results_root().join("shards").join(format!("{m}-of-{n}")),
+        Share { .. } => show::results_root().join(index::SWEEP),
+    })
+}
+
+/// The error of an adapter that does not fit the build of its core, and the line that shows it again.
+fn misfit(index: &Index) -> Option<String> {
+    let mut undecided = index.runs.iter().filter_map(|run| run.trouble.as_deref()).filter(|it| it.property.is_none());
+    let found = undecided.find(|trouble| is_misfit(&trouble.message))?;
+    Some(format!("kraftbed: {}\nreplay: {}", plain::line(&found.message), plain::line(&found.replay)))
 }
 
 /// Says how many runs of which scenarios follow.
@@ -196,18 +219,21 @@ fn index_of(folder: &Path, options: &SweepSettings, result: &Sweep, folders: &[O
 fn write(
     arguments: &Arguments,
     folder: &Path,
-    (index, builds): (&Index, &[CoreBuild]),
+    (index, builds, comparison): (&Index, &[CoreBuild], Option<&Comparison>),
     exit: Exit,
 ) -> Result<(), WriteError> {
-    let indexed = index::write_with(index, builds, folder);
+    let indexed = index::write_with(index, (builds, comparison), folder);
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.
-        Some(file) => files::put(file, junit::document(&junit::suites(index, exit)).as_bytes()).and(indexed),
+        Some(file) => {
+            files::put(file, junit::document(&junit::suites_with(index, exit, comparison)).as_bytes()).and(indexed)
+        }
     }
 }
 
-fn options(arguments: &Arguments) -> Result<SweepSettings, Box<dyn Error>> {
+fn options(arguments: &Arguments, index_folder: &Path) -> Result<SweepSettings, Box<dyn Error>> {
+    let baseline = arguments.baseline.read(index_folder)?;
     let library = Library::choose(arguments.library.as_deref());
     let mut scenarios: Vec<Named> = Vec::new();
     for wanted in &arguments.scenarios {
@@ -239,6 +265,7 @@ fn options(arguments: &Arguments) -> Result<SweepSettings, Box<dyn Error>> {
         events_max: arguments.events_max,
         plants: arguments.plant.iter().copied().fold(Plants::NONE, Plants::and),
         known,
+        baseline,
         check_determinism: check_determinism.unwrap_or((5, 100)),
         keep_all_below: (arguments.keep == "all").then(show::results_root),
     })
@@ -271,15 +298,16 @@ fn keep(
     (folders, unwritten)
 }
 
-/// Writes a smaller scenario into the folder of each failure.
+/// Writes a smaller scenario into the folder of each failure that is not old.
 fn make_smaller(
     options: &SweepSettings,
-    result: &Sweep,
+    (result, comparison): (&Sweep, Option<&Comparison>),
     folders: &[Option<PathBuf>],
     interrupted: &Interrupted,
 ) -> Result<(), WriteError> {
     for (failure, folder) in result.failures.iter().zip(folders) {
-        let Some(folder) = folder.as_ref().filter(|_| interrupted.exit().is_none()) else { continue };
+        let is_old = comparison.is_some_and(|comparison| comparison.is_all_old(&failure.signature));
+        let Some(folder) = folder.as_ref().filter(|_| !is_old && interrupted.exit().is_none()) else { continue };
         let plan = full_plan_of(&failure.named, failure.seed, options.plants);
         let search = ShrinkOptions { jobs: options.jobs, events_max: shrink::events_max(&plan) };
         let Ok(shrunk) = shrink::search_smaller(&plan, &search, interrupted) else { continue };
@@ -340,14 +368,18 @@ fn unjudged(options: &SweepSettings, properties: &[String]) -> Vec<String> {
 }
 
 fn print_sweep(
-    result: &Sweep,
+    (result, comparison): (&Sweep, Option<&Comparison>),
     options: &SweepSettings,
     (folders, compared): (&[Option<PathBuf>], &[Option<OrderedRun>]),
     (page, notes, exit, cpu): (Option<&Path>, &[String], Exit, Duration),
 ) -> Result<(), Unwritten> {
     for ((failure, folder), ordered) in result.failures.iter().zip(folders).zip(compared) {
-        say_lines(failure_text(failure, result.runs, (folder.as_deref(), ordered.as_ref()), options))?;
+        let comparison = comparison.filter(|_| !failure.is_as_expected);
+        let new = baseline::new_text(comparison, (&failure.signature, &replay(failure, options)));
+        let whole = || failure_text(failure, result.runs, (folder.as_deref(), ordered.as_ref()), options) + &new;
+        say_lines(baseline::old_text(comparison, &failure.signature).unwrap_or_else(whole))?;
     }
+    baseline::say_gone(comparison)?;
     if let Some((scenario, seed, first, second)) = &result.nondeterminism {
         say(format_args!(
             "NONDETERMINISM {scenario} seed {seed}: digests {} and {}",
@@ -401,6 +433,7 @@ fn print_sweep(
     page.map_or(Ok(()), |page| say(format_args!("page: {}", page.display())))?;
     say(format_args!("digest {}", show::digest(result.digest)))?;
     notes.iter().try_for_each(say)?;
+    comparison.map(Comparison::words).map_or(Ok(()), say)?;
     say(exit.word().to_uppercase())
 }
 

@@ -31,7 +31,12 @@ pub(crate) fn command(kafka: Kafka<'_>, tell: &dyn Fn(&str)) -> Result<String, S
     let from_folder = |path: &PathBuf| Path::new("..").join(path.strip_prefix(&root).unwrap_or(path));
     let entries = [PathBuf::from(CLASSES)].into_iter().chain(patch.iter().chain(&copies).map(from_folder));
     let class_path = plain::word(class_path(entries).as_bytes());
-    Ok(format!("cd {} && exec java @java.args -cp {class_path} {MAIN}", word(&folder)))
+    Ok(format!("cd {} && {JAVA} -cp {class_path} {MAIN}", word(&folder)))
+}
+
+/// Such a command with one more option for the JVM.
+pub(crate) fn with_option(command: &str, option: &str) -> String {
+    command.replacen(JAVA, &format!("{JAVA} {option}"), 1)
 }
 
 /// javac with the options for the adapter and for patches. Its classes run on every JDK from 17 on.
@@ -131,6 +136,8 @@ fn is_of_adapter(location: &str) -> bool {
 pub(super) const NEEDS: &str = "a JDK from 17 on";
 
 const MISFIT: &str = "the adapter does not fit this build of Kafka";
+
+const JAVA: &str = "exec java @java.args";
 
 const MAIN: &str = "kraftbed.loader.Launcher";
 

@@ -10,34 +10,37 @@ use crate::check::kinds;
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::report::html::{escaped_text, filled, hash};
+use crate::report::index::baseline::Comparison;
 use crate::report::index::numbers::{digits, grouped};
 use crate::report::index::{FailureGroup, Index, Run, SweepOrigin, heat, property_tables, table};
+use crate::report::schema::baseline::ComparedFailure;
 use crate::report::schema::sweep::KnownFinding;
 
 pub use crate::compat::report::index_html::*;
 
 /// The page as the text of an HTML file.
 pub fn page(index: &Index) -> String {
-    page_with(index, &[])
+    page_with(index, &[], None)
 }
 
-/// The same, with the builds of the cores that have played.
-pub(crate) fn page_with(index: &Index, builds: &[CoreBuild]) -> String {
+/// The same, with the builds of the cores that have played, and the comparison with a baseline.
+pub(crate) fn page_with(index: &Index, builds: &[CoreBuild], comparison: Option<&Comparison>) -> String {
     let policy = format!(
         "default-src 'none'; script-src '{}'; style-src '{}'; base-uri 'none'; form-action 'none'",
         hash(SCRIPT),
         hash(STYLE)
     );
-    let exit = index.exit();
+    let exit = comparison.map_or_else(|| index.exit(), |comparison| comparison.report.verdict);
+    let compared = comparison.map(|comparison| format!("; {}", escaped_text(&comparison.words())));
     let parts = [
         ("policy", policy),
         ("style", STYLE.to_owned()),
         ("script", SCRIPT.to_owned()),
         ("badge", badge(exit)),
-        ("sentence", sentence(index)),
+        ("sentence", sentence(index) + &compared.unwrap_or_default()),
         ("facts", facts(index, builds)),
         ("properties", property_tables::section(index)),
-        ("ways", failures(index)),
+        ("ways", failures(index, comparison)),
         ("heat", heat::map(index)),
         ("pairs", table::pairs(index)),
         ("marks", table::marks(index)),
@@ -127,9 +130,10 @@ fn shard(shard: &crate::report::index::Shard) -> String {
 }
 
 /// The section with the groups of failures and the known findings; empty if there are none.
-fn failures(index: &Index) -> String {
-    let groups: String = index.ways().iter().enumerate().map(|(number, way)| way_to_fail(index, number, way)).collect();
-    match groups + &known(index) {
+fn failures(index: &Index, comparison: Option<&Comparison>) -> String {
+    let groups: String =
+        index.ways().iter().enumerate().map(|(number, way)| way_to_fail(index, (number, way), comparison)).collect();
+    match groups + &known(index) + &comparison.map_or(String::new(), gone) {
         articles if articles.is_empty() => articles,
         articles => {
             format!("<section id=\"failures\">\n<h2>Failures, by what they have in common</h2>\n{articles}</section>")
@@ -154,21 +158,47 @@ fn known(index: &Index) -> String {
     index.known().into_iter().enumerate().map(article).collect()
 }
 
-fn way_to_fail(index: &Index, number: usize, way: &FailureGroup<'_>) -> String {
+/// The failures that only the baseline has.
+fn gone(comparison: &Comparison) -> String {
+    let article = |failure: &ComparedFailure| {
+        let [signature, message, reason] =
+            [&failure.signature, &failure.message, &failure.reason].map(|it| escaped_text(it));
+        format!("<article class=\"good\">\n<h3>Gone: {signature}</h3>\n<p>{message}</p>\n<p>{reason}</p>\n</article>\n")
+    };
+    comparison.gone().map(article).collect()
+}
+
+/// The row that says whether failures of a group are old or new. `replay` is the line that the group shows already.
+fn compared_row(failure: &ComparedFailure, replay: &str) -> String {
+    let (word, runs, reason) = (failure.status.word(), grouped(failure.runs, "run"), escaped_text(&failure.reason));
+    let other = (failure.replay != replay).then(|| format!("<br><code>{}</code>", escaped_text(&failure.replay)));
+    format!("<dt>{word}</dt><dd>in {runs}; {reason}{}</dd>\n", other.unwrap_or_default())
+}
+
+fn way_to_fail(index: &Index, (number, way): (usize, &FailureGroup<'_>), comparison: Option<&Comparison>) -> String {
     let FailureGroup { smallest, trouble, count, .. } = way;
     let judged = index.judged(smallest);
     let property = trouble.property.as_deref().unwrap_or_default();
     let details = trouble.signature.as_deref().and_then(|signature| index.failures.get(signature));
-    let mut text = format!("<article id=\"way{number}\" class=\"{}\">\n", class(judged));
+    let signature = trouble.signature.as_deref().unwrap_or_default();
+    let comparison = comparison.filter(|_| !way.is_as_expected);
+    let (tone, status) = match comparison.map(|comparison| comparison.is_all_old(signature)) {
+        Some(true) => ("unsure", "Old: "),
+        Some(false) => (class(judged), "New: "),
+        None => (class(judged), ""),
+    };
+    let compared = comparison.into_iter().flat_map(|comparison| comparison.of_group(signature));
+    let compared: String = compared.map(|failure| compared_row(failure, &trouble.replay)).collect();
+    let mut text = format!("<article id=\"way{number}\" class=\"{tone}\">\n");
     let (name, message) = (escaped_text(property), escaped_text(&trouble.message));
-    writeln!(text, "<h3>{} {}. {name}: {message}</h3>", sign(judged), number + 1).expect(WRITES);
+    writeln!(text, "<h3>{} {}. {status}{name}: {message}</h3>", sign(judged), number + 1).expect(WRITES);
     if let Some(rule) = kinds::rule(property, trouble.details.as_ref()) {
         writeln!(text, "<p>The rule: {}</p>", escaped_text(rule)).expect(WRITES);
     }
     writeln!(
         text,
         "<dl>\n<dt>runs</dt><dd><b>{}</b> of {}: {}</dd>\n<dt>smallest seed</dt><dd>{} of {}{}</dd>\n\
-         <dt>replay</dt><dd><code>{}</code></dd>\n</dl>",
+         <dt>replay</dt><dd><code>{}</code></dd>\n{compared}</dl>",
         digits(*count),
         grouped(index.runs.len() as u64, "run"),
         scenarios_of(way),

@@ -16,9 +16,11 @@ use crate::check::is_liveness;
 use crate::compat::outcome::older::signature_of;
 use crate::outcome::Exit;
 use crate::outcome::core_build::{CoreBuild, WithBuilds};
+use crate::report::index::baseline::Comparison;
 use crate::report::index::{
     Failure, FailureGroup, Index, Nondeterminism, Run, RunFailure, Shard, SweepOrigin, Swept, Totals,
 };
+use crate::report::schema::baseline::WithBaseline;
 use crate::report::schema::read::{Misfit, read as read_as};
 use crate::report::schema::sweep::{FailureLine, NondeterminismLine, RunLine, ScenarioLine, ShardLine, SweepFile};
 use crate::report::schema::{Hexadecimal, details_of, facts_of, kind_of};
@@ -28,14 +30,15 @@ pub const VERSION: u64 = 1;
 
 /// The index as the text of a file.
 pub fn write(index: &Index) -> String {
-    write_with(index, &[])
+    write_with(index, &[], None)
 }
 
-/// The same, with the builds of the cores that have played.
-pub(crate) fn write_with(index: &Index, core_builds: &[CoreBuild]) -> String {
+/// The same, with the builds of the cores that have played, and the comparison with a baseline.
+pub(crate) fn write_with(index: &Index, core_builds: &[CoreBuild], comparison: Option<&Comparison>) -> String {
     let mut out = Vec::new();
     let mut serializer = Serializer::with_formatter(&mut out, Lines::default());
     let file = WithBuilds { file: file_of(index), core_builds };
+    let file = WithBaseline { file, baseline: comparison.map(|comparison| &comparison.report) };
     file.serialize(&mut serializer).expect("invariant: names are keys, and a vector takes all bytes");
     out.push(b'\n');
     String::from_utf8(out).expect("invariant: JSON is written in UTF-8")

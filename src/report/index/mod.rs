@@ -11,6 +11,7 @@
 //! the digest, the failure groups, the number of passed runs. So the joined index of all shards equals that of a single sweep,
 //! and a file that was changed by hand contradicts itself.
 
+pub(crate) mod baseline;
 mod heat;
 pub mod html;
 pub mod index;

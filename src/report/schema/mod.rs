@@ -17,6 +17,7 @@
 //! top level of `sweep.json`. A new field does not raise the version of a file; readers give it a default, because the results
 //! of earlier versions lack it.
 
+pub(crate) mod baseline;
 pub mod bench;
 pub(crate) mod disks;
 pub mod history;

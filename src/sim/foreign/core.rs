@@ -113,9 +113,10 @@ impl Core {
     pub fn open(mut pipe: Pipe) -> Result<Core, CoreError> {
         let line = Message { kind: "hello", to: None, fields: Fields::Hello { protocol: PROTOCOL } }.line();
         let answer = wait(poll_fn(|_| pipe(&line)))?;
-        let hello: Hello = read(&line, &answer)?;
+        let hello: Hello = read(&line, &answer).map_err(|error| misfit(&answer).unwrap_or(error))?;
         let broken = |what: String| Err(Rule::ValidJson.broken(format!("{what}; it answered {}", shown(&answer))));
         if hello.kind != "hello_ok" {
+            misfit(&answer).map_or(Ok(()), Err)?;
             return broken(format!("the answer to `hello` has the type {:?}, expected \"hello_ok\"", hello.kind));
         }
         if hello.protocol != PROTOCOL {
@@ -145,6 +146,7 @@ impl Core {
         let line = poll_fn(|_| (self.pipe)(&self.line)).await?;
         let answer = reader::answer(&line).map(Reply::from).map_or_else(|| read(&self.line, &line), Ok)?;
         if let Some(kind) = &answer.kind {
+            misfit(&line).map_or(Ok(()), Err)?;
             let text = answer.text.as_deref().unwrap_or("no reason");
             let what = format!("the core refuses a message with `{kind}`: {text}");
             return Err(Rule::ValidJson.broken(format!("{what}; it was asked {}", shown(&self.line))));
@@ -156,6 +158,17 @@ impl Core {
     pub fn broken(&self, rule: Rule, what: &str) -> CoreError {
         rule.broken(format!("{what}; the core was asked {}", shown(&self.line)))
     }
+}
+
+/// Whether this is the reason of an adapter that cannot run the build which it was given.
+pub(crate) fn is_misfit(why: &str) -> bool {
+    why.starts_with("the adapter does not fit ")
+}
+
+/// A misfit is no fault of the core, so it leaves the run undecided.
+fn misfit(line: &[u8]) -> Option<CoreError> {
+    let [answer]: [serde_json::Value; 1] = serde_json::from_slice(line).ok()?;
+    answer["text"].as_str().filter(|text| is_misfit(text)).map(|text| CoreError::Silent(crate::plain::line(text)))
 }
 
 /// Reads the one answer that a line must hold.

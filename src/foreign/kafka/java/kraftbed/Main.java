@@ -63,9 +63,10 @@ public final class Main {
                 "runtime", Build.runtime(), "libraries", Build.libraries(), "features", FEATURES,
                 "wire", "kafka", "files", "kafka", "disk", "blocking", "operations", List.of("append", "read"),
                 "reads", "committed", "records", "new", "view", View.FACTS, "faults", FAULTS);
-        } catch (Misfit misfit) {
-            System.err.println(misfit.getMessage());
-            System.exit(1);
+        } catch (Misfit | LinkageError fault) {
+            Misfit.recognise(fault);
+            Misfit misfit = Misfit.take();
+            outputs.tell("error", "code", 10, "text", misfit == null ? fault.toString() : misfit.getMessage());
         }
     }
 

@@ -11,14 +11,31 @@ public final class Misfit extends Error {
     private static Misfit pending;
 
     public Misfit(String difference) {
-        super("the adapter does not fit this build of Kafka: " + difference);
+        this(difference, new Throwable());
+    }
+
+    private Misfit(String difference, Throwable fault) {
+        super("the adapter does not fit this build of Kafka: " + difference + place(fault));
         pending = this;
     }
 
     /** The JVM's errors for a class, method or field that is missing are misfits, too. */
     static void recognise(Throwable fault) {
-        if (fault instanceof NoClassDefFoundError || fault instanceof IncompatibleClassChangeError)
-            pending = new Misfit(fault.toString());
+        for (Throwable cause = fault; cause != null && pending == null; cause = cause.getCause()) {
+            if (cause instanceof NoSuchMethodError)
+                pending = new Misfit("it has no method " + cause.getMessage(), cause);
+            else if (cause instanceof LinkageError && !(cause instanceof ExceptionInInitializerError))
+                pending = new Misfit(cause.toString(), cause);
+        }
+    }
+
+    /** The innermost caller among Kafka's methods. */
+    private static String place(Throwable fault) {
+        for (StackTraceElement frame : fault.getStackTrace()) {
+            if (frame.getClassName().startsWith("org.apache.kafka.") || frame.getClassName().startsWith("kafka."))
+                return "; at " + frame;
+        }
+        return "";
     }
 
     /** The one that was thrown since the last call, or null. */

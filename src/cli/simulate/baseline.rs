@@ -1,0 +1,56 @@
+//! The argument `--baseline` of `sweep` and `merge`, and the lines about old and new failures.
+
+use std::path::{Path, PathBuf};
+
+use crate::campaign::store::index;
+use crate::cli::shared::stdout::{Unwritten, say};
+use crate::plain;
+use crate::report::index::baseline::{Baseline, Comparison};
+use crate::report::schema::baseline::{ComparedFailure, Status};
+
+/// The earlier sweep.
+#[derive(Debug, clap::Args)]
+#[group(skip)]
+pub(crate) struct Arguments {
+    /// The results of an earlier sweep, or its sweep.json. Failures that it had too are counted apart, and fail the command
+    /// only if they have become more frequent.
+    #[arg(long, value_name = "FOLDER")]
+    baseline: Option<PathBuf>,
+}
+
+impl Arguments {
+    /// `output` is the folder that gets the index of this command.
+    pub fn read(&self, output: &Path) -> Result<Option<Baseline>, String> {
+        let read = |asked| index::read_baseline(asked, output).map_err(|why| format!("--baseline: {why}"));
+        self.baseline.as_deref().map(read).transpose()
+    }
+}
+
+/// The short text that stands for a group of failures if all of them are old.
+pub(crate) fn old_text(comparison: Option<&Comparison>, signature: &str) -> Option<String> {
+    let comparison = comparison.filter(|comparison| comparison.is_all_old(signature))?;
+    Some(comparison.of_group(signature).map(text).collect())
+}
+
+/// The lines below a group of failures of which some are new. `replay` is the line that the group has shown.
+pub(crate) fn new_text(comparison: Option<&Comparison>, (signature, replay): (&str, &str)) -> String {
+    let lines = |failure: &ComparedFailure| match failure.status {
+        Status::New if failure.replay == replay => format!("new: {}\n", plain::line(&failure.reason)),
+        _ => text(failure),
+    };
+    comparison.into_iter().flat_map(|comparison| comparison.of_group(signature)).map(lines).collect()
+}
+
+/// Says the failures that are gone.
+pub(crate) fn say_gone(comparison: Option<&Comparison>) -> Result<(), Unwritten> {
+    let mut gone = comparison.into_iter().flat_map(Comparison::gone);
+    gone.try_for_each(|failure| say(format_args!("GONE {}: {}", failure.signature, failure.reason)))
+}
+
+fn text(failure: &ComparedFailure) -> String {
+    let property = failure.signature.split(':').next().unwrap_or_default();
+    let [property, message, reason, replay] =
+        [property, &failure.message, &failure.reason, &failure.replay].map(plain::line);
+    let (word, runs) = (failure.status.word().to_uppercase(), plain::counted(failure.runs, "run"));
+    format!("{word} {property}: {message}\nin {runs}; {reason}\nreplay: {replay}\n")
+}

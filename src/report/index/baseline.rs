@@ -1,0 +1,241 @@
+//! Compares the failures of a sweep with those of an earlier sweep, the baseline.
+//!
+//! A changed core makes other runs from the same seeds, so seeds and numbers say nothing. Two failures are *alike* if they
+//! have the same signature, the same role and request, and for a crash the same method. Two bugs can still look alike. So
+//! a failure is *old* only if the baseline has one like it, and it has not become more frequent than chance explains.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::check::{Details, Fact};
+use crate::outcome::Exit;
+use crate::plain::counted;
+use crate::report::index::{Index, Run, RunFailure};
+use crate::report::schema::baseline::{BaselineReport, ComparedFailure, Status};
+
+/// The failures of an earlier sweep.
+#[derive(Debug)]
+pub(crate) struct Baseline {
+    file: String,
+    /// False for results that have only the property and a message.
+    has_details: bool,
+    tally: Tally,
+}
+
+/// A sweep as its baseline makes it look.
+#[derive(Debug)]
+pub(crate) struct Comparison {
+    pub report: BaselineReport,
+    /// The runs with an old failure, by the number of their scenario and their seed.
+    old_runs: BTreeSet<(usize, u64)>,
+}
+
+/// The runs of a sweep by the name of their scenario, and its unexpected failures by [`likeness`].
+#[derive(Debug, Default)]
+struct Tally {
+    runs: BTreeMap<String, u64>,
+    failures: BTreeMap<String, Alike>,
+}
+
+/// Failures that are alike.
+#[derive(Debug)]
+struct Alike {
+    /// The failure of the smallest seed.
+    smallest: (u64, RunFailure),
+    runs: BTreeMap<String, u64>,
+}
+
+/// Failed runs among all runs.
+#[derive(Clone, Copy, Debug)]
+struct Rate {
+    failed: u64,
+    of: u64,
+}
+
+impl Baseline {
+    /// `file` is where the index was read from.
+    pub fn new(file: String, index: &Index) -> Baseline {
+        let has_details = failures(index).all(|(_, failure)| failure.details.is_some());
+        let mut baseline = Baseline { file, has_details, tally: Tally::default() };
+        baseline.tally = baseline.tally(index);
+        baseline
+    }
+
+    /// Whether the baseline has a failure like this one, however rare.
+    pub fn has(&self, failure: &RunFailure) -> bool {
+        self.tally.failures.contains_key(&self.likeness(failure))
+    }
+
+    /// Sorts the failures of a later sweep into old and new.
+    pub fn compare(&self, index: &Index) -> Comparison {
+        let now = self.tally(index);
+        let present = now.failures.iter().map(|(likeness, alike)| (likeness, self.judge(likeness, alike, &now)));
+        let present: BTreeMap<&String, ComparedFailure> = present.collect();
+        let is_old = |failure| present[&self.likeness(failure)].status == Status::Old;
+        let old = failures(index).filter(|(_, failure)| is_old(failure));
+        let old_runs: BTreeSet<(usize, u64)> = old.map(|(run, _)| (run.scenario, run.seed)).collect();
+        let mut rest = index.clone();
+        for run in rest.runs.iter_mut().filter(|run| old_runs.contains(&(run.scenario, run.seed))) {
+            (run.exit, run.trouble) = (Exit::Passed, None);
+        }
+        let absent = self.tally.failures.iter().filter(|(likeness, _)| !now.failures.contains_key(*likeness));
+        let gone = absent.filter_map(|(_, alike)| self.gone(alike, &now));
+        let report = BaselineReport {
+            failures: present.into_values().chain(gone).collect(),
+            file: self.file.clone(),
+            new: rest.failed(),
+            old: old_runs.len() as u64,
+            runs: self.tally.runs.values().sum(),
+            verdict: rest.exit(),
+        };
+        Comparison { report, old_runs }
+    }
+
+    fn judge(&self, likeness: &str, alike: &Alike, now: &Tally) -> ComparedFailure {
+        let (failure, runs) = (&alike.smallest.1, alike.runs.values().sum());
+        let Some(then) = self.tally.failures.get(likeness) else {
+            let is_near = self.tally.failures.values().any(|then| then.smallest.1.signature == failure.signature);
+            let reason = match is_near {
+                true => "the baseline has this kind of failure only with another role, request or method",
+                false => "the baseline has no failure like this",
+            };
+            return compared(failure, Status::New, reason.to_owned(), [0, runs]);
+        };
+        let counts = [then.runs.values().sum(), runs];
+        let common: Vec<&String> = now.runs.keys().filter(|name| self.tally.runs.contains_key(*name)).collect();
+        let rates = |names: &[&String]| (self.tally.rate(then, names), now.rate(alike, names));
+        // Each scenario is one more opportunity for chance, so its limit is stricter.
+        let each = common.iter().map(|name| (format!(" of {name}"), rates(&[*name]), ONE_IN * common.len() as u64));
+        let mut trials = [(String::new(), rates(&common), ONE_IN)].into_iter().chain(each);
+        if let Some((place, (before, after), _)) = trials.find(|(_, rates, one_in)| has_risen(*rates, *one_in)) {
+            let (after, before) = (after.words(), before.words());
+            let reason = format!("it has become more frequent: {after}{place}, and {before} in the baseline");
+            return compared(failure, Status::New, reason, counts);
+        }
+        let before = Rate { failed: counts[0], of: self.tally.runs.values().sum() }.words();
+        let how = if self.has_details { "" } else { "; the baseline names only the property" };
+        compared(failure, Status::Old, format!("{before} of the baseline failed like this{how}"), counts)
+    }
+
+    /// `None` if this sweep has made no run of the scenarios that had the failure.
+    fn gone(&self, then: &Alike, now: &Tally) -> Option<ComparedFailure> {
+        let names: Vec<&String> = then.runs.keys().collect();
+        let runs = Some(now.rate(then, &names).of).filter(|runs| *runs > 0)?;
+        let (before, runs) = (self.tally.rate(then, &names), counted(runs, "run"));
+        let reason =
+            format!("in its scenarios, {} of the baseline failed like this, and none of {runs} here", before.words());
+        Some(compared(&then.smallest.1, Status::Gone, reason, [before.failed, 0]))
+    }
+
+    fn tally(&self, index: &Index) -> Tally {
+        let mut tally = Tally::default();
+        let name = |run: &Run| index.scenarios[run.scenario].name.clone();
+        index.runs.iter().for_each(|run| *tally.runs.entry(name(run)).or_default() += 1);
+        for (run, failure) in failures(index) {
+            let first = || Alike { smallest: (run.seed, failure.clone()), runs: BTreeMap::new() };
+            let alike = tally.failures.entry(self.likeness(failure)).or_insert_with(first);
+            *alike.runs.entry(name(run)).or_default() += 1;
+            if run.seed < alike.smallest.0 {
+                alike.smallest = (run.seed, failure.clone());
+            }
+        }
+        tally
+    }
+
+    /// A text that is equal for failures that are alike.
+    fn likeness(&self, failure: &RunFailure) -> String {
+        let property = failure.property.as_deref().unwrap_or_default();
+        match failure.details.as_ref().filter(|_| self.has_details) {
+            Some(details) => format!("{} {:?}", details.signature(property), subjects(details)),
+            None => property.to_owned(),
+        }
+    }
+}
+
+impl Comparison {
+    /// Whether this run has failed, and the failure is old.
+    pub fn is_old(&self, run: &Run) -> bool {
+        self.old_runs.contains(&(run.scenario, run.seed))
+    }
+
+    /// Whether all failures with this signature are old.
+    pub fn is_all_old(&self, signature: &str) -> bool {
+        self.of_group(signature).next().is_some() && self.of_group(signature).all(|it| it.status == Status::Old)
+    }
+
+    /// The failures of this sweep that have this signature.
+    pub fn of_group(&self, signature: &str) -> impl Iterator<Item = &ComparedFailure> {
+        self.report.failures.iter().filter(move |it| it.status != Status::Gone && it.signature == signature)
+    }
+
+    /// The failures that only the baseline has.
+    pub fn gone(&self) -> impl Iterator<Item = &ComparedFailure> {
+        self.report.failures.iter().filter(|failure| failure.status == Status::Gone)
+    }
+
+    /// The result in a line.
+    pub fn words(&self) -> String {
+        let BaselineReport { file, new, old, runs, .. } = &self.report;
+        format!(
+            "{} with a new failure, {old} with an old one; the baseline is {file}, of {}",
+            counted(*new, "run"),
+            counted(*runs, "run")
+        )
+    }
+}
+
+impl Tally {
+    fn rate(&self, alike: &Alike, scenarios: &[&String]) -> Rate {
+        let sum = |runs: &BTreeMap<String, u64>| scenarios.iter().filter_map(|name| runs.get(*name)).sum();
+        Rate { failed: sum(&alike.runs), of: sum(&self.runs) }
+    }
+}
+
+impl Rate {
+    fn words(self) -> String {
+        format!("{} of {}", self.failed, counted(self.of, "run"))
+    }
+}
+
+/// The violations that no scenario expects.
+fn failures(index: &Index) -> impl Iterator<Item = (&Run, &RunFailure)> {
+    let failed = index.runs.iter().filter(|run| matches!(index.judged(run), Exit::Violated | Exit::NoProgress));
+    failed.filter_map(|run| Some((run, run.trouble.as_deref()?)))
+}
+
+fn compared(failure: &RunFailure, status: Status, reason: String, [baseline_runs, runs]: [u64; 2]) -> ComparedFailure {
+    let RunFailure { message, replay, signature, .. } = failure.clone();
+    ComparedFailure { baseline_runs, message, reason, replay, runs, signature: signature.unwrap_or_default(), status }
+}
+
+/// The facts that tell the code path. The place of a crash is without its digits, because lines move.
+fn subjects(details: &Details) -> Vec<String> {
+    let text = |name: &str| details.facts.get(name).and_then(Fact::text);
+    let place = text("panic").and_then(|panic| Some(panic.rsplit_once(" at ")?.1)).filter(|place| !place.contains(' '));
+    let place = place.map(|place| place.replace(|letter: char| letter.is_ascii_digit(), ""));
+    SUBJECTS.into_iter().filter_map(text).map(str::to_owned).chain(place).collect()
+}
+
+/// Whether chance gives the later sweep so many of the failures less often than once in `one_in` times. This is Fisher's
+/// exact test, one-sided. Each weight is the probability of a split of the failures, relative to the observed split.
+fn has_risen((before, after): (Rate, Rate), one_in: u64) -> bool {
+    let weights = |from: Rate, to: Rate| {
+        let (mut weight, mut sum) = (OBSERVED, 0);
+        for moved in 0..from.failed.min(to.of - to.failed) {
+            let more = u128::from(from.failed - moved) * u128::from(to.of - to.failed - moved);
+            let less = u128::from(to.failed + moved + 1) * u128::from(from.of - from.failed + moved + 1);
+            weight = (weight.saturating_mul(more) / less).min(OBSERVED * OBSERVED);
+            sum += weight;
+        }
+        sum
+    };
+    (OBSERVED + weights(before, after)).saturating_mul(u128::from(one_in - 1)) < weights(after, before)
+}
+
+/// The weight of the observed split. A split that is this many times as likely decides the test alone.
+const OBSERVED: u128 = 1 << 32;
+
+/// A failure has become more frequent if chance explains its count in fewer than one of so many sweeps.
+const ONE_IN: u64 = 100;
+
+/// The facts whose values are words from a fixed set.
+const SUBJECTS: [&str; 4] = ["role", "request", "field", "what"];

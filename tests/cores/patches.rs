@@ -1,0 +1,85 @@
+//! A contributor's change to Kafka: `core source`, `--core-patch` and `kafka:PATH`, with the real JDK.
+//!
+//! The checkout is made of Maven's jars, in Gradle's layout. No test runs Gradle.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::{KAFKA, is_there};
+
+fn folder(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    let _ = fs::remove_dir_all(&folder);
+    fs::create_dir_all(&folder).expect("target/tmp can be written");
+    folder
+}
+
+/// The exit code, and all that was printed.
+fn call(folder: &Path, line: &str) -> (i32, String) {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+    let output = command.args(line.split(' ')).current_dir(folder).output().expect("the program starts");
+    (output.status.code().unwrap_or(-1), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
+}
+
+/// Fetches a class into the folder `my-patch`, and replaces a text in it.
+fn patch(folder: &Path, class: &str, (from, to): (&str, &str)) {
+    let _ = fs::remove_dir_all(folder.join("my-patch"));
+    let (code, printed) = call(folder, &format!("core source {KAFKA} {class} my-patch"));
+    assert_eq!(code, 0, "{printed}");
+    let file = folder.join(format!("my-patch/{class}.java"));
+    let text = fs::read_to_string(&file).expect("the source");
+    assert!(text.contains(from), "{class} lacks {from}");
+    fs::write(file, text.replace(from, to)).expect("the source can be changed");
+}
+
+fn make_checkout(checkout: &Path) {
+    let command = kraftbed::foreign::built_in::command(KAFKA, &|_| ()).expect("the core is built");
+    let words: Vec<&str> = command.split(' ').collect();
+    for jar in words[words.len() - 2].split(':').skip(1).map(|entry| Path::new(words[1]).join(entry)) {
+        let name = jar.file_name().expect("a file").to_string_lossy();
+        let place = match name.strip_suffix("-4.3.1.jar").filter(|_| name.starts_with("kafka")) {
+            Some(module) => format!("{}/build/libs", module.strip_prefix("kafka-").unwrap_or("core")),
+            None => "core/build/dependant-libs-2.13.18".to_owned(),
+        };
+        fs::create_dir_all(checkout.join(&place)).expect("a folder");
+        std::os::unix::fs::symlink(&jar, checkout.join(place).join(&*name)).expect("a link");
+    }
+}
+
+#[test]
+fn a_mistake_in_one_line_of_the_raft_client_is_caught() {
+    if !is_there(KAFKA, &["javac", "mvn"]) {
+        return;
+    }
+    let folder = folder("one-line");
+    patch(&folder, "KafkaRaftClient", ("Math.min(endOffset()", "Math.max(endOffset()"));
+    let (code, printed) = call(&folder, "sweep --core kafka:4.3.1 --core-patch my-patch --seeds 20");
+    assert_eq!(code, 1, "{printed}");
+    assert!(printed.contains("\nFAILED committed_is_durable_on_majority: "), "{printed}");
+    assert!(printed.contains(" --core-patch my-patch --core-build 'kafka 4.3.1 with patch "), "{printed}");
+}
+
+#[test]
+fn a_build_that_the_adapter_does_not_fit_is_bad_input() {
+    if !is_there(KAFKA, &["javac", "mvn"]) {
+        return;
+    }
+    let folder = folder("misfit");
+    make_checkout(&folder.join("kafka"));
+    let sweep = "sweep light --core kafka:kafka --core-patch my-patch --jobs 1";
+    let create = "Files.createTempFile(\"a\", \"b\"); try (final FileOutputStream";
+    for (class, change, expected) in [
+        ("KafkaRaftClient", ("public void poll()", "public void pollOnce()"), "KafkaRaftClient.poll()"),
+        (
+            "FileQuorumStateStore",
+            ("try (final FileOutputStream", create),
+            "it calls java.nio.file.Files.createTempFile",
+        ),
+    ] {
+        patch(&folder, class, change);
+        let (code, printed) = call(&folder, sweep);
+        assert_eq!((code, printed.matches("the adapter does not fit").count()), (2, 1), "{printed}");
+        assert!(printed.contains(expected) && !printed.contains("no findings are known"), "{printed}");
+    }
+}
