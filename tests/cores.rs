@@ -196,14 +196,6 @@ fn a_seed_has_one_digest_with_every_jdk_and_any_identity_hashes() {
     }
 }
 
-#[test]
-fn the_loser_of_three_voters_fails_with_default_settings() {
-    if is_there(KAFKA, &["javac", "mvn"]) {
-        let verdict = play_shipped("loser_of_three_restarts", &format!("{KAFKA} +real_fetch_wait"), 2).outcome.verdict;
-        assert!(verdict.message().is_some_and(|told| told.contains("unexpected invalid request")), "{verdict:?}");
-    }
-}
-
 /// A broker does not sync, so a power loss takes its log; that violates nothing. A controller that is no voter keeps its log.
 #[test]
 fn an_observer_is_a_broker_and_is_not_accused_of_its_unsynced_log() {
@@ -230,40 +222,64 @@ fn an_observer_is_a_broker_and_is_not_accused_of_its_unsynced_log() {
     assert!(syncs_of_log("+controller_observers") > 10);
 }
 
-/// The seeds by which findings show in their scenarios: a version of Kafka, a finding, a seed.
-const PINNED: &[(&str, &str, u64)] = &[
-    ("kafka:3.9.0", "candidates_retry_in_step", 11),
-    ("kafka:3.9.0", "leader_replaces_vote", 1),
-    ("kafka:3.9.0", "returning_voter_deposes_leader", 1),
-    ("kafka:3.9.0", "single_candidate_fails_to_start_again", 1),
-    ("kafka:4.1.0", "follower_spins_while_its_fetch_waits", 1),
-    (KAFKA, "candidate_times_out_in_its_own_sync", 1),
-    (KAFKA, "first_successor_loses_its_pre_vote", 1),
-    (KAFKA, "observer_spins_after_fetch_timeout", 1),
-    (KAFKA, "observer_spins_without_leader", 1),
-    (KAFKA, "restarted_loser_fails", 4),
-    (KAFKA, "restarted_voter_vouches_for_unsynced_records", 1),
-    (KAFKA, "single_voter_commits_before_it_syncs", 1),
-];
+/// A finding on the page of findings, with the words of the command that shows it.
+struct Shown {
+    finding: &'static str,
+    scenario: &'static str,
+    seed: u64,
+    core: &'static str,
+}
+
+fn findings_of_the_page() -> Vec<Shown> {
+    let sections = include_str!("../src/foreign/kafka/FINDINGS.md").split("\n### ").skip(1);
+    let shown = |section: &'static str| {
+        let (_, command) = section.split_once("$ kraftbed run ")?;
+        let (scenario, rest) = command.split_once(" --seed ")?;
+        let (seed, rest) = rest.split_once(" --core ")?;
+        let core = rest.split_once(" --known none\n")?.0.trim_matches('\'');
+        Some(Shown {
+            finding: section.split_once("\n\n`")?.1.split_once('`')?.0,
+            scenario,
+            seed: seed.parse().ok()?,
+            core,
+        })
+    };
+    sections.map(|section| shown(section).unwrap_or_else(|| panic!("no name and command in\n{section}"))).collect()
+}
 
 #[test]
-fn every_known_finding_shows_and_its_cure_takes_it_away() {
+fn every_command_of_the_page_shows_its_finding_and_the_cure_takes_it_away() {
     if !is_there(KAFKA, &["javac", "mvn"]) {
         return;
     }
     let library = Library::new(format!("{ROOT}/scenarios"));
-    for &(core, name, seed) in PINNED {
+    let mut wrong = Vec::new();
+    for Shown { finding, scenario, seed, core } in findings_of_the_page() {
         open(core, &|_| ()).unwrap_or_else(|trouble| panic!("{core}: {trouble}"));
         let known = Known::choose(None, [core]).expect("the list that comes with the core");
-        let finding = known.findings.iter().find(|finding| finding.name == name).expect("the list has it");
-        let mut named = library.find(&finding.shown_by.scenario).expect("a scenario").remove(0);
+        let mut named = library.find(scenario).expect("a scenario").remove(0);
         named.scenario.set_core(core);
         let run = |named: &Named| -> Result<_, Infallible> {
             Ok(Some(run(&fit(named.scenario.draw(seed, &named.name)), RunOptions::default()).outcome))
         };
-        let Ok(Some(cured)) = known.run(&named, run) else { panic!("{name}: no run") };
-        assert!(cured.found.iter().any(|found| found.name == name), "{core} {name}: {:?}", cured.found);
-        assert_eq!(cured.made.verdict, Verdict::Passed, "{core} {name} with its cure");
+        let Ok(Some(cured)) = known.run(&named, run) else { panic!("{finding}: no run") };
+        if cured.found.first().is_none_or(|first| first.name != finding) || cured.made.verdict != Verdict::Passed {
+            wrong.push(format!("{finding}: found {:?}, and then {:?}", cured.found, cured.made.verdict));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// The versions after the fixes of KAFKA-18723 and KAFKA-19354 pass the runs that show these findings.
+#[test]
+fn late_responses_and_few_bootstrap_servers_do_no_harm_since_their_fixes() {
+    if !is_there(KAFKA, &["javac", "mvn"]) {
+        return;
+    }
+    let fixed = ["late_response_has_other_records", "observer_ignores_named_leader"];
+    for Shown { scenario, seed, .. } in findings_of_the_page().into_iter().filter(|it| fixed.contains(&it.finding)) {
+        let outcome = play_shipped(scenario, &format!("{KAFKA} +rest_as_observer"), seed).outcome;
+        assert_eq!(outcome.verdict, Verdict::Passed, "{scenario}");
     }
 }
 
@@ -297,25 +313,12 @@ fn a_short_spin_has_the_role_in_which_it_happened() {
     }
 }
 
-/// The finding `restarted_voter_vouches_for_unsynced_records` can cost a client its record.
 #[test]
-fn an_acknowledged_record_is_lost_unless_restarted_voters_sync() {
-    if !is_there(KAFKA, &["javac", "mvn"]) {
-        return;
-    }
-    let lost = |core: &str| match play_shipped("acknowledged_record_is_lost", core, 1).outcome.verdict {
-        Verdict::Violated(violation) => Some(violation.property),
-        _ => None,
-    };
-    assert_eq!(lost(KAFKA), Some("acked_writes_survive"));
-    assert_eq!(lost(&format!("{KAFKA} +sync_on_start")), None);
-}
-
-#[test]
-fn every_known_finding_has_a_pinned_seed() {
+fn every_known_finding_is_on_the_page() {
+    let page = findings_of_the_page();
     for list in Known::lists(None, "kafka").expect("the lists that come with the core") {
         for finding in &list.findings {
-            assert!(PINNED.iter().any(|(_, name, _)| *name == finding.name), "{} is not pinned", finding.name);
+            assert!(page.iter().any(|shown| shown.finding == finding.name), "FINDINGS.md lacks {}", finding.name);
         }
     }
 }

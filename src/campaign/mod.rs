@@ -5,6 +5,7 @@
 
 pub mod coverage;
 pub mod findings;
+pub(crate) mod general_sweep;
 pub mod hunt;
 mod judged;
 pub mod known;

@@ -44,9 +44,7 @@ pub(crate) fn note(core: &str) -> Option<String> {
 /// The switches of a shipped adapter that are not the cure of a finding.
 pub(crate) fn other_switches(name: &str) -> &'static [&'static str] {
     match name {
-        "kafka" => {
-            &["bootstrap_from_all", "controller_observers", "log_debug", "log_trace", "real_fetch_wait", "send_at_once"]
-        }
+        "kafka" => &["controller_observers", "log_debug", "log_trace", "real_fetch_wait"],
         _ => &[],
     }
 }

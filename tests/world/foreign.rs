@@ -248,6 +248,23 @@ fn a_table_says_how_soon_findings_show_and_which_are_gone() {
     assert_eq!(seen.code, 0, "{}{}", seen.stdout, seen.stderr);
     assert!(seen.stdout.contains("\n| `votes_twice` | TOY-1 | `foreign` | "), "{}", seen.stdout);
     assert!(!seen.stdout.contains("not in"), "{}", seen.stdout);
+    let swept = desk.call(&[
+        "sweep",
+        "--library",
+        "library",
+        "--core",
+        &toy("--vote-twice"),
+        "--known",
+        "bad.json",
+        "--seeds",
+        "10",
+    ]);
+    assert_eq!(swept.code, 0, "{}{}", swept.stdout, swept.stderr);
+    let general =
+        ["core", "findings", "toy", "--known", "bad.json", "--library", "library", "--general", "sim-results"];
+    let table = desk.call(&general).stdout;
+    let cells: Vec<&str> = table.lines().last().expect("a row").split('|').map(str::trim).collect();
+    assert_eq!(cells[5], format!("run {}", cells[4]), "the sweep has one scenario, so run N has seed N: {table}");
     let gone = findings("good.json");
     assert_eq!(gone.code, 7, "{}{}", gone.stdout, gone.stderr);
     assert!(

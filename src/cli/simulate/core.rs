@@ -1,18 +1,16 @@
-//! `kraftbed core check COMMAND`: tries an adapter for another core. `kraftbed core findings NAME`: looks for its known findings.
+//! `kraftbed core check COMMAND`: tries an adapter for another core.
 //! `kraftbed core source`: fetches a file of Kafka for a patch.
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;
 use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
-use crate::campaign::findings::{FindingSearch, Search, search_lists};
+use crate::campaign::Named;
 use crate::campaign::known::Cured;
-use crate::campaign::store::results;
-use crate::campaign::{FindingList, Library, Named};
 use crate::cli::shared::stdout::{complain, say, say_lines};
-use crate::cli::simulate::{consent, core_name, known, show};
+use crate::cli::simulate::{core_name, findings, known, show};
 use crate::foreign;
 use crate::foreign::builds;
 use crate::foreign::check::{Played, RuleResult, SEED, check, rule_of};
@@ -62,19 +60,7 @@ not answer `hello`; 3 it does not answer later.")]
     #[command(after_help = "\
 Exit codes: 0 all is as listed; 1 a version shows a finding that its list lacks; 3 a run came to no verdict; 4 no findings are
 known; 7 a listed finding is gone.")]
-    Findings {
-        /// The core; with a version, such as kafka:4.3.1, only that one.
-        #[arg(default_value = "kafka")]
-        name: String,
-        /// Take the findings of this file, and look for them in the core that it names.
-        #[arg(long, value_name = "FILE")]
-        known: Option<PathBuf>,
-        /// Use the scenarios in this folder, not those in `scenarios` or in the program.
-        #[arg(long, value_name = "FOLDER")]
-        library: Option<PathBuf>,
-        #[command(flatten)]
-        consent: consent::Arguments,
-    },
+    Findings(findings::Arguments),
 }
 
 /// Runs it.
@@ -85,9 +71,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             run_check(&patch.on(core), known)
         }
         Action::Source { core, class, folder } => run_source(core, class, &name::folder(folder)),
-        Action::Findings { name, known, library, consent } => {
-            run_findings(name, known.as_deref(), &Library::choose(library.as_deref()), consent)
-        }
+        Action::Findings(arguments) => findings::run(arguments),
     }
 }
 
@@ -151,75 +135,4 @@ fn failure_line(broken_rules: usize, failed_runs: u32) -> String {
     let rules = (broken_rules > 0).then(|| format!("{} {verb} broken", counted(broken_rules, "rule")));
     let runs = (failed_runs > 0).then(|| format!("{} failed", counted(failed_runs, "run")));
     format!("FAILED: {}", rules.into_iter().chain(runs).collect::<Vec<_>>().join(", and "))
-}
-
-/// A finding that a list lacks is a violation, one that its core has lost is missed. The first of these that there is
-/// decides the exit code, whatever the order of the findings.
-fn run_findings(
-    name: &str,
-    known: Option<&Path>,
-    library: &Library,
-    consent: &consent::Arguments,
-) -> Result<Exit, Box<dyn Error>> {
-    results::silence_panics();
-    let (family, version) = name.split_once(':').map_or((name, None), |(family, _)| (family, Some(name)));
-    let lists = match version.filter(|_| known.is_none()) {
-        Some(core) => vec![FindingList { core: Some(core.to_owned()), ..FindingList::choose(None, [core])? }],
-        None => FindingList::lists(known, family)?,
-    };
-    if lists.iter().all(|list| list.findings.is_empty()) {
-        complain(format_args!("kraftbed: no findings of {} are known", plain::line(name)));
-        return Ok(Exit::NothingSelected);
-    }
-    let cores: Vec<&str> = lists.iter().map(|list| list.core.as_deref().unwrap_or_default()).collect();
-    for (list, core) in lists.iter().zip(&cores).filter(|(list, _)| list.core.is_some()) {
-        if let (Some(file), [command]) = (known, &builds::commands([core])[..]) {
-            consent.allow(&file.display().to_string(), command)?;
-        }
-        let shown_by = list.findings.iter().flat_map(|finding| library.find(&finding.shown_by.scenario)).flatten();
-        consent.allow_scenarios(&shown_by.collect::<Vec<_>>(), Some(core))?;
-    }
-    let found = search_lists(&lists, library, &|line| complain(format_args!("kraftbed: {line}")))?;
-    let versions: Vec<&str> =
-        cores.iter().map(|core| core.strip_prefix(family).unwrap_or(core).trim_start_matches(':')).collect();
-    say(format_args!("| finding | ticket | scenario | {} |", versions.join(" | ")))?;
-    say(format_args!("|{}", "---|".repeat(3 + versions.len())))?;
-    found.iter().try_for_each(|searched| say(row(searched)))?;
-    let (mut is_new, mut is_gone, mut is_undecided) = (false, false, false);
-    for searched in &found {
-        let (finding, shown_by) = (plain::line(&searched.finding.name), &searched.finding.shown_by);
-        let scenario = &shown_by.scenario;
-        for list in searched.unlisted() {
-            complain(format_args!("NEW {finding}: {} shows it, and its list lacks it", cores[list]));
-            is_new = true;
-        }
-        for list in searched.gone() {
-            let (core, runs) = (cores[list], counted(shown_by.seeds, "run"));
-            complain(format_args!("GONE {finding}: {runs} of {scenario} with {core} should have shown it"));
-            is_gone = true;
-        }
-        for (core, search) in cores.iter().zip(&searched.searches) {
-            let Search::Undecided { seed, .. } = search else { continue };
-            complain(format_args!("UNDECIDED {finding}: no result for seed {seed} of {scenario} with {core}"));
-            is_undecided = true;
-        }
-    }
-    let exits = [(is_new, Exit::Violated), (is_gone, Exit::Missed), (is_undecided, Exit::Undecided)];
-    Ok(exits.into_iter().find(|(is_so, _)| *is_so).map_or(Exit::Passed, |(_, exit)| exit))
-}
-
-fn row(searched: &FindingSearch) -> String {
-    let cell = |search: &Search| match search {
-        Search::Seen { seed } => seed.to_string(),
-        Search::NotSeen { seeds } => format!("not in {seeds}"),
-        Search::Undecided { seeds, .. } => format!("undecided in {seeds}"),
-    };
-    let (finding, cells) = (&searched.finding, searched.searches.iter().map(cell).collect::<Vec<_>>());
-    let name = plain::line(&finding.name);
-    format!(
-        "| `{name}` | {} | `{}` | {} |",
-        plain::line(finding.ticket()),
-        finding.shown_by.scenario,
-        cells.join(" | ")
-    )
 }

@@ -7,6 +7,7 @@ pub(crate) mod core_name;
 mod debug;
 pub mod environment;
 pub mod export;
+mod findings;
 pub mod hunt;
 pub mod known;
 pub mod list;

@@ -9,7 +9,7 @@ use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::Rule;
 use crate::sim::foreign::gateway::{CoreRequest, Done};
 use crate::sim::foreign::host::Breach;
-use crate::sim::foreign::messages::Fields;
+use crate::sim::foreign::messages::{Fields, Reads};
 use crate::sim::foreign::node::Peer;
 use crate::sim::network::Packet;
 use crate::sim::observe::peer_requests::PeerMessage;
@@ -65,9 +65,11 @@ impl World<'_> {
     }
 
     pub(super) fn client_asks(&mut self, host: HostId, connection: ConnectionId, frame: &Bytes) {
-        let told = self.foreign_nodes.hello(host).map(|hello| hello.view.clone()).unwrap_or_default();
+        let Some(hello) = self.foreign_nodes.hello(host) else { return };
+        let (told, reads) = (hello.view.clone(), hello.reads);
         let Some(node) = self.foreign(host) else { return };
         let leader = node.leader(&told);
+        let is_follower = leader.is_none_or(|(leader, _)| leader.0 != host.0);
         let mut replies = Vec::new();
         let request = node.gateway.on_frame(connection, frame, leader, &mut replies);
         if let (Some((msg_id, CoreRequest::Read { from, limit })), Some(told)) = (&request, &mut node.told) {
@@ -77,6 +79,11 @@ impl World<'_> {
         match request {
             Some((msg_id, CoreRequest::Append { value })) => {
                 self.send_to_core(host, "append", Fields::Append { msg_id, value: Blob(value) });
+            }
+            // The end of the log counts as linearizable. Of this core, only the leader of a calm cluster knows it.
+            Some((msg_id, CoreRequest::Read { limit: 0, .. })) if reads == Reads::Committed && is_follower => {
+                let refusal = self.client_told(host, msg_id, Done::Failed { code: NOT_LEADER });
+                refusal.expect("invariant: the gateway has this request");
             }
             Some((msg_id, CoreRequest::Read { from, limit })) => {
                 self.send_to_core(host, "read", Fields::Read { msg_id, offset: from.0, limit });
@@ -132,6 +139,9 @@ impl World<'_> {
         }
     }
 }
+
+/// The protocol's error `temporarily-unavailable`. The client then asks the leader.
+const NOT_LEADER: u32 = 11;
 
 /// Messages to a node that wait for the connection. Further ones are lost.
 const WAITING_MAX: usize = 1000;

@@ -36,6 +36,7 @@ struct NodeHistory {
     is_shutting_down: bool,
     /// Whether a process was killed since the last power loss. Its unsynced writes can still be in the page cache.
     was_killed: bool,
+    has_lost_power: bool,
     end_at_start: Offset,
     has_log_grown: bool,
     /// The last epoch in which the node sent a Vote request that was no pre-vote.
@@ -91,6 +92,7 @@ impl Circumstances {
                     is_voter: node.is_voter,
                     has_stopped: true,
                     was_killed,
+                    has_lost_power: *power || node.has_lost_power,
                     idle: node.idle,
                     ..NodeHistory::default()
                 };
@@ -156,6 +158,7 @@ const OF_NODE: &[(&str, OfNode)] = &[
     ("observer", |node, _| !node.is_voter),
     ("restarted", |node, _| node.has_stopped),
     ("restarted_after_kill", |node, _| node.was_killed),
+    ("power_lost", |node, _| node.has_lost_power),
     ("log_not_grown", |node, _| node.state.is_some() && !node.has_log_grown),
     ("epoch_has_had_leader", |node, run| node.state.is_some_and(|(_, epoch)| run.led >= Some(epoch))),
 ];

@@ -163,12 +163,12 @@ final class Node {
             && (!mailbox.isWaiting() || outgoing.isDue() || mailbox.patience() <= 0 && idlePolls < IDLE_POLLS_MAX));
     }
 
-    /** Kafka's names of the settings are those of the simulator with other separators. */
+    /** Kafka's names of the timeouts are those of the simulator with other separators. */
     private static QuorumConfig config(JsonNode settings) {
         Map<String, Object> values = new HashMap<>();
         for (String name : QuorumConfig.CONFIG_DEF.names()) {
             JsonNode value = settings.path(name.replace("controller.quorum.", "").replace('.', '_'));
-            if (value.isNumber())
+            if (value.isNumber() && name.endsWith(".ms"))
                 values.put(name, value.asInt());
         }
         return new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, values, false));

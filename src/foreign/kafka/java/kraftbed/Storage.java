@@ -2,6 +2,7 @@ package kraftbed;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import kraftbed.disk.Cures;
 import kraftbed.disk.Folder;
 
 import java.util.Random;
@@ -22,7 +23,7 @@ final class Storage {
     /** Recovers the log from the files of the message. */
     Storage(Message start, Clock clock, Random random, Outputs outputs) {
         JsonNode settings = start.settings;
-        folder = new Folder(start.files, outputs::tell);
+        folder = new Folder(start.files, outputs::tell, new Cures(name -> settings.path(name).asBoolean()));
         enter();
         tasks = new Tasks(clock, random);
         elections = new ElectionFile(settings);

@@ -29,14 +29,17 @@ public final class Folder {
 
     /** The file behind each buffer that Kafka takes for a memory mapping. */
     final Map<ByteBuffer, Inode> mappings = new IdentityHashMap<>();
+    final Outputs outputs;
+    final Cures cures;
     private final TreeMap<String, Inode> files = new TreeMap<>();
-    private final Outputs outputs;
     /** Whether a name may not be durable. An earlier process may have left such names. */
     private boolean hasUnsyncedNames = true;
 
-    public Folder(Map<String, byte[]> contents, Outputs outputs) {
+    public Folder(Map<String, byte[]> contents, Outputs outputs, Cures cures) {
         this.outputs = outputs;
-        contents.forEach((name, bytes) -> files.put(name, new Inode(name, bytes, outputs)));
+        this.cures = cures;
+        contents.forEach((name, bytes) -> files.put(name, new Inode(name, bytes, this)));
+        files.values().forEach(cures::beforeRecovery);
     }
 
     /** Kafka's file operations go to this folder from here on. */
@@ -62,7 +65,8 @@ public final class Folder {
     Inode findOrCreate(Path path) {
         Inode file = find(path);
         if (file == null) {
-            file = new Inode(name(path), new byte[0], outputs);
+            cures.beforeCreation(this, name(path));
+            file = new Inode(name(path), new byte[0], this);
             files.put(file.name, file);
             changeNames("write", "file", file.name, "at", 0, "bytes", new byte[0]);
         }
@@ -77,6 +81,7 @@ public final class Folder {
         if (replaced != null)
             replaced.name = null;
         changeNames("rename", "file", name(from), "to", file.name);
+        cures.afterTruncation(this, name(from));
     }
 
     /** Returns whether there was such a file. */
@@ -95,8 +100,8 @@ public final class Folder {
         hasUnsyncedNames = false;
     }
 
-    /** Makes all files and names durable. Only cures do that. */
-    public void syncAll() {
+    /** Makes all files and names durable. */
+    void syncAll() {
         files.values().forEach(Inode::sync);
         syncNames();
     }

@@ -7,18 +7,18 @@ import java.util.Arrays;
 final class Inode {
     /** Null if the file is removed or replaced. */
     String name;
-    private final Folder.Outputs outputs;
+    private final Folder folder;
     /** Zeros follow the content. */
     private byte[] bytes;
     private int length;
     /** Whether a sync has work to do. An earlier process may have left bytes that are not durable. */
     private boolean isDirty = true;
 
-    Inode(String name, byte[] bytes, Folder.Outputs outputs) {
+    Inode(String name, byte[] bytes, Folder folder) {
         this.name = name;
         this.bytes = bytes;
         this.length = bytes.length;
-        this.outputs = outputs;
+        this.folder = folder;
     }
 
     /** Returns the number of bytes, which are all that remain in the source. */
@@ -39,15 +39,19 @@ final class Inode {
         if (end == length)
             return;
         reserve(end);
-        Arrays.fill(bytes, Math.min(end, length), length, (byte) 0);
+        boolean isShorter = end < length;
+        if (isShorter)
+            Arrays.fill(bytes, end, length, (byte) 0);
         length = end;
         change("truncate", "file", name, "length", end);
+        if (isShorter && name != null)
+            folder.cures.afterTruncation(folder, name);
     }
 
     /** Kafka syncs both indexes with each sync of a segment. They seldom change, and then that takes no time. */
     void sync() {
         if (isDirty && name != null)
-            outputs.tell("sync", "file", name);
+            folder.outputs.tell("sync", "file", name);
         isDirty = false;
     }
 
@@ -68,7 +72,7 @@ final class Inode {
     private void change(String type, Object... fields) {
         isDirty = true;
         if (name != null)
-            outputs.tell(type, fields);
+            folder.outputs.tell(type, fields);
     }
 
     private void reserve(int size) {

@@ -1,0 +1,55 @@
+package kraftbed.disk;
+
+import java.nio.ByteBuffer;
+import java.util.function.Predicate;
+
+/** The cures for findings about Kafka's segments. They act on the disk, so Kafka's code stays as it is. */
+public final class Cures {
+    private static final String SEGMENT = ".log";
+    /** Places in the header of a record batch, which begins with its offset. */
+    private static final int LENGTH_AT = 8;
+    private static final int LENGTH_END = 12;
+    private static final int LAST_OFFSET_DELTA_AT = 23;
+    private static final int HEADER_BYTES = 61;
+
+    private final boolean isTruncationSynced;
+    private final boolean isRollSynced;
+    private final boolean areOffsetsChecked;
+
+    /** Takes a test for whether the switch of a name is on. */
+    public Cures(Predicate<String> isOn) {
+        isTruncationSynced = isOn.test("sync_on_truncate");
+        isRollSynced = isOn.test("sync_on_roll");
+        areOffsetsChecked = isOn.test("check_offsets");
+    }
+
+    /** Kafka has shortened this file, or renamed it before its removal. */
+    void afterTruncation(Folder folder, String name) {
+        if (isTruncationSynced && name.endsWith(SEGMENT))
+            folder.syncAll();
+    }
+
+    void beforeCreation(Folder folder, String name) {
+        if (isRollSynced && name.endsWith(SEGMENT))
+            folder.syncAll();
+    }
+
+    /** Erases the length of the first batch with a wrong offset, so that Kafka's recovery ends the log there. */
+    void beforeRecovery(Inode file) {
+        if (!areOffsetsChecked || !file.name.endsWith(SEGMENT))
+            return;
+        long expected = Long.parseLong(file.name.substring(0, file.name.length() - SEGMENT.length()));
+        ByteBuffer bytes = file.read(0, file.length());
+        for (long at = 0; at + HEADER_BYTES <= file.length(); ) {
+            int length = bytes.getInt((int) at + LENGTH_AT);
+            if (length <= 0)
+                return;
+            if (bytes.getLong((int) at) != expected) {
+                file.write(ByteBuffer.allocate(Integer.BYTES), at + LENGTH_AT);
+                return;
+            }
+            expected += bytes.getInt((int) at + LAST_OFFSET_DELTA_AT) + 1;
+            at += LENGTH_END + (long) length;
+        }
+    }
+}
