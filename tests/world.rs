@@ -10,6 +10,8 @@ mod cache;
 mod check;
 #[path = "world/commands.rs"]
 mod commands;
+#[path = "world/core_log.rs"]
+mod core_log;
 #[path = "world/core_settings.rs"]
 mod core_settings;
 #[path = "world/cores.rs"]

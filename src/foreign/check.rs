@@ -22,6 +22,7 @@ use crate::plain;
 use crate::scenario::Scenario;
 use crate::sim::RunOptions;
 use crate::sim::foreign::core::split_settings;
+use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Fields, Message, PROTOCOL};
 use crate::sim::foreign::turns::wait;
 use crate::sim::foreign::{CoreError, Rule};
@@ -88,10 +89,7 @@ pub type PlayCured<'c> = &'c dyn Fn(&'static str, Scenario, &dyn Fn(&Scenario) -
 /// Tries a core and reports each result. After a broken rule, only the rules are tried that do not depend on it.
 pub fn check(core: &str, play_cured: PlayCured<'_>, report: &mut dyn FnMut(&RuleResult)) -> Result<(), CoreError> {
     let command = &built_in::command(split_settings(core).0, &|_| ())?;
-    if let Err(error) = unasked(command) {
-        report(&RuleResult::of(&error));
-        return Ok(());
-    }
+    let Ok(features) = unasked(command).inspect_err(|error| report(&RuleResult::of(error))) else { return Ok(()) };
     let mut lines = Vec::new();
     for (scenario, text) in RUNS {
         let (tape, result) = play(core, (scenario, text), play_cured, report);
@@ -112,6 +110,9 @@ pub fn check(core: &str, play_cured: PlayCured<'_>, report: &mut dyn FnMut(&Rule
     if is_same {
         for (rule, how, trial) in TRIALS {
             report_trial((*rule, how), report, || trial(command, &tape));
+        }
+        if features.contains(&Feature::Log) {
+            report_trial((Rule::SameAnswers, "log lines change no other output"), report, || with_log(command, &tape));
         }
     }
     report_trial((Rule::EndsWithInput, "with exit code 0"), report, || to_its_end(command));
@@ -174,9 +175,13 @@ pub(crate) fn rule_of(message: &str) -> Option<Rule> {
     RULES.into_iter().find(|rule| message.starts_with(&rule.to_string()))
 }
 
+fn hello() -> Vec<u8> {
+    Message { kind: "hello", to: None, fields: Fields::Hello { protocol: PROTOCOL } }.line()
+}
+
 fn greeted(command: &str) -> Result<Process, CoreError> {
     let mut process = Process::start(command, PATIENCE)?;
-    process.exchange(&Message { kind: "hello", to: None, fields: Fields::Hello { protocol: PROTOCOL } }.line())?;
+    process.exchange(&hello())?;
     Ok(process)
 }
 
@@ -184,15 +189,26 @@ fn replay(process: &mut Process, tape: &Tape, rule: Rule) -> Result<(), CoreErro
     tape.lines.iter().try_for_each(|(asked, answer)| compare(rule, asked, answer, &process.exchange(asked)?))
 }
 
-/// Fails if the process writes more than the answer to `hello`.
-fn unasked(command: &str) -> Result<(), CoreError> {
-    let mut process = greeted(command)?;
+/// Fails if the process writes more than the answer to `hello`. Returns the features that this answer lists.
+fn unasked(command: &str) -> Result<Vec<Feature>, CoreError> {
+    let mut process = Process::start(command, PATIENCE)?;
+    let greeting = process.exchange(&hello())?;
     std::thread::sleep(PAUSE * 5);
-    process.expect_silence()
+    process.expect_silence().map(|()| Feature::listed_in(&greeting))
 }
 
 fn in_another_process(command: &str, tape: &Tape) -> Result<(), CoreError> {
     replay(&mut greeted(command)?, tape, Rule::SameAnswers)
+}
+
+/// The runs of the tape again, as a recorded run plays them: each `start` asks for log lines.
+fn with_log(command: &str, tape: &Tape) -> Result<(), CoreError> {
+    let mut process = greeted(command)?;
+    for (asked, answer) in &tape.lines {
+        let line = String::from_utf8_lossy(asked).replacen(r#""settings":{"#, r#""settings":{"log":true,"#, 1);
+        compare(Rule::SameAnswers, line.as_bytes(), answer, &process.exchange(line.as_bytes())?)?;
+    }
+    Ok(())
 }
 
 fn in_a_pause(command: &str, tape: &Tape) -> Result<(), CoreError> {

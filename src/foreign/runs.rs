@@ -65,7 +65,11 @@ pub(crate) async fn take_turns_full(
             Err(error) => return sim::not_run(plan, error),
         };
         let mut finished = sim::run::take_turns_full(plan, options, &mut team.cores, is_wanted).await;
-        finished.core_log = team.hubs.iter().map(|hub| hub.take_log()).collect();
+        let standard_error: String = team.hubs.iter().map(|hub| hub.take_log()).collect();
+        if !finished.core_log.is_empty() && !standard_error.is_empty() {
+            finished.core_log += "\nstandard error:\n";
+        }
+        finished.core_log += &standard_error;
         if team.cores.error().is_none() {
             return finished;
         }

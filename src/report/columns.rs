@@ -19,12 +19,18 @@ use crate::history::objects::Clock;
 use crate::report::tracks::{Field, ROLES, Track, tracks};
 use crate::report::{Finding, Operation, Report, schema};
 use crate::time::Instant;
+use crate::trace::core_log::LogLine;
 use crate::trace::timeline;
 use crate::trace::words;
 use crate::trace::{Event, EventKind, Place};
 
 /// The whole of the data, as the text of a JSON object.
 pub fn json(report: &Report<'_>) -> String {
+    json_with_log(report, &[])
+}
+
+/// The same, with the log lines of the run's cores.
+pub(crate) fn json_with_log(report: &Report<'_>, log: &[LogLine]) -> String {
     let spans = vec![(None, None); report.operations.len()];
     let mut table = Table { spans, ..Table::default() };
     table.name_places(report);
@@ -32,7 +38,7 @@ pub fn json(report: &Report<'_>) -> String {
         [] => table.enter_operations(&report.operations),
         events => table.enter(events),
     }
-    table.write(report)
+    table.write(report, log)
 }
 
 /// The data as the page reads it: `run.js` says what it makes of them.
@@ -62,6 +68,9 @@ struct PageData<'a> {
     text: Vec<usize>,
     cause: Vec<usize>,
     peer: Vec<usize>,
+    /// The log lines of cores: the row that each follows, its time, its place, and its text.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    log: Vec<(usize, u64, usize, &'a str)>,
 }
 
 /// [`Finding`] on the page.
@@ -229,7 +238,7 @@ impl Table {
         }
     }
 
-    fn write(mut self, report: &Report<'_>) -> String {
+    fn write(mut self, report: &Report<'_>, log: &[LogLine]) -> String {
         let operations = self.operations(report);
         let mut before = 0;
         let since = self.rows.iter().map(|row| row.at.0 - std::mem::replace(&mut before, row.at.0));
@@ -256,7 +265,14 @@ impl Table {
             text: self.rows.iter().map(|row| row.text).collect(),
             cause: self.rows.iter().enumerate().map(back).collect(),
             peer: self.rows.iter().map(|row| row.peer.map_or(0, |peer| peer + 1)).collect(),
+            log: log.iter().filter_map(|line| self.log_line(report.events, line)).collect(),
         })
+    }
+
+    /// `None` for a line that is of another run.
+    fn log_line<'l>(&self, events: &[Event], line: &'l LogLine) -> Option<(usize, u64, usize, &'l str)> {
+        let row = events.binary_search_by_key(&line.after, |event| event.id).ok()?;
+        Some((row, line.at.0, *self.place_numbers.get(&words::place(Place::Node(line.node)))?, &line.text))
     }
 
     fn operations(&mut self, report: &Report<'_>) -> Vec<(usize, usize, u8, i64, i64)> {

@@ -8,9 +8,15 @@ use std::fmt::Write;
 use sha2::{Digest, Sha256};
 
 use crate::report::{Report, columns};
+use crate::trace::core_log::LogLine;
 
 /// The page as the text of an HTML file.
 pub fn page(report: &Report<'_>) -> String {
+    page_with_log(report, &[])
+}
+
+/// The same, with the log lines of the run's cores.
+pub(crate) fn page_with_log(report: &Report<'_>, log: &[LogLine]) -> String {
     let mut scripts = String::new();
     let mut hashes = String::new();
     for script in SCRIPTS {
@@ -26,7 +32,7 @@ pub fn page(report: &Report<'_>) -> String {
         ("style", STYLE.to_owned()),
         ("title", escaped_text(&report.title)),
         ("sentence", escaped_text(&report.finding.sentence)),
-        ("data", escaped_json(&columns::json(report))),
+        ("data", escaped_json(&columns::json_with_log(report, log))),
         ("scripts", scripts),
     ];
     filled(PAGE, &parts)

@@ -14,8 +14,9 @@ use crate::report::schema::history::{CoreOperation, HistoryVerdict};
 use crate::report::schema::read::Misfit;
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::sweep::KnownViolation;
-use crate::report::{Report, finding, page, schema};
+use crate::report::{Report, finding, html, schema};
 use crate::time::Instant;
+use crate::trace::core_log::LogLine;
 use crate::trace::{Event, EventKind};
 
 /// The content of `verdict.json`.
@@ -145,20 +146,24 @@ impl Core {
 /// The page of a run, from its `verdict.json`, the core in its `linearizability.json`, and its trace. `replay` is the
 /// command that repeats the run, for a verdict without one.
 pub fn page_of(verdict: &str, core: Option<&Core>, events: &[Event], replay: &str) -> Result<String, ReadError> {
+    page_with_log(verdict, core, (events, &[]), replay)
+}
+
+/// The same, with the log lines of the run's cores.
+pub(crate) fn page_with_log(
+    verdict: &str,
+    core: Option<&Core>,
+    (events, log): (&[Event], &[LogLine]),
+    replay: &str,
+) -> Result<String, ReadError> {
     let mut summary = Summary::parse(verdict)?;
     summary.replay.get_or_insert_with(|| replay.to_owned());
     check_order(events)?;
     let history = operations(events)?;
     let finding = finding::of_run(&summary, core, events, &history);
     let Summary { title, facts, .. } = summary;
-    Ok(page(&Report {
-        title,
-        finding,
-        facts,
-        clock: Clock::Nanoseconds,
-        events,
-        operations: finding::operations(&history),
-    }))
+    let operations = finding::operations(&history);
+    Ok(html::page_with_log(&Report { title, finding, facts, clock: Clock::Nanoseconds, events, operations }, log))
 }
 
 /// Refuses a trace whose events are out of order.

@@ -5,6 +5,7 @@
 //! again to record its trace. `phrase` writes and parses the texts of events from which reports take facts.
 
 pub mod codec;
+pub(crate) mod core_log;
 pub(crate) mod phrase;
 pub mod timeline;
 pub mod words;

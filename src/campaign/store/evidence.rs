@@ -1,7 +1,7 @@
 //! The evidence of a failure as text: for terminals, `summary.txt`, build servers and the page of a sweep.
 //!
 //! The evidence is the story of the violation, or the last events if it has no story. If answers to clients contradict each other,
-//! the operations that conflict come first, as `check` shows them.
+//! the operations that conflict come first, as `check` shows them. The last log lines of the accused node follow, if its core has any.
 
 use crate::campaign::store::history::checked;
 use crate::check::{self, Subject, Violation};
@@ -14,7 +14,7 @@ use crate::report::story::{self, Story};
 use crate::scenario::plan::Plan;
 use crate::sim::Finished;
 use crate::time::Instant;
-use crate::trace::timeline;
+use crate::trace::{core_log, timeline};
 
 /// The evidence of a recorded run; empty without a violation.
 pub fn of_run(plan: &Plan, finished: &Finished) -> String {
@@ -28,7 +28,7 @@ pub fn of_run(plan: &Plan, finished: &Finished) -> String {
     let at_stake = details.and_then(|details| story::at_stake(details, trace));
     let at_stake = at_stake.map_or(String::new(), |sentence| format!("what is at stake: {}\n", plain::line(sentence)));
     let story = details.and_then(|details| Story::of(details, trace)).map(|story| story::text::lines(&story, trace));
-    at_stake
+    let told = at_stake
         + &match (of_clients(plan, finished, violation), story) {
             (Some(conflict), Some(story)) => format!("{conflict}\n{story}"),
             (Some(told), None) | (None, Some(told)) => told,
@@ -36,7 +36,12 @@ pub fn of_run(plan: &Plan, finished: &Finished) -> String {
                 let causes = timeline::last_causes(trace, CAUSES_SHOWN);
                 format!("the last events that led to it:\n\n{causes}")
             }
-        }
+        };
+    let log = violation.node.map(|node| core_log::last_of(node as u32, &core_log::parse(&finished.core_log)));
+    match log.filter(|log| !log.is_empty()) {
+        Some(log) => format!("{}\n\n{log}", told.trim_end()),
+        None => told,
+    }
 }
 
 /// The operations that conflict; `None` if the violation is of another kind.

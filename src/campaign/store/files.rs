@@ -106,3 +106,6 @@ pub const PAGE: &str = "report.html";
 
 /// The verdict on a result's history alone, in its folder.
 pub const LINEARIZABILITY: &str = "linearizability.json";
+
+/// The log lines of another core, and its standard error.
+pub(crate) const CORE_LOG: &str = "core.log";

@@ -9,7 +9,7 @@
 //! scenario.json    the resolved scenario: every draw explicit; it is itself a scenario
 //! smaller.json     the smallest scenario that fails in the same way, if `shrink` made one
 //! summary.txt      the drawn parameters and the verdict, for people
-//! core.log         the standard error of another core, if it wrote any
+//! core.log         the log lines of another core, and its standard error
 //! nodes/<id>/      each node's files at the end, in Kafka's layout
 //! report.html      of a failure: all of it as one page
 //! ```
@@ -18,7 +18,7 @@ use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
 use crate::campaign::Named;
-use crate::campaign::store::files::{LINEARIZABILITY, PAGE, SCENARIO, VERDICT, WriteError, put, put_at_once};
+use crate::campaign::store::files::{CORE_LOG, LINEARIZABILITY, PAGE, SCENARIO, VERDICT, WriteError, put, put_at_once};
 use crate::campaign::store::history::{linearizability, text_of_run};
 use crate::campaign::store::place::{self, Source};
 use crate::campaign::store::{build, evidence};
@@ -36,6 +36,7 @@ use crate::scenario::{FullPlan, Plan};
 use crate::sim::Finished;
 use crate::time::Instant;
 use crate::trace;
+use crate::trace::core_log::{self, LogLine};
 use crate::trace::timeline;
 
 /// What a result says beside the run itself.
@@ -93,7 +94,7 @@ pub(crate) fn fill(
     put(&folder.join(LINEARIZABILITY), linearizability.as_bytes())?;
     put(&folder.join("summary.txt"), summary(plan, finished).as_bytes())?;
     if !finished.core_log.is_empty() {
-        put(&folder.join("core.log"), finished.core_log.as_bytes())?;
+        put(&folder.join(CORE_LOG), finished.core_log.as_bytes())?;
     }
     for (node, files) in finished.disks.iter().enumerate() {
         for (path, bytes) in files {
@@ -102,7 +103,8 @@ pub(crate) fn fill(
     }
     if let Verdict::Violated(_) = outcome.verdict {
         let core = Core::parse(&linearizability);
-        let page = report::result::page_of(&verdict, core.as_ref(), &outcome.trace, &replay);
+        let log = core_log::parse(&finished.core_log);
+        let page = report::result::page_with_log(&verdict, core.as_ref(), (&outcome.trace, &log), &replay);
         put(&folder.join(PAGE), page.expect("invariant: what was just written is read").as_bytes())?;
     }
     Ok(folder)
@@ -125,6 +127,12 @@ pub(crate) fn name_replay(named: &mut Named) {
     if let Some(name) = verdict.map(|verdict| verdict.scenario).filter(is_plain) {
         named.name = format!("{}-replay", name.trim_end_matches("-replay"));
     }
+}
+
+/// The log lines that a result has of its cores.
+#[expect(clippy::disallowed_methods, reason = "results are files")]
+pub(crate) fn log_of(folder: &Path) -> Vec<LogLine> {
+    core_log::parse(&String::from_utf8_lossy(&std::fs::read(folder.join(CORE_LOG)).unwrap_or_default()))
 }
 
 /// The line that runs what is in a result's folder.

@@ -4,11 +4,11 @@
 use std::error::Error;
 use std::path::PathBuf;
 
-use crate::campaign::store::files;
+use crate::campaign::store::{files, results};
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::stdout::say;
 use crate::outcome::Exit;
-use crate::report::export::Target;
+use crate::report::export::{Target, perfetto};
 use crate::trace::codec;
 
 /// Arguments of `export`.
@@ -32,7 +32,11 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         .map_err(|error| format!("{}: {error}: expected a file that `run` left", trace.display()))?;
     let events = codec::decode(&bytes).map_err(|error| format!("{}: {error}", trace.display()))?;
     let output = arguments.output.clone().unwrap_or_else(|| arguments.run.join(arguments.to.file()));
-    files::put_apart(&output, arguments.to.export(&events).as_bytes(), &[trace])?;
+    let text = match arguments.to {
+        Target::Perfetto => perfetto::export_with_log(&events, &results::log_of(&arguments.run)),
+        other => other.export(&events),
+    };
+    files::put_apart(&output, text.as_bytes(), &[trace])?;
     say(output.display())?;
     Ok(Exit::Passed)
 }

@@ -66,7 +66,7 @@ fn of_run(folder: &Path) -> Result<String, String> {
     // Without one, the page shows what the verdict names.
     let core = std::fs::read_to_string(folder.join(files::LINEARIZABILITY)).ok();
     let core = core.and_then(|text| result::Core::parse(&text));
-    result::page_of(&verdict, core.as_ref(), &events, &results::replay_of(folder))
+    result::page_with_log(&verdict, core.as_ref(), (&events, &results::log_of(folder)), &results::replay_of(folder))
         .map_err(|error| wrong(&verdict_file, error))
 }
 

@@ -21,10 +21,10 @@ use crate::report::schema::disks::{Disks, WithDisks};
 use crate::report::schema::run::RunOutput;
 use crate::scenario::plan::{Expect, Plan};
 use crate::scenario::text::parse_duration;
-use crate::sim::RunOptions;
 use crate::sim::observe::recorder::Trace;
+use crate::sim::{Finished, RunOptions};
 use crate::time::Instant;
-use crate::trace::timeline;
+use crate::trace::core_log;
 
 /// Arguments of `run`.
 #[derive(Debug, clap::Args)]
@@ -59,7 +59,7 @@ pub struct Arguments {
     known: known::Arguments,
     #[command(flatten)]
     debug: debug::Arguments,
-    /// Print every event.
+    /// Print every event, and the log lines of another core among them.
     #[arg(long)]
     trace: bool,
     /// Write a JUnit report, too.
@@ -119,7 +119,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             let is_expected = finished.outcome.as_expected(&plan.expect) == Some(true);
             let word = again.as_ref().map_or(show::word_of(is_expected), known::Again::heading);
             let failure = show::failure(&finished.outcome, word, &evidence, &replay, folder.as_deref().ok());
-            let said = print(arguments, &finished.outcome, (&failure, judged), folder.as_deref().ok());
+            let said = print(arguments, finished, (&failure, judged), folder.as_deref().ok());
             said.and_then(|()| say_escape(&finished.outcome, &plan.expect)).err()
         }
     });
@@ -185,14 +185,12 @@ fn properties(named: &Named, plan: &Plan) -> Vec<(&'static str, String)> {
 
 fn print(
     arguments: &Arguments,
-    outcome: &Outcome,
+    Finished { outcome, core_log: log, .. }: &Finished,
     (failure, judged): (&str, Option<String>),
     folder: Option<&Path>,
 ) -> Result<(), Unwritten> {
     if arguments.trace {
-        for event in &outcome.trace {
-            say(timeline::line(event))?;
-        }
+        core_log::among(&outcome.trace, &core_log::parse(log)).try_for_each(say)?;
     }
     let summary = format!(
         "{}, {}, {}, {:.1} virtual seconds, digest {}",

@@ -6,7 +6,7 @@ VOTE_TWICE = "--vote-twice" in sys.argv
 HELLO = {
     "type": "hello_ok", "protocol": 1, "name": "toy", "version": "1", "wire": "opaque", "files": "opaque",
     "disk": "blocking", "operations": ["append", "read"], "reads": "committed", "observers": False,
-    "runtime": "Python " + sys.version.split()[0],
+    "runtime": "Python " + sys.version.split()[0], "features": ["log"],
     "view": ["role", "epoch", "leader", "vote", "high_watermark", "log_end"],
     "faults": ["cut", "cut_one_way", "isolate", "reset", "stall", "jitter", "drop", "duplicate", "reorder", "pause", "drift",
                "kill", "power", "torn", "lost_sectors", "lost_entries", "slow_sync", "failed_sync", "kill_in_recovery"],
@@ -18,6 +18,7 @@ class Node:
         self.id, self.others = start["node"], [voter for voter in start["voters"] if voter != start["node"]]
         self.random, self.patience = random.Random(start["seed"]), start["settings"].get("election_timeout_ms", 1000)
         self.votes_twice = VOTE_TWICE and not start["settings"].get("vote_once")
+        self.is_logging = start["settings"].get("log")
         self.term, self.vote, self.log = 0, None, []  # Durable. Entries of the log are [term, value].
         self.role, self.leader, self.commit = "follower", None, 0  # What lies below offset `commit` is committed.
         self.votes, self.copied, self.clients = set(), {}, {}  # Of a candidate; of a leader, by node and by offset.
@@ -34,6 +35,10 @@ class Node:
         self.shown = view
         return {"next": self.next, "outputs": outputs}
 
+    def note(self, text):
+        if self.is_logging:
+            self.outputs.append({"type": "log", "level": "INFO", "text": text})
+
     # The disk holds a journal: a line for each change, with a checksum. A line that a power loss has torn ends it.
     def on_start(self, start):
         for line in base64.b64decode(start["files"].get("journal", "")).splitlines(keepends=True):
@@ -41,6 +46,7 @@ class Node:
                 break
             self.length += len(line)
             self.change(*json.loads(line[9:]))
+        self.note(f"recovered term {self.term} and {len(self.log)} entries")
         self.outputs.append({"type": "write", "file": "journal", "at": 0, "bytes": ""})
         self.outputs.append({"type": "truncate", "file": "journal", "length": self.length})
         self.outputs.append({"type": "sync_names"})
@@ -105,6 +111,7 @@ class Node:
 
     def on_ask(self, candidate, up_to_date):
         if (self.vote in (None, candidate) or self.votes_twice) and up_to_date >= self.up_to_date():
+            self.note(f"votes for node {candidate}: its log ends at {up_to_date}, mine at {self.up_to_date()}")
             self.save(self.term, candidate, len(self.log), [])
             self.rest()
             self.send(candidate, "vote")

@@ -18,10 +18,16 @@ use crate::report::export::processes::{OperationEvent, Processes};
 use crate::report::schema::compact;
 use crate::report::tracks::{self, Field};
 use crate::time::Instant;
+use crate::trace::core_log::LogLine;
 use crate::trace::{Event, EventId, EventKind, Place, timeline, words};
 
 /// The trace events of a trace.
 pub fn export(events: &[Event]) -> String {
+    export_with_log(events, &[])
+}
+
+/// The same, with a track for the log lines of each node that has any.
+pub(crate) fn export_with_log(events: &[Event], log: &[LogLine]) -> String {
     let is_arrival = |event: &&Event| matches!(event.kind, EventKind::Received { .. });
     let arrived = events.iter().filter(is_arrival).filter_map(|event| event.cause).collect();
     let mut tracks = Tracks { out: Vec::new(), roles: BTreeMap::new(), under_way: BTreeMap::new(), arrived };
@@ -31,6 +37,7 @@ pub fn export(events: &[Event]) -> String {
         tracks.add(event, &mut processes);
     }
     tracks.add_counters(events);
+    tracks.add_log(log);
     let end = events.last().map_or(Instant::ZERO, |event| event.at);
     tracks.finish(end);
     let mut text = String::from("{\"displayTimeUnit\":\"ms\",\"traceEvents\":[\n");
@@ -213,6 +220,17 @@ impl Tracks {
         }
     }
 
+    fn add_log(&mut self, log: &[LogLine]) {
+        let mut named = BTreeSet::new();
+        for line in log {
+            let place = Place::Node(line.node);
+            if named.insert(place) {
+                self.raw(place, LOG, "M", Instant::ZERO, "thread_name", More::of(Args::Name("log")));
+            }
+            self.span(place, LOG, line.at, Instant(1), &line.text);
+        }
+    }
+
     /// Ends all open spans with the trace.
     fn finish(&mut self, end: Instant) {
         for id in self.under_way.keys().copied().collect::<Vec<_>>() {
@@ -247,6 +265,7 @@ const ROLE: u32 = 1;
 const NOTES: u32 = 2;
 const DISK: u32 = 3;
 const NETWORK: u32 = 4;
+const LOG: u32 = 5;
 
 /// The tracks of a node.
 const TRACKS: [(u32, &str); 4] = [(ROLE, "role"), (NOTES, "notes"), (DISK, "disk"), (NETWORK, "network")];

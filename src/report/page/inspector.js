@@ -14,6 +14,8 @@ const Inspector = (() => {
     ['end', state => orDash(state.end), ['end']],
     ['', state => [state.recovering === 1 ? 'recovering' : '', state.paused === 1 ? 'paused' : ''].join(' ').trim(), ['recovering', 'paused']],
   ]
+  const LOG_LINES = 5
+  const logAfter = Uint32Array.from(Run.log, line => line.after)
   const orDash = number => (number < 0 ? '–' : String(number))
 
   function show() {
@@ -26,6 +28,24 @@ const Inspector = (() => {
     byId('moment').textContent = `after #${row}, at ${Run.time(Run.at[row])}`
     byId('nodes').replaceChildren(...table(row))
     byId('every').hidden = Nodes.places.length === 0
+    showLog(row)
+  }
+
+  // The last log lines of the node, up to the selected line or event. Only a selected line is shown whole.
+  function showLog(row) {
+    const place = View.line < 0 ? Run.place[row] : Run.log[View.line].place
+    const lines = []
+    for (let index = View.line < 0 ? Run.lowerBound(logAfter, row + 1) - 1 : View.line; index >= 0 && lines.length < LOG_LINES; index--) {
+      const { after, at, place: of, text } = Run.log[index]
+      if (of !== place) continue
+      const line = element('button', index === View.line ? 'on' : '')
+      line.append(element('span', 'dim', Run.time(at)), ` ${text}`)
+      line.addEventListener('click', () => View.select(after, index))
+      lines.unshift(line)
+    }
+    byId('logged').hidden = lines.length === 0
+    byId('logger').textContent = `The last log lines of ${Run.places[place]}`
+    byId('loglines').replaceChildren(...lines)
   }
 
   function delay(row) {

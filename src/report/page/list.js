@@ -1,5 +1,5 @@
 'use strict'
-// All shown events, a line each. Only the lines in sight exist; the scroll bar stands for all of them.
+// All shown events, a line each, with the log lines of cores among them. Only the lines in sight exist; the scroll bar stands for all of them.
 
 const List = (() => {
   const { element } = Finding
@@ -8,6 +8,7 @@ const List = (() => {
   const HEIGHT_MAX = 8e6
   const list = document.getElementById('list')
   const rows = document.getElementById('rows')
+  // The row of an event, or `Run.n` plus the index of a log line.
   let all = new Uint32Array(0)
   let first = 0
   // Where `reveal` has scrolled to; -1 after the reader has scrolled.
@@ -17,18 +18,47 @@ const List = (() => {
   const scrollMax = () => Math.max(1, list.scrollHeight - list.clientHeight)
 
   function gather() {
-    all = new Uint32Array(View.shownCount())
-    for (let row = 0, index = 0; row < Run.n; row++) if (View.shown[row]) all[index++] = row
+    const [events, lines] = [View.shownCount(), View.shownLog]
+    all = new Uint32Array(events + lines.length)
+    for (let row = 0, index = 0, next = 0; row < Run.n; row++) {
+      if (View.shown[row]) all[index++] = row
+      while (next < lines.length && Run.log[lines[next]].after <= row) all[index++] = Run.n + lines[next++]
+    }
     document.getElementById('height').style.height = `${Math.min(all.length * LINE, HEIGHT_MAX)}px`
-    const isAll = all.length === Run.n
-    document.getElementById('count').textContent = isAll ? `all ${Run.n.toLocaleString('en')}` : `${all.length.toLocaleString('en')} of ${Run.n.toLocaleString('en')}`
+    const part = (some, of) => (some === of ? `all ${of.toLocaleString('en')}` : `${some.toLocaleString('en')} of ${of.toLocaleString('en')}`)
+    document.getElementById('count').textContent = part(events, Run.n) + (Run.log.length > 0 ? `, and ${part(lines.length, Run.log.length)} log lines` : '')
     document.getElementById('matches').textContent = View.query === '' ? '' : `${all.length.toLocaleString('en')} found`
     reveal()
   }
 
-  // Scrolls so that the selected event is in sight.
+  // The row of an entry, and the index of its log line; -1 for an event.
+  const partsOf = entry => (entry < Run.n ? [entry, -1] : [Run.log[entry - Run.n].after, entry - Run.n])
+
+  // The index of the first entry that does not stand before the selection.
+  function selected() {
+    let [from, to] = [0, all.length]
+    while (from < to) {
+      const middle = (from + to) >>> 1
+      const [row, line] = partsOf(all[middle])
+      if (row < View.row || (row === View.row && line < View.line)) from = middle + 1
+      else to = middle
+    }
+    return from
+  }
+
+  const isSelected = entry => entry === (View.line < 0 ? View.row : Run.n + View.line)
+
+  // Selects the next entry in this direction. After the last one, the first follows.
+  function step(direction) {
+    if (all.length === 0) return
+    const index = selected()
+    const next = direction < 0 ? index - 1 : index + (isSelected(all[index]) ? 1 : 0)
+    View.select(...partsOf(all[(next + all.length) % all.length]))
+  }
+
+  // Scrolls so that the selection is in sight.
   function reveal() {
-    const index = Run.lowerBound(all, View.row)
+    const index = selected()
     if (index < first + 1 || index > first + visible() - 3) first = Math.max(0, index - Math.floor(visible() / 2))
     first = Math.min(first, Math.max(0, all.length - visible() + 1))
     list.scrollTop = all.length * LINE <= HEIGHT_MAX ? first * LINE : (first / Math.max(1, all.length - visible() + 1)) * scrollMax()
@@ -43,16 +73,23 @@ const List = (() => {
     rows.replaceChildren(...lines)
   }
 
-  function line(row, place) {
-    const kind = Run.kind[row] === Run.K.violated ? ' bad' : Run.kind[row] === Run.K.fault || Run.kind[row] === Run.K.down ? ' fault' : ''
-    const made = element('div', `row${kind}${row === View.row ? ' on' : ''}`)
-    made.style.top = `${place * LINE}px`
-    made.dataset.row = row
-    const words = element('span', '', Run.words(row))
-    words.title = words.textContent
-    made.append(element('span', 'dim', `#${row}`), element('span', 'dim', Run.time(Run.at[row])), element('span', '', Run.places[Run.place[row]]), words)
+  function line(entry, index) {
+    const [kind, number, at, place, text] = entry < Run.n ? ofEvent(entry) : ofLog(Run.log[entry - Run.n])
+    const made = element('div', `row${kind}${isSelected(entry) ? ' on' : ''}`)
+    made.style.top = `${index * LINE}px`
+    made.dataset.row = entry
+    const words = element('span', '', text)
+    words.title = text
+    made.append(element('span', 'dim', number), element('span', 'dim', Run.time(at)), element('span', '', Run.places[place]), words)
     return made
   }
+
+  function ofEvent(row) {
+    const kind = Run.kind[row] === Run.K.violated ? ' bad' : Run.kind[row] === Run.K.fault || Run.kind[row] === Run.K.down ? ' fault' : ''
+    return [kind, `#${row}`, Run.at[row], Run.place[row], Run.words(row)]
+  }
+
+  const ofLog = ({ at, place, text }) => [/^(WARN|ERROR|FATAL)/i.test(text) ? ' log warns' : ' log', 'log', at, place, text]
 
   list.addEventListener('scroll', () => {
     if (list.scrollTop === revealed) return
@@ -63,8 +100,8 @@ const List = (() => {
   })
   rows.addEventListener('click', event => {
     const line = event.target.closest('.row')
-    if (line !== null) View.select(Number(line.dataset.row))
+    if (line !== null) View.select(...partsOf(Number(line.dataset.row)))
   })
 
-  return { gather, reveal }
+  return { gather, reveal, step }
 })()

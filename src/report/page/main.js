@@ -47,7 +47,7 @@ const Main = (() => {
     for (const id of ['story', 'unfold']) byId(id).hidden = Story.steps.length === 0
     // With a single kind of event, there is nothing to choose.
     const present = new Set(Run.kind)
-    const groups = Object.keys(View.GROUPS).filter(group => View.GROUPS[group].some(kind => present.has(K[kind])))
+    const groups = Object.keys(View.GROUPS).filter(group => (group === 'log' ? Run.log.length > 0 : View.GROUPS[group].some(kind => present.has(K[kind]))))
     byId('filter').hidden = groups.length <= 1
     for (const group of groups.length > 1 ? groups : []) {
       const label = Finding.element('label')
@@ -73,7 +73,7 @@ const Main = (() => {
     if (['ArrowUp', 'ArrowDown', 'Home', 'End'].includes(event.key) && event.target !== canvas) return
     const isTyping = event.target === byId('query')
     if (isTyping) {
-      if (event.key === 'Enter') to(nextShown(event.shiftKey ? -1 : 1))
+      if (event.key === 'Enter') List.step(event.shiftKey ? -1 : 1)
       if (event.key === 'Escape') event.target.blur()
       return
     }
@@ -82,12 +82,6 @@ const Main = (() => {
     if (action === undefined || (event.target.tagName === 'INPUT' && event.key === ' ')) return
     event.preventDefault()
     action[3]()
-  }
-
-  // The next shown event in this direction. After the last one, the first follows.
-  function nextShown(direction) {
-    const row = View.find(direction)
-    return row >= 0 ? row : direction > 0 ? View.shown.indexOf(1) : View.shown.lastIndexOf(1)
   }
 
   function mouse() {

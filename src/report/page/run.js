@@ -101,8 +101,10 @@ const Run = (() => {
 
   const effects = row => caused.subarray(first[row], first[row + 1])
   const operations = data.operations.map(([of, said, ending, invoke, end]) => ({ place: of, text: said, ending, invoke, end }))
+  // The lines of a core's own log are no events, so they have no rows. Each follows the row `after`.
+  const log = (data.log ?? []).map(([after, time, of, said]) => ({ after, at: time, place: of, text: said }))
   return {
-    n, at, place, kind, text, peer, cause, arrives, isRepeated, isLost, effects, slow, violations, faults, operations,
+    log, n, at, place, kind, text, peer, cause, arrives, isRepeated, isLost, effects, slow, violations, faults, operations,
     places, kinds, texts, roles, K, words, time, lowerBound, byName, isRoutineDisk,
     isUntimed, title: data.title, finding: data.finding, facts: data.facts, tracks: data.tracks,
     end, origin,

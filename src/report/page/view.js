@@ -4,13 +4,14 @@
 const View = (() => {
   const GROUPS = {
     messages: ['sent', 'received', 'lost'], disk: ['disk'], timers: ['tick'], notes: ['note', 'state'],
-    faults: ['fault', 'started', 'down'], operations: ['operation'],
+    faults: ['fault', 'started', 'down'], operations: ['operation'], log: [],
   }
   const groupOf = new Array(Run.kinds.length).fill(null)
   for (const [name, kinds] of Object.entries(GROUPS)) for (const kind of kinds) groupOf[Run.K[kind]] = name
 
+  // `line` is the selected line of `Run.log`, or -1; `shownLog` has the indexes of the lines that the list shows.
   // `by` is the scale: 'time', 'steps' (one for each event) or 'story'. While `isFolded`, the diagram shows only the story.
-  const view = { from: 0, to: 1, by: 'time', isFolded: false, row: 0, query: '', hidden: new Set() }
+  const view = { from: 0, to: 1, by: 'time', isFolded: false, row: 0, query: '', hidden: new Set(), line: -1, shownLog: [] }
   const shown = new Uint8Array(Run.n).fill(1)
   let shownCount = Run.n
   const listeners = []
@@ -91,9 +92,10 @@ const View = (() => {
     changed('fold')
   }
 
-  function select(row) {
+  function select(row, line = -1) {
     if (row < 0 || row >= Run.n) return
     view.row = row
+    view.line = line
     if (!Story.has(row)) fold(false)
     const span = view.to - view.from
     if (x(row) < view.from + span * 0.02 || x(row) > view.to - span * 0.02) look(x(row) - span / 2, x(row) + span / 2)
@@ -137,6 +139,8 @@ const View = (() => {
       shown[row] = isShown
       shownCount += isShown
     }
+    const isFound = line => terms.every((term, index) => term === 'log' || tests[index].place[line.place] || line.text.toLowerCase().includes(term))
+    view.shownLog = view.hidden.has('log') ? [] : [...Run.log.keys()].filter(index => isFound(Run.log[index]))
     changed('shown')
   }
 
@@ -198,6 +202,7 @@ const View = (() => {
     fold(said.get('only') === 'story')
     view.hidden = new Set((said.get('hide') ?? '').split(',').filter(name => name in GROUPS))
     try { view.query = decodeURIComponent(said.get('q') ?? '') } catch { view.query = '' }
+    view.line = -1
     view.row = Math.min(Math.max(number('e'), 0), Math.max(Run.n - 1, 0))
     filter()
     if (number('from') !== null && number('to') > number('from')) look(number('from'), number('to'))

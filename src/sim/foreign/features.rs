@@ -37,7 +37,7 @@ impl Feature {
 
     /// The features that an answer to `hello` lists. Further fields have always been allowed there, so `features` of
     /// another type is no error.
-    pub(super) fn listed_in(greeting: &[u8]) -> Vec<Feature> {
+    pub(crate) fn listed_in(greeting: &[u8]) -> Vec<Feature> {
         let greeting: Value = serde_json::from_slice(greeting).unwrap_or_default();
         let names = greeting[0]["features"].as_array().map_or(&[][..], Vec::as_slice);
         Feature::ALL.iter().copied().filter(|feature| names.iter().any(|name| name == feature.name())).collect()

@@ -301,7 +301,7 @@ impl World<'_> {
             FeatureOutput::Leadership { epoch, leader } => {
                 self.report_leadership(host, Epoch(epoch), leader.map(ReplicaId))
             }
-            FeatureOutput::Log { level, text } => _ = (host, level, text),
+            FeatureOutput::Log { level, text } => self.recorder.log(self.now, host.0, level, text),
         }
         Ok(())
     }

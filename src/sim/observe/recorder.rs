@@ -3,6 +3,7 @@
 //! Recording never changes a run: it draws nothing and schedules nothing. Descriptions are made only while recording.
 
 use crate::time::Instant;
+use crate::trace::core_log::{CoreLog, LogLine};
 use crate::trace::{Event, EventId, EventKind, Place};
 
 /// The recorded events, if the run is recorded.
@@ -11,12 +12,13 @@ pub struct Recorder {
     events: Option<Vec<Event>>,
     /// The cause of the next events.
     cause: Option<EventId>,
+    log: CoreLog,
 }
 
 impl Recorder {
     /// A recorder that records, or one that does not.
     pub fn new(trace: Trace) -> Recorder {
-        Recorder { events: (trace == Trace::Recorded).then(Vec::new), cause: None }
+        Recorder { events: (trace == Trace::Recorded).then(Vec::new), cause: None, log: CoreLog::default() }
     }
 
     /// Whether descriptions are wanted.
@@ -53,6 +55,18 @@ impl Recorder {
     pub fn begin(&mut self, at: Instant, place: Place, kind: impl FnOnce() -> EventKind) {
         let id = self.record(at, place, kind);
         self.cause = id.or(self.cause);
+    }
+
+    /// Records a line of a core's own log, behind the last event.
+    pub(crate) fn log(&mut self, at: Instant, node: u32, level: Option<String>, text: String) {
+        let Some(after) = self.events().last().map(|event| event.id) else { return };
+        let text = level.into_iter().chain([text]).collect::<Vec<_>>().join(" ");
+        self.log.push(LogLine { at, node, after, text });
+    }
+
+    /// The log lines of cores, as the beginning of `core.log`.
+    pub(crate) fn log_text(&self) -> String {
+        self.log.to_text()
     }
 
     /// Everything recorded.

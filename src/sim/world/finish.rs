@@ -26,7 +26,7 @@ pub struct Finished {
     pub decisions: Decisions,
     /// The faults of the nemesis and the steps of the script, if the run was recorded.
     pub actions: Vec<EnactedAction>,
-    /// The standard error of other cores than kraftbed's.
+    /// The log lines of other cores than kraftbed's, if the run was recorded, and then their standard error.
     pub core_log: String,
 }
 
@@ -53,6 +53,7 @@ impl World<'_> {
             verdict = Verdict::Undecided(NOTHING_JUDGED.to_owned());
             exercised.retain(|mark, _| !mark.starts_with("property:"));
         }
+        let core_log = self.recorder.log_text();
         let outcome = Outcome {
             scenario: self.plan.name.clone(),
             seed: self.plan.seed,
@@ -76,7 +77,7 @@ impl World<'_> {
             disks,
             decisions: self.decider.decisions(),
             actions: self.enacted.into_actions(),
-            core_log: String::new(),
+            core_log,
         }
     }
 

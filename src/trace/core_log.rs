@@ -1,0 +1,136 @@
+//! The lines of another core's own log, and the text in which a run keeps them: the beginning of its `core.log`.
+//!
+//! A line is no event. It names the event that it follows, so the events of a run and their numbers are the same with
+//! and without log lines. The core's standard error follows in the same text.
+//!
+//! ```text
+//! 1.331s        n0     #57  INFO campaigns in term 1
+//! ```
+
+use std::collections::VecDeque;
+use std::fmt;
+
+use crate::plain;
+use crate::time::Instant;
+use crate::trace::{Event, EventId, Place, timeline, words};
+
+/// A line of a core's log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct LogLine {
+    /// True time.
+    pub(crate) at: Instant,
+    pub(crate) node: u32,
+    /// The last event before it.
+    pub(crate) after: EventId,
+    /// The level, if the core names one, and the message. Control characters are escaped.
+    pub(crate) text: String,
+}
+
+/// The last lines of a run, up to [`LINES_MAX`] and [`BYTES_MAX`].
+#[derive(Debug, Default)]
+pub(crate) struct CoreLog {
+    lines: VecDeque<LogLine>,
+    bytes: usize,
+    dropped: u64,
+}
+
+impl CoreLog {
+    /// Keeps a line, and drops the oldest ones if there is no room for it.
+    pub(crate) fn push(&mut self, mut line: LogLine) {
+        line.text = plain::line(shortened(line.text.trim(), LINE_CHARS_MAX));
+        self.bytes += line.text.len();
+        self.lines.push_back(line);
+        while self.lines.len() > LINES_MAX || self.bytes > BYTES_MAX {
+            self.bytes -= self.lines.pop_front().map_or(0, |oldest| oldest.text.len());
+            self.dropped += 1;
+        }
+    }
+
+    /// The text that [`parse`] reads. If lines were dropped, the first one says so.
+    pub(crate) fn to_text(&self) -> String {
+        let note = |first: &LogLine| {
+            let text = format!("(kraftbed keeps the end of a long log, and has left out {} lines)", self.dropped);
+            LogLine { text, ..*first }
+        };
+        let note = self.lines.front().filter(|_| self.dropped > 0).map(note);
+        note.iter().chain(&self.lines).map(|line| format!("{line}\n")).collect()
+    }
+}
+
+impl LogLine {
+    fn parse(line: &str) -> Option<LogLine> {
+        let (at, rest) = line.split_once(" n")?;
+        let (node, rest) = rest.split_once(" #")?;
+        let (after, text) = rest.split_once("  ")?;
+        Some(LogLine {
+            at: parse_time(at.trim_end())?,
+            node: node.trim_end().parse::<u8>().ok()?.into(),
+            after: EventId(after.parse().ok()?),
+            text: plain::line(text),
+        })
+    }
+
+    fn time_and_node(&self) -> String {
+        format!("{:<12}  {:<5}", self.at.to_string(), words::place(Place::Node(self.node)))
+    }
+}
+
+impl fmt::Display for LogLine {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}  #{}  {}", self.time_and_node(), self.after.0, self.text)
+    }
+}
+
+/// The log lines with which a `core.log` begins.
+pub(crate) fn parse(text: &str) -> Vec<LogLine> {
+    text.lines().map_while(LogLine::parse).collect()
+}
+
+/// A line for each event, as [`timeline::line`] writes it, with the log lines among them.
+pub(crate) fn among<'a>(events: &'a [Event], log: &'a [LogLine]) -> impl Iterator<Item = String> + 'a {
+    let mut rest = log;
+    events.iter().flat_map(move |event| {
+        let (behind, later) = rest.split_at(rest.partition_point(|line| line.after <= event.id));
+        rest = later;
+        let behind = behind.iter().map(|line| format!("{}  log: {}", line.time_and_node(), line.text));
+        std::iter::once(timeline::line(event)).chain(behind)
+    })
+}
+
+/// The last lines of a node for the text of a failure, with a heading; empty if it has none.
+pub(crate) fn last_of(node: u32, log: &[LogLine]) -> String {
+    let of_node: Vec<&LogLine> = log.iter().filter(|line| line.node == node).collect();
+    let last = &of_node[of_node.len().saturating_sub(LINES_SHOWN)..];
+    let row = |line: &&LogLine| format!("  {:<13} {}\n", line.at.to_string(), shortened(&line.text, CHARS_SHOWN));
+    match last {
+        [] => String::new(),
+        _ => format!("the last lines of n{node} in core.log:\n\n{}", last.iter().map(row).collect::<String>()),
+    }
+}
+
+/// A time as [`Instant`] writes it: `12.5s`.
+fn parse_time(text: &str) -> Option<Instant> {
+    let number = text.strip_suffix('s')?;
+    let (seconds, fraction) = number.split_once('.').unwrap_or((number, ""));
+    format!("{seconds}{fraction:0<9}").parse().ok().map(Instant)
+}
+
+fn shortened(text: &str, chars_max: usize) -> String {
+    match text.char_indices().nth(chars_max) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}
+
+/// The most lines that a run keeps.
+const LINES_MAX: usize = 100_000;
+
+/// The most bytes of their texts, 16 MiB.
+const BYTES_MAX: usize = 16 << 20;
+
+/// The most characters that are kept of one line.
+const LINE_CHARS_MAX: usize = 4096;
+
+/// The number of lines beside a failure, and the most characters of each.
+const LINES_SHOWN: usize = 5;
+const CHARS_SHOWN: usize = 140;
