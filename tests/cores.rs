@@ -8,6 +8,8 @@
 mod patches;
 #[path = "support/swarm.rs"]
 mod swarm;
+#[path = "cores/upgrade.rs"]
+mod upgrade;
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;

@@ -80,3 +80,5 @@ mod swarm;
 mod sweep_page;
 #[path = "world/texts.rs"]
 mod texts;
+#[path = "world/upgrades.rs"]
+mod upgrades;

@@ -38,7 +38,9 @@ pub(super) fn count_run(
 pub(super) fn count_missing_evidence(sweep: &mut Sweep, options: &SweepSettings) {
     for named in options.scenarios.iter().filter(|named| named.scenario.cores().next().is_some()) {
         let Some(&runs) = sweep.runs_of.get(&named.path) else { continue };
-        let Some(shown) = foreign::evidence(&full_plan_of(named, options.seed_base, options.plants)) else { continue };
+        let Some(shown) = foreign::runs::evidence_full(&full_plan_of(named, options.seed_base, options.plants)) else {
+            continue;
+        };
         for words in shown.missing() {
             *sweep.exercised.entry(format!("{CORE_LACKS}{words}")).or_default() += runs;
         }

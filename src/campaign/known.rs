@@ -21,7 +21,7 @@ use crate::foreign::lists;
 use crate::outcome::{Outcome, Verdict};
 use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::power_loss::PowerLoss;
-use crate::scenario::{Scenario, nearest};
+use crate::scenario::{FullPlan, Scenario, nearest};
 use crate::sim::foreign::core::{is_switch, split_settings, with_setting};
 use crate::sim::foreign::turns::wait;
 use crate::sim::observe::circumstances;
@@ -215,9 +215,7 @@ impl FindingList {
             return None;
         }
         let plan = named.scenario.draw_full(outcome.seed, &named.name);
-        let cores =
-            plan.cores.iter().filter(|(node, _)| violation.node.is_none_or(|culprit| culprit == **node as usize));
-        let cores: Vec<&str> = cores.map(|(_, core)| core.as_str()).collect();
+        let cores = accused_cores(&plan, violation.node, outcome.details.as_ref());
         let is_waived = plan.waive.iter().any(|name| name == violation.property);
         let is_open = |finding: &&ListedFinding| match finding.cure {
             Some(_) => cores.iter().any(|core| finding.is_open(core)),
@@ -355,12 +353,21 @@ impl ListedViolation {
         let has = |(name, expected): (&String, &Value)| {
             details.facts.get(name).map_or(expected.is_null(), |fact| is(fact, expected))
         };
-        let holds = |word: &String| match details.facts.get(circumstances::FACT) {
-            Some(Fact::List(words)) => words.iter().any(|found| found.text() == Some(word)),
-            _ => false,
-        };
+        let holds = |word: &String| circumstances::holds(details, word);
         self.kind == details.kind && self.facts.iter().all(has) && self.circumstances.iter().all(holds)
     }
+}
+
+/// The core that the accused node had at a violation. If no node is accused, all cores that had played until then.
+fn accused_cores<'p>(plan: &'p FullPlan, accused: Option<usize>, details: Option<&Details>) -> Vec<&'p str> {
+    let holds = |word| details.is_some_and(|details| circumstances::holds(details, word));
+    let later = plan.later().upgrade.as_ref().map(|upgrade| &upgrade.to);
+    let cores: Vec<&String> = match accused {
+        Some(_) if holds(circumstances::UPGRADED) => later.into_iter().collect(),
+        Some(node) => plan.cores.get(&(node as u32)).into_iter().collect(),
+        None => plan.cores.values().chain(later.filter(|_| holds(circumstances::UPGRADE_BEGUN))).collect(),
+    };
+    cores.into_iter().map(String::as_str).collect()
 }
 
 fn is(fact: &Fact, expected: &Value) -> bool {

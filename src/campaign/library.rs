@@ -39,6 +39,9 @@ pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str))
     }
     let cores: BTreeSet<&str> = scenarios.iter().flat_map(|named| named.scenario.cores()).collect();
     cores.into_iter().try_for_each(|core| foreign::open(core, tell))?;
+    if let Some(why) = scenarios.iter().find_map(refuse_upgrade) {
+        return Err(CoreError::Silent(why));
+    }
     let (mut without_observers, mut left_out) = (0, BTreeSet::new());
     scenarios.retain(|named| {
         if named.scenario.cores().next().is_none() {
@@ -46,11 +49,11 @@ pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str))
         }
         let (least, most) = named.scenario.observers();
         let plan = named.scenario.draw_with_all_faults(&named.name);
-        if let Some(why) = foreign::refusal(&Plan { observers: least, ..Plan::clone(&plan) }) {
+        if let Some(why) = foreign::runs::refusal_full(&plan.with(Plan { observers: least, ..Plan::clone(&plan) })) {
             tell(&format!("{} is left out: {why}", named.path));
             return false;
         }
-        let fitted = foreign::fit(Plan { observers: most, ..Plan::clone(&plan) });
+        let fitted = foreign::runs::fit_full(plan.with(Plan { observers: most, ..Plan::clone(&plan) }));
         without_observers += u32::from(fitted.observers < most);
         left_out.extend(plan.faults.keys().copied().filter(|kind| !fitted.faults.contains_key(kind)));
         // Datagrams overtake each other even without a fault.
@@ -70,6 +73,17 @@ pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str))
         several => tell(&format!("{several} scenarios are played without observers, because the core has none")),
     }
     Ok(())
+}
+
+/// Why the upgrade of a scenario cannot be played, if it has one.
+fn refuse_upgrade(named: &Named) -> Option<String> {
+    let to = crate::plain::word(named.scenario.upgrade()?);
+    match named.scenario.cores().next() {
+        Some(_) => foreign::runs::refusal_of_upgrade(&named.scenario.draw_full(1, &named.name)),
+        None => {
+            Some(format!("an upgrade to {to} needs a core to begin with, and {} names none; use --core", named.path))
+        }
+    }
 }
 
 /// The scenario files below one root: a folder, or those that are part of the program.

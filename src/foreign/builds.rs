@@ -48,10 +48,14 @@ pub(crate) fn core_options<'a>(chosen: Option<&'a str>, cores: impl IntoIterator
 }
 
 /// The options of a replay line that name the commands which its scenario file starts, and the builds of all these cores.
-/// `chosen` is the value of `--core`, which the line shows already.
-pub(crate) fn replay_options<Core: AsRef<str>>(cores: impl IntoIterator<Item = Core>, chosen: Option<&str>) -> String {
+/// `chosen` are the values of `--core` and `--upgrade-to`, which the line shows already.
+pub(crate) fn replay_options<'a, Core: AsRef<str>>(
+    cores: impl IntoIterator<Item = Core>,
+    chosen: impl IntoIterator<Item = &'a str>,
+) -> String {
     let cores = without_switches(cores);
-    let is_of_file = |command: &String| chosen.is_none_or(|chosen| split_settings(chosen).0 != command);
+    let chosen = without_switches(chosen);
+    let is_of_file = |command: &String| !chosen.contains(command);
     let commands = commands(&cores).into_iter().filter(is_of_file).map(|command| ("file-command", command));
     let builds = of(&cores).into_iter().map(|build| ("core-build", build.to_string()));
     commands.chain(builds).map(|(option, value)| format!(" --{option} {}", plain::word(value))).collect()

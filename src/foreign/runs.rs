@@ -115,11 +115,25 @@ pub fn fit_full(plan: FullPlan) -> FullPlan {
 
 /// The evidence that the nodes of a plan provide to the judge. `None` if a core cannot be started.
 pub fn evidence(plan: &Plan) -> Option<Evidence> {
+    evidence_full(&plan.clone().into())
+}
+
+pub(crate) fn evidence_full(plan: &FullPlan) -> Option<Evidence> {
     Some(Team::take(plan, Choice::Any, &Rc::default()).ok()?.cores.evidence())
 }
 
 /// Why the cores of a plan cannot play it; `None` if they can.
 pub fn refusal(plan: &Plan) -> Option<String> {
+    refusal_full(&plan.clone().into())
+}
+
+/// Why the nodes of a plan cannot get the core of its upgrade; `None` if they can, or if it has none.
+pub(crate) fn refusal_of_upgrade(plan: &FullPlan) -> Option<String> {
+    plan.later().upgrade.as_ref()?;
+    Team::take(plan, Choice::Any, &Rc::default()).ok()?.cores.refuse_upgrade()
+}
+
+pub(crate) fn refusal_full(plan: &FullPlan) -> Option<String> {
     if plan.cores.is_empty() {
         return None;
     }
@@ -154,21 +168,19 @@ struct Team {
 }
 
 impl Team {
-    fn take(plan: &Plan, choice: Choice, tape: &Rc<RefCell<Tape>>) -> Result<Team, CoreError> {
+    fn take(plan: &FullPlan, choice: Choice, tape: &Rc<RefCell<Tape>>) -> Result<Team, CoreError> {
         // Settings are told at the start of a node, so one process plays with and without them.
-        let commands: BTreeSet<&str> = plan.cores.values().map(|core| split_settings(core).0).collect();
+        let commands: BTreeSet<&str> = plan.all_cores().map(|core| split_settings(core).0).collect();
         let (mut cores, mut hubs) = (Vec::new(), Vec::new());
         for command in &commands {
             let (core, hub) = begin(command, choice, tape)?;
             cores.push(core);
             hubs.push(hub);
         }
-        let core_of = |node: u32| {
-            let core = split_settings(plan.cores.get(&node)?).0;
-            commands.iter().position(|command| *command == core)
-        };
-        let of = Roster::initial(plan).nodes().map(|node| core_of(node.0)).collect();
-        Ok(Team { cores: Cores::new(cores, of), hubs })
+        let index = |core: &str| commands.iter().position(|command| *command == split_settings(core).0);
+        let of = Roster::initial(plan).nodes().map(|node| index(plan.cores.get(&node.0)?)).collect();
+        let upgrade = plan.later().upgrade.as_ref().and_then(|upgrade| index(&upgrade.to));
+        Ok(Team { cores: Cores::new(cores, of).with_upgrade(upgrade), hubs })
     }
 }
 

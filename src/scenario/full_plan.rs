@@ -10,11 +10,14 @@
 use std::fmt;
 use std::ops::{Deref, DerefMut};
 
+use crate::plain;
 use crate::scenario::error::ScenarioError;
 use crate::scenario::json::Value;
 use crate::scenario::plan::{Decisions, Plan};
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::reader::{Object, Reader};
+use crate::scenario::text::show_duration;
+use crate::scenario::upgrade::Upgrade;
 
 /// The plan of one run, with every key of its scenario.
 ///
@@ -38,6 +41,8 @@ pub struct FullPlan {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LaterKeys {
     pub power_loss: PowerLoss,
+    /// [`Scenario::draw_full`](super::Scenario::draw_full) sets it, together with the cores.
+    pub upgrade: Option<Upgrade>,
 }
 
 impl FullPlan {
@@ -73,6 +78,17 @@ impl FullPlan {
         self.later.after(self.unmarked().short_members()).to_pretty()
     }
 
+    /// The core of each node that has another than kraftbed's, and the core of the upgrade.
+    pub(crate) fn all_cores(&self) -> impl Iterator<Item = &str> {
+        self.cores.values().chain(self.later.upgrade.as_ref().map(|upgrade| &upgrade.to)).map(String::as_str)
+    }
+
+    /// [`Plan::core_words`], with the upgrade: `kafka:3.9.0, then kafka:4.3.1`.
+    pub(crate) fn all_core_words(&self) -> String {
+        self.core_words()
+            + &self.later.upgrade.as_ref().map_or(String::new(), |upgrade| format!(", then {}", upgrade.to))
+    }
+
     pub(crate) fn later(&self) -> &LaterKeys {
         &self.later
     }
@@ -94,7 +110,7 @@ impl FullPlan {
 impl LaterKeys {
     pub(super) fn read(reader: &Reader<'_>, scenario: &Object<'_>) -> Result<LaterKeys, ScenarioError> {
         let power_loss = scenario.get("power_loss").map(|node| PowerLoss::read(reader, &node)).transpose()?;
-        Ok(LaterKeys { power_loss: power_loss.unwrap_or_default() })
+        Ok(LaterKeys { power_loss: power_loss.unwrap_or_default(), upgrade: None })
     }
 
     /// Whether this plan came from a scenario with later keys, and these are not its keys.
@@ -108,6 +124,7 @@ impl LaterKeys {
         if self.power_loss != PowerLoss::default() {
             members.push(("power_loss", Value::text(self.power_loss.name())));
         }
+        members.extend(self.upgrade.as_ref().map(|upgrade| ("upgrade", upgrade.to_value())));
         members
     }
 
@@ -144,6 +161,10 @@ impl fmt::Display for FullPlan {
     /// The header of the plan, and a line for each later key that differs from its default.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.plan.fmt(f)?;
+        if let Some(Upgrade { to, after }) = &self.later.upgrade {
+            let (to, after) = (plain::line(to), show_duration(*after));
+            writeln!(f, "{:<10}to {to}, with each node's first restart from {after} on", "upgrade")?;
+        }
         if self.later.power_loss == PowerLoss::Ordered {
             writeln!(f, "{:<10}a power loss keeps metadata in order", "disks")?;
         }

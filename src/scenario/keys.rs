@@ -19,6 +19,7 @@ pub const SCENARIO: &[&str] = &[
     "observers",
     "core",
     "core_settings",
+    "upgrade",
     "settings",
     "workload",
     "faults",
@@ -37,6 +38,8 @@ pub const SCENARIO: &[&str] = &[
     "otherwise",
     "$schema",
 ];
+
+pub(crate) const UPGRADE: &[&str] = &["to", "after"];
 
 /// One entry of `workload`.
 pub const WORK: &[&str] = &["clients", "kind", "operations", "rate", "value_bytes", "reads", "acks"];

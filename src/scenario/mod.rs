@@ -36,6 +36,7 @@ pub mod settings;
 pub mod steps;
 pub mod swarm;
 pub mod text;
+pub(crate) mod upgrade;
 pub mod write;
 
 pub use error::{ScenarioError, nearest};

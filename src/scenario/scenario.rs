@@ -20,6 +20,7 @@ use crate::scenario::reader::{DAY, Node, Object, Reader};
 use crate::scenario::settings::{SETTINGS, Unit};
 use crate::scenario::steps::ScriptReader;
 use crate::scenario::swarm::{ClusterTraits, faults};
+use crate::scenario::upgrade::{Upgrade, WrittenUpgrade};
 
 /// A scenario that was read and checked. Ranges are still ranges; [`Scenario::draw`] settles them.
 ///
@@ -43,6 +44,10 @@ pub struct Scenario {
     core: Option<String>,
     /// Cores that are played instead of those of the text: the new one by the one in the text.
     replaced_cores: BTreeMap<String, String>,
+    /// The core of the upgrade that the text names.
+    written_upgrade: Option<String>,
+    /// The core of the upgrade that counts instead.
+    upgrade_to: Option<String>,
     /// Properties that are waived beside those of the text.
     waived: Vec<String>,
     /// The model that counts instead of that of the text.
@@ -68,6 +73,7 @@ impl Scenario {
         let hash = Digest::of(text.as_bytes());
         least.hash = hash;
         core_settings::read(&Reader { file, draws: Draws::Least, properties }, &root)?;
+        let written_upgrade = WrittenUpgrade::read(&Reader { file, draws: Draws::Least, properties }, &root)?.to;
         let properties = properties.iter().map(|name| name.to_string()).collect();
         Ok(Scenario {
             file: file.into(),
@@ -80,6 +86,8 @@ impl Scenario {
             seed,
             core: None,
             replaced_cores: BTreeMap::new(),
+            written_upgrade,
+            upgrade_to: None,
             waived: Vec::new(),
             power_loss: None,
         })
@@ -91,7 +99,9 @@ impl Scenario {
     /// A `Plan` has no place for later keys such as `power_loss`; [`Scenario::draw_full`] draws them, too. Here they have
     /// their defaults. If the scenario rules a default out, a run of the plan is undecided.
     pub fn draw(&self, seed: u64, name: &str) -> Plan {
-        self.draw_full(seed, name).with_later(self.overridden(self.least_later.clone())).into_plan()
+        let full = self.draw_full(seed, name);
+        let upgrade = full.later().upgrade.clone();
+        full.with_later(LaterKeys { upgrade, ..self.overridden(self.least_later.clone()) }).into_plan()
     }
 
     /// Like [`Scenario::draw`], with every key of the scenario.
@@ -116,7 +126,19 @@ impl Scenario {
         }
         let settings = core_settings::read(&reader, &self.root).expect("invariant: both ends of its ranges were read");
         plan.cores.values_mut().for_each(|core| *core = core_settings::with_defaults(core, &settings));
-        FullPlan::new(plan, self.overridden(later))
+        let upgrade = self.draw_upgrade(&reader, &plan, &settings);
+        FullPlan::new(plan, LaterKeys { upgrade, ..self.overridden(later) })
+    }
+
+    /// `None` without a core to begin with, or without one to go on with.
+    fn draw_upgrade(&self, reader: &Reader<'_>, plan: &Plan, settings: &[String]) -> Option<Upgrade> {
+        let to = self.upgrade().filter(|_| !plan.cores.is_empty())?;
+        let written = WrittenUpgrade::read(reader, &self.root).expect("invariant: both ends of its range were read");
+        let to = core_settings::in_place_of(written.to.as_deref().unwrap_or_default(), to);
+        Some(Upgrade {
+            to: core_settings::with_defaults(&to, settings),
+            after: written.after(reader.draws, plan.duration),
+        })
     }
 
     fn overridden(&self, mut later: LaterKeys) -> LaterKeys {
@@ -145,9 +167,25 @@ impl Scenario {
         }
     }
 
+    /// Lets the nodes of other cores come back from a restart with this core, whatever the text says.
+    pub(crate) fn set_upgrade(&mut self, core: &str) {
+        self.upgrade_to = Some(core.to_owned());
+    }
+
+    /// The core of the upgrade.
+    pub(crate) fn upgrade(&self) -> Option<&str> {
+        self.chosen_upgrade().or(self.written_upgrade.as_deref())
+    }
+
+    /// The core of the upgrade, if it is not that of the text.
+    pub(crate) fn chosen_upgrade(&self) -> Option<&str> {
+        self.upgrade_to.as_deref()
+    }
+
     /// Replaces all cores but ours.
     pub fn change_cores(&mut self, change: impl Fn(&str) -> String) {
         self.core = self.core.as_deref().map(&change);
+        self.upgrade_to = self.upgrade().map(&change);
         let texts: BTreeSet<&String> = self.least.cores.values().collect();
         for text in texts {
             let core = change(self.replaced_cores.get(text).unwrap_or(text));
@@ -175,10 +213,11 @@ impl Scenario {
         self.power_loss.unwrap_or(self.least_later.power_loss) == PowerLoss::Ordered
     }
 
-    /// All cores but ours that play nodes.
+    /// All cores but ours that play nodes, from the start or after an upgrade.
     pub fn cores(&self) -> impl Iterator<Item = &str> {
         let of_text = self.least.cores.values().map(|text| self.replaced_cores.get(text).unwrap_or(text).as_str());
-        of_text.chain(self.core())
+        let has_any = self.core.is_some() || !self.least.cores.is_empty();
+        of_text.chain(self.core()).chain(self.upgrade().filter(|_| has_any))
     }
 
     /// The core that was set, or that plays instead of the one which the text gives to all nodes.

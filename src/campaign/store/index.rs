@@ -72,6 +72,10 @@ fn is_interrupted(result: &Sweep, options: &SweepSettings) -> bool {
 }
 
 fn maker(options: &SweepSettings) -> SweepOrigin {
+    let core = |named: &Named| {
+        let upgrade = named.scenario.chosen_upgrade().map(|to| format!(", then {to}"));
+        Some(named.scenario.core()?.to_owned() + &upgrade.unwrap_or_default())
+    };
     SweepOrigin {
         version: build::VERSION.to_owned(),
         commit: build::COMMIT.to_owned(),
@@ -79,7 +83,7 @@ fn maker(options: &SweepSettings) -> SweepOrigin {
         plants: options.plants.each().map(|plant| plant.name().to_owned()).collect(),
         events_max: options.events_max,
         known_file: options.known.asked.as_ref().map(|file| file.to_string_lossy().into_owned()),
-        core: options.scenarios.iter().find_map(|named| named.scenario.core()).map(str::to_owned),
+        core: options.scenarios.iter().find_map(core),
         unjudged: unjudged(options),
     }
 }

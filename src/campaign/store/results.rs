@@ -79,7 +79,7 @@ pub(crate) fn fill(
     Remarks { replay, known, ordered, .. }: Remarks<'_>,
 ) -> Result<PathBuf, WriteError> {
     let outcome = &finished.outcome;
-    let (core_builds, cores) = (&builds::of(plan.cores.values()), builds::replay_options(plan.cores.values(), None));
+    let (core_builds, cores) = (&builds::of(plan.all_cores()), builds::replay_options(plan.all_cores(), None));
     let replay = replay.map_or_else(|| replay_of(&folder) + &cores + &build::argument(), str::to_owned);
     let verdict = RunVerdict { known, ..verdict(plan, finished, (scenario_file, &replay)) };
     let verdict = WithDisks { file: verdict, disks: Disks::of(plan, ordered) };
@@ -158,7 +158,7 @@ pub fn silence_panics() {
 }
 
 /// The content of `verdict.json`, with the file of the scenario and the command that repeats the run.
-fn verdict(plan: &Plan, finished: &Finished, (scenario_file, replay): (Option<&str>, &str)) -> RunVerdict {
+fn verdict(plan: &FullPlan, finished: &Finished, (scenario_file, replay): (Option<&str>, &str)) -> RunVerdict {
     let outcome = &finished.outcome;
     let violation = match &outcome.verdict {
         Verdict::Violated(violation) => Some(violation),
@@ -169,7 +169,7 @@ fn verdict(plan: &Plan, finished: &Finished, (scenario_file, replay): (Option<&s
         as_expected: outcome.as_expected(&plan.expect),
         at_nanoseconds: violation.map(|violation| violation.at.0),
         commit: build::COMMIT.to_owned(),
-        core: is_foreign.then(|| plan.core_words()),
+        core: is_foreign.then(|| plan.all_core_words()),
         digest: Some(Hexadecimal(outcome.digest)),
         events: outcome.events,
         facts: schema::facts_of(outcome.details.as_ref()),
@@ -200,7 +200,7 @@ fn verdict(plan: &Plan, finished: &Finished, (scenario_file, replay): (Option<&s
 /// The drawn parameters of a run, and the builds of its cores.
 pub(crate) fn parameters(plan: &FullPlan) -> String {
     let line = |build: CoreBuild| format!("{:<10}{}\n", "build", plain::line(build));
-    plan.to_string() + &builds::of(plan.cores.values()).into_iter().map(line).collect::<String>()
+    plan.to_string() + &builds::of(plan.all_cores()).into_iter().map(line).collect::<String>()
 }
 
 fn summary(plan: &FullPlan, finished: &Finished) -> String {

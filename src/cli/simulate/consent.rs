@@ -29,12 +29,13 @@ pub(crate) struct Arguments {
 
 impl Arguments {
     /// Succeeds if the commands that these scenarios name may be started. `chosen` is a core that plays in place of a
-    /// scenario's own, and needs no consent.
+    /// scenario's own, and needs no consent. Nor does the core of `--upgrade-to`.
     pub fn allow_scenarios(&self, scenarios: &[Named], chosen: Option<&str>) -> Result<(), String> {
         let mut allowed = builds::commands(chosen);
         for named in scenarios {
             let mut scenario = named.scenario.clone();
             chosen.into_iter().for_each(|core| scenario.set_core(core));
+            allowed.extend(builds::commands(scenario.chosen_upgrade()));
             for command in builds::commands(scenario.cores()) {
                 if !allowed.contains(&command) {
                     self.allow(&named.path, &command)?;

@@ -1,5 +1,7 @@
 //! The arguments `--core` and `--core-patch`, and how they are read.
 
+use std::collections::BTreeSet;
+
 use crate::campaign::{FindingList, Named, play};
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::consent;
@@ -19,6 +21,10 @@ pub struct Arguments {
     /// a scenario gives to all nodes.
     #[arg(long, value_parser = parse, allow_hyphen_values = true)]
     pub(super) core: Option<String>,
+    /// Let the nodes of the other core come back from a restart with this core, on the same disk. The scenario's `upgrade`
+    /// or the seed says from when on.
+    #[arg(long, value_name = "CORE", value_parser = parse, allow_hyphen_values = true)]
+    pub(super) upgrade_to: Option<String>,
     #[command(flatten)]
     pub(super) patch: Patch,
     #[command(flatten)]
@@ -55,6 +61,9 @@ impl Patch {
 impl Arguments {
     /// Starts the cores that play these scenarios. Takes out the scenarios that they cannot play, and says so.
     pub fn play(&self, scenarios: &mut Vec<Named>) -> Result<(), CoreError> {
+        if let Some(core) = &self.upgrade_to {
+            scenarios.iter_mut().for_each(|named| named.scenario.set_upgrade(core));
+        }
         self.consent.allow_scenarios(scenarios, self.core.as_deref()).map_err(CoreError::Silent)?;
         let core = self.core.as_deref().map(|core| self.patch.on(core));
         if let Some(core) = &core {
@@ -63,8 +72,18 @@ impl Arguments {
             self.patch.check(scenarios.iter().flat_map(|named| named.scenario.cores())).map_err(CoreError::Silent)?;
             scenarios.iter_mut().for_each(|named| named.scenario.change_cores(|core| self.patch.on(core)));
         }
-        play(scenarios, core.as_deref(), &|line| complain(format_args!("kraftbed: {line}")))
+        play(scenarios, core.as_deref(), &|line| complain(format_args!("kraftbed: {line}")))?;
+        scenarios.iter().for_each(warn_of_settings);
+        Ok(())
     }
+}
+
+/// A wrong setting in a file is no error, because it may be meant for another core.
+fn warn_of_settings(named: &Named) {
+    let plan = named.scenario.draw_full(1, &named.name);
+    let cores: BTreeSet<&str> = plan.all_cores().collect();
+    let mistakes: BTreeSet<String> = cores.into_iter().filter_map(|core| parse(core).err()).collect();
+    mistakes.iter().for_each(|mistake| complain(format_args!("kraftbed: {}: {mistake}", named.path)));
 }
 
 /// The core that is meant, with the version that `kafka` alone stands for.

@@ -32,7 +32,9 @@ pub struct Arguments {
 impl Arguments {
     /// Refuses a file that would start another command than the replay line shows.
     pub(crate) fn check_commands(&self, scenarios: &[Named], chosen: &core_name::Arguments) -> Result<(), String> {
-        let shown = builds::commands(self.file_command.iter().chain(&chosen.core).map(|core| chosen.patch.on(core)));
+        let shown = builds::commands(
+            self.file_command.iter().chain(&chosen.core).chain(&chosen.upgrade_to).map(|core| chosen.patch.on(core)),
+        );
         for named in scenarios.iter().filter(|_| !self.file_command.is_empty()) {
             let cores = named.scenario.cores().map(|core| chosen.patch.on(core));
             if let Some(other) = builds::commands(cores).iter().find(|it| !shown.contains(it)) {

@@ -19,7 +19,8 @@ use crate::report::junit::{self, Case, Suite};
 use crate::report::schema;
 use crate::report::schema::disks::{Disks, WithDisks};
 use crate::report::schema::run::RunOutput;
-use crate::scenario::plan::{Expect, Plan};
+use crate::scenario::FullPlan;
+use crate::scenario::plan::Expect;
 use crate::scenario::text::parse_duration;
 use crate::sim::observe::recorder::Trace;
 use crate::sim::{Finished, RunOptions};
@@ -158,7 +159,7 @@ fn prepare(arguments: &Arguments) -> Result<Option<(Named, FindingList)>, Box<dy
 }
 
 /// Writes JUnit's report, which says what the exit code says.
-fn write_junit(file: &Path, named: &Named, plan: &Plan, case: Case) -> Result<(), WriteError> {
+fn write_junit(file: &Path, named: &Named, plan: &FullPlan, case: Case) -> Result<(), WriteError> {
     let suite = Suite { name: named.name.clone(), properties: properties(named, plan), cases: vec![case] };
     files::put(file, junit::document(&[suite]).as_bytes())
 }
@@ -177,8 +178,8 @@ fn seed_of(arguments: &Arguments, named: &Named) -> Result<u64, Box<dyn Error>> 
 }
 
 /// The properties of the run in a JUnit report.
-fn properties(named: &Named, plan: &Plan) -> Vec<(&'static str, String)> {
-    let core = (!plan.cores.is_empty()).then(|| ("core", plan.core_words()));
+fn properties(named: &Named, plan: &FullPlan) -> Vec<(&'static str, String)> {
+    let core = (!plan.cores.is_empty()).then(|| ("core", plan.all_core_words()));
     let properties = junit::properties(&named.path, named.scenario.hash(), build::name());
     properties.into_iter().chain(core).collect()
 }

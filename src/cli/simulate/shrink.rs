@@ -114,7 +114,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let is_expected = shrunk.finished.outcome.as_expected(&shrunk.plan.expect) == Some(true);
     let ordered = ordered::compare(&plan.with(shrunk.plan.clone()), &shrunk.finished.outcome, RunOptions::default());
     let evidence = ordered::after(evidence::of_run(&shrunk.plan, &shrunk.finished), ordered.as_ref());
-    let replay = replay_of(&file) + &builds::replay_options(shrunk.plan.cores.values(), None);
+    let replay = replay_of(&file) + &builds::replay_options(plan.with(shrunk.plan.clone()).all_cores(), None);
     say_lines(show::failure(&shrunk.finished.outcome, show::word_of(is_expected), &evidence, &replay, None))?;
     let (parts, runs) = (parts_in_words(&shrunk.plan), shrunk.progress.runs);
     say(format_args!("left after {}: {parts}; file: {}", counted(runs, "run"), plain::line(file.display())))?;

@@ -349,7 +349,8 @@ fn hints(arguments: &Arguments, options: &SweepSettings) -> Vec<String> {
 /// judges only kraftbed's own core.
 fn unjudged(options: &SweepSettings, properties: &[String]) -> Vec<String> {
     let foreign = options.scenarios.iter().find(|named| named.scenario.cores().next().is_some());
-    let shown = foreign.and_then(|named| foreign::evidence(&full_plan_of(named, options.seed_base, options.plants)));
+    let shown =
+        foreign.and_then(|named| foreign::runs::evidence_full(&full_plan_of(named, options.seed_base, options.plants)));
     let mut by_reason = BTreeMap::<Vec<&str>, Vec<&str>>::new();
     let mut of_ours = Vec::new();
     for property in properties {

@@ -10,10 +10,10 @@ use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
 use crate::scenario::plan::{Action, Plan, Target, Work};
 use crate::sim::HostId;
 use crate::sim::foreign::core::{Core, CoreError, Rule};
-use crate::sim::foreign::faults;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{self, Address, Answer, Fact, Fields, Format, Hello, Message, Operation, Setting};
 use crate::sim::foreign::reply::Reply;
+use crate::sim::foreign::{faults, upgrade};
 use crate::sim::roster::Roster;
 
 pub use crate::compat::sim::foreign_assignment::*;
@@ -24,6 +24,8 @@ pub struct Cores {
     cores: Vec<Core>,
     /// By node: the index of its core; `None` for our own.
     of: Vec<Option<usize>>,
+    /// The index of the core that these nodes have after an upgrade.
+    upgrade: Option<usize>,
     error: Option<CoreError>,
 }
 
@@ -37,6 +39,8 @@ pub struct ForeignNodes<'c> {
     files: Vec<Vec<String>>,
     /// The nodes whose core knows them.
     alive: BTreeSet<HostId>,
+    /// The nodes that have the core of the upgrade.
+    upgraded: BTreeSet<HostId>,
     /// The questions of the current event, in order.
     questions: VecDeque<Question>,
     /// The cores that play a node, and have neither served a client nor shown a fact so far.
@@ -62,7 +66,22 @@ impl Cores {
     /// `of` names the core of each node by its index; `None` is our own.
     pub fn new(cores: Vec<Core>, of: Vec<Option<usize>>) -> Cores {
         assert!(of.iter().flatten().all(|&core| core < cores.len()), "a node has a core that is not there");
-        Cores { cores, of, error: None }
+        Cores { cores, of, upgrade: None, error: None }
+    }
+
+    /// The same cores, of which this one plays the foreign nodes after an upgrade.
+    pub(crate) fn with_upgrade(self, upgrade: Option<usize>) -> Cores {
+        Cores { upgrade, ..self }
+    }
+
+    /// Why the nodes cannot be upgraded.
+    pub(crate) fn refuse_upgrade(&self) -> Option<String> {
+        let Some(later) = self.upgrade.map(|core| self.cores[core].hello()) else {
+            return Some(
+                "the scenario has an upgrade, and only `kraftbed::foreign::run_full` starts its core".to_owned(),
+            );
+        };
+        self.hellos().find_map(|earlier| upgrade::refuse(earlier, later))
     }
 
     /// The error that ended the run early. These cores must not be used again.
@@ -111,7 +130,7 @@ impl Cores {
         let roster = Roster::initial(plan);
         for (index, hello) in self.players() {
             let name = &hello.name;
-            if let Some(why) = faults::refuse(hello, plan, &|node| self.of.get(node as usize) == Some(&Some(index))) {
+            if let Some(why) = faults::refuse(hello, plan, &|node| self.may_play(index, node as usize)) {
                 return Some(why);
             }
             if plan.workload.is_empty() && self.evidence().has(Evidence::CLIENTS) && !has_facts(evidence_of(hello)) {
@@ -158,7 +177,13 @@ impl Cores {
 
     /// The same, each with its index.
     fn players(&self) -> impl Iterator<Item = (usize, &Hello)> {
-        self.cores.iter().map(Core::hello).enumerate().filter(|(index, _)| self.of.contains(&Some(*index)))
+        let plays = |core: usize| (0..self.of.len()).any(|node| self.may_play(core, node));
+        self.cores.iter().map(Core::hello).enumerate().filter(move |(core, _)| plays(*core))
+    }
+
+    /// Whether a core plays a node, from the start or after an upgrade.
+    fn may_play(&self, core: usize, node: usize) -> bool {
+        self.of.get(node).copied().flatten().is_some_and(|first| first == core || self.upgrade == Some(core))
     }
 
     async fn ask(&mut self, core: usize, line: Vec<u8>) -> Result<Reply, CoreError> {
@@ -179,6 +204,7 @@ impl<'c> ForeignNodes<'c> {
             evidence: Evidence::ALL,
             files: Vec::new(),
             alive: BTreeSet::new(),
+            upgraded: BTreeSet::new(),
             questions: VecDeque::new(),
             unjudged: BTreeSet::new(),
         }
@@ -194,14 +220,37 @@ impl<'c> ForeignNodes<'c> {
 
     /// The core's description of itself; `None` for kraftbed's own nodes.
     pub fn hello(&self, host: HostId) -> Option<&Hello> {
+        self.core(host).map(Core::hello)
+    }
+
+    /// The core that a node has at present.
+    fn core(&self, host: HostId) -> Option<&Core> {
+        Some(&self.cores.as_ref()?.cores[self.index_of_core(host)?])
+    }
+
+    fn index_of_core(&self, host: HostId) -> Option<usize> {
         let cores = self.cores.as_ref()?;
-        cores.of[host.index()].map(|core| cores.cores[core].hello())
+        if self.is_upgraded(host) { cores.upgrade } else { cores.of[host.index()] }
+    }
+
+    /// Gives a node that is down the core of the upgrade, for good. Returns false if it has that core already.
+    pub(super) fn upgrade(&mut self, host: HostId) -> bool {
+        assert!(!self.is_alive(host), "the earlier core has been told to forget the node");
+        self.upgraded.insert(host)
+    }
+
+    pub(super) fn is_upgraded(&self, host: HostId) -> bool {
+        self.upgraded.contains(&host)
+    }
+
+    /// Whether the run has more than one other core.
+    pub(super) fn has_several_cores(&self) -> bool {
+        self.cores.as_ref().is_some_and(|cores| cores.cores.len() > 1)
     }
 
     /// Whether the core of a node has this feature. kraftbed's own node has none.
     pub(crate) fn has_feature(&self, host: HostId, feature: Feature) -> bool {
-        let has = |cores: &Cores| cores.of[host.index()].is_some_and(|core| cores.cores[core].has(feature));
-        self.cores.as_deref().is_some_and(has)
+        self.core(host).is_some_and(|core| core.has(feature))
     }
 
     /// Whether a node tells the end of its log. Another core may not.
@@ -240,8 +289,7 @@ impl<'c> ForeignNodes<'c> {
 
     /// Asks the core of a node's process something, at this time of the node.
     pub fn ask(&mut self, (host, incarnation): (HostId, u32), now: u64, message: &Message<'_>) {
-        let cores = self.cores.as_ref().expect("invariant: only foreign nodes ask");
-        let core = cores.of[host.index()].expect("invariant: only foreign nodes ask");
+        let core = self.index_of_core(host).expect("invariant: only foreign nodes ask");
         match message.kind {
             "start" => self.alive.insert(host),
             "kill" => self.alive.remove(&host),
@@ -270,8 +318,8 @@ impl<'c> ForeignNodes<'c> {
 
     /// A core has broken a rule; it is asked nothing more.
     pub fn breaks(&mut self, host: HostId, rule: Rule, what: &str) -> CoreError {
+        let core = self.index_of_core(host).expect("invariant: only foreign nodes break rules");
         let cores = self.cores.as_mut().expect("invariant: only foreign nodes break rules");
-        let core = cores.of[host.index()].expect("invariant: only foreign nodes break rules");
         let error = cores.cores[core].broken(rule, what);
         cores.error.get_or_insert(error).clone()
     }
@@ -367,8 +415,12 @@ fn has_facts(shown: Evidence) -> bool {
 
 /// The times of a scenario by the names of the protocol, and the settings behind the command of the node's core.
 pub fn settings(plan: &Plan, host: HostId) -> BTreeMap<&str, Setting> {
-    let of_core = plan.cores.get(&host.0).into_iter().flat_map(|core| settings_of(core));
-    let of_core = of_core.map(|(name, value)| match value {
+    settings_for(plan, plan.cores.get(&host.0).map_or("", String::as_str))
+}
+
+/// The same for the core with this text.
+pub(super) fn settings_for<'c>(plan: &Plan, core: &'c str) -> BTreeMap<&'c str, Setting> {
+    let of_core = settings_of(core).map(|(name, value)| match value {
         CoreSetting::Switch(is_on) => (name, Setting::Switch(is_on)),
         CoreSetting::Number(number) => (name, Setting::Time(number)),
     });

@@ -12,7 +12,7 @@ use crate::node::Input;
 use crate::protocol::{ConnectionId, Frame};
 use crate::scenario::FaultKind;
 use crate::sim::HostId;
-use crate::sim::foreign::assignment::{Question, WORLD, settings};
+use crate::sim::foreign::assignment::{Question, WORLD, settings_for};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::{CoreError, Rule};
 use crate::sim::foreign::features::{Feature, FeatureOutput};
@@ -45,6 +45,7 @@ impl World<'_> {
     /// Starts a process. The core gets its files, and recovers from them by itself.
     pub(crate) fn start_foreign(&mut self, host: HostId) {
         self.forget_activity(host);
+        let (core_words, core) = (self.choose_core(host), self.core_text(host).to_owned());
         let plan = self.plan;
         let state = &mut self.hosts[host.index()];
         state.begin_boot(plan);
@@ -67,7 +68,7 @@ impl World<'_> {
             seed: state.incarnation_prng(plan).word() >> 11,
             voters: &self.roster.voters().iter().map(|voter| voter.0).collect::<Vec<u32>>(),
             observers: &self.roster.observers().map(|observer| observer.0).collect::<Vec<u32>>(),
-            settings: settings(plan, host),
+            settings: settings_for(plan, &core),
             files: contents.collect(),
             cluster_id: config.cluster_id.to_string(),
             directory_id: uuid_to_text(state.meta(plan).directory_id.0),
@@ -75,7 +76,7 @@ impl World<'_> {
         if self.recorder.is_on() && self.foreign_nodes.has_feature(host, Feature::Log) {
             start.settings.insert(Feature::Log.name(), Setting::Switch(true));
         }
-        let what = format!("{} files", start.files.len());
+        let what = format!("{core_words}{} files", start.files.len());
         let incarnation = state.starts - 1;
         self.roles[host.index()] = None;
         self.mark(u64::from(host.0), 5, u64::from(incarnation));

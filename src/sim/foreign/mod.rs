@@ -35,6 +35,7 @@ pub(crate) mod reply;
 mod reports;
 mod traffic;
 pub mod turns;
+mod upgrade;
 
 pub use assignment::{Cores, ForeignNodes};
 pub use core::{Core, CoreError, Pipe, Rule};

@@ -15,6 +15,12 @@ use crate::sim::roster::Roster;
 /// The name of the fact.
 pub(crate) const FACT: &str = "circumstances";
 
+/// The accused node has the core of the upgrade.
+pub(crate) const UPGRADED: &str = "upgraded";
+
+/// Some node has that core.
+pub(crate) const UPGRADE_BEGUN: &str = "upgrade_begun";
+
 /// Follows a run up to its violation.
 #[derive(Debug)]
 pub(crate) struct Circumstances {
@@ -33,6 +39,7 @@ struct NodeHistory {
     /// The last role and epoch that the node reported; `None` while it is down.
     state: Option<(RoleKind, Epoch)>,
     has_stopped: bool,
+    is_upgraded: bool,
     is_shutting_down: bool,
     /// Whether a process was killed since the last power loss. Its unsynced writes can still be in the page cache.
     was_killed: bool,
@@ -91,6 +98,7 @@ impl Circumstances {
                 *node = NodeHistory {
                     is_voter: node.is_voter,
                     has_stopped: true,
+                    is_upgraded: node.is_upgraded,
                     was_killed,
                     has_lost_power: *power || node.has_lost_power,
                     idle: node.idle,
@@ -99,6 +107,10 @@ impl Circumstances {
             }
             _ => {}
         }
+    }
+
+    pub(crate) fn on_upgrade(&mut self, index: usize) {
+        self.nodes[index].is_upgraded = true;
     }
 
     fn on_view(&mut self, index: usize, view: &View<'_>) {
@@ -145,6 +157,11 @@ impl Circumstances {
     }
 }
 
+/// Whether this word was true at a violation.
+pub(crate) fn holds(details: &Details, word: &str) -> bool {
+    matches!(details.facts.get(FACT), Some(Fact::List(words)) if words.iter().any(|found| found.text() == Some(word)))
+}
+
 /// The words of all circumstances.
 pub(crate) fn words() -> Vec<&'static str> {
     let roles = RoleKind::ALL.into_iter().map(RoleKind::name);
@@ -157,6 +174,7 @@ const OF_NODE: &[(&str, OfNode)] = &[
     ("voter", |node, _| node.is_voter),
     ("observer", |node, _| !node.is_voter),
     ("restarted", |node, _| node.has_stopped),
+    (UPGRADED, |node, _| node.is_upgraded),
     ("restarted_after_kill", |node, _| node.was_killed),
     ("power_lost", |node, _| node.has_lost_power),
     ("log_not_grown", |node, _| node.state.is_some() && !node.has_log_grown),
@@ -168,6 +186,7 @@ type OfQuorum = fn(&Circumstances) -> bool;
 const OF_QUORUM: &[(&str, OfQuorum)] = &[
     ("one_voter", |run| run.voters == 1),
     ("more_than_three_voters", |run| run.voters > 3),
+    (UPGRADE_BEGUN, |run| run.nodes.iter().any(|node| node.is_upgraded)),
     ("power_lost_after_kill", |run| run.is_power_lost_after_kill),
     ("leader_challenged", |run| run.is_leader_challenged),
     ("leader_resigned", |run| run.elections.has_leader_resigned),

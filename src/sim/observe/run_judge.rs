@@ -33,6 +33,11 @@ impl RunJudge {
         RunJudge { circumstances, ..self }
     }
 
+    /// A node has the core of the upgrade from now on.
+    pub(crate) fn note_upgrade(&mut self, host: HostId) {
+        self.circumstances.iter_mut().for_each(|circumstances| circumstances.on_upgrade(host.index()));
+    }
+
     /// Shows the judge what happened on a host, or on none.
     pub fn see(&mut self, hosts: &[Host], at: Instant, host: Option<HostId>, what: ObservedEvent<'_>) {
         if self.found.is_some() {

@@ -1,0 +1,46 @@
+//! Upgrades: a foreign node comes back from a restart with the later core of its scenario, and keeps its disk.
+//!
+//! A node never goes back. Evidence and faults are those that both cores have, for the whole run.
+
+use crate::sim::HostId;
+use crate::sim::foreign::messages::{Format, Hello};
+use crate::sim::world::World;
+use crate::time::Instant;
+
+impl World<'_> {
+    /// Gives a node that is about to start the later core, if that is due. Returns the words with which the trace
+    /// names the node's core; they are empty if the run has only one.
+    pub(super) fn choose_core(&mut self, host: HostId) -> String {
+        let is_restart = self.hosts[host.index()].starts > 0;
+        let is_due = self.later.upgrade.as_ref().is_some_and(|upgrade| self.now >= Instant::ZERO + upgrade.after);
+        let is_new = is_restart && is_due && self.foreign_nodes.upgrade(host);
+        if is_new {
+            self.run_judge.note_upgrade(host);
+        }
+        match self.foreign_nodes.hello(host) {
+            Some(Hello { name, version, .. }) if is_new => format!("upgraded to {name} {version}, "),
+            Some(Hello { name, version, .. }) if self.foreign_nodes.has_several_cores() => {
+                format!("as {name} {version}, ")
+            }
+            _ => String::new(),
+        }
+    }
+
+    /// The text of the core that a node has at present, with its settings.
+    pub(super) fn core_text(&self, host: HostId) -> &str {
+        let later = self.later.upgrade.as_ref().filter(|_| self.foreign_nodes.is_upgraded(host));
+        later.map(|upgrade| &upgrade.to).or(self.plan.cores.get(&host.0)).map_or("", String::as_str)
+    }
+}
+
+/// Why one core cannot take over the nodes of another. An opaque format is understood by cores of the same name.
+pub(super) fn refuse(earlier: &Hello, later: &Hello) -> Option<String> {
+    let formats = [("files", earlier.files, later.files), ("messages", earlier.wire, later.wire)];
+    let is_shared = |one: Format, other: Format| one == other && (one == Format::Kafka || earlier.name == later.name);
+    let (what, ..) = formats.into_iter().find(|&(_, one, other)| !is_shared(one, other))?;
+    Some(format!(
+        "{} {} cannot be upgraded to {} {}, which does not understand its {what}: both must declare Kafka's format, or \
+         an opaque one under the same name",
+        earlier.name, earlier.version, later.name, later.version
+    ))
+}

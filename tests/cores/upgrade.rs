@@ -1,0 +1,29 @@
+//! Kafka 3.9.0 and 4.3.1 in one quorum, and on one disk. Their log lines change no digest.
+
+use kraftbed::foreign::run_full;
+use kraftbed::outcome::Verdict;
+use kraftbed::scenario::Scenario;
+use kraftbed::sim::RunOptions;
+use kraftbed::sim::recorder::Trace;
+use kraftbed::trace::EventKind;
+
+use crate::{KAFKA, is_there};
+
+#[test]
+fn kafka_is_upgraded_one_node_after_the_other() {
+    if !["kafka:3.9.0", KAFKA].iter().all(|core| is_there(core, &["java", "mvn"])) {
+        return;
+    }
+    let cures = "+keep_vote +sync_on_start +rest_when_idle";
+    let cores = format!(r#""core": "kafka:3.9.0 {cures}", "upgrade": {{ "to": "{KAFKA} {cures}","#);
+    let text = include_str!("../../scenarios/cores/rolling_upgrade.json").replace(r#""upgrade": {"#, &cores);
+    let plan = Scenario::parse("rolling_upgrade.json", &text, &[]).expect("a scenario").draw_full(1, "rolling_upgrade");
+    let recorded = run_full(&plan, RunOptions { trace: Trace::Recorded, ..RunOptions::default() });
+    assert_eq!(recorded.outcome.verdict, Verdict::Passed);
+    let is_upgrade = |kind: &EventKind| matches!(kind, EventKind::Started { what, .. } if what.starts_with("upgraded"));
+    assert_eq!(recorded.outcome.trace.iter().filter(|event| is_upgrade(&event.kind)).count(), 3);
+    assert!(recorded.core_log.contains("INFO"), "{}", recorded.core_log);
+    let unrecorded = run_full(&plan, RunOptions::default());
+    assert_eq!(unrecorded.outcome.digest, recorded.outcome.digest);
+    assert!(!unrecorded.core_log.contains("INFO"), "{}", unrecorded.core_log);
+}
