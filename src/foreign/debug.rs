@@ -2,7 +2,7 @@
 //!
 //! The setting holds for the whole program, from [`begin`] to [`end`]. Other cores have debuggers of their own, which
 //! need only the process id.
-#![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "a debugger has a port, and takes real time")]
+#![expect(clippy::disallowed_types, reason = "all threads start their processes with one setting")]
 
 use std::net::{Ipv4Addr, TcpListener};
 use std::sync::{Mutex, PoisonError};

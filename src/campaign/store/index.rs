@@ -133,12 +133,12 @@ pub(crate) fn read_baseline(asked: &Path, output: &Path) -> Result<Baseline, Str
     let mut file = if asked.is_file() { asked.to_owned() } else { find(asked)? };
     let mut index = read(&file, output)?;
     if files::is_same(&output.join(JSON), &file) {
-        let text = std::fs::read(&file).map_err(|error| format!("{}: {error}", file.display()))?;
-        let stored = serde_json::from_slice::<StoredBaseline>(&text).ok();
+        let text = std::fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))?;
+        let stored = serde_json::from_str::<StoredBaseline>(&text).ok();
         file = output.join(BASELINE);
         match stored.is_some_and(|stored| Path::new(&stored.baseline.file).ends_with(BASELINE)) && file.is_file() {
             true => index = read(&file, output)?,
-            false => put_at_once(&file, &text).map_err(|error| error.to_string())?,
+            false => put_at_once(&file, text.as_bytes()).map_err(|error| error.to_string())?,
         }
     }
     Ok(Baseline::new(file.display().to_string(), &index))

@@ -28,6 +28,7 @@ impl Arguments {
     }
 
     /// Gives the user time to attach to a process that does not wait by itself.
+    #[expect(clippy::disallowed_methods, reason = "a debugger needs the id of the process")]
     pub fn wait(&self, named: &Named) {
         if self.debug.is_none() || named.scenario.cores().any(|core| Kafka::parse(core).is_some()) {
             return;

@@ -2,7 +2,6 @@
 //!
 //! A checkout has Gradle's layout, which Kafka's `bin/kafka-run-class.sh` reads too: each module has its jar in
 //! `build/libs`, and `core/build/dependant-libs*` has the other libraries.
-#![expect(clippy::disallowed_methods, reason = "a build is a folder")]
 
 use std::collections::BTreeMap;
 use std::fs;

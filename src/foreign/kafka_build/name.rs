@@ -56,7 +56,6 @@ pub(crate) fn with_patch(core: &str, patch: Option<&str>) -> String {
 }
 
 /// The folder that a name stands for. A shell leaves the `~` in `kafka:~/kafka` alone.
-#[expect(clippy::disallowed_methods, reason = "the user's home is in the environment")]
 pub(crate) fn folder(typed: &str) -> PathBuf {
     match (Path::new(typed).strip_prefix("~"), std::env::home_dir()) {
         (Ok(below), Some(home)) => home.join(below),
