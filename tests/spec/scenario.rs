@@ -134,9 +134,8 @@ fn schema_and_reader_know_the_same_keys() {
         let listed: BTreeSet<&str> = properties.keys().map(String::as_str).collect();
         assert_eq!(listed, known.into_iter().collect::<BTreeSet<_>>(), "{pointer}");
     }
-    let enums: [(&str, Vec<&str>); 5] = [
+    let enums: [(&str, Vec<&str>); 4] = [
         ("/definitions/choice/anyOf/2/enum", keys::words(keys::CHOICES)),
-        ("/definitions/plant/enum", Quirk::ALL.map(Quirk::name).to_vec()),
         ("/definitions/faults/properties/swarm/items/enum", keys::families()),
         ("/definitions/work/properties/kind/enum", keys::words(&keys::work_kinds())),
         ("/definitions/work/properties/reads/enum", keys::words(keys::READS)),
@@ -144,6 +143,15 @@ fn schema_and_reader_know_the_same_keys() {
     for (pointer, known) in enums {
         assert_eq!(schema.root.pointer(pointer), Some(&serde_json::json!(known)), "{pointer}");
     }
+    // `Quirk` has only the released plants, but every plant has a scenario.
+    let plant_of = |(name, _): (String, Scenario)| {
+        let scenario: serde_json::Value = serde_json::from_str(&read(&format!("scenarios/{name}.json"))).ok()?;
+        Some(scenario["plant"].as_str()?.to_owned())
+    };
+    let released = Quirk::ALL.map(|quirk| quirk.name().to_owned());
+    let plants: BTreeSet<String> = shipped().into_iter().filter_map(plant_of).chain(released).collect();
+    let listed = schema.root.pointer("/definitions/plant/enum").cloned().unwrap_or_default();
+    assert_eq!(serde_json::from_value::<BTreeSet<String>>(listed).expect("is a list of names"), plants);
     let streams = format!("^({})$", keys::STREAMS.join("|").replace('N', "[0-9]+"));
     assert_eq!(schema.root["definitions"]["decision"]["properties"]["stream"]["pattern"], streams.as_str());
 }

@@ -98,7 +98,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let plan = full_plan_of(named, seed, quirks);
     let replay = show::replay(named, seed, &arguments.plant, &known, events_max);
     let ordered = ordered::compare(&plan, &finished.outcome, options);
-    let evidence = ordered::after(evidence::of_run(&plan, finished), ordered.as_ref());
+    let evidence = evidence::of_run(&plan, finished);
     let cured = again.as_ref().map(|again| again.result.clone()).filter(|cured| !cured.findings.is_empty());
     let remarks = Remarks { until, replay: Some(&replay), known: cured.clone(), ordered: ordered.clone() };
     let folder = results::write_run(named, &show::results_root(), &plan, finished, remarks);
@@ -119,6 +119,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         false => {
             let is_expected = finished.outcome.as_expected(&plan.expect) == Some(true);
             let word = again.as_ref().map_or(show::word_of(is_expected), known::Again::heading);
+            let evidence = ordered::after(evidence, ordered.as_ref());
             let failure = show::failure(&finished.outcome, word, &evidence, &replay, folder.as_deref().ok());
             let said = print(arguments, finished, (&failure, judged), folder.as_deref().ok());
             said.and_then(|()| say_escape(&finished.outcome, &plan.expect)).err()
