@@ -4,6 +4,8 @@
 //! run; with `KRAFTBED_REQUIRE_CLIENTS=1` they fail.
 #![expect(clippy::disallowed_methods, reason = "cores are built with other programs")]
 
+#[path = "cores/mistakes.rs"]
+mod mistakes;
 #[path = "cores/patches.rs"]
 mod patches;
 #[path = "support/swarm.rs"]

@@ -192,6 +192,11 @@ impl Stage {
         &mut self.nodes[node]
     }
 
+    /// Another core than kraftbed's plays this node.
+    pub fn has_other_core(&mut self, node: usize) {
+        self.judge.note_foreign(node);
+    }
+
     /// How often the property was put to the test.
     pub fn exercised(&self) -> u64 {
         self.judge.exercised()[self.name]

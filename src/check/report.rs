@@ -11,9 +11,9 @@ use crate::record::RecordBatch;
 /// Something that a core has told its application.
 #[derive(Clone, Debug)]
 pub(crate) enum Report {
-    /// The application has all committed records from `from` up to `end`. `firsts` are those of their batches that begin
+    /// The application has all committed records up to `end`. `firsts` are those of the new batches that begin
     /// an epoch, read from the node's files.
-    Applied { from: Offset, end: Offset, firsts: Vec<RecordBatch> },
+    Applied { end: Offset, firsts: Vec<RecordBatch> },
     /// A client gets `records` as all those from `from` up to `end`. `stored` are the batches that the node's files have
     /// there.
     Read { from: Offset, end: Offset, records: Vec<(Offset, Bytes)>, stored: Vec<RecordBatch> },

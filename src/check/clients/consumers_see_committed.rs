@@ -113,7 +113,12 @@ impl BuiltIn for ConsumersSeeCommitted {
             (ObservedEvent::Consumed { from, batches, high_watermark }, _) => {
                 self.judge(seen, from, batches, high_watermark)
             }
-            (_, Some(&Report::Applied { from, end, .. })) => self.judge(seen, from, &[], end),
+            (_, Some(&Report::Applied { end, .. })) if end > seen.ledger.committed_end() => {
+                Err(Kind::ApplicationGivenUncommitted {
+                    end_offset: end,
+                    committed_offset: seen.ledger.committed_end(),
+                })
+            }
             (_, Some(Report::Read { from, end, records, stored })) => {
                 self.judge(seen, *from, stored, *end).and_then(|()| records_are_stored(*from..*end, records, stored))
             }
@@ -170,5 +175,19 @@ mod tests {
                 .message
                 .ends_with("offsets 1 to 3, but 0 comes first")
         );
+    }
+
+    #[test]
+    fn another_core_tells_exactly_the_stored_records() {
+        let judged = |told: &[(u64, u64)]| {
+            let record = |&(offset, value): &(u64, u64)| (Offset(offset), Bytes::copy_from_slice(&value.to_be_bytes()));
+            let told: Vec<_> = told.iter().map(record).collect();
+            records_are_stored(Offset(1)..Offset(3), &told, &[batch(0, 1, &[10, 11, 12, 13])])
+        };
+        let (from_offset, offset) = (Offset(1), Offset(2));
+        assert_eq!(judged(&[(1, 11), (2, 12)]), Ok(()));
+        assert_eq!(judged(&[(1, 11)]), Err(Kind::ConsumerMissesRecord { from_offset, offset }));
+        assert_eq!(judged(&[(2, 12)]), Err(Kind::ConsumerMissesRecord { from_offset, offset: Offset(1) }));
+        assert_eq!(judged(&[(1, 11), (2, 99)]), Err(Kind::ConsumerGivenOtherValue { from_offset, offset }));
     }
 }

@@ -19,6 +19,10 @@ kinds! { on node;
         ("a consumer that asked for {from_offset} is given offset {offset}, but the committed log ends at {committed_offset}")
         [rule: "A consumer gets only committed records."]
         [remedy: "the node gives consumers only records below its high watermark"]
+    ApplicationGivenUncommitted "application_given_uncommitted" { end_offset: Offset, committed_offset: Offset }
+        ("node {node} gives its application the records up to {end_offset}, but the committed log ends at {committed_offset}")
+        [rule: "A node gives its application only committed records."]
+        [remedy: "node {node} hands over only records below its high watermark"]
     ConsumerMissesRecord "consumer_misses_record" { from_offset: Offset, offset: Offset }
         ("a consumer that asked node {node} for {from_offset} is not given the committed record at offset {offset}")
         [rule: "A consumer gets every committed record from the requested offset up to the end of the answer."]

@@ -402,4 +402,20 @@ mod tests {
         let told = answer(5, None, ResponseBody::BeginQuorumEpoch);
         assert!(stage.answer(1, &begin(0, 5), &told).unwrap_err().message.contains("sends a message of epoch 5"));
     }
+
+    #[test]
+    fn another_core_may_name_an_epoch_that_it_won_without_a_record() {
+        let mut stage = stage();
+        stage.has_other_core(1);
+        for node in [0, 1] {
+            stage.node(node).write(&[mark(0, 3, 1)]).sync();
+            stage.leads(node, 2).unwrap();
+            stage.node(node).persist(4, Some(2), None);
+        }
+        stage.ask(1, &fetch(4, 3, 2)).unwrap();
+        assert!(stage.ask(0, &fetch(4, 3, 2)).is_err(), "kraftbed's own node names the epoch of a record");
+        assert!(stage.ask(1, &fetch(4, 3, 3)).is_err(), "an epoch that it has not won");
+        stage.node(1).write(&[mark(3, 4, 1)]).sync();
+        assert!(stage.ask(1, &fetch(4, 4, 2)).is_err(), "another log than the one with which it won");
+    }
 }

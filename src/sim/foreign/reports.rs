@@ -18,7 +18,7 @@ impl World<'_> {
         let begins_epoch = |&index: &usize| index == 0 || log[index - 1].epoch != log[index].epoch;
         let firsts = state.marks.indexes(from..end).filter(begins_epoch);
         let firsts = firsts.filter_map(|index| state.marks.batch(&state.disk, index)).collect();
-        self.run_judge.see_report(&self.hosts, self.now, host, Report::Applied { from, end, firsts });
+        self.run_judge.see_report(&self.hosts, self.now, host, Report::Applied { end, firsts });
     }
 
     /// The core answers the read of this number. A read for the end of the log alone is not reported.

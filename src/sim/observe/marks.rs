@@ -365,3 +365,63 @@ fn read_mark(bytes: &[u8]) -> Option<(BatchMark, usize)> {
 fn join(parts: &[Bytes]) -> Vec<u8> {
     parts.concat()
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::record::{BatchBuilder, ControlRecord};
+    use crate::time::Timestamp;
+
+    #[derive(Default)]
+    struct Followed {
+        disk: Disk,
+        marks: Marks,
+    }
+
+    impl Followed {
+        /// Synced segments, each with its base offset and its end. A batch has one record.
+        fn of(segments: &[(u64, u64)]) -> Followed {
+            let mut followed = Followed::default();
+            for &(base, end) in segments {
+                let (file, mut bytes) = (FileName::Segment(Offset(base)), Vec::new());
+                for offset in (base..end).map(Offset) {
+                    BatchBuilder::control(offset, Epoch(1), Timestamp(0), &[ControlRecord::SnapshotFooter])
+                        .gather(&mut bytes);
+                }
+                followed.carry_out(&FileOp::Write { file, at: 0, bytes });
+                followed.carry_out(&FileOp::Sync { file });
+            }
+            followed.carry_out(&FileOp::SyncDirectory(Directory::Partition));
+            followed
+        }
+
+        fn carry_out(&mut self, op: &FileOp) {
+            self.disk.carry_out(op);
+            self.marks.follow(op, &self.disk);
+        }
+
+        fn offsets(&self) -> Vec<u64> {
+            self.marks.view().log.iter().map(|mark| mark.base.0).collect()
+        }
+    }
+
+    #[test]
+    fn a_gap_ends_the_log_until_a_recovery_has_left_it_there() {
+        let mut log = Followed::of(&[(0, 2), (2, 4), (4, 6)]);
+        log.carry_out(&FileOp::Rename { from: FileName::Segment(Offset(2)), to: FileName::Numbered(0) });
+        assert_eq!((log.offsets(), log.marks.view().durable), (vec![0, 1], 2));
+        log.marks.reread(&log.disk, MarkLog::EMPTY);
+        assert_eq!(log.offsets(), [0, 1]);
+        log.marks.read_all(&log.disk);
+        assert_eq!(log.offsets(), [0, 1, 4, 5]);
+    }
+
+    #[test]
+    fn a_file_that_gets_the_name_of_a_segment_is_read() {
+        let mut log = Followed::of(&[(0, 2), (2, 4)]);
+        let (segment, other) = (FileName::Segment(Offset(2)), FileName::Numbered(0));
+        log.carry_out(&FileOp::Rename { from: segment, to: other });
+        log.carry_out(&FileOp::Rename { from: other, to: segment });
+        assert_eq!(log.offsets(), [0, 1, 2, 3]);
+    }
+}
