@@ -82,7 +82,9 @@ impl SaidOnlyDurable {
                 }
                 let claim = (fetch.epoch, fetch.offset, fetch.last_epoch);
                 let fetched = &mut self.fetched[node];
-                if !fetched.cut.contains(&claim) {
+                // Kafka's network client sends while its core is still cutting the log, before any Fetch with the new end.
+                let is_repeated = seen.is_foreign() && fetched.last == claim;
+                if !is_repeated && !fetched.cut.contains(&claim) {
                     fetch_is_durable(disk, mirror, fetch)?;
                     fetched.note(claim);
                 }
@@ -315,6 +317,17 @@ mod tests {
         stage.ask(1, &fetch(2, 3, 1)).unwrap();
         stage.ask(1, &fetch(2, 5, 2)).unwrap();
         stage.ask(1, &fetch(2, 4, 1)).expect("a request that was made before the cut");
+        assert!(stage.ask(1, &fetch(2, 5, 1)).is_err(), "a claim that was never true");
+    }
+
+    #[test]
+    fn a_fetch_of_another_core_may_leave_while_the_log_is_cut() {
+        let mut stage = stage();
+        stage.has_other_core(1);
+        stage.node(1).persist(2, Some(0), None).write(&[mark(0, 3, 1), mark(3, 4, 1)]).sync();
+        stage.ask(1, &fetch(2, 4, 1)).unwrap();
+        stage.node(1).truncate(1);
+        stage.ask(1, &fetch(2, 4, 1)).expect("a request to another node that was made before the cut");
         assert!(stage.ask(1, &fetch(2, 5, 1)).is_err(), "a claim that was never true");
     }
 
