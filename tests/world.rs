@@ -38,6 +38,8 @@ mod help;
 mod judged;
 #[path = "world/kafka_builds.rs"]
 mod kafka_builds;
+#[path = "world/known_lists.rs"]
+mod known_lists;
 #[path = "world/library.rs"]
 mod library;
 #[path = "world/memory.rs"]

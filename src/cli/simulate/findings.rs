@@ -9,10 +9,11 @@ use crate::campaign::store::results;
 use crate::campaign::{FindingList, Library};
 use crate::cli::shared::stdout::{complain, say};
 use crate::cli::simulate::consent;
-use crate::foreign::builds;
+use crate::foreign::{builds, built_in};
 use crate::outcome::Exit;
 use crate::plain;
 use crate::plain::counted;
+use crate::sim::foreign::core::split_settings;
 
 /// The arguments.
 #[derive(Debug, clap::Args)]
@@ -60,7 +61,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         let shown_by = list.findings.iter().flat_map(|finding| library.find(&finding.shown_by.scenario)).flatten();
         consent.allow_scenarios(&shown_by.collect::<Vec<_>>(), Some(core))?;
     }
-    let found = search_lists(&lists, library, &|line| complain(format_args!("kraftbed: {line}")))?;
+    let tell = |line: &str| complain(format_args!("kraftbed: {line}"));
+    // A build that fails ends the command before any search, with the lines of its tool.
+    cores.iter().try_for_each(|core| built_in::command(split_settings(core).0, &tell).map(drop))?;
+    let found = search_lists(&lists, library, &tell)?;
     let version =
         |core: &str| plain::line(core.strip_prefix(family).unwrap_or(core).trim_start_matches(':')).to_string();
     let of_sweeps = sweeps.iter().map(|sweep| format!("general sweep of {}", version(&sweep.core)));

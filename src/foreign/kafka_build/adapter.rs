@@ -82,7 +82,11 @@ fn find_or_build(libraries: &[Library], root: &Path, tell: &dyn Fn(&str)) -> Res
     tell(&format!("building the adapter for this Kafka in {}, once", root.display()));
     let copies = libraries.iter().map(|library| copy(library, root)).collect::<Result<Vec<_>, _>>()?;
     let folder = cache::add(root, &recipe, |place| {
-        sources.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;
+        for (path, text) in &sources {
+            // The options end with the class path of a build by hand. Our command has its own.
+            let text = text.split_once("\n-cp ").filter(|_| *path == "java.args").map_or(*text, |(options, _)| options);
+            tool::write(&place.join(path), text)?;
+        }
         let line = |copy: &PathBuf| format!("{}\n", copy.strip_prefix(root).unwrap_or(copy).display());
         tool::write(&place.join(COPIES), copies.iter().map(line).collect::<String>())?;
         let mut javac = javac(copies.iter().cloned(), Path::new(CLASSES));

@@ -75,7 +75,7 @@ final class Node {
         boolean isController = isVoter || start.settings.path("controller_observers").asBoolean();
         Endpoints listeners = isController ? Endpoints.fromInetSocketAddresses(Map.of(LISTENER, address(id))) : Endpoints.empty();
         Uuid directory = start.directory == null ? new Uuid(1, id) : Uuid.fromString(start.directory);
-        core = Versions.raftClient(storage.log, name, OptionalInt.of(id), directory, Clients.BYTES, channel, mailbox.asQueue(),
+        core = Versions.raftClient(storage.log, OptionalInt.of(id), directory, Clients.BYTES, channel, mailbox.asQueue(),
             new Buffers(), clock, clock, fetchWaitMs(start.settings, config), isController, start.cluster,
             isVoter ? List.of() : bootstrapServers(start, seeds.split()), listeners,
             new SupportedVersionRange((short) 0, (short) 1), random, config);

@@ -64,10 +64,10 @@ final class Versions {
 
     /** Kafka's own client, with the constructor that its tests use: it takes the queue and the source of random numbers. */
     @SuppressWarnings("unchecked")
-    static KafkaRaftClient<byte[]> raftClient(Object log, String name, Object... others) {
+    static KafkaRaftClient<byte[]> raftClient(Object log, Object... others) {
         List<Object> arguments = new ArrayList<>(Arrays.asList(others));
         arguments.add(5, log);
-        arguments.add(15, create(LOG_CONTEXT, "[" + name + "] "));
+        arguments.add(15, create(LOG_CONTEXT, ""));
         return (KafkaRaftClient<byte[]>) create(KafkaRaftClient.class, arguments.toArray());
     }
 
@@ -140,7 +140,7 @@ final class Versions {
     static KafkaClient networkClient(Selectable sockets, HostResolver resolver, String name, int requestTimeoutMs, Time time) {
         List<Object> arguments = new ArrayList<>(Arrays.asList(new ManualMetadataUpdater(), null, sockets, name, 1, 50L, 500L,
             Selectable.USE_DEFAULT_BUFFER_SIZE, Selectable.USE_DEFAULT_BUFFER_SIZE, requestTimeoutMs, 10_000L, 30_000L, time, true,
-            new ApiVersions(), null, create(LOG_CONTEXT, "[" + name + "] "), resolver, null));
+            new ApiVersions(), null, create(LOG_CONTEXT, ""), resolver, null));
         int count = Arrays.stream(NetworkClient.class.getConstructors()).mapToInt(Constructor::getParameterCount).max().getAsInt();
         if (count > 20)
             arguments.add(Long.MAX_VALUE);

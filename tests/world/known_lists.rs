@@ -1,0 +1,176 @@
+//! Lists of known findings: how they are read, what sweeps make of them, and the table of `core findings`.
+#![expect(clippy::disallowed_methods, reason = "lists and scenarios are files")]
+
+use kraftbed::outcome::Exit;
+
+use crate::foreign::{run_toy, toy};
+use crate::program::Desk;
+use crate::swarm::SCENARIO;
+
+/// A list of findings as users write it, for the toy that votes twice.
+const KNOWN: &str = r#"{
+    "about": "What the toy does, and is known.",
+    "findings": [{
+        "name": "votes_twice",
+        "about": "A voter grants its vote of one epoch to two candidates.",
+        "ticket": "TOY-1",
+        "cure": "vote_once",
+        "shown_by": { "scenario": "foreign", "seeds": 10 },
+        "violations": [
+            { "property": "epochs_and_votes_move_forward", "kind": "vote_changed" }
+        ]
+    }]
+}"#;
+
+#[test]
+fn lists_and_cores_are_read_as_people_write_them() {
+    let desk = Desk::new("known lists");
+    let core = toy("--vote-twice");
+    let core_of_all = SCENARIO.replace("\"voters\"", "\"core\": \"no-such-core\", \"voters\"");
+    let utf_16: Vec<u8> = format!("\u{feff}{KNOWN}").encode_utf16().flat_map(u16::to_le_bytes).collect();
+    let files = [
+        ("foreign.json", SCENARIO.as_bytes()),
+        ("of_all.json", core_of_all.as_bytes()),
+        ("notepad.json", &utf_16),
+        ("typo.json", &KNOWN.replace("vote_once", "vote-once").into_bytes()),
+        ("etcd.json", &KNOWN.replace("\"findings\"", "\"core\": \"etcd\", \"findings\"").into_bytes()),
+    ];
+    for (file, bytes) in files {
+        std::fs::write(desk.folder.join(file), bytes).expect("the folder can be written");
+    }
+    let seed = (1..=10).find(|seed| run_toy("--vote-twice", *seed).outcome.exit() != Exit::Passed);
+    let seed = seed.expect("a seed that fails").to_string();
+    let run =
+        |scenario: &str, known: &str| desk.call(&["run", scenario, "--seed", &seed, "--core", &core, "--known", known]);
+    let known = run("foreign.json", "notepad.json");
+    assert_eq!(known.code, 0, "{}{}", known.stdout, known.stderr);
+    assert!(known.stdout.contains("--known notepad.json") && known.stdout.contains("\nKNOWN "), "{}", known.stdout);
+    let refused = run("foreign.json", "typo.json");
+    assert_eq!(refused.code, 2, "{}", refused.stderr);
+    let told = "typo.json: the finding \"votes_twice\": \"cure\" is \"vote-once\"";
+    assert!(refused.stderr.contains(told), "{}", refused.stderr);
+    assert!(run("foreign.json", "etcd.json").stderr.contains("lists findings of etcd, which plays no node here"));
+    // The flag takes the place of the core of all nodes, and the line that replays the cured run has its switch.
+    let replaced = desk.json(&["run", "of_all.json", "--seed", &seed, "--core", &core, "--known", "notepad.json"], 0);
+    assert!(replaced["known"]["replay"].to_string().contains("--vote-twice +vote_once'"), "{replaced}");
+    let unknown = desk.call(&["run", "foreign.json", "--core", "Kafka:4.3.1"]);
+    assert_eq!(unknown.code, 2, "{}", unknown.stderr);
+    let told = unknown.stderr;
+    assert!(told.contains("cannot be started") && told.contains("kafka:VERSION"), "{told}");
+}
+
+/// The first seed of the sweep below that shows the finding.
+fn smallest_known(sweep: &serde_json::Value) -> (&str, u64) {
+    let known = &sweep["known"][0];
+    (known["name"].as_str().expect("a name"), known["seed"].as_u64().expect("a seed"))
+}
+
+#[test]
+fn known_findings_are_counted_apart_and_cured() {
+    let desk = Desk::new("known");
+    for (file, text) in [("foreign.json", SCENARIO), ("known.json", KNOWN)] {
+        std::fs::write(desk.folder.join(file), text).expect("the folder can be written");
+    }
+    let core = toy("--vote-twice");
+    let sweep = |known: &str| desk.call(&["sweep", "foreign.json", "--seeds", "10", "--core", &core, "--known", known]);
+    let all = sweep("none");
+    assert_eq!(all.code, 1, "{}{}", all.stdout, all.stderr);
+    let new = sweep("known.json");
+    assert_eq!(new.code, 0, "{}{}", new.stdout, new.stderr);
+    assert!(new.stdout.contains("KNOWN votes_twice") && new.stdout.contains("ticket: TOY-1"), "{}", new.stdout);
+    assert!(new.stdout.contains("10 runs: 10 passed, 0 failed"), "{}", new.stdout);
+
+    let index = std::fs::read_to_string(desk.folder.join("sim-results/sweep/sweep.json")).expect("the result");
+    let index: serde_json::Value = serde_json::from_str(&index).expect("JSON");
+    let (name, seed) = smallest_known(&index);
+    assert_eq!((name, &index["known"][0]["ticket"]), ("votes_twice", &"TOY-1".into()));
+    let page = std::fs::read_to_string(desk.folder.join("sim-results/sweep/index.html")).expect("the page");
+    assert!(page.contains("Known: votes_twice"), "the page shows the finding");
+    assert!(page.contains("violated, known") && page.contains("\"#known0\">votes_twice"), "its property has not held");
+    assert_eq!(desk.call(&["merge", "sim-results/sweep", "-o", "joined"]).code, 0, "the result is read again");
+
+    let seed = &seed.to_string();
+    let told = desk.json(&["run", "foreign.json", "--seed", seed, "--core", &core, "--known", "known.json"], 0);
+    assert_eq!((&told["verdict"], &told["known"]["verdict"]), (&"violated".into(), &"passed".into()));
+    assert_eq!(told["known"]["findings"][0]["name"], "votes_twice");
+    let run = desk.call(&["run", "foreign.json", "--seed", seed, "--core", &core, "--known", "known.json"]);
+    assert_eq!(run.code, 0, "{}{}", run.stdout, run.stderr);
+    assert!(run.stdout.contains("\nKNOWN ") && run.stdout.ends_with("repeated with the cure\n"), "{}", run.stdout);
+    assert!(told["known"]["replay"].to_string().contains("+vote_once'"), "that replay line carries the cure: {told}");
+
+    let check = |known: &str| desk.call(&["core", "check", &core, "--known", known]);
+    assert_eq!(check("none").code, 1);
+    let checked = check("known.json");
+    assert_eq!(checked.code, 0, "{}{}", checked.stdout, checked.stderr);
+    assert!(checked.stdout.starts_with("known   check_faults, seed 1: votes_twice: "), "{}", checked.stdout);
+
+    let cured = |seeds: &str| {
+        let core = toy("");
+        desk.call(&["sweep", "foreign.json", "--seeds", seeds, "--core", &core, "--known", "known.json"]).stdout
+    };
+    assert!(cured("10").contains("GONE votes_twice"), "all seeds that the list names were tried");
+    assert!(!cured("9").contains("GONE"), "one more seed could show it");
+}
+
+/// Each core has its own findings, and a cure reaches the cores that the scenario names.
+#[test]
+fn findings_of_one_core_in_a_mixed_quorum_are_known() {
+    let desk = Desk::new("known_mixed");
+    let bad = toy("--vote-twice");
+    let core = format!(r#""core": {{ "0": "{bad}", "1": "{bad}", "2": "{}" }}, "voters""#, toy(""));
+    for (file, text) in [("mixed.json", SCENARIO.replace("\"voters\"", &core).as_str()), ("known.json", KNOWN)] {
+        std::fs::write(desk.folder.join(file), text).expect("the folder can be written");
+    }
+    let sweep =
+        |known: &str| desk.call(&["sweep", "mixed.json", "--seeds", "20", "--known", known, "--output", "json"]);
+    assert_eq!(sweep("none").code, 1, "the finding shows");
+    let new = sweep("known.json");
+    assert_eq!(new.code, 0, "{}{}", new.stdout, new.stderr);
+    let told: serde_json::Value = serde_json::from_str(&new.stdout).expect("JSON");
+    assert_eq!(smallest_known(&told).0, "votes_twice");
+}
+
+#[test]
+fn a_table_says_how_soon_findings_show_and_which_are_gone() {
+    let desk = Desk::new("findings");
+    let list = |core: &str| KNOWN.replacen("\"findings\"", &format!("\"core\": \"{core}\", \"findings\""), 1);
+    std::fs::create_dir(desk.folder.join("library")).expect("the folder can be made");
+    let files = [
+        ("library/foreign.json", SCENARIO.to_owned()),
+        ("bad.json", list(&toy("--vote-twice"))),
+        ("good.json", list(&toy(""))),
+    ];
+    for (file, text) in files {
+        std::fs::write(desk.folder.join(file), text).expect("the folder can be written");
+    }
+    let findings = |known: &str| desk.call(&["core", "findings", "toy", "--known", known, "--library", "library"]);
+    let seen = findings("bad.json");
+    assert_eq!(seen.code, 0, "{}{}", seen.stdout, seen.stderr);
+    assert!(seen.stdout.contains("\n| `votes_twice` | TOY-1 | `foreign` | "), "{}", seen.stdout);
+    assert!(!seen.stdout.contains("not in"), "{}", seen.stdout);
+    let swept = desk.call(&[
+        "sweep",
+        "--library",
+        "library",
+        "--core",
+        &toy("--vote-twice"),
+        "--known",
+        "bad.json",
+        "--seeds",
+        "10",
+    ]);
+    assert_eq!(swept.code, 0, "{}{}", swept.stdout, swept.stderr);
+    let general =
+        ["core", "findings", "toy", "--known", "bad.json", "--library", "library", "--general", "sim-results"];
+    let table = desk.call(&general).stdout;
+    let cells: Vec<&str> = table.lines().last().expect("a row").split('|').map(str::trim).collect();
+    assert_eq!(cells[5], format!("run {}", cells[4]), "the sweep has one scenario, so run N has seed N: {table}");
+    let gone = findings("good.json");
+    assert_eq!(gone.code, 7, "{}{}", gone.stdout, gone.stderr);
+    assert!(
+        gone.stdout.contains("| not in 10 |") && gone.stderr.contains("GONE votes_twice"),
+        "{}{}",
+        gone.stdout,
+        gone.stderr
+    );
+}
