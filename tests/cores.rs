@@ -232,6 +232,8 @@ struct Shown {
     scenario: &'static str,
     seed: u64,
     core: &'static str,
+    /// The line that begins with `FAILED`.
+    failure: &'static str,
 }
 
 fn findings_of_the_page() -> Vec<Shown> {
@@ -246,9 +248,12 @@ fn findings_of_the_page() -> Vec<Shown> {
             scenario,
             seed: seed.parse().ok()?,
             core,
+            failure: rest.lines().find(|line| line.starts_with("FAILED "))?,
         })
     };
-    sections.map(|section| shown(section).unwrap_or_else(|| panic!("no name and command in\n{section}"))).collect()
+    sections
+        .map(|section| shown(section).unwrap_or_else(|| panic!("no name, command and output in\n{section}")))
+        .collect()
 }
 
 #[test]
@@ -258,7 +263,7 @@ fn every_command_of_the_page_shows_its_finding_and_the_cure_takes_it_away() {
     }
     let library = Library::new(format!("{ROOT}/scenarios"));
     let mut wrong = Vec::new();
-    for Shown { finding, scenario, seed, core } in findings_of_the_page() {
+    for Shown { finding, scenario, seed, core, failure } in findings_of_the_page() {
         open(core, &|_| ()).unwrap_or_else(|trouble| panic!("{core}: {trouble}"));
         let known = Known::choose(None, [core]).expect("the list that comes with the core");
         let mut named = library.find(scenario).expect("a scenario").remove(0);
@@ -267,7 +272,9 @@ fn every_command_of_the_page_shows_its_finding_and_the_cure_takes_it_away() {
             Ok(Some(run(&fit(named.scenario.draw(seed, &named.name)), RunOptions::default()).outcome))
         };
         let Ok(Some(cured)) = known.run(&named, run) else { panic!("{finding}: no run") };
-        if cured.found.first().is_none_or(|first| first.name != finding) || cured.made.verdict != Verdict::Passed {
+        let is_shown =
+            cured.found.first().is_some_and(|first| first.name == finding && failure.contains(&first.message));
+        if !is_shown || cured.made.verdict != Verdict::Passed {
             wrong.push(format!("{finding}: found {:?}, and then {:?}", cured.found, cured.made.verdict));
         }
     }
