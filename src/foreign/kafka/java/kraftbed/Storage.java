@@ -13,6 +13,7 @@ final class Storage {
     static final int SEGMENT_BYTES = 8 << 20;
     /** The default of metadata.log.segment.ms, a week. */
     private static final long SEGMENT_MS_DEFAULT = 604_800_000;
+    private static final int TASK_LAG_MS_MAX = 20;
 
     final Tasks tasks;
     final ElectionFile elections;
@@ -25,11 +26,12 @@ final class Storage {
         JsonNode settings = start.settings;
         folder = new Folder(start.files, outputs::tell, new Cures(name -> settings.path(name).asBoolean()));
         enter();
-        tasks = new Tasks(clock, random);
+        // A cure: a truncation leaves it to a task to rewrite the epoch checkpoint.
+        tasks = new Tasks(clock, random, settings.path("tasks_at_once").asBoolean() ? 0 : TASK_LAG_MS_MAX);
         elections = new ElectionFile(settings);
         long segmentMs = random.nextBoolean() ? SEGMENT_MS_DEFAULT : 500 + random.nextInt(5000);
         Object kafkas = Versions.log(start.node, settings.path("segment_ms").asLong(segmentMs), clock, tasks);
-        // A cure: Kafka counts on what a restarted node has read from its log, whether or not the disk holds it.
+        // Another: Kafka counts on what a restarted node has read from its log, whether or not the disk holds it.
         if (settings.path("sync_on_start").asBoolean())
             Versions.flush(kafkas);
         // Another: a leader without followers counts a record as committed, and only then syncs it.

@@ -16,17 +16,17 @@ import java.util.concurrent.TimeUnit;
  * and deletes files. Its tasks keep their order. Each runs between two polls of the core, late by a random time.
  */
 final class Tasks implements Scheduler {
-    private static final int LAG_MS_MAX = 20;
-
     private final PriorityQueue<Task> tasks =
         new PriorityQueue<>(Comparator.<Task>comparingLong(task -> task.due).thenComparingLong(task -> task.number));
     private final Clock clock;
     private final Random random;
+    private final int lagMsMax;
     private long count;
 
-    Tasks(Clock clock, Random random) {
+    Tasks(Clock clock, Random random, int lagMsMax) {
         this.clock = clock;
         this.random = random;
+        this.lagMsMax = lagMsMax;
     }
 
     @Override public ScheduledFuture<?> schedule(String name, Runnable work, long delayMs, long periodMs) {
@@ -57,7 +57,7 @@ final class Tasks implements Scheduler {
 
     private void add(Task task, long delayMs) {
         task.due = clock.milliseconds() + delayMs;
-        task.lagMs = random.nextInt(LAG_MS_MAX + 1);
+        task.lagMs = random.nextInt(lagMsMax + 1);
         task.number = count++;
         tasks.add(task);
     }
