@@ -288,7 +288,7 @@ fn a_server_loads_itself_while_it_leads() {
 #[test]
 fn the_steps_of_kafkas_raft_readme_work_as_the_page_shows_them() {
     let quorum = Quorum::start("page", 3);
-    quorum.await_leader(1);
+    quorum.await_leader(0);
     let page = include_str!("../../src/server/README.md");
     let step = |name: &str, more: &[&str]| {
         let line = page.lines().find_map(|line| line.strip_prefix(&format!("$ kraftbed {name} "))).expect("a command");
