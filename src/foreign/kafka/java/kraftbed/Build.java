@@ -22,8 +22,8 @@ final class Build {
     }
 
     /**
-     * The SHA-256 of each jar on the class path, and of each folder there that has classes of Kafka. kraftbed puts the hash
-     * beside each entry, which saves the time to read all jars.
+     * The SHA-256 of each jar on the class path, and of each folder there that has classes of Kafka. kraftbed puts
+     * the hash beside each entry, which saves the time to read all jars.
      */
     static Map<String, String> libraries() {
         Map<String, String> hashes = new TreeMap<>();
