@@ -290,11 +290,14 @@ fn the_steps_of_kafkas_raft_readme_work_as_the_page_shows_them() {
     let quorum = Quorum::start("page", 3);
     quorum.await_leader(0);
     let page = include_str!("../../src/server/README.md");
+    let config = quorum.properties(1).with_file_name("producer.properties");
+    let shipped = include_str!("../../scenarios/quorum/producer.properties");
+    std::fs::write(&config, shipped.replace("localhost:9092", &quorum.bootstrap())).expect("target/tmp can be written");
     let step = |name: &str, more: &[&str]| {
         let line = page.lines().find_map(|line| line.strip_prefix(&format!("$ kraftbed {name} "))).expect("a command");
         let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
-        command.current_dir(env!("CARGO_MANIFEST_DIR")).arg(name).args(line.split(' ')).args(more);
-        command.args(["--bootstrap-server", &quorum.bootstrap()]);
+        let line = line.replace("localhost:9092", &quorum.bootstrap());
+        command.arg(name).args(line.split(' ')).args(more).arg("--producer.config").arg(&config);
         last_line(&run(command))
     };
     let summary: Value = serde_json::from_str(&step("verifiable-producer", &["--max-messages", "3"])).expect("JSON");

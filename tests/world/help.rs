@@ -1,5 +1,4 @@
 //! The commands that tell a newcomer what there is: `--help`, `man`, `completions` and `list`.
-#![expect(clippy::disallowed_methods, reason = "manual pages are files")]
 
 use crate::program::{Answer, Desk};
 

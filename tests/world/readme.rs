@@ -3,6 +3,7 @@
 //!
 //! The test takes the reader's other steps, too. It saves a block that follows "Save this as `NAME`:" under that
 //! name, and runs the lines with `cp` and `sed`.
+#![expect(clippy::disallowed_methods, reason = "the reader of a page saves files")]
 
 use std::path::Path;
 

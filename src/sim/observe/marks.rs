@@ -4,7 +4,7 @@
 //! every sync updates the number of batches that survive any power loss.
 //!
 //! Until a recovery is over, the log ends at the first gap behind its durable batches: the node may still repair that. Another core
-//! need not. So after its recovery all segments are read as they are ([`Marks::read_all`]).
+//! need not. So after its recovery all segments are read as they are (`Marks::read_all`).
 
 use std::ops::Range;
 
