@@ -91,15 +91,17 @@ fn search_one(
     let is_other = |one: &&ListedFinding| one.name != wanted.name && (one.cure.is_none() || one.cure != wanted.cure);
     let others =
         FindingList { findings: list.findings.iter().filter(is_other).cloned().collect(), ..FindingList::default() };
-    let this = FindingList { findings: vec![wanted.clone()], ..FindingList::default() };
+    // Behind the cure another finding may show in the same way, and must not count as this one coming back.
+    let all =
+        FindingList { findings: [std::slice::from_ref(wanted), &others.findings].concat(), ..FindingList::default() };
     let seeds = wanted.shown_by.seeds;
     let mut undecided = None;
     for seed in 1..=seeds {
         let run =
             |named: &Named| foreign::run_full(&full_plan_of(named, seed, Plants::NONE), RunOptions::default()).outcome;
         let before = others.go_on((named, run(named)), run);
-        let last = this.go_on((&before.named, before.made), run);
-        if !last.found.is_empty() {
+        let last = all.go_on((&before.named, before.made), run);
+        if last.found.first().is_some_and(|first| first.name == wanted.name) {
             return Ok(Search::Seen { seed });
         }
         if let Verdict::Undecided(_) = last.made.verdict {

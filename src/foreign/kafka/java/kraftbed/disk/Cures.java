@@ -13,24 +13,17 @@ public final class Cures {
     private static final int HEADER_BYTES = 61;
 
     private final boolean isTruncationSynced;
-    private final boolean isRollSynced;
     private final boolean areOffsetsChecked;
 
     /** Takes a test for whether the switch of a name is on. */
     public Cures(Predicate<String> isOn) {
         isTruncationSynced = isOn.test("sync_on_truncate");
-        isRollSynced = isOn.test("sync_on_roll");
         areOffsetsChecked = isOn.test("check_offsets");
     }
 
     /** Kafka has shortened this file, or renamed it before its removal. */
     void afterTruncation(Folder folder, String name) {
         if (isTruncationSynced && name.endsWith(SEGMENT))
-            folder.syncAll();
-    }
-
-    void beforeCreation(Folder folder, String name) {
-        if (isRollSynced && name.endsWith(SEGMENT))
             folder.syncAll();
     }
 

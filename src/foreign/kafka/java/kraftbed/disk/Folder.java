@@ -65,7 +65,6 @@ public final class Folder {
     Inode findOrCreate(Path path) {
         Inode file = find(path);
         if (file == null) {
-            cures.beforeCreation(this, name(path));
             file = new Inode(name(path), new byte[0], this);
             files.put(file.name, file);
             changeNames("write", "file", file.name, "at", 0, "bytes", new byte[0]);
