@@ -34,7 +34,7 @@ impl Evidence {
     pub const OURS: Evidence = Evidence(1 << 10);
     /// The first view of a process shows the result of its recovery.
     pub(crate) const RECOVERY: Evidence = Evidence(1 << 11);
-    /// What a node tells its application: leaders and committed records.
+    /// The leaders and committed records that a node reports to its application.
     pub(crate) const LISTENER: Evidence = Evidence(1 << 12);
     /// The promise to vote, resign and hand over as KIP-595 says.
     pub(crate) const ELECTIONS: Evidence = Evidence(1 << 13);

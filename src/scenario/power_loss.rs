@@ -1,4 +1,4 @@
-//! The key `power_loss`: what a power loss may do to a disk. `sim::image` has both models.
+//! The key `power_loss`: the model of the damage that a power loss does to a disk. `sim::image` has both models.
 
 use crate::scenario::error::{ScenarioError, either};
 use crate::scenario::reader::{Node, Reader};

@@ -1,4 +1,4 @@
-//! Tests of [`Disk`]: what is durable, and what needs space.
+//! Tests of [`Disk`]: the durability of bytes and names, and the operations that need space.
 
 use std::borrow::Cow;
 

@@ -1,4 +1,4 @@
-//! What kills and power losses leave on a disk, under both models, and between any two file operations.
+//! The state of a disk after kills and power losses, under both models, and between any two file operations.
 //!
 //! The golden scripts have a core that carries out a list of file operations after one second, and nothing else.
 //!

@@ -39,7 +39,7 @@ use crate::trace;
 use crate::trace::core_log::{self, LogLine};
 use crate::trace::timeline;
 
-/// What a result says beside the run itself.
+/// The further facts that a result stores beside its run.
 #[derive(Debug, Default)]
 pub(crate) struct Remarks<'a> {
     /// The time at which the run was stopped. Such a run has another folder than the whole run, whose result stays.

@@ -114,7 +114,7 @@ pub fn parse(text: &str) -> Result<String, String> {
     }
 }
 
-/// What is wrong with a setting of the core that has these switches. Without any, the core's settings are not known.
+/// The error in a setting, for a core with these switches. If it has none, its settings are not known.
 fn mistake(core: &str, switches: &[&str], (name, value): (&str, CoreSetting)) -> Option<String> {
     let numbers = lists::numbers(core);
     match value {

@@ -18,7 +18,7 @@ use crate::sim::foreign::core::split_settings;
 /// The arguments.
 #[derive(Debug, clap::Args)]
 #[group(skip)]
-pub struct Arguments {
+pub(super) struct Arguments {
     /// The core; with a version, such as kafka:4.3.1, only that one.
     #[arg(default_value = "kafka")]
     name: String,
@@ -38,7 +38,7 @@ pub struct Arguments {
 
 /// A finding that a list lacks is a violation, one that its core has lost is missed. The first of these that there is
 /// decides the exit code, whatever the order of the findings.
-pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let Arguments { name, consent, .. } = arguments;
     let (name, known) = (name.as_str(), arguments.known.as_deref());
     let library = &Library::choose(arguments.library.as_deref());

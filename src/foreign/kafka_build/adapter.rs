@@ -136,7 +136,7 @@ fn is_of_adapter(location: &str) -> bool {
     file.is_some_and(|file| sources("kafka").iter().any(|(path, _)| path.ends_with(&file)))
 }
 
-/// What the user must install for javac.
+/// The software that provides javac, for the error if it is missing.
 pub(super) const NEEDS: &str = "a JDK from 17 on";
 
 const MISFIT: &str = "the adapter does not fit this build of Kafka";

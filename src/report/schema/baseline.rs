@@ -47,7 +47,7 @@ pub(crate) struct ComparedFailure {
     pub status: Status,
 }
 
-/// What the baseline says of a failure.
+/// A failure of this sweep, compared with the baseline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Status {

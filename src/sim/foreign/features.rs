@@ -1,4 +1,4 @@
-//! The features of the protocol: what it has gained beyond its first messages and outputs.
+//! The features of the protocol: optional outputs and promises that a core lists in `hello_ok`.
 //!
 //! The protocol keeps its version. `hello` lists the features that the simulator knows, `hello_ok` those that the core
 //! has, and each side ignores names that it does not know. A feature is a variant of [`Feature`], and its outputs are
