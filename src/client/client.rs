@@ -11,6 +11,7 @@ use std::rc::Rc;
 use bytes::Bytes;
 use litemap::LiteMap;
 
+use crate::client::later_reads::{Detail, LaterRead};
 use crate::client::table::{Next, Table};
 use crate::client::{
     ClientWork, Completion, Config, Delivery, Input, Invocation, Kind, OperationId, Output, Session, Workload, values,
@@ -34,8 +35,15 @@ pub struct Client {
     asks: LiteMap<OperationId, u64>,
     next_ask: OperationId,
     /// The next request of an operation that takes several.
-    next: Option<(u64, Invocation)>,
+    next: Option<(u64, Ask)>,
     said: Vec<Output>,
+}
+
+/// A request for the session.
+#[derive(Clone, Debug)]
+enum Ask {
+    Basic(Invocation),
+    Later(LaterRead),
 }
 
 /// An event for the history.
@@ -95,26 +103,31 @@ impl Client {
     /// start it.
     pub fn step(&mut self, now: Instant, input: Input, out: &mut Vec<Output>, events: &mut Vec<Event>) {
         assert!(!matches!(input, Input::Ask { .. }), "a client invokes its own operations");
-        self.step_session(now, input, out, events);
+        self.session.step(now, input, &mut self.said);
+        self.hear_session(out, events);
         loop {
             if let Some((serial, ask)) = self.next.take() {
                 self.ask(now, serial, ask, out, events);
             } else if let Some((serial, ask)) = self.workload.next(now) {
                 let asked = self.wire_ask(&ask);
                 events.push(Event::Invoked { serial, ask });
-                self.ask(now, serial, asked, out, events);
+                self.ask(now, serial, Ask::Basic(asked), out, events);
             } else {
                 return;
             }
         }
     }
 
-    fn ask(&mut self, now: Instant, serial: u64, ask: Invocation, out: &mut Vec<Output>, events: &mut Vec<Event>) {
+    fn ask(&mut self, now: Instant, serial: u64, ask: Ask, out: &mut Vec<Output>, events: &mut Vec<Event>) {
         // Ids are never reused, so that the answer to an abandoned request is not taken for the answer to another one.
         let id = self.next_ask;
         self.next_ask = OperationId(id.0 + 1);
         self.asks.insert(id, serial);
-        self.step_session(now, Input::Ask { id, ask }, out, events);
+        match ask {
+            Ask::Basic(ask) => self.session.step(now, Input::Ask { id, ask }, &mut self.said),
+            Ask::Later(read) => self.session.ask_later(now, id, read, &mut self.said),
+        }
+        self.hear_session(out, events);
     }
 
     /// The latest time at which the driver must call [`Client::step`] with a tick.
@@ -138,9 +151,9 @@ impl Client {
         &self.workload
     }
 
-    fn step_session(&mut self, now: Instant, input: Input, out: &mut Vec<Output>, events: &mut Vec<Event>) {
+    /// Handles the outputs of the session's last step.
+    fn hear_session(&mut self, out: &mut Vec<Output>, events: &mut Vec<Event>) {
         let mut said = std::mem::take(&mut self.said);
-        self.session.step(now, input, &mut said);
         events.extend(self.session.take_unfair_refusal().map(|error| Event::RefusedUnfairly { error }));
         for output in said.drain(..) {
             match output {
@@ -153,13 +166,26 @@ impl Client {
 
     fn on_told(&mut self, id: OperationId, told: Completion, events: &mut Vec<Event>) {
         let serial = self.asks.remove(&id).expect("invariant: only operations under way end");
-        let next = self.table.on_told(&told);
+        let next = match self.session.take_detail(id) {
+            None => self.table.on_told(&told),
+            Some(Detail::Snapshot(id, file)) => Some(self.table.on_snapshot(id, &file)),
+            Some(Detail::BelowStart(start)) if self.workload.brief().kind.is_about_keys() => {
+                match self.table.on_below_start(start) {
+                    Ok(id) => return self.next = Some((serial, Ask::Later(LaterRead::snapshot(id)))),
+                    Err(end) => Some(end),
+                }
+            }
+            Some(Detail::BelowStart(start)) => {
+                self.workload.skip_to(start.offset.0);
+                Some(Next::End(Outcome::Failed))
+            }
+        };
         if let (Some(_), Completion::Fetched { from, batches, high_watermark: Some(high_watermark) }) = (&next, &told) {
             let (from, batches, high_watermark) = (*from, batches.clone(), *high_watermark);
             events.push(Event::Consumed { from, batches, high_watermark });
         }
         let outcome = match next {
-            Some(Next::Ask(ask)) => return self.next = Some((serial, ask)),
+            Some(Next::Ask(ask)) => return self.next = Some((serial, Ask::Basic(ask))),
             Some(Next::End(outcome)) => outcome,
             None => self.outcome(told, events),
         };
@@ -180,7 +206,7 @@ impl Client {
                 Outcome::Ok(read)
             }
             Completion::Unreadable { reason } => Outcome::Ok(history::Completion::Unreadable { reason }),
-            // A workload reads only at offsets that it knows to exist, so its offset is never out of range.
+            // A workload reads only at offsets that it knows to exist, and the node has not said that it cleaned this one.
             Completion::Failed { error: errors::OFFSET_OUT_OF_RANGE } => {
                 let reason = "an existing offset is out of range".to_owned();
                 Outcome::Ok(history::Completion::Unreadable { reason })

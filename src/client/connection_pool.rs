@@ -17,6 +17,7 @@ use litemap::LiteMap;
 
 use crate::client::Output;
 use crate::client::cluster::Cluster;
+use crate::client::later::{AnyResponse, LaterRequest};
 use crate::client::link::{ClientIdentity, Link, RequestPurpose};
 use crate::client::messages::{Hint, Request, Response};
 use crate::client::outcome::{AttemptResult, outcome_of_read};
@@ -118,9 +119,21 @@ impl ConnectionPool {
         frame: &Bytes,
         out: &mut Vec<Output>,
     ) -> Result<Option<(RequestPurpose, Response)>, Malformed> {
+        let answer = self.on_any_frame(now, connection, frame, out)?;
+        Ok(answer.and_then(|(call, response)| Some((call, response.into_basic()?))))
+    }
+
+    /// The same, with the answers that [`Response`] lacks.
+    pub(crate) fn on_any_frame(
+        &mut self,
+        now: Instant,
+        connection: ConnectionId,
+        frame: &Bytes,
+        out: &mut Vec<Output>,
+    ) -> Result<Option<(RequestPurpose, AnyResponse)>, Malformed> {
         // The frame may have been in flight when we closed the connection.
         let Some(link) = self.links.get_mut(&connection) else { return Ok(None) };
-        link.on_frame(frame, &mut self.identity, now + self.request_timeout, out)
+        link.on_any_frame(frame, &mut self.identity, now + self.request_timeout, out)
     }
 
     /// The software of the broker at the other end. Unknown software counts as Kafka.
@@ -215,6 +228,19 @@ impl ConnectionPool {
         let deadline = now + self.request_timeout + held;
         let link = self.links.get_mut(&connection).expect("invariant: requests are sent on connections that stand");
         link.send(call, request, &mut self.identity, deadline, out);
+    }
+
+    /// Sends a request that [`Request`] lacks.
+    pub(crate) fn send_later(
+        &mut self,
+        now: Instant,
+        connection: ConnectionId,
+        call: RequestPurpose,
+        request: &LaterRequest,
+        out: &mut Vec<Output>,
+    ) {
+        let link = self.links.get_mut(&connection).expect("invariant: requests are sent on connections that stand");
+        link.send_later(call, request, &mut self.identity, now + self.request_timeout, out);
     }
 
     fn look_for_leader(&mut self, now: Instant, out: &mut Vec<Output>) {

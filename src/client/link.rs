@@ -9,6 +9,7 @@ use std::collections::VecDeque;
 use bytes::Bytes;
 use kafka_protocol::protocol::StrBytes;
 
+use crate::client::later::{AnyResponse, Chunk, LaterRequest};
 use crate::client::messages::{Request, Response};
 use crate::client::wire::Malformed;
 use crate::client::{OperationId, Output, wire};
@@ -76,7 +77,8 @@ enum Stage {
 struct Outstanding {
     correlation: i32,
     call: RequestPurpose,
-    api: Api,
+    /// `None` for FetchSnapshot.
+    api: Option<Api>,
     version: i16,
     deadline: Instant,
 }
@@ -142,10 +144,29 @@ impl Link {
         deadline: Instant,
         out: &mut Vec<Output>,
     ) {
+        self.transmit(call, request, self.version_of(request.api()), identity, deadline, out);
+    }
+
+    /// The same for a request that [`Request`] lacks.
+    pub(crate) fn send_later(
+        &mut self,
+        call: RequestPurpose,
+        request: &LaterRequest,
+        identity: &mut ClientIdentity,
+        deadline: Instant,
+        out: &mut Vec<Output>,
+    ) {
+        let (version, correlation) = (self.version_of(Api::ListOffsets), identity.next_correlation());
+        let frame = request.encode(version, correlation, &identity.client_id);
+        out.push(Output::Frame { connection: self.id, frame });
+        let api = matches!(request, LaterRequest::Earliest { .. }).then_some(Api::ListOffsets);
+        self.outstanding.push_back(Outstanding { correlation, call, api, version, deadline });
+    }
+
+    fn version_of(&self, api: Api) -> i16 {
         let Stage::Ready { versions, .. } = self.stage else { panic!("requests wait until versions are agreed") };
-        let index = Api::OF_SESSIONS.iter().position(|&api| api == request.api());
-        let version = versions[index.expect("invariant: sessions send requests of these APIs")];
-        self.transmit(call, request, version, identity, deadline, out);
+        let index = Api::OF_SESSIONS.iter().position(|&known| known == api);
+        versions[index.expect("invariant: sessions send requests of these APIs")]
     }
 
     /// Takes a frame. Returns an answer with the purpose of its request, but handles answers about versions itself.
@@ -156,15 +177,34 @@ impl Link {
         deadline: Instant,
         out: &mut Vec<Output>,
     ) -> Result<Option<(RequestPurpose, Response)>, Malformed> {
+        let answer = self.on_any_frame(frame, identity, deadline, out)?;
+        Ok(answer.and_then(|(call, response)| Some((call, response.into_basic()?))))
+    }
+
+    /// The same, with the answers that [`Response`] lacks.
+    pub(crate) fn on_any_frame(
+        &mut self,
+        frame: &Bytes,
+        identity: &mut ClientIdentity,
+        deadline: Instant,
+        out: &mut Vec<Output>,
+    ) -> Result<Option<(RequestPurpose, AnyResponse)>, Malformed> {
         let unasked = || Malformed { api: Api::ApiVersions, what: "no request is unanswered".to_owned() };
         let asked = self.outstanding.pop_front().ok_or_else(unasked)?;
-        let answer = wire::decode(asked.api, asked.version, frame).and_then(|(found, response)| {
+        let malformed = |what| Malformed { api: asked.api.unwrap_or(Api::Fetch), what };
+        let decoded = match asked.api {
+            Some(api) => AnyResponse::decode(api, asked.version, frame),
+            None => Chunk::parse(frame)
+                .map(|(correlation, chunk)| (correlation, AnyResponse::Chunk(chunk)))
+                .ok_or_else(|| malformed("expected a chunk of a snapshot".to_owned())),
+        };
+        let answer = decoded.and_then(|(found, response)| {
             let expected = asked.correlation;
             let what = || format!("expected correlation id {expected}, found {found}");
-            (found == expected).then_some(response).ok_or_else(|| Malformed { api: asked.api, what: what() })
+            (found == expected).then_some(response).ok_or_else(|| malformed(what()))
         });
         match answer {
-            Ok(Response::ApiVersions { error, apis, software }) => {
+            Ok(AnyResponse::Basic(Response::ApiVersions { error, apis, software })) => {
                 self.on_versions((software, error), &apis, identity, deadline, out)?;
                 Ok(None)
             }
@@ -220,7 +260,7 @@ impl Link {
         deadline: Instant,
         out: &mut Vec<Output>,
     ) {
-        let (api, correlation) = (request.api(), identity.next_correlation());
+        let (api, correlation) = (Some(request.api()), identity.next_correlation());
         let frame = wire::encode(request, version, correlation, &identity.client_id);
         out.push(Output::Frame { connection: self.id, frame });
         if request.is_answered() {

@@ -24,6 +24,9 @@
 //! A [`producer`] collects records into batches instead, as Kafka's clients do. It shares all of this except the
 //! operations.
 //!
+//! A leader may have cleaned its log. If it refuses a Fetch and names a start above the requested offset, the Fetch fails at
+//! once with OFFSET_OUT_OF_RANGE. `later` and `later_reads` have the requests for the start of the log and for a snapshot.
+//!
 //! An operation on a key takes several requests, and its result is computed from the log: see [`table`].
 //!
 //! [`workload`] decides what to invoke and when, and reports every invocation and completion for the history. The
@@ -34,6 +37,8 @@ pub mod cluster;
 pub mod config;
 pub mod connection_pool;
 pub mod consume;
+pub(crate) mod later;
+pub(crate) mod later_reads;
 pub mod link;
 pub(crate) mod messages;
 pub mod objects;

@@ -17,9 +17,12 @@
 use std::time::Duration;
 
 use bytes::Bytes;
+use litemap::LiteMap;
 
 use crate::client::cluster::Cluster;
 use crate::client::connection_pool::{ConnectionPool, backoff};
+use crate::client::later::{AnyResponse, Chunk, LogStart};
+use crate::client::later_reads::{Detail, LaterRead};
 use crate::client::link::{ClientIdentity, RequestPurpose};
 use crate::client::messages::{Hint, Request, Response};
 use crate::client::operation::{Attempt, Operation};
@@ -45,6 +48,10 @@ pub struct Session {
     operations: Vec<Operation>,
     /// The error with which a node refused something that it had to accept.
     unfair_refusal: Option<i16>,
+    /// The operations that are no `Tail`, although `operations` has them as one.
+    later_reads: LiteMap<OperationId, LaterRead>,
+    /// The rest of the last result that had one.
+    detail: Option<(OperationId, Detail)>,
 }
 
 impl Session {
@@ -65,6 +72,8 @@ impl Session {
             identity: ProducerIdentity::None,
             operations: Vec::new(),
             unfair_refusal: None,
+            later_reads: LiteMap::new(),
+            detail: None,
         }
     }
 
@@ -80,6 +89,17 @@ impl Session {
         self.expire(now, out);
         self.wake(now);
         self.advance(now, out);
+    }
+
+    /// Starts a read that [`Invocation`] lacks, as a step with [`Input::Ask`] does.
+    pub(crate) fn ask_later(&mut self, now: Instant, id: OperationId, read: LaterRead, out: &mut Vec<Output>) {
+        self.later_reads.insert(id, read);
+        self.step(now, Input::Ask { id, ask: Invocation::Tail }, out);
+    }
+
+    /// The rest of the result of an operation that has ended in the last step.
+    pub(crate) fn take_detail(&mut self, id: OperationId) -> Option<Detail> {
+        self.detail.take_if(|(of, _)| *of == id).map(|(_, detail)| detail)
     }
 
     /// The latest time at which the driver must call [`Session::step`] with a tick; `None` if only an input can change
@@ -111,14 +131,52 @@ impl Session {
     }
 
     fn on_frame(&mut self, now: Instant, connection: ConnectionId, frame: &Bytes, out: &mut Vec<Output>) {
-        match self.connections.on_frame(now, connection, frame, out) {
-            Ok(Some((call, response))) => {
-                let software = self.connections.software(connection);
-                self.on_response(now, software, call, response, out);
+        let (call, response) = match self.connections.on_any_frame(now, connection, frame, out) {
+            Ok(Some(answer)) => answer,
+            Ok(None) => return,
+            Err(malformed) => return self.on_malformed(now, connection, &malformed, out),
+        };
+        let index = if let RequestPurpose::Operation(id) = call { self.position(id) } else { None };
+        match (response, index) {
+            (AnyResponse::OutOfRange(_, start), Some(index)) if self.is_below(index, start) => {
+                self.detail = Some((self.operations[index].id, Detail::BelowStart(start)));
+                self.end(index, Completion::Failed { error: errors::OFFSET_OUT_OF_RANGE }, out);
             }
-            Ok(None) => {}
-            Err(malformed) => self.on_malformed(now, connection, &malformed, out),
+            (AnyResponse::Basic(response) | AnyResponse::OutOfRange(response, _), _) => {
+                self.on_response(now, self.connections.software(connection), call, response, out);
+            }
+            (AnyResponse::Chunk(chunk), Some(index)) => self.on_chunk(now, index, &chunk, out),
+            (AnyResponse::Chunk(_), None) => {}
         }
+    }
+
+    fn is_below(&self, index: usize, start: LogStart) -> bool {
+        matches!(self.operations[index].ask, Invocation::Fetch { from } if from < start.offset)
+    }
+
+    fn on_chunk(&mut self, now: Instant, index: usize, chunk: &Chunk, out: &mut Vec<Output>) {
+        let operation = &mut self.operations[index];
+        let Some(LaterRead::Snapshot(download)) = self.later_reads.get_mut(&operation.id) else {
+            unreachable!("a snapshot was asked for")
+        };
+        let told = match chunk.error {
+            errors::NONE => match download.on_chunk(chunk) {
+                // The timeout is for each chunk, because a snapshot may have any size.
+                Ok(None) => {
+                    (operation.attempt, operation.deadline) = (Attempt::Waiting, now + self.config.operation_timeout);
+                    return;
+                }
+                Ok(Some((id, file))) => {
+                    self.detail = Some((operation.id, Detail::Snapshot(id, file)));
+                    Completion::Tail { end: id.end }
+                }
+                Err(reason) => Completion::Unreadable { reason },
+            },
+            // The leader has removed the snapshot, or is another one.
+            SNAPSHOT_NOT_FOUND => Completion::Failed { error: chunk.error },
+            error => return self.on_read(now, index, error, None, || unreachable!("the read has an error"), out),
+        };
+        self.end(index, told, out);
     }
 
     /// Takes an invalid response. The operation it belongs to ends with this evidence: a retry would hide it.
@@ -397,7 +455,8 @@ impl Session {
     /// The connection for an operation that need not go to the leader.
     fn reader_of(&mut self, now: Instant, index: usize, out: &mut Vec<Output>) -> Option<ConnectionId> {
         let operation = &self.operations[index];
-        let is_free = self.config.reads_anywhere && !operation.is_produce() && !operation.is_for_leader;
+        let is_for_leader = operation.is_for_leader || self.later_reads.contains_key(&operation.id);
+        let is_free = self.config.reads_anywhere && !operation.is_produce() && !is_for_leader;
         let is_elsewhere = is_free && self.prng.chance(1, 2);
         is_elsewhere.then(|| self.connections.reach_any(now, &mut self.prng, out)).flatten()
     }
@@ -429,6 +488,11 @@ impl Session {
         let operation = &mut self.operations[index];
         operation.attempt = Attempt::Sent(connection);
         let (topic, leader_epoch) = (self.connections.topic().clone(), self.connections.cluster().epoch());
+        let call = RequestPurpose::Operation(operation.id);
+        if let Some(read) = self.later_reads.get_mut(&operation.id) {
+            let request = read.request(topic, (connection, leader_epoch), self.config.fetch_bytes_max);
+            return self.connections.send_later(now, connection, call, &request, out);
+        }
         let request = match &operation.ask {
             Invocation::Produce { .. } => {
                 let batch = operation.batch.as_ref().expect("invariant: a Produce is sealed before it is sent");
@@ -442,7 +506,6 @@ impl Session {
             }
             Invocation::Tail => Request::Tail { topic, leader_epoch },
         };
-        let call = RequestPurpose::Operation(operation.id);
         self.send(now, connection, call, &request, out);
     }
 
@@ -465,6 +528,7 @@ impl Session {
     /// the producer id is given up.
     fn end(&mut self, index: usize, told: Completion, out: &mut Vec<Output>) {
         let operation = self.operations.remove(index);
+        self.later_reads.remove(&operation.id);
         let is_acknowledged = matches!(told, Completion::Produced { .. });
         if let Some(stamp) = operation.stamp().filter(|_| !is_acknowledged) {
             self.identity.give_up(stamp);
@@ -495,3 +559,5 @@ fn tail(end: i64) -> Completion {
         None => Completion::Unreadable { reason: format!("the log ends at {end}") },
     }
 }
+
+const SNAPSHOT_NOT_FOUND: i16 = 98;

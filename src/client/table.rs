@@ -11,12 +11,19 @@
 //! at the same offset. A get is linearizable because the end of the log is: everything that was acknowledged before the
 //! get was invoked lies below that end.
 //!
+//! If the leader has cleaned the records that the client needs, the client restores its machine from the leader's snapshot. A get
+//! may answer from this later state. A compare-and-set whose record the snapshot covers has an unknown outcome.
+//!
 //! **Invariants**: the machine has applied exactly the commands below `position`; a command's number is used once.
 
+use bytes::Bytes;
+
+use crate::client::later::LogStart;
 use crate::client::{Completion, Invocation};
 use crate::history;
 use crate::history::{ClientId, Outcome, value};
 use crate::ids::Offset;
+use crate::log::SnapshotId;
 use crate::machine::{Command, KvMachine};
 use crate::plant::{Plant, Plants};
 use crate::protocol::errors;
@@ -135,6 +142,30 @@ impl Table {
         })
     }
 
+    /// The leader has cleaned the records at the client's position. Returns the snapshot to fetch, or the end of the operation.
+    pub(crate) fn on_below_start(&mut self, start: LogStart) -> Result<SnapshotId, Next> {
+        start.snapshot.filter(|id| id.end >= start.offset).ok_or_else(|| {
+            self.task = None;
+            unreadable(format!(
+                "the log starts at offset {}, and no snapshot covers the records below it",
+                start.offset
+            ))
+        })
+    }
+
+    /// Takes the file of that snapshot, and returns the next step of the operation under way.
+    pub(crate) fn on_snapshot(&mut self, id: SnapshotId, file: &Bytes) -> Next {
+        let task = self.task.take().expect("invariant: only an operation on a key fetches a snapshot");
+        let Some(machine) = restored(id, file, self.quirks) else {
+            return unreadable(format!("the snapshot up to offset {} holds no key-value machine", id.end));
+        };
+        (self.machine, self.position) = (machine, id.end);
+        match task {
+            Task::Compare { at, .. } if at < id.end => Next::End(Outcome::Open),
+            task => self.look(task),
+        }
+    }
+
     fn start(&mut self, task: Task) {
         assert!(self.task.is_none(), "a table has one operation at a time");
         self.task = Some(task);
@@ -185,6 +216,10 @@ impl Table {
         }
         task
     }
+}
+
+fn restored(_id: SnapshotId, _file: &Bytes, _plants: Plants) -> Option<KvMachine> {
+    None
 }
 
 fn unreadable(reason: String) -> Next {

@@ -170,7 +170,7 @@ fn read_metadata(fields: &mut Fields<'_>) -> Option<Response> {
 }
 
 /// Reads the start of the lists of topics and partitions, which may hold only partition 0, up to its index.
-fn expect_one_partition(fields: &mut Fields<'_>) -> Option<()> {
+pub(crate) fn expect_one_partition(fields: &mut Fields<'_>) -> Option<()> {
     fields.expect(ONE_ELEMENT)?;
     let _topic = fields.compact_text()?;
     fields.expect(ONE_ELEMENT)?;
@@ -184,7 +184,7 @@ fn read_count(fields: &mut Fields<'_>) -> Option<usize> {
 }
 
 /// Writes the start of the lists of topics and partitions, which hold the session's partition, up to its index.
-fn put_our_partition(frame: &mut BytesMut, topic: &str) {
+pub(super) fn put_our_partition(frame: &mut BytesMut, topic: &str) {
     frame.put_u8(ONE_ELEMENT);
     put_text(frame, topic);
     frame.put_u8(ONE_ELEMENT);

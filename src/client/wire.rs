@@ -79,7 +79,7 @@ pub(in crate::client) fn encode_any(request: &Request, version: i16, correlation
             encode_request(request.api(), version, correlation, client_id, &body)
         }
         Request::Tail { topic, leader_epoch } => {
-            let body = list_offsets(topic, *leader_epoch);
+            let body = list_offsets(topic, *leader_epoch, LATEST);
             encode_request(request.api(), version, correlation, client_id, &body)
         }
     }
@@ -168,10 +168,10 @@ fn fetch(
         .with_topics(vec![topic])
 }
 
-fn list_offsets(topic: &StrBytes, leader_epoch: i32) -> kafka::ListOffsetsRequest {
+pub(super) fn list_offsets(topic: &StrBytes, leader_epoch: i32, timestamp: i64) -> kafka::ListOffsetsRequest {
     let partition = kafka::list_offsets_request::ListOffsetsPartition::default()
         .with_current_leader_epoch(leader_epoch)
-        .with_timestamp(LATEST);
+        .with_timestamp(timestamp);
     let topic = kafka::list_offsets_request::ListOffsetsTopic::default()
         .with_name(topic.clone().into())
         .with_partitions(vec![partition]);

@@ -14,6 +14,8 @@
 //! an endless workload stops. Then the client reads the whole log once more, or every key ([`Audit`]), so that the loss
 //! of an acknowledged value is found even if no client has read it since.
 //!
+//! **A cleaned log.** A read below the leader's start fails, and the client continues at that start.
+//!
 //! [`objects`]: crate::client::objects
 
 use std::time::Duration;
@@ -50,6 +52,8 @@ pub struct Workload {
     objects: Objects,
     /// The offset that the consumer reads next.
     position: u64,
+    /// The highest start of a log that a leader has named. The records below it may be cleaned.
+    start: u64,
     /// The offset after the last value that was acknowledged.
     acked_end: u64,
     /// How often the audit still reads again because a node does not know of all acknowledged values.
@@ -135,6 +139,7 @@ impl Workload {
             sequence: 0,
             objects: Objects::new(&brief),
             position: 0,
+            start: 0,
             acked_end: 0,
             audit_retries: AUDIT_RETRIES_MAX,
         }
@@ -187,6 +192,14 @@ impl Workload {
             (Purpose::Audit, Outcome::Ok(told)) => self.on_audited(told),
             // A refused or expired audit read is repeated. Any other outcome needs no reaction.
             _ => {}
+        }
+    }
+
+    /// A leader has refused a read because its log begins here. The consumer and the audit continue at this offset.
+    pub(crate) fn skip_to(&mut self, start: u64) {
+        (self.start, self.position) = (self.start.max(start), self.position.max(start));
+        if let Phase::AuditRead { at, .. } = &mut self.stage {
+            *at = start;
         }
     }
 
@@ -300,9 +313,13 @@ impl Workload {
             6 | 7 if self.brief.reads == Reads::Tail => Some(Question::End),
             6 | 7 => Some(Question::Next),
             8 => Some(Question::Next),
-            // A repeated read must return the same records. Half of these reads start at offset 0.
-            _ if self.prng.chance(1, 2) => Some(Question::Again { from: 0 }),
-            _ => Some(Question::Again { from: self.prng.below(self.position + 1) }),
+            // A repeated read must return the same records. Half of these reads begin at the start of the log.
+            _ if self.prng.chance(1, 2) => Some(Question::Again { from: self.start }),
+            // The others may begin just below it, where another leader may still have records.
+            _ => {
+                let least = self.start.saturating_sub(1);
+                Some(Question::Again { from: least + self.prng.below(self.position - least + 1) })
+            }
         }
     }
 

@@ -3,6 +3,7 @@
 use std::io;
 use std::time::Duration;
 
+use crate::client::later_reads::LaterRead;
 use crate::client::{Completion, Config, Input, Invocation, OperationId, Output, Session};
 use crate::prng::Prng;
 use crate::server::clock::Clock;
@@ -46,9 +47,26 @@ impl Client {
 
     /// Asks, and waits until the session says what came of it: its operation timeout bounds the wait.
     pub fn ask(&mut self, ask: Invocation) -> io::Result<Completion> {
+        let id = self.next_id();
+        let told = self.step(Input::Ask { id, ask });
+        self.wait_for(id, told)
+    }
+
+    /// Asks for the start of the leader's log, and waits as [`Client::ask`] does. The offset comes as a [`Completion::Tail`].
+    pub fn earliest(&mut self) -> io::Result<Completion> {
+        let id = self.next_id();
+        self.session.ask_later(self.clock.monotonic(), id, LaterRead::Earliest, &mut self.outputs);
+        let told = self.step(Input::Tick);
+        self.wait_for(id, told)
+    }
+
+    fn next_id(&mut self) -> OperationId {
         let id = self.next;
         self.next = OperationId(id.0 + 1);
-        let mut told = self.step(Input::Ask { id, ask });
+        id
+    }
+
+    fn wait_for(&mut self, id: OperationId, mut told: Vec<(OperationId, Completion)>) -> io::Result<Completion> {
         loop {
             if let Some((_, answer)) = told.into_iter().find(|(answered, _)| *answered == id) {
                 return Ok(answer);

@@ -27,8 +27,8 @@ pub const MODULES: &[(&str, &str)] = &[
     ("machine", "plant record"),
     ("node", "time prng plant record log protocol raft machine"),
     ("history", "time"),
-    ("client", "time prng plant record protocol machine history"),
-    ("examiner", "time prng plant record protocol machine history client"),
+    ("client", "time prng plant record log protocol machine history"),
+    ("examiner", "time prng plant record log protocol machine history client"),
     // A view names the voters; what a committed record asks for, its machine's command says.
     ("check", "time record log raft::view raft::message raft::note raft::voters machine history"),
     ("scenario", "time prng plant check raft::config client::work client::workload"),

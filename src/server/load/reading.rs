@@ -102,6 +102,14 @@ impl Reader {
         }
     }
 
+    /// The start of the leader's log. A read below it is refused with OFFSET_OUT_OF_RANGE.
+    pub fn start(&mut self) -> Result<Offset, ReadError> {
+        match self.client.earliest()? {
+            Completion::Tail { end: start } => Ok(start),
+            other => Err(failed(other)),
+        }
+    }
+
     /// Reads committed batches from one offset on until at least another.
     pub fn read(
         &mut self,

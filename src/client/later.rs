@@ -1,0 +1,137 @@
+//! The requests and responses for a cleaned log, for which `Request` and [`Response`] have no variant.
+//!
+//! A leader refuses a Fetch below the start of its log with OFFSET_OUT_OF_RANGE. kraftbed's node adds the start and the id of its
+//! newest snapshot; a Kafka broker adds neither, and its clients ask for the earliest offset.
+
+use bytes::{BufMut, Bytes, BytesMut};
+use kafka_protocol::messages as kafka;
+use kafka_protocol::protocol::StrBytes;
+
+use crate::client::messages::Response;
+use crate::client::usual_frames::{expect_one_partition, put_our_partition};
+use crate::client::wire::{self, Malformed};
+use crate::ids::{Epoch, Offset};
+use crate::log::SnapshotId;
+use crate::protocol::fields::{Fields, NO_TAGS};
+use crate::protocol::special::EARLIEST;
+use crate::protocol::{Api, Frame, codec, errors, schema};
+
+/// A request of a session that `Request` lacks.
+#[derive(Clone, Debug)]
+pub(crate) enum LaterRequest {
+    /// ListOffsets for the start of the log. The response is a [`Response::Tail`].
+    Earliest { topic: StrBytes, leader_epoch: i32 },
+    /// FetchSnapshot for the bytes of a snapshot from this position on.
+    Chunk { topic: StrBytes, leader_epoch: i32, id: SnapshotId, position: usize, bytes_max: usize },
+}
+
+/// Any response to a session.
+#[derive(Clone, Debug)]
+pub(crate) enum AnyResponse {
+    Basic(Response),
+    /// A Fetch response with OFFSET_OUT_OF_RANGE that names the start of the log.
+    OutOfRange(Response, LogStart),
+    Chunk(Chunk),
+}
+
+/// The start of a leader's log, and the snapshot that stands for the records below it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct LogStart {
+    pub offset: Offset,
+    pub snapshot: Option<SnapshotId>,
+}
+
+/// A response to FetchSnapshot. With an error, the other fields mean nothing.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Chunk {
+    pub error: i16,
+    /// The size of the whole snapshot.
+    pub size: i64,
+    pub position: i64,
+    pub bytes: Bytes,
+}
+
+impl LaterRequest {
+    /// Encodes the request. `list_version` is the agreed version of ListOffsets; FetchSnapshot has version 0.
+    pub fn encode(&self, list_version: i16, correlation: i32, client_id: &StrBytes) -> Frame {
+        match self {
+            LaterRequest::Earliest { topic, leader_epoch } => {
+                let body = wire::list_offsets(topic, *leader_epoch, EARLIEST);
+                codec::encode_request(Api::ListOffsets, list_version, correlation, client_id, &body)
+            }
+            LaterRequest::Chunk { topic, leader_epoch, id, position, bytes_max } => {
+                let mut frame = BytesMut::with_capacity(128);
+                frame.put_i32(0); // The length, which `sealed` writes.
+                frame.put_i16(FETCH_SNAPSHOT);
+                frame.put_i16(0);
+                frame.put_i32(correlation);
+                frame.put_i16(i16::try_from(client_id.len()).expect("invariant: a client id is below 32 KiB"));
+                frame.put_slice(client_id.as_bytes());
+                frame.put_u8(NO_TAGS);
+                frame.put_i32(-1); // replica_id: a consumer
+                frame.put_i32(i32::try_from(*bytes_max).unwrap_or(i32::MAX));
+                put_our_partition(&mut frame, topic);
+                frame.put_i32(*leader_epoch);
+                frame.put_i64(id.end.as_i64());
+                frame.put_i32(id.epoch.as_i32());
+                frame.put_u8(NO_TAGS);
+                frame.put_i64(*position as i64);
+                frame.put_slice(&[NO_TAGS; 3]); // Of the partition, the topic and the request.
+                Frame::of(codec::sealed(frame, 0))
+            }
+        }
+    }
+}
+
+impl AnyResponse {
+    /// Decodes the response to a `Request` of this API and version. Returns it with its correlation id.
+    pub fn decode(api: Api, version: i16, frame: &Bytes) -> Result<(i32, AnyResponse), Malformed> {
+        let (correlation, response) = wire::decode(api, version, frame)?;
+        let is_outside = matches!(response, Response::Fetch { error: errors::OFFSET_OUT_OF_RANGE, .. });
+        Ok(match is_outside.then(|| log_start(version, frame)).flatten() {
+            Some(start) => (correlation, AnyResponse::OutOfRange(response, start)),
+            None => (correlation, AnyResponse::Basic(response)),
+        })
+    }
+
+    /// The response without the parts that [`Response`] lacks; `None` for a chunk.
+    pub fn into_basic(self) -> Option<Response> {
+        match self {
+            AnyResponse::Basic(response) | AnyResponse::OutOfRange(response, _) => Some(response),
+            AnyResponse::Chunk(_) => None,
+        }
+    }
+}
+
+impl Chunk {
+    /// Decodes a response to FetchSnapshot, up to the tagged fields of its partition. Returns it with its correlation id.
+    pub fn parse(frame: &Bytes) -> Option<(i32, Chunk)> {
+        let mut fields = Fields { rest: frame };
+        let correlation = fields.i32()?;
+        fields.expect(NO_TAGS)?;
+        let (_throttle_time, error) = (fields.i32()?, fields.i16()?);
+        if error != errors::NONE {
+            return Some((correlation, Chunk { error, ..Chunk::default() }));
+        }
+        expect_one_partition(&mut fields)?;
+        let (error, _id) = (fields.i16()?, fields.bytes(12)?);
+        fields.expect(NO_TAGS)?;
+        let (size, position) = (fields.i64()?, fields.i64()?);
+        let bytes = if error == errors::NONE { frame.slice_ref(fields.compact_bytes()?) } else { Bytes::new() };
+        Some((correlation, Chunk { error, size, position, bytes }))
+    }
+}
+
+/// The start of the log in a Fetch response, if it names one.
+fn log_start(version: i16, frame: &Bytes) -> Option<LogStart> {
+    let (_, body): (_, kafka::FetchResponse) =
+        codec::decode_response_frame(Api::Fetch, &schema::FETCH_RESPONSE, version, frame).ok()?;
+    let partition = body.responses.first()?.partitions.first()?;
+    let (end, epoch) =
+        (Offset::from_i64(partition.snapshot_id.end_offset), Epoch::from_i32(partition.snapshot_id.epoch));
+    let snapshot = end.zip(epoch).map(|(end, epoch)| SnapshotId { end, epoch });
+    Some(LogStart { offset: Offset::from_i64(partition.log_start_offset)?, snapshot })
+}
+
+/// The API key of FetchSnapshot.
+pub(crate) const FETCH_SNAPSHOT: i16 = 59;
