@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 #[path = "digest.rs"]
+#[expect(dead_code, reason = "the script needs only a part of it")]
 mod digest;
 
 use digest::Digest;

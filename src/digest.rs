@@ -20,6 +20,16 @@ impl Digest {
         Digest(0x9e37_79b9_7f4a_7c15)
     }
 
+    /// The digest with this inner state, from a snapshot.
+    pub(crate) fn from_state(state: u64) -> Digest {
+        Digest(state)
+    }
+
+    /// The inner state, for a snapshot.
+    pub(crate) fn state(self) -> u64 {
+        self.0
+    }
+
     /// Folds one word in.
     #[inline]
     pub fn word(&mut self, word: u64) {

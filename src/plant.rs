@@ -157,6 +157,21 @@ released {
 later {
     RemovesBeforeRename "removes_before_rename": "a node removes its quorum-state before it renames the new one into place",
     SegmentNameNotSynced "segment_name_not_synced": "a node syncs a new segment, but not its directory; harmless if metadata stays in order",
+    // Snapshots.
+    CleansBeyondSnapshot "cleans_beyond_snapshot": "cleaning removes a segment with records that no snapshot has (KAFKA-14238)",
+    StartsWithoutSnapshot "starts_without_snapshot": "a node starts with a cleaned log although its snapshot is lost (KAFKA-14240)",
+    SnapshotEndsInsideBatch "snapshot_ends_inside_batch": "a snapshot ends inside a batch (KAFKA-14619)",
+    SnapshotEndInclusive "snapshot_end_inclusive": "a snapshot is named after its last record, not after its end (KAFKA-14618)",
+    SnapshotSkipsChecksums "snapshot_skips_checksums": "a node restores a snapshot without verifying its checksums (KAFKA-14104)",
+    SnapshotOmitsProducers "snapshot_omits_producers": "a snapshot lacks the state of idempotent producers",
+    SnapshotRenamedUnsynced "snapshot_renamed_unsynced": "a snapshot gets its name before it is synced (KAFKA-15312)",
+    OldSnapshotsStay "old_snapshots_stay": "cleaning never removes a snapshot (KAFKA-12205)",
+    DownloadEndsEarly "download_ends_early": "a follower ends the download of a snapshot after the first chunk (KAFKA-13078)",
+    LeaderRestoresSnapshot "leader_restores_snapshot": "a new leader sets its state machine back to its last snapshot (KAFKA-12958)",
+    FetchesDuringInstall "fetches_during_install": "a follower fetches from the end of a snapshot before it has installed it",
+    InstallSkipsTruncation "install_skips_truncation": "a follower names a fetched snapshot while its diverged records are still there",
+    CleaningSyncsOnce "cleaning_syncs_once": "cleaning syncs the directory only after the last removal",
+    FetchAtStartUnchecked "fetch_at_start_unchecked": "a leader accepts any older epoch in a fetch from the start of its log",
 }
 }
 

@@ -68,6 +68,49 @@ pub(crate) mod peer_request {
 pub(crate) mod peers {
     #[doc(hidden)]
     pub use crate::node::peer::peers::PeerResponse as Outcome;
+
+    use bytes::Bytes;
+
+    use crate::node::Output;
+    use crate::node::peer::peers::{AnyBody, AnyResponse, Body, PeerResponse, Peers};
+    use crate::node::wire::names::Names;
+    use crate::node::wire::peer_request::DecodedFrame;
+    use crate::protocol::ConnectionId;
+    use crate::raft::Destination;
+
+    impl Peers {
+        /// Sends a request, at once or as soon as its connection is ready.
+        pub fn send(
+            &mut self,
+            to: Destination,
+            body: Body,
+            names: &Names,
+            out: &mut Vec<Output>,
+        ) -> Option<PeerResponse> {
+            basic(self.send_any(to, AnyBody::Basic(body), names, out))
+        }
+
+        /// A connection is lost, and with it the request that it carried or was opened for.
+        pub fn on_closed(&mut self, connection: ConnectionId) -> Option<PeerResponse> {
+            basic(self.on_any_closed(connection))
+        }
+
+        /// Handles a frame on a connection that this node opened.
+        pub fn on_frame(
+            &mut self,
+            connection: ConnectionId,
+            frame: Bytes,
+            decoded: Option<DecodedFrame>,
+            names: &Names,
+            out: &mut Vec<Output>,
+        ) -> Option<PeerResponse> {
+            basic(self.on_any_frame(connection, frame, decoded, names, out))
+        }
+    }
+
+    fn basic(response: Option<AnyResponse>) -> Option<PeerResponse> {
+        if let AnyResponse::Basic(response) = response? { Some(response) } else { None }
+    }
 }
 
 pub(crate) mod serve_offsets {

@@ -5,8 +5,10 @@
 //!
 //! **Invariants**
 //! - Epochs and first offsets both ascend strictly: an epoch is listed only if it has a record.
+//! - After cleaning or an install, the first entry is that of the record before the start of the log (R15).
 
 use crate::ids::{Epoch, Offset};
+use crate::log::SnapshotId;
 
 /// An epoch and the offset of its first record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -27,6 +29,18 @@ impl EpochIndex {
     pub fn from_entries(starts: Vec<EpochStart>) -> Option<EpochIndex> {
         let ascends = starts.windows(2).all(|pair| pair[0].epoch < pair[1].epoch && pair[0].start < pair[1].start);
         ascends.then_some(EpochIndex { starts })
+    }
+
+    /// The index of an empty log that follows this snapshot.
+    pub(crate) fn after(id: SnapshotId) -> EpochIndex {
+        EpochIndex { starts: vec![EpochStart { epoch: id.epoch, start: id.last_offset() }] }
+    }
+
+    /// Forgets all before the last record below `start`.
+    pub(crate) fn forget_below(&mut self, start: Offset) {
+        let Some(index) = self.starts.partition_point(|entry| entry.start < start).checked_sub(1) else { return };
+        self.starts.drain(..index);
+        self.starts[0].start = Offset(start.0 - 1);
     }
 
     /// Registers a record of `epoch` at `start`. Returns the new entry if this is the first record of the epoch.

@@ -35,7 +35,8 @@ pub enum FileName {
     Snapshot(SnapshotId),
     /// The `.tmp` file beside a file that is replaced atomically.
     Temporary(Replaced),
-    /// A file that another core than ours keeps, by its number; the simulator knows its name.
+    /// A file that another core than ours keeps, by its number; the simulator knows its name. The two highest numbers are the
+    /// unfinished snapshots of our own node.
     Numbered(u32),
 }
 
@@ -91,6 +92,11 @@ pub struct FileRange {
 }
 
 impl FileName {
+    /// The snapshot that the node is writing. `FileName` is released, and cannot get a variant for it.
+    pub(crate) const TAKEN_SNAPSHOT: FileName = FileName::Numbered(u32::MAX);
+    /// The snapshot that the node is fetching.
+    pub(crate) const FETCHED_SNAPSHOT: FileName = FileName::Numbered(u32::MAX - 1);
+
     /// Parses a path below `log.dirs`; `None` for files of other programs.
     pub fn parse(path: &str) -> Option<FileName> {
         if let Some(name) = Replaced::ALL.into_iter().find(|name| path == name.path()) {
@@ -100,6 +106,9 @@ impl FileName {
             return Replaced::ALL.into_iter().find(|name| replaced == name.path()).map(FileName::Temporary);
         }
         let name = path.strip_prefix(PARTITION_DIRECTORY)?.strip_prefix('/')?;
+        if let Some(&(file, _)) = UNFINISHED.iter().find(|(_, known)| *known == name) {
+            return Some(file);
+        }
         let (digits, kind) = name.split_once('.')?;
         let (offset, epoch) = digits.split_once('-').map_or((digits, None), |(offset, epoch)| (offset, Some(epoch)));
         let offset = digits_of(offset, 20).filter(|&offset| offset <= BASE_OFFSET_MAX).map(Offset)?;
@@ -113,6 +122,11 @@ impl FileName {
             }
             _ => None,
         }
+    }
+
+    /// Whether the file is written beside its place, and then renamed.
+    pub(crate) fn is_temporary(self) -> bool {
+        matches!(self, FileName::Temporary(_) | FileName::TAKEN_SNAPSHOT | FileName::FETCHED_SNAPSHOT)
     }
 
     /// The directory that contains the file.
@@ -139,7 +153,10 @@ impl fmt::Display for FileName {
             FileName::TimeIndex(base) => write!(f, "{PARTITION_DIRECTORY}/{:020}.timeindex", base.0),
             FileName::Snapshot(id) => write!(f, "{PARTITION_DIRECTORY}/{:020}-{:010}.checkpoint", id.end.0, id.epoch.0),
             FileName::Temporary(replaced) => write!(f, "{}{TEMPORARY_SUFFIX}", replaced.path()),
-            FileName::Numbered(number) => write!(f, "{PARTITION_DIRECTORY}/file {number}"),
+            FileName::Numbered(number) => match UNFINISHED.iter().find(|(file, _)| file == self) {
+                Some((_, name)) => write!(f, "{PARTITION_DIRECTORY}/{name}"),
+                None => write!(f, "{PARTITION_DIRECTORY}/file {number}"),
+            },
         }
     }
 }
@@ -200,6 +217,12 @@ pub const PARTITION_DIRECTORY: &str = "__cluster_metadata-0";
 
 /// The suffix of a file that will be renamed over another one.
 const TEMPORARY_SUFFIX: &str = ".tmp";
+
+/// The names of unfinished snapshots. Kafka reads an id from the first 31 characters, and removes such files at its start.
+const UNFINISHED: [(FileName, &str); 2] = [
+    (FileName::TAKEN_SNAPSHOT, "00000000000000000000-0000000000-taken.checkpoint.part"),
+    (FileName::FETCHED_SNAPSHOT, "00000000000000000000-0000000000-fetched.checkpoint.part"),
+];
 
 /// The largest base offset of a segment, so that the offsets in it stay below 2^63.
 const BASE_OFFSET_MAX: u64 = 1 << 62;

@@ -21,18 +21,22 @@
 //! writes the mark after its batches, and overwrites the previous mark. This needs no additional operation.
 //!
 //! Index files do not follow these rules: they are written when a segment is sealed or closed, and recovery rebuilds
-//! them.
+//! them. They are synced before a snapshot lets recovery skip their segment. `snapshots` has the operations on snapshots.
 //!
 //! An ordinary append is one write and one sync of the active segment, and copies no record.
 
-use std::collections::BTreeMap;
+pub(in crate::log) mod snapshots;
+
+use std::collections::{BTreeMap, VecDeque};
 
 use bytes::Bytes;
 
 use crate::ids::{DirectoryId, Epoch, Offset};
 use crate::log::checkpoint;
 use crate::log::segment::Segment;
-use crate::log::{DiskOp, DiskSeq, EpochIndex, EpochStart, MetaProperties, QuorumState, SnapshotId, Stored};
+use crate::log::{
+    DiskOp, DiskSeq, EpochIndex, EpochStart, MetaProperties, QuorumState, SnapshotFile, SnapshotId, Stored,
+};
 use crate::record::RecordBatch;
 
 pub use crate::compat::log::layout::*;
@@ -51,8 +55,11 @@ pub struct Layout {
     reserved: u64,
     epochs: EpochIndex,
     recovery_point: Offset,
-    /// The snapshots that recovery found, with their lengths.
-    snapshots: BTreeMap<SnapshotId, u64>,
+    snapshots: BTreeMap<SnapshotId, SnapshotFile>,
+    /// Whether the next append begins a new segment, because of a snapshot.
+    rolls_next: bool,
+    /// The `.index` files that were read last, the newest one first.
+    indexes: VecDeque<(FileName, Bytes)>,
     kept: Vec<FileName>,
     planned: Option<DiskSeq>,
 }
@@ -76,9 +83,8 @@ pub(in crate::log) struct Found {
     pub epochs: EpochIndex,
     /// The recovery point on disk; 0 if there is none.
     pub recovery_point: Offset,
-    /// The snapshots with their lengths.
-    pub snapshots: BTreeMap<SnapshotId, u64>,
-    /// All files that recovery has kept or written.
+    pub snapshots: BTreeMap<SnapshotId, SnapshotFile>,
+    /// The files that recovery has kept or written, unless they are known to be durable.
     pub kept: Vec<FileName>,
 }
 
@@ -122,7 +128,20 @@ impl Layout {
     pub(in crate::log) fn recover(settings: Settings, found: Found) -> Layout {
         let Found { start, segments, epochs, recovery_point, snapshots, kept } = found;
         let reserved = segments.last().map_or(0, Segment::bytes);
-        Layout { settings, start, segments, reserved, epochs, recovery_point, snapshots, kept, planned: None }
+        let (rolls_next, indexes, planned) = (false, VecDeque::new(), None);
+        Layout {
+            settings,
+            start,
+            segments,
+            reserved,
+            epochs,
+            recovery_point,
+            snapshots,
+            rolls_next,
+            indexes,
+            kept,
+            planned,
+        }
     }
 
     /// The operations that record a loss of synced data, before the first disk operation. From then on, the marker proves the loss,
@@ -142,8 +161,7 @@ impl Layout {
     /// Translates a disk operation. It is complete when the last of the added file operations is; there is at least
     /// one.
     pub fn plan(&mut self, seq: DiskSeq, op: DiskOp, out: &mut Vec<FileOp>) {
-        assert!(self.planned < Some(seq), "disk operations are planned in order: {seq:?} after {:?}", self.planned);
-        self.planned = Some(seq);
+        self.begin_plan(seq);
         let before = out.len();
         match op {
             DiskOp::Adopt => self.adopt(out),
@@ -160,12 +178,33 @@ impl Layout {
         assert!(out.len() > before, "every disk operation yields a file operation that completes it");
     }
 
+    fn begin_plan(&mut self, seq: DiskSeq) {
+        assert!(self.planned < Some(seq), "disk operations are planned in order: {seq:?} after {:?}", self.planned);
+        self.planned = Some(seq);
+    }
+
+    /// The `.index` file that must be read and passed to [`Layout::keep_index`] before this data can be located.
+    pub(crate) fn missing_index(&self, what: &Stored) -> Option<FileRange> {
+        let Stored::Log { from, .. } = *what else { return None };
+        self.segment_at(from)?.index_file().filter(|range| self.index(range.file).is_none())
+    }
+
+    /// Keeps the content of an `.index` file for the next reads.
+    pub(crate) fn keep_index(&mut self, file: FileName, bytes: Bytes) {
+        self.indexes.truncate(INDEXES_MAX - 1);
+        self.indexes.push_front((file, bytes));
+    }
+
+    fn index(&self, file: FileName) -> Option<&Bytes> {
+        self.indexes.iter().find(|(known, _)| *known == file).map(|(_, bytes)| bytes)
+    }
+
     /// The file range of stored data; `None` if it does not exist.
     pub fn locate(&self, what: &Stored) -> Option<FileRange> {
         match *what {
             Stored::Log { from, bytes_max } => self.locate_batches(from, bytes_max),
             Stored::Snapshot { id, position, bytes_max } => {
-                let rest = self.snapshots.get(&id)?.checked_sub(position).filter(|rest| *rest > 0)?;
+                let rest = self.snapshots.get(&id)?.bytes.checked_sub(position).filter(|rest| *rest > 0)?;
                 Some(FileRange { file: FileName::Snapshot(id), at: position, length: rest.min(bytes_max as u64) })
             }
         }
@@ -174,13 +213,18 @@ impl Layout {
     /// A range of about `bytes_max` bytes with whole batches, from the batch that contains `from` on. It may begin with
     /// earlier batches, which the reader skips.
     fn locate_batches(&self, from: Offset, bytes_max: usize) -> Option<FileRange> {
-        if from < self.start || from >= self.end() {
-            return None;
-        }
-        let above = self.segments.partition_point(|segment| segment.base() <= from);
-        let segment = &self.segments[above - 1];
-        let (at, length) = segment.locate(from, bytes_max);
+        let segment = self.segment_at(from)?;
+        let (at, length) = match segment.index_file() {
+            Some(index) => segment.locate_by(self.index(index.file)?, from, bytes_max),
+            None if segment.has_places() => segment.locate(from, bytes_max),
+            None => (0, segment.bytes()),
+        };
         Some(FileRange { file: FileName::Segment(segment.base()), at, length })
+    }
+
+    fn segment_at(&self, offset: Offset) -> Option<&Segment> {
+        let above = self.segments.partition_point(|segment| segment.base() <= offset);
+        self.segments.get(above.checked_sub(1)?).filter(|segment| offset < segment.end())
     }
 
     /// R12: recovery may have read bytes that are only in the page cache, so everything is synced.
@@ -209,6 +253,7 @@ impl Layout {
                 "the epoch of a batch is in the checkpoint before the batch is in the log: {epoch} at {base}"
             );
             let is_full = self.segments.last().is_some_and(|active| self.is_full_for(active, batch));
+            self.rolls_next = false;
             if is_full {
                 self.seal(std::mem::take(&mut run), out);
                 // Otherwise the directory entry of the next segment could survive without that of this one, and the log
@@ -236,7 +281,7 @@ impl Layout {
     /// Whether a batch needs a new segment. A batch that is larger than a segment gets its own.
     fn is_full_for(&self, active: &Segment, batch: &RecordBatch) -> bool {
         let bytes = active.bytes() + batch.size_bytes() as u64;
-        active.bytes() > 0 && (bytes > self.settings.segment_bytes || !active.can_hold(batch))
+        active.bytes() > 0 && (self.rolls_next || bytes > self.settings.segment_bytes || !active.can_hold(batch))
     }
 
     /// Writes the collected batches to the active segment, and reserves more space when the reserved space is used up.
@@ -385,6 +430,9 @@ fn remove_indexes(base: Offset, out: &mut Vec<FileOp>) {
     out.push(FileOp::Remove { file: FileName::Index(base) });
     out.push(FileOp::Remove { file: FileName::TimeIndex(base) });
 }
+
+/// The most `.index` files in memory.
+const INDEXES_MAX: usize = 8;
 
 /// The end mark between the last batch and the reserved space. It looks like the start of a batch that is longer than
 /// any segment.

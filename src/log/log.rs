@@ -23,7 +23,7 @@
 use std::collections::VecDeque;
 
 use crate::ids::{Epoch, Offset};
-use crate::log::{DiskSeq, EpochIndex, EpochStart, ProducerTable, Recovered};
+use crate::log::{DiskSeq, EpochIndex, EpochStart, ProducerTable, Recovered, SnapshotId};
 use crate::plant::{Plant, Plants};
 use crate::record::RecordBatch;
 
@@ -61,7 +61,7 @@ pub enum Position {
     Valid,
     /// The logs differ. This epoch ends here in this log: the requested one, or the greatest below it.
     Diverging { epoch: Epoch, end: Offset },
-    /// The position is below the start of this log, so the replica would need a snapshot.
+    /// The position is below the start of this log, or its epoch ended there. So the replica needs a snapshot (R15).
     BeforeStart,
 }
 
@@ -199,6 +199,29 @@ impl Log {
         }
     }
 
+    /// Forgets the records below `start`, which a durable snapshot replaces (R14).
+    pub(crate) fn raise_start(&mut self, start: Offset) {
+        let below = self.first_above(start);
+        self.tail_bytes -= self.tail.drain(..below).map(|batch| batch.size_bytes()).sum::<usize>();
+        self.epochs.forget_below(start);
+        self.start = start;
+        self.assert_cursors();
+    }
+
+    /// Records that the producers of the records below the start are unknown.
+    pub(crate) fn forget_earlier_producers(&mut self) {
+        self.producers.forget_earlier();
+    }
+
+    /// Replaces the log by an empty one that follows an installed snapshot (R16).
+    pub(crate) fn replace(&mut self, id: SnapshotId, producers: ProducerTable) {
+        (self.start, self.flushed, self.end) = (id.end, id.end, id.end);
+        (self.epochs, self.producers) = (EpochIndex::after(id), producers);
+        (self.tail_bytes, self.unflushed_bytes) = (0, 0);
+        self.tail.clear();
+        self.cold.clear();
+    }
+
     /// Reads whole batches that end at or below `below`, from the one that contains `from` on: up to `bytes_max`, but
     /// at least one.
     pub fn read(&self, from: Offset, below: Offset, bytes_max: usize) -> Slice {
@@ -233,6 +256,12 @@ impl Log {
         if end == Offset::ZERO {
             return Position::Valid;
         }
+        // The records of an older epoch end below the start, where this log cannot show that they differ.
+        let is_older = self.epochs.entries().first().is_some_and(|first| epoch < first.epoch);
+        let is_trusted = end == self.start && self.quirks.contains(Plant::FetchAtStartUnchecked);
+        if is_older && self.start > Offset::ZERO && !is_trusted {
+            return Position::BeforeStart;
+        }
         let (own_epoch, own_end) = self.end_of_epoch(epoch);
         if own_epoch == epoch && (end <= own_end || self.quirks.contains(Plant::FetchTrustsEpoch)) {
             return Position::Valid;
@@ -262,7 +291,7 @@ impl Log {
         self.end
     }
 
-    /// The epoch of the last record; 0 for an empty log. (Kafka: `lastFetchedEpoch`.)
+    /// The epoch of the last record, also if a snapshot has replaced it; 0 if there never was one. (Kafka: `lastFetchedEpoch`.)
     pub fn last_epoch(&self) -> Epoch {
         self.epochs.last().map_or(Epoch::ZERO, |last| last.epoch)
     }

@@ -5,7 +5,8 @@
 //! after another, and reports completions as [`DiskSeq`]. [`recovery`] works in the other direction: it reads file
 //! ranges and returns [`Recovered`], with a reason for every byte that it removes.
 //!
-//! `file` defines the names of the files ([`FileName`]) and the operations on them.
+//! `file` defines the names of the files ([`FileName`]) and the operations on them. `snapshot` has the format of snapshots, and
+//! `retention` their settings.
 //!
 //! ```text
 //!  raft ── DiskOp{seq} ──▶ layout ── FileOp… ──▶ driver ── completion ──▶ DiskDone{seq} ──▶ raft
@@ -22,7 +23,9 @@ pub mod producers;
 pub mod queue;
 pub mod quorum_state;
 pub mod recovery;
+mod retention;
 mod segment;
+pub(crate) mod snapshot;
 
 pub use epochs::{EpochIndex, EpochStart};
 pub use file::{FileName, FileOp, FileRange};
@@ -33,6 +36,11 @@ pub use queue::{FileQueue, QueuedOp};
 pub use quorum_state::QuorumState;
 pub use recovery::{Cut, Demand, Recovered, Recovery, RecoveryError};
 
+pub(crate) use layout::snapshots::SnapshotOp;
+pub(crate) use recovery::snapshots::{Discarded, FoundSnapshots};
+pub(crate) use retention::{Cleaning, Cleanup, SnapshotFile, SnapshotSettings};
+
+use std::fmt;
 use std::sync::Arc;
 
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId};
@@ -90,7 +98,21 @@ pub struct SnapshotId {
     pub epoch: Epoch,
 }
 
-/// The requested bytes no longer exist, because the log was truncated in the meantime.
+impl SnapshotId {
+    /// The offset of the last record that the snapshot replaces.
+    pub(crate) fn last_offset(self) -> Offset {
+        Offset(self.end.0.saturating_sub(1))
+    }
+}
+
+impl fmt::Display for SnapshotId {
+    /// The end and the epoch, in the order of the file's name: `349-2`.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}-{}", self.end, self.epoch)
+    }
+}
+
+/// The requested bytes no longer exist, because the log was truncated or cleaned in the meantime.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Gone;
 

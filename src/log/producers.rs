@@ -1,4 +1,4 @@
-//! Idempotence: remembers the last five batches of each producer, and rebuilds them from the log. (Kafka:
+//! Idempotence: remembers the last five batches of each producer, and rebuilds them from a snapshot and the log. (Kafka:
 //! `ProducerStateManager`.)
 //!
 //! A producer numbers its records from 0 in each producer epoch. The numbers wrap from `i32::MAX` to 0, and at most
@@ -25,6 +25,8 @@
 
 use std::collections::BTreeMap;
 use std::collections::VecDeque;
+
+use bytes::{Buf, BufMut};
 
 use crate::ids::Offset;
 use crate::record::{RecordBatch, sequence_after};
@@ -85,8 +87,73 @@ impl ProducerTable {
         ProducerTable { written, newest, producers_max, has_removed: false, stable: Offset::ZERO }
     }
 
-    /// Whether `batch` may be appended to the log, which starts at `log_start`. Batches without a producer id always
-    /// may.
+    /// The table that [`ProducerTable::save`] has written for a log that ends at `end`; `None` for other bytes. It knows any
+    /// number of producers until [`ProducerTable::limit`].
+    pub(crate) fn restored(mut bytes: &[u8], end: Offset) -> Option<ProducerTable> {
+        let mut table =
+            ProducerTable { has_removed: bytes.try_get_u8().ok()? != 0, stable: end, ..ProducerTable::new(usize::MAX) };
+        while !bytes.is_empty() {
+            let mut entry = bytes.split_off(..SAVED_BYTES)?;
+            let id = entry.get_i64();
+            let batches = table.written.entry(id).or_default();
+            let written = Written {
+                base: Offset(entry.get_u64()),
+                end: Offset(entry.get_u64()),
+                first_sequence: entry.get_i32(),
+                last_sequence: entry.get_i32(),
+                epoch: entry.get_i16(),
+                is_complete: entry.get_u8() != 0,
+                is_first: batches.is_empty(),
+            };
+            if written.base >= written.end || written.end > end {
+                return None;
+            }
+            batches.push_back(written);
+        }
+        table.newest = table.written.iter().filter_map(|(&id, batches)| Some((batches.back()?.base, id))).collect();
+        (table.newest.len() == table.written.len()).then_some(table)
+    }
+
+    /// The table for a snapshot: a byte that says whether any producer is forgotten, and the remembered batches of the others.
+    ///
+    /// ```text
+    ///  0             8      16     24               28              32      34
+    ///  ├─────────────┼──────┼──────┼────────────────┼───────────────┼───────┼───────────┤
+    ///  producer id   base   end    first sequence   last sequence   epoch   is_complete
+    /// ```
+    pub(crate) fn save(&self) -> Vec<u8> {
+        let mut out = vec![u8::from(self.has_forgotten())];
+        for &id in self.written.keys() {
+            for written in self.window(id) {
+                out.put_i64(id);
+                out.put_u64(written.base.0);
+                out.put_u64(written.end.0);
+                out.put_i32(written.first_sequence);
+                out.put_i32(written.last_sequence);
+                out.put_i16(written.epoch);
+                out.put_u8(written.is_complete.into());
+            }
+        }
+        out
+    }
+
+    /// The same table for at most `producers_max` producers.
+    pub(crate) fn limit(self, producers_max: usize) -> ProducerTable {
+        ProducerTable { producers_max, ..self }
+    }
+
+    /// The table of a log whose earlier batches are unknown.
+    pub(crate) fn without_earlier() -> ProducerTable {
+        ProducerTable { has_removed: true, ..ProducerTable::new(usize::MAX) }
+    }
+
+    /// Records that the log had earlier batches, whose producers are unknown.
+    pub(crate) fn forget_earlier(&mut self) {
+        self.has_removed = true;
+    }
+
+    /// Whether `batch` may be appended. The table has the batches from `log_start` on, and those of a snapshot. Batches without
+    /// a producer id always may.
     pub fn admit(&self, batch: &RecordBatch, log_start: Offset) -> Result<Admission, SequenceError> {
         let Some(next) = Written::of(batch) else { return Ok(Admission::Append) };
         let window = self.window(batch.header.producer_id);
@@ -284,6 +351,9 @@ fn sequences_between(from: i32, to: i32) -> i64 {
 
 /// The number of different sequence numbers: 0 to `i32::MAX`.
 const SEQUENCES: i64 = 1 << 31;
+
+/// The bytes of a batch in a snapshot.
+const SAVED_BYTES: usize = 35;
 
 /// The remembered batches of each producer. Clients have no more in flight. (Kafka:
 /// `ProducerStateEntry.NUM_BATCHES_TO_RETAIN`.)

@@ -1,7 +1,7 @@
 //! Turns any state of a data directory into a valid log, with a reason for every byte that is removed (R11, R12).
 //!
-//! Recovery reads the small files and then every batch of every segment (`scan`), and decides where the log ends. Only
-//! then does it repair the directory (`repair`), one file operation at a time. It may be interrupted between any two
+//! Recovery reads the small files and the newest snapshot (`snapshots`), passes over the segments below it (`skip`), reads
+//! every batch of the others (`scan`), and decides where the log ends. Only then does it repair the directory (`repair`), one file operation at a time. It may be interrupted between any two
 //! operations and start again: no repair destroys the data that the decision depends on, so the second attempt decides
 //! the same.
 //!
@@ -23,6 +23,8 @@
 
 mod repair;
 mod scan;
+mod skip;
+pub(in crate::log) mod snapshots;
 
 use std::collections::VecDeque;
 use std::fmt;
@@ -35,8 +37,14 @@ use crate::log::checkpoint::{self, TextError};
 use crate::log::layout::{Found, Settings};
 use crate::log::recovery::repair::Indexes;
 use crate::log::recovery::scan::Scan;
-use crate::log::{EpochIndex, FileName, FileOp, FileRange, Layout, MetaProperties, ProducerTable, QuorumState};
+use crate::log::recovery::skip::Skip;
+use crate::log::recovery::snapshots::{FoundSnapshots, Missing, Search};
+use crate::log::{
+    Cleanup, EpochIndex, FileName, FileOp, FileRange, Layout, MetaProperties, ProducerTable, QuorumState, SnapshotFile,
+    SnapshotSettings,
+};
 use crate::record::{ControlRecord, RecordBatch};
+use crate::time::Timestamp;
 
 /// The state of a node after recovery.
 #[derive(Clone, Debug)]
@@ -140,6 +148,9 @@ pub struct Recovery {
     demanded: Option<FileRange>,
     supplied: Option<Bytes>,
     texts: Texts,
+    /// `None` if snapshots are off.
+    search: Option<Search>,
+    missing: Missing,
     scan: Scan,
     cuts: Vec<Cut>,
     recovering: Option<Epoch>,
@@ -150,6 +161,8 @@ pub struct Recovery {
 enum Phase {
     /// Reads the small files; the next one has this index.
     Texts(usize),
+    Snapshots,
+    Skip(Skip),
     /// Reads the batches.
     Scan,
     /// Compares the index files with the batches.
@@ -174,11 +187,13 @@ struct Texts {
 }
 
 impl Recovery {
-    /// Starts with the files of the directory and their lengths.
+    /// Starts with the files of the directory and their lengths. Snapshots are ignored.
     pub fn new(listing: &[(FileName, u64)], options: RecoveryOptions) -> Recovery {
         let files: LiteMap<FileName, u64> = listing.iter().copied().collect();
         Recovery {
-            scan: Scan::new(&files, &options),
+            scan: Scan::new(&files, Offset::ZERO, &options),
+            search: None,
+            missing: None,
             options,
             files,
             phase: Phase::Texts(0),
@@ -188,6 +203,16 @@ impl Recovery {
             cuts: Vec::new(),
             recovering: None,
         }
+    }
+
+    /// As [`Recovery::new`], for a node with snapshots.
+    pub(crate) fn with_snapshots(
+        listing: &[(FileName, u64)],
+        options: RecoveryOptions,
+        settings: SnapshotSettings,
+    ) -> Recovery {
+        let recovery = Recovery::new(listing, options);
+        Recovery { search: Some(Search::new(&recovery.files, recovery.scan.start(), settings)), ..recovery }
     }
 
     /// The next step for the driver.
@@ -201,6 +226,8 @@ impl Recovery {
                     let index = *index;
                     self.on_text(index)?
                 }
+                Phase::Snapshots => self.on_snapshots()?,
+                Phase::Skip(_) => self.on_skip(),
                 Phase::Scan => self.on_scan()?,
                 Phase::Indexes(indexes) => match indexes.next(self.supplied.take()) {
                     Some(range) => Some(range),
@@ -232,19 +259,30 @@ impl Recovery {
         self.scan.gap().filter(|(from, _)| self.texts.recovery_point.is_some_and(|point| *from < point))
     }
 
+    /// The result of [`Recovery::with_snapshots`], after [`Demand::Finished`].
+    pub(crate) fn finish_with_snapshots(self) -> (Recovered, FoundSnapshots, Layout) {
+        let found = self.search.as_ref().expect("invariant: recovery began with snapshots").found.clone();
+        let (recovered, layout) = self.finish();
+        (recovered, found, layout)
+    }
+
     /// The result, after [`Demand::Finished`].
     pub fn finish(self) -> (Recovered, Layout) {
         let Phase::Repair(repairs) = &self.phase else { panic!("recovery is finished only after it says so") };
         assert!(repairs.is_empty(), "recovery is finished only when every repair is done");
         // A snapshot gets its final name only when it is durable, and is never changed.
-        let is_snapshot = |file: &FileName| matches!(file, FileName::Snapshot(_));
-        let kept = self.files.keys().copied().filter(|file| !is_snapshot(file)).collect();
+        let skipped_end = self.search.as_ref().map_or(Offset::ZERO, |search| search.found.skipped_end);
+        let is_durable = |file: &FileName| match *file {
+            FileName::Segment(base) | FileName::Index(base) | FileName::TimeIndex(base) => base < skipped_end,
+            file => matches!(file, FileName::Snapshot(_)),
+        };
+        let kept = self.files.keys().copied().filter(|file| !is_durable(file)).collect();
         let (start, end) = (self.scan.start(), self.scan.end());
         let recovery_point = self.texts.recovery_point.unwrap_or(Offset::ZERO);
         let settings =
             Settings { segment_bytes: self.options.segment_bytes, preallocate_bytes: self.options.preallocate_bytes };
         let snapshot = |(&file, &length): (&FileName, &u64)| match file {
-            FileName::Snapshot(id) => Some((id, length)),
+            FileName::Snapshot(id) => Some((id, SnapshotFile { bytes: length, written: Timestamp(0) })),
             _ => None,
         };
         let found = Found {
@@ -252,7 +290,9 @@ impl Recovery {
             segments: self.scan.segments,
             epochs: self.scan.epochs.clone(),
             recovery_point,
-            snapshots: self.files.iter().filter_map(snapshot).collect(),
+            snapshots: self
+                .search
+                .map_or_else(|| self.files.iter().filter_map(snapshot).collect(), |search| search.found.files),
             kept,
         };
         let recovered = Recovered {
@@ -293,7 +333,7 @@ impl Recovery {
     /// Reads a small file, or moves on to the next one.
     fn on_text(&mut self, index: usize) -> Result<Option<FileRange>, RecoveryError> {
         let Some(&file) = TEXTS.get(index) else {
-            self.phase = Phase::Scan;
+            self.phase = Phase::Snapshots;
             return Ok(None);
         };
         self.phase = Phase::Texts(index + 1);
@@ -363,22 +403,63 @@ impl Recovery {
         self.cuts.push(unreadable(file, bytes, error, "the node assumes that synced data is missing"));
     }
 
-    fn on_scan(&mut self) -> Result<Option<FileRange>, RecoveryError> {
+    fn on_snapshots(&mut self) -> Result<Option<FileRange>, RecoveryError> {
+        if let Some(search) = &mut self.search
+            && let Some(range) = search.next(self.supplied.take())?
+        {
+            return Ok(Some(range));
+        }
         self.check_beginning()?;
+        self.begin_scan(Offset::ZERO);
+        self.phase = Phase::Skip(Skip::default());
+        Ok(None)
+    }
+
+    fn on_skip(&mut self) -> Option<FileRange> {
+        let own_end = self.newest_snapshot().filter(|newest| newest.state.is_some()).map(|newest| newest.id.end);
+        let checkpoint = self.texts.checkpoint.as_ref().filter(|epochs| epochs.epoch_at(self.scan.start()).is_some());
+        if let (Phase::Skip(skip), Some(search), Some(end), Some(epochs)) =
+            (&mut self.phase, &mut self.search, own_end, checkpoint)
+        {
+            let range = skip.next(self.supplied.take(), self.scan.files_below(end), &self.files, epochs);
+            if range.is_some() {
+                return range;
+            }
+            self.scan.skip(std::mem::take(&mut skip.segments), epochs);
+            search.found.skipped_end = self.scan.end();
+        }
+        self.phase = Phase::Scan;
+        None
+    }
+
+    fn on_scan(&mut self) -> Result<Option<FileRange>, RecoveryError> {
         let range = self.scan.step(self.supplied.take(), self.texts.checkpoint.as_ref())?;
-        if range.is_some() {
+        if range.is_some() || self.scans_again() {
             return Ok(range);
         }
         self.judge()?;
+        self.fit_log_to_snapshot();
+        if self.search.as_ref().is_some_and(|search| search.replaces_log) {
+            // An interrupted install may leave any of the old segments.
+            self.cuts.retain(|cut| cut.below_recovery_point || !matches!(cut.file, FileName::Segment(_)));
+            self.cuts.iter_mut().for_each(|cut| cut.end = self.scan.end());
+        }
         self.phase = Phase::Indexes(Indexes::new(&self.files, &self.scan.segments));
         Ok(None)
     }
 
-    /// A log that begins above 0 follows a snapshot, and its epoch checkpoint begins at the same offset.
+    /// Refuses a log whose first segments were removed by hand. The epoch checkpoint then begins before them. After cleaning it
+    /// does, too, but then a snapshot has their records.
     fn check_beginning(&self) -> Result<(), RecoveryError> {
         let first = self.texts.checkpoint.as_ref().and_then(|epochs| epochs.entries().first());
         let start = self.scan.start();
         let Some(first) = first.filter(|first| first.start < start) else { return Ok(()) };
+        if let Some(search) = &self.search {
+            let was_whole = first.start == Offset::ZERO && start > Offset(1) && self.texts.recovery_point.is_some();
+            if search.found.settings.cleanup == Cleanup::Delete || (search.found.newest.is_some() && !was_whole) {
+                return Ok(());
+            }
+        }
         let copy = match self.options.is_only_voter {
             true => "",
             false => {
@@ -420,7 +501,18 @@ impl Recovery {
                 below_recovery_point: true,
             });
         }
-        let is_missing = is_missing || self.texts.is_evidence_lost;
+        if let Some((file, reason)) = self.lacks_snapshot().or(self.missing.take()) {
+            if self.options.is_only_voter {
+                let reason = format!(
+                    "{reason}. No other voter has them. With kraftbed.log.cleanup=keep and without {}, the node goes on with the \
+                     records from offset {start} on",
+                    FileName::LeaderEpochCheckpoint
+                );
+                return Err(RecoveryError { file, at: 0, reason });
+            }
+            self.cuts.push(Cut { file, at: 0, bytes: 0, end, reason, below_recovery_point: true });
+        }
+        let is_missing = self.cuts.iter().any(|cut| cut.below_recovery_point) || self.texts.is_evidence_lost;
         if is_missing && self.options.is_only_voter {
             // Other unreadable files are written again, and do not stop the node.
             let is_evidence = |cut: &&Cut| matches!(cut.file, FileName::RecoveryPoint | FileName::Recovering);
@@ -429,9 +521,13 @@ impl Recovery {
             let cut = cut.expect("invariant: missing data has a cut, and lost evidence an unreadable file");
             // Without this file, recovery treats the end of the log as one that a power loss has left.
             let evidence = if cut.below_recovery_point { FileName::RecoveryPoint } else { cut.file };
+            let then = match self.newest_snapshot().filter(|newest| newest.id.end > end) {
+                Some(newest) => format!("after snapshot {}, without the damaged segments", newest.id),
+                None => format!("with the records below offset {end}, and removes all others, undamaged ones too"),
+            };
             let reason = format!(
-                "synced data is missing and no other voter has it: {}. If you delete {evidence}, the node goes on with the \
-                 records below offset {end}, and removes all others, undamaged ones too. Copy the directory before that",
+                "synced data is missing and no other voter has it: {}. If you delete {evidence}, the node goes on {then}. Copy the \
+                 directory before that",
                 cut.reason
             );
             return Err(RecoveryError { file: cut.file, at: cut.at, reason });

@@ -1,8 +1,9 @@
 //! A segment of the log: the positions of its batches, and the content of its two index files.
 //!
 //! The segment remembers the first offset and the position of every batch in 8 bytes, so that a truncation or a read
-//! from disk need not search the file. The index *files* exist for Kafka's tools. They have few entries, are written
-//! when the segment is sealed or closed, are never synced during an append, and can be rebuilt from the batches.
+//! from disk need not search the file. The index *files* have few entries, are written when the segment is sealed or
+//! closed, are never synced during an append, and can be rebuilt from the batches. A segment below a snapshot is never
+//! truncated, so it forgets the positions, and reads use its `.index` file.
 //!
 //! ```text
 //!  %020d.index       0        4        8          %020d.timeindex   0                8        12
@@ -15,9 +16,12 @@
 //! - Each batch begins where the one before ends, in offsets and in bytes.
 //! - Both index files follow from the batches alone, except for timestamps that a truncation has removed.
 
-use bytes::{BufMut, Bytes, BytesMut};
+use std::ops::Range;
+
+use bytes::{Buf, BufMut, Bytes, BytesMut};
 
 use crate::ids::Offset;
+use crate::log::{FileName, FileRange};
 use crate::record::RecordBatch;
 
 /// A file of batches, from its base offset on.
@@ -30,6 +34,8 @@ pub(in crate::log) struct Segment {
     offsets: Vec<OffsetEntry>,
     times: Vec<TimeEntry>,
     newest: Option<TimeEntry>,
+    /// The length of the `.index` file, once the positions are only there.
+    index_bytes: Option<u64>,
 }
 
 /// The start of a batch, relative to the segment.
@@ -56,7 +62,37 @@ struct TimeEntry {
 impl Segment {
     /// An empty segment.
     pub fn new(base: Offset) -> Segment {
-        Segment { base, end: base, bytes: 0, places: vec![], offsets: vec![], times: vec![], newest: None }
+        Segment {
+            base,
+            end: base,
+            bytes: 0,
+            places: vec![],
+            offsets: vec![],
+            times: vec![],
+            newest: None,
+            index_bytes: None,
+        }
+    }
+
+    /// A sealed segment with these offsets and this size, whose positions are only in its `.index` file.
+    pub fn indexed(offsets: Range<Offset>, bytes: u64, index_bytes: u64) -> Segment {
+        Segment { end: offsets.end, bytes, index_bytes: Some(index_bytes), ..Segment::new(offsets.start) }
+    }
+
+    /// Leaves the positions to the `.index` file.
+    pub fn forget_places(&mut self) {
+        *self = Segment::indexed(self.base..self.end, self.bytes, self.offsets.len() as u64 * INDEX_ENTRY_BYTES);
+    }
+
+    /// Whether the position of every batch is in memory.
+    pub fn has_places(&self) -> bool {
+        self.index_bytes.is_none()
+    }
+
+    /// The `.index` file, if a read needs it.
+    pub fn index_file(&self) -> Option<FileRange> {
+        let length = self.index_bytes.filter(|length| *length > 0)?;
+        Some(FileRange { file: FileName::Index(self.base), at: 0, length })
     }
 
     /// The offset of its first record, which is also its file name.
@@ -132,6 +168,18 @@ impl Segment {
         (at, position_of(fitting.max(first + 1)) - at)
     }
 
+    /// As [`Segment::locate`], by the content of the `.index` file. The range may have some kilobytes more at both ends.
+    pub fn locate_by(&self, index: &[u8], from: Offset, bytes_max: usize) -> (u64, u64) {
+        let (entries, _) = index.as_chunks::<{ INDEX_ENTRY_BYTES as usize }>();
+        let position = |entry: &[u8; 8]| u64::from((&entry[4..]).get_u32()).min(self.bytes);
+        let above = entries.partition_point(|entry| self.base + u64::from((&entry[..]).get_u32()) < from);
+        let at = above.checked_sub(1).map_or(0, |below| position(&entries[below]));
+        // The batch of the next entry may be the wanted one, so the range includes it.
+        let later = entries.get(above + 1..).unwrap_or_default();
+        let beyond = later.partition_point(|entry| position(entry) < at.saturating_add(bytes_max as u64));
+        (at, later.get(beyond).map_or(self.bytes, position).saturating_sub(at))
+    }
+
     /// The content of the `.index` file.
     pub fn offset_index(&self) -> Bytes {
         let mut out = BytesMut::with_capacity(self.offsets.len() * 8);
@@ -160,6 +208,8 @@ impl Segment {
         self.newest.filter(|newest| newest.timestamp > last)
     }
 }
+
+pub(in crate::log) const INDEX_ENTRY_BYTES: u64 = 8;
 
 /// The least distance between a batch and the last index entry at which the batch gets an entry of its own. (Kafka:
 /// `index.interval.bytes`.)

@@ -21,11 +21,11 @@
 
 use std::collections::BTreeMap;
 
-use bytes::{BufMut, Bytes};
+use bytes::{Buf, BufMut, Bytes};
 
 use crate::digest::Digest;
 use crate::ids::Offset;
-use crate::machine::StateMachine;
+use crate::machine::{SavedMachine, StateMachine};
 use crate::plant::{Plant, Plants};
 use crate::record::RecordBatch;
 
@@ -101,6 +101,15 @@ impl KvMachine {
         KvMachine { quirks, ..KvMachine::default() }
     }
 
+    /// The machine of a snapshot; `None` for other bytes.
+    pub(crate) fn restored(mut bytes: &[u8], quirks: Plants) -> Option<KvMachine> {
+        let mut machine = KvMachine { digest: Digest::from_state(bytes.try_get_u64().ok()?), ..KvMachine::new(quirks) };
+        while !bytes.is_empty() {
+            machine.held.insert(bytes.try_get_u32().ok()?, bytes.try_get_u64().ok()?);
+        }
+        Some(machine)
+    }
+
     /// The value of a key.
     pub fn get(&self, key: u32) -> Option<u64> {
         self.held.get(&key).copied()
@@ -122,6 +131,18 @@ impl KvMachine {
         self.digest.word(holds.is_some().into());
         self.digest.word(holds.unwrap_or_default());
         found
+    }
+}
+
+impl SavedMachine for KvMachine {
+    /// Each key follows with its value.
+    fn save(&self) -> Vec<u8> {
+        let mut out = self.digest.state().to_be_bytes().to_vec();
+        for (&key, &value) in &self.held {
+            out.put_u32(key);
+            out.put_u64(value);
+        }
+        out
     }
 }
 

@@ -1,13 +1,25 @@
 //! The machine that accepts every record. Its state is a digest of the log.
 
 use crate::digest::Digest;
-use crate::machine::StateMachine;
+use crate::machine::{SavedMachine, StateMachine};
 use crate::record::RecordBatch;
 
 /// Accepts every record, and remembers only a digest of them.
 #[derive(Debug, Default)]
 pub struct LogMachine {
     digest: Digest,
+}
+
+impl LogMachine {
+    pub(crate) fn restored(bytes: &[u8]) -> Option<LogMachine> {
+        Some(LogMachine { digest: Digest::from_state(u64::from_be_bytes(bytes.try_into().ok()?)) })
+    }
+}
+
+impl SavedMachine for LogMachine {
+    fn save(&self) -> Vec<u8> {
+        self.digest.state().to_be_bytes().into()
+    }
 }
 
 impl StateMachine for LogMachine {

@@ -20,3 +20,9 @@ pub trait StateMachine: std::fmt::Debug {
     /// A digest of the state. At the same offset, it is the same on every node.
     fn digest(&self) -> u64;
 }
+
+/// A machine that can be put into a snapshot. Each of them has a function `restored`, which reads these bytes.
+pub(crate) trait SavedMachine: StateMachine {
+    /// The whole state, which begins with that of the digest. Numbers are big-endian.
+    fn save(&self) -> Vec<u8>;
+}

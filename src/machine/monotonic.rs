@@ -10,9 +10,11 @@
 
 use std::collections::BTreeMap;
 
+use bytes::{Buf, BufMut};
+
 use crate::digest::Digest;
 use crate::ids::Offset;
-use crate::machine::StateMachine;
+use crate::machine::{SavedMachine, StateMachine};
 use crate::record::RecordBatch;
 
 /// Checks the counters of all producers.
@@ -31,6 +33,17 @@ struct Counter {
 }
 
 impl MonotonicMachine {
+    pub(crate) fn restored(mut bytes: &[u8]) -> Option<MonotonicMachine> {
+        let (digest, gaps) = (Digest::from_state(bytes.try_get_u64().ok()?), bytes.try_get_u64().ok()?);
+        let mut counters = BTreeMap::new();
+        while !bytes.is_empty() {
+            let producer = bytes.try_get_i64().ok()?;
+            counters
+                .insert(producer, Counter { next: bytes.try_get_u64().ok()?, seen: Offset(bytes.try_get_u64().ok()?) });
+        }
+        Some(MonotonicMachine { counters, gaps, digest })
+    }
+
     /// The number of unexpected values so far.
     pub fn gaps(&self) -> u64 {
         self.gaps
@@ -55,6 +68,20 @@ impl MonotonicMachine {
         if let Some(producer) = oldest {
             self.counters.remove(&producer);
         }
+    }
+}
+
+impl SavedMachine for MonotonicMachine {
+    /// The number of gaps follows, and each producer with its counter.
+    fn save(&self) -> Vec<u8> {
+        let mut out = self.digest.state().to_be_bytes().to_vec();
+        out.put_u64(self.gaps);
+        for (&producer, counter) in &self.counters {
+            out.put_i64(producer);
+            out.put_u64(counter.next);
+            out.put_u64(counter.seen.0);
+        }
+        out
     }
 }
 

@@ -5,6 +5,7 @@ use std::time::Duration;
 use litemap::LiteMap;
 
 use crate::protocol::Api;
+use crate::protocol::later::LaterApi;
 
 pub use crate::compat::node::metrics::*;
 
@@ -12,6 +13,7 @@ pub use crate::compat::node::metrics::*;
 #[derive(Clone, Debug, Default)]
 pub struct Metrics {
     requests: LiteMap<(Api, i16), u64>,
+    later_requests: LiteMap<(LaterApi, i16), u64>,
     limits: LiteMap<&'static str, u64>,
     commits: Histogram,
 }
@@ -20,6 +22,10 @@ impl Metrics {
     /// Counts an answered request with its error code.
     pub fn count_request(&mut self, api: Api, error: i16) {
         *self.requests.entry((api, error)).or_default() += 1;
+    }
+
+    pub(crate) fn count_later_request(&mut self, api: LaterApi, error: i16) {
+        *self.later_requests.entry((api, error)).or_default() += 1;
     }
 
     /// Counts that this limit was reached.
@@ -35,6 +41,11 @@ impl Metrics {
     /// The answered requests, by API and error code.
     pub fn requests(&self) -> impl Iterator<Item = (Api, i16, u64)> {
         self.requests.iter().map(|(&(api, error), &count)| (api, error, count))
+    }
+
+    /// As [`Metrics::requests`], for the APIs that came after the release of [`Api`].
+    pub(crate) fn later_requests(&self) -> impl Iterator<Item = (LaterApi, i16, u64)> {
+        self.later_requests.iter().map(|(&(api, error), &count)| (api, error, count))
     }
 
     /// How often each limit was reached, by name.

@@ -10,6 +10,7 @@
 //! | part | job |
 //! |---|---|
 //! | [`node`] | one step: passes an [`Input`] on, and turns the replica's effects into [`Output`]s |
+//! | `applied` | the state machine and the other state that a snapshot saves |
 //! | `inbound`, [`connection_limiter`] | connections from other hosts: admission and backpressure |
 //! | `serve/` | the Kafka API: from a request to an input of the replica, and from its answer to a response |
 //! | `peer/` | connections to the other nodes, their listeners, and duplicate node ids |
@@ -17,6 +18,7 @@
 //! | [`config`], [`settings`] | the configuration, and how a properties file becomes one |
 //! | [`metrics`], [`vote_right`] | counters, and the reason why a voter does not vote |
 
+pub(crate) mod applied;
 pub mod config;
 pub mod connection_limiter;
 mod inbound;

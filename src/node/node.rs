@@ -7,33 +7,37 @@
 //! **Invariants**
 //! - Every ticket stays in `waiting` until the replica answers it, even if its connection is lost.
 
+mod snapshots;
+
 use std::collections::VecDeque;
 
 use bytes::Bytes;
 
 use crate::ids::{ReplicaId, ReplicaKey};
 use crate::log::file::Directory;
-use crate::log::{FileName, FileOp, Gone, Layout, LoadId, QueuedOp, Recovered, Stored};
-use crate::machine::{KvMachine, LogMachine, MonotonicMachine, StateMachine};
-use crate::node::config::MachineKind;
+use crate::log::snapshot::Snapshot;
+use crate::log::{DiskSeq, FileName, FileOp, FoundSnapshots, Gone, Layout, LoadId, QueuedOp, Recovered, Stored};
+use crate::node::applied::AppliedState;
 use crate::node::connection_limiter::RequestSource;
 use crate::node::inbound::InboundConnections;
 use crate::node::metrics::Metrics;
 use crate::node::peer::duplicate_ids::DuplicateIds;
 use crate::node::peer::listeners::Listeners;
-use crate::node::peer::peers::{Body, PeerResponse, Peers};
+use crate::node::peer::peers::{AnyBody, AnyResponse, Body, PeerResponse, Peers};
 use crate::node::serve::api;
 use crate::node::serve::errors;
 use crate::node::serve::exchange::{Caller, Context, Handled, OutgoingResponse, PendingResponse};
-use crate::node::serve::times::TimeIndex;
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::{Config, Input, Output};
 use crate::plant::{Plant, Plants};
 use crate::prng::Prng;
 use crate::protocol::codec::{RequestStart, client_id};
+use crate::protocol::later::LaterApi;
 use crate::protocol::{Api, ConnectionId};
-use crate::raft::{self, Effect, Replica, Ticket, TicketResponse};
+use crate::raft::{
+    self, AnyEffect, AnyInput, Effect, Note, Replica, SnapshotInput, SnapshotNote, Ticket, TicketResponse,
+};
 use crate::record::{DecodeError, RecordBatch};
 use crate::time::{Instant, Now};
 
@@ -44,7 +48,7 @@ pub struct Node {
     names: Names,
     replica: Replica,
     layout: Layout,
-    machine: Box<dyn StateMachine>,
+    applied: AppliedState,
     prng: Prng,
     inbound: InboundConnections,
     peers: Peers,
@@ -54,11 +58,15 @@ pub struct Node {
     next_ticket: Ticket,
     metrics: Metrics,
     duplicate_ids: DuplicateIds,
-    times: TimeIndex,
+    /// Loads that first read this `.index` file.
+    locating: Vec<(LoadId, FileName, Stored)>,
+    snapshot_notes: Vec<SnapshotNote>,
+    /// The last snapshot, for the plant that returns to it.
+    planted_snapshot: Option<Snapshot>,
     is_stopped: bool,
     // Buffers that are reused by every step.
-    inbox: VecDeque<raft::Input>,
-    effects: Vec<Effect>,
+    inbox: VecDeque<AnyInput>,
+    effects: Vec<AnyEffect>,
     file_ops: Vec<FileOp>,
     lines: Vec<String>,
 }
@@ -66,15 +74,35 @@ pub struct Node {
 #[derive(Debug)]
 struct PendingRequest {
     caller: Caller,
-    response: PendingResponse,
+    response: Awaited,
     since: Instant,
 }
 
+#[derive(Debug)]
+enum Awaited {
+    Basic(PendingResponse),
+    /// The response to a FetchSnapshot.
+    Chunk,
+}
+
 impl Node {
-    /// Starts a node from the recovered state of its disk.
+    /// Starts a node from the recovered state of its disk, without snapshots.
     pub fn recover(
         config: Config,
         durable: Recovered,
+        layout: Layout,
+        prng: Prng,
+        now: Now,
+        out: &mut Vec<Output>,
+    ) -> Node {
+        Node::start(config, durable, None, layout, prng, now, out)
+    }
+
+    /// As [`Node::recover`]. With `found`, snapshots are on.
+    pub(crate) fn start(
+        config: Config,
+        durable: Recovered,
+        found: impl Into<Option<FoundSnapshots>>,
         layout: Layout,
         mut prng: Prng,
         now: Now,
@@ -84,33 +112,34 @@ impl Node {
         let replica_prng = Prng::new(prng.word(), 0);
         let mut effects = Vec::new();
         let directory = Some(durable.meta.directory_id);
-        let replica = Replica::recover(config.raft.clone(), durable, replica_prng, now, &mut effects);
-        let machine: Box<dyn StateMachine> = match config.machine {
-            MachineKind::Log => Box::new(LogMachine::default()),
-            MachineKind::Kv => Box::new(KvMachine::new(config.raft.quirks)),
-            MachineKind::Monotonic => Box::new(MonotonicMachine::default()),
-        };
+        let found = found.into();
+        let replica = Replica::start(config.raft.clone(), durable, found.as_ref(), replica_prng, now, &mut effects);
         let mut node = Node {
             names: Names::of(&config),
             listeners: Listeners::new(ReplicaKey { id: config.raft.id, directory }),
             inbound: InboundConnections::new(&config),
+            applied: AppliedState::new(config.machine, config.raft.producers_max, config.raft.quirks),
             config,
             replica,
             layout,
-            machine,
             prng,
             peers: Peers::new(correlation),
             waiting: VecDeque::new(),
             next_ticket: Ticket(0),
             metrics: Metrics::default(),
             duplicate_ids: DuplicateIds::default(),
-            times: TimeIndex::default(),
+            locating: Vec::new(),
+            snapshot_notes: Vec::new(),
+            planted_snapshot: None,
             is_stopped: false,
             inbox: VecDeque::new(),
             effects,
             file_ops: Vec::new(),
             lines: Vec::new(),
         };
+        if let Some(newest) = found.and_then(|found| found.newest).filter(|newest| newest.state.is_some()) {
+            node.restore(&newest);
+        }
         node.carry_out(now, out);
         node.run_replica(now, out);
         node.begin_serving(out);
@@ -129,15 +158,15 @@ impl Node {
                 self.on_frame(now, connection, frame, Some(decoded), out);
             }
             Input::Closed { connection } if connection.is_outbound() => {
-                let outcome = self.peers.on_closed(connection);
+                let outcome = self.peers.on_any_closed(connection);
                 self.receive(now, outcome);
             }
             Input::Closed { connection } => self.inbound.forget(connection),
-            Input::DiskDone { seq } => self.inbox.push_back(raft::Input::DiskDone { seq }),
-            Input::Loaded { load, bytes } => self.inbox.push_back(raft::Input::Loaded { load, bytes }),
-            Input::Tick => self.inbox.push_back(raft::Input::Tick),
-            Input::Resign => self.inbox.push_back(raft::Input::Resign),
-            Input::Shutdown { deadline } => self.inbox.push_back(raft::Input::Shutdown { deadline }),
+            Input::DiskDone { seq } => self.inbox.push_back(raft::Input::DiskDone { seq }.into()),
+            Input::Loaded { load, bytes } => self.on_loaded(load, bytes, out),
+            Input::Tick => self.inbox.push_back(raft::Input::Tick.into()),
+            Input::Resign => self.inbox.push_back(raft::Input::Resign.into()),
+            Input::Shutdown { deadline } => self.inbox.push_back(raft::Input::Shutdown { deadline }.into()),
         }
         self.run_replica(now, out);
         self.admit_postponed(now, out);
@@ -204,7 +233,7 @@ impl Node {
         }
         let replica = &self.replica;
         self.peers.forget_unsent(|call| replica.awaits(call));
-        let outcome = self.peers.on_frame(connection, frame, decoded, &self.names, out);
+        let outcome = self.peers.on_any_frame(connection, frame, decoded, &self.names, out);
         self.receive(now, outcome);
     }
 
@@ -221,6 +250,11 @@ impl Node {
         if !self.inbound.accepts_frame(connection, out) {
             return;
         }
+        if let Ok(start) = RequestStart::parse(frame)
+            && let Some(LaterApi::FetchSnapshot) = LaterApi::find(start.key)
+        {
+            return self.on_fetch_snapshot(now, connection, frame, start, out);
+        }
         let (api, RequestStart { version, correlation, .. }) = match supported(frame) {
             Ok(supported) => supported,
             Err(why) => return self.hang_up(connection, frame, &why, out),
@@ -232,8 +266,8 @@ impl Node {
             return self.reply(caller, OutgoingResponse::Frame(frame, errors::UNSUPPORTED_VERSION), out);
         }
         let ticket = self.next_ticket;
-        let Node { config, names, replica, listeners, times, prng, .. } = self;
-        let cx = Context { now, config, names, replica, listeners, times, caller };
+        let Node { config, names, replica, listeners, applied, prng, .. } = self;
+        let cx = Context { now, config, names, replica, listeners, times: applied.times(), caller };
         let served = api::serve(&cx, ticket, frame, decoded, prng);
         if served.is_ok() && !self.inbound.admits(connection, self.request_source(api, &served), frame, out) {
             return self.hold_or_resume(connection, out);
@@ -246,9 +280,9 @@ impl Node {
             }
             Ok(Handled::Wait(response, input)) => {
                 self.duplicate_ids.see(&input, self.replica.voters());
-                self.await_answer(PendingRequest { caller, response, since: now.monotonic });
+                self.await_answer(PendingRequest { caller, response: Awaited::Basic(response), since: now.monotonic });
                 if let Some(input) = self.inbound.postpone(connection, input, &self.replica, &mut self.metrics) {
-                    self.inbox.push_back(input);
+                    self.inbox.push_back(input.into());
                 }
                 self.hold_or_resume(connection, out);
             }
@@ -288,7 +322,7 @@ impl Node {
     /// Passes postponed proposals to the replica, as long as there is room.
     fn admit_postponed(&mut self, now: Now, out: &mut Vec<Output>) {
         while let Some((connection, input)) = self.inbound.next_postponed(now.monotonic, &self.replica) {
-            self.inbox.push_back(input);
+            self.inbox.push_back(input.into());
             self.run_replica(now, out);
             self.hold_or_resume(connection, out);
         }
@@ -305,10 +339,15 @@ impl Node {
         }
     }
 
-    fn receive(&mut self, now: Now, outcome: Option<PeerResponse>) {
+    fn receive(&mut self, now: Now, outcome: Option<AnyResponse>) {
         match outcome {
-            Some(PeerResponse::Replica(call, body)) => self.inbox.push_back(raft::Input::Response { call, body }),
-            Some(PeerResponse::Listeners(answer)) => {
+            Some(AnyResponse::Snapshot(call, body)) => {
+                self.inbox.push_back(SnapshotInput::Response { call, body }.into())
+            }
+            Some(AnyResponse::Basic(PeerResponse::Replica(call, body))) => {
+                self.inbox.push_back(raft::Input::Response { call, body }.into())
+            }
+            Some(AnyResponse::Basic(PeerResponse::Listeners(answer))) => {
                 self.listeners.on_answer(now.monotonic, answer, &self.config, &self.replica.published());
             }
             None => {}
@@ -318,7 +357,7 @@ impl Node {
     /// Reports this node's listeners to the leader, and asks it for those of the other nodes.
     fn exchange_listeners(&mut self, now: Now, out: &mut Vec<Output>) {
         while let Some((to, call)) = self.listeners.next_call(now.monotonic, &self.config, &self.replica.published()) {
-            let outcome = self.peers.send(to, Body::Listeners(call), &self.names, out);
+            let outcome = self.peers.send_any(to, AnyBody::Basic(Body::Listeners(call)), &self.names, out);
             self.receive(now, outcome);
         }
         if self.listeners.deadline().is_none() {
@@ -333,7 +372,7 @@ impl Node {
                 self.inbox.clear();
                 return;
             }
-            self.replica.step(now, input, &mut self.effects);
+            self.replica.handle(now, input, &mut self.effects);
             self.carry_out(now, out);
         }
     }
@@ -342,9 +381,16 @@ impl Node {
     fn carry_out(&mut self, now: Now, out: &mut Vec<Output>) {
         let mut effects = std::mem::take(&mut self.effects);
         for effect in effects.drain(..) {
+            let effect = match effect {
+                AnyEffect::Basic(effect) => effect,
+                AnyEffect::Snapshot(effect) => {
+                    self.carry_out_snapshot(now, *effect, out);
+                    continue;
+                }
+            };
             match effect {
                 Effect::Send { to, call, body } => {
-                    let outcome = self.peers.send(to, Body::Replica(call, body), &self.names, out);
+                    let outcome = self.peers.send_any(to, AnyBody::Basic(Body::Replica(call, body)), &self.names, out);
                     self.receive(now, outcome);
                 }
                 Effect::Answer { ticket, body } => self.on_answer(now, ticket, body, out),
@@ -353,45 +399,63 @@ impl Node {
                     if !self.config.raft.quirks.is_empty() {
                         plant_bugs(&mut self.file_ops, self.config.raft.quirks);
                     }
-                    let last = self.file_ops.len().checked_sub(1).expect("invariant: a plan is never empty");
-                    for (index, op) in self.file_ops.drain(..).enumerate() {
-                        let completes = (index == last).then_some(seq);
-                        out.push(Output::File(QueuedOp { op, completes }));
-                    }
+                    self.queue_file_ops(seq, out);
                 }
-                Effect::Load { load, what } => self.load(load, &what, out),
+                Effect::Load { load, what } => self.load(load, what, out),
                 Effect::Apply { batches } => self.apply(batches, out),
                 Effect::Stopped => {
                     self.is_stopped = true;
                     out.push(Output::Stopped);
                 }
-                Effect::Note(note) => out.push(Output::Note(note)),
+                Effect::Note(note) => {
+                    if let Some(snapshot) = self.planted_snapshot.take_if(|_| matches!(note, Note::Leads { .. })) {
+                        self.applied.restore(&snapshot);
+                    }
+                    out.push(Output::Note(note));
+                }
             }
         }
         self.effects = effects;
     }
 
-    fn on_answer(&mut self, now: Now, ticket: Ticket, body: TicketResponse, out: &mut Vec<Output>) {
+    /// Emits the planned file operations of one disk operation.
+    fn queue_file_ops(&mut self, seq: DiskSeq, out: &mut Vec<Output>) {
+        let last = self.file_ops.len().checked_sub(1).expect("invariant: a plan is never empty");
+        for (index, op) in self.file_ops.drain(..).enumerate() {
+            out.push(Output::File(QueuedOp { op, completes: (index == last).then_some(seq) }));
+        }
+    }
+
+    fn take_waiting(&mut self, ticket: Ticket) -> PendingRequest {
         let place = self.waiting.binary_search_by_key(&ticket, |&(ticket, _)| ticket).ok();
         let waiting = place.and_then(|place| self.waiting.remove(place));
-        let (_, PendingRequest { caller, response, since }) = waiting.expect("invariant: a ticket is answered once");
+        waiting.expect("invariant: a ticket is answered once").1
+    }
+
+    fn context(&self, now: Now, caller: Caller) -> Context<'_> {
+        let Node { config, names, replica, listeners, applied, .. } = self;
+        Context { now, config, names, replica, listeners, times: applied.times(), caller }
+    }
+
+    fn on_answer(&mut self, now: Now, ticket: Ticket, body: TicketResponse, out: &mut Vec<Output>) {
+        let PendingRequest { caller, response: Awaited::Basic(response), since } = self.take_waiting(ticket) else {
+            unreachable!("a FetchSnapshot is answered with {body:?}");
+        };
         if let TicketResponse::Proposed(raft::Proposed::Committed(_)) = body {
             self.metrics.count_commit(now.monotonic.since(since));
         }
         if !self.inbound.is_open(caller.connection) {
             return;
         }
-        let Node { config, names, replica, listeners, times, .. } = &*self;
-        let cx = Context { now, config, names, replica, listeners, times, caller };
-        match api::answer(&cx, self.next_ticket, response, body) {
+        match api::answer(&self.context(now, caller), self.next_ticket, response, body) {
             Handled::Reply(reply) => self.reply(caller, reply, out),
             Handled::Learned(reply, voter, listeners) => {
                 self.listeners.learn(voter, listeners);
                 self.reply(caller, reply, out);
             }
             Handled::Wait(response, input) => {
-                self.await_answer(PendingRequest { caller, response, since });
-                self.inbox.push_back(input);
+                self.await_answer(PendingRequest { caller, response: Awaited::Basic(response), since });
+                self.inbox.push_back(input.into());
             }
         }
     }
@@ -402,24 +466,39 @@ impl Node {
         self.next_ticket = Ticket(self.next_ticket.0 + 1);
     }
 
-    fn load(&mut self, load: LoadId, what: &Stored, out: &mut Vec<Output>) {
-        match self.layout.locate(what) {
+    fn load(&mut self, load: LoadId, what: Stored, out: &mut Vec<Output>) {
+        if let Some(range) = self.layout.missing_index(&what) {
+            self.locating.push((load, range.file, what));
+            return out.push(Output::Load { load, range });
+        }
+        match self.layout.locate(&what) {
             Some(range) => out.push(Output::Load { load, range }),
-            None => self.inbox.push_back(raft::Input::Loaded { load, bytes: Err(Gone) }),
+            None => self.inbox.push_back(raft::Input::Loaded { load, bytes: Err(Gone) }.into()),
+        }
+    }
+
+    /// Passes the result of a read to the replica. If it is an index, the read of the records follows with the same id.
+    fn on_loaded(&mut self, load: LoadId, bytes: Result<Bytes, Gone>, out: &mut Vec<Output>) {
+        let locating = self.locating.extract_if(.., |(known, ..)| *known == load).next();
+        match (locating, bytes) {
+            (Some((_, file, what)), Ok(index)) => {
+                self.layout.keep_index(file, index);
+                self.load(load, what, out);
+            }
+            (_, bytes) => self.inbox.push_back(raft::Input::Loaded { load, bytes }.into()),
         }
     }
 
     fn apply(&mut self, batches: Vec<RecordBatch>, out: &mut Vec<Output>) {
         let Some(end) = batches.last().map(RecordBatch::end) else { return };
         for batch in &batches {
-            self.times.push(batch);
-            self.machine.apply(batch, &mut self.lines);
+            self.applied.apply(batch, &mut self.lines);
             if self.config.verbose {
                 print_values(batch, &mut self.lines);
             }
         }
         out.extend(self.lines.drain(..).map(Output::Printed));
-        out.push(Output::Applied { batches, end, machine: self.machine.digest() });
+        out.push(Output::Applied { batches, end, machine: self.applied.digest() });
     }
 
     /// Puts a response into its position, and sends all responses that are next in order.

@@ -14,6 +14,7 @@ use std::collections::VecDeque;
 use kafka_protocol::messages::ApiVersionsResponse;
 
 use crate::protocol::Frame;
+use crate::protocol::later::LaterApi;
 use crate::protocol::versions::{Api, highest_common};
 
 /// A connection that another host has opened.
@@ -108,16 +109,17 @@ pub struct Common {
     fetch: Option<i16>,
     update_raft_voter: Option<i16>,
     describe_quorum: Option<i16>,
+    pub(crate) fetch_snapshot: Option<i16>,
 }
 
 impl Common {
     /// The common versions with the sender of this response.
     pub fn of(theirs: &ApiVersionsResponse) -> Common {
-        let common = |api: Api, served_from: i16| {
-            let offer = api.offer();
-            let range = theirs.api_keys.iter().find(|range| range.api_key == api.key())?;
-            highest_common((served_from, offer.max), (range.min_version, range.max_version))
+        let by_key = |key: i16, ours: (i16, i16)| {
+            let range = theirs.api_keys.iter().find(|range| range.api_key == key)?;
+            highest_common(ours, (range.min_version, range.max_version))
         };
+        let common = |api: Api, served_from: i16| by_key(api.key(), (served_from, api.offer().max));
         Common {
             vote: common(Api::Vote, 0),
             begin_quorum_epoch: common(Api::BeginQuorumEpoch, 0),
@@ -125,6 +127,7 @@ impl Common {
             fetch: common(Api::Fetch, REPLICA_FETCH_VERSION_MIN),
             update_raft_voter: common(Api::UpdateRaftVoter, 0),
             describe_quorum: common(Api::DescribeQuorum, LISTENERS_VERSION_MIN),
+            fetch_snapshot: by_key(LaterApi::FetchSnapshot.key(), LaterApi::FetchSnapshot.versions()),
         }
     }
 

@@ -65,6 +65,8 @@ pub const UNSUPPORTED_COMPRESSION_TYPE: i16 = 76;
 pub const OFFSET_NOT_AVAILABLE: i16 = 78;
 pub const INVALID_RECORD: i16 = 87;
 pub const THROTTLING_QUOTA_EXCEEDED: i16 = 89;
+pub(crate) const SNAPSHOT_NOT_FOUND: i16 = 98;
+pub(crate) const POSITION_OUT_OF_RANGE: i16 = 99;
 pub const UNKNOWN_TOPIC_ID: i16 = 100;
 pub const INCONSISTENT_CLUSTER_ID: i16 = 104;
 /// A request for brokers has reached a controller, or the reverse.

@@ -14,6 +14,7 @@ pub mod errors;
 pub mod fetch_writer;
 pub mod fields;
 pub mod frame;
+pub(crate) mod later;
 pub mod old_voters;
 pub mod schema;
 pub mod software;

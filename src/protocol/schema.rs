@@ -10,6 +10,7 @@
 //! decoder's own messages.
 
 pub mod answers;
+pub(crate) mod snapshots;
 
 use crate::protocol::versions::Api;
 use crate::record::DecodeError;

@@ -11,7 +11,7 @@ use bytes::Bytes;
 use crate::ids::Offset;
 use crate::log::{Gone, LoadId, Log, Slice};
 use crate::raft::loaded::batches_from;
-use crate::raft::{Effect, Note};
+use crate::raft::{AnyEffect, Effect, Note};
 use crate::record::RecordBatch;
 
 /// How far the state machine has come in the log.
@@ -19,6 +19,8 @@ use crate::record::RecordBatch;
 pub(super) struct Applier {
     /// The next offset to apply.
     applied: Offset,
+    /// The size of the batches that were applied in this incarnation.
+    applied_bytes: u64,
     /// The load of the batches from `applied` on.
     load: Option<LoadId>,
 }
@@ -26,21 +28,39 @@ pub(super) struct Applier {
 impl Applier {
     /// An applier that begins with the record at `start`.
     pub fn new(start: Offset) -> Applier {
-        Applier { applied: start, load: None }
+        Applier { applied: start, applied_bytes: 0, load: None }
     }
 
     /// Applies the batches below `committed`, about `bytes_max` in each effect. If the next batch is not in memory, it
     /// returns the offset from which the caller must load, and expects [`Applier::await_load`].
-    pub fn advance(&mut self, log: &Log, committed: Offset, bytes_max: usize, out: &mut Vec<Effect>) -> Option<Offset> {
+    pub fn advance(
+        &mut self,
+        log: &Log,
+        committed: Offset,
+        bytes_max: usize,
+        out: &mut Vec<AnyEffect>,
+    ) -> Option<Offset> {
         while self.applied < committed.min(log.end()) && self.load.is_none() {
             let Slice::Batches(batches) = log.read(self.applied, committed, bytes_max) else {
                 return Some(self.applied);
             };
             // The committed part ends inside a batch only with a planted bug. The rest is applied later.
-            self.applied = batches.last()?.end();
-            out.push(Effect::Apply { batches });
+            self.apply(batches, out)?;
         }
         None
+    }
+
+    /// Applies these batches; `None` if there are none.
+    fn apply(&mut self, batches: Vec<RecordBatch>, out: &mut Vec<AnyEffect>) -> Option<()> {
+        self.applied = batches.last()?.end();
+        self.applied_bytes += batches.iter().map(|batch| batch.size_bytes() as u64).sum::<u64>();
+        out.push(Effect::Apply { batches }.into());
+        Some(())
+    }
+
+    /// Goes on after an installed snapshot.
+    pub fn skip_to(&mut self, end: Offset) {
+        (self.applied, self.load) = (end, None);
     }
 
     /// Applies nothing until this load has ended.
@@ -55,26 +75,17 @@ impl Applier {
         log: &Log,
         committed: Offset,
         bytes_max: usize,
-        out: &mut Vec<Effect>,
+        out: &mut Vec<AnyEffect>,
     ) -> bool {
         self.load = None;
-        let mut batches =
-            bytes.map_or_else(|_| Vec::new(), |bytes| batches_from(&bytes, self.applied, committed, bytes_max));
-        // The bytes may have been read before a truncation reached the disk. Batches that were overwritten since then
-        // have the offsets of the new ones, but another epoch.
-        let is_old = |batch: &RecordBatch| log.epochs().epoch_at(batch.base_offset()) != Some(batch.leader_epoch());
-        if let Some(first_old) = batches.iter().position(is_old) {
-            batches.truncate(first_old);
-        }
-        let Some(last) = batches.last() else {
+        let batches = batches_from(&bytes.unwrap_or_default(), log, self.applied..committed, bytes_max);
+        let has_any = self.apply(batches, out).is_some();
+        if !has_any {
             // Committed batches do not disappear. Batches that cannot be read now are requested again after the next
             // commit.
-            out.push(Effect::Note(Note::Unreadable { from: self.applied }));
-            return false;
-        };
-        self.applied = last.end();
-        out.push(Effect::Apply { batches });
-        true
+            out.push(Effect::Note(Note::Unreadable { from: self.applied }).into());
+        }
+        has_any
     }
 
     /// Gives up the awaited load. Returns whether there was one.
@@ -85,6 +96,11 @@ impl Applier {
     /// The end of the applied records.
     pub fn applied(&self) -> Offset {
         self.applied
+    }
+
+    /// The size of all batches that were applied in this incarnation.
+    pub fn applied_bytes(&self) -> u64 {
+        self.applied_bytes
     }
 
     /// Whether the next batches come from this load.

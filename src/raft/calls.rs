@@ -28,8 +28,17 @@ pub(super) enum SentRequest {
     EndQuorumEpoch,
     /// A fetch from this offset on.
     Fetch(Offset),
+    /// A request for the next chunk of a snapshot.
+    FetchSnapshot,
     /// The question of a voter without a quorum-state for the peer's epoch.
     Epoch,
+}
+
+impl SentRequest {
+    /// Whether the request copies the leader's records.
+    pub fn is_fetch(self) -> bool {
+        matches!(self, SentRequest::Fetch(_) | SentRequest::FetchSnapshot)
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -12,18 +12,19 @@
 use std::time::Duration;
 
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
-use crate::log::{DiskOp, DiskSeq, LoadId, Log, QuorumState, Stored};
+use crate::log::{DiskOp, DiskSeq, LoadId, Log, QuorumState, SnapshotOp, Stored};
 use crate::plant::{Plant, Plants};
 use crate::prng::Prng;
 use crate::raft::apply::Applier;
 use crate::raft::calls::{Calls, Peer, SentRequest};
 use crate::raft::gate::Gate;
-use crate::raft::message::{FetchResponse, ResponseBody};
+use crate::raft::message::{FetchResponse, FetchSnapshotResponse, ResponseBody, SnapshotChunk};
 use crate::raft::recovering::state::VoteRecovery;
 use crate::raft::shutdown::stage::ShutdownStage;
+use crate::raft::snapshots::state::Snapshots;
 use crate::raft::{
-    Config, Destination, Effect, ErrorCode, Note, Refusal, Request, Response, Ticket, TicketResponse, Voter,
-    VoterHistory, VoterSet,
+    AnyEffect, CallId, Config, Destination, Effect, ErrorCode, Note, Refusal, Request, Response, SnapshotEffect,
+    SnapshotNote, Ticket, TicketResponse, Voter, VoterHistory, VoterSet,
 };
 use crate::record::{ControlRecord, RecordBatch};
 use crate::time::{Instant, Now};
@@ -51,7 +52,7 @@ pub(super) struct Context {
     pub config: Config,
     pub key: ReplicaKey,
     pub now: Now,
-    pub out: Vec<Effect>,
+    pub out: Vec<AnyEffect>,
     pub prng: Prng,
     pub log: Log,
     pub voters: VoterHistory,
@@ -65,6 +66,7 @@ pub(super) struct Context {
     /// The greatest high watermark of this incarnation. All records below it stay committed for ever.
     pub committed: Offset,
     pub applier: Applier,
+    pub snapshots: Snapshots,
     pub vote_recovery: VoteRecovery,
     pub shutdown: ShutdownStage,
     /// Voters that did not answer the last request, with the number of unanswered requests in a row. Whether one of
@@ -116,9 +118,10 @@ impl Context {
 
     /// Whether this replica may ask for votes and win. It must be a voter, remember its votes, and not be shutting
     /// down: a leader that stops at once is of no use, and a lone voter has no followers. (Java continues an election
-    /// that is under way and resigns if it wins, which wastes an epoch.)
+    /// that is under way and resigns if it wins, which wastes an epoch.) During an install it has no log to lead with (R17).
     pub fn may_campaign(&self) -> bool {
-        !self.vote_recovery.withholds_vote() && !self.shutdown.is_requested() && self.is_voter()
+        let is_busy = self.shutdown.is_requested() || self.snapshots.is_installing();
+        !self.vote_recovery.withholds_vote() && !is_busy && self.is_voter()
     }
 
     /// Records whether a peer answered the last request.
@@ -164,9 +167,19 @@ impl Context {
         self.instant() + base + Duration::from_nanos(self.prng.below(spread))
     }
 
+    /// Adds an effect to those of this step.
+    pub fn emit(&mut self, effect: impl Into<AnyEffect>) {
+        self.out.push(effect.into());
+    }
+
+    /// As [`Context::note`], about a snapshot.
+    pub fn note_snapshot(&mut self, note: SnapshotNote) {
+        self.emit(SnapshotEffect::Note(note));
+    }
+
     /// Tells the trace what was decided.
     pub fn note(&mut self, note: Note) {
-        self.out.push(Effect::Note(note));
+        self.emit(Effect::Note(note));
     }
 
     /// Notes that a peer or the disk said something impossible.
@@ -182,7 +195,16 @@ impl Context {
             self.frames_wait_for = seq;
             self.frames_wait_since = self.instant();
         }
-        self.out.push(Effect::Disk { seq, op });
+        self.emit(Effect::Disk { seq, op });
+        seq
+    }
+
+    /// Emits a disk operation on snapshots.
+    pub fn snapshot_disk(&mut self, op: SnapshotOp) -> DiskSeq {
+        self.persist();
+        self.disk_seq += 1;
+        let seq = DiskSeq(self.disk_seq);
+        self.emit(SnapshotEffect::Disk { seq, op });
         seq
     }
 
@@ -291,17 +313,26 @@ impl Context {
 
     /// Reads batches from the disk.
     pub fn load(&mut self, from: Offset, bytes_max: usize) -> LoadId {
-        let bytes_max = bytes_max.min(self.config.load_bytes_max);
+        self.load_stored(Stored::Log { from, bytes_max: bytes_max.min(self.config.load_bytes_max) })
+    }
+
+    /// Reads any stored bytes from the disk.
+    pub fn load_stored(&mut self, what: Stored) -> LoadId {
         self.load_seq += 1;
         let load = LoadId(self.load_seq);
-        self.out.push(Effect::Load { load, what: Stored::Log { from, bytes_max } });
+        self.emit(Effect::Load { load, what });
         load
     }
 
     /// Sends a request to a peer that has no unanswered one.
     pub fn send(&mut self, peer: Peer, to: Destination, asked: SentRequest, body: Request) {
-        let call = self.calls.start(peer, asked, self.instant() + self.config.request_timeout.max(TIMER_MIN));
-        self.out.push(Effect::Send { to, call, body });
+        let call = self.start_call(peer, asked);
+        self.emit(Effect::Send { to, call, body });
+    }
+
+    /// Registers a request with its timeout.
+    pub fn start_call(&mut self, peer: Peer, asked: SentRequest) -> CallId {
+        self.calls.start(peer, asked, self.instant() + self.config.request_timeout.max(TIMER_MIN))
     }
 
     /// Sends a request to a voter, unless one is unanswered or the voter is being left alone.
@@ -323,7 +354,7 @@ impl Context {
 
     /// Answers a request of a client or peer. Each ticket is answered once.
     pub fn answer(&mut self, ticket: Ticket, body: TicketResponse) {
-        self.out.push(Effect::Answer { ticket, body });
+        self.emit(Effect::Answer { ticket, body });
     }
 
     /// Answers that the request is not carried out.
@@ -350,6 +381,13 @@ impl Context {
             body,
         };
         self.answer(ticket, TicketResponse::Response(response));
+    }
+
+    /// As [`Context::respond`], for a FetchSnapshot.
+    pub fn respond_chunk(&mut self, ticket: Ticket, error: ErrorCode, chunk: SnapshotChunk) {
+        let (Election { epoch, leader, .. }, endpoint) = (&self.election, self.leader_endpoint().cloned());
+        let body = FetchSnapshotResponse { error, epoch: *epoch, leader: *leader, endpoint, chunk };
+        self.emit(SnapshotEffect::Answer { ticket, body });
     }
 
     /// Answers a fetch with this error and without records.

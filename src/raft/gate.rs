@@ -6,20 +6,22 @@
 //! pass.
 //!
 //! **Invariants**
-//! - Frames leave in the order of their emission: no frame overtakes one that is held back.
+//! - Frames leave in the order of their emission: no frame overtakes one that is held back. FetchSnapshot and its responses
+//!   leave after the others, which have other tickets and calls.
 //! - A request that was forgotten while it was held back never leaves.
 //!
 //! The gate does not know the log. A fetch that must wait for the log (R2) is not emitted in the first place.
 
 use crate::log::DiskSeq;
-use crate::raft::Effect;
 use crate::raft::calls::Calls;
+use crate::raft::{AnyEffect, Effect, SnapshotEffect};
 
 /// Holds back frames while the election state is being written.
 #[derive(Debug, Default)]
 pub(super) struct Gate {
     waits_for: Option<DiskSeq>,
     held: Vec<Effect>,
+    held_snapshots: Vec<SnapshotEffect>,
 }
 
 impl Gate {
@@ -31,25 +33,29 @@ impl Gate {
 
     /// Operation `seq` and all earlier ones are durable. Releases the frames that waited for it, except forgotten
     /// requests.
-    pub fn on_disk_done(&mut self, seq: DiskSeq, calls: &Calls, out: &mut Vec<Effect>) {
+    pub fn on_disk_done(&mut self, seq: DiskSeq, calls: &Calls, out: &mut Vec<AnyEffect>) {
         if self.waits_for.is_none_or(|awaited| seq < awaited) {
             return;
         }
         self.waits_for = None;
-        out.extend(self.held.drain(..).filter(|effect| match effect {
-            Effect::Send { call, .. } => calls.is_outstanding(*call),
-            _ => true,
-        }));
+        self.held.retain(|effect| !matches!(effect, Effect::Send { call, .. } if !calls.is_outstanding(*call)));
+        self.held_snapshots
+            .retain(|effect| !matches!(effect, SnapshotEffect::Send { call, .. } if !calls.is_outstanding(*call)));
+        out.extend(self.held.drain(..).map(AnyEffect::from).chain(self.held_snapshots.drain(..).map(AnyEffect::from)));
     }
 
     /// Called at the end of a step. If the gate is closed, takes the frames out of the effects from `first` on.
-    pub fn hold(&mut self, out: &mut Vec<Effect>, first: usize) {
+    pub fn hold(&mut self, out: &mut Vec<AnyEffect>, first: usize) {
         if self.waits_for.is_none() {
             assert!(self.held.is_empty(), "an open gate holds nothing");
             return;
         }
-        let is_frame = |effect: &mut Effect| matches!(effect, Effect::Send { .. } | Effect::Answer { .. });
-        self.held.extend(out.extract_if(first.., is_frame));
+        for frame in out.extract_if(first.., |effect| effect.is_frame()) {
+            match frame {
+                AnyEffect::Basic(effect) => self.held.push(effect),
+                AnyEffect::Snapshot(effect) => self.held_snapshots.push(*effect),
+            }
+        }
     }
 
     /// Whether the election state in memory is durable.

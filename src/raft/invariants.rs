@@ -6,7 +6,7 @@
 //! must be caught by their effects on others. So with any plant on, these checks are off.
 
 use crate::log::DiskSeq;
-use crate::raft::Effect;
+use crate::raft::AnyEffect;
 use crate::raft::calls::{Calls, SentRequest};
 use crate::raft::context::{Context, Election, next_epoch};
 use crate::raft::role::Role;
@@ -14,7 +14,7 @@ use crate::raft::role::campaign::Tally;
 use crate::time::Instant;
 
 /// Checks the state after a step that has emitted the effects `said`.
-pub(super) fn check(role: &Role, ctx: &Context, said: &[Effect]) {
+pub(super) fn check(role: &Role, ctx: &Context, said: &[AnyEffect]) {
     if !ctx.plants().is_empty() || ctx.shutdown.is_closing() {
         return;
     }
@@ -34,6 +34,8 @@ fn check_log(ctx: &Context) {
     assert!(ctx.high_watermark.is_none_or(|known| known <= ctx.committed), "the high watermark was never committed");
     assert!(ctx.applier.applied() <= ctx.committed, "the machine has applied uncommitted records");
     assert!(ctx.committed <= ctx.log.end(), "committed records are missing");
+    let is_covered = ctx.snapshots.named.first().is_none_or(|oldest| ctx.log.start() <= oldest.id.end);
+    assert!(is_covered, "the log has a gap after its oldest snapshot");
     let is_behind = ctx.log.last_epoch() <= ctx.election.epoch || ctx.vote_recovery.is_unsure();
     assert!(is_behind, "the log knows a later epoch than the election");
     assert!(
@@ -43,11 +45,10 @@ fn check_log(ctx: &Context) {
 }
 
 /// R5, R12: no frame leaves before the election state and the recovered state are durable.
-fn check_gate(ctx: &Context, said: &[Effect]) {
+fn check_gate(ctx: &Context, said: &[AnyEffect]) {
     let is_durable = ctx.frames_wait_for <= ctx.disk_done;
     assert!(ctx.gate.is_open() == is_durable, "the gate is open if and only if the state in frames is durable");
-    let is_frame = |effect: &Effect| matches!(effect, Effect::Send { .. } | Effect::Answer { .. });
-    assert!(is_durable || !said.iter().any(is_frame), "a frame has left before the state in it is durable");
+    assert!(is_durable || !said.iter().any(AnyEffect::is_frame), "a frame has left before the state in it is durable");
 }
 
 /// R4: a role only awaits answers that it can use. R2: a fetch under way names exactly the durable end of the log.
@@ -61,6 +62,7 @@ fn check_calls(role: &Role, ctx: &Context, calls: &Calls) {
             (SentRequest::Fetch(from), Role::Follower(_) | Role::Unattached(_)) => {
                 from == ctx.log.end() && from == ctx.log.flushed()
             }
+            (SentRequest::FetchSnapshot, Role::Follower(_)) => ctx.snapshots.download().is_some(),
             _ => false,
         };
         assert!(fits, "a {} awaits an answer to {asked:?}", role.kind().name());

@@ -5,6 +5,8 @@
 
 use std::time::Duration;
 
+use bytes::Bytes;
+
 use crate::ids::{Endpoint, Epoch, Listener, Offset, ReplicaId, ReplicaKey};
 use crate::log::SnapshotId;
 use crate::record::RecordBatch;
@@ -215,4 +217,40 @@ pub enum Fetched {
     Diverging { epoch: Epoch, end: Offset },
     /// The leader has only this snapshot for the requested offset.
     Snapshot(SnapshotId),
+}
+
+/// A request for a part of a snapshot. Each field is `None` if it is negative on the wire.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct FetchSnapshotRequest {
+    /// The sender; `None` for a client.
+    pub replica: Option<ReplicaKey>,
+    /// The sender's epoch.
+    pub epoch: Option<Epoch>,
+    pub id: Option<SnapshotId>,
+    /// The first byte wanted.
+    pub position: Option<u64>,
+    pub max_bytes: usize,
+}
+
+/// As [`Response`], for a FetchSnapshot.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct FetchSnapshotResponse {
+    pub error: ErrorCode,
+    pub epoch: Epoch,
+    pub leader: Option<ReplicaId>,
+    pub endpoint: Option<Endpoint>,
+    pub chunk: SnapshotChunk,
+}
+
+/// The result of a FetchSnapshot.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum SnapshotChunk {
+    /// The response has an error.
+    None,
+    /// Error 98: the leader has no such snapshot.
+    NotFound,
+    /// Error 99: the position lies outside the file.
+    OutOfRange,
+    /// Bytes from `position` on, of a file with `size` bytes. There are none if the leader's disk was too slow.
+    Bytes { id: SnapshotId, size: u64, position: u64, bytes: Bytes },
 }

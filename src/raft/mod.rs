@@ -27,6 +27,10 @@
 //! below it. The follower truncates its log and fetches again. This takes at most one round for each epoch that
 //! differs.
 //!
+//! **Snapshots.** Each replica saves the state that its committed records make, and may then remove the segments below it. If a
+//! follower needs records that the leader has removed, the leader offers its newest snapshot. The follower fetches it with
+//! FetchSnapshot, replaces its log by it, and fetches from its end on (KIP-630).
+//!
 //! **End of leadership.** A leader steps down after a message of a later epoch, after [`Input::Resign`] or
 //! [`Input::Shutdown`], and by check-quorum, when a majority has not fetched for 1.5 fetch timeouts. It also steps down
 //! if its own disk completes no write for that time, although its followers commit records. Except in the first case it
@@ -50,6 +54,8 @@
 //! | `calls`, `parked` | unanswered requests to peers; requests that wait for an answer from this replica |
 //! | `apply`, `loaded` | passes committed batches to the state machine; finds batches in the bytes of a load |
 //! | `recovering` | withholds the vote of a replica that has lost data (R11) |
+//! | `snapshots` | takes and installs snapshots, and cleans the log |
+//! | `any` | the inputs and effects of a replica with snapshots |
 //! | `shutdown` | hands leadership over, and closes the log |
 //! | `invariants` | the conditions that are checked after every step |
 //! | [`config`], [`message`], [`note`], [`view`], [`voters`] | settings, messages, events for the trace, visible state, voter sets |
@@ -70,6 +76,10 @@
 //! | R11: a replica that has lost synced data only fetches until it has recovered | `recovering.rs`; `requests.rs` refuses the votes |
 //! | If it has lost its quorum-state, it first asks all other voters for their epochs | `recovering.rs` |
 //! | R12: the state that recovery has read is synced before any frame leaves | [`Replica::recover`] |
+//! | R13: a snapshot gets its name only when it is durable, and counts only then | `snapshots/saving.rs` |
+//! | R14: cleaning removes whole segments below a snapshot, oldest first, each durably | `snapshots/saving.rs`; the layout |
+//! | R15: a leader offers a snapshot only if its log cannot serve the fetch | [`crate::log::Log::position`] |
+//! | R16: an install leaves the old log or the new one after any crash; R17: it acknowledges nothing | `snapshots/installing.rs` |
 //!
 //! A vote request may contain the end of the log in memory, although R2 is strict about fetches. The reason is that the
 //! candidate writes its own vote after all appends (R1), and the request waits for that vote (R5).
@@ -133,21 +143,24 @@
 //!   it counts after the flush (the plant `single_voter_counts_appended` has Java's order).
 //! - A lone voter writes its candidacy and its leadership as one quorum-state, because it asks no other voter in
 //!   between.
+//! - In Java an empty follower gets a snapshot if there is one. Here it gets the log, as long as that begins at 0.
+//! - Java compares epochs to decide whether its log continues a snapshot. Here the log must have the snapshot's last record.
 //! - The quorum-state is rewritten at the start only if it changes.
 //! - In Java a voter without a quorum-state votes at once, even if it had voted before its disk was replaced. Here it
 //!   first asks all other voters, and votes again only after it has recovered (`recovering.rs`).
 //!
 //! # What is missing
 //!
-//! There are no snapshots, and the voter set cannot be changed by a request. The types are ready for both. Voters come
-//! from control records, by offset, and a truncation restores the earlier ones ([`VoterHistory`]). A log may start
-//! above offset 0 ([`crate::log::Log::start`]), and a fetch below that start gets OFFSET_OUT_OF_RANGE. An answer that
-//! offers a snapshot ([`message::Fetched::Snapshot`]) can only come from another implementation, and is dropped with a
-//! pause. [`Stored::Snapshot`] requests the bytes of a snapshot beside the log, but this replica never emits it.
+//! The voter set cannot be changed by a request. Voters come from control records, by offset, and a truncation restores the
+//! earlier ones ([`VoterHistory`]).
+//!
+//! A replica from [`Replica::recover`] has no snapshots, because [`Input`] and [`Effect`] cannot express them. It answers a
+//! fetch below the start of its log with OFFSET_OUT_OF_RANGE, and drops an offered snapshot with a pause.
 //!
 //! The recovery point is written when enough bytes are flushed, and at shutdown. The replica does not know about
 //! segments, nor when a new one begins. A pre-vote of a higher epoch raises the receiver's epoch, as in Java.
 
+mod any;
 mod apply;
 mod calls;
 pub mod config;
@@ -164,6 +177,7 @@ mod requests;
 mod responses;
 mod role;
 mod shutdown;
+mod snapshots;
 mod transition;
 pub mod view;
 pub mod voters;
@@ -174,6 +188,9 @@ pub use note::Note;
 pub use replica::Replica;
 pub use view::{Progress, Published, RoleKind, View, VoteRight};
 pub use voters::{Voter, VoterHistory, VoterSet};
+
+pub(crate) use any::{AnyEffect, AnyInput, SnapshotEffect, SnapshotInput};
+pub(crate) use note::SnapshotNote;
 
 use bytes::Bytes;
 

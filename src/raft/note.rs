@@ -3,6 +3,7 @@
 use std::fmt;
 
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
+use crate::log::SnapshotId;
 use crate::raft::RoleKind;
 
 /// An event inside a replica. Every variant appears in a golden script (`tests/tidy.rs`).
@@ -43,6 +44,30 @@ pub enum Note {
     /// A voter fetches from below an offset that it had acknowledged to this leader. So its disk has lost synced
     /// records, or was replaced by an old copy.
     AcknowledgementTakenBack { voter: ReplicaId, from: Offset, to: Offset },
+}
+
+/// An event about snapshots. [`Note`] is released, and gets no further variant.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum SnapshotNote {
+    /// A snapshot that this node has taken is durable under its name.
+    Saved { id: SnapshotId, bytes: u64 },
+    /// The leader has offered a snapshot, and the follower begins to fetch it.
+    Downloading { id: SnapshotId },
+    /// The follower has given up that download.
+    Abandoned { id: SnapshotId, why: String },
+    /// The download is verified, and the follower begins to replace its log.
+    Installing { id: SnapshotId },
+    /// The snapshot and the empty log after it are durable.
+    Installed { id: SnapshotId, bytes: u64 },
+    /// The applied state is that of a snapshot, after a start or an install. `machine` is the machine's digest; `None` if the
+    /// snapshot has no state for it.
+    Restored { id: SnapshotId, machine: Option<u64> },
+    /// The log begins at this offset, and the segments before it are being removed.
+    Cleaned { start: Offset },
+    /// The follower refuses an offered snapshot, because it would remove records and cleaning is off.
+    KeepsLog { id: SnapshotId },
+    /// The record at this offset, which lies below a snapshot, cannot be read. The next start repairs the log.
+    Damaged { from: Offset },
 }
 
 impl Note {

@@ -123,6 +123,13 @@ pub(super) fn on_fetched(ctx: &mut Context, told: Option<Offset>) {
     }
 }
 
+/// An install never ends the recovery (R17): only an answer to a Fetch from the new log does.
+pub(super) fn on_installed(ctx: &mut Context) {
+    if let Some(loss) = &mut ctx.vote_recovery.loss {
+        loss.until_flushed = None;
+    }
+}
+
 /// Ends the recovery once the log is flushed up to that offset.
 pub(super) fn try_end(ctx: &mut Context) {
     let flushed = ctx.log.flushed();

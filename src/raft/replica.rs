@@ -5,20 +5,22 @@
 //! which frame must wait for which disk operation.
 
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
-use crate::log::{DiskOp, DiskSeq, LoadId, Log, Recovered};
+use crate::log::{DiskOp, DiskSeq, FoundSnapshots, LoadId, Log, Recovered, SnapshotId, SnapshotSettings};
 use crate::plant::Plant;
 use crate::prng::Prng;
 use crate::raft::apply::Applier;
-use crate::raft::calls::{Calls, Peer, SentRequest};
+use crate::raft::calls::{Calls, Peer};
 use crate::raft::context::{Context, Election, Reachable, learn_control};
 use crate::raft::gate::Gate;
 use crate::raft::recovering::state::VoteRecovery;
 use crate::raft::role::Role;
 use crate::raft::role::next::{Next, Transition};
 use crate::raft::shutdown::stage::ShutdownStage;
+use crate::raft::snapshots::saving;
+use crate::raft::snapshots::state::Snapshots;
 use crate::raft::{
-    CallId, Config, Effect, Input, Progress, Published, Refusal, RoleKind, Ticket, View, VoteRight, VoterHistory,
-    VoterSet, invariants, recovering, shutdown, transition,
+    AnyEffect, AnyInput, CallId, Config, Effect, Input, Progress, Published, Refusal, RoleKind, SnapshotInput, Ticket,
+    View, VoteRight, VoterHistory, VoterSet, invariants, recovering, shutdown, snapshots, transition,
 };
 use crate::time::{Instant, Now};
 
@@ -45,9 +47,33 @@ struct Durable {
 }
 
 impl Replica {
-    /// Starts from the recovered state of the disk. The first effects go to `out`.
+    /// Starts from the recovered state of the disk, without snapshots. The first effects go to `out`.
     pub fn recover(config: Config, durable: Recovered, prng: Prng, now: Now, out: &mut Vec<Effect>) -> Replica {
+        let mut effects = Vec::new();
+        let replica = Replica::start(config, durable, None, prng, now, &mut effects);
+        out.extend(effects.into_iter().map(AnyEffect::into_basic));
+        replica
+    }
+
+    /// As [`Replica::recover`]. With `found`, snapshots are on. If the newest one has a state, the driver restores it, and the
+    /// replica applies the records after it. Otherwise it applies the whole log.
+    pub(crate) fn start(
+        config: Config,
+        durable: Recovered,
+        found: Option<&FoundSnapshots>,
+        prng: Prng,
+        now: Now,
+        out: &mut Vec<AnyEffect>,
+    ) -> Replica {
         let mut ctx = context(config, &durable, prng, now);
+        ctx.snapshots = found.map(|found| Snapshots::new(found, durable.start)).unwrap_or_default();
+        let newest = found.and_then(|found| found.newest.as_ref());
+        ctx.committed = newest.map_or(durable.start, |newest| newest.id.end);
+        if newest.is_some_and(|newest| newest.state.is_some()) {
+            ctx.applier.skip_to(ctx.committed);
+        } else if durable.start > Offset::ZERO {
+            ctx.log.forget_earlier_producers();
+        }
         let first = out.len();
         std::mem::swap(out, &mut ctx.out);
         // R12: the recovered state may not be durable, so no frame leaves before it is synced.
@@ -67,6 +93,13 @@ impl Replica {
 
     /// Handles one input.
     pub fn step(&mut self, now: Now, input: Input, out: &mut Vec<Effect>) {
+        let mut effects = Vec::new();
+        self.handle(now, input.into(), &mut effects);
+        out.extend(effects.into_iter().map(AnyEffect::into_basic));
+    }
+
+    /// As [`Replica::step`], for a replica that may have snapshots.
+    pub(crate) fn handle(&mut self, now: Now, input: AnyInput, out: &mut Vec<AnyEffect>) {
         if self.ctx.shutdown == ShutdownStage::Stopped {
             return;
         }
@@ -75,7 +108,10 @@ impl Replica {
         let first = out.len();
         std::mem::swap(out, &mut self.ctx.out);
         self.expire_calls();
-        self.on_input(input);
+        match input {
+            AnyInput::Basic(input) => self.on_input(input),
+            AnyInput::Snapshot(input) => self.on_snapshot_input(*input),
+        }
         self.settle();
         self.finish(first);
         std::mem::swap(out, &mut self.ctx.out);
@@ -99,6 +135,7 @@ impl Replica {
             self.ctx.calls.deadline(),
             self.ctx.shutdown.deadline(),
             self.ctx.vote_recovery.deadline(),
+            self.ctx.snapshots.deadline(),
         ])
     }
 
@@ -110,7 +147,9 @@ impl Replica {
 
     /// Whether the bytes of this load are still needed. If not, the driver may report [`Gone`](crate::log::Gone) without a read.
     pub fn awaits_load(&self, load: LoadId) -> bool {
-        self.ctx.applier.awaits(load) || matches!(&self.role, Role::Leader(leader) if leader.awaits_load(load))
+        self.ctx.applier.awaits(load)
+            || self.ctx.snapshots.awaits(load)
+            || matches!(&self.role, Role::Leader(leader) if leader.awaits_load(load))
     }
 
     /// Whether the recovered state is durable (R12). Until then the replica has nothing to say.
@@ -193,6 +232,21 @@ impl Replica {
         self.ctx.voters()
     }
 
+    /// The epoch of the first record, or of the last one before an empty log.
+    pub(crate) fn first_epoch(&self) -> Option<Epoch> {
+        self.ctx.log.epochs().epoch_at(self.ctx.log.start())
+    }
+
+    /// The durable snapshots with their sizes, oldest first.
+    pub(crate) fn snapshots(&self) -> impl Iterator<Item = (SnapshotId, u64)> {
+        self.ctx.snapshots.named.iter().map(|named| (named.id, named.bytes))
+    }
+
+    /// Panics if snapshots are off.
+    pub(crate) fn snapshot_settings(&self) -> &SnapshotSettings {
+        self.ctx.snapshots.settings()
+    }
+
     /// The role in [`Replica::view`].
     pub fn role(&self) -> RoleKind {
         self.role.kind()
@@ -270,6 +324,16 @@ impl Replica {
         }
     }
 
+    fn on_snapshot_input(&mut self, input: SnapshotInput) {
+        match input {
+            SnapshotInput::Request { ticket, body } => self.on_fetch_snapshot(ticket, body),
+            SnapshotInput::Response { call, body } => self.on_snapshot_response(call, body),
+            SnapshotInput::Taken { .. } | SnapshotInput::Clean(_) if self.ctx.shutdown.is_closing() => {}
+            SnapshotInput::Taken { id, bytes } => saving::on_taken(&mut self.ctx, id, bytes),
+            SnapshotInput::Clean(cleaning) => saving::on_clean(&mut self.ctx, cleaning),
+        }
+    }
+
     /// Refuses a client that names another epoch. If its epoch is older, it must refresh its metadata; if it is newer,
     /// the client must not trust this node. (KIP-320.)
     fn refuses_epoch(&mut self, ticket: Ticket, epoch: Option<Epoch>) -> bool {
@@ -315,7 +379,7 @@ impl Replica {
         let leader = ctx.election.leader.map(Peer::Replica);
         for (peer, asked) in ctx.calls.expire(ctx.now.monotonic) {
             ctx.note_reachable(peer, Reachable::No);
-            if matches!(asked, SentRequest::Fetch(_)) {
+            if asked.is_fetch() {
                 ctx.fetch_is_retry = true;
                 ctx.leader_is_suspect |= Some(peer) == leader;
             }
@@ -333,6 +397,7 @@ impl Replica {
             if let Some(transition) = recovering::conclude_inquiry(ctx) {
                 transition::apply(&mut self.role, ctx, transition);
             }
+            snapshots::poll(&mut self.role, ctx);
             recovering::try_end(ctx);
             recovering::remind(ctx);
             shutdown::poll(&mut self.role, ctx);
@@ -408,6 +473,7 @@ fn context(config: Config, recovered: &Recovered, prng: Prng, now: Now) -> Conte
         high_watermark: None,
         committed: recovered.start,
         applier: Applier::new(recovered.start),
+        snapshots: Snapshots::default(),
         vote_recovery: VoteRecovery::default(),
         shutdown: ShutdownStage::NotRequested,
         unanswered: Vec::new(),

@@ -7,7 +7,10 @@ use crate::ids::{Endpoint, Epoch, ReplicaId, ReplicaKey};
 use crate::plant::Plant;
 use crate::raft::calls::Peer;
 use crate::raft::context::{Context, Reachable, TIMER_MIN};
-use crate::raft::message::{BeginQuorumEpochRequest, EndQuorumEpochRequest, FetchRequest, ResponseBody, VoteRequest};
+use crate::raft::message::{
+    BeginQuorumEpochRequest, EndQuorumEpochRequest, FetchRequest, FetchSnapshotRequest, ResponseBody, SnapshotChunk,
+    VoteRequest,
+};
 use crate::raft::role::Role;
 use crate::raft::role::next::Transition;
 use crate::raft::{ErrorCode, LinkId, Note, Replica, Request, Ticket, transition};
@@ -156,6 +159,19 @@ impl Replica {
             return ctx.respond_fetch_error(ticket, ErrorCode::UnknownServerError);
         }
         leader.on_fetch(ctx, ticket, link, request);
+    }
+
+    /// Handles FetchSnapshot, with the checks of a Fetch.
+    pub(super) fn on_fetch_snapshot(&mut self, ticket: Ticket, request: FetchSnapshotRequest) {
+        let own = Some(self.ctx.election.epoch);
+        let error = match &mut self.role {
+            _ if self.ctx.shutdown.is_closing() => ErrorCode::BrokerNotAvailable,
+            _ if request.epoch < own => ErrorCode::FencedLeaderEpoch,
+            _ if request.epoch > own => ErrorCode::UnknownLeaderEpoch,
+            Role::Leader(leader) => return leader.on_fetch_snapshot(&mut self.ctx, ticket, request),
+            _ => ErrorCode::NotLeaderOrFollower,
+        };
+        self.ctx.respond_chunk(ticket, error, SnapshotChunk::None);
     }
 
     /// Handles the epoch and the leader in a message of this epoch or a later one, and changes the role if needed.

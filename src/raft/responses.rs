@@ -7,16 +7,18 @@
 
 use bytes::Bytes;
 
+use crate::ids::{Endpoint, Epoch, ReplicaId};
 use crate::log::{Gone, LoadId};
 use crate::plant::Plant;
 use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::{Reachable, next_epoch};
-use crate::raft::message::ResponseBody;
+use crate::raft::message::{FetchSnapshotResponse, ResponseBody};
 use crate::raft::role::Role;
 use crate::raft::role::campaign::Ballot;
 use crate::raft::role::candidate::Candidate;
 use crate::raft::role::next::Transition;
 use crate::raft::role::prospective::Prospective;
+use crate::raft::snapshots::verifying;
 use crate::raft::{CallError, CallId, ErrorCode, Note, Replica, Response, recovering, transition};
 
 impl Replica {
@@ -35,9 +37,27 @@ impl Replica {
         match body {
             Ok(response) if asked == SentRequest::Epoch => recovering::on_epoch_answer(&mut self.ctx, peer, &response),
             Ok(response) if response.error == ErrorCode::UnsupportedVersion => self.on_unsupported(peer, asked),
-            Ok(response) => self.on_answer(peer, asked, response),
+            Ok(Response { error, epoch, leader, endpoint, body }) => {
+                if self.accepts_answer(peer, asked, error, (epoch, leader, endpoint)) {
+                    self.deliver(peer, asked, body);
+                }
+            }
             Err(CallError::Unsupported) => self.on_unsupported(peer, asked),
             Err(CallError::Disconnected) => self.fail(peer, asked),
+        }
+    }
+
+    /// As [`Replica::on_response`], for a FetchSnapshot.
+    pub(super) fn on_snapshot_response(&mut self, call: CallId, body: Result<FetchSnapshotResponse, CallError>) {
+        let Some((peer, asked)) = self.ctx.calls.finish(call) else { return self.ctx.note(Note::StaleAnswer) };
+        self.ctx.note_reachable(peer, if body.is_ok() { Reachable::Yes } else { Reachable::No });
+        let Ok(FetchSnapshotResponse { error, epoch, leader, endpoint, chunk }) = body else {
+            return self.fail(peer, asked);
+        };
+        if self.accepts_answer(peer, asked, error, (epoch, leader, endpoint))
+            && let Role::Follower(follower) = &mut self.role
+        {
+            follower.on_chunk(&mut self.ctx, peer, chunk);
         }
     }
 
@@ -50,37 +70,44 @@ impl Replica {
             }
             return;
         }
+        if ctx.snapshots.awaits(load) {
+            return verifying::on_loaded(ctx, bytes);
+        }
         // The loads of an earlier leadership were forgotten with it.
         if let Role::Leader(leader) = &mut self.role {
             leader.on_loaded(ctx, load, bytes);
         }
     }
 
-    /// Handles an answer that counts.
-    fn on_answer(&mut self, peer: Peer, asked: SentRequest, response: Response) {
+    /// Handles the error, the epoch and the leader in an answer that counts. Returns whether the role gets its result.
+    fn accepts_answer(
+        &mut self,
+        peer: Peer,
+        asked: SentRequest,
+        error: ErrorCode,
+        (epoch, leader, endpoint): (Epoch, Option<ReplicaId>, Option<Endpoint>),
+    ) -> bool {
         let own = self.ctx.election.epoch;
-        if response.epoch < own || response.error == ErrorCode::UnknownLeaderEpoch {
+        if epoch < own || error == ErrorCode::UnknownLeaderEpoch {
             // The peer lags behind, and would give the same answer again at once.
-            return self.fail(peer, asked);
+            self.fail(peer, asked);
+            return false;
         }
-        let is_redirection = matches!(response.error, ErrorCode::FencedLeaderEpoch | ErrorCode::NotLeaderOrFollower);
-        if response.epoch > own || is_redirection {
-            self.follow_message(response.epoch, response.leader, response.endpoint);
+        if epoch > own || matches!(error, ErrorCode::FencedLeaderEpoch | ErrorCode::NotLeaderOrFollower) {
+            self.follow_message(epoch, leader, endpoint);
             if self.ctx.election.epoch == own && !self.ctx.plants().contains(Plant::RefusedFetchRepeated) {
                 // A resigned leader names itself until the next epoch. Kafka asks it again and again without a pause.
                 self.fail(peer, asked);
             }
-            return;
+            return false;
         }
         // An unattached replica may know the leader and not its endpoint, which this answer contains.
         let has_leader = self.ctx.election.leader.is_some() && !matches!(self.role, Role::Unattached(_));
-        if !has_leader && !self.follow_message(response.epoch, response.leader, response.endpoint.clone()) {
-            return self.fail(peer, asked);
+        let is_accepted = (has_leader || self.follow_message(epoch, leader, endpoint)) && error == ErrorCode::None;
+        if !is_accepted {
+            self.fail(peer, asked);
         }
-        if response.error != ErrorCode::None {
-            return self.fail(peer, asked);
-        }
-        self.deliver(peer, asked, response.body);
+        is_accepted
     }
 
     /// Passes an answer of this epoch without an error to the role that asked. If the role wants to change, it says so in
@@ -123,7 +150,7 @@ impl Replica {
 
     /// The request failed: leaves the peer alone for a while.
     fn fail(&mut self, peer: Peer, asked: SentRequest) {
-        if matches!(asked, SentRequest::Fetch(_)) {
+        if asked.is_fetch() {
             self.ctx.fetch_is_retry = true;
         }
         self.ctx.back_off(peer);

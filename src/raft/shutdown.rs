@@ -11,7 +11,7 @@ use crate::raft::context::Context;
 use crate::raft::role::Role;
 use crate::raft::role::next::Transition;
 use crate::raft::shutdown::stage::ShutdownStage;
-use crate::raft::{Effect, transition};
+use crate::raft::{Effect, snapshots, transition};
 use crate::time::Instant;
 
 /// Begins the shutdown. A second request changes nothing.
@@ -38,7 +38,8 @@ pub(super) fn poll(role: &mut Role, ctx: &mut Context) {
         transition::apply(role, ctx, Transition::Resigned);
     }
     ctx.persist();
-    if !ctx.vote_recovery.is_recovering() && ctx.recovery_point != ctx.log.end() {
+    snapshots::on_close(ctx);
+    if !ctx.vote_recovery.is_recovering() && !ctx.snapshots.is_installing() && ctx.recovery_point != ctx.log.end() {
         ctx.recovery_point = ctx.log.end();
         ctx.disk(DiskOp::RecoveryPoint(ctx.recovery_point));
     }
@@ -52,7 +53,7 @@ pub(super) fn poll(role: &mut Role, ctx: &mut Context) {
 pub(super) fn on_disk_done(ctx: &mut Context, seq: DiskSeq) {
     if matches!(ctx.shutdown, ShutdownStage::Closing(last) if last <= seq) {
         ctx.shutdown = ShutdownStage::Stopped;
-        ctx.out.push(Effect::Stopped);
+        ctx.emit(Effect::Stopped);
     }
 }
 

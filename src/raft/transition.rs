@@ -27,6 +27,7 @@ use crate::raft::role::next::Transition;
 use crate::raft::role::prospective::Prospective;
 use crate::raft::role::resigned::Resigned;
 use crate::raft::role::unattached::Unattached;
+use crate::raft::snapshots::installing;
 use crate::raft::{Note, RoleKind, recovering};
 use crate::time::Instant;
 
@@ -51,6 +52,8 @@ pub(super) fn apply(role: &mut Role, ctx: &mut Context, transition: Transition) 
     }
     assert_allowed(role, ctx, &transition);
     forget_calls(ctx);
+    // Another leader's snapshot with the same id may have other bytes (R17).
+    installing::abandon(ctx, "the role or the epoch has changed");
     let mut left = match transition {
         Transition::Unattached { epoch, leader } => become_unattached(role, ctx, epoch, leader),
         Transition::Follower { epoch, leader, endpoint } => become_follower(role, ctx, epoch, leader, endpoint),

@@ -24,6 +24,7 @@ use crate::examiner::probe::table::{Table, all, one_is};
 use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
+use crate::protocol::later::LaterApi;
 use crate::protocol::special::{EARLIEST_LOCAL, LATEST, LATEST_TIERED, NEWEST};
 use crate::protocol::versions::OFFERS;
 use crate::record::Compression;
@@ -178,12 +179,20 @@ fn metadata(table: &mut Table<'_>, node: usize) {
 fn offers(table: &mut Table<'_>, node: usize) {
     let is_right = |answer: &ApiVersionsResponse| {
         let offered = answer.api_keys.iter().map(|range| (range.api_key, range.min_version, range.max_version));
-        answer.error_code == NONE && offered.eq(OFFERS.iter().map(|offer| (offer.api.key(), offer.min, offer.max)))
+        answer.error_code == NONE && offered.eq(all_offers())
     };
     if node == table.truth.leader {
         let api = (Api::ApiVersions, table.truth.version_of(Api::ApiVersions));
         table.ask((node, "ApiVersions in the seed's version"), api, &ApiVersionsRequest::default(), is_right);
     }
+}
+
+/// The key and the range of versions of every API, in the order of the keys.
+fn all_offers() -> Vec<(i16, i16, i16)> {
+    let later = LaterApi::ALL.map(|api| (api.key(), api.versions().0, api.versions().1));
+    let mut all: Vec<_> = OFFERS.iter().map(|offer| (offer.api.key(), offer.min, offer.max)).chain(later).collect();
+    all.sort();
+    all
 }
 
 /// The error of a follower, with the leader and its epoch if the version is one of those that have them.

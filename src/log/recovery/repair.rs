@@ -15,6 +15,7 @@ use litemap::LiteMap;
 
 use crate::log::checkpoint;
 use crate::log::file::{Directory, Replaced};
+use crate::log::layout::snapshots::{SYNC_NAMES, create_segment};
 use crate::log::recovery::{Phase, Recovery};
 use crate::log::segment::Segment;
 use crate::log::{FileName, FileOp, FileRange};
@@ -32,7 +33,7 @@ impl Indexes {
     /// Compares the index files with what the segments say. Missing ones of the active segment are in order.
     pub fn new(files: &LiteMap<FileName, u64>, segments: &[Segment]) -> Indexes {
         let mut indexes = Indexes { unread: VecDeque::new(), stale: Vec::new() };
-        for (position, segment) in segments.iter().enumerate() {
+        for (position, segment) in segments.iter().enumerate().filter(|(_, segment)| segment.has_places()) {
             let is_active = position + 1 == segments.len();
             let (offset_index, time_index) = (FileName::Index(segment.base()), FileName::TimeIndex(segment.base()));
             for (file, content) in [(offset_index, segment.offset_index()), (time_index, segment.time_index())] {
@@ -65,9 +66,12 @@ impl Recovery {
     /// All repairs that this directory needs, in order.
     pub(super) fn plan_repairs(&self) -> VecDeque<FileOp> {
         let mut out = Vec::new();
-        let temporary = |file: &&FileName| matches!(file, FileName::Temporary(_));
-        out.extend(self.files.keys().filter(temporary).map(|&file| FileOp::Remove { file }));
-        self.plan_cut(&mut out);
+        out.extend(self.files.keys().filter(|file| file.is_temporary()).map(|&file| FileOp::Remove { file }));
+        self.plan_discards(&mut out);
+        match self.search.as_ref().is_some_and(|search| search.replaces_log) {
+            true => create_segment(self.scan.start(), &mut out),
+            false => self.plan_cut(&mut out),
+        }
         self.plan_indexes(&mut out);
         let holds = self.texts.checkpoint.as_ref().map(|epochs| epochs.entries()).unwrap_or_default();
         let is_unreadable =
@@ -81,6 +85,25 @@ impl Recovery {
             Replaced::PartitionMetadata.replace(text, &mut out);
         }
         out.into()
+    }
+
+    /// Removes whole segments and snapshots. Each step leaves a directory about which the next recovery decides the same.
+    fn plan_discards(&self, out: &mut Vec<FileOp>) {
+        let Some(search) = self.search.as_ref().filter(|search| !search.discarded.is_empty()) else { return };
+        // After a kill, the name of the snapshot that replaces the files may not be durable yet.
+        out.push(SYNC_NAMES);
+        // The files may be the only proof of a loss.
+        if let Some(epoch) = self.recovering {
+            Replaced::Recovering.replace(checkpoint::write_marker(epoch), out);
+        }
+        let mut files: Vec<FileName> = search.discarded.iter().map(|discarded| discarded.file).collect();
+        // The rest of a replaced log must keep its start, and the rest of a shortened one its end. Snapshots go last.
+        files.sort_by_key(|file| match *file {
+            FileName::Segment(base) if search.replaces_log => -i128::from(base.0),
+            FileName::Segment(base) => i128::from(base.0),
+            _ => i128::MAX,
+        });
+        out.extend(files.into_iter().flat_map(|file| [FileOp::Remove { file }, SYNC_NAMES]));
     }
 
     /// Removes everything after the end of the log: first whole segments, then bytes.
@@ -101,7 +124,7 @@ impl Recovery {
 
     fn lost_segments(&self) -> impl Iterator<Item = FileName> {
         let segments = self.files.keys().copied().filter(|file| matches!(file, FileName::Segment(_)));
-        segments.skip(self.scan.segments.len())
+        segments.filter(|file| *file >= FileName::Segment(self.scan.start())).skip(self.scan.segments.len())
     }
 
     /// Removes index files without a segment, and writes wrong ones again.

@@ -1,4 +1,4 @@
-//! Reads every batch of every segment, and finds the end of the valid log.
+//! Reads every batch of every segment that was not skipped, and finds the end of the valid log.
 //!
 //! A batch is valid if it can be parsed, its checksum is right, it begins where the one before ends, its epoch does not
 //! decrease, and `leader-epoch-checkpoint` has the same epoch for its offset. The last three checks are needed because
@@ -17,7 +17,8 @@ use crate::ids::Offset;
 use crate::log::layout::END_MARK;
 use crate::log::recovery::{Cut, RecoveryError, RecoveryOptions};
 use crate::log::segment::Segment;
-use crate::log::{EpochIndex, FileName, FileRange, ProducerTable};
+use crate::log::snapshot::Snapshot;
+use crate::log::{EpochIndex, FileName, FileRange, ProducerTable, SnapshotId};
 use crate::record::{ControlRecord, HEADER_BYTES, RecordBatch};
 
 /// Reads the segments up to the end of the valid log, and collects the content of the batches.
@@ -35,6 +36,11 @@ pub(super) struct Scan {
     stop: Option<Stop>,
     tail_bytes: usize,
     tail_bytes_max: usize,
+    producers_max: usize,
+    /// The snapshot has the producers of the records below this offset.
+    producers_from: Offset,
+    /// The snapshot has the voters of the records below this offset.
+    controls_from: Offset,
 
     pub segments: Vec<Segment>,
     pub epochs: EpochIndex,
@@ -76,10 +82,10 @@ enum Next {
 }
 
 impl Scan {
-    /// Begins with the first segment.
-    pub fn new(files: &LiteMap<FileName, u64>, options: &RecoveryOptions) -> Scan {
+    /// Begins with the first segment from `start` on.
+    pub fn new(files: &LiteMap<FileName, u64>, start: Offset, options: &RecoveryOptions) -> Scan {
         let segment = |(file, length): (&FileName, &u64)| match file {
-            FileName::Segment(base) => Some((*base, *length)),
+            FileName::Segment(base) if *base >= start => Some((*base, *length)),
             _ => None,
         };
         Scan {
@@ -91,6 +97,9 @@ impl Scan {
             stop: None,
             tail_bytes: 0,
             tail_bytes_max: options.tail_bytes_max,
+            producers_max: options.producers_max,
+            producers_from: Offset::ZERO,
+            controls_from: Offset::ZERO,
             segments: Vec::new(),
             epochs: EpochIndex::default(),
             producers: ProducerTable::new(options.producers_max),
@@ -98,6 +107,58 @@ impl Scan {
             cold: Vec::new(),
             controls: Vec::new(),
         }
+    }
+
+    /// The result for a log that has only an empty segment at the end of the snapshot, or at 0.
+    pub fn empty(snapshot: Option<&Snapshot>, options: &RecoveryOptions) -> Scan {
+        let start = snapshot.map_or(Offset::ZERO, |snapshot| snapshot.id.end);
+        let mut scan = Scan::new(&[(FileName::Segment(start), 0)].into_iter().collect(), start, options);
+        scan.follow(snapshot, None);
+        scan.segments.push(Segment::new(start));
+        scan
+    }
+
+    /// Takes over the state of a snapshot, and the epoch of the record before the start.
+    pub fn follow(&mut self, snapshot: Option<&Snapshot>, checkpoint: Option<&EpochIndex>) {
+        let start = self.start();
+        self.epochs = checkpoint.cloned().unwrap_or_default();
+        self.epochs.truncate_from(start);
+        self.epochs.forget_below(start);
+        if let Some(snapshot) = snapshot {
+            (self.controls, self.controls_from) = (snapshot.placed_controls().collect(), snapshot.id.end);
+            if start == snapshot.id.end {
+                self.epochs = EpochIndex::after(snapshot.id);
+            }
+        }
+        if let Some(Snapshot { id, state: Some(state), .. }) = snapshot {
+            (self.producers, self.producers_from) = (state.producers.clone().limit(self.producers_max), id.end);
+        }
+    }
+
+    /// Goes on after these first segments, whose epochs the checkpoint has.
+    pub fn skip(&mut self, segments: Vec<Segment>, checkpoint: &EpochIndex) {
+        let Some(last) = segments.last() else { return };
+        self.epochs = checkpoint.clone();
+        self.epochs.truncate_from(last.end());
+        self.epochs.forget_below(self.start());
+        (self.current, self.segments) = (segments.len(), segments);
+    }
+
+    /// The base offset and the length of the segment files that begin below this offset.
+    pub fn files_below(&self, end: Offset) -> &[(Offset, u64)] {
+        &self.files[..self.files.partition_point(|(base, _)| *base < end)]
+    }
+
+    /// Whether the valid log begins at the end of this snapshot, or has its last record (R16).
+    pub fn continues(&self, id: SnapshotId) -> bool {
+        (self.start()..=self.end()).contains(&id.end) && self.epochs.epoch_at(id.last_offset()) == Some(id.epoch)
+    }
+
+    /// The base offset of the first segment after a damaged or missing part, and a description of the damage.
+    pub fn next_after_damage(&self) -> Option<(Offset, String)> {
+        let stop = self.stop.as_ref()?;
+        let why = format!("{} byte {}: {}", FileName::Segment(self.files[stop.file].0), stop.at, stop.reason);
+        Some((self.files.get(self.segments.len()).map_or(Offset(u64::MAX), |(base, _)| *base), why))
     }
 
     /// The offset of the first record. A log that does not begin at 0 follows a snapshot.
@@ -251,10 +312,12 @@ impl Scan {
                 reason: format!("{}: expected {}, found {}", error.what, error.expected, error.found),
             })?;
             let offsets = (batch.base_offset().0..).map(Offset);
-            self.controls.extend(offsets.zip(controls));
+            self.controls.extend(offsets.zip(controls).filter(|(offset, _)| *offset >= self.controls_from));
         }
         self.epochs.begin(batch.leader_epoch(), batch.base_offset());
-        self.producers.record(&batch);
+        if batch.base_offset() >= self.producers_from {
+            self.producers.record(&batch);
+        }
         self.segments.last_mut().expect("invariant: a batch is read in a segment").push(&batch);
         self.at += batch.size_bytes() as u64;
         self.tail_bytes += batch.size_bytes();

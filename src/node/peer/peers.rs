@@ -22,13 +22,14 @@ use kafka_protocol::protocol::StrBytes;
 use crate::ids::Endpoint;
 use crate::node::Output;
 use crate::node::peer::listener_calls;
-use crate::node::wire::answers;
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::wire::translate;
+use crate::node::wire::{answers, fetch_snapshot};
 use crate::protocol::connection::{Common, Outbound};
 use crate::protocol::errors::UNSUPPORTED_VERSION;
 use crate::protocol::{Api, ConnectionId, Frame, codec, schema};
+use crate::raft::message::{FetchSnapshotRequest, FetchSnapshotResponse};
 use crate::raft::{CallError, CallId, Destination, ErrorCode, Request, Response};
 use crate::record::DecodeError;
 
@@ -51,6 +52,20 @@ pub enum PeerResponse {
     Listeners(Result<listener_calls::ListenerResponse, CallError>),
 }
 
+/// Any request. [`Body`] is released, and gets no further variant.
+#[derive(Debug)]
+pub(crate) enum AnyBody {
+    Basic(Body),
+    Snapshot(CallId, FetchSnapshotRequest),
+}
+
+/// The outcome of any request.
+#[derive(Debug)]
+pub(crate) enum AnyResponse {
+    Basic(PeerResponse),
+    Snapshot(CallId, Result<FetchSnapshotResponse, CallError>),
+}
+
 /// The destinations that this node has sent requests to, with their connections.
 #[derive(Debug)]
 pub struct Peers {
@@ -69,7 +84,7 @@ struct Peer {
 
 #[derive(Debug)]
 struct Call {
-    body: Body,
+    body: AnyBody,
     /// The version and the correlation id, once the request is sent.
     sent: Option<(i16, i32)>,
 }
@@ -81,8 +96,14 @@ impl Peers {
     }
 
     /// Sends a request, at once or as soon as its connection is ready.
-    pub fn send(&mut self, to: Destination, body: Body, names: &Names, out: &mut Vec<Output>) -> Option<PeerResponse> {
-        let index = self.find_or_add(&to, matches!(body, Body::Listeners(_)));
+    pub(crate) fn send_any(
+        &mut self,
+        to: Destination,
+        body: AnyBody,
+        names: &Names,
+        out: &mut Vec<Output>,
+    ) -> Option<AnyResponse> {
+        let index = self.find_or_add(&to, matches!(body, AnyBody::Basic(Body::Listeners(_))));
         let peer = &mut self.peers[index];
         // A connection that was opened for an earlier request, and is not ready since then, may never be.
         let is_superseding = peer.call.is_some();
@@ -111,7 +132,7 @@ impl Peers {
     /// true when the replica emitted them, but may be wrong by the time they would leave.
     pub fn forget_unsent(&mut self, is_awaited: impl Fn(CallId) -> bool) {
         for peer in &mut self.peers {
-            let is_over = |call: &Call| matches!(call.body, Body::Replica(id, _) if !is_awaited(id));
+            let is_over = |call: &Call| matches!(call.body, AnyBody::Basic(Body::Replica(id, _)) | AnyBody::Snapshot(id, _) if !is_awaited(id));
             peer.call.take_if(|call| call.sent.is_none() && is_over(call));
         }
     }
@@ -132,20 +153,20 @@ impl Peers {
     }
 
     /// A connection is lost, and with it the request that it carried or was opened for.
-    pub fn on_closed(&mut self, connection: ConnectionId) -> Option<PeerResponse> {
+    pub(crate) fn on_any_closed(&mut self, connection: ConnectionId) -> Option<AnyResponse> {
         let index = self.carrier(connection)?;
         self.fail(index)
     }
 
     /// Handles a frame on a connection that this node opened. An unexpected or malformed frame closes the connection.
-    pub fn on_frame(
+    pub(crate) fn on_any_frame(
         &mut self,
         connection: ConnectionId,
         frame: Bytes,
         decoded: Option<DecodedFrame>,
         names: &Names,
         out: &mut Vec<Output>,
-    ) -> Option<PeerResponse> {
+    ) -> Option<AnyResponse> {
         let index = self.carrier(connection)?;
         let (_, state) = self.peers[index].link.as_ref()?;
         let understood = match *state {
@@ -155,7 +176,7 @@ impl Peers {
             }
             Outbound::Ready(_) => self.on_answer(index, frame, decoded, names).map(Some),
         };
-        if let Some(Some(PeerResponse::Replica(_, Ok(response)))) = &understood {
+        if let Some(Some(AnyResponse::Basic(PeerResponse::Replica(_, Ok(response))))) = &understood {
             out.extend(complaint(&self.peers[index].to.endpoint, names, response.error));
         }
         understood.unwrap_or_else(|| {
@@ -173,7 +194,7 @@ impl Peers {
         frame: Bytes,
         names: &Names,
         out: &mut Vec<Output>,
-    ) -> Option<Option<PeerResponse>> {
+    ) -> Option<Option<AnyResponse>> {
         let (version, correlation) = asked;
         let rest = after_correlation(&frame, correlation)?;
         let shape = &schema::API_VERSIONS_RESPONSE;
@@ -202,16 +223,20 @@ impl Peers {
         frame: Bytes,
         decoded: Option<DecodedFrame>,
         names: &Names,
-    ) -> Option<PeerResponse> {
+    ) -> Option<AnyResponse> {
         let peer = &mut self.peers[index];
         let call = peer.call.as_ref()?;
         let (version, correlation) = call.sent?;
         let rest = after_correlation(&frame, correlation)?;
         let outcome = match (&call.body, decoded) {
-            (Body::Replica(id, _), Some(DecodedFrame::Response(response))) => {
-                PeerResponse::Replica(*id, Ok(Rc::unwrap_or_clone(response)))
+            (AnyBody::Basic(Body::Replica(id, _)), Some(DecodedFrame::Response(response))) => {
+                AnyResponse::Basic(PeerResponse::Replica(*id, Ok(Rc::unwrap_or_clone(response))))
             }
-            (body, _) => body.answered(version, rest, names).ok()?,
+            (AnyBody::Basic(body), _) => AnyResponse::Basic(body.answered(version, rest, names).ok()?),
+            (AnyBody::Snapshot(id, asked), _) => {
+                let response = fetch_snapshot::read_response(rest, version, asked.epoch.unwrap_or_default(), names);
+                AnyResponse::Snapshot(*id, Ok(response.ok()?))
+            }
         };
         peer.call = None;
         Some(outcome)
@@ -245,19 +270,17 @@ impl Peers {
         common: Common,
         names: &Names,
         out: &mut Vec<Output>,
-    ) -> Option<PeerResponse> {
+    ) -> Option<AnyResponse> {
         let correlation = self.next_correlation();
         let peer = &mut self.peers[index];
         let call = peer.call.as_mut().expect("invariant: only a waiting call is dispatched");
-        let version = common.version(call.body.api());
-        let frame = version.and_then(|version| call.body.encode(version, correlation, names));
-        match (version, frame) {
-            (Some(version), Some(frame)) => {
+        match call.body.encode(common, correlation, names) {
+            Some((version, frame)) => {
                 call.sent = Some((version, correlation));
                 out.push(Output::Frame { connection, frame });
                 None
             }
-            _ => {
+            None => {
                 let call = peer.call.take().expect("invariant: the call was there a moment ago");
                 Some(call.body.failed(CallError::Unsupported))
             }
@@ -265,7 +288,7 @@ impl Peers {
     }
 
     /// Forgets the connection. Its current request fails.
-    fn fail(&mut self, index: usize) -> Option<PeerResponse> {
+    fn fail(&mut self, index: usize) -> Option<AnyResponse> {
         let peer = &mut self.peers[index];
         peer.link = None;
         peer.call.take().map(|call| call.body.failed(CallError::Disconnected))
@@ -296,6 +319,30 @@ impl Peers {
     }
 }
 
+impl AnyBody {
+    /// The request as a frame, with its version; `None` if no common version can express it.
+    fn encode(&self, common: Common, correlation: i32, names: &Names) -> Option<(i16, Frame)> {
+        match self {
+            AnyBody::Basic(body) => {
+                let version = common.version(body.api())?;
+                Some((version, body.encode(version, correlation, names)?))
+            }
+            AnyBody::Snapshot(_, request) => {
+                let version = common.fetch_snapshot?;
+                Some((version, fetch_snapshot::write_request(request, version, correlation, names)))
+            }
+        }
+    }
+
+    fn failed(self, error: CallError) -> AnyResponse {
+        match self {
+            AnyBody::Basic(Body::Replica(id, _)) => AnyResponse::Basic(PeerResponse::Replica(id, Err(error))),
+            AnyBody::Basic(Body::Listeners(_)) => AnyResponse::Basic(PeerResponse::Listeners(Err(error))),
+            AnyBody::Snapshot(id, _) => AnyResponse::Snapshot(id, Err(error)),
+        }
+    }
+}
+
 impl Body {
     fn api(&self) -> Api {
         match self {
@@ -321,13 +368,6 @@ impl Body {
             Body::Listeners(call) => Ok(PeerResponse::Listeners(Ok(call.read(version, rest)?))),
         }
     }
-
-    fn failed(self, error: CallError) -> PeerResponse {
-        match self {
-            Body::Replica(id, _) => PeerResponse::Replica(id, Err(error)),
-            Body::Listeners(_) => PeerResponse::Listeners(Err(error)),
-        }
-    }
 }
 
 /// The first version to try. Voters that ask each other for supported features need version 4.
@@ -346,7 +386,9 @@ fn complaint(peer: &Endpoint, names: &Names, error: ErrorCode) -> Option<Output>
             ("refused by peers", line)
         }
         ErrorCode::OffsetOutOfRange => {
-            let line = format!("the log of {peer} begins after a snapshot of Kafka, so it must be copied by hand");
+            let line = format!(
+                "the log of {peer} begins above this node's end, and it offers no snapshot. So its log must be copied by hand"
+            );
             ("log start", line)
         }
         _ => return None,

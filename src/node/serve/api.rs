@@ -24,6 +24,7 @@ use crate::node::wire::replica_fetch;
 use crate::node::wire::translate;
 use crate::node::wire::translate::{Fetcher, Refused};
 use crate::prng::Prng;
+use crate::protocol::later::with_later_apis;
 use crate::protocol::versions::OFFERS;
 use crate::protocol::{Api, Frame, Software, codec, schema};
 use crate::raft::{Input, LinkId, Request, Response, Ticket, TicketResponse};
@@ -108,7 +109,7 @@ fn offered() -> ApiVersionsResponse {
         let range = ApiVersion::default().with_api_key(offer.api.key());
         range.with_min_version(offer.min).with_max_version(offer.max)
     });
-    Software::sign(ApiVersionsResponse::default().with_api_keys(ranges.collect()))
+    Software::sign(ApiVersionsResponse::default().with_api_keys(with_later_apis(ranges)))
 }
 
 /// A replica's Fetch, which waits no longer than a consumer's. The limit of bytes for consumers does not apply.

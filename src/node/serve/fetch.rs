@@ -118,6 +118,14 @@ pub fn fetched(
                     .with_leader_epoch(published.epoch.as_i32());
                 response.node_endpoints = cx.leader_at(&published).iter().map(translate::fetch_endpoint).collect();
             }
+            if refusal == Refusal::OutOfRange && published.log_start > Offset::ZERO {
+                partition.log_start_offset = published.log_start.as_i64();
+                // Kafka's clients ignore this field. A client that keeps a state machine can fetch the snapshot.
+                if let Some((id, _)) = cx.replica.snapshots().last() {
+                    (partition.snapshot_id.end_offset, partition.snapshot_id.epoch) =
+                        (id.end.as_i64(), id.epoch.as_i32());
+                }
+            }
         }
         other => unreachable!("a read is answered with {other:?}"),
     }

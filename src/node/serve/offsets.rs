@@ -71,13 +71,13 @@ pub fn list_offsets(cx: &Context<'_>, ticket: Ticket, asked: &ListOffsetsRequest
             return listing.fail(cx, errors::UNSUPPORTED_VERSION);
         }
         NEWEST => OffsetQuery::Newest(None),
-        // The start of the log, or the end of tiered storage. Neither moves back, so a former leader's answer does no
-        // harm.
+        // The start of the log, or the end of tiered storage. A former leader's answer does no harm: the present one
+        // refuses a Fetch below its own start.
         timestamp => {
             return match check_leader(&published, epoch) {
                 Err(refusal) => listing.refuse(cx, refusal),
                 Ok(()) if timestamp == LATEST_TIERED => listing.tell(cx, None),
-                Ok(()) => listing.tell(cx, Some((NO_TIMESTAMP, published.log_start, cx.times.first_epoch()))),
+                Ok(()) => listing.tell(cx, Some((NO_TIMESTAMP, published.log_start, cx.replica.first_epoch()))),
             };
         }
     };
@@ -109,6 +109,13 @@ impl Listing {
                 self.search(cx, ticket)
             }
             TicketResponse::Records { batches, .. } => self.on_records(cx, ticket, &batches),
+            // Cleaning has passed the search.
+            TicketResponse::Refused(Refusal::OutOfRange) => {
+                if let OffsetQuery::Newest(so_far) = &mut self.query {
+                    *so_far = None;
+                }
+                self.search(cx, ticket)
+            }
             TicketResponse::Refused(refusal) => self.refuse(cx, refusal),
             other => unreachable!("a ListOffsets is answered with {other:?}"),
         }
@@ -117,8 +124,11 @@ impl Listing {
     /// Begins to read the log where the index says.
     fn search(mut self, cx: &Context<'_>, ticket: Ticket) -> Handled {
         if let OffsetQuery::Newest(None) = self.query {
-            self.query = OffsetQuery::Newest(cx.times.max_timestamp());
-            return self.read(cx, ticket, cx.times.end());
+            // If cleaning may have removed the newest record of the index, the whole log is searched.
+            let start = cx.replica.published().log_start;
+            let newest = cx.times.max_timestamp().filter(|&newest| cx.times.search_from(newest) >= start);
+            self.query = OffsetQuery::Newest(newest);
+            return self.read(cx, ticket, if newest.is_some() { cx.times.end() } else { start });
         }
         let OffsetQuery::Since(since) = self.query else { unreachable!("the latest offset is not searched for") };
         self.read(cx, ticket, cx.times.search_from(since))

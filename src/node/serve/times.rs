@@ -5,13 +5,15 @@
 //! or later lies in the first stretch whose largest timestamp is t or later, even where timestamps go down along the
 //! log. So a search reads one stretch.
 //!
-//! The index grows with every batch that the machine applies: all committed ones, in order. After a restart they are
-//! read from the disk again. Beyond its [end](TimeIndex::end), a search reads the log itself.
+//! The index grows with every batch that the machine applies: all committed ones, in order. A snapshot saves it, with the
+//! stretches that cleaning has removed. Beyond its [end](TimeIndex::end), a search reads the log itself.
 //!
 //! **Invariants**
 //! - Neither offsets nor largest timestamps go down from one stretch to the next.
 //! - There are at most `STRETCHES_MAX` stretches. Before there would be more, neighbours are merged in pairs, and later
 //!   stretches are twice as long.
+
+use bytes::{Buf, BufMut};
 
 use crate::ids::{Epoch, Offset};
 use crate::record::RecordBatch;
@@ -49,6 +51,33 @@ impl Default for TimeIndex {
 }
 
 impl TimeIndex {
+    /// The index of a snapshot; `None` for other bytes.
+    pub(crate) fn restored(mut bytes: &[u8]) -> Option<TimeIndex> {
+        let mut word = || bytes.try_get_u64().ok();
+        let (end, last_bytes, stretch_bytes) = (Offset(word()?), word()? as usize, word()? as usize);
+        let stretch = || Some(Stretch { begin: Offset(word()?), max_timestamp: Timestamp(word()?.cast_signed()) });
+        Some(TimeIndex {
+            stretches: std::iter::from_fn(stretch).collect(),
+            last_bytes,
+            stretch_bytes,
+            end,
+            first_epoch: None,
+        })
+    }
+
+    /// The index for a snapshot, in words of 8 bytes: its end, the bytes of the last stretch and of a full one, and then the first
+    /// offset and the largest timestamp of each stretch.
+    pub(crate) fn save(&self) -> Vec<u8> {
+        let mut out = Vec::new();
+        let stretches =
+            self.stretches.iter().flat_map(|stretch| [stretch.begin.0, stretch.max_timestamp.0.cast_unsigned()]);
+        [self.end.0, self.last_bytes as u64, self.stretch_bytes as u64]
+            .into_iter()
+            .chain(stretches)
+            .for_each(|word| out.put_u64(word));
+        out
+    }
+
     /// Adds the batch that the machine has applied last.
     pub fn push(&mut self, batch: &RecordBatch) {
         let before = self.max_timestamp();
@@ -82,7 +111,7 @@ impl TimeIndex {
         self.end
     }
 
-    /// The epoch of the first record in the log.
+    /// The epoch of the first batch that was pushed.
     pub fn first_epoch(&self) -> Option<Epoch> {
         self.first_epoch
     }

@@ -127,14 +127,14 @@ fn response<'a>(
     }
 }
 
-fn only<'a, T>(list: &'a [T], what: &'static str) -> Result<&'a T, DecodeError> {
+pub(super) fn only<'a, T>(list: &'a [T], what: &'static str) -> Result<&'a T, DecodeError> {
     match list {
         [only] => Ok(only),
         list => Err(DecodeError::new(0, what, "one", list.len())),
     }
 }
 
-fn check_place(is_topic: bool, partition: i32) -> Result<(), DecodeError> {
+pub(super) fn check_place(is_topic: bool, partition: i32) -> Result<(), DecodeError> {
     match is_topic && partition == 0 {
         true => Ok(()),
         false => {

@@ -5,10 +5,12 @@
 //! | [`translate`] | decodes requests; encodes requests and responses |
 //! | [`answers`] | decodes responses |
 //! | [`replica_fetch`] | a faster reader and writer for the usual Fetch of a replica and its response |
+//! | `fetch_snapshot` | FetchSnapshot and its response |
 //! | [`peer_request`] | decodes frames for drivers that watch the wire |
 //! | [`names`], [`fetched`] | the names that messages contain; the batches in a Fetch response |
 
 pub mod answers;
+pub(crate) mod fetch_snapshot;
 pub mod fetched;
 pub mod names;
 pub mod peer_request;

@@ -444,7 +444,7 @@ fn epoch(value: i32) -> Result<Epoch, Refused> {
     Epoch::from_i32(value).ok_or(Refused::Partition(ErrorCode::InvalidRequest))
 }
 
-fn replica(id: BrokerId, directory: Uuid) -> Option<ReplicaKey> {
+pub(super) fn replica(id: BrokerId, directory: Uuid) -> Option<ReplicaKey> {
     let directory = (!directory.is_nil()).then(|| DirectoryId(directory.into_bytes()));
     ReplicaId::from_i32(id.0).map(|id| ReplicaKey { id, directory })
 }
@@ -453,11 +453,11 @@ fn leader_or_nobody(answer: &Response) -> BrokerId {
     answer.leader.map_or(NOBODY, |id| BrokerId(id.as_i32()))
 }
 
-fn id_or_none(key: Option<ReplicaKey>) -> BrokerId {
+pub(super) fn id_or_none(key: Option<ReplicaKey>) -> BrokerId {
     key.map_or(NOBODY, |key| BrokerId(key.id.as_i32()))
 }
 
-fn directory_or_nil(key: Option<ReplicaKey>) -> Uuid {
+pub(super) fn directory_or_nil(key: Option<ReplicaKey>) -> Uuid {
     key.and_then(|key| key.directory).map_or(Uuid::nil(), |directory| Uuid::from_bytes(directory.0))
 }
 

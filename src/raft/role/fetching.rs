@@ -9,10 +9,10 @@ use crate::ids::{Epoch, Offset, ReplicaKey};
 use crate::plant::Plant;
 use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::Context;
-use crate::raft::message::{FetchRequest, SaidHighWatermark};
-use crate::raft::{Destination, Request};
+use crate::raft::message::{FetchRequest, FetchSnapshotRequest, SaidHighWatermark};
+use crate::raft::{Destination, Request, SnapshotEffect};
 
-/// Fetches from the leader, or from another node if the leader does not answer.
+/// Fetches records or the next chunk of a snapshot from the leader, or records from another node if the leader does not answer.
 pub(in crate::raft) fn fetch_from_leader(ctx: &mut Context) {
     let Some(offset) = offset_to_fetch(ctx) else { return };
     let Some(leader) = ctx.election.leader else { return };
@@ -32,7 +32,13 @@ pub(in crate::raft) fn fetch_from_leader(ctx: &mut Context) {
     }
     let Some(endpoint) = ctx.leader_endpoint().cloned() else { return };
     let key = ctx.voters().find(leader).map_or(ReplicaKey::of(leader), |voter| voter.key);
-    send(ctx, peer, Destination { replica: Some(key), endpoint }, offset);
+    let to = Destination { replica: Some(key), endpoint };
+    let Some((id, position)) = ctx.snapshots.download() else { return send(ctx, peer, to, offset) };
+    let (epoch, max_bytes) = (Some(ctx.election.epoch), ctx.snapshots.settings().chunk_bytes);
+    let body =
+        FetchSnapshotRequest { replica: Some(ctx.key), epoch, id: Some(id), position: Some(position), max_bytes };
+    let call = ctx.start_call(peer, SentRequest::FetchSnapshot);
+    ctx.emit(SnapshotEffect::Send { to, call, body });
 }
 
 /// Fetches from any node that is ready. The answer names the leader.
@@ -44,7 +50,7 @@ pub(in crate::raft) fn fetch_from_anybody(ctx: &mut Context) {
 
 /// The offset of the next fetch; `None` while no fetch may be sent.
 fn offset_to_fetch(ctx: &Context) -> Option<Offset> {
-    if ctx.calls.is_any_outstanding() || ctx.shutdown.is_closing() {
+    if ctx.calls.is_any_outstanding() || ctx.shutdown.is_closing() || ctx.snapshots.waits_for_disk(ctx.disk_done) {
         return None;
     }
     // R2 holds for retries, too.

@@ -4,9 +4,10 @@ use crate::ids::{Epoch, Offset};
 use crate::plant::Plant;
 use crate::raft::calls::Peer;
 use crate::raft::context::Context;
-use crate::raft::message::{FetchResponse, Fetched};
+use crate::raft::message::{FetchResponse, Fetched, SnapshotChunk};
 use crate::raft::role::fetching;
 use crate::raft::role::next::{Next, Transition};
+use crate::raft::snapshots::installing;
 use crate::raft::{Note, recovering};
 use crate::record::{ControlRecord, RecordBatch};
 use crate::time::Instant;
@@ -58,6 +59,9 @@ impl Follower {
     /// Handles the leader's answer to a fetch from `asked`, which was the end of the log. (Kafka:
     /// `handleFetchResponse`.)
     pub fn on_fetched(&mut self, ctx: &mut Context, from: Peer, asked: Offset, response: FetchResponse) {
+        if !matches!(response.found, Fetched::Snapshot(_)) {
+            installing::abandon(ctx, "the leader serves its log");
+        }
         let accepted = match response.found {
             Fetched::Records(batches) => self.accept_records(ctx, asked, batches, response.high_watermark),
             Fetched::Diverging { epoch, end } => {
@@ -67,18 +71,34 @@ impl Follower {
                 self.promised = None;
                 accept_divergence(ctx, epoch, end)
             }
-            Fetched::Snapshot(_) => Err("a snapshot was offered, and none can be taken"),
+            Fetched::Snapshot(id) => match installing::on_offer(ctx, id) {
+                Ok(false) => return ctx.back_off(from),
+                offer => offer.map(drop),
+            },
         };
         if let Err(what) = accepted {
             ctx.contradiction(what);
             ctx.fetch_is_retry = true;
             return ctx.back_off(from);
         }
+        self.restart_timer(ctx);
+        self.has_fetched = true;
+        ctx.fetch_is_retry = false;
+    }
+
+    /// Handles the leader's answer to a FetchSnapshot. (Kafka: `handleFetchSnapshotResponse`.)
+    pub fn on_chunk(&mut self, ctx: &mut Context, from: Peer, chunk: SnapshotChunk) {
+        self.restart_timer(ctx);
+        if !installing::on_chunk(ctx, chunk) {
+            ctx.back_off(from);
+        }
+    }
+
+    /// Gives the leader another fetch timeout, unless it has resigned.
+    pub fn restart_timer(&mut self, ctx: &Context) {
         if !self.leader_resigned {
             self.fetch_deadline = ctx.instant() + ctx.fetch_timeout();
         }
-        self.has_fetched = true;
-        ctx.fetch_is_retry = false;
     }
 
     /// More of the log is flushed, so the reported high watermark takes effect up to there.

@@ -3,7 +3,7 @@
 //! The leader flushes its log while it replicates it: an append goes to the disk and to the parked fetches in the same
 //! step, and counts for the leader's own log only when it is flushed (R6). The submodules handle the requests:
 //! `fetches` those of replicas, `reads` those of consumers, `loads` both if the records are no longer in memory,
-//! `proposals` those of producers, and `confirms` linearizable reads. This file contains the progress of the replicas,
+//! `snapshots` FetchSnapshot, `proposals` those of producers, and `confirms` linearizable reads. This file contains the progress of the replicas,
 //! the high watermark, check-quorum and the heartbeats.
 //!
 //! **Invariants**
@@ -16,6 +16,7 @@ pub(in crate::raft) mod fetches;
 pub(in crate::raft) mod loads;
 pub(in crate::raft) mod proposals;
 pub(in crate::raft) mod reads;
+pub(in crate::raft) mod snapshots;
 
 use std::cmp::Reverse;
 use std::time::Duration;
@@ -32,6 +33,7 @@ use crate::raft::role::leader::loads::Loads;
 use crate::raft::role::leader::proposals::Proposals;
 use crate::raft::role::leader::reads::ParkedRead;
 use crate::raft::role::next::{Next, Transition};
+use crate::raft::snapshots::verifying;
 use crate::raft::voters::high_watermark;
 use crate::raft::{LinkId, Note, Progress, Request};
 use crate::record::{BatchBuilder, ControlRecord};
@@ -217,6 +219,7 @@ impl Leader {
         if self.unreadable.is_none_or(|known| from < known) {
             self.unreadable = Some(from);
             ctx.note(Note::Unreadable { from });
+            verifying::on_unreadable(ctx, from);
         }
     }
 
@@ -264,6 +267,12 @@ impl Leader {
         if any_confirms {
             replica.recognised = Some(Recognition { after: moment + 1, answered_on: link, asked_on: link });
         }
+        self.note_contact(ctx, index);
+    }
+
+    /// Counts a Fetch or a FetchSnapshot for check-quorum.
+    fn note_contact(&mut self, ctx: &Context, index: usize) {
+        let replica = &mut self.replicas[index];
         replica.last_fetch = Some(ctx.now);
         replica.counts_for_quorum = replica.is_voter || ctx.plants().contains(Plant::ObserversKeepLeader);
         let fetched = self.replicas.iter().filter(|replica| replica.counts_for_quorum).count();

@@ -52,12 +52,18 @@ impl Leader {
         match ctx.log.position(offset, last_epoch) {
             Position::Valid => self.serve(ctx, fetch),
             Position::Diverging { epoch, end } => self.reply(ctx, &fetch, Fetched::Diverging { epoch, end }),
-            // There are no snapshots to offer.
-            Position::BeforeStart => {
-                self.note_answer(&fetch);
-                ctx.respond_fetch_error(ticket, ErrorCode::OffsetOutOfRange);
-            }
+            Position::BeforeStart => self.offer_snapshot(ctx, &fetch),
         }
+    }
+
+    /// R15: the log cannot serve this fetch, so the replica needs the newest snapshot.
+    fn offer_snapshot(&mut self, ctx: &mut Context, fetch: &ParkedFetch) {
+        let Some(id) = ctx.snapshots.newest() else {
+            self.note_answer(fetch);
+            return ctx.respond_fetch_error(fetch.ticket, ErrorCode::OffsetOutOfRange);
+        };
+        ctx.snapshots.request(id, ctx.now.monotonic);
+        self.reply(ctx, fetch, Fetched::Snapshot(id));
     }
 
     /// The replica's log matches up to its offset. This counts as progress, and the replica gets the next records.
@@ -100,10 +106,14 @@ impl Leader {
         self.fetches.park(fetch.ticket, ctx.instant() + fetch.request.max_wait, fetch);
     }
 
-    /// Handles the records for a fetch from the disk. The leader's log only grows, so the fetch position is still
-    /// valid.
+    /// Handles the records for a fetch from the disk. A leader truncates nothing, so the fetch position is still valid,
+    /// unless cleaning has passed it (R14).
     pub(super) fn on_fetch_loaded(&mut self, ctx: &mut Context, fetch: ParkedFetch, bytes: Result<Bytes, Gone>) {
-        let batches = bytes.map(|bytes| batches_from(&bytes, fetch.offset, ctx.log.end(), fetch.bytes_max(ctx)));
+        if fetch.offset < ctx.log.start() {
+            return self.offer_snapshot(ctx, &fetch);
+        }
+        let batches =
+            bytes.map(|bytes| batches_from(&bytes, &ctx.log, fetch.offset..ctx.log.end(), fetch.bytes_max(ctx)));
         match batches {
             Ok(batches) if !batches.is_empty() => self.reply(ctx, &fetch, Fetched::Records(batches)),
             _ => {
@@ -163,6 +173,9 @@ impl Leader {
 
     /// Computes the answer to a parked fetch.
     fn answer_parked(&mut self, ctx: &mut Context, fetch: ParkedFetch) {
+        if fetch.offset < ctx.log.start() {
+            return self.offer_snapshot(ctx, &fetch);
+        }
         match ctx.log.read(fetch.offset, ctx.log.end(), fetch.bytes_max(ctx)) {
             Slice::Batches(batches) => self.reply(ctx, &fetch, Fetched::Records(batches)),
             Slice::Cold => self.load(ctx, Loading::Fetch(fetch)),

@@ -1,4 +1,4 @@
-//! Fetches and reads of records that are no longer in memory, and must be read from the disk.
+//! Requests that must read the disk: for records that are no longer in memory, or for a snapshot.
 //!
 //! At most `loads_max` disk reads are under way. Further requests wait for their turn. One turn is for the most urgent
 //! request: a replica's, or else that of the consumer with the earliest deadline. The next turn is for the consumer that
@@ -14,13 +14,15 @@ use std::collections::VecDeque;
 
 use bytes::Bytes;
 
-use crate::ids::{Offset, ReplicaKey};
-use crate::log::{Gone, LoadId};
+use crate::ids::ReplicaKey;
+use crate::log::{Gone, LoadId, Stored};
 use crate::raft::context::Context;
+use crate::raft::message::SnapshotChunk;
 use crate::raft::parked::Parked;
 use crate::raft::role::leader::Leader;
 use crate::raft::role::leader::fetches::ParkedFetch;
 use crate::raft::role::leader::reads::ParkedRead;
+use crate::raft::role::leader::snapshots::ParkedChunk;
 use crate::raft::{ErrorCode, Ticket};
 use crate::time::Instant;
 
@@ -41,6 +43,7 @@ pub(in crate::raft) struct Loads {
 pub(in crate::raft) enum Loading {
     Fetch(ParkedFetch),
     Read(ParkedRead),
+    Chunk(ParkedChunk),
 }
 
 impl Loading {
@@ -48,6 +51,7 @@ impl Loading {
         match self {
             Loading::Fetch(fetch) => fetch.ticket,
             Loading::Read(read) => read.ticket,
+            Loading::Chunk(chunk) => chunk.ticket,
         }
     }
 
@@ -57,14 +61,18 @@ impl Loading {
         let own = match self {
             Loading::Fetch(fetch) => ctx.instant() + fetch.request.max_wait,
             Loading::Read(read) => read.limits.deadline,
+            Loading::Chunk(_) => ctx.instant(),
         };
         own.max(ctx.instant() + ctx.config.load_timeout)
     }
 
-    fn range(&self, ctx: &Context) -> (Offset, usize) {
-        match self {
-            Loading::Fetch(fetch) => (fetch.offset, fetch.bytes_max(ctx)),
-            Loading::Read(read) => (read.from, read.limits.bytes_max),
+    fn begin(&self, ctx: &mut Context) -> LoadId {
+        match *self {
+            Loading::Fetch(fetch) => ctx.load(fetch.offset, fetch.bytes_max(ctx)),
+            Loading::Read(read) => ctx.load(read.from, read.limits.bytes_max),
+            Loading::Chunk(ParkedChunk { id, position, bytes_max, .. }) => {
+                ctx.load_stored(Stored::Snapshot { id, position, bytes_max })
+            }
         }
     }
 }
@@ -82,7 +90,7 @@ impl Loads {
         assert!(taken.len() <= 1, "a replica has one fetch at most");
         taken.into_iter().find_map(|parked| match parked.what {
             Loading::Fetch(fetch) => Some(fetch),
-            Loading::Read(_) => None,
+            Loading::Read(_) | Loading::Chunk(_) => None,
         })
     }
 
@@ -108,8 +116,7 @@ impl Loads {
         while self.under_way.len() < ctx.config.loads_max {
             let Some(ticket) = self.take_next() else { return };
             if let Some(parked) = self.waiting.get(ticket) {
-                let (from, bytes_max) = parked.what.range(ctx);
-                self.under_way.push((ctx.load(from, bytes_max), ticket));
+                self.under_way.push((parked.what.begin(ctx), ticket));
                 self.is_urgent_next = !self.is_urgent_next;
             }
         }
@@ -157,6 +164,7 @@ impl Leader {
         match self.loads.waiting.take(ticket).map(|parked| parked.what) {
             Some(Loading::Fetch(fetch)) => self.on_fetch_loaded(ctx, fetch, bytes),
             Some(Loading::Read(read)) => self.on_read_loaded(ctx, read, bytes),
+            Some(Loading::Chunk(chunk)) => chunk.answer(ctx, bytes),
             None => {}
         }
         self.loads.begin(ctx);
@@ -179,6 +187,9 @@ impl Leader {
             match parked.what {
                 Loading::Fetch(fetch) => ctx.respond_fetch_error(fetch.ticket, ErrorCode::NotLeaderOrFollower),
                 Loading::Read(read) => ctx.refuse_not_leader(read.ticket),
+                Loading::Chunk(chunk) => {
+                    ctx.respond_chunk(chunk.ticket, ErrorCode::NotLeaderOrFollower, SnapshotChunk::None)
+                }
             }
         }
     }
@@ -188,6 +199,7 @@ impl Leader {
         match loading {
             Loading::Fetch(fetch) => self.reply_nothing(ctx, &fetch),
             Loading::Read(read) => read.answer(ctx, Vec::new()),
+            Loading::Chunk(chunk) => chunk.answer(ctx, Ok(Bytes::new())),
         }
     }
 }

@@ -199,7 +199,7 @@ fn judge(
             .producer()
             .is_some_and(|stamp| stamp.base_sequence.checked_add_unsigned(batch.header.last_offset_delta).is_none())
     };
-    match ctx.log.producers().admit(&batches[0], ctx.log.start()) {
+    match ctx.log.producers().admit(&batches[0], Offset::ZERO) {
         Ok(_) if ctx.plants().contains(Plant::SequencesNeverWrap) && wraps(&batches[0]) => {
             Err(Refusal::Sequence(SequenceError::OutOfOrder))
         }

@@ -35,9 +35,6 @@ enum Patience {
 impl Leader {
     /// Answers a consumer with committed records, at once or when there are enough.
     pub fn on_read(&mut self, ctx: &mut Context, ticket: Ticket, from: Offset, limits: ReadLimits) {
-        if from < ctx.log.start() {
-            return ctx.refuse(ticket, Refusal::OutOfRange);
-        }
         if from > ctx.log.end() {
             return self.refuse_when_confirmed(ctx, ticket, limits.deadline, Refusal::OutOfRange);
         }
@@ -61,10 +58,14 @@ impl Leader {
         }
     }
 
-    /// Handles the records for a read from the disk. Committed records never change, so they are still valid.
+    /// Handles the records for a read from the disk. Committed records never change, so they are still valid,
+    /// unless cleaning has passed them (R14).
     pub(super) fn on_read_loaded(&mut self, ctx: &mut Context, read: ParkedRead, bytes: Result<Bytes, Gone>) {
+        if read.from < ctx.log.start() {
+            return ctx.refuse(read.ticket, Refusal::OutOfRange);
+        }
         let below = readable_end(ctx);
-        let batches = bytes.map(|bytes| batches_from(&bytes, read.from, below, read.limits.bytes_max));
+        let batches = bytes.map(|bytes| batches_from(&bytes, &ctx.log, read.from..below, read.limits.bytes_max));
         match batches {
             Ok(batches) if !batches.is_empty() => read.answer(ctx, batches),
             _ => {
@@ -86,6 +87,9 @@ impl Leader {
 
     /// Answers a read, or parks it if it has too few bytes and may wait.
     fn serve_read(&mut self, ctx: &mut Context, mut read: ParkedRead, patience: Patience) {
+        if read.from < ctx.log.start() {
+            return ctx.refuse(read.ticket, Refusal::OutOfRange);
+        }
         let below = readable_end(ctx);
         if patience == Patience::MayWait && !read.has_enough(ctx, below) {
             return self.reads.park(read.ticket, read.limits.deadline, read);

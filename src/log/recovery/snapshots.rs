@@ -1,0 +1,227 @@
+//! Finds the newest valid snapshot, and decides whether the log continues it (R16).
+//!
+//! | the log | `delete` | `keep` |
+//! |---|---|---|
+//! | begins at the snapshot's end, or has its last record | stays | stays |
+//! | is damaged only in segments below the snapshot | loses these segments | is cut at the damage, unless no recovery point was ever written |
+//! | ends below the snapshot, or differs from it | is replaced by an empty one at the snapshot's end | the same, unless it begins at 0 and a leader can refill it |
+//! | begins above 0, and no valid snapshot reaches its start | is removed: synced data is missing | stays |
+
+use std::collections::BTreeMap;
+
+use bytes::{Buf, Bytes};
+use litemap::LiteMap;
+
+use crate::ids::Offset;
+use crate::log::recovery::scan::Scan;
+use crate::log::recovery::{Recovery, RecoveryError};
+use crate::log::snapshot::{FORMAT_VERSION, Snapshot};
+use crate::log::{Cleanup, FileName, FileRange, SnapshotFile, SnapshotId, SnapshotSettings};
+use crate::plant::Plant;
+use crate::record::{DecodeError, HEADER_BYTES};
+use crate::time::Timestamp;
+
+/// The snapshots of a node after recovery.
+#[derive(Clone, Debug)]
+pub(crate) struct FoundSnapshots {
+    pub settings: SnapshotSettings,
+    /// The newest snapshot, which the log continues.
+    pub newest: Option<Snapshot>,
+    /// That snapshot and the older ones that the log continues.
+    pub files: BTreeMap<SnapshotId, SnapshotFile>,
+    /// Whether the newest valid snapshot is Kafka's. A snapshot of this node would hide its metadata.
+    pub is_kafkas: bool,
+    /// Recovery has not read the records below this offset.
+    pub skipped_end: Offset,
+}
+
+/// A whole segment or snapshot that recovery removes, and why.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Discarded {
+    pub file: FileName,
+    pub reason: String,
+    /// Whether the reason is damage, which no crash causes.
+    pub is_damaged: bool,
+}
+
+/// The search for the newest valid snapshot.
+#[derive(Debug)]
+pub(super) struct Search {
+    /// The snapshots that were not read yet, with their lengths, oldest first.
+    unread: Vec<(SnapshotId, u64)>,
+    pub found: FoundSnapshots,
+    pub discarded: Vec<Discarded>,
+    /// Whether all segments are removed.
+    pub replaces_log: bool,
+}
+
+/// The reason why synced data is missing although the log reaches the recovery point.
+pub(super) type Missing = Option<(FileName, String)>;
+
+impl Search {
+    /// Considers the snapshots that reach the start of the log. The bootstrap checkpoint stands for no records.
+    pub fn new(files: &LiteMap<FileName, u64>, start: Offset, settings: SnapshotSettings) -> Search {
+        let unread = snapshots_in(files).filter(|(id, _)| id.end >= start).collect();
+        let found =
+            FoundSnapshots { settings, newest: None, files: BTreeMap::new(), is_kafkas: false, skipped_end: start };
+        Search { unread, found, discarded: Vec::new(), replaces_log: false }
+    }
+
+    /// Takes the bytes of the last requested range, and requests the next one. Of the snapshots before the newest valid one,
+    /// only the time is read.
+    pub fn next(&mut self, supplied: Option<Bytes>) -> Result<Option<FileRange>, RecoveryError> {
+        if let Some(bytes) = supplied {
+            let (id, length) = self.unread.pop().expect("invariant: the bytes of a file that was asked for");
+            if let Some(written) = self.read(id, &bytes)? {
+                self.found.files.insert(id, SnapshotFile { bytes: length, written });
+            }
+        }
+        let most = if self.found.newest.is_some() { HEADER_BYTES as u64 } else { u64::MAX };
+        let range = |&(id, length): &(SnapshotId, u64)| FileRange {
+            file: FileName::Snapshot(id),
+            at: 0,
+            length: most.min(length),
+        };
+        Ok(self.unread.last().map(range))
+    }
+
+    fn read(&mut self, id: SnapshotId, bytes: &Bytes) -> Result<Option<Timestamp>, RecoveryError> {
+        if self.found.newest.is_some() {
+            return Ok(Some(Timestamp(bytes.get(MAX_TIMESTAMP).map_or(0, |mut field| field.get_i64()))));
+        }
+        let file = FileName::Snapshot(id);
+        match Snapshot::verify(id, bytes, self.found.settings.plants) {
+            Ok(snapshot) => {
+                self.found.is_kafkas = snapshot.state.is_none();
+                Ok(Some(self.found.newest.insert(snapshot).written))
+            }
+            Err(DecodeError { at, what, expected, found, .. }) => {
+                let reason = format!("{what}: expected {expected}, found {found}");
+                if what == FORMAT_VERSION {
+                    return Err(RecoveryError {
+                        file,
+                        at: at as u64,
+                        reason: format!("{reason}. A newer kraftbed wrote it"),
+                    });
+                }
+                self.discarded.push(Discarded { file, reason: format!("byte {at}: {reason}"), is_damaged: true });
+                Ok(None)
+            }
+        }
+    }
+
+    fn discard(&mut self, files: impl Iterator<Item = FileName>, reason: &str, is_damaged: bool) {
+        self.discarded.extend(files.map(|file| Discarded { file, reason: reason.to_owned(), is_damaged }));
+    }
+
+    /// Goes on without any snapshot. Those of Kafka stay in the directory.
+    fn give_up(&mut self, reason: &str) {
+        let ids = std::mem::take(&mut self.found.files).into_keys();
+        if self.found.newest.take().is_some() && !self.found.is_kafkas {
+            self.discard(ids.map(FileName::Snapshot), reason, true);
+        }
+    }
+}
+
+impl Recovery {
+    /// The whole segments and snapshots that the repairs remove. It is complete before the first repair.
+    pub(crate) fn discarded(&self) -> &[Discarded] {
+        self.search.as_ref().map_or(&[], |search| &search.discarded)
+    }
+
+    pub(super) fn newest_snapshot(&self) -> Option<&Snapshot> {
+        self.search.as_ref()?.found.newest.as_ref()
+    }
+
+    /// Begins to read the segments from `start` on.
+    pub(super) fn begin_scan(&mut self, start: Offset) {
+        self.scan = Scan::new(&self.files, start, &self.options);
+        let Some(search) = &mut self.search else { return };
+        search.found.skipped_end = self.scan.start();
+        self.scan.follow(search.found.newest.as_ref(), self.texts.checkpoint.as_ref());
+    }
+
+    /// Begins another scan if this one has shown that another start or no snapshot is needed. Returns whether it has.
+    pub(super) fn scans_again(&mut self) -> bool {
+        let Some((id, search)) = self.newest_snapshot().map(|newest| newest.id).zip(self.search.as_mut()) else {
+            return false;
+        };
+        let (is_kept, point) = (search.found.settings.cleanup == Cleanup::Keep, self.texts.recovery_point);
+        if let Some((next, why)) = self.scan.next_after_damage().filter(|(next, _)| *next <= id.end)
+            && (!is_kept || point.is_none())
+        {
+            let below = segments_in(&self.files).filter(|base| (self.scan.start()..next).contains(base));
+            search.discard(below.map(FileName::Segment), &format!("snapshot {id} replaces it ({why})"), true);
+            self.begin_scan(next);
+            return true;
+        }
+        let has_had_records = self.scan.end().max(point.unwrap_or_default()) > Offset::ZERO;
+        let can_refill = is_kept && self.scan.start() == Offset::ZERO && has_had_records && !self.options.is_only_voter;
+        if self.scan.continues(id) || !can_refill {
+            return false;
+        }
+        let reason = format!("the log ends at {}, and does not have the last record of snapshot {id}", self.scan.end());
+        if id.end > self.scan.end() && self.texts.marker.is_none() {
+            self.missing = Some((FileName::Snapshot(id), reason.clone()));
+        }
+        search.give_up(&reason);
+        self.begin_scan(Offset::ZERO);
+        true
+    }
+
+    /// Why the log cannot be used, if it begins above 0 without a snapshot and was cleaned.
+    pub(super) fn lacks_snapshot(&self) -> Missing {
+        let (search, start) = (self.search.as_ref()?, self.scan.start());
+        let settings = &search.found.settings;
+        let is_needed = settings.cleanup == Cleanup::Delete && !settings.plants.contains(Plant::StartsWithoutSnapshot);
+        if !is_needed || start == Offset::ZERO || search.found.newest.is_some() {
+            return None;
+        }
+        Some(match search.discarded.first() {
+            Some(damaged) => {
+                (damaged.file, format!("the log begins at {start}, and its snapshot is damaged: {}", damaged.reason))
+            }
+            None => {
+                (FileName::Segment(start), format!("the log begins at {start}, and no snapshot has the records before"))
+            }
+        })
+    }
+
+    /// Replaces a log that does not continue the snapshot, and discards the snapshots below the start of the log.
+    pub(super) fn fit_log_to_snapshot(&mut self) {
+        let lacks = self.lacks_snapshot().map(|(_, reason)| reason);
+        let other = self.newest_snapshot().map(|newest| newest.id).filter(|&id| !self.scan.continues(id));
+        let Some(search) = &mut self.search else { return };
+        if let Some(reason) = lacks.clone().or(other.map(|id| format!("snapshot {id} replaces it"))) {
+            let damage = self.scan.next_after_damage().map(|(_, why)| format!(" ({why})"));
+            search.discarded.retain(|earlier| !matches!(earlier.file, FileName::Segment(_)));
+            let segments = segments_in(&self.files).map(FileName::Segment);
+            search.discard(segments, &(reason + &damage.unwrap_or_default()), lacks.is_some());
+            search.replaces_log = true;
+            self.scan = Scan::empty(search.found.newest.as_ref(), &self.options);
+            search.found.skipped_end = self.scan.start();
+        }
+        let start = self.scan.start();
+        search.found.files.retain(|id, _| id.end >= start);
+        if search.found.newest.is_some() || search.replaces_log {
+            let is_listed = |file: &FileName| search.discarded.iter().any(|known| known.file == *file);
+            let stale = snapshots_in(&self.files).filter(|(id, _)| !search.found.files.contains_key(id));
+            let stale: Vec<_> = stale.map(|(id, _)| FileName::Snapshot(id)).filter(|file| !is_listed(file)).collect();
+            search.discard(stale.into_iter(), "the log does not continue it", false);
+        }
+    }
+}
+
+fn snapshots_in(files: &LiteMap<FileName, u64>) -> impl Iterator<Item = (SnapshotId, u64)> {
+    files.iter().filter_map(|(file, length)| match file {
+        FileName::Snapshot(id) if id.end > Offset::ZERO => Some((*id, *length)),
+        _ => None,
+    })
+}
+
+fn segments_in(files: &LiteMap<FileName, u64>) -> impl Iterator<Item = Offset> {
+    files.keys().filter_map(|file| if let FileName::Segment(base) = file { Some(*base) } else { None })
+}
+
+/// The place of the largest timestamp in the header of a batch.
+const MAX_TIMESTAMP: std::ops::Range<usize> = 35..43;

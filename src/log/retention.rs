@@ -1,0 +1,121 @@
+//! The settings of snapshots, and the choice of the segments and snapshots that cleaning removes (R14).
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use crate::ids::Offset;
+use crate::log::SnapshotId;
+use crate::plant::Plants;
+use crate::time::Timestamp;
+
+/// When a node takes snapshots, and which records it keeps. The defaults are Kafka's, except that nothing is removed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct SnapshotSettings {
+    /// (`kraftbed.log.cleanup`.)
+    pub cleanup: Cleanup,
+    /// The applied bytes after which a snapshot is taken, 20 MiB. (`metadata.log.max.record.bytes.between.snapshots`.)
+    pub snapshot_bytes: u64,
+    /// The longest time for which an applied record is in no snapshot, 1 h. (`metadata.log.max.snapshot.interval.ms`.)
+    pub snapshot_interval: Option<Duration>,
+    /// The size of log and snapshots above which the oldest are removed, 100 MiB. (`metadata.max.retention.bytes`.)
+    pub retention_bytes: Option<u64>,
+    /// The age of the oldest snapshot above which it is removed, 7 days. (`metadata.max.retention.ms`.)
+    pub retention: Option<Duration>,
+    /// The most bytes of a snapshot in one write or one response, 1 MiB. (`controller.quorum.fetch.snapshot.max.bytes`.)
+    pub chunk_bytes: usize,
+    /// The segments that recovery has skipped are verified later, this many bytes at a time, 1 MiB.
+    pub verify_bytes: usize,
+    /// The pause before each of these reads, 250 ms.
+    pub verify_pause: Duration,
+    pub plants: Plants,
+}
+
+/// Whether the records below a snapshot are removed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) enum Cleanup {
+    /// Snapshots only shorten the start of the node.
+    #[default]
+    Keep,
+    Delete,
+}
+
+/// A snapshot that has its name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct SnapshotFile {
+    pub bytes: u64,
+    /// The time in its header.
+    pub written: Timestamp,
+}
+
+/// The files that remain after cleaning.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Cleaning {
+    /// The base offset of the first segment.
+    pub start: Offset,
+    pub oldest: SnapshotId,
+}
+
+impl Default for SnapshotSettings {
+    fn default() -> SnapshotSettings {
+        SnapshotSettings {
+            cleanup: Cleanup::Keep,
+            snapshot_bytes: 20 << 20,
+            snapshot_interval: Some(Duration::from_secs(3600)),
+            retention_bytes: Some(100 << 20),
+            retention: Some(Duration::from_secs(7 * 24 * 3600)),
+            chunk_bytes: 1 << 20,
+            verify_bytes: 1 << 20,
+            verify_pause: Duration::from_millis(250),
+            plants: Plants::NONE,
+        }
+    }
+}
+
+impl SnapshotSettings {
+    /// The size from which a snapshot ends the active segment. Cleaning removes only whole segments, and recovery reads the
+    /// whole segment in which the snapshot ends. A log that is kept gets fewer and larger files.
+    pub fn roll_bytes(&self) -> u64 {
+        match self.cleanup {
+            Cleanup::Keep => self.snapshot_bytes.saturating_mul(3),
+            Cleanup::Delete => 0,
+        }
+    }
+
+    /// Chooses the files to remove; `None` if all stay. `segments` has the base offset and the size of each. The snapshot
+    /// `needed` stays, with all later ones and the log above it. (Kafka: `KafkaRaftLog.maybeClean`.)
+    pub(in crate::log) fn cleaning(
+        &self,
+        mut segments: &[(Offset, u64)],
+        snapshots: &BTreeMap<SnapshotId, SnapshotFile>,
+        needed: SnapshotId,
+        now: Timestamp,
+    ) -> Option<Cleaning> {
+        let mut bytes: u64 =
+            snapshots.values().map(|file| file.bytes).chain(segments.iter().map(|&(_, size)| size)).sum();
+        let mut cleaning = None;
+        for (removed, (oldest, &next)) in snapshots.values().zip(snapshots.keys().skip(1)).enumerate() {
+            let age = Duration::from_millis(now.0.saturating_sub(oldest.written.0).max(0).unsigned_abs());
+            let is_due = match self.cleanup {
+                Cleanup::Keep => snapshots.len() - removed > KEPT_SNAPSHOTS,
+                Cleanup::Delete => {
+                    self.retention_bytes.is_some_and(|most| most < bytes)
+                        || self.retention.is_some_and(|most| most < age)
+                }
+            };
+            if !is_due || next > needed {
+                break;
+            }
+            bytes -= oldest.bytes;
+            while let (Cleanup::Delete, [(_, size), later @ ..]) = (self.cleanup, segments)
+                && later.first().is_some_and(|&(base, _)| base <= next.end)
+            {
+                (bytes, segments) = (bytes - size, later);
+            }
+            cleaning = Some(Cleaning { start: segments.first()?.0, oldest: next });
+        }
+        cleaning
+    }
+}
+
+/// The snapshots of a log that is kept. The older one replaces a damaged newer one.
+const KEPT_SNAPSHOTS: usize = 2;

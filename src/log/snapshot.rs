@@ -1,0 +1,190 @@
+//! The content of a snapshot file, in Kafka's format (KIP-630).
+//!
+//! A snapshot is a sequence of record batches whose offsets begin at 0. Kafka's controllers put cluster metadata between the
+//! header and the footer, which this node keeps and serves, but does not read. Its own snapshots have these records there,
+//! without keys:
+//!
+//! ```text
+//!  control batch   SNAPSHOT_HEADER, then KRAFT_VERSION and KRAFT_VOTERS if the log has any
+//!
+//!                  0            8         10     18       22
+//!  first value     ├────────────┼─────────┼──────┼────────┼───────────────┤
+//!                  "kraftbed"   version 1 end    epoch    name of the machine
+//!
+//!                  0         1
+//!  other values    ├─────────┼──────────────────┤    section 1: producers, 2: time index, 3: state machine
+//!                  section   up to 256 KiB of it
+//!
+//!  control batch   SNAPSHOT_FOOTER
+//! ```
+//!
+//! Numbers are big-endian. Two snapshots with one id have the same state, but may differ in their bytes.
+
+use bytes::{Buf, BufMut, Bytes};
+
+use crate::ids::{Epoch, Offset};
+use crate::log::{ProducerTable, SnapshotId};
+use crate::plant::{Plant, Plants};
+use crate::record::batch::seal_again;
+use crate::record::{BatchBuilder, ControlRecord, DecodeError, RecordBatch};
+use crate::time::Timestamp;
+
+/// The state that the committed records below `id.end` leave.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Snapshot {
+    pub id: SnapshotId,
+    /// The time in the header. In this node's snapshots it comes from the node's clock, because clients set the times of records.
+    pub written: Timestamp,
+    /// The last KRAFT_VERSION and KRAFT_VOTERS records of the log.
+    pub controls: Vec<ControlRecord>,
+    /// `None` in a snapshot of Kafka's controllers.
+    pub state: Option<SnapshotState>,
+}
+
+/// The data records of a snapshot of kraftbed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct SnapshotState {
+    pub producers: ProducerTable,
+    /// The index for searches by timestamp.
+    pub times: Bytes,
+    pub machine_name: String,
+    pub machine: Bytes,
+}
+
+impl Snapshot {
+    /// Parses a whole file, and verifies its checksums, its header and its footer.
+    pub fn parse(id: SnapshotId, bytes: &Bytes) -> Result<Snapshot, DecodeError> {
+        let (mut controls, mut values) = (Vec::new(), Vec::new());
+        let (mut at, mut next) = (0, Offset::ZERO);
+        while at < bytes.len() && controls.last() != Some(&ControlRecord::SnapshotFooter) {
+            let in_file = |error: DecodeError| DecodeError { at: at + error.at, ..error };
+            let batch = RecordBatch::parse(&bytes.slice(at..)).map_err(in_file)?;
+            if batch.base_offset() != next {
+                return Err(DecodeError::new(at, "offset", next.to_string(), batch.base_offset()));
+            }
+            if batch.is_control() {
+                controls.extend(ControlRecord::parse_batch(&batch).map_err(in_file)?);
+            } else if values.first().is_none_or(|first: &Bytes| first.starts_with(MARK)) {
+                for record in batch.records() {
+                    let record = record.map_err(|_| DecodeError::new(at, "batch", "whole records", "other bytes"))?;
+                    values.push(record.value.unwrap_or_default());
+                }
+            }
+            if controls.is_empty() {
+                break;
+            }
+            (at, next) = (at + batch.size_bytes(), batch.end());
+        }
+        let Some(&ControlRecord::SnapshotHeader { last_contained: written }) = controls.first() else {
+            return Err(DecodeError::new(0, "first record", "SNAPSHOT_HEADER", "none or another one"));
+        };
+        if controls.last() != Some(&ControlRecord::SnapshotFooter) {
+            return Err(DecodeError::new(at, "last record", "SNAPSHOT_FOOTER", "the end of the file"));
+        }
+        if at < bytes.len() {
+            return Err(DecodeError::new(at, "snapshot", "its end", format!("{} more bytes", bytes.len() - at)));
+        }
+        controls.retain(|control| matches!(control, ControlRecord::KRaftVersion(_) | ControlRecord::Voters(_)));
+        Ok(Snapshot { id, written, controls, state: SnapshotState::parse(id, &values)? })
+    }
+
+    /// [`Snapshot::parse`] in a node that may have planted bugs.
+    pub fn verify(id: SnapshotId, bytes: &Bytes, plants: Plants) -> Result<Snapshot, DecodeError> {
+        match plants.contains(Plant::SnapshotSkipsChecksums) {
+            true => Snapshot::parse(id, &with_new_checksums(bytes)),
+            false => Snapshot::parse(id, bytes),
+        }
+    }
+
+    /// The bytes of the file.
+    pub fn encode(&self) -> Bytes {
+        let control =
+            |base, records: &[ControlRecord]| BatchBuilder::control(base, self.id.epoch, self.written, records);
+        let header = ControlRecord::SnapshotHeader { last_contained: self.written };
+        let mut batch = control(Offset::ZERO, &[&[header], &self.controls[..]].concat());
+        let mut parts = Vec::new();
+        for value in self.values() {
+            batch.gather(&mut parts);
+            let mut builder = BatchBuilder::new(self.written);
+            builder.push(None, Some(&value));
+            batch = builder.build().stamped(batch.end(), self.id.epoch);
+        }
+        batch.gather(&mut parts);
+        control(batch.end(), &[ControlRecord::SnapshotFooter]).gather(&mut parts);
+        parts.concat().into()
+    }
+
+    /// The values of the data records.
+    pub fn values(&self) -> Vec<Bytes> {
+        let Some(state) = &self.state else { return Vec::new() };
+        let mut first = MARK.to_vec();
+        first.put_u16(VERSION);
+        first.put_u64(self.id.end.0);
+        first.put_u32(self.id.epoch.0);
+        first.put_slice(state.machine_name.as_bytes());
+        let mut values = vec![first.into()];
+        for (section, bytes) in (1u8..).zip([&state.producers.save()[..], &state.times, &state.machine]) {
+            values.extend(bytes.chunks(PIECE_BYTES).map(|piece| Bytes::from([&[section], piece].concat())));
+        }
+        values
+    }
+
+    /// The control records with the offset from which they count. (Kafka: `KRaftControlRecordStateMachine`.)
+    pub fn placed_controls(&self) -> impl Iterator<Item = (Offset, ControlRecord)> {
+        self.controls.iter().map(|control| (self.id.last_offset(), control.clone()))
+    }
+}
+
+impl SnapshotState {
+    /// Parses the values of the data records; `None` if they are not kraftbed's.
+    pub fn parse(id: SnapshotId, values: &[Bytes]) -> Result<Option<SnapshotState>, DecodeError> {
+        let Some(mut first) = values.first().and_then(|first| first.strip_prefix(MARK)) else { return Ok(None) };
+        let malformed = |what| DecodeError::new(0, what, "the format of kraftbed", "other bytes");
+        let (Ok(version), Ok(end), Ok(epoch)) = (first.try_get_u16(), first.try_get_u64(), first.try_get_u32()) else {
+            return Err(malformed("first data record"));
+        };
+        if version != VERSION {
+            return Err(DecodeError::new(0, FORMAT_VERSION, VERSION.to_string(), version));
+        }
+        let named = SnapshotId { end: Offset(end), epoch: Epoch(epoch) };
+        if named != id {
+            return Err(DecodeError::new(0, "snapshot id", format!("{id} as in its name"), named));
+        }
+        let mut sections = [Vec::new(), Vec::new(), Vec::new()];
+        for value in &values[1..] {
+            let Some((section @ 1..=3, piece)) = value.split_first() else { return Err(malformed("section")) };
+            sections[usize::from(section - 1)].extend_from_slice(piece);
+        }
+        let [producers, times, machine] = sections;
+        Ok(Some(SnapshotState {
+            producers: ProducerTable::restored(&producers, id.end).ok_or_else(|| malformed("producers"))?,
+            times: times.into(),
+            machine_name: String::from_utf8_lossy(first).into_owned(),
+            machine: machine.into(),
+        }))
+    }
+}
+
+fn claimed_size(bytes: &[u8]) -> usize {
+    bytes.get(8..12).map_or(usize::MAX, |mut length| length.get_u32() as usize + 12)
+}
+
+/// For a plant: the same batches, each with the checksum of its present content.
+fn with_new_checksums(bytes: &[u8]) -> Bytes {
+    let mut bytes = bytes.to_vec();
+    let mut rest = &mut bytes[..];
+    while let Some((batch, later)) = rest.split_at_mut_checked(claimed_size(rest).max(crate::record::HEADER_BYTES)) {
+        seal_again(batch);
+        rest = later;
+    }
+    bytes.into()
+}
+
+/// The field that an error names if a newer kraftbed wrote the snapshot. Such a file is not damaged.
+pub(crate) const FORMAT_VERSION: &str = "snapshot format version";
+
+const MARK: &[u8] = b"kraftbed";
+const VERSION: u16 = 1;
+
+/// The most bytes of a section in one record. Kafka reads batches of up to 8 MiB.
+const PIECE_BYTES: usize = 256 << 10;

@@ -1,0 +1,104 @@
+//! All inputs and effects of a replica. [`Input`] and [`Effect`] are released and get no further variants, so these types
+//! wrap them. The effects of a step form one list, in the order that R1 and the gate need.
+
+use bytes::Bytes;
+
+use crate::log::snapshot::Snapshot;
+use crate::log::{Cleaning, DiskSeq, SnapshotId, SnapshotOp};
+use crate::raft::message::{FetchSnapshotRequest, FetchSnapshotResponse};
+use crate::raft::{CallError, CallId, Destination, Effect, Input, SnapshotNote, Ticket};
+
+#[derive(Debug)]
+pub(crate) enum AnyInput {
+    Basic(Input),
+    Snapshot(Box<SnapshotInput>),
+}
+
+#[derive(Debug)]
+pub(crate) enum AnyEffect {
+    Basic(Effect),
+    Snapshot(Box<SnapshotEffect>),
+}
+
+#[derive(Debug)]
+pub(crate) enum SnapshotInput {
+    /// A FetchSnapshot of a replica or a client.
+    Request { ticket: Ticket, body: FetchSnapshotRequest },
+    /// As [`Input::Response`].
+    Response { call: CallId, body: Result<FetchSnapshotResponse, CallError> },
+    /// The content of the file that [`SnapshotEffect::Take`] has asked for.
+    Taken { id: SnapshotId, bytes: Bytes },
+    /// The driver's choice after [`SnapshotEffect::MayClean`].
+    Clean(Cleaning),
+}
+
+#[derive(Debug)]
+pub(crate) enum SnapshotEffect {
+    /// As [`Effect::Send`].
+    Send {
+        to: Destination,
+        call: CallId,
+        body: FetchSnapshotRequest,
+    },
+    /// As [`Effect::Answer`].
+    Answer {
+        ticket: Ticket,
+        body: FetchSnapshotResponse,
+    },
+    /// As [`Effect::Disk`].
+    Disk {
+        seq: DiskSeq,
+        op: SnapshotOp,
+    },
+    /// Encode the state after the records that were applied so far.
+    Take(SnapshotId),
+    /// Replace the applied state by this one. The next records to apply are those after it.
+    Restore(Snapshot),
+    /// Choose the files to remove, if any. This snapshot must stay.
+    MayClean(SnapshotId),
+    Note(SnapshotNote),
+}
+
+impl AnyEffect {
+    /// Whether the effect sends something, and so must pass the gate.
+    pub fn is_frame(&self) -> bool {
+        match self {
+            AnyEffect::Basic(effect) => matches!(effect, Effect::Send { .. } | Effect::Answer { .. }),
+            AnyEffect::Snapshot(effect) => {
+                matches!(**effect, SnapshotEffect::Send { .. } | SnapshotEffect::Answer { .. })
+            }
+        }
+    }
+
+    /// The effect of a replica whose snapshots are off.
+    pub fn into_basic(self) -> Effect {
+        match self {
+            AnyEffect::Basic(effect) => effect,
+            AnyEffect::Snapshot(effect) => unreachable!("a replica without snapshots has emitted {effect:?}"),
+        }
+    }
+}
+
+impl From<Input> for AnyInput {
+    fn from(input: Input) -> AnyInput {
+        AnyInput::Basic(input)
+    }
+}
+
+impl From<SnapshotInput> for AnyInput {
+    fn from(input: SnapshotInput) -> AnyInput {
+        AnyInput::Snapshot(Box::new(input))
+    }
+}
+
+impl From<Effect> for AnyEffect {
+    fn from(effect: Effect) -> AnyEffect {
+        AnyEffect::Basic(effect)
+    }
+}
+
+impl From<SnapshotEffect> for AnyEffect {
+    fn from(effect: SnapshotEffect) -> AnyEffect {
+        AnyEffect::Snapshot(Box::new(effect))
+    }
+}

@@ -1,0 +1,141 @@
+//! Fetches the snapshot that the leader offers, and replaces the log by it (R16, R17).
+//!
+//! | step | a crash here leaves |
+//! |---|---|
+//! | 1. Download, verify, sync | the old log; recovery removes the temporary file |
+//! | 2. If the log reaches the snapshot's end, truncate the batch before that end and all later ones | a shorter old log |
+//! | 3. Set the recovery point to 0 | the same |
+//! | 4. Rename, sync the directory | the snapshot; recovery finishes the steps |
+//! | 5. Remove all segments, sync, create an empty one at the snapshot's end | the same |
+//! | 6. Write the epochs, and the recovery point | the new log |
+//!
+//! Step 2 is needed because: (1) the follower has diverged segments 0 and 50, and the snapshot ends at 50; (2) in step 5 a power
+//! loss keeps only the removal of segment 0; (3) recovery takes segment 50 for the continuation of the snapshot.
+//!
+//! An install acknowledges nothing. Only the next Fetch does, which waits for step 6.
+
+use bytes::Bytes;
+
+use crate::log::snapshot::Snapshot;
+use crate::log::{Cleanup, FileName, ProducerTable, SnapshotFile, SnapshotId, SnapshotOp};
+use crate::plant::Plant;
+use crate::raft::any::SnapshotEffect;
+use crate::raft::context::{Context, learn_control};
+use crate::raft::message::SnapshotChunk;
+use crate::raft::snapshots::saving;
+use crate::raft::snapshots::state::{Download, Install, Named};
+use crate::raft::{Note, SnapshotNote, VoterHistory, recovering};
+
+/// Begins to fetch an offered snapshot. Returns whether the answer has brought the replica further.
+pub(in crate::raft) fn on_offer(ctx: &mut Context, id: SnapshotId) -> Result<bool, &'static str> {
+    let Some(settings) = ctx.snapshots.settings else { return Err("a snapshot was offered, and none can be taken") };
+    let has_last_record = id.end <= ctx.log.end() && ctx.log.epochs().epoch_at(id.last_offset()) == Some(id.epoch);
+    if has_last_record || id.end <= ctx.committed {
+        // The install would take back acknowledgements.
+        return Err("a snapshot was offered whose records are here");
+    }
+    if id.epoch > ctx.election.epoch {
+        return Err("a snapshot of a later epoch was offered");
+    }
+    if settings.cleanup == Cleanup::Keep && ctx.log.start() < ctx.log.end() {
+        ctx.note_snapshot(SnapshotNote::KeepsLog { id });
+        return Ok(false);
+    }
+    if ctx.snapshots.download().is_none_or(|(known, _)| known != id) {
+        abandon(ctx, "the leader offers another one");
+        ctx.snapshots.download = Some(Download { id, bytes: Vec::new(), written: ctx.disk_done });
+        ctx.note_snapshot(SnapshotNote::Downloading { id });
+    }
+    Ok(true)
+}
+
+/// Handles the leader's answer to a FetchSnapshot. Returns whether the next request may follow without a pause.
+pub(in crate::raft) fn on_chunk(ctx: &mut Context, chunk: SnapshotChunk) -> bool {
+    let Some((wanted, at)) = ctx.snapshots.download() else { return false };
+    let (size, bytes) = match chunk {
+        SnapshotChunk::Bytes { id, size, position, bytes } if (id, position) == (wanted, at) => (size, bytes),
+        SnapshotChunk::NotFound => return abandon(ctx, "the leader has removed it"),
+        _ => return abandon(ctx, "the leader has sent another part than the requested one"),
+    };
+    let end = at + bytes.len() as u64;
+    if end > size || size > SNAPSHOT_BYTES_MAX {
+        return abandon(
+            ctx,
+            &format!("it has {} bytes, and at most {} are possible", size.max(end), size.min(SNAPSHOT_BYTES_MAX)),
+        );
+    }
+    if bytes.is_empty() {
+        // The leader's disk was too slow.
+        return false;
+    }
+    let written = ctx.snapshot_disk(SnapshotOp::Write { file: FileName::FETCHED_SNAPSHOT, at, bytes: bytes.clone() });
+    let is_whole = end == size || ctx.plants().contains(Plant::DownloadEndsEarly);
+    let download = ctx.snapshots.download.as_mut().expect("invariant: a chunk belongs to a download");
+    download.bytes.extend_from_slice(&bytes);
+    download.written = written;
+    if !is_whole {
+        return true;
+    }
+    match Snapshot::verify(wanted, &Bytes::copy_from_slice(&download.bytes), ctx.config.quirks) {
+        Ok(snapshot) => begin_install(ctx, snapshot, size),
+        Err(error) => return abandon(ctx, &format!("it is damaged: {error}")),
+    }
+    true
+}
+
+/// Gives up the download, if there is one. Returns false.
+pub(in crate::raft) fn abandon(ctx: &mut Context, why: &str) -> bool {
+    if let Some(Download { id, bytes, .. }) = ctx.snapshots.download.take() {
+        if !bytes.is_empty() {
+            ctx.snapshot_disk(SnapshotOp::Discard(FileName::FETCHED_SNAPSHOT));
+        }
+        ctx.note_snapshot(SnapshotNote::Abandoned { id, why: why.to_owned() });
+    }
+    false
+}
+
+/// Emits steps 2 to 6. The disk carries them out in this order (R1).
+fn begin_install(ctx: &mut Context, snapshot: Snapshot, bytes: u64) {
+    let id = snapshot.id;
+    ctx.snapshots.download = None;
+    saving::abandon(ctx);
+    (ctx.snapshots.verify_at, ctx.snapshots.verifying) = (None, None);
+    ctx.applier.forget_load();
+    ctx.note_snapshot(SnapshotNote::Installing { id });
+    if ctx.log.end() >= id.end && !ctx.plants().contains(Plant::InstallSkipsTruncation) {
+        let keep = ctx.log.boundary(id.last_offset());
+        ctx.note(Note::Diverged { keep });
+        ctx.truncate(keep);
+    }
+    let file = SnapshotFile { bytes, written: snapshot.written };
+    let done = ctx.snapshot_disk(SnapshotOp::Install { id, file });
+    let done = if ctx.plants().contains(Plant::FetchesDuringInstall) { ctx.disk_done } else { done };
+    ctx.snapshots.install = Some(Install { snapshot, bytes, done });
+}
+
+/// Switches log, voters, producers and machine together, once the new log is durable. Returns whether it has.
+pub(super) fn try_finish(ctx: &mut Context) -> bool {
+    let is_durable = |install: &mut Install| install.done <= ctx.disk_done;
+    let Some(Install { snapshot, bytes, .. }) = ctx.snapshots.install.take_if(is_durable) else { return false };
+    let id = snapshot.id;
+    let producers =
+        snapshot.state.as_ref().map_or_else(ProducerTable::without_earlier, |state| state.producers.clone());
+    ctx.log.replace(id, producers.limit(ctx.config.producers_max));
+    ctx.voters = VoterHistory::new(ctx.config.voters.clone());
+    for (offset, control) in snapshot.placed_controls() {
+        learn_control(&mut ctx.voters, offset, &control);
+    }
+    (ctx.recovery_point, ctx.bytes_since_recovery_point) = (id.end, 0);
+    ctx.applier.skip_to(id.end);
+    recovering::on_installed(ctx);
+    let snapshots = &mut ctx.snapshots;
+    snapshots.named = vec![Named { id, bytes, requested: None }];
+    (snapshots.is_kafkas, snapshots.saved_at_bytes) = (snapshot.state.is_none(), ctx.applier.applied_bytes());
+    ctx.note_snapshot(SnapshotNote::Installed { id, bytes });
+    ctx.emit(SnapshotEffect::Restore(snapshot));
+    ctx.raise_high_watermark(id.end);
+    true
+}
+
+/// Kafka's leaders serve no position above 2³¹ − 1. A download is also held in memory.
+const SNAPSHOT_BYTES_MAX: u64 = i32::MAX as u64;

@@ -1,0 +1,139 @@
+//! The state of a replica's snapshots. Only the files in `snapshots/` change it, and the leader notes requests.
+
+use std::ops::Range;
+use std::time::Duration;
+
+use bytes::Bytes;
+
+use crate::ids::Offset;
+use crate::log::snapshot::Snapshot;
+use crate::log::{DiskSeq, FoundSnapshots, LoadId, SnapshotFile, SnapshotId, SnapshotSettings};
+use crate::time::Instant;
+
+/// The default is a replica whose snapshots are off.
+#[derive(Debug, Default)]
+pub(in crate::raft) struct Snapshots {
+    pub settings: Option<SnapshotSettings>,
+    /// The durable snapshots, oldest first.
+    pub named: Vec<Named>,
+    /// Whether the newest snapshot is Kafka's. The replica then takes none, because its own would lack Kafka's metadata.
+    pub(super) is_kafkas: bool,
+    pub(super) saving: Option<Saving>,
+    /// The applier's count of bytes at the last snapshot.
+    pub(super) saved_at_bytes: u64,
+    /// When the records since the last snapshot have waited long enough for the next one.
+    pub(super) save_at: Option<Instant>,
+    pub(super) clean_at: Option<Instant>,
+    pub(super) download: Option<Download>,
+    pub(super) install: Option<Install>,
+    /// The records that recovery has skipped, and that were not read since.
+    pub(super) unverified: Range<Offset>,
+    pub(super) verify_at: Option<Instant>,
+    pub(super) verifying: Option<LoadId>,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(in crate::raft) struct Named {
+    pub id: SnapshotId,
+    pub bytes: u64,
+    /// When it was last offered or served.
+    pub requested: Option<Instant>,
+}
+
+/// The steps of taking a snapshot.
+#[derive(Debug)]
+pub(super) enum Saving {
+    /// The driver encodes the state.
+    Requested,
+    /// The bytes before `at` are durable when operation `done` is complete.
+    Writing {
+        id: SnapshotId,
+        file: SnapshotFile,
+        bytes: Bytes,
+        at: usize,
+        done: DiskSeq,
+    },
+    Naming {
+        id: SnapshotId,
+        file: SnapshotFile,
+        done: DiskSeq,
+    },
+}
+
+/// A snapshot that is being fetched.
+#[derive(Debug)]
+pub(super) struct Download {
+    pub id: SnapshotId,
+    pub bytes: Vec<u8>,
+    /// The write of the last chunk.
+    pub written: DiskSeq,
+}
+
+/// A fetched snapshot, which replaces the log when operation `done` is complete.
+#[derive(Debug)]
+pub(super) struct Install {
+    pub snapshot: Snapshot,
+    pub bytes: u64,
+    pub done: DiskSeq,
+}
+
+impl Snapshots {
+    /// The state after recovery, for a log that begins at `start`.
+    pub fn new(found: &FoundSnapshots, start: Offset) -> Snapshots {
+        Snapshots {
+            settings: Some(found.settings),
+            named: found.files.iter().map(|(&id, file)| Named { id, bytes: file.bytes, requested: None }).collect(),
+            is_kafkas: found.is_kafkas,
+            unverified: start..found.skipped_end,
+            ..Snapshots::default()
+        }
+    }
+
+    /// The settings of a replica whose snapshots are on.
+    pub fn settings(&self) -> &SnapshotSettings {
+        self.settings.as_ref().expect("invariant: only a replica with snapshots has any")
+    }
+
+    /// The snapshot that a leader offers.
+    pub fn newest(&self) -> Option<SnapshotId> {
+        self.named.last().map(|named| named.id)
+    }
+
+    /// Notes that a replica or client needs this snapshot. Returns its size; `None` if there is no such snapshot.
+    pub fn request(&mut self, id: SnapshotId, now: Instant) -> Option<u64> {
+        let named = self.named.iter_mut().find(|named| named.id == id)?;
+        named.requested = Some(now);
+        Some(named.bytes)
+    }
+
+    /// The oldest snapshot that was requested within this time, or else the newest one.
+    pub(super) fn needed(&self, now: Instant, within: Duration) -> Option<SnapshotId> {
+        let is_requested = |named: &&Named| named.requested.is_some_and(|at| now.since(at) < within);
+        self.named.iter().find(is_requested).map(|named| named.id).or(self.newest())
+    }
+
+    /// Whether the replica is between steps 2 and 6 of R16.
+    pub fn is_installing(&self) -> bool {
+        self.install.is_some()
+    }
+
+    /// Whether the next request to the leader must wait for the disk (R17).
+    pub fn waits_for_disk(&self, done: DiskSeq) -> bool {
+        self.is_installing() || self.download.as_ref().is_some_and(|download| download.written > done)
+    }
+
+    /// The snapshot that is being fetched, and the number of its bytes so far.
+    pub fn download(&self) -> Option<(SnapshotId, u64)> {
+        self.download.as_ref().map(|download| (download.id, download.bytes.len() as u64))
+    }
+
+    /// Whether the bytes of this load are verified.
+    pub fn awaits(&self, load: LoadId) -> bool {
+        self.verifying == Some(load)
+    }
+
+    /// When the next snapshot, cleaning or verification is due.
+    pub fn deadline(&self) -> Option<Instant> {
+        Instant::earliest([self.save_at, self.clean_at, self.verify_at])
+    }
+}
