@@ -70,6 +70,8 @@ mod scenarios;
 mod shell;
 #[path = "world/shrink.rs"]
 mod shrink;
+#[path = "world/snapshots.rs"]
+mod snapshots;
 #[path = "world/steps.rs"]
 mod steps;
 #[path = "world/stories.rs"]

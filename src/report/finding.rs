@@ -148,6 +148,7 @@ fn matters(kind: &EventKind) -> bool {
     match kind {
         EventKind::Note(note) => !matches!(note, Note::HighWatermark { .. } | Note::StaleAnswer),
         EventKind::Started { .. } | EventKind::Down { .. } | EventKind::Fault { .. } => true,
+        EventKind::State { .. } => phrase::SnapshotEvent::of(kind).is_some(),
         _ => false,
     }
 }

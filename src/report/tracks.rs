@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
-use crate::trace::phrase::{self, Fetch, NodeFault};
+use crate::trace::phrase::{self, Fetch, NodeFault, SnapshotEvent};
 use crate::trace::{Event, EventKind, Place};
 
 /// Something that a node has at every moment.
@@ -107,7 +107,8 @@ impl Tracks {
                 }
             }
             EventKind::State { what } => {
-                if let Some(end) = phrase::log_end_in_state(what) {
+                let installed = SnapshotEvent::of(kind).filter(|(event, _)| *event == SnapshotEvent::Installed);
+                if let Some(end) = phrase::log_end_in_state(what).or(installed.map(|(_, end)| end)) {
                     set(Field::End, end.0 as i64);
                 }
             }

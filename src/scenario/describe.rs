@@ -25,26 +25,20 @@ impl Plan {
 impl fmt::Display for Plan {
     /// One block, a line per subject; long lines are folded under their first word. No text of the file begins another line.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let line = |f: &mut fmt::Formatter<'_>, subject: &str, text: &str| {
-            fold(&plain::line(text))
-                .iter()
-                .enumerate()
-                .try_for_each(|(row, part)| writeln!(f, "{:<10}{part}", if row == 0 { subject } else { "" }))
-        };
-        line(f, "scenario", &format!("{} (hash {:016x})", self.name, self.hash))?;
-        line(f, "about", &self.about)?;
-        line(f, "seed", &self.seed.to_string())?;
-        line(f, "nodes", &format!("{} voters, {} observers{}", self.voters, self.observers, self.world()))?;
+        write_line(f, "scenario", &format!("{} (hash {:016x})", self.name, self.hash))?;
+        write_line(f, "about", &self.about)?;
+        write_line(f, "seed", &self.seed.to_string())?;
+        write_line(f, "nodes", &format!("{} voters, {} observers{}", self.voters, self.observers, self.world()))?;
         if !self.cores.is_empty() {
-            line(f, "core", &self.core_words())?;
+            write_line(f, "core", &self.core_words())?;
         }
         let settings: Vec<String> = SETTINGS
             .iter()
             .map(|setting| format!("{} {}", setting.name, setting.show((setting.read)(&self.settings))))
             .collect();
-        line(f, "settings", &settings.join(", "))?;
+        write_line(f, "settings", &settings.join(", "))?;
         for work in &self.workload {
-            line(f, "workload", &work_words(work))?;
+            write_line(f, "workload", &work_words(work))?;
         }
         let lasting = match &self.until {
             Some(until) => {
@@ -53,7 +47,7 @@ impl fmt::Display for Plan {
             }
             None => format!("for {}", show_duration(self.duration)),
         };
-        line(f, "faults", &format!("{}, {lasting}", self.planned_faults()))?;
+        write_line(f, "faults", &format!("{}, {lasting}", self.planned_faults()))?;
         for step in &self.steps {
             let actions: Vec<String> = step.actions.iter().map(|of| action(of).to_line()).collect();
             let when = step.trigger.when.as_ref().map(|when| format!("when {} ", condition(when).to_line()));
@@ -62,21 +56,21 @@ impl fmt::Display for Plan {
             let trigger: String = [at, after, when].into_iter().flatten().collect();
             let names: Vec<&str> = step.bind.iter().map(|(name, _)| name.as_str()).collect();
             let bind = if names.is_empty() { String::new() } else { format!("name {} ", names.join(", ")) };
-            line(f, "step", format!("{trigger}{bind}{}", actions.join(", ")).trim_end())?;
+            write_line(f, "step", format!("{trigger}{bind}{}", actions.join(", ")).trim_end())?;
         }
         if let Some(until) = &self.until {
-            line(f, "until", &condition(until).to_line())?;
+            write_line(f, "until", &condition(until).to_line())?;
         }
         if !self.quirks.is_empty() {
             let names: Vec<&str> = self.quirks.each().map(|plant| plant.name()).collect();
-            line(f, "planted", &names.join(", "))?;
+            write_line(f, "planted", &names.join(", "))?;
         }
         if !self.waive.is_empty() {
-            line(f, if self.cores.is_empty() { "waived" } else { "unjudged" }, &self.waive.join(", "))?;
+            write_line(f, if self.cores.is_empty() { "waived" } else { "unjudged" }, &self.waive.join(", "))?;
         }
         if !self.decisions.is_empty() {
             let otherwise = if self.otherwise == DefaultDraw::Seed { "the rest drawn" } else { "the rest harmless" };
-            line(f, "decided", &format!("{} draws, {otherwise}", self.decisions_count()))?;
+            write_line(f, "decided", &format!("{} draws, {otherwise}", self.decisions_count()))?;
         }
         Ok(())
     }
@@ -99,6 +93,14 @@ impl Plan {
         ];
         parts.into_iter().filter(|(is_so, _)| *is_so).map(|(_, words)| words).collect()
     }
+}
+
+/// One subject of the header.
+pub(super) fn write_line(f: &mut fmt::Formatter<'_>, subject: &str, text: &str) -> fmt::Result {
+    fold(&plain::line(text))
+        .iter()
+        .enumerate()
+        .try_for_each(|(row, part)| writeln!(f, "{:<10}{part}", if row == 0 { subject } else { "" }))
 }
 
 fn work_words(work: &Work) -> String {

@@ -45,6 +45,21 @@ pub(crate) enum Operation {
     /// A create, a rename or a removal.
     Name,
     Any,
+    /// Any operation of this task.
+    Of(Task),
+}
+
+/// A series of file operations about a snapshot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Task {
+    /// The node writes a snapshot of its own, and names it.
+    Snapshot,
+    /// It writes the chunks of its leader's snapshot.
+    Download,
+    /// It names that snapshot, and replaces its log.
+    Install,
+    /// It removes segments and snapshots that a newer snapshot covers.
+    Cleaning,
 }
 
 impl FileMoment {
@@ -54,7 +69,11 @@ impl FileMoment {
             let moments = keys::MOMENTS.iter().map(|&(word, _)| (word, None));
             let others = OPERATIONS.iter().filter(|(_, operation)| *operation != Operation::Sync);
             let words: Vec<_> = moments.chain(others.map(|&(word, operation)| (word, Some(operation)))).collect();
-            return Ok(reader.word(node, &words)?.map(|operation| FileMoment::new(Side::Before, operation, 1)));
+            let moment = |operation| match operation {
+                Operation::Of(task) => task.moment(|least, most| reader.draws.between(&node.path, least, most)),
+                _ => FileMoment::new(Side::Before, operation, 1),
+            };
+            return Ok(reader.word(node, &words)?.map(moment));
         }
         let object = reader.object(node, &["before", "after", "file", "nth"])?;
         let (side, operation) = match (object.get("before"), object.get("after")) {
@@ -93,7 +112,8 @@ impl FileMoment {
     /// The value of `during`, in the fewest words.
     pub(super) fn to_value(&self) -> Value {
         let operation = Value::text(self.operation.name());
-        if *self == FileMoment::new(Side::Before, self.operation, 1) && self.operation != Operation::Sync {
+        let has_word = !matches!(self.operation, Operation::Sync | Operation::Of(_));
+        if has_word && *self == FileMoment::new(Side::Before, self.operation, 1) {
             return operation;
         }
         let file = (!self.file.is_empty()).then(|| ("file", Value::text(&*self.file)));
@@ -108,13 +128,27 @@ impl Operation {
         word_for(OPERATIONS, &self)
     }
 
-    /// Whether an operation of this single kind is meant.
-    pub fn includes(self, kind: Operation) -> bool {
+    /// Whether an operation of this single kind and of this task is meant.
+    pub fn includes(self, kind: Operation, task: Option<Task>) -> bool {
         match self {
+            Operation::Of(meant) => task == Some(meant),
             Operation::Any => true,
             Operation::Name => matches!(kind, Operation::Create | Operation::Rename | Operation::Remove),
             _ => self == kind,
         }
+    }
+}
+
+impl Task {
+    /// A moment after one of the task's operations. `draw` gives a number between two others, both included.
+    pub fn moment(self, draw: impl FnOnce(u64, u64) -> u64) -> FileMoment {
+        // About as many as the task has. A higher number would be met only by the next such task, and installs are rare.
+        let operations = match self {
+            Task::Download => 2,
+            Task::Snapshot | Task::Cleaning => 12,
+            Task::Install => 20,
+        };
+        FileMoment::new(Side::After, Operation::Of(self), draw(1, operations))
     }
 }
 
@@ -129,6 +163,10 @@ const OPERATIONS: &[(&str, Operation)] = &[
     ("sync", Operation::Sync),
     ("name", Operation::Name),
     ("any", Operation::Any),
+    ("snapshot", Operation::Of(Task::Snapshot)),
+    ("download", Operation::Of(Task::Download)),
+    ("install", Operation::Of(Task::Install)),
+    ("cleaning", Operation::Of(Task::Cleaning)),
 ];
 
 const NTH_MAX: u64 = 1_000_000;

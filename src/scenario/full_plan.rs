@@ -11,11 +11,13 @@ use std::fmt;
 use std::ops::{Deref, DerefMut};
 
 use crate::plain;
+use crate::scenario::describe::write_line;
 use crate::scenario::error::ScenarioError;
 use crate::scenario::json::Value;
 use crate::scenario::plan::{Decisions, Plan};
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::reader::{Object, Reader};
+use crate::scenario::snapshot_keys::SnapshotKeys;
 use crate::scenario::text::show_duration;
 use crate::scenario::upgrade::Upgrade;
 
@@ -43,6 +45,7 @@ pub(crate) struct LaterKeys {
     pub power_loss: PowerLoss,
     /// [`Scenario::draw_full`](super::Scenario::draw_full) sets it, together with the cores.
     pub upgrade: Option<Upgrade>,
+    pub snapshots: SnapshotKeys,
 }
 
 impl FullPlan {
@@ -110,7 +113,9 @@ impl FullPlan {
 impl LaterKeys {
     pub(super) fn read(reader: &Reader<'_>, scenario: &Object<'_>) -> Result<LaterKeys, ScenarioError> {
         let power_loss = scenario.get("power_loss").map(|node| PowerLoss::read(reader, &node)).transpose()?;
-        Ok(LaterKeys { power_loss: power_loss.unwrap_or_default(), upgrade: None })
+        let settings = scenario.get("settings").map(|node| reader.open_object(&node)).transpose()?;
+        let snapshots = settings.map(|settings| SnapshotKeys::read(reader, &settings)).transpose()?.unwrap_or_default();
+        Ok(LaterKeys { power_loss: power_loss.unwrap_or_default(), upgrade: None, snapshots })
     }
 
     /// Whether this plan came from a scenario with later keys, and these are not its keys.
@@ -130,6 +135,13 @@ impl LaterKeys {
 
     /// A scenario with these keys after those of its plan, but before the long list of decisions.
     fn after(&self, mut members: Vec<(&'static str, Value)>) -> Value {
+        if self.snapshots.are_set() {
+            let place =
+                members.iter().rposition(|(name, _)| ["voters", "observers"].contains(name)).map_or(0, |at| at + 1);
+            let has_settings = members.get(place).is_some_and(|(name, _)| *name == "settings");
+            let settings = if has_settings { members.remove(place).1 } else { Value::object([]) };
+            members.insert(place, ("settings", settings.with_members(self.snapshots.members())));
+        }
         let place = members.iter().position(|(name, _)| *name == "decisions").unwrap_or(members.len());
         members.splice(place..place, self.members());
         Value::object(members)
@@ -164,6 +176,11 @@ impl fmt::Display for FullPlan {
         if let Some(Upgrade { to, after }) = &self.later.upgrade {
             let (to, after) = (plain::line(to), show_duration(*after));
             writeln!(f, "{:<10}to {to}, with each node's first restart from {after} on", "upgrade")?;
+        }
+        if self.later.snapshots.are_set() {
+            let words = |(name, value): (&str, Value)| format!("{name} {}", value.to_line().trim_matches('"'));
+            let keys: Vec<String> = self.later.snapshots.members().into_iter().map(words).collect();
+            write_line(f, "snapshots", &keys.join(", "))?;
         }
         if self.later.power_loss == PowerLoss::Ordered {
             writeln!(f, "{:<10}a power loss keeps metadata in order", "disks")?;

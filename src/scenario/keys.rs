@@ -8,6 +8,7 @@ use crate::client::workload::Acks;
 use crate::scenario::fault::{AnyFault, Family, FaultKind};
 use crate::scenario::plan::Moment;
 use crate::scenario::settings::SETTINGS;
+use crate::scenario::snapshot_keys;
 
 /// The scenario itself. By `about`, readers and the library recognise a file as a scenario. `$schema` is for editors, and changes
 /// nothing.
@@ -56,6 +57,8 @@ pub const CONDITION: &[&str] = &[
     "high_watermark_gains",
     "high_watermark_times",
     "high_watermark_ahead_of",
+    "log_start_over",
+    "log_start_ahead_of",
     "leader",
     "elapsed",
     "on",
@@ -153,7 +156,7 @@ pub fn stream_shape(name: &str) -> String {
 
 /// The keys of `settings`.
 pub fn settings() -> Vec<&'static str> {
-    SETTINGS.iter().map(|setting| setting.name).collect()
+    SETTINGS.iter().map(|setting| setting.name).chain(snapshot_keys::NAMES).collect()
 }
 
 /// The keys of `faults`.

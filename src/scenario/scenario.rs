@@ -97,11 +97,13 @@ impl Scenario {
     /// scenario's name: its file name without `.json`.
     ///
     /// A `Plan` has no place for later keys such as `power_loss`; [`Scenario::draw_full`] draws them, too. Here they have
-    /// their defaults. If the scenario rules a default out, a run of the plan is undecided.
+    /// their defaults. If the scenario rules a default out, a run of the plan is undecided. The sizes and times of snapshots
+    /// rule nothing out, as long as `cleanup` may be `keep`.
     pub fn draw(&self, seed: u64, name: &str) -> Plan {
         let full = self.draw_full(seed, name);
         let upgrade = full.later().upgrade.clone();
-        full.with_later(LaterKeys { upgrade, ..self.overridden(self.least_later.clone()) }).into_plan()
+        let snapshots = Some(self.least_later.snapshots).filter(|keys| keys.cleans).unwrap_or_default();
+        full.with_later(LaterKeys { upgrade, snapshots, ..self.overridden(self.least_later.clone()) }).into_plan()
     }
 
     /// Like [`Scenario::draw`], with every key of the scenario.

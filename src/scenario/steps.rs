@@ -12,6 +12,7 @@ use crate::scenario::file_moment::FileMoment;
 use crate::scenario::impairment::{Entry, Receiver};
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
+use crate::scenario::log_start::Comparisons;
 use crate::scenario::plan::{Action, Condition, LeaderIs, Moment, Step, Target, Trigger, WatermarkScope};
 use crate::scenario::reader::{self, Node, Object, Reader};
 use crate::scenario::swarm::ClusterTraits;
@@ -93,26 +94,33 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
         let object = self.reader.object(node, keys::CONDITION)?;
         let number = |name, most| object.get(name).map(|node| self.reader.number(&node, 0, most)).transpose();
         let duration = |name| object.get(name).map(|node| self.reader.duration(&node, 0, reader::DAY)).transpose();
+        let high_watermark_ahead_of = self.optional_target(&object, "high_watermark_ahead_of")?;
+        let log_start_ahead_of = self.optional_target(&object, "log_start_ahead_of")?;
+        let comparisons = Comparisons {
+            high_watermark_ahead_of: high_watermark_ahead_of.as_ref(),
+            log_start_over: number("log_start_over", OFFSETS)?,
+            log_start_ahead_of: log_start_ahead_of.as_ref(),
+        };
         let condition = Condition {
             high_watermark_over: number("high_watermark_over", OFFSETS)?,
             high_watermark_gains: number("high_watermark_gains", OFFSETS)?,
             high_watermark_times: number("high_watermark_times", TIMES)?,
-            high_watermark_ahead_of: self.optional_target(&object, "high_watermark_ahead_of")?,
+            high_watermark_ahead_of: comparisons.pack(),
             leader: object.get("leader").map(|node| self.leader(&node)).transpose()?,
             elapsed: duration("elapsed")?,
             on: object.get("on").map_or(Ok(WatermarkScope::Any), |node| self.on(&node))?,
             at_most: duration("at_most")?,
         };
-        let speaks_of_high_watermark = condition.high_watermark_over.is_some()
+        let speaks_of_offsets = condition.high_watermark_over.is_some()
             || condition.high_watermark_gains.is_some()
             || condition.high_watermark_times.is_some()
             || condition.high_watermark_ahead_of.is_some();
-        if !speaks_of_high_watermark && let Some(on) = object.get("on") {
+        if !speaks_of_offsets && let Some(on) = object.get("on") {
             let expected = r#"it beside a condition on the high watermark, such as "high_watermark_over""#;
             return Err(self.reader.refuse(&on, "nodes without a condition", expected));
         }
-        if !speaks_of_high_watermark && condition.leader.is_none() && condition.elapsed.is_none() {
-            let expected = format!("at least one of {}", either(&keys::CONDITION[..6]));
+        if !speaks_of_offsets && condition.leader.is_none() && condition.elapsed.is_none() {
+            let expected = format!("at least one of {}", either(&keys::CONDITION[..8]));
             return Err(self.reader.refuse(node, "a condition that says nothing", expected));
         }
         Ok(condition)

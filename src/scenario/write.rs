@@ -10,6 +10,7 @@ use crate::scenario::fault::STRENGTHS;
 use crate::scenario::file_moment::FileMoment;
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
+use crate::scenario::log_start::Comparisons;
 use crate::scenario::plan::{Action, Condition, Expect, LeaderIs, Plan, Settings, Step, Target, WatermarkScope, Work};
 use crate::scenario::scenario::{OTHERWISE, Scenario};
 use crate::scenario::settings::{SETTINGS, Unit};
@@ -143,7 +144,10 @@ pub(crate) fn condition(condition: &Condition) -> Value {
     members.extend(number(condition.high_watermark_over).map(|value| ("high_watermark_over", value)));
     members.extend(number(condition.high_watermark_gains).map(|value| ("high_watermark_gains", value)));
     members.extend(number(condition.high_watermark_times).map(|value| ("high_watermark_times", value)));
-    members.extend(condition.high_watermark_ahead_of.as_ref().map(|of| ("high_watermark_ahead_of", target(of))));
+    let comparisons = Comparisons::of(condition);
+    members.extend(comparisons.high_watermark_ahead_of.map(|of| ("high_watermark_ahead_of", target(of))));
+    members.extend(number(comparisons.log_start_over).map(|value| ("log_start_over", value)));
+    members.extend(comparisons.log_start_ahead_of.map(|of| ("log_start_ahead_of", target(of))));
     members.extend(condition.leader.as_ref().map(|is| ("leader", leader(is))));
     members.extend(condition.elapsed.map(|elapsed| ("elapsed", duration(elapsed))));
     match &condition.on {

@@ -349,6 +349,27 @@ impl Disk {
         matches!(name, FileName::Segment(_)).then_some((name, number))
     }
 
+    /// The base offset of the first segment; 0 without one.
+    pub(crate) fn log_start(&self) -> Offset {
+        let first = self.names.find_index(&FileName::Segment(Offset::ZERO)).unwrap_or_else(|place| place);
+        match self.names.get_indexed(first) {
+            Some((&FileName::Segment(base), _)) => base,
+            _ => Offset::ZERO,
+        }
+    }
+
+    /// Whether an operation removes a segment, an index or a snapshot that begins below the end of the newest snapshot. A
+    /// truncation removes only files above it. Kafka renames a file before it removes it.
+    pub(crate) fn is_cleaning(&self, op: &FileOp) -> bool {
+        let (FileOp::Remove { file } | FileOp::Rename { from: file, .. }) = *op else { return false };
+        let offset = match file {
+            FileName::Segment(base) | FileName::Index(base) | FileName::TimeIndex(base) => base,
+            FileName::Snapshot(id) => id.end,
+            _ => return false,
+        };
+        self.names.keys().rev().any(|name| matches!(name, FileName::Snapshot(newer) if newer.end > offset))
+    }
+
     /// Every file as a process would find it: its path and its bytes.
     pub fn into_contents(self) -> Vec<(String, Vec<u8>)> {
         self.into_files().into_iter().map(|(name, bytes)| (name.to_string(), bytes)).collect()

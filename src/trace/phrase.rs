@@ -13,6 +13,7 @@ use crate::ids::{Epoch, Offset};
 use crate::log::{FileName, FileOp};
 use crate::raft::message::{FetchResponse, Fetched, Request, Response, ResponseBody};
 use crate::raft::view::RoleKind;
+use crate::trace::EventKind;
 
 /// A fault that hits one node, or its end. The text begins with the node: `n2 loses its disk`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -120,6 +121,44 @@ pub fn log_end_in_state(text: &str) -> Option<Offset> {
     offset(text.split_once(" end=")?.1)
 }
 
+/// A `State` event about a snapshot. An offset follows its words: `has installed snapshot 120@3, 900 bytes`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SnapshotEvent {
+    Saved,
+    Downloading,
+    Abandoned,
+    Installing,
+    Installed,
+    Restored,
+    Cleaned,
+    KeepsLog,
+    Damaged,
+}
+
+impl SnapshotEvent {
+    /// The text of the event. The details begin with the offset.
+    pub fn text(self, details: &str) -> String {
+        format!("{} {details}", SNAPSHOT_EVENTS[self as usize].2)
+    }
+
+    /// The name of its mark.
+    pub fn name(self) -> &'static str {
+        SNAPSHOT_EVENTS[self as usize].1
+    }
+
+    /// The kind and the offset of an event; `None` if it is not about a snapshot.
+    pub fn of(kind: &EventKind) -> Option<(SnapshotEvent, Offset)> {
+        let EventKind::State { what } = kind else { return None };
+        SNAPSHOT_EVENTS.iter().find_map(|(event, _, words)| {
+            let details = what.strip_prefix(words)?.strip_prefix(' ')?;
+            Some((*event, offset(details.split('@').next()?)?))
+        })
+    }
+}
+
+/// The end of a `Disk` event that removes a file below a snapshot. With it, no reader takes the event for a truncation.
+pub(crate) const BELOW_SNAPSHOT: &str = ", below a snapshot";
+
 /// The text of a `Disk` event. `path` gives the name of a file, which another core chooses itself.
 pub fn file_op(op: &FileOp, path: impl Fn(FileName) -> String) -> String {
     match *op {
@@ -155,6 +194,7 @@ pub enum SegmentOp {
     Write,
     Sync,
     Truncate,
+    /// A removal without [`BELOW_SNAPSHOT`].
     Remove,
 }
 
@@ -281,6 +321,19 @@ const NODE_FAULTS: [(NodeFault, &str); 11] = [
     (NodeFault::PauseEnd, "goes on"),
 ];
 
+/// The name and the words of each event, in the order of declaration.
+const SNAPSHOT_EVENTS: [(SnapshotEvent, &str, &str); 9] = [
+    (SnapshotEvent::Saved, "saved", "has saved snapshot"),
+    (SnapshotEvent::Downloading, "downloading", "downloads snapshot"),
+    (SnapshotEvent::Abandoned, "abandoned", "abandons snapshot"),
+    (SnapshotEvent::Installing, "installing", "begins to install snapshot"),
+    (SnapshotEvent::Installed, "installed", "has installed snapshot"),
+    (SnapshotEvent::Restored, "restored", "restores its state from snapshot"),
+    (SnapshotEvent::Cleaned, "log_cleaned", "cleans its log below"),
+    (SnapshotEvent::KeepsLog, "log_kept", "keeps its log instead of snapshot"),
+    (SnapshotEvent::Damaged, "damage_found", "finds damage in its log at"),
+];
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -314,6 +367,17 @@ mod tests {
         for cause in [DownCause::PowerLost, DownCause::ProcessEnded] {
             assert_eq!(DownCause::parse(cause.text()), Some(cause));
         }
+    }
+
+    #[test]
+    fn snapshots_are_parsed_as_they_were_written() {
+        for (event, ..) in SNAPSHOT_EVENTS {
+            for details in ["120", "120@3, 900 bytes"] {
+                let kind = EventKind::State { what: event.text(details) };
+                assert_eq!(SnapshotEvent::of(&kind), Some((event, Offset(120))));
+            }
+        }
+        assert_eq!(SegmentOp::parse(&format!("remove 0.log{BELOW_SNAPSHOT}")), None);
     }
 
     #[test]

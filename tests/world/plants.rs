@@ -3,6 +3,7 @@
 //! `kraftbed hunt` finds the seeds: the column `seeds` is the smallest that is caught.
 
 use kraftbed::campaign::Library;
+use kraftbed::foreign::run_full;
 use kraftbed::outcome::Verdict;
 use kraftbed::quirk::Quirk;
 use kraftbed::scenario::Scenario;
@@ -113,7 +114,7 @@ fn every_plant_is_caught_at_its_pinned_seed_by_the_property_that_its_scenario_na
     for (name, seed) in CAUGHT {
         let named = library.find(name).unwrap_or_else(|error| panic!("{error}")).remove(0);
         let expected = named.scenario.expect().violates.clone().expect("a planted scenario names a property");
-        match run(&named.scenario.draw(seed, name), RunOptions::default()).outcome.verdict {
+        match run_full(&named.scenario.draw_full(seed, name), RunOptions::default()).outcome.verdict {
             Verdict::Violated(violation) => assert_eq!(violation.property, expected, "{name}: {violation}"),
             verdict => panic!("{name} seed {seed} is {verdict:?}; `kraftbed hunt {name}` finds another seed"),
         }

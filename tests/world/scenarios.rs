@@ -4,7 +4,7 @@ use std::sync::atomic::AtomicBool;
 
 use kraftbed::campaign::{Known, Library, SweepOptions, sweep};
 use kraftbed::check;
-use kraftbed::foreign::run;
+use kraftbed::foreign::run_full;
 use kraftbed::outcome::Verdict;
 use kraftbed::quirk::Quirks;
 use kraftbed::scenario::Scenario;
@@ -46,7 +46,7 @@ fn examples_of_the_page_pass() {
             continue;
         }
         for seed in 1..=4 {
-            let outcome = run(&scenario.draw(seed, "example"), RunOptions::default()).outcome;
+            let outcome = run_full(&scenario.draw_full(seed, "example"), RunOptions::default()).outcome;
             assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed} of {text}");
         }
     }

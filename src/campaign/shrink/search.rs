@@ -48,7 +48,7 @@ pub fn shrink(
     shrink_full(&plan.clone().into(), options, interrupted, report)
 }
 
-/// The same with every key of the scenario. The later keys stay as they are.
+/// The same with every key of the scenario. Of the later keys, only those about snapshots change.
 pub(crate) fn shrink_full(
     plan: &FullPlan,
     options: &ShrinkOptions,
@@ -64,6 +64,9 @@ pub(crate) fn shrink_full(
         (best, failed) = found;
     }
     loop {
+        while let Some(found) = trials.first_with_fewer_snapshots(&best, TRIES_WITHOUT_SNAPSHOTS) {
+            (best, failed) = found;
+        }
         let before = best.clone();
         for Pass { propose, tries } in PASSES {
             while let Some(found) = trials.first(&propose(&best, &failed), *tries) {
@@ -77,7 +80,7 @@ pub(crate) fn shrink_full(
         }
     }
     let progress = trials.progress(count_parts(&best));
-    let text = file_of(plan.with(best), &original);
+    let text = file_of(FullPlan::new(best, trials.later_keys().clone()), &original);
     let scenario = read(&text).map_err(|error| NotShrunk::Unreadable(error.to_string()))?;
     let plan = scenario.draw_full(scenario.seed().unwrap_or(1), &plan.name);
     let finished = foreign::run_full(&plan, recorded);
@@ -106,3 +109,6 @@ fn file_of(mut plan: FullPlan, original: &Finished) -> String {
 
 /// Seeds with which the faults as steps are tried.
 const TRIES_AS_STEPS: u64 = 50;
+
+/// Seeds with which simpler keys about snapshots are tried.
+const TRIES_WITHOUT_SNAPSHOTS: u64 = 8;

@@ -12,7 +12,7 @@ use crate::check::is_liveness;
 use crate::foreign;
 use crate::foreign::pool::{self, Lent};
 use crate::outcome::{Outcome, Verdict};
-use crate::scenario::full_plan::LaterKeys;
+use crate::scenario::full_plan::{COVERS_WITHIN, LaterKeys};
 use crate::scenario::{FullPlan, Plan, Scenario, ScenarioError};
 use crate::sim::RunOptions;
 use crate::sim::foreign::turns::in_turn;
@@ -83,6 +83,24 @@ impl<'a> Trials<'a> {
 
     pub(super) fn with_later_keys(self, later: &LaterKeys) -> Trials<'a> {
         Trials { later: later.clone(), ..self }
+    }
+
+    pub(super) fn later_keys(&self) -> &LaterKeys {
+        &self.later
+    }
+
+    /// Tries a plan without snapshots, without cleaning, or with a default about them. The first of these keys with which it
+    /// fails in the same way stay.
+    pub(super) fn first_with_fewer_snapshots(&mut self, plan: &Plan, tries: u64) -> Option<(Plan, Failed)> {
+        let (plans, before) = ([Plan { covers_within: COVERS_WITHIN, ..plan.clone() }], self.later.snapshots);
+        for snapshots in before.simpler() {
+            self.later.snapshots = snapshots;
+            if let Some(found) = self.first(&plans, tries) {
+                return Some(found);
+            }
+        }
+        self.later.snapshots = before;
+        None
     }
 
     /// Whether no more runs may be made.

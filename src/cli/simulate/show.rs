@@ -17,7 +17,8 @@ use crate::plant::Plant;
 use crate::report::schema::run::RunOutput;
 use crate::report::schema::{self, Hexadecimal};
 use crate::scenario::plan::Expect;
-use crate::sim::observe::coverage::STOPPED_BEFORE;
+use crate::sim::observe::coverage::{RUN_WITH_INSTALL, SNAPSHOT, STOPPED_BEFORE};
+use crate::trace::phrase::SnapshotEvent;
 use crate::usage::{cpu_time, peak_rss_bytes};
 
 /// Reads a seed: decimal, `0x…`, or a git hash, of which the first 64 bits count.
@@ -127,6 +128,17 @@ pub(crate) fn stops(exercised: &BTreeMap<String, u64>) -> Option<String> {
     });
     let stops: Vec<String> = stops.collect();
     (!stops.is_empty()).then(|| format!("stops between file operations: {}", stops.join(", ")))
+}
+
+/// The line that counts snapshots; `None` if no node has saved one.
+pub(crate) fn snapshots(exercised: &BTreeMap<String, u64>) -> Option<String> {
+    let count = |mark: &str| exercised.get(mark).copied().unwrap_or(0);
+    let events = [SnapshotEvent::Saved, SnapshotEvent::Installed, SnapshotEvent::Cleaned];
+    let [saved, installed, cleaned] = events.map(|event| count(&format!("{SNAPSHOT}:{}", event.name())));
+    let runs = count(RUN_WITH_INSTALL);
+    (saved > 0).then(|| {
+        format!("snapshots: saved {saved}, installed {installed}, runs with both {runs}, logs cleaned {cleaned}")
+    })
 }
 
 /// A violation for people: the word, the property, the message, the rule, the events that led to it, the files, the replay line.

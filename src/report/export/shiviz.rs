@@ -18,6 +18,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use crate::trace::phrase::SnapshotEvent;
 use crate::trace::{Event, EventId, EventKind, Place, words};
 
 /// A vector clock.
@@ -27,8 +28,9 @@ type Clock = BTreeMap<Place, u64>;
 pub fn export(events: &[Event]) -> String {
     let is_violation = |event: &Event| matches!(event.kind, EventKind::Violated { .. });
     let end = events.iter().rposition(is_violation).map_or(events.len(), |last| last + 1);
-    let shown: Vec<&Event> =
-        events[..end].iter().filter(|event| !matches!(event.kind, EventKind::Tick | EventKind::State { .. })).collect();
+    let is_hidden =
+        |kind| matches!(kind, &EventKind::Tick | EventKind::State { .. }) && SnapshotEvent::of(kind).is_none();
+    let shown: Vec<&Event> = events[..end].iter().filter(|event| !is_hidden(&event.kind)).collect();
     let cut = shown.len().saturating_sub(EVENTS_MAX);
     let mut log = Log { text: format!("{PARSER}\n\n"), ..Log::default() };
     if cut > 0 {
@@ -38,7 +40,7 @@ pub fn export(events: &[Event]) -> String {
     // An event that is not shown passes its cause on.
     let mut causes: BTreeMap<EventId, Option<EventId>> = BTreeMap::new();
     for event in &events[..end] {
-        if matches!(event.kind, EventKind::Tick | EventKind::State { .. }) {
+        if is_hidden(&event.kind) {
             let cause = event.cause.map(|cause| causes.get(&cause).copied().unwrap_or(Some(cause)));
             causes.insert(event.id, cause.flatten());
         }

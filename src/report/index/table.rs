@@ -62,6 +62,8 @@ pub fn marks(index: &Index) -> String {
         ("hit:", "faults by the role of the node"),
         ("answered:", "errors answered"),
         ("truncated:", "truncations"),
+        ("snapshot:", "snapshots"),
+        ("stopped_in:", "crashes in the work on snapshots"),
         ("recovery_cut:", "cuts in recovery"),
         ("limit:", "limits reached"),
     ];

@@ -53,15 +53,19 @@ pub fn violation(past: &Past<'_>) -> Moment {
     Moment::essential(past.last(), what)
 }
 
-/// The restarts of a node and its losses of data, between two of its moments.
+/// The restarts of a node, its installs and its losses of data, between two of its moments.
 pub fn restarts(past: &Past<'_>, node: u32, (first, last): (usize, usize)) -> Vec<Moment> {
     let mut told = Vec::new();
     let mut end = "";
+    let is_install = |kind| matches!(phrase::SnapshotEvent::of(kind), Some((phrase::SnapshotEvent::Installed, _)));
     for (row, event) in past.events.iter().enumerate().take(last).skip(first) {
         match &event.kind {
             EventKind::Down { what } if event.place == Place::Node(node) => end = what,
             EventKind::Started { what, .. } if event.place == Place::Node(node) => {
                 told.push(Moment::new(Weight::Around, row, format!("starts again ({end}): {what}")));
+            }
+            EventKind::State { what } if event.place == Place::Node(node) && is_install(&event.kind) => {
+                told.push(Moment::new(Weight::Around, row, what.clone()));
             }
             EventKind::Fault { what, .. } if past::loses_data(what, node.into()) || phrase::is_stop(what, node) => {
                 told.push(Moment::new(Weight::Helpful, row, what.clone()));

@@ -23,6 +23,7 @@ mod moment;
 pub mod past;
 pub mod records;
 pub mod remedy;
+mod snapshots;
 mod stake;
 mod story;
 pub mod subjects;

@@ -5,7 +5,7 @@ use crate::raft::note::Note;
 use crate::report::story::past::{Past, is_node, loses_data};
 use crate::report::story::{Moment, Weight};
 use crate::report::tracks::Field;
-use crate::trace::phrase::{DownCause, Fetch, SegmentOp};
+use crate::trace::phrase::{DownCause, Fetch, SegmentOp, SnapshotEvent};
 use crate::trace::{Event, EventKind, words};
 
 /// The node that wrote the record, the nodes that copied or lost it, and its commit.
@@ -28,6 +28,8 @@ pub fn record(past: &Past<'_>, offset: u64, epoch: u64) -> Vec<Moment> {
             // when it answers a Fetch.
             written = row;
             told.push(Moment::essential(row, format!("has {record}")));
+        } else if SnapshotEvent::of(&past.events[row].kind).is_some() {
+            told.push(Moment::new(Weight::Helpful, row, format!("has installed a snapshot in place of {record}")));
         } else {
             told.push(Moment::new(Weight::Helpful, row, format!("has copied {record}")));
         }
@@ -83,7 +85,6 @@ pub fn unsynced(past: &Past<'_>, of: u64) -> Vec<Moment> {
 
 /// The last time that a node shortened its log.
 pub fn cut(past: &Past<'_>, of: u64) -> Vec<Moment> {
-    // A node removes a segment only when it truncates its log.
     let is_cut = |what: &str| matches!(SegmentOp::parse(what), Some(SegmentOp::Truncate | SegmentOp::Remove));
     let row = past
         .events

@@ -39,6 +39,8 @@ impl World<'_> {
 
     /// Counts what a process has reached before it ends.
     pub(crate) fn count_process(&mut self, host: HostId) {
+        let task = self.tasks[host.index()].take();
+        self.coverage.stopped_in(task.filter(|_| !self.hosts[host.index()].disk.is_idle()));
         if let Some(node) = self.hosts[host.index()].node() {
             self.coverage.ended(node);
         }

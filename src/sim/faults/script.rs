@@ -7,6 +7,7 @@ use crate::ids::{Epoch, Offset};
 use crate::node::Input;
 use crate::scenario::FaultKind;
 use crate::scenario::file_moment::FileMoment;
+use crate::scenario::log_start::Comparisons;
 use crate::scenario::plan::{Action, Condition, LeaderIs, Moment, Plan, Step, Target, Trigger, WatermarkScope};
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
@@ -33,6 +34,8 @@ pub struct Script {
     down: Vec<HostId>,
     /// The largest high watermark that each node has reached.
     high_watermarks: Vec<Offset>,
+    /// The last log end of each node.
+    log_ends: Vec<Offset>,
     /// The largest log end that any node has reached.
     log_end: Offset,
     /// The epoch in which a node with another core first knew a committed record. The judge may not be able to read its log.
@@ -59,6 +62,7 @@ impl Script {
             names: Vec::new(),
             down: Vec::new(),
             high_watermarks: vec![Offset::ZERO; nodes],
+            log_ends: vec![Offset::ZERO; nodes],
             log_end: Offset::ZERO,
             first_commit: None,
         }
@@ -97,6 +101,7 @@ impl Script {
     pub fn reached(&mut self, host: HostId, high_watermark: Option<Offset>, log_end: Offset) {
         let largest = &mut self.high_watermarks[host.index()];
         *largest = (*largest).max(high_watermark.unwrap_or_default());
+        self.log_ends[host.index()] = log_end;
         self.log_end = self.log_end.max(log_end);
     }
 
@@ -185,13 +190,20 @@ impl World<'_> {
     fn holds(&self, condition: &Condition, armed: Armed) -> bool {
         let over = |least: Offset| self.high_watermark_is(&condition.on, |high_watermark| high_watermark > least);
         let at_least = |least: Offset| self.high_watermark_is(&condition.on, |high_watermark| high_watermark >= least);
+        let starts_over = |least: Offset| self.holds_on(&condition.on, |host| self.log_start_of(host) > least);
+        let comparisons = Comparisons::of(condition);
         condition.high_watermark_over.is_none_or(|least| over(Offset(least)))
             && condition.high_watermark_gains.is_none_or(|gain| at_least(armed.high_watermark + gain))
             && condition.high_watermark_times.is_none_or(|times| at_least(Offset(armed.log_end.0 * times)))
-            && condition.high_watermark_ahead_of.as_ref().is_none_or(|target| {
+            && comparisons.high_watermark_ahead_of.is_none_or(|target| {
                 let hosts = self.resolve_exactly(target);
                 let ahead_of = hosts.iter().map(|host| self.high_watermark_of(*host)).max().unwrap_or_default();
                 over(ahead_of)
+            })
+            && comparisons.log_start_over.is_none_or(|least| starts_over(Offset(least)))
+            && comparisons.log_start_ahead_of.is_none_or(|target| {
+                let ends = self.resolve_exactly(target).into_iter().map(|host| self.script.log_ends[host.index()]);
+                starts_over(ends.max().unwrap_or_default())
             })
             && condition.leader.as_ref().is_none_or(|leader| self.leader_is(leader))
             && condition.elapsed.is_none_or(|elapsed| self.now.since(armed.at) >= elapsed)
@@ -200,22 +212,30 @@ impl World<'_> {
     fn high_watermark_is(&self, on: &WatermarkScope, holds: impl Fn(Offset) -> bool) -> bool {
         match on {
             WatermarkScope::Any => holds(self.script.largest()),
+            _ => self.holds_on(on, |host| holds(self.high_watermark_of(host))),
+        }
+    }
+
+    fn holds_on(&self, on: &WatermarkScope, holds: impl Fn(HostId) -> bool) -> bool {
+        match on {
+            WatermarkScope::Any => self.roster.nodes().any(holds),
             // If all nodes are down, or none leads, the condition would hold for none, and so at once.
             WatermarkScope::All => {
                 let mut started = self.roster.nodes().filter(|host| self.hosts[host.index()].is_started()).peekable();
-                started.peek().is_some() && started.all(|host| holds(self.high_watermark_of(host)))
+                started.peek().is_some() && started.all(holds)
             }
-            WatermarkScope::Target(Target::Leader) => {
-                self.leader().is_some_and(|leader| holds(self.high_watermark_of(leader)))
-            }
+            WatermarkScope::Target(Target::Leader) => self.leader().is_some_and(holds),
             WatermarkScope::Majority => {
-                let voters = self.roster.voters().iter();
-                voters.filter(|&&host| holds(self.high_watermark_of(host))).count() >= self.roster.majority()
+                self.roster.voters().iter().filter(|&&host| holds(host)).count() >= self.roster.majority()
             }
-            WatermarkScope::Target(target) => {
-                self.resolve_exactly(target).into_iter().all(|host| holds(self.high_watermark_of(host)))
-            }
+            WatermarkScope::Target(target) => self.resolve_exactly(target).into_iter().all(holds),
         }
+    }
+
+    /// The log start of a node. Its files tell it also while the node is down, and for a core that does not report it.
+    fn log_start_of(&self, host: HostId) -> Offset {
+        let host = &self.hosts[host.index()];
+        host.disk.log_start().max(host.view().map_or(Offset::ZERO, |view| view.log_start))
     }
 
     /// The high watermark of a node; if it is down, the last one.

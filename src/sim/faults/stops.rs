@@ -4,13 +4,16 @@
 //! ever hits a node that has created one file and not yet renamed another. A *stop* is a kill or a power loss that waits for such
 //! a [`FileMoment`]. A step can plan one. In a third of the runs, half of the random kills and power losses do.
 //!
+//! If the scenario asks for snapshots, some of them wait for a [`Task`] instead. A random victim is seldom about to install a
+//! snapshot, so each download draws a stop of its own.
+//!
 //! **Invariants**
 //! - a node has at most one planned stop. It stays through restarts of the node, until it hits or the faults end.
 //! - a random stop never replaces that of a step.
 
 use crate::log::{FileName, FileOp};
 use crate::scenario::FaultKind;
-use crate::scenario::file_moment::{FileMoment, Operation, Side};
+use crate::scenario::file_moment::{FileMoment, Operation, Side, Task};
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::disk::Disk;
@@ -40,7 +43,7 @@ pub(crate) struct Stop {
     /// The number of operations that have fitted the moment.
     fitted: u64,
     /// The last operation since the stop was planned, with the incarnation that carried it out.
-    last: Option<(u32, Operation, FileOp)>,
+    last: Option<(u32, Operation, Option<Task>, FileOp)>,
 }
 
 impl Stops {
@@ -62,6 +65,12 @@ impl Stops {
         let side = if self.stream.chance(1, 2) { Side::After } else { Side::Before };
         Some(FileMoment::new(side, operation, self.stream.between(1, nth_max)))
     }
+
+    /// With these odds, a moment in one of these tasks.
+    fn draw_moment_in(&mut self, tasks: &[Task], once_in: u64) -> Option<FileMoment> {
+        let task = self.stream.chance(1, once_in).then(|| tasks[self.stream.index(tasks.len())])?;
+        Some(task.moment(|least, most| self.stream.between(least, most)))
+    }
 }
 
 impl World<'_> {
@@ -73,36 +82,60 @@ impl World<'_> {
 
     /// Draws whether a random kill or power loss waits for a moment, and returns whether it does.
     pub(super) fn try_plan_random_stop(&mut self, host: HostId, kind: FaultKind) -> bool {
-        if self.stops.planned[host.index()].as_ref().is_some_and(|stop| stop.restart != PlannedRestart::Drawn) {
+        if self.has_stop_of_step(host) {
             return false;
         }
-        let Some(moment) = self.stops.draw_moment() else { return false };
+        let has_snapshots = self.later.snapshots.are_set();
+        let in_task = has_snapshots.then(|| self.stops.draw_moment_in(&[Task::Snapshot, Task::Cleaning], 3));
+        let Some(moment) = in_task.flatten().or_else(|| self.stops.draw_moment()) else { return false };
         self.plan_stop(host, kind, moment, PlannedRestart::Drawn);
         true
+    }
+
+    /// Draws whether a random kill or power loss hits the download that begins, or its install.
+    #[cold]
+    fn maybe_stop_install(&mut self, host: HostId) {
+        let mut kinds = vec![FaultKind::Kill, FaultKind::Power];
+        kinds.retain(|kind| self.plan.faults.contains_key(kind));
+        if kinds.is_empty() || self.settle.has_begun() || self.has_stop_of_step(host) {
+            return;
+        }
+        let tasks = [Task::Install, Task::Install, Task::Install, Task::Download];
+        let Some(moment) = self.stops.draw_moment_in(&tasks, 2) else { return };
+        let kind = kinds[self.stops.stream.index(kinds.len())];
+        self.plan_stop(host, kind, moment, PlannedRestart::Drawn);
+    }
+
+    fn has_stop_of_step(&self, host: HostId) -> bool {
+        self.stops.planned[host.index()].as_ref().is_some_and(|stop| stop.restart != PlannedRestart::Drawn)
     }
 
     /// Stops the node if its moment has come before this operation, and returns whether it did. Every operation passes here
     /// once, just before it is carried out.
     #[inline]
     pub(crate) fn stops_before(&mut self, host: HostId, op: &FileOp) -> bool {
-        self.stops.planned[host.index()].is_some() && self.follow_stop(host, op)
+        let task = self.follow_task(host, op);
+        if task == Some(Task::Download) && kind_of(op, &self.hosts[host.index()].disk) == Some(Operation::Create) {
+            self.maybe_stop_install(host);
+        }
+        self.stops.planned[host.index()].is_some() && self.follow_stop(host, op, task)
     }
 
     #[cold]
-    fn follow_stop(&mut self, host: HostId, op: &FileOp) -> bool {
+    fn follow_stop(&mut self, host: HostId, op: &FileOp, task: Option<Task>) -> bool {
         let state = &self.hosts[host.index()];
         let Some(next) = kind_of(op, &state.disk) else { return false };
         let stop = self.stops.planned[host.index()].as_mut().expect("invariant: the caller has seen the stop");
-        let last = stop.last.replace((state.incarnation, next, op.clone()));
-        let last = last.filter(|(incarnation, ..)| *incarnation == state.incarnation).map(|(_, kind, op)| (kind, op));
+        let last = stop.last.replace((state.incarnation, next, task, op.clone()));
+        let last = last.filter(|(incarnation, ..)| *incarnation == state.incarnation);
         let path = |file| self.foreign_nodes.path(host, file);
-        let fits = |kind: Operation, op: &FileOp| {
+        let fits = |kind: Operation, task: Option<Task>, op: &FileOp| {
             let FileMoment { operation, file, .. } = &stop.moment;
-            operation.includes(kind) && (file.is_empty() || files_of(op).any(|name| path(name).ends_with(file)))
+            operation.includes(kind, task) && (file.is_empty() || files_of(op).any(|name| path(name).ends_with(file)))
         };
         let has_fitted = match stop.moment.side {
-            Side::Before => fits(next, op),
-            Side::After => last.as_ref().is_some_and(|(kind, op)| fits(*kind, op)),
+            Side::Before => fits(next, task, op),
+            Side::After => last.as_ref().is_some_and(|(_, kind, task, op)| fits(*kind, *task, op)),
         };
         stop.fitted += u64::from(has_fitted);
         let is_due = |stop: &mut Stop| stop.fitted == stop.moment.nth;
@@ -111,8 +144,9 @@ impl World<'_> {
             (Operation::Create, Some(file)) => format!("create {}", path(file)),
             _ => phrase::file_op(op, path),
         };
-        let moment = phrase::stop(last.map(|(kind, op)| words(kind, &op)), &words(next, op));
+        let moment = phrase::stop(last.map(|(_, kind, _, op)| words(kind, &op)), &words(next, op));
         self.coverage.stopped_before(next.name());
+        self.coverage.stopped_in(self.tasks[host.index()].take());
         self.carry_out_stop(host, stop, &moment);
         true
     }

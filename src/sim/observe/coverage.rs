@@ -11,10 +11,18 @@ use crate::protocol::{Api, errors};
 use crate::raft::RoleKind;
 use crate::scenario::FaultKind;
 use crate::scenario::fault::AnyFault;
+use crate::scenario::file_moment::{Operation, Task};
 use crate::sim::disk::Disk;
+use crate::trace::phrase::SnapshotEvent;
 
 /// The group of the marks that count stops between two file operations.
 pub(crate) const STOPPED_BEFORE: &str = "stopped_before";
+
+/// The group of the marks that count events of snapshots.
+pub(crate) const SNAPSHOT: &str = "snapshot";
+
+/// A run reaches this mark once if its nodes have saved a snapshot and installed one.
+pub(crate) const RUN_WITH_INSTALL: &str = "snapshot:saved_and_installed_in_run";
 
 /// How often each mark was reached.
 #[derive(Debug, Default)]
@@ -60,9 +68,10 @@ impl Coverage {
         }
     }
 
-    /// Counts a file operation that a node is about to carry out, if it removes records from the log.
+    /// Counts a file operation that a node is about to carry out, if it truncates the log.
     pub fn carries_out(&mut self, op: &FileOp, disk: &Disk) {
         let shape = match op {
+            FileOp::Remove { .. } if disk.is_cleaning(op) => return,
             FileOp::Remove { file: FileName::Segment(_) } => "whole_segment",
             FileOp::Truncate { file: file @ FileName::Segment(_), length } => match disk.cut_by(*file, *length) {
                 // The file loses only space that was reserved for records.
@@ -79,6 +88,15 @@ impl Coverage {
     /// Counts a kill or a power loss that has waited for a file operation, by the kind of the first one that it prevents.
     pub(crate) fn stopped_before(&mut self, operation: &'static str) {
         self.count(STOPPED_BEFORE, operation);
+    }
+
+    /// Counts the end of a process in the middle of a task, if it has one.
+    pub(crate) fn stopped_in(&mut self, task: Option<Task>) {
+        task.into_iter().for_each(|task| self.count("stopped_in", Operation::Of(task).name()));
+    }
+
+    pub(crate) fn snapshot_event(&mut self, event: SnapshotEvent) {
+        self.count(SNAPSHOT, event.name());
     }
 
     /// Counts the parts that a node has cut from its files in recovery.
@@ -105,7 +123,10 @@ impl Coverage {
             answers.map(|((api, error), &count)| (format!("answered:{api:?}_{}", errors::name(*error)), count));
         let hit = |(kind, role): &(AnyFault, RoleKind)| format!("hit:{}_{}", kind.row().name, role.name());
         let hits = self.hits.iter().map(move |(pair, &count)| (hit(pair), count));
-        counts.chain(changes).chain(answers).chain(hits)
+        let has = |event: SnapshotEvent| self.counts.contains_key(&(SNAPSHOT, event.name()));
+        let both =
+            (has(SnapshotEvent::Saved) && has(SnapshotEvent::Installed)).then(|| (RUN_WITH_INSTALL.to_owned(), 1));
+        counts.chain(changes).chain(answers).chain(hits).chain(both)
     }
 
     fn count(&mut self, group: &'static str, name: &'static str) {

@@ -29,14 +29,15 @@ impl World<'_> {
     pub(crate) fn boot_step(&mut self, host: HostId) {
         loop {
             let options = self.hosts[host.index()].recovery_options(self.plan);
-            let is_only_voter = options.is_only_voter;
+            let (is_only_voter, snapshots) = (options.is_only_voter, self.snapshot_settings());
             let state = &mut self.hosts[host.index()];
             let State::Booting(boot) = &mut state.state else { return };
             if let Some(op) = boot.format.pop_front() {
                 return self.boot_op(host, op);
             }
             let disk = &state.disk;
-            let recovery = boot.recovery.get_or_insert_with(|| Recovery::new(&disk.listing(), options));
+            let recovery =
+                boot.recovery.get_or_insert_with(|| Recovery::with_snapshots(&disk.listing(), options, snapshots));
             match catch_unwind(AssertUnwindSafe(|| recovery.demand())) {
                 Err(panic) => return self.node_panicked(host, &panic_message(&*panic)),
                 Ok(Ok(Demand::Read(range))) => recovery.supply(disk.read(range)),
@@ -113,13 +114,14 @@ impl World<'_> {
         let state = &mut self.hosts[host.index()];
         let prng = state.incarnation_prng(self.plan);
         let State::Booting(boot) = std::mem::replace(&mut state.state, State::Down) else { return };
-        let (recovered, layout) = boot.recovery.expect("invariant: recovery has finished").finish();
+        let (recovered, found, layout) =
+            boot.recovery.expect("invariant: recovery has finished").finish_with_snapshots();
         self.coverage.recovered(&recovered.cuts);
         let config = node_config(self.plan, host);
         self.show_start(host, now, &config);
         let outputs = &mut self.outputs;
         let shown = recovered.clone();
-        let node = catch_unwind(AssertUnwindSafe(|| Node::recover(config, recovered, layout, prng, now, outputs)));
+        let node = catch_unwind(AssertUnwindSafe(|| Node::start(config, recovered, found, layout, prng, now, outputs)));
         match node {
             Err(panic) => return self.node_panicked(host, &panic_message(&*panic)),
             Ok(node) => self.hosts[host.index()].state = State::Up(Box::new(node)),
@@ -135,6 +137,7 @@ impl World<'_> {
             let what = ObservedEvent::Started { view, recovered: &shown };
             self.run_judge.see(&self.hosts, self.now, Some(host), what);
         }
+        self.take_snapshot_notes(host);
         self.roles[host.index()] = None;
         self.execute(host);
         self.notice_role(host);

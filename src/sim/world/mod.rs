@@ -13,6 +13,7 @@
 //! | [`clients`] | clients, and the answers that they get |
 //! | `frames` | packets that reach a host, and frames that leave a node |
 //! | [`storage`] | disk operations, syncs that are slow or fail, reads |
+//! | `snapshots` | the settings and notes of snapshots, and the file operations that belong to them |
 //! | `finish` | the judgement of the final state, and the results |
 //! | [`size`] | counts of objects that must not accumulate |
 //! | [`context`] | the state that a part may use while it acts |
@@ -27,6 +28,7 @@ pub(crate) mod finish;
 mod frames;
 mod phases;
 pub mod size;
+mod snapshots;
 pub mod storage;
 pub mod world;
 

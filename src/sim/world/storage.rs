@@ -80,8 +80,9 @@ impl World<'_> {
         }
         self.recorder.caused_by(self.hosts[host.index()].disk.cause());
         let was_damaged = self.hosts[host.index()].marks.damage != Damage::None;
+        let state = &mut self.hosts[host.index()];
+        state.has_cut_log |= cuts_log(&op) && !state.disk.is_cleaning(&op);
         self.carry_out(host, &op);
-        self.hosts[host.index()].has_cut_log |= cuts_log(&op);
         match completes {
             Some(seq) => {
                 let state = &mut self.hosts[host.index()];
@@ -107,6 +108,7 @@ impl World<'_> {
     pub(crate) fn carry_out(&mut self, host: HostId, op: &FileOp) {
         let state = &mut self.hosts[host.index()];
         self.coverage.carries_out(op, &state.disk);
+        let remark = if self.recorder.is_on() && state.disk.is_cleaning(op) { phrase::BELOW_SNAPSHOT } else { "" };
         state.disk.carry_out(op);
         state.marks.follow(op, &state.disk);
         state.marks.share(self.run_judge.judge().ledger().committed());
@@ -114,7 +116,7 @@ impl World<'_> {
         let place = self.place(host);
         let (foreign_nodes, recorder) = (&self.foreign_nodes, &mut self.recorder);
         let what = || phrase::file_op(op, |file| foreign_nodes.path(host, file));
-        recorder.begin(self.now, place, || EventKind::Disk { what: what() });
+        recorder.begin(self.now, place, || EventKind::Disk { what: what() + remark });
     }
 
     pub(crate) fn sync_fails(&mut self, host: HostId, op: &FileOp) -> bool {

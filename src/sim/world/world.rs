@@ -15,6 +15,7 @@ use crate::prng::Prng;
 use crate::raft::RoleKind;
 use crate::raft::note::Note;
 use crate::scenario::FaultKind;
+use crate::scenario::file_moment::Task;
 use crate::scenario::full_plan::{LATER_KEYS_MISSING, LaterKeys};
 use crate::scenario::plan::Plan;
 use crate::sim::decide::{Decider, Stream};
@@ -65,6 +66,8 @@ pub struct World<'p> {
     pub(crate) nemesis: Nemesis,
     pub(crate) script: Script,
     pub(crate) stops: Stops,
+    /// The task to which the last file operation of each node belongs.
+    pub(crate) tasks: Vec<Option<Task>>,
     pub(crate) enacted: Enacted,
     pub(crate) impaired: Impaired<HostId>,
     /// The number of impairments so far.
@@ -128,6 +131,7 @@ impl<'p> World<'p> {
             nemesis: Nemesis::new(plan, &decider),
             script: Script::new(plan, &decider),
             stops: Stops::new(&decider, nodes),
+            tasks: vec![None; nodes],
             enacted: Enacted::new(trace),
             impaired: Impaired::default(),
             impairments: 0,
@@ -295,6 +299,7 @@ impl<'p> World<'p> {
         let unflushed = node.replica().unflushed_bytes().filter(|_| node.replica().has_adopted());
         self.hosts[host.index()].effort.holds(unflushed.unwrap_or(0));
         self.count_step(host, self.outputs.len());
+        self.take_snapshot_notes(host);
         if let Some(view) = self.hosts[host.index()].view() {
             self.script.reached(host, view.high_watermark, view.log_end);
             self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Stepped { view });

@@ -1,0 +1,107 @@
+//! Snapshots in a world: the settings of the nodes, their notes, and the task to which a file operation belongs.
+//!
+//! A task is known by its files, so that faults can also aim at the snapshots of another core that names them as Kafka does.
+
+use std::time::Duration;
+
+use crate::ids::Offset;
+use crate::log::file::Replaced;
+use crate::log::{Cleanup, FileName, FileOp, SnapshotId, SnapshotSettings};
+use crate::raft::SnapshotNote;
+use crate::scenario::file_moment::Task;
+use crate::sim::HostId;
+use crate::sim::host::State;
+use crate::sim::world::World;
+use crate::trace::EventKind;
+use crate::trace::phrase::SnapshotEvent;
+
+impl World<'_> {
+    /// The settings with which every node starts.
+    pub(crate) fn snapshot_settings(&self) -> SnapshotSettings {
+        let keys = &self.later.snapshots;
+        SnapshotSettings {
+            cleanup: if keys.cleans { Cleanup::Delete } else { Cleanup::Keep },
+            snapshot_bytes: keys.snapshot_bytes(self.plan.duration),
+            snapshot_interval: Some(keys.snapshot_interval),
+            retention_bytes: Some(keys.retention_bytes),
+            retention: Some(keys.retention),
+            chunk_bytes: keys.chunk_bytes as usize,
+            verify_bytes: 8 << 10,
+            verify_pause: Duration::from_secs(1),
+            plants: self.plan.quirks,
+        }
+    }
+
+    /// Handles the notes of a node's last step, or of its start.
+    pub(crate) fn take_snapshot_notes(&mut self, host: HostId) {
+        let State::Up(node) = &mut self.hosts[host.index()].state else { return };
+        for note in node.take_snapshot_notes() {
+            self.snapshot_noted(host, note);
+        }
+    }
+
+    /// Handles a note of any core, before the outputs of its step are carried out.
+    pub(crate) fn snapshot_noted(&mut self, host: HostId, note: SnapshotNote) {
+        use SnapshotEvent as E;
+        let (event, details) = match &note {
+            SnapshotNote::Saved { id, bytes } => (E::Saved, format!("{}, {bytes} bytes", named(*id))),
+            SnapshotNote::Downloading { id } => (E::Downloading, named(*id)),
+            SnapshotNote::Abandoned { id, why } => (E::Abandoned, format!("{}: {why}", named(*id))),
+            SnapshotNote::Installing { id } => (E::Installing, named(*id)),
+            SnapshotNote::Installed { id, bytes } => (E::Installed, format!("{}, {bytes} bytes", named(*id))),
+            SnapshotNote::Restored { id, .. } => (E::Restored, named(*id)),
+            SnapshotNote::Cleaned { start } => (E::Cleaned, start.to_string()),
+            SnapshotNote::KeepsLog { id } => (E::KeepsLog, named(*id)),
+            SnapshotNote::Damaged { from } => (E::Damaged, from.to_string()),
+        };
+        self.coverage.snapshot_event(event);
+        match event {
+            E::Installing => self.tasks[host.index()] = Some(Task::Install),
+            E::Installed | E::Abandoned => self.tasks[host.index()] = None,
+            _ => {}
+        }
+        let place = self.place(host);
+        self.recorder.record(self.now, place, || EventKind::State { what: event.text(&details) });
+    }
+
+    /// Returns the task of an operation that is about to be carried out. Operations on small files and directories belong to
+    /// the task before them, until the node appends records or votes.
+    #[inline]
+    pub(crate) fn follow_task(&mut self, host: HostId, op: &FileOp) -> Option<Task> {
+        let before = self.tasks[host.index()];
+        let is_install = before == Some(Task::Install);
+        let task = match *op {
+            FileOp::Write { file: FileName::Segment(_), ref bytes, .. } if !bytes.is_empty() => None,
+            FileOp::Write { file: FileName::Temporary(Replaced::QuorumState), .. } => None,
+            FileOp::Write { file: file @ FileName::Numbered(_), .. }
+            | FileOp::Sync { file: file @ FileName::Numbered(_) } => {
+                self.task_of_file(host, file).filter(|_| !is_install).or(before)
+            }
+            FileOp::Rename { from, to: FileName::Snapshot(_) } => match self.task_of_file(host, from) {
+                Some(Task::Download) => Some(Task::Install),
+                task => task,
+            },
+            _ if !is_install && self.hosts[host.index()].disk.is_cleaning(op) => Some(Task::Cleaning),
+            _ => before,
+        };
+        self.tasks[host.index()] = task;
+        task
+    }
+
+    /// The task that writes this temporary file.
+    fn task_of_file(&self, host: HostId, file: FileName) -> Option<Task> {
+        if self.foreign_nodes.hello(host).is_none() {
+            let tasks = [(FileName::TAKEN_SNAPSHOT, Task::Snapshot), (FileName::FETCHED_SNAPSHOT, Task::Download)];
+            return tasks.into_iter().find(|(known, _)| *known == file).map(|(_, task)| task);
+        }
+        // Kafka has one kind of name for both. A node can take a snapshot only of records that it has.
+        let name = self.foreign_nodes.name(host, file);
+        let end = Offset(name.strip_suffix(".checkpoint.part")?.split('-').next()?.parse().ok()?);
+        let log_end = self.hosts[host.index()].marks.view().log.last().map_or(Offset::ZERO, |mark| mark.end);
+        Some(if end > log_end { Task::Download } else { Task::Snapshot })
+    }
+}
+
+fn named(id: SnapshotId) -> String {
+    format!("{}@{}", id.end, id.epoch)
+}

@@ -1,0 +1,102 @@
+//! Snapshots in scenarios: their keys, the faults that aim at them, and their place in traces and in `shrink`.
+
+use kraftbed::check;
+use kraftbed::foreign::run_full;
+use kraftbed::outcome::{Outcome, Verdict};
+use kraftbed::scenario::{Plan, Scenario};
+use kraftbed::sim::recorder::Trace;
+use kraftbed::sim::{RunOptions, run};
+use kraftbed::trace::words;
+
+use crate::program::Desk;
+
+const CLEANING: &str = r#""cleanup": "delete", "snapshot_bytes": 2048, "retention_bytes": 0"#;
+
+fn text(settings: &str, keys: &str) -> String {
+    let workload = r#"[{"clients": 2, "kind": "append", "rate": "40/s"}]"#;
+    format!(
+        r#"{{"about": "x", "version": 1, "voters": 3, "workload": {workload}, "settings": {{{settings}}}, {keys}}}"#
+    )
+}
+
+fn parse(text: &str) -> Scenario {
+    let properties: Vec<&str> = check::all().iter().map(|(name, _)| *name).collect();
+    Scenario::parse("x.json", text, &properties).unwrap_or_else(|error| panic!("{error}"))
+}
+
+/// A follower is down until it needs a snapshot. Then it starts, and this action is carried out.
+fn late_follower(action: &str) -> String {
+    let kill = r#"{"when": {"high_watermark_over": 5}, "let": {"late": {"any": "followers"}}, "do": {"kill": "late"}}"#;
+    let when = r#"{"log_start_ahead_of": "late", "log_start_over": 20, "on": "leader"}"#;
+    text(
+        CLEANING,
+        &format!(r#""steps": [{kill}, {{"when": {when}, "do": [{{"restart": "late"}}, {action}]}}], "duration": "6s""#),
+    )
+}
+
+fn passed(text: &str) -> Outcome {
+    let options = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
+    let outcome = run_full(&parse(text).draw_full(1, "x"), options).outcome;
+    assert_eq!(outcome.verdict, Verdict::Passed, "{text}");
+    outcome
+}
+
+#[test]
+fn a_resolved_scenario_keeps_settings_conditions_and_moments() {
+    let plan = parse(&late_follower(r#"{"kill": "late", "during": "install"}"#)).draw_full(3, "x");
+    for text in [plan.to_scenario_text(), plan.to_short_text()] {
+        let again = parse(&text).draw_full(3, "x");
+        assert_eq!(again.with(Plan { hash: plan.hash, ..Plan::clone(&again) }), plan, "{text}");
+    }
+    assert!(
+        plan.to_string().contains("\nsnapshots cleanup delete, snapshot_bytes 2048, retention_bytes 0\n"),
+        "{plan}"
+    );
+}
+
+#[test]
+fn a_plain_plan_is_judged_unless_the_scenario_demands_cleaning() {
+    let verdict =
+        |settings| run(&parse(&text(settings, r#""duration": "1s""#)).draw(1, "x"), Default::default()).outcome.verdict;
+    assert_eq!(verdict(r#""cleanup": ["keep", "delete"], "snapshot_bytes": 2048"#), Verdict::Passed);
+    assert!(matches!(verdict(CLEANING), Verdict::Undecided(_)));
+}
+
+#[test]
+fn a_step_stops_a_node_in_each_task() {
+    for task in ["snapshot", "download", "install", "cleaning"] {
+        let outcome = passed(&late_follower(&format!(
+            r#"{{"crash": "late", "during": {{"after": "{task}"}}, "lasting": "100ms"}}"#
+        )));
+        for mark in [&format!("stopped_in:{task}"), "snapshot:saved_and_installed_in_run"] {
+            assert_eq!(outcome.exercised.get(mark), Some(&1), "{mark}");
+        }
+    }
+}
+
+#[test]
+fn neither_cleaning_nor_an_install_is_a_truncation() {
+    let outcome = passed(&late_follower(r#""heal""#));
+    assert!(!outcome.exercised.contains_key("truncated:whole_segment"));
+    let lines: Vec<String> = outcome.trace.iter().map(words::event).collect();
+    assert!(!lines.iter().any(|line| line.starts_with("disk remove") && line.ends_with(".log")));
+    for words in [".log, below a snapshot", "has saved snapshot ", "has installed snapshot ", "cleans its log below "] {
+        assert!(lines.iter().any(|line| line.contains(words)), "{words}");
+    }
+}
+
+#[test]
+fn shrink_keeps_snapshots_only_if_the_failure_needs_them() {
+    let desk = Desk::new("fewer_snapshots");
+    std::fs::write(desk.folder.join("x.json"), text(CLEANING, r#""duration": "4s""#)).expect("a file");
+    for (plant, needs_snapshots) in [("appends_not_synced", false), ("snapshot_renamed_unsynced", true)] {
+        let said = desk.call(&["shrink", "x.json", "--plant", plant, "--events-max", "100000"]);
+        let has = |key: &str| said.stdout.contains(&format!("\"{key}\""));
+        assert_eq!(
+            (has("plant"), has("cleanup"), has("snapshot_bytes")),
+            (true, false, needs_snapshots),
+            "{}",
+            said.stdout
+        );
+    }
+}
