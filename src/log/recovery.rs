@@ -501,17 +501,7 @@ impl Recovery {
                 below_recovery_point: true,
             });
         }
-        if let Some((file, reason)) = self.lacks_snapshot().or(self.missing.take()) {
-            if self.options.is_only_voter {
-                let reason = format!(
-                    "{reason}. No other voter has them. With kraftbed.log.cleanup=keep and without {}, the node goes on with the \
-                     records from offset {start} on",
-                    FileName::LeaderEpochCheckpoint
-                );
-                return Err(RecoveryError { file, at: 0, reason });
-            }
-            self.cuts.push(Cut { file, at: 0, bytes: 0, end, reason, below_recovery_point: true });
-        }
+        self.judge_snapshots()?;
         let is_missing = self.cuts.iter().any(|cut| cut.below_recovery_point) || self.texts.is_evidence_lost;
         if is_missing && self.options.is_only_voter {
             // Other unreadable files are written again, and do not stop the node.
@@ -536,6 +526,32 @@ impl Recovery {
             true => Some(self.newest_epoch()),
             false => self.texts.marker,
         };
+        Ok(())
+    }
+
+    /// Notes a loss that only the snapshots show.
+    fn judge_snapshots(&mut self) -> Result<(), RecoveryError> {
+        let (start, end) = (self.scan.start(), self.scan.end());
+        if let Some((file, reason)) = self.lacks_snapshot().or(self.missing.take()) {
+            if self.options.is_only_voter {
+                let reason = format!(
+                    "{reason}. No other voter has them. With kraftbed.log.cleanup=keep and without {}, the node goes on with the \
+                     records from offset {start} on",
+                    FileName::LeaderEpochCheckpoint
+                );
+                return Err(RecoveryError { file, at: 0, reason });
+            }
+            self.cuts.push(Cut { file, at: 0, bytes: 0, end, reason, below_recovery_point: true });
+        }
+        let is_known = self.texts.marker.is_some() || self.cuts.iter().any(|cut| cut.below_recovery_point);
+        if let Some((file, reason)) = self.lacks_covered_records().filter(|_| !is_known) {
+            if self.options.is_only_voter {
+                let reason =
+                    format!("{reason}. If you move the file away, the node uses these offsets again for new records");
+                return Err(RecoveryError { file, at: 0, reason });
+            }
+            self.cuts.push(Cut { file, at: 0, bytes: 0, end, reason, below_recovery_point: true });
+        }
         Ok(())
     }
 

@@ -157,7 +157,9 @@ impl Recovery {
         }
         let has_had_records = self.scan.end().max(point.unwrap_or_default()) > Offset::ZERO;
         let can_refill = is_kept && self.scan.start() == Offset::ZERO && has_had_records && !self.options.is_only_voter;
-        if self.scan.continues(id) || !can_refill {
+        // Kafka replaces such a log. If all its voters have one, no leader could refill it.
+        let is_left_by_kafka = search.found.is_kafkas && point.is_none();
+        if self.scan.continues(id) || !can_refill || is_left_by_kafka {
             return false;
         }
         let reason = format!("the log ends at {}, and does not have the last record of snapshot {id}", self.scan.end());
@@ -185,6 +187,18 @@ impl Recovery {
                 (FileName::Segment(start), format!("the log begins at {start}, and no snapshot has the records before"))
             }
         })
+    }
+
+    /// Why records are missing, if a damaged snapshot ends beyond both the log and the valid one. Its name proves that they were
+    /// committed, also in a directory without a recovery point.
+    pub(super) fn lacks_covered_records(&self) -> Missing {
+        let end = self.scan.end().max(self.newest_snapshot().map_or(Offset::ZERO, |newest| newest.id.end));
+        let is_beyond = |damaged: &&Discarded| matches!(damaged.file, FileName::Snapshot(id) if id.end > end);
+        let Discarded { file, reason, .. } = self.discarded().iter().find(is_beyond)?;
+        Some((
+            *file,
+            format!("the snapshot is damaged, and no other file has its records from offset {end} on: {reason}"),
+        ))
     }
 
     /// Replaces a log that does not continue the snapshot, and discards the snapshots below the start of the log.
