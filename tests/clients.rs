@@ -15,6 +15,7 @@
 //! | `defaults.rs` | the same with nothing set but the bootstrap address, and what is not here |
 //! | `programs.rs`, `kcat.rs` | the clients |
 //! | `java.rs` | Kafka's own tools |
+//! | `snapshots.rs` | Kafka's tools on our snapshots, and our node behind Kafka's controller |
 //! | `namespaces.rs` | a network of packets, which are lost |
 //! | `browser.rs` | the page of a run, in a browser |
 #![expect(clippy::disallowed_methods, clippy::disallowed_types, reason = "real processes, files, ports and clocks")]
@@ -45,6 +46,8 @@ mod programs;
 mod quorum;
 #[path = "support/shell.rs"]
 mod shell;
+#[path = "clients/snapshots.rs"]
+mod snapshots;
 #[path = "clients/stage.rs"]
 mod stage;
 #[path = "clients/tools.rs"]

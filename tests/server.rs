@@ -3,6 +3,8 @@
 
 #[path = "server/commands.rs"]
 mod commands;
+#[path = "server/directories.rs"]
+mod directories;
 #[path = "support/folder.rs"]
 mod folder;
 #[path = "server/kafka_files.rs"]
@@ -14,6 +16,8 @@ mod shell;
 
 #[path = "server/load.rs"]
 mod load;
+#[path = "server/snapshots.rs"]
+mod snapshots;
 #[path = "server/tools.rs"]
 mod tools;
 #[path = "server/votes.rs"]
@@ -58,8 +62,11 @@ fn tail(client: &mut Client) -> Offset {
 
 /// Every value in the log, in order.
 fn read_all(client: &mut Client) -> Vec<String> {
-    let end = tail(client);
-    let (mut at, mut values) = (Offset::ZERO, Vec::new());
+    read_from(client, Offset::ZERO)
+}
+
+fn read_from(client: &mut Client, mut at: Offset) -> Vec<String> {
+    let (end, mut values) = (tail(client), Vec::new());
     while at < end {
         let told = client.ask(Invocation::Fetch { from: at }).expect("polling works");
         let Completion::Fetched { batches, .. } = told else { panic!("expected records from {at}, was told {told:?}") };
@@ -113,7 +120,7 @@ fn a_port_opens_after_its_node_has_read_the_log() {
     std::fs::remove_file(&file).expect("the node has written it");
     assert!(Command::new("mkfifo").arg(&file).status().expect("mkfifo(1) exists").success());
     quorum.launch(1);
-    quorum.wait_for("a node that reads", || quorum.said(1, "stderr").contains("Reading the whole log").then_some(()));
+    quorum.wait_for("a node that reads", || quorum.said(1, "stderr").contains("Recovering the log").then_some(()));
     assert!(TcpStream::connect(("127.0.0.1", quorum.port(1))).is_err(), "{}", quorum.said(1, "stderr"));
     quorum.kill(1);
 }

@@ -3,17 +3,20 @@
 //! This module has no I/O: it encodes requests, decodes responses to [`QuorumInfo`], and formats that as lines. Three
 //! requests follow each other: ApiVersions, because brokers of several versions are supported; DescribeCluster, for the
 //! cluster id and the leader's endpoint; and DescribeQuorum, which only the leader answers. (Kafka:
-//! `MetadataQuorumCommand`, `KafkaAdminClient.describeMetadataQuorum`.)
+//! `MetadataQuorumCommand`, `KafkaAdminClient.describeMetadataQuorum`.) ListOffsets adds the start of the log, which only our
+//! nodes tell.
 
 use bytes::Bytes;
 use kafka_protocol::messages as kafka;
 use kafka_protocol::messages::describe_quorum_request as asked;
 use kafka_protocol::messages::describe_quorum_response as told;
+use kafka_protocol::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
 use kafka_protocol::protocol::{Decodable, Encodable, StrBytes};
 
-use crate::ids::{Endpoint, uuid_to_text};
+use crate::ids::{Endpoint, Offset, uuid_to_text};
 use crate::plain;
 use crate::protocol::schema::{Shape, answers};
+use crate::protocol::special::EARLIEST;
 use crate::protocol::versions::highest_common;
 use crate::protocol::{Api, codec, schema};
 
@@ -78,11 +81,13 @@ pub enum AdminError {
     Malformed(String),
 }
 
-/// The newest versions of DescribeCluster and DescribeQuorum that both the broker and this module support.
+/// The newest versions of the requests that both the broker and this module support.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Versions {
     cluster: i16,
     quorum: i16,
+    /// Kafka's controllers do not serve ListOffsets.
+    offsets: Option<i16>,
 }
 
 /// The ApiVersions request, as a frame with its length.
@@ -99,7 +104,8 @@ pub fn read_versions(frame: Bytes) -> Result<Versions, AdminError> {
         let common = theirs.and_then(|theirs| highest_common(api.spoken(), (theirs.min_version, theirs.max_version)));
         common.ok_or(AdminError::Unserved)
     };
-    Ok(Versions { cluster: newest(Api::DescribeCluster)?, quorum: newest(Api::DescribeQuorum)? })
+    let offsets = newest(Api::ListOffsets).ok();
+    Ok(Versions { cluster: newest(Api::DescribeCluster)?, quorum: newest(Api::DescribeQuorum)?, offsets })
 }
 
 /// The DescribeCluster request.
@@ -161,6 +167,23 @@ pub fn read_objection(versions: Versions, frame: Bytes) -> Result<Option<String>
     let (partition, _) = read_partition(versions, frame)?;
     let words = partition.error_message.map(|message| message.to_string());
     Ok(words.filter(|words| words.starts_with(DOES_NOT_VOTE)))
+}
+
+/// The ListOffsets request for the start of the log; `None` if the node does not serve it.
+pub(crate) fn ask_log_start(versions: Versions) -> Option<Bytes> {
+    let topic = ListOffsetsTopic::default()
+        .with_name(StrBytes::from_static_str("__cluster_metadata").into())
+        .with_partitions(vec![ListOffsetsPartition::default().with_timestamp(EARLIEST)]);
+    let body = kafka::ListOffsetsRequest::default().with_replica_id((-1).into()).with_topics(vec![topic]);
+    Some(request(Api::ListOffsets, versions.offsets?, &body))
+}
+
+/// Decodes the start of the log. Kafka's brokers answer that they do not know the topic.
+pub(crate) fn read_log_start(versions: Versions, frame: &Bytes) -> Option<Offset> {
+    let body: kafka::ListOffsetsResponse =
+        response(Api::ListOffsets, frame, &answers::LIST_OFFSETS_RESPONSE, versions.offsets?).ok()?;
+    let partition = body.topics.first()?.partitions.first()?;
+    Offset::from_i64(partition.offset).filter(|_| partition.error_code == 0)
 }
 
 fn read_partition(versions: Versions, frame: Bytes) -> Result<(told::PartitionData, Vec<told::Node>), AdminError> {
@@ -228,6 +251,18 @@ impl QuorumInfo {
         rows.extend(followers.map(|replica| row(replica, "Follower")));
         rows.extend(self.observers.iter().map(|replica| row(replica, "Observer")));
         Some(table(&rows))
+    }
+
+    /// A sentence for each replica that the leader cannot serve from a log with this start.
+    pub(crate) fn below(&self, start: Offset) -> impl Iterator<Item = (i32, String)> {
+        let replicas = self.voters.iter().chain(&self.observers);
+        replicas.filter(move |replica| start > Offset::ZERO && replica.end < start.as_i64()).map(move |replica| {
+            let known = match replica.end {
+                ..0 => format!("It has fetched no records from this leader. If its log ends below {start}, where the leader's begins,"),
+                end => format!("Its log ends at {end}, and the leader's begins at {start}, so"),
+            };
+            (replica.id, format!("{known} it needs a snapshot. It fetches one if it has kraftbed.log.cleanup=delete, or an empty log"))
+        })
     }
 
     fn leader(&self) -> Option<&ReplicaInfo> {

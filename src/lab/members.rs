@@ -329,7 +329,7 @@ fn is_child_of(parent: u32) -> bool {
 
 /// The voters of a quorum whose directories are made here are new.
 fn vouch(plan: &Plan) -> Result<(), ServeError> {
-    let configs = plan.ids().map(|node| read_properties(&plan.properties_file(node), &[]));
+    let configs = plan.ids().map(|node| read_properties(&plan.properties_file(node), &[]).map(|read| read.config));
     Ok(begin_quorum(&configs.collect::<Result<Vec<_>, _>>()?)?)
 }
 

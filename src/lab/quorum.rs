@@ -131,7 +131,7 @@ fn start(plan: &Plan, tell: &mut impl FnMut(Event)) -> Result<Members, QuorumErr
 fn check_folder(plan: &Plan) -> Result<(), QuorumError> {
     // Where this file is missing or cannot be understood, there is no quorum to continue.
     let Ok(before) = read_properties(&plan.properties_file(1), &[]) else { return Ok(()) };
-    let log_dir = Path::new(&before.log_dir);
+    let log_dir = Path::new(&before.config.log_dir);
     if !log_dir.is_dir() {
         return Ok(());
     }

@@ -137,6 +137,12 @@ impl ProducerTable {
         out
     }
 
+    /// For each known producer: its id, its epoch, and the sequence number and offset of its last record.
+    pub(crate) fn last_records(&self) -> impl Iterator<Item = (i64, i16, i32, Offset)> {
+        let last = |&id| self.window(id).pop().map(|last| (id, last.epoch, last.last_sequence, Offset(last.end.0 - 1)));
+        self.written.keys().filter_map(last)
+    }
+
     /// The same table for at most `producers_max` producers.
     pub(crate) fn limit(self, producers_max: usize) -> ProducerTable {
         ProducerTable { producers_max, ..self }

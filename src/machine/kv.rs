@@ -110,6 +110,11 @@ impl KvMachine {
         Some(machine)
     }
 
+    /// All keys with their values.
+    pub(crate) fn entries(&self) -> impl Iterator<Item = (&u32, &u64)> {
+        self.held.iter()
+    }
+
     /// The value of a key.
     pub fn get(&self, key: u32) -> Option<u64> {
         self.held.get(&key).copied()

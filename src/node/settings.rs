@@ -16,6 +16,7 @@ mod misread;
 pub(crate) mod properties;
 mod quorum;
 mod roles;
+mod snapshots;
 
 use std::fmt;
 use std::str::FromStr;
@@ -28,6 +29,7 @@ use crate::node::settings::properties::{Origin, Properties, Property};
 use crate::raft::{self, VoterSet};
 
 pub(crate) use keys::{has_effect, is_provider_key};
+pub(crate) use snapshots::ServerSettings;
 
 /// The configuration of a server and its node.
 #[derive(Clone, Debug)]

@@ -13,7 +13,7 @@ use bytes::Bytes;
 
 use crate::client::outcome::{AttemptResult, outcome_of_read};
 use crate::client::quorum_info::{self, AdminError, Bootstrap, QuorumInfo, Versions};
-use crate::ids::Endpoint;
+use crate::ids::{Endpoint, Offset};
 use crate::protocol::errors;
 use crate::server::client_config::Patience;
 
@@ -58,8 +58,18 @@ pub fn describe(
     servers: &[Endpoint],
     bootstrap: Bootstrap,
     patience: Patience,
-    mut on_wait: impl FnMut(&Undescribed),
+    on_wait: impl FnMut(&Undescribed),
 ) -> Result<(String, QuorumInfo), Undescribed> {
+    describe_with_leader(servers, bootstrap, patience, on_wait).map(|(cluster_id, quorum, _)| (cluster_id, quorum))
+}
+
+/// The same, and the endpoint that has described the quorum.
+pub(crate) fn describe_with_leader(
+    servers: &[Endpoint],
+    bootstrap: Bootstrap,
+    patience: Patience,
+    mut on_wait: impl FnMut(&Undescribed),
+) -> Result<(String, QuorumInfo, Endpoint), Undescribed> {
     let begun = Instant::now();
     let mut is_told = false;
     loop {
@@ -97,7 +107,7 @@ fn describe_from(
     server: &Endpoint,
     bootstrap: Bootstrap,
     patience: Patience,
-) -> Result<(String, QuorumInfo), Undescribed> {
+) -> Result<(String, QuorumInfo, Endpoint), Undescribed> {
     let mut connection = Connection::open(server, patience.answer)?;
     let versions = connection.versions()?;
     let frame = connection.ask(&quorum_info::ask_cluster(versions, bootstrap))?;
@@ -115,7 +125,7 @@ fn describe_from(
     // A leader that is gone is named until the others have elected the next one.
     let quorum = quorum_within(&controller, patience.answer);
     let quorum = quorum.map_err(|error| Undescribed { retry: error.retry.max(RetryReason::Settled), ..error })?;
-    Ok((cluster.cluster_id, quorum))
+    Ok((cluster.cluster_id, quorum, controller))
 }
 
 /// Kafka's brokers and controllers each refuse a tool that asks for the other type. (KIP-919.)
@@ -139,6 +149,13 @@ pub fn leader(endpoint: &Endpoint) -> Result<(Option<i32>, i32), Undescribed> {
 /// The quorum as the node at `endpoint` describes it; only the leader answers.
 pub fn quorum(endpoint: &Endpoint) -> Result<QuorumInfo, Undescribed> {
     quorum_within(endpoint, Patience::default().answer)
+}
+
+/// The start of the log of the leader at `endpoint`; `None` if it does not tell at once, as Kafka never does.
+pub(crate) fn log_start(endpoint: &Endpoint) -> Option<Offset> {
+    let mut connection = Connection::open(endpoint, OBJECTIONS_WITHIN).ok()?;
+    let versions = connection.versions().ok()?;
+    quorum_info::read_log_start(versions, &connection.ask(&quorum_info::ask_log_start(versions)?).ok()?)
 }
 
 /// Which voters do not vote at present, and why, as they say themselves. Nodes that do not answer at once are passed over.

@@ -6,11 +6,11 @@ use std::path::Path;
 
 use crate::log::FileName;
 use crate::node::settings::properties::{Properties, Property};
-use crate::node::settings::{ServerConfig, has_effect};
+use crate::node::settings::{ServerSettings, has_effect};
 use crate::server::providers::{Providers, Variable};
 
 /// The configuration in a file, which is read only once, because it may be a pipe. An error does not name the file.
-pub(in crate::server) fn read(file: &Path, overrides: &[(String, String)]) -> Result<ServerConfig, String> {
+pub(in crate::server) fn read(file: &Path, overrides: &[(String, String)]) -> Result<ServerSettings, String> {
     let bytes = std::fs::read(file).map_err(|error| error.to_string())?;
     let mut properties = Properties::parse(&bytes).map_err(|error| error.to_string())?;
     for (key, value) in overrides {
@@ -23,11 +23,12 @@ pub(in crate::server) fn read(file: &Path, overrides: &[(String, String)]) -> Re
             property.value = replaced(property, &mut providers).map_err(|why| format!("{}: {why}", property.origin))?;
         }
     }
-    let mut config = ServerConfig::of(&properties).map_err(|error| providers.hide(&error.to_string()))?;
+    let mut settings = ServerSettings::of(&properties).map_err(|error| providers.hide(&error.to_string()))?;
+    let config = &mut settings.config;
     config.warnings.iter_mut().for_each(|warning| *warning = providers.hide(warning));
     config.warnings.extend(providers.unsupported());
     config.warnings.extend(literal);
-    Ok(config)
+    Ok(settings)
 }
 
 fn replaced(Property { key, value, .. }: &Property, providers: &mut Providers) -> Result<String, String> {

@@ -25,6 +25,7 @@ use crate::raft::view::{Progress, RoleKind, VoteRight};
 use crate::server::clock::Clock;
 use crate::server::net::addresses::resolve;
 use crate::server::net::limit_counters::LimitCounters;
+use crate::server::snapshot_monitor::SnapshotMonitor;
 use crate::server::vote_right_monitor::VoteRightMonitor;
 
 /// The requests of HTTP clients, until the node's thread answers them.
@@ -84,11 +85,16 @@ impl Watchers {
 
     /// Answers the requests that have arrived.
     pub fn answer(&self, watched: &Watched<'_>) {
+        self.answer_with(watched, &SnapshotMonitor::default());
+    }
+
+    /// The same, with the counts of snapshots.
+    pub(in crate::server) fn answer_with(&self, watched: &Watched<'_>, snapshots: &SnapshotMonitor) {
         for Question { about, answer } in self.questions.try_iter() {
             // The receiver is gone if the request timed out.
             let _ = answer.send(match about {
-                About::Metrics => ("200 OK", watched.metrics()),
-                About::Health => watched.health(),
+                About::Metrics => ("200 OK", watched.metrics(snapshots)),
+                About::Health => watched.health(snapshots),
             });
         }
     }
@@ -156,7 +162,7 @@ impl Watched<'_> {
     /// A node is ready while a leader is at work, because only then can the quorum serve clients. A voter must also vote, and each
     /// node must have the committed records. Otherwise a rolling update, which waits for this answer, stops the next voter too early:
     /// the others may be too few to elect a leader, or lack records.
-    fn health(&self) -> Answer {
+    fn health(&self, snapshots: &SnapshotMonitor) -> Answer {
         let replica = self.node.replica();
         let why = why_no_vote(replica);
         let (has_leader, state) = match replica.published().leader {
@@ -165,25 +171,31 @@ impl Watched<'_> {
             None => (false, "no leader is known".into()),
         };
         let is_behind = has_leader && !replica.is_caught_up();
-        match why.or_else(|| is_behind.then(|| "This node still copies the log".to_owned())) {
+        let behind =
+            || snapshots.obstacle(replica.view().log_end).unwrap_or_else(|| "This node still copies the log".into());
+        match why.or_else(|| is_behind.then(behind)) {
             None if has_leader => ("200 OK", format!("ready: {state}\n")),
             None => ("503 Service Unavailable", format!("not ready: {state}\n")),
             Some(why) => ("503 Service Unavailable", format!("not ready: {state}\n{why}\n")),
         }
     }
 
-    fn metrics(&self) -> String {
+    fn metrics(&self, snapshots: &SnapshotMonitor) -> String {
         let mut page = Page::default();
         self.replica(&mut page);
         self.followers(&mut page);
         self.votes(&mut page);
+        self.snapshots(snapshots, &mut page);
         page.family("kraftbed_connections", "gauge", "Connections that stand or are being made");
         page.sample("kraftbed_connections", &[], self.connections);
         self.histograms(&mut page);
         let metrics = self.node.metrics();
         page.family("kraftbed_requests_total", "counter", "Answered requests by API and Kafka's error code");
-        for (api, error, count) in metrics.requests() {
-            page.sample("kraftbed_requests_total", &[("api", &format!("{api:?}")), ("error", &error)], count);
+        let later = metrics.later_requests().map(|(api, error, count)| (format!("{api:?}"), error, count));
+        for (api, error, count) in
+            metrics.requests().map(|(api, error, count)| (format!("{api:?}"), error, count)).chain(later)
+        {
+            page.sample("kraftbed_requests_total", &[("api", &api), ("error", &error)], count);
         }
         page.family("kraftbed_limit_hits_total", "counter", "How often a limit was hit");
         for (limit, count) in metrics.limits().chain(self.hits.counts()) {
@@ -253,6 +265,21 @@ impl Watched<'_> {
         page.family(name, "counter", "How often a voter lacked records that it had acknowledged to this node");
         for (voter, count) in self.standing.taken_back() {
             page.sample(name, &[("voter", &voter)], count);
+        }
+    }
+
+    fn snapshots(&self, SnapshotMonitor { taken, installed, .. }: &SnapshotMonitor, page: &mut Page) {
+        let (end, bytes) = self.node.replica().snapshots().last().map_or((0, 0), |(id, bytes)| (id.end.0, bytes));
+        for (name, help, value) in [
+            ("kraftbed_snapshot_end_offset", "End of the newest snapshot, 0 without one", end),
+            ("kraftbed_snapshot_bytes", "Size of the newest snapshot", bytes),
+            ("kraftbed_snapshots_taken_total", "Snapshots that this node has taken", taken.count),
+            ("kraftbed_snapshots_taken_bytes_total", "Their size together", taken.bytes),
+            ("kraftbed_snapshots_installed_total", "Snapshots of leaders that have replaced the log", installed.count),
+            ("kraftbed_snapshots_installed_bytes_total", "Their size together", installed.bytes),
+        ] {
+            page.family(name, if name.ends_with("_total") { "counter" } else { "gauge" }, help);
+            page.sample(name, &[], value);
         }
     }
 

@@ -19,7 +19,7 @@
 //! | `net/` | sockets, host names, and the limits of connections |
 //! | `data/` | the data directory: formatting it, starting from it, file operations, and `storage allow-vote` |
 //! | [`clock`], [`entropy`], [`signals`] | clocks, random numbers, SIGTERM and Ctrl-C |
-//! | [`console`], [`metrics`], [`vote_right_monitor`] | the log, the metrics, and the reason why a node does not vote |
+//! | [`console`], [`metrics`], [`vote_right_monitor`], `snapshot_monitor` | the log, the metrics, the reason why a node does not vote, and the news of snapshots |
 //! | [`admin`], [`client_config`] | questions to a running quorum; the properties of clients |
 //! | [`client`], [`load`] | clients on sockets: one that waits for each answer, and the load tools |
 //!
@@ -39,6 +39,7 @@ pub(crate) mod net;
 mod providers;
 pub mod run;
 pub mod signals;
+pub(crate) mod snapshot_monitor;
 pub mod vote_right_monitor;
 
 pub use crate::compat::server::root::*;

@@ -15,7 +15,7 @@ use std::time::Duration;
 
 use crate::ids::{DirectoryId, Endpoint, Listener};
 use crate::log::{DiskSeq, FileRange, Gone, LoadId};
-use crate::node::settings::ServerConfig;
+use crate::node::settings::{ServerConfig, ServerSettings};
 use crate::node::{Config, Input, Node, Output};
 use crate::protocol::ConnectionId;
 use crate::raft::note::Note;
@@ -25,7 +25,7 @@ use crate::server::console::{Console, Level, Log};
 use crate::server::data::allow_vote;
 use crate::server::data::disk::Disk;
 use crate::server::data::files::{DataDirectory, FileError};
-use crate::server::data::start::{StartError, start};
+use crate::server::data::start::{StartError, start_with};
 use crate::server::entropy;
 use crate::server::load::myself::{Plan, SelfLoad};
 use crate::server::metrics::{Watched, Watchers};
@@ -33,6 +33,7 @@ use crate::server::net::addresses::Policy;
 use crate::server::net::binding::{BindError, check_free, raise_descriptor_limit};
 use crate::server::net::network::{Event, Limits, Network};
 use crate::server::signals::Signals;
+use crate::server::snapshot_monitor::SnapshotMonitor;
 use crate::server::vote_right_monitor::VoteRightMonitor;
 use crate::time::Instant;
 
@@ -65,6 +66,7 @@ pub struct Server {
     watchers: Option<Watchers>,
     self_load: Option<SelfLoad>,
     standing: VoteRightMonitor,
+    snapshots: SnapshotMonitor,
     /// The data directory of a node that was allowed to vote, until it has a leader's records.
     allowed: Option<PathBuf>,
     /// Reused by every step.
@@ -110,14 +112,14 @@ pub enum ServeError {
 /// its log says why.
 pub fn serve(options: &Options) -> Result<(), ServeError> {
     let (log, file) = (Log(options.log_level), options.file.display());
-    let outcome = read_properties(&options.file, &options.overrides).and_then(|config| {
-        for warning in &config.warnings {
+    let outcome = read_properties(&options.file, &options.overrides).and_then(|settings| {
+        for warning in &settings.config.warnings {
             log.line(Level::Warn, "KafkaConfig", format_args!("{file}: {warning}"));
         }
-        for ignored in &config.ignored {
+        for ignored in &settings.config.ignored {
             log.line(Level::Debug, "KafkaConfig", format_args!("{file}: {ignored}"));
         }
-        Server::start(config, options)?.run()
+        Server::start_with(settings, options)?.run()
     });
     if let Err(error) = &outcome {
         log.line(Level::Error, "KafkaRaftServer", format_args!("Exiting: {error}"));
@@ -125,13 +127,18 @@ pub fn serve(options: &Options) -> Result<(), ServeError> {
     outcome
 }
 
-pub(crate) fn read_properties(file: &Path, overrides: &[(String, String)]) -> Result<ServerConfig, ServeError> {
+pub(crate) fn read_properties(file: &Path, overrides: &[(String, String)]) -> Result<ServerSettings, ServeError> {
     config_file::read(file, overrides).map_err(|why| ServeError::Configuration(format!("{}: {why}", file.display())))
 }
 
 impl Server {
-    /// Locks the directory, recovers the node and listens.
-    pub fn start(mut config: ServerConfig, options: &Options) -> Result<Server, ServeError> {
+    /// Locks the directory, recovers the node and listens. The node keeps every record; only [`serve`] can turn cleaning on.
+    pub fn start(config: ServerConfig, options: &Options) -> Result<Server, ServeError> {
+        Server::start_with(config.into(), options)
+    }
+
+    fn start_with(mut settings: ServerSettings, options: &Options) -> Result<Server, ServeError> {
+        let config = &mut settings.config;
         let clock = Clock::start();
         let console = Console::new(config.node.raft.id, Log(options.log_level));
         leave_descriptors_for_files(&mut config.node, &console);
@@ -145,7 +152,7 @@ impl Server {
         let mut network = Network::new(limits)?;
         let mut signals = Signals::catch()?;
         network.watch_signals(signals.source())?;
-        // A start may take minutes, because it looks up names and reads the whole log. It can be interrupted anywhere.
+        // A start may take minutes, because it looks up names and may read the whole log. It can be interrupted anywhere.
         let is_starting = Arc::new(AtomicBool::new(true));
         signals.end_at_once_while(&is_starting)?;
         let voters = node.raft.voters.iter().filter_map(|voter| node.raft.voters.endpoint(voter.key.id));
@@ -166,7 +173,7 @@ impl Server {
         // have taken one of the ports.
         let listeners = config.listeners.clone();
         listeners.iter().try_for_each(check_free)?;
-        let node = start(config, options.directory_id, &mut directory, &console, &clock, &mut outputs)?;
+        let node = start_with(settings, options.directory_id, &mut directory, &console, &clock, &mut outputs)?;
         is_starting.store(false, Ordering::SeqCst);
         let disk = Disk::start(directory, network.waker())?;
         let mut server = Server {
@@ -179,6 +186,7 @@ impl Server {
             watchers,
             self_load,
             standing: VoteRightMonitor::new(remedy),
+            snapshots: SnapshotMonitor::default(),
             allowed,
             outputs,
             loads: VecDeque::new(),
@@ -330,7 +338,8 @@ impl Server {
         if let Some(watchers) = self.watchers.as_ref().filter(|_| self.node.replica().has_adopted()) {
             let connections = self.network.connections();
             let (node, syncs, standing) = (&self.node, self.disk.syncs(), &self.standing);
-            watchers.answer(&Watched { node, hits: self.network.hits(), connections, syncs, standing });
+            let watched = Watched { node, hits: self.network.hits(), connections, syncs, standing };
+            watchers.answer_with(&watched, &self.snapshots);
         }
     }
 
@@ -408,6 +417,9 @@ impl Server {
     }
 
     fn execute_outputs(&mut self) {
+        for note in self.node.take_snapshot_notes() {
+            self.snapshots.log(&note, self.node.replica().view().log_end, self.clock.monotonic(), &self.console);
+        }
         let mut outputs = std::mem::take(&mut self.outputs);
         for output in outputs.drain(..) {
             self.execute(output);
@@ -457,8 +469,8 @@ impl Server {
                 let what = format_args!(
                     "dropped a message that contradicts what is known: {what}. If this lasts, two processes run with one \
                      node.id, or the log directory of a node comes from another quorum, or other nodes have gone on without \
-                     this one after `storage allow-vote`. Only in that last case, restart this node: their records then \
-                     replace its own"
+                     this one after `storage allow-vote`. Only in that last case, stop this node, delete its \
+                     *.checkpoint files, and start it again: their records then replace its own"
                 );
                 self.network.hits().add("contradictions", self.clock.monotonic(), what);
             }

@@ -14,6 +14,7 @@ use libtest_mimic::Failed;
 use crate::client::{TOPIC, run};
 use crate::judge::{self, Promise};
 use crate::load::{End, Load, Speech, Stream, Told};
+use crate::snapshots;
 use crate::stage::Stage;
 use crate::tools::Tool;
 
@@ -27,7 +28,7 @@ pub struct Kafka {
     pub name: &'static str,
     pub version: &'static str,
     /// The class behind kafka-dump-log.sh.
-    dump_log: &'static str,
+    pub dump_log: &'static str,
 }
 
 /// The versions that are tested.
@@ -37,13 +38,16 @@ pub const VERSIONS: [Kafka; 2] = [
 ];
 
 /// What is asked of the tools of every version.
-pub const TESTS: [Test; 6] = [
+pub const TESTS: [Test; 9] = [
     ("verifiable_producer_as_in_kafkas_readme", verifiable_producer),
     ("verifiable_producer_loses_nothing_acknowledged", verifiable_producer_under_a_kill),
     ("producer_performance_with_every_acks_and_codec", producer_performance),
     ("producer_performance_loses_nothing_when_the_leader_is_killed", performance_under_a_kill),
     ("tools_describe_quorum_and_cluster", describe),
     ("dump_log_reads_every_segment", dump_log),
+    ("dump_log_reads_our_snapshots", snapshots::dump_log_reads_our_snapshots),
+    ("consumer_below_the_start_resets_its_offset", snapshots::java_reads_a_cleaned_log),
+    ("controller_is_followed_from_a_snapshot_on", snapshots::observer_follows_a_controller),
 ];
 
 impl Kafka {
@@ -52,13 +56,13 @@ impl Kafka {
     }
 
     /// A class of Kafka's, as its scripts run it.
-    fn class(&self, name: &str, arguments: &[&str]) -> Command {
+    pub fn class(&self, name: &str, arguments: &[&str]) -> Command {
         let mut command = self.tool().program(name);
         command.args(arguments);
         command
     }
 
-    fn run(&self, name: &str, arguments: &[&str]) -> Result<String, Failed> {
+    pub fn run(&self, name: &str, arguments: &[&str]) -> Result<String, Failed> {
         run(self.class(name, arguments), "")
     }
 }
@@ -312,7 +316,7 @@ fn verified(line: &str) -> Option<Told> {
     }
 }
 
-fn expect<T: PartialEq + std::fmt::Debug>(found: T, expected: T) -> Result<(), Failed> {
+pub fn expect<T: PartialEq + std::fmt::Debug>(found: T, expected: T) -> Result<(), Failed> {
     match found == expected {
         true => Ok(()),
         false => {
@@ -327,5 +331,5 @@ fn expect<T: PartialEq + std::fmt::Debug>(found: T, expected: T) -> Result<(), F
 
 const VERIFIABLE_PRODUCER: &str = "org.apache.kafka.tools.VerifiableProducer";
 const PRODUCER_PERFORMANCE: &str = "org.apache.kafka.tools.ProducerPerformance";
-const CONSOLE_CONSUMER: &str = "org.apache.kafka.tools.consumer.ConsoleConsumer";
+pub const CONSOLE_CONSUMER: &str = "org.apache.kafka.tools.consumer.ConsoleConsumer";
 const METADATA_QUORUM: &str = "org.apache.kafka.tools.MetadataQuorumCommand";

@@ -61,6 +61,7 @@ pub fn tests() -> Vec<Test> {
         ("kcat_writes_idempotently", writes_idempotently),
         ("kcat_writes_through_a_rolling_restart", survives_a_rolling_restart),
         ("kcat_loses_nothing_acknowledged_when_the_leader_is_killed", survives_a_killed_leader),
+        ("kcat_below_the_start_resets_its_offset", crate::snapshots::kcat_reads_a_cleaned_log),
     ]
 }
 

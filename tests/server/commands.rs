@@ -11,7 +11,7 @@ use crate::quorum::{Quorum, free_ports};
 use crate::shell;
 
 /// Runs the program, and what it printed with how it ended.
-fn run(arguments: &[&str]) -> (String, String, Option<i32>) {
+pub fn run(arguments: &[&str]) -> (String, String, Option<i32>) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
     // In the checkout, results of tests would take the place of the user's.
     command.args(arguments).current_dir(folder::of_this_run());

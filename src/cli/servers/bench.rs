@@ -51,6 +51,9 @@ pub struct Arguments {
     /// Port of the first node; the others follow it, and metrics 100 above.
     #[arg(long, default_value_t = 29_092, value_parser = clap::value_parser!(u16).range(1..=65_000))]
     base_port: u16,
+    /// The nodes clean their logs, as with --override kraftbed.log.cleanup=delete.
+    #[arg(long)]
+    clean: bool,
     /// A property for every node; may be given several times.
     #[arg(long = "override", value_name = "KEY=VALUE", value_parser = key_and_value)]
     overrides: Vec<(String, String)>,
@@ -108,6 +111,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let old = arguments.compare.as_deref().map(read_result).transpose()?;
     let folder = show::results_root().join("bench");
     let directory = std::path::absolute(folder.join(format!("data-{}", std::process::id())))?;
+    let cleaning = arguments.clean.then(|| ("kraftbed.log.cleanup".to_owned(), "delete".to_owned()));
     let options = Options {
         nodes: arguments.nodes.clone(),
         record_bytes: arguments.record_bytes.iter().map(|&bytes| bytes as usize).collect(),
@@ -116,7 +120,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         rounds: arguments.rounds as usize,
         batch_bytes: arguments.batch_bytes as usize,
         base_port: arguments.base_port,
-        overrides: arguments.overrides.clone(),
+        overrides: cleaning.into_iter().chain(arguments.overrides.clone()).collect(),
         directory: directory.clone(),
         check: arguments.check,
     };

@@ -9,6 +9,7 @@ use std::process::ExitCode;
 
 use bytes::Bytes;
 
+use crate::cli::servers::dump_snapshot;
 use crate::cli::shared::stdout::complain;
 use crate::log::dump::{Dump, DumpError, File, Options};
 
@@ -126,6 +127,7 @@ fn dump_file<W: Write>(dump: &mut Dump<W>, path: &str, bytes_max: Option<usize>)
         Path::new(path).with_file_name(format!("{stem}{suffix}")).to_string_lossy().into_owned()
     };
     let dumped = match Path::new(path).extension().and_then(|suffix| suffix.to_str()) {
+        Some("checkpoint") if bytes_max.is_none() => dump_whole_snapshot(dump, &Loaded::read(path)?),
         Some("log" | "checkpoint") => dump.log(Loaded::read_start(path, bytes_max)?.file()),
         Some("index") => dump.index(Loaded::read(path)?.file(), Loaded::read(&beside(".log"))?.file()),
         Some("timeindex") => {
@@ -138,6 +140,14 @@ fn dump_file<W: Write>(dump: &mut Dump<W>, path: &str, bytes_max: Option<usize>)
         }
     };
     dumped.map_err(Undumped::Dump)
+}
+
+/// Kafka's lines, and then the content in words, or the damage on standard error.
+fn dump_whole_snapshot<W: Write>(dump: &mut Dump<W>, snapshot: &Loaded) -> Result<(), DumpError> {
+    let described = dump_snapshot::describe(Path::new(&snapshot.path), &snapshot.bytes);
+    let lines = described.inspect_err(|why| complain(format_args!("Damaged snapshot {}: {why}", snapshot.absolute)));
+    dump.log(snapshot.file())?;
+    lines.iter().flatten().try_for_each(|line| dump.print(line))
 }
 
 /// A file in memory.

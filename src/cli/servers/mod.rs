@@ -3,6 +3,7 @@
 pub mod allow_vote;
 pub mod bench;
 pub mod dump_log;
+mod dump_snapshot;
 pub mod names;
 pub mod producer_perf_test;
 pub mod producer_properties;

@@ -8,7 +8,7 @@ use crate::cli::servers::serve::key_and_value;
 use crate::cli::shared::signals;
 use crate::cli::shared::stdout::{complain, say, say_lines};
 use crate::client::quorum_info::Bootstrap;
-use crate::ids::Endpoint;
+use crate::ids::{Endpoint, Offset};
 use crate::lab::members::{ExitedNode, Plan};
 use crate::lab::quorum::{Event, watch};
 use crate::server::admin;
@@ -169,19 +169,21 @@ impl Describe {
         }
         let file = self.servers.command_config.as_ref().or(before.command_config.as_ref());
         let patience = file.map_or(Ok(Patience::default()), |file| patience(file))?;
-        let described = admin::describe(servers, bootstrap, patience, |why| {
+        let described = admin::describe_with_leader(servers, bootstrap, patience, |why| {
             let seconds = patience.whole.as_secs_f64();
             complain(format_args!("waiting up to {seconds} s for a leader that answers: {why}"));
         });
-        let (cluster_id, quorum) = described.map_err(|error| error.to_string())?;
+        let (cluster_id, quorum, leader) = described.map_err(|error| error.to_string())?;
+        let start = admin::log_start(&leader).unwrap_or_default();
         let text = match self.status {
-            true => quorum.status(&cluster_id),
+            true if start == Offset::ZERO => quorum.status(&cluster_id),
+            true => quorum.status(&cluster_id).map(|lines| format!("{lines}\n{:24}{start}", "LogStartOffset:")),
             false => quorum.replication(self.human_readable.then(|| wall().0)),
         };
         let text = text.ok_or_else(|| format!("the leader {} is not among the voters", quorum.leader))?;
         say_lines(text).map_err(|error| error.to_string())?;
         // Kafka's output has no place for it.
-        for (node, why) in admin::objections(&quorum) {
+        for (node, why) in admin::objections(&quorum).into_iter().chain(quorum.below(start)) {
             complain(format_args!("node {node}: {why}"));
         }
         Ok(())

@@ -16,7 +16,7 @@ use crate::outcome::Exit;
 use crate::plain;
 use crate::plain::counted;
 use crate::report::schema;
-use crate::report::schema::torture::{FailedRound, TortureOutput, TortureRound, WaitAfterFault};
+use crate::report::schema::torture::{FailedRound, LaterTortureOutput, TortureOutput, TortureRound, WaitAfterFault};
 use crate::scenario::text::parse_duration;
 use crate::server::load::ledger::DeliveryGuarantee;
 
@@ -41,6 +41,9 @@ pub struct Arguments {
     /// A kind of fault; may be given several times. Without it, all kinds.
     #[arg(long = "fault", value_name = "NAME", value_parser = parse_fault)]
     faults: Vec<Fault>,
+    /// The nodes clean their logs, and retain 1 MiB. A node that is away falls behind the leader's log, and needs a snapshot.
+    #[arg(long)]
+    clean: bool,
     /// A property for every node; may be given several times.
     #[arg(long = "override", value_name = "KEY=VALUE", value_parser = key_and_value)]
     overrides: Vec<(String, String)>,
@@ -73,6 +76,8 @@ struct TortureResult<'a> {
     rounds: Vec<Round>,
     failed: Option<(Round, RoundError)>,
     took: Duration,
+    /// The snapshots that nodes have installed, if they clean their logs.
+    installed: Option<usize>,
 }
 
 /// Runs it.
@@ -81,7 +86,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let directory = options.directory.clone();
     let interrupted = Interrupted::catch()?;
     let began = Instant::now();
-    let mut tally = TortureResult { arguments, rounds: Vec::new(), failed: None, took: Duration::ZERO };
+    let mut tally =
+        TortureResult { arguments, rounds: Vec::new(), failed: None, took: Duration::ZERO, installed: None };
     let mut torture = Torture::start(options)?;
     let mut has_failed = false;
     let mut early_end = None;
@@ -115,13 +121,15 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             break;
         }
     }
+    tally.installed = torture.snapshots_installed();
     drop(torture);
     tally.took = began.elapsed();
     let exit = early_end.unwrap_or_else(|| tally.exit());
     if !has_failed {
         remove_data(&directory)?;
     }
-    let output = schema::pretty(&tally.output(exit));
+    let output =
+        schema::pretty(&LaterTortureOutput { released: tally.output(exit), snapshots_installed: tally.installed });
     // The data of the quorum may have filled the disk. The results are shown all the same.
     let unwritten = files::put(&directory.join(RESULT), format!("{output}\n").as_bytes()).err();
     let said = match arguments.output.as_str() {
@@ -169,17 +177,28 @@ fn options(arguments: &Arguments) -> Result<(Options, File), Box<dyn Error>> {
         Some(_) => {}
     }
     let directory = std::path::absolute(&directory).map_err(|error| format!("{}: {error}", directory.display()))?;
+    let cleaning = CLEANING.iter().filter(|_| arguments.clean).map(|&(key, value)| (key.to_owned(), value.to_owned()));
+    let cleaning = cleaning.filter(|(key, _)| arguments.overrides.iter().all(|(given, _)| given != key));
     let options = Options {
         rounds: arguments.rounds,
         seed: arguments.seed,
         nodes: arguments.nodes,
         base_port: arguments.base_port,
         faults,
-        overrides: arguments.overrides.clone(),
+        overrides: cleaning.chain(arguments.overrides.clone()).collect(),
         directory,
     };
     Ok((options, claimed))
 }
+
+/// The properties of `--clean`.
+const CLEANING: [(&str, &str); 4] = [
+    ("kraftbed.log.cleanup", "delete"),
+    ("metadata.log.max.record.bytes.between.snapshots", "131072"),
+    ("metadata.max.retention.bytes", "1048576"),
+    // Snapshots count for the retention. With the producers of all rounds, they would leave no room for the log.
+    ("kraftbed.producers.max", "64"),
+];
 
 /// Properties that tell the nodes of a quorum apart, or hold it together.
 const OWNED: [&str; 9] = [
@@ -290,6 +309,12 @@ impl TortureResult<'_> {
             say(format_args!("files: {}", directory.display()))?;
             say(format_args!("again: {}", self.replay(round)))?;
         }
+        if let Some(installed) = self.installed {
+            say(format_args!(
+                "{} installed by nodes that were behind the leader's log",
+                counted(installed, "snapshot")
+            ))?;
+        }
         let acked: u64 = self.rounds.iter().map(|round| round.records[0]).sum();
         say(format_args!(
             "{}: {} clean, {} failed; {acked} records acknowledged, all of them there, in {:.0?}",
@@ -303,12 +328,13 @@ impl TortureResult<'_> {
 
     /// The command that repeats a round. Its draws depend on the number of nodes and on the kinds of fault, too.
     fn replay(&self, round: &Round) -> String {
-        let Arguments { seed, nodes, base_port, faults, overrides, .. } = self.arguments;
+        let Arguments { seed, nodes, base_port, faults, clean, overrides, .. } = self.arguments;
         let (program, first) = (show::program(), round.number);
         let mut line = format!(
             "{program} torture --seed {seed} --first {first} --rounds 1 --nodes {nodes} --base-port {base_port}"
         );
         line.extend(faults.iter().map(|fault| format!(" --fault {}", fault.name())));
+        line.extend(clean.then_some(" --clean"));
         let pairs = overrides.iter().map(|(key, value)| plain::word(format!("{key}={value}")));
         line.extend(pairs.map(|pair| format!(" --override {pair}")));
         line

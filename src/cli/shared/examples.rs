@@ -78,6 +78,7 @@ pub const TORTURE: &str = "\
 Examples:
   kraftbed torture --rounds 20 --seed 1    every kind of fault in turn
   kraftbed torture --fault wipe --rounds 100
+  kraftbed torture --clean --rounds 50     with snapshots that replace old records
 
 Exit codes: 0 passed; 1 safety violated; 5 no progress; 7 too slow, or too much memory.";
 

@@ -4,29 +4,19 @@
 
 use std::fs::{self, File};
 use std::io::{self, BufReader, ErrorKind, Read};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use bytes::Bytes;
 
 use crate::ids::Offset;
 use crate::lab::members::{SystemError, system};
-use crate::log::FileName;
+use crate::log::{FileName, SnapshotId};
 use crate::record::{Batches, RecordBatch};
 
 /// The batches of a node's log from one offset (a batch's first) to another, as its files hold them at this moment.
 pub fn batches(log_directory: &Path, from: Offset, to: Offset) -> Result<Vec<RecordBatch>, SystemError> {
-    let folder = log_directory.join(PARTITION);
-    let shown = folder.display().to_string();
-    let entries = fs::read_dir(&folder).map_err(|source| system(&shown, source))?;
-    let mut segments = Vec::new();
-    for entry in entries {
-        let entry = entry.map_err(|source| system(&shown, source))?;
-        let name = entry.file_name().into_string().unwrap_or_default();
-        if let Some(FileName::Segment(base)) = FileName::parse(&format!("{PARTITION}/{name}")) {
-            segments.push((base, entry.path()));
-        }
-    }
-    segments.sort();
+    let segment = |(file, path)| if let FileName::Segment(base) = file { Some((base, path)) } else { None };
+    let segments: Vec<(Offset, PathBuf)> = list(log_directory)?.into_iter().filter_map(segment).collect();
     let mut found = Vec::new();
     for (index, (base, path)) in segments.iter().enumerate() {
         let is_before = segments.get(index + 1).is_some_and(|(next, _)| *next <= from);
@@ -40,6 +30,58 @@ pub fn batches(log_directory: &Path, from: Offset, to: Offset) -> Result<Vec<Rec
         found.extend(whole.filter(|batch| batch.base_offset() >= from && batch.end() <= to));
     }
     Ok(found)
+}
+
+/// The files of a node that cleans its log.
+pub(crate) struct Cleaned {
+    /// The base of the first segment.
+    pub start: Offset,
+    pub batches: Vec<RecordBatch>,
+    pub snapshots: Vec<(SnapshotId, Bytes)>,
+}
+
+/// Reads all snapshots, and the log up to `to`. Begins again if the node has taken a snapshot or cleaned meanwhile.
+pub(crate) fn cleaned(log_directory: &Path, to: Offset) -> Result<Cleaned, SystemError> {
+    let read = |files: &[(FileName, PathBuf)]| {
+        let base =
+            |(file, _): &(FileName, PathBuf)| if let FileName::Segment(base) = file { Some(*base) } else { None };
+        let start = files.iter().find_map(base).unwrap_or_default();
+        let mut snapshots = Vec::new();
+        for (file, path) in files {
+            if let FileName::Snapshot(id) = file {
+                let bytes = fs::read(path).map_err(|source| system(path.display().to_string(), source))?;
+                snapshots.push((*id, bytes.into()));
+            }
+        }
+        Ok(Cleaned { start, batches: batches(log_directory, start, to)?, snapshots })
+    };
+    loop {
+        let files = list(log_directory)?;
+        let found = read(&files);
+        if list(log_directory)? == files {
+            return found;
+        }
+    }
+}
+
+/// The end of the log of a node that does not run.
+pub(crate) fn end(log_directory: &Path) -> Result<Offset, SystemError> {
+    let Cleaned { start, batches, .. } = cleaned(log_directory, Offset(u64::MAX))?;
+    Ok(batches.last().map_or(start, RecordBatch::end))
+}
+
+/// The files of the partition, sorted.
+fn list(log_directory: &Path) -> Result<Vec<(FileName, PathBuf)>, SystemError> {
+    let folder = log_directory.join(PARTITION);
+    let refused = |source| system(folder.display().to_string(), source);
+    let mut files = Vec::new();
+    for entry in fs::read_dir(&folder).map_err(refused)? {
+        let entry = entry.map_err(refused)?;
+        let name = entry.file_name().into_string().unwrap_or_default();
+        files.extend(FileName::parse(&format!("{PARTITION}/{name}")).map(|file| (file, entry.path())));
+    }
+    files.sort();
+    Ok(files)
 }
 
 /// A segment without the batches that begin below `from`. These may have a gibibyte, and earlier rounds have read them.

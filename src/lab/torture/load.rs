@@ -8,6 +8,8 @@ use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 use crate::client::producer::{Ended, Fate, Refused, Settings};
+use crate::ids::Offset;
+use crate::lab::torture::witness::Progress;
 use crate::prng::Prng;
 use crate::server::clock::Clock;
 use crate::server::load::drive::Drive;
@@ -55,6 +57,14 @@ pub struct Load {
     thread: JoinHandle<io::Result<LoadResult>>,
 }
 
+/// Limits how far the load runs ahead of a consumer.
+#[derive(Debug)]
+pub(crate) struct Window {
+    pub consumer: Arc<Progress>,
+    /// The most records that are under way, or acknowledged and not read yet.
+    pub records_max: u64,
+}
+
 /// A batch was acknowledged.
 #[derive(Clone, Copy, Debug)]
 struct Ack {
@@ -65,12 +75,17 @@ struct Ack {
 impl Load {
     /// Begins.
     pub fn start(plan: Plan) -> io::Result<Load> {
+        Load::start_within(plan, None)
+    }
+
+    /// Begins a load that waits for a consumer, if it has a window.
+    pub(crate) fn start_within(plan: Plan, window: Option<Window>) -> io::Result<Load> {
         let drive = Drive::new(&plan.settings, plan.clients, Prng::new(plan.seed, 1))?;
         let (clock, is_over, (sender, acks)) = (drive.clock(), Arc::new(AtomicBool::new(false)), channel());
         let flag = Arc::clone(&is_over);
         let thread = thread::Builder::new()
             .name("kraftbed-load".into())
-            .spawn(move || Worker::new(&plan, drive, sender).work(&flag))?;
+            .spawn(move || Worker { window, ..Worker::new(&plan, drive, sender) }.work(&flag))?;
         Ok(Load { clock, is_over, acks, thread })
     }
 
@@ -105,6 +120,9 @@ struct Worker {
     acks: Sender<Ack>,
     result: LoadResult,
     start: Instant,
+    window: Option<Window>,
+    /// The offset after the last acknowledged record.
+    acked_end: Offset,
 }
 
 /// One producer's records.
@@ -123,7 +141,8 @@ impl Worker {
             let payloads = Payloads::new(source.clone(), Keys::None, plan.seed, client, plan.clients);
             LoadProducer { payloads, pace, pushed: 0 }
         });
-        Worker { start: drive.now(), producers: producers.collect(), drive, acks, result: LoadResult::default() }
+        let (start, producers, result) = (drive.now(), producers.collect(), LoadResult::default());
+        Worker { start, producers, drive, acks, result, window: None, acked_end: Offset::ZERO }
     }
 
     fn work(mut self, is_over: &AtomicBool) -> io::Result<LoadResult> {
@@ -152,8 +171,9 @@ impl Worker {
     fn push(&mut self, client: usize) {
         let now = self.drive.now();
         let timestamp = self.drive.timestamp(now);
+        let room = self.room().min(BURST_RECORDS);
         let producer = &mut self.producers[client];
-        let due = producer.pace.due_by(self.start, now).min(producer.pushed + BURST_RECORDS);
+        let due = producer.pace.due_by(self.start, now).min(producer.pushed + room);
         while producer.pushed < due {
             let (shape, write) = producer.payloads.next(timestamp);
             match self.drive.push(client, now, &shape, write) {
@@ -166,11 +186,21 @@ impl Worker {
         }
     }
 
+    /// How many more records one client may push.
+    fn room(&self) -> u64 {
+        let Some(Window { consumer, records_max }) = &self.window else { return u64::MAX };
+        let pushed: u64 = self.producers.iter().map(|producer| producer.pushed).sum();
+        let under_way = pushed - self.result.acked - self.result.failed - self.result.open;
+        let unread = self.acked_end.0.saturating_sub(consumer.read().0);
+        records_max.saturating_sub(under_way + unread).div_ceil(self.producers.len() as u64)
+    }
+
     fn on_ended(&mut self, client: usize, ended: &Ended, now: Instant) {
         self.result.ledger.note(client, ended);
         let records = u64::from(ended.records);
         match ended.fate {
-            Fate::Acked { .. } => {
+            Fate::Acked { base } => {
+                self.acked_end = self.acked_end.max(base.unwrap_or_default() + records);
                 self.result.acked += records;
                 let pushed = ended.runs.first().map_or(Instant::ZERO, |run| run.at);
                 // The receiver is gone if the round no longer waits for acknowledgements.

@@ -13,6 +13,7 @@
 //! | [`load`] | producers that go on |
 //! | [`round`] | one round |
 //! | [`strangers`] | hostile clients |
+//! | `witness` | the consumer of a log that is cleaned, and the comparison of snapshots |
 //! | [`disks`] | the content of the files |
 //! | [`round_error`] | the errors that a round can find |
 
@@ -22,6 +23,7 @@ pub mod load;
 pub mod round;
 pub mod round_error;
 pub mod strangers;
+mod witness;
 
 pub use fault::Fault;
 pub use round::{Round, Torture};

@@ -6,6 +6,7 @@
 
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "a real quorum takes real time")]
 
+use std::fs;
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::thread::sleep;
@@ -16,14 +17,19 @@ use crate::client::quorum_info::QuorumInfo;
 use crate::ids::Offset;
 use crate::lab::members::{ExitedNode, Members, Plan, Signal, system};
 use crate::lab::relay::Relay;
-use crate::lab::torture::load::{self, Load, LoadResult};
+use crate::lab::torture::load::{self, Load, LoadResult, Window};
 use crate::lab::torture::strangers::Strangers;
+use crate::lab::torture::witness::{Replay, Witness};
 use crate::lab::torture::{Fault, Options, RoundError, disks};
+use crate::log::Cleanup;
+use crate::node::Config;
 use crate::prng::Prng;
 use crate::server::admin;
 use crate::server::clock::Clock;
 use crate::server::load::ledger::{DeliveryGuarantee, Ledger};
 use crate::server::load::reading::{ReadError, Reader};
+use crate::server::run::read_properties;
+use crate::server::snapshot_monitor::INSTALLED;
 
 /// A quorum that is tortured.
 #[derive(Debug)]
@@ -32,6 +38,17 @@ pub struct Torture {
     members: Members,
     /// One in front of each node, in their order. Clients connect only to these.
     relays: Vec<Relay>,
+    /// `None` if the nodes keep all records.
+    cleaning: Option<Cleaning>,
+}
+
+/// The state of a torture whose nodes clean their logs.
+#[derive(Debug)]
+struct Cleaning {
+    /// The configuration of a node.
+    node: Config,
+    retention_bytes: u64,
+    replay: Replay,
 }
 
 /// The draws of a round, and its result.
@@ -82,7 +99,21 @@ impl Torture {
         for node in members.plan().ids() {
             members.launch(node)?;
         }
-        Ok(Torture { options, members, relays })
+        // The nodes themselves report errors in their properties.
+        let settings = read_properties(&members.plan().properties_file(1), &[]).ok();
+        let cleaning = settings.filter(|read| read.snapshots.cleanup == Cleanup::Delete).map(|read| Cleaning {
+            replay: Replay::new(&read.config.node),
+            node: read.config.node,
+            retention_bytes: read.snapshots.retention_bytes.unwrap_or(u64::MAX),
+        });
+        Ok(Torture { options, members, relays, cleaning })
+    }
+
+    /// How many snapshots the nodes have installed so far, according to their logs; `None` if they do not clean.
+    pub(crate) fn snapshots_installed(&self) -> Option<usize> {
+        let plan = self.members.plan();
+        let said = plan.ids().map(|node| fs::read_to_string(plan.said_file(node)).unwrap_or_default());
+        self.cleaning.is_some().then(|| said.map(|said| said.matches(INSTALLED).count()).sum())
     }
 
     /// The processes.
@@ -106,14 +137,15 @@ impl Torture {
         let settings = self.settings(&round);
         let from = Offset(quiet.high_watermark as u64);
         let mut prng = Prng::new(self.options.seed, number << 1 | 1);
-        let load = Load::start(load::Plan {
+        let (witness, window) = self.start_witness(&round, &settings)?.unzip();
+        let plan = load::Plan {
             settings: settings.clone(),
             clients: round.clients,
             rate: round.rate,
             value_bytes: round.value_bytes,
             seed: prng.word(),
-        });
-        let load = load.map_err(|source| system("start the load", source))?;
+        };
+        let load = Load::start_within(plan, window).map_err(|source| system("start the load", source))?;
         load.next_ack(load.now(), ACK_WITHIN).ok_or(RoundError::NoAck { within: ACK_WITHIN })?;
         sleep(round.after);
         round.next_ack = self.inject(&round, &load, &mut prng)?;
@@ -122,8 +154,23 @@ impl Torture {
         round.records = [told.acked, told.failed, told.open];
         let quiet = self.await_quiet()?;
         round.end = Offset(quiet.high_watermark as u64);
-        self.compare(&round, &settings, told, from)?;
+        match witness {
+            Some(witness) => self.compare_cleaned(&round, told, witness)?,
+            None => self.compare(&round, &settings, told, from)?,
+        }
         Ok(round)
+    }
+
+    /// If the nodes clean their logs, starts a consumer where the last one has ended. The load may be a quarter of the retention
+    /// ahead of it.
+    fn start_witness(&self, round: &Round, settings: &Settings) -> Result<Option<(Witness, Window)>, RoundError> {
+        let Some(cleaning) = &self.cleaning else { return Ok(None) };
+        let reader = Reader::new(settings, Prng::new(self.options.seed, 0), Clock::start());
+        let witness = reader.and_then(|reader| Witness::start(reader, cleaning.replay.end()));
+        let witness = witness.map_err(|source| system("make a consumer", source))?;
+        let records_max = (cleaning.retention_bytes / 4 / (round.value_bytes as u64 + OVERHEAD_BYTES)).max(1);
+        let window = Window { consumer: witness.progress(), records_max };
+        Ok(Some((witness, window)))
     }
 
     fn draw(&self, number: u64, leader: i32) -> Round {
@@ -145,7 +192,7 @@ impl Torture {
             Fault::Wipe => prng.range(1..u64::from(self.options.nodes) + 1) as u16,
             _ => u16::try_from(leader).expect("invariant: ids of nodes are small"),
         };
-        Round {
+        let mut round = Round {
             number,
             fault,
             victim,
@@ -157,7 +204,11 @@ impl Torture {
             next_ack: Duration::ZERO,
             records: [0; 3],
             end: Offset::ZERO,
+        };
+        if self.cleaning.is_some() {
+            round.rate = round.rate.max((CLEANED_BYTES_PER_SECOND / round.value_bytes as u64).min(20_000));
         }
+        round
     }
 
     fn settings(&self, round: &Round) -> Settings {
@@ -183,6 +234,9 @@ impl Torture {
                 // While a lone voter is down, there are no acknowledgements.
                 let waited = if self.options.nodes > 2 { Some(ack()?) } else { None };
                 sleep(pause);
+                if waited.is_some() {
+                    self.await_cleaning(victim);
+                }
                 self.members.launch(victim)?;
                 waited.map_or_else(ack, Ok)
             }
@@ -190,6 +244,7 @@ impl Torture {
                 self.members.signal(victim, Signal::STOP);
                 let waited = ack();
                 sleep(pause);
+                self.await_cleaning(victim);
                 self.members.signal(victim, Signal::CONT);
                 waited
             }
@@ -231,6 +286,18 @@ impl Torture {
                 ack()
             }
             Fault::Strangers => self.let_strangers_in(load, prng),
+        }
+    }
+
+    /// Waits for some seconds, or until the leader has removed records that a node which is away lacks. It then needs a snapshot.
+    fn await_cleaning(&self, away: u16) {
+        let plan = self.members.plan();
+        let Some(Ok(lacked)) = self.cleaning.as_ref().map(|_| disks::end(&plan.log_directory(away))) else { return };
+        let others: Vec<u16> = plan.ids().filter(|&node| node != away).collect();
+        let start = || admin::log_start(&plan.endpoint(self.members.leader(&others)?.1));
+        let end = Instant::now() + CLEANED_WITHIN;
+        while start() <= Some(lacked) && Instant::now() < end {
+            sleep(POLL * 5);
         }
     }
 
@@ -357,6 +424,24 @@ impl Torture {
         }
         Ok(())
     }
+
+    /// Compares the acknowledgements with the batches that the consumer has read, and those with every node's files.
+    fn compare_cleaned(&mut self, round: &Round, told: LoadResult, witness: Witness) -> Result<(), RoundError> {
+        let Cleaning { node: config, replay, .. } = self.cleaning.as_mut().expect("invariant: the nodes clean");
+        let batches = witness.finish(round.end)?;
+        let mut ledger = told.ledger;
+        batches.iter().filter(|batch| !batch.is_control()).for_each(|batch| ledger.find(batch, round.promise));
+        judge(ledger, "read by a client")?;
+        replay.extend(batches);
+        let mut oldest = round.end;
+        for node in self.members.plan().ids() {
+            let wrong = |what| RoundError::Wrong { place: format!("in the files of node {node}"), what };
+            let start = replay.compare(config, &self.members.plan().log_directory(node), round.end)?;
+            oldest = oldest.min(start.map_err(wrong)?);
+        }
+        replay.forget_below(oldest);
+        Ok(())
+    }
 }
 
 fn judge(ledger: Ledger, place: &str) -> Result<(), RoundError> {
@@ -387,6 +472,15 @@ const TOPIC: &str = "__cluster_metadata";
 
 /// How long the first acknowledgement may take.
 const ACK_WITHIN: Duration = Duration::from_secs(60);
+
+/// How long a node stays away at most, so that the others clean their logs.
+const CLEANED_WITHIN: Duration = Duration::from_secs(5);
+
+/// The least load on nodes that clean their logs, in bytes of values.
+const CLEANED_BYTES_PER_SECOND: u64 = 1_000_000;
+
+/// The bytes of a batch of one record, without the value.
+const OVERHEAD_BYTES: u64 = 70;
 
 /// The most memory that a node may use, whatever its clients ask.
 const MEBIBYTES_MAX: u64 = 200;

@@ -31,6 +31,16 @@ pub struct TortureOutput {
     pub wall_seconds: f64,
 }
 
+/// [`TortureOutput`] with the keys that came after its release.
+#[derive(Clone, Debug, Serialize)]
+pub(crate) struct LaterTortureOutput {
+    #[serde(flatten)]
+    pub released: TortureOutput,
+    /// How often a node has replaced its log by the leader's snapshot. Missing if the nodes keep all records.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub snapshots_installed: Option<usize>,
+}
+
 /// A round: a load, and a fault during it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct TortureRound {

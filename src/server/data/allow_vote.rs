@@ -29,9 +29,11 @@ use crate::ids::{Epoch, ReplicaId};
 use crate::log::file::Directory;
 use crate::log::{DiskOp, DiskSeq, FileName, FileOp, QuorumState};
 use crate::node::Node;
+use crate::node::settings::ServerSettings;
 use crate::plain;
 use crate::raft::note::Note;
 use crate::server::clock::wall;
+use crate::server::console::{Console, Level, Log};
 use crate::server::data::files::DataDirectory;
 use crate::server::data::start::{StartError, check_owner, owner, recover};
 use crate::server::data::storage::proof_of_use;
@@ -62,7 +64,7 @@ pub enum Allowed {
 
 /// Lets the node of a properties file vote, if the user accepts that records may be lost.
 pub fn allow(file: &Path, overrides: &[(String, String)], consent: DataLossConsent) -> Result<Allowed, ServeError> {
-    let mut config = read_properties(file, overrides)?;
+    let ServerSettings { mut config, snapshots } = read_properties(file, overrides)?;
     let node = config.node.raft.id;
     let root = Path::new(&config.log_dir);
     // A directory that this user may not read is reported when it is opened.
@@ -93,7 +95,8 @@ pub fn allow(file: &Path, overrides: &[(String, String)], consent: DataLossConse
         }
         check_owner(&config.node, None, &meta)?;
     }
-    let (recovered, mut layout) = recover(&config.node, config.segment_bytes, &mut directory)?;
+    let console = Console::new(node, Log(Level::Warn));
+    let (recovered, _, mut layout) = recover(&config.node, config.segment_bytes, snapshots, &mut directory, &console)?;
     // This file is durable first: a crash must not leave a node that may vote and campaigns without the longer wait.
     fs::write(root.join(FILE), TEXT).map_err(ServeError::System)?;
     directory.perform(&FileOp::SyncDirectory(Directory::Root)).map_err(StartError::File)?;

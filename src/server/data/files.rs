@@ -348,7 +348,7 @@ fn drop_cache(file: &File) {
 fn drop_cache(_: &File) {}
 
 /// Creates a directory, and those above it that are missing. Each is durable before the next one is created.
-fn create_directory(path: &Path) -> Result<(), FileError> {
+pub(super) fn create_directory(path: &Path) -> Result<(), FileError> {
     if path.is_dir() {
         return Ok(());
     }
@@ -360,11 +360,11 @@ fn create_directory(path: &Path) -> Result<(), FileError> {
     }
 }
 
-fn sync_directory(path: &Path) -> Result<(), FileError> {
+pub(super) fn sync_directory(path: &Path) -> Result<(), FileError> {
     File::open(path).and_then(|opened| opened.sync_all()).map_err(|source| failed("sync", path, source))
 }
 
-fn failed(operation: &'static str, path: &Path, source: io::Error) -> FileError {
+pub(super) fn failed(operation: &'static str, path: &Path, source: io::Error) -> FileError {
     FileError { operation, path: path.to_path_buf(), source }
 }
 

@@ -11,9 +11,10 @@ use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId};
 use crate::log::checkpoint::{read_meta, read_recovery_point};
 use crate::log::recovery::RecoveryOptions;
 use crate::log::{
-    Demand, FileName, FileRange, Layout, MetaProperties, QuorumState, Recovered, Recovery, RecoveryError,
+    Cleanup, Demand, FileName, FileRange, FoundSnapshots, Layout, MetaProperties, QuorumState, Recovered, Recovery,
+    RecoveryError, SnapshotSettings,
 };
-use crate::node::settings::ServerConfig;
+use crate::node::settings::{ServerConfig, ServerSettings};
 use crate::node::{Config, Node, Output};
 use crate::plant::Quirk;
 use crate::prng::Prng;
@@ -22,6 +23,7 @@ use crate::server::clock::Clock;
 use crate::server::console::{Console, Level};
 use crate::server::data::allow_vote;
 use crate::server::data::files::{DataDirectory, FileError, has_log_besides};
+use crate::server::data::snapshots::{self, Keeps};
 use crate::server::entropy;
 use crate::server::net::addresses::host_name;
 
@@ -52,9 +54,21 @@ pub enum StartError {
 }
 
 /// Starts a node on a directory. An empty directory is formatted first, with this directory id or with a random one.
-/// The node's first outputs go to `out`.
+/// The node's first outputs go to `out`. It keeps every record.
 pub fn start(
-    mut config: ServerConfig,
+    config: ServerConfig,
+    directory_id: Option<DirectoryId>,
+    directory: &mut DataDirectory,
+    console: &Console,
+    clock: &Clock,
+    out: &mut Vec<Output>,
+) -> Result<Node, StartError> {
+    start_with(config.into(), directory_id, directory, console, clock, out)
+}
+
+/// As [`start`], with the settings of snapshots.
+pub(in crate::server) fn start_with(
+    ServerSettings { mut config, snapshots }: ServerSettings,
     directory_id: Option<DirectoryId>,
     directory: &mut DataDirectory,
     console: &Console,
@@ -94,7 +108,8 @@ pub fn start(
     }
     let files = directory.list()?;
     announce_reading(&files, console);
-    let (recovered, mut layout) = recover(&config, segment_bytes, directory)?;
+    let (recovered, mut found, mut layout) = recover(&config, segment_bytes, snapshots, directory, console)?;
+    snapshots::spare_kafkas(&mut found, directory, console)?;
     record_loss(&recovered, &mut layout, directory)?;
     let before = recovered.quorum.as_ref().map_or(&[][..], |file| &file.voters);
     let now_voters: Vec<ReplicaId> = config.raft.voters.iter().map(|voter| voter.key.id).collect();
@@ -121,7 +136,7 @@ pub fn start(
         config.raft.election_timeout = config.raft.election_timeout.saturating_mul(allow_vote::TIMEOUT_FACTOR);
     }
     // Reading the log may take minutes. They must not count for the timers: the node would campaign at once.
-    Ok(Node::recover(config, recovered, layout, prng, clock.now(), out))
+    Ok(Node::start(config, recovered, found, layout, prng, clock.now(), out))
 }
 
 /// Says why the epoch is large if [`recover`] has made up for a quorum-state that was not among these files.
@@ -201,8 +216,10 @@ pub(in crate::server) fn format(
 pub(in crate::server) fn recover(
     config: &Config,
     segment_bytes: u64,
+    settings: SnapshotSettings,
     directory: &mut DataDirectory,
-) -> Result<(Recovered, Layout), StartError> {
+    console: &Console,
+) -> Result<(Recovered, FoundSnapshots, Layout), StartError> {
     let is_only_voter = config.raft.voters.len() == 1 && config.raft.voters.find(config.raft.id).is_some();
     let options = RecoveryOptions {
         topic_id: config.topic_id,
@@ -212,7 +229,13 @@ pub(in crate::server) fn recover(
         preallocate_bytes: PREALLOCATE_BYTES,
         is_only_voter,
     };
-    let mut recovery = Recovery::new(&directory.list()?, options);
+    let files = directory.list()?;
+    // Without a recovery point, the files are Kafka's.
+    let has_cleaned =
+        settings.cleanup == Cleanup::Delete && files.iter().any(|(file, _)| *file == FileName::RecoveryPoint);
+    let keeps = if has_cleaned { Keeps::Damaged } else { Keeps::All };
+    let mut recovery = Recovery::with_snapshots(&files, options, settings);
+    let mut is_first = true;
     loop {
         match recovery.demand()? {
             Demand::Read(range) => recovery.supply(directory.read(range)?.unwrap_or_default()),
@@ -222,17 +245,24 @@ pub(in crate::server) fn recover(
                 if let Some((from, next)) = recovery.missing_file() {
                     return Err(StartError::MissingFile { file: FileName::Segment(from), next });
                 }
+                if std::mem::take(&mut is_first) {
+                    snapshots::set_aside(recovery.discarded(), keeps, directory, console)?;
+                }
                 directory.perform(&operation)?;
             }
             Demand::Finished => break,
         }
     }
-    let (mut recovered, layout) = recovery.finish();
+    let has_lost_segments = recovery.discarded().iter().any(|gone| matches!(gone.file, FileName::Segment(_)));
+    let (mut recovered, found, layout) = recovery.finish_with_snapshots();
+    if is_only_voter && has_lost_segments && recovered.start == recovered.end {
+        snapshots::warn_of_reuse(recovered.end, console);
+    }
     // Without its quorum-state, a voter that is left alone does not know in which epochs the others have led.
     if is_only_voter && recovered.quorum.is_none() {
         recovered.quorum = recovered.epochs.last().map(|last| allow_vote::after_unknown_epochs(last.epoch));
     }
-    Ok((recovered, layout))
+    Ok((recovered, found, layout))
 }
 
 /// The hosts of the quorum.
@@ -247,12 +277,12 @@ fn is_on_one_machine<'h>(mut hosts: impl Iterator<Item = &'h str>) -> bool {
     hosts.all(|host| host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback()))
 }
 
-/// A long log takes minutes, in which the node answers no request.
+/// A long log without a snapshot takes minutes, in which the node answers no request.
 fn announce_reading(files: &[(FileName, u64)], console: &Console) {
     let segments = files.iter().filter(|(file, _)| matches!(file, FileName::Segment(_)));
     let bytes: u64 = segments.map(|(_, length)| length).sum();
     if bytes > 0 {
-        console.log(Level::Info, "LogRecovery", format_args!("Reading the whole log: {bytes} bytes"));
+        console.log(Level::Info, "LogRecovery", format_args!("Recovering the log: {bytes} bytes"));
     }
 }
 
@@ -336,6 +366,10 @@ fn voters_in_log(recovered: &Recovered, config: &Config) -> Option<String> {
 fn report(recovered: &Recovered, files: &[(FileName, u64)], directory: &DataDirectory, console: &Console) {
     for cut in &recovered.cuts {
         let level = if cut.below_recovery_point { Level::Error } else { Level::Warn };
+        if matches!(cut.file, FileName::Snapshot(_)) {
+            console.log(level, "LogRecovery", format_args!("{}: {}", cut.file, cut.reason));
+            continue;
+        }
         console.log(
             level,
             "LogRecovery",
@@ -459,7 +493,8 @@ impl fmt::Display for StartError {
                      back. If it is lost, and another voter runs, start this node with an empty log directory, so that it copies the \
                      log from there. Keep the old directory until it votes again. If no voter has the file, never empty all \
                      directories, because that begins a new log. Copy them, and delete {}: this node then goes on with the records \
-                     before the missing ones, and removes all later ones",
+                     before the missing ones, and removes all later ones. If it has a snapshot after the missing records, it keeps the \
+                     later ones instead",
                     FileName::RecoveryPoint
                 )
             }

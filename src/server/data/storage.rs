@@ -121,7 +121,7 @@ fn configuration(
     overrides: &[(String, String)],
     warn: &dyn Fn(&str),
 ) -> Result<ServerConfig, StorageError> {
-    let config = read_properties(file, overrides).map_err(StorageError::Configuration)?;
+    let config = read_properties(file, overrides).map_err(StorageError::Configuration)?.config;
     config.warnings.iter().for_each(|warning| warn(warning));
     Ok(config)
 }

@@ -38,6 +38,11 @@ impl std::fmt::Display for ReadError {
             ReadError::Refused { error: errors::REQUEST_TIMED_OUT } => {
                 f.write_str("the log cannot be read: no broker of bootstrap.servers has answered in time")
             }
+            ReadError::Refused { error: error @ errors::OFFSET_OUT_OF_RANGE } => write!(
+                f,
+                "the log cannot be read: {}. If the log is cleaned, its retention is too short to read these records back",
+                errors::describe(*error)
+            ),
             ReadError::Refused { error } => write!(f, "the log cannot be read: {}", errors::describe(*error)),
             ReadError::Unreadable { reason } => write!(f, "the log cannot be read: {reason}"),
         }
@@ -103,9 +108,17 @@ impl Reader {
     }
 
     /// The start of the leader's log. A read below it is refused with OFFSET_OUT_OF_RANGE.
-    pub fn start(&mut self) -> Result<Offset, ReadError> {
+    pub(crate) fn start(&mut self) -> Result<Offset, ReadError> {
         match self.client.earliest()? {
             Completion::Tail { end: start } => Ok(start),
+            other => Err(failed(other)),
+        }
+    }
+
+    /// The batches of one Fetch; none if no record is committed within its wait.
+    pub(crate) fn fetch(&mut self, from: Offset) -> Result<Vec<RecordBatch>, ReadError> {
+        match self.client.ask(Invocation::Fetch { from })? {
+            Completion::Fetched { batches, .. } => Ok(batches),
             other => Err(failed(other)),
         }
     }
@@ -121,10 +134,7 @@ impl Reader {
         let mut at = from;
         while at < to {
             let asked = self.client.now();
-            let batches = match self.client.ask(Invocation::Fetch { from: at })? {
-                Completion::Fetched { batches, .. } => batches,
-                other => return Err(failed(other)),
-            };
+            let batches = self.fetch(at)?;
             consumed.fetches += u64::from(!batches.is_empty());
             each(&Fetched { from: at, batches: &batches, asked, told: self.client.now() });
             at = batches.last().map_or(at, RecordBatch::end);

@@ -1,0 +1,89 @@
+//! The properties for snapshots and for cleaning the log, with Kafka's keys and ranges. (Kafka: `MetadataLogConfig`.)
+
+use std::time::Duration;
+
+use crate::log::{Cleanup, SnapshotSettings};
+use crate::node::settings::properties::Properties;
+use crate::node::settings::{RECORDS_BYTES_MAX, ServerConfig, Settings, SettingsError, wrong};
+
+/// A [`ServerConfig`], and the settings for which that released type has no fields.
+#[derive(Clone, Debug)]
+pub(crate) struct ServerSettings {
+    pub config: ServerConfig,
+    pub snapshots: SnapshotSettings,
+}
+
+impl ServerSettings {
+    /// Converts properties.
+    pub fn of(properties: &Properties) -> Result<ServerSettings, SettingsError> {
+        let (mut config, settings) = (ServerConfig::of(properties)?, Settings { properties });
+        let snapshots = settings.snapshots()?;
+        if snapshots.cleanup == Cleanup::Keep {
+            // Files from Kafka may have these keys, and must not cost their users any records.
+            for property in [RETENTION_BYTES, RETENTION_MS].into_iter().filter_map(|key| settings.given(key)) {
+                let (origin, key) = (property.origin, &property.key);
+                config.warnings.push(format!("{origin}: {key} has no effect without {CLEANUP}=delete"));
+            }
+        }
+        Ok(ServerSettings { config, snapshots })
+    }
+}
+
+impl From<ServerConfig> for ServerSettings {
+    /// With the defaults, which keep every record.
+    fn from(config: ServerConfig) -> ServerSettings {
+        ServerSettings { config, snapshots: SnapshotSettings::default() }
+    }
+}
+
+impl Settings<'_> {
+    fn snapshots(&self) -> Result<SnapshotSettings, SettingsError> {
+        let mut settings = SnapshotSettings::default();
+        if let Some(cleanup) = self.given(CLEANUP) {
+            settings.cleanup = match cleanup.value.trim() {
+                "keep" => Cleanup::Keep,
+                "delete" => Cleanup::Delete,
+                other => return Err(wrong(cleanup, format!("expected keep or delete, found {other:?}"))),
+            };
+        }
+        if let Some(bytes) = self.within("metadata.log.max.record.bytes.between.snapshots", 1, i64::MAX)? {
+            settings.snapshot_bytes = bytes;
+        }
+        if let Some(millis) = self.within("metadata.log.max.snapshot.interval.ms", 0, i64::MAX)? {
+            settings.snapshot_interval = (millis > 0).then(|| Duration::from_millis(millis));
+        }
+        if let Some(bytes) = self.within("controller.quorum.fetch.snapshot.max.bytes", 1, i32::MAX.into())? {
+            settings.chunk_bytes = RECORDS_BYTES_MAX.min(bytes as usize);
+        }
+        if let Some(bytes) = self.limit(RETENTION_BYTES)? {
+            settings.retention_bytes = bytes;
+        }
+        if let Some(millis) = self.limit(RETENTION_MS)? {
+            settings.retention = millis.map(Duration::from_millis);
+        }
+        Ok(settings)
+    }
+
+    fn within(&self, key: &str, from: i64, to: i64) -> Result<Option<u64>, SettingsError> {
+        let Some(property) = self.given(key) else { return Ok(None) };
+        let text = property.value.trim();
+        let expected = match text.parse::<i64>() {
+            Ok(number) if (from..=to).contains(&number) => return Ok(Some(number.unsigned_abs())),
+            Ok(number) if number > to => format!("at most {to}"),
+            _ => format!("a number of {from} or more"),
+        };
+        Err(wrong(property, format!("expected {expected}, found {text:?}")))
+    }
+
+    /// A limit of retention. The inner `None` stands for a negative number, which means no limit.
+    fn limit(&self, key: &str) -> Result<Option<Option<u64>>, SettingsError> {
+        let Some(property) = self.given(key) else { return Ok(None) };
+        let text = property.value.trim();
+        let expected = |_| wrong(property, format!("expected a number, or -1 for no limit, found {text:?}"));
+        Ok(Some(u64::try_from(text.parse::<i64>().map_err(expected)?).ok()))
+    }
+}
+
+const CLEANUP: &str = "kraftbed.log.cleanup";
+const RETENTION_BYTES: &str = "metadata.max.retention.bytes";
+const RETENTION_MS: &str = "metadata.max.retention.ms";

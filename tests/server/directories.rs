@@ -1,0 +1,126 @@
+//! Nodes on the directories of earlier releases, and on Kafka's directories with snapshots, also damaged ones.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use kraftbed::ids::Offset;
+
+use crate::quorum::{Quorum, Start};
+use crate::snapshots::{await_line, damage, files, fill, strays, with_snapshots};
+use crate::{client, numbers, produce, read_all, read_from};
+
+/// Each release has written the numbers below 600 in two epochs, and was killed.
+#[test]
+fn directories_of_earlier_releases_open_whole_and_stay_whole() {
+    for commit in ["50809fa", "5de6e88"] {
+        let mut quorum = Quorum::prepare(commit, 1, with_snapshots(&["kraftbed.machine=monotonic"]));
+        for folder in ["", PARTITION] {
+            let to = quorum.log_directory(1).join(folder);
+            copy(&bytes(&format!("written-by/{commit}/{folder}")), &to, |_| true);
+        }
+        quorum.launch(1);
+        assert_eq!(read_all(&mut client(&quorum, 1)), numbers(0..600));
+        await_line(&quorum, 1, "Took a snapshot");
+        fill(&quorum, 1, 600..1000);
+        quorum.kill(1);
+        quorum.launch(1);
+        assert_eq!(read_all(&mut client(&quorum, 1)), numbers(0..1000));
+        await_line(&quorum, 1, "Restored the state from the snapshot");
+        assert_eq!(strays(&quorum, 1), [] as [PathBuf; 0]);
+    }
+}
+
+#[test]
+fn a_lone_voter_goes_on_after_kafkas_snapshot() {
+    let cases: [(&str, Harm, usize); 4] = [
+        ("missing", |log| fs::remove_file(log).expect("a file of this test"), 0),
+        ("empty", |log| cut(log, 0), 0),
+        ("cut", |log| cut(log, 5000), 1),
+        ("damaged", damage, 1),
+    ];
+    for (name, harm, folders) in cases {
+        let mut quorum = kafkas(&format!("kafka-{name}"), 1, Start::default());
+        harm(&files(&quorum, 1, "log")[0]);
+        quorum.launch(1);
+        // Offset 150 has the record of the new leader.
+        assert_eq!(produce(&mut client(&quorum, 1), &numbers(0..1)), Offset(151), "{name}");
+        assert!(strays(&quorum, 1).len() >= folders, "{name}: {}", quorum.said(1, "stderr"));
+        assert!(folders == 0 || quorum.said(1, "stderr").contains("new records get their offsets"), "{name}");
+        quorum.kill(1);
+        quorum.launch(1);
+        assert_eq!(read_from(&mut client(&quorum, 1), Offset(150)), numbers(0..1), "{name}");
+    }
+}
+
+/// The name of the damaged snapshot proves that the offsets below 150 are committed.
+#[test]
+fn a_lone_voter_does_not_go_back_to_an_older_snapshot() {
+    let mut quorum = kafkas("kafka-older", 1, Start::default());
+    fs::remove_file(&files(&quorum, 1, "log")[0]).expect("a file of this test");
+    damage(&files(&quorum, 1, "checkpoint")[3]);
+    quorum.launch(1);
+    assert_eq!(quorum.await_end(1).code(), Some(1));
+    await_line(&quorum, 1, "00000000000000000150-0000000005.checkpoint");
+    assert_eq!(files(&quorum, 1, "checkpoint").len(), 4, "a refused start removes nothing");
+}
+
+#[test]
+fn three_voters_go_on_after_kafkas_snapshot() {
+    let mut quorum = kafkas("kafka-three", 3, with_snapshots(&[]));
+    cut(&files(&quorum, 1, "log")[0], 5000);
+    damage(&files(&quorum, 2, "log")[0]);
+    fs::remove_file(&files(&quorum, 3, "log")[0]).expect("a file of this test");
+    files(&quorum, 3, "checkpoint").iter().for_each(|snapshot| damage(snapshot));
+    (1..=3).for_each(|id| quorum.launch(id));
+    assert!(produce(&mut client(&quorum, 3), &numbers(0..1)) > Offset(150));
+    await_line(&quorum, 3, "Installed the leader's snapshot at offset 150, epoch 5");
+    let [whole, fetched] = [1, 3].map(|id| files(&quorum, id, "checkpoint").pop().and_then(|file| fs::read(file).ok()));
+    assert_eq!(whole, fetched);
+}
+
+#[test]
+fn kafkas_log_gets_no_snapshot_of_ours() {
+    let mut quorum = kafkas("kafka-metadata", 1, with_snapshots(&["kraftbed.log.cleanup=delete"]));
+    files(&quorum, 1, "checkpoint").iter().for_each(|snapshot| fs::remove_file(snapshot).expect("a file of this test"));
+    fs::write(quorum.log_directory(1).join("bootstrap.checkpoint"), "").expect("a file of this test");
+    quorum.launch(1);
+    fill(&quorum, 1, 0..400);
+    await_line(&quorum, 1, "This directory has Kafka's metadata");
+    assert_eq!(files(&quorum, 1, "checkpoint"), [] as [PathBuf; 0]);
+}
+
+type Harm = fn(&Path);
+
+/// Stopped voters, each with a copy of a partition of Kafka: a log from 0 to 171, and snapshots at 34, 74, 123 and 150.
+fn kafkas(name: &str, count: usize, start: Start) -> Quorum {
+    let quorum = Quorum::prepare(name, count, start);
+    for id in 1..=count {
+        let partition = quorum.log_directory(id).join(PARTITION);
+        copy(&bytes("kraft-version-0/node0").join(PARTITION), &partition, |file| !file.ends_with("quorum-state"));
+        let state = "{\"clusterId\":\"\",\"leaderId\":-1,\"leaderEpoch\":6,\"votedId\":-1,\"appliedOffset\":0,\
+                     \"currentVoters\":[],\"data_version\":0}";
+        fs::write(partition.join("quorum-state"), state).expect("target/tmp can be written");
+        let meta = format!("version=1\nnode.id={id}\ncluster.id=kafka\n");
+        fs::write(quorum.log_directory(id).join("meta.properties"), meta).expect("target/tmp can be written");
+    }
+    quorum
+}
+
+fn copy(from: &Path, to: &Path, is_wanted: fn(&Path) -> bool) {
+    fs::create_dir_all(to).expect("target/tmp can be written");
+    let entries = fs::read_dir(from).expect("a folder of tests/bytes").flatten();
+    for entry in entries.filter(|entry| entry.path().is_file() && is_wanted(&entry.path())) {
+        let content = fs::read(entry.path()).expect("a file of tests/bytes");
+        fs::write(to.join(entry.file_name()), content).expect("target/tmp can be written");
+    }
+}
+
+fn cut(file: &Path, length: u64) {
+    fs::File::options().write(true).open(file).and_then(|file| file.set_len(length)).expect("a file of this test");
+}
+
+fn bytes(folder: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/bytes").join(folder)
+}
+
+const PARTITION: &str = "__cluster_metadata-0";
