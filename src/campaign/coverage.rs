@@ -119,7 +119,7 @@ fn fills_files_and_memory(plan: &Plan) -> bool {
 }
 
 /// Whether the plan contains what exercises a property.
-fn exercises(plan: &Plan, needed: ExercisedBy) -> bool {
+fn exercises(plan: &FullPlan, needed: ExercisedBy) -> bool {
     let any = |fits: fn(&Work) -> bool| plan.workload.iter().any(fits);
     match needed {
         ExercisedBy::AnyPlan => true,
@@ -130,6 +130,8 @@ fn exercises(plan: &Plan, needed: ExercisedBy) -> bool {
         ExercisedBy::TailReads => any(|work| !work.kind.is_about_keys() && work.reads == Reads::Tail),
         ExercisedBy::LogReads => any(|work| matches!(work.reads, Reads::Tail | Reads::Committed)),
         ExercisedBy::KeyOperations => any(|work| work.kind.is_about_keys()),
+        ExercisedBy::Snapshots => plan.later().snapshots.are_set() && plan.cores.is_empty(),
+        ExercisedBy::Cleaning => plan.later().snapshots.cleans && plan.cores.is_empty(),
         ExercisedBy::CanaryPlant => plan.quirks.contains(Plant::Canary),
     }
 }

@@ -113,6 +113,10 @@ pub(crate) enum ExercisedBy {
     /// Reads of the end of the log, or of committed records.
     LogReads,
     KeyOperations,
+    /// Settings with which nodes take snapshots.
+    Snapshots,
+    /// Settings with which nodes clean their logs.
+    Cleaning,
     /// The planted bug `canary`.
     CanaryPlant,
 }

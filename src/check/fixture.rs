@@ -303,6 +303,13 @@ impl Stage {
         self.judge.observe(&observation).map_or(Ok(()), Err)
     }
 
+    /// The judge gets a report about the snapshots of a node.
+    pub fn report(&mut self, node: usize, report: crate::check::Report) -> Result<(), Violation> {
+        let observation =
+            Observation { at: self.at, node, incarnation: 0, disks: &[], what: ObservedEvent::Progress(&[]) };
+        self.judge.observe_snapshot(&observation, report).map_or(Ok(()), |found| Err(found.violation))
+    }
+
     /// The run ends with all nodes up.
     pub fn finish(&mut self, end: End<'_>) -> Result<(), Violation> {
         let disks: Vec<DiskView<'_>> = self.nodes.iter().map(Actor::disk).collect();

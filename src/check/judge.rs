@@ -65,6 +65,14 @@ impl Judge {
         found
     }
 
+    /// Judges a report about snapshots. The observation only says where and when.
+    pub(crate) fn observe_snapshot(&mut self, observation: &Observation<'_>, report: Report) -> Option<Detailed> {
+        self.ledger.enter_snapshot(observation.node, report);
+        let found = self.call(observation, Interests::SNAPSHOT);
+        self.ledger.report = None;
+        found
+    }
+
     /// Notes that another core plays this node, so that no habit of kraftbed's own node is demanded of it.
     pub(crate) fn note_foreign(&mut self, node: usize) {
         self.ledger.mirror(node).is_foreign = true;

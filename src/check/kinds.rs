@@ -22,6 +22,7 @@ mod histories;
 pub(crate) mod liveness;
 pub(crate) mod process;
 pub(crate) mod replication;
+pub(crate) mod snapshots;
 pub(crate) mod storage;
 mod table;
 pub(crate) mod timing;
@@ -64,6 +65,7 @@ const TABLES: &[&[Explanation]] = &[
     liveness::EXPLANATIONS,
     process::EXPLANATIONS,
     replication::EXPLANATIONS,
+    snapshots::EXPLANATIONS,
     storage::EXPLANATIONS,
     timing::EXPLANATIONS,
 ];

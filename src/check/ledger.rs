@@ -18,7 +18,7 @@ use crate::check::voters::SeenVoters;
 use crate::check::{BatchMark, Damage, DiskView, Interests, MarkLog, NodeTime, Observation, ObservedEvent, Report};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{Request, ResponseBody};
-use crate::raft::note::Note;
+use crate::raft::note::{Note, SnapshotNote};
 use crate::raft::view::{RoleKind, View};
 use crate::raft::voters::VoterSet;
 use crate::time::Instant;
@@ -70,6 +70,8 @@ pub struct Mirror {
     voters: SeenVoters,
     /// Whether another core than kraftbed's plays it.
     pub(super) is_foreign: bool,
+    /// Whether it is between steps 2 and 6 of an install (R16).
+    is_installing: bool,
     /// For another core, the last epoch that it won, and its last batch at that moment.
     won: Option<(Epoch, Option<BatchMark>)>,
 }
@@ -121,7 +123,7 @@ impl Ledger {
             }
             ObservedEvent::Down { .. } => {
                 let mirror = self.mirror(node);
-                (mirror.state, mirror.before) = (None, None);
+                (mirror.state, mirror.before, mirror.is_installing) = (None, None, false);
                 let changes = observation.disks.of(node).map_or(Interests::NONE, |disk| mirror.take_in(&disk));
                 Interests::DOWN | changes
             }
@@ -158,6 +160,19 @@ impl Ledger {
             ObservedEvent::Inbound { .. } => Interests::INBOUND,
             ObservedEvent::Progress(_) => Interests::PROGRESS,
         }
+    }
+
+    /// Holds a report about snapshots for the properties.
+    pub(super) fn enter_snapshot(&mut self, node: usize, report: Report) {
+        if let Report::Snapshot(note @ (SnapshotNote::Installing { .. } | SnapshotNote::Installed { .. })) = &report {
+            self.mirror(node).is_installing = matches!(note, SnapshotNote::Installing { .. });
+        }
+        self.report = Some(report);
+    }
+
+    /// Whether a node is replacing its log by a snapshot. Its files may then be ahead of the log that it votes by (R17).
+    pub(crate) fn is_installing(&self, node: usize) -> bool {
+        self.node(node).is_some_and(|mirror| mirror.is_installing)
     }
 
     /// The last look at a node; `None` if it was never seen.

@@ -22,7 +22,8 @@
 //! **Memory.** The ledger keeps a mark of 24 bytes for each committed batch, once for all nodes ([`MarkLog`]), with 16 bytes for
 //! the machines' digest behind it and 8 for the place of each value; a node's files add 4 bytes for each copy. Batches that are not
 //! committed take more, and are few. Operations on keys are kept until the end decides about them, 48 bytes each, and every value
-//! once. So the ledger grows with the run's log, and with nothing else.
+//! once. So the ledger grows with the run's log, and with nothing else. From the first snapshot on, the simulator also keeps the
+//! committed batches, for its replay.
 //!
 //! **A violation is data**: a kind, such as `two_leaders`, and facts, together its [`Details`]. Only the tables in `kinds/` make
 //! sentences from them. Programs read the details. A property of another crate may report a sentence alone.
@@ -32,6 +33,7 @@
 //! | `election/` | epochs, votes, roles and leaders |
 //! | `replication/` | logs, high watermarks and committed records |
 //! | `storage/` | a node's files, and the part of them that survives a power loss |
+//! | `snapshots/` | snapshots, and the cleaning of the log below them |
 //! | `clients/` | the answers to clients |
 //! | `timing/` | timers, and the reaction of a quiet cluster to a single fault |
 //! | `liveness/` | the progress after the faults have ended |
@@ -65,6 +67,7 @@ mod property;
 mod registry;
 mod replication;
 mod report;
+mod snapshots;
 mod step;
 mod storage;
 mod timing;
@@ -92,7 +95,7 @@ pub use step::{
 
 pub(crate) use built_in::{Description, ExercisedBy, Subject};
 pub(crate) use registry::{descriptions, judging, not_for_kafka, only_for_ours};
-pub(crate) use report::Report;
+pub(crate) use report::{Report, StoredBytes};
 
 use built_in::BuiltIn;
 use ledger::of_node;

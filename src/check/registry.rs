@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::check::built_in::boxed;
 use crate::check::process::canary::{Canary, CanaryProperty};
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Property, Subject, UNTIL};
-use crate::check::{clients, election, liveness, process, replication, storage, timing};
+use crate::check::{clients, election, liveness, process, replication, snapshots, storage, timing};
 
 /// Causes stand before their consequences: if one step violates two properties, the first one is reported.
 const PROPERTIES: &[Entry] = &[
@@ -16,6 +16,9 @@ const PROPERTIES: &[Entry] = &[
     entry::<election::leaders_are_elected::LeadersAreElected>(),
     entry::<election::epochs_and_votes_move_forward::EpochsAndVotesMoveForward>(),
     entry::<election::roles_are_valid::RolesAreValid>(),
+    entry::<snapshots::snapshots_equal_replay::SnapshotsEqualReplay>(),
+    entry::<snapshots::snapshot_covers_start::SnapshotCoversStart>(),
+    entry::<snapshots::disk_is_bounded::DiskIsBounded>(),
     entry::<replication::log_is_contiguous::LogIsContiguous>(),
     entry::<replication::offset_and_epoch_identify_content::OffsetAndEpochIdentifyContent>(),
     entry::<replication::committed_stays::CommittedStays>(),

@@ -1,22 +1,82 @@
-//! The reports of a node with another core, for which [`ObservedEvent`](crate::check::ObservedEvent) has no variant.
+//! The reports about snapshots and of nodes with another core, for which [`ObservedEvent`](crate::check::ObservedEvent) has no variant.
 //!
-//! The judge gets a report together with a look at the node. The ledger holds it while the properties that subscribe to
-//! [`Interests::REPORTED`](crate::check::Interests) are called.
+//! The ledger holds a report while the subscribers are called: those of `Interests::REPORTED` for another core's report, which
+//! comes with a look at the node, and those of `Interests::SNAPSHOT` for the others.
 
 use bytes::Bytes;
 
 use crate::ids::{Epoch, Offset, ReplicaId};
-use crate::record::RecordBatch;
+use crate::log::snapshot::Snapshot;
+use crate::log::{Discarded, SnapshotId};
+use crate::raft::note::SnapshotNote;
+use crate::record::{DecodeError, RecordBatch};
+use crate::time::Instant;
 
-/// Something that a core has told its application.
+/// Something that a core has told its application, or that its files show about snapshots.
 #[derive(Clone, Debug)]
 pub(crate) enum Report {
     /// The application has all committed records up to `end`. `firsts` are those of the new batches that begin
     /// an epoch, read from the node's files.
-    Applied { end: Offset, firsts: Vec<RecordBatch> },
+    Applied {
+        end: Offset,
+        firsts: Vec<RecordBatch>,
+    },
     /// A client gets `records` as all those from `from` up to `end`. `stored` are the batches that the node's files have
     /// there.
-    Read { from: Offset, end: Offset, records: Vec<(Offset, Bytes)>, stored: Vec<RecordBatch> },
+    Read {
+        from: Offset,
+        end: Offset,
+        records: Vec<(Offset, Bytes)>,
+        stored: Vec<RecordBatch>,
+    },
     /// The application is told the leader of an epoch, or that none is known.
-    Leadership { epoch: Epoch, leader: Option<ReplicaId> },
+    Leadership {
+        epoch: Epoch,
+        leader: Option<ReplicaId>,
+    },
+    Snapshot(SnapshotNote),
+    /// A snapshot has got a durable name. `replayed` is the state of the committed log at its end, if a batch ends there.
+    SnapshotNamed {
+        id: SnapshotId,
+        content: Result<Snapshot, DecodeError>,
+        replayed: Option<Snapshot>,
+    },
+    /// The node has restored a snapshot. These are the digests of its machine, and of the replay.
+    Restored {
+        id: SnapshotId,
+        machine: Option<u64>,
+        replayed: Option<u64>,
+    },
+    /// The log starts here after a removal or a recovery, and the newest durable snapshot ends at `covered`.
+    LogStart {
+        start: Offset,
+        covered: Offset,
+    },
+    /// The node has raised the start of a log that it must keep.
+    KeptLogCleaned {
+        start: Offset,
+    },
+    /// Another core has recovered with segments that end at one offset and go on at the other.
+    Hole {
+        end: Offset,
+        next: Offset,
+    },
+    /// A recovery has found damage that no fault has caused.
+    Discarded(Discarded),
+    Stored(StoredBytes),
+}
+
+/// The files of a node at the moment when it names a snapshot.
+#[derive(Clone, Debug)]
+pub(crate) struct StoredBytes {
+    /// Oldest first.
+    pub snapshots: Vec<SnapshotId>,
+    /// The size of the snapshots, and of the segments that end at or below the newest one.
+    pub bytes: u64,
+    /// The retention; `None` if cleaning is off.
+    pub bytes_max: Option<u64>,
+    /// The node's own time.
+    pub now: Instant,
+    /// The node may keep its snapshots until then, because one was requested.
+    pub needed_until: Option<Instant>,
 }

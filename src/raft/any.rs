@@ -3,6 +3,7 @@
 
 use bytes::Bytes;
 
+use crate::ids::Offset;
 use crate::log::snapshot::Snapshot;
 use crate::log::{Cleaning, DiskSeq, SnapshotId, SnapshotOp};
 use crate::raft::message::{FetchSnapshotRequest, FetchSnapshotResponse};
@@ -54,8 +55,11 @@ pub(crate) enum SnapshotEffect {
     Take(SnapshotId),
     /// Replace the applied state by this one. The next records to apply are those after it.
     Restore(Snapshot),
-    /// Choose the files to remove, if any. This snapshot must stay.
-    MayClean(SnapshotId),
+    /// Choose the files to remove, if any. The snapshot `needed` must stay, and the record at `damaged` should go.
+    MayClean {
+        needed: SnapshotId,
+        damaged: Option<Offset>,
+    },
     Note(SnapshotNote),
 }
 

@@ -66,7 +66,8 @@ pub(crate) enum SnapshotNote {
     Cleaned { start: Offset },
     /// The follower refuses an offered snapshot, because it would remove records and cleaning is off.
     KeepsLog { id: SnapshotId },
-    /// The record at this offset, which lies below a snapshot, cannot be read. The next start repairs the log.
+    /// The record at this offset, which lies below a snapshot, cannot be read. Cleaning removes its segment; without
+    /// cleaning, the next start repairs the log.
     Damaged { from: Offset },
 }
 

@@ -242,6 +242,11 @@ impl Replica {
         self.ctx.snapshots.named.iter().map(|named| (named.id, named.bytes))
     }
 
+    /// When a snapshot that is still there was last offered or served.
+    pub(crate) fn snapshot_requested_at(&self) -> Option<Instant> {
+        self.ctx.snapshots.named.iter().filter_map(|named| named.requested).max()
+    }
+
     /// Panics if snapshots are off.
     pub(crate) fn snapshot_settings(&self) -> &SnapshotSettings {
         self.ctx.snapshots.settings()

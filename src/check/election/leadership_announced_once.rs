@@ -117,7 +117,7 @@ impl BuiltIn for LeadershipAnnouncedOnce {
             Some(&Report::Leadership { epoch, leader }) => {
                 return self.on_leadership(seen, epoch, leader).or_else(|kind| self.violated(seen, kind));
             }
-            Some(Report::Read { .. }) | None => {}
+            _ => {}
         }
         let (epoch, start) = match seen.observation.what {
             ObservedEvent::Down { .. } => {

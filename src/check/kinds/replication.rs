@@ -10,6 +10,11 @@ kinds! { on node;
         ("node {node}: a batch that ends at {end_offset} is followed by one that begins at {next_offset}")
         [rule: "Each batch of a log begins at the offset where the batch before it ends."]
         [remedy: "node {node} refuses a batch that does not begin at {end_offset}"]
+    SegmentsWithHole "segments_with_hole" { end_offset: Offset, next_offset: Offset }
+        ("node {node} starts with a log that has a hole from offset {end_offset} to {next_offset}")
+        [rule: "After recovery, each segment of a log begins where the one before it ends. A leader would serve the records after \
+                a hole to a follower that needs those in it."]
+        [remedy: "node {node} removes the segments below offset {next_offset}, which its snapshot replaces"]
     EpochsFallInLog "epochs_fall_in_log" { epochs: [Epoch; 2], offsets: [Offset; 2] }
         ("node {node}: epoch {} at offset {} is followed by epoch {} at {}", epochs[0], offsets[0], epochs[1], offsets[1])
         [rule: "No batch of a log has an earlier epoch than the batch before it."]

@@ -88,6 +88,10 @@ kinds! { on node;
         ("recovery of node {node} reports missing synced data (recovering above epoch {epoch}), but none is missing")
         [rule: "A node that starts reports a loss of synced data only if such data is missing."]
         [remedy: "node {node} starts as an ordinary voter, because no synced data is missing"]
+    DamageFound "damage_without_fault" { file: FileName, reason: String }
+        ("recovery of node {node} must discard {file}, although only a crash has happened: {reason}")
+        [rule: "A kill or a power loss at any moment leaves no damaged snapshot, and no hole between the segments of a log."]
+        [remedy: "node {node} makes each change of its files durable before it begins the next one"]
     LossUnnoticed "loss_unnoticed" {}
         ("recovery of node {node} does not notice that synced data is missing")
         [rule: "A node that starts notices if its disk has lost data that was synced."]
@@ -164,6 +168,9 @@ kinds! { on node;
     EpochsListedWrongly "epochs_listed_wrongly" { found: String, owed: String }
         ("node {node}: leader-epoch-checkpoint is {found:?}, the batches say {owed:?}")
         [rule: "The file leader-epoch-checkpoint lists exactly the epochs of the log, each with its first offset."]
+    StartNotInFiles "start_not_in_files" { start_offset: Offset, first_offset: Offset }
+        ("node {node}: the log starts at {start_offset}, the first segment at {first_offset}")
+        [rule: "The log of an idle node starts at the base offset of its first segment."]
     RecoveryPointMissing "recovery_point_missing" {}
         ("node {node}: recovery-point-offset-checkpoint is missing after a clean stop")
         [rule: "A node with records writes the file recovery-point-offset-checkpoint when it stops gracefully."]

@@ -1,12 +1,13 @@
 //! A log has no gaps, and epochs never fall along it.
 //!
 //! State check of every node's files, over neighbouring batches a, b: end(a) = base(b), base(b) < end(b), epoch(a) ≤
-//! epoch(b). The first batch of a log that was never trimmed is at offset 0. Each node's cursors: start ≤ flushed ≤ end.
+//! epoch(b). A snapshot stands for the batches that were cleaned, but does not excuse a hole between the segments that another core's
+//! recovery keeps. Each node's cursors: start ≤ flushed ≤ end.
 //!
 //! Source: Kafka's `MockLog` refuses gaps.
 
 use crate::check::kinds::replication::Kind;
-use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Mirror, Seen};
+use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Mirror, Report, Seen};
 
 #[derive(Debug, Default)]
 pub struct LogIsContiguous {
@@ -56,10 +57,17 @@ impl BuiltIn for LogIsContiguous {
     };
 
     fn interests(&self) -> Interests {
-        Interests::LOG | Interests::CURSORS
+        Interests::LOG | Interests::CURSORS | Interests::SNAPSHOT
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        match seen.report() {
+            Some(&Report::Hole { end, next }) => {
+                return self.violated(seen, Kind::SegmentsWithHole { end_offset: end, next_offset: next });
+            }
+            Some(_) => return Ok(()),
+            None => {}
+        }
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         self.looked += 1;

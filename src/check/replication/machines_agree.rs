@@ -1,6 +1,6 @@
 //! Machines are fed exactly what is committed, in order, once, and agree wherever they stand.
 //!
-//! Delta check, per incarnation: the first batch a machine is given is the first of the log, every further one begins
+//! Delta check, per incarnation: the first batch a machine is given is the first of the log or follows its restored snapshot, every further one begins
 //! where the one before ended, and each is the committed batch at its place. State check, over all nodes and
 //! incarnations: equal offset ⇒ equal digest.
 //!
@@ -12,7 +12,9 @@ use litemap::LiteMap;
 
 use crate::check::facts::Checksum;
 use crate::check::kinds::replication::Kind;
-use crate::check::{BatchMark, BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger, ObservedEvent, Seen};
+use crate::check::{
+    BatchMark, BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger, ObservedEvent, Report, Seen,
+};
 use crate::ids::{Epoch, Offset};
 use crate::raft::view::View;
 use crate::record::RecordBatch;
@@ -107,7 +109,7 @@ impl BuiltIn for MachinesAgree {
     };
 
     fn interests(&self) -> Interests {
-        Interests::APPLIED | Interests::STARTED
+        Interests::APPLIED | Interests::STARTED | Interests::SNAPSHOT
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -116,6 +118,11 @@ impl BuiltIn for MachinesAgree {
             self.next.resize(node + 1, Offset::ZERO);
             self.given_at.resize(node + 1, Instant::ZERO);
             self.incarnations.resize(node + 1, 0);
+        }
+        if let Some(&Report::Restored { id, .. }) = seen.report() {
+            let given_offset = std::mem::replace(&mut self.next[node], id.end);
+            let kind = Kind::MachineMisplaced { offset: id.end, given_offset };
+            return if id.end < given_offset { self.violated(seen, kind) } else { Ok(()) };
         }
         let (batches, end, machine) = match seen.observation.what {
             ObservedEvent::Started { view, .. } => {

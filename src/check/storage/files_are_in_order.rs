@@ -6,13 +6,15 @@
 //!   behind its batches: reserved space that Kafka's reader takes for the end of the log, no more than may be reserved ahead,
 //!   and none after a clean stop;
 //! - no segment is larger than `segment.bytes` unless one batch alone is, and segments roll only when they must (a cut may
-//!   leave a segment that its successor no longer fits behind, so one more may be early for each cut and each start);
-//! - `leader-epoch-checkpoint` lists exactly the epochs of the batches; the recovery point lies in the log, after a clean
+//!   leave a segment that its successor no longer fits behind, so one more may be early for each cut and each start, and
+//!   each snapshot may end one);
+//! - `leader-epoch-checkpoint` lists exactly the epochs of the batches, from the record before the start on; the recovery point lies in the log, after a clean
 //!   stop at its end, and the running process has appended at most `recovery_point_bytes` after it;
 //! - index files belong to segments, a sealed segment has those that Kafka would have written (a cut may forget the time of
 //!   one), and each entry is true;
 //! - `quorum-state` is of version 0, Kafka's format for a static voter set;
-//! - `partition.metadata` and `meta.properties` name the topic and the node; no `.tmp` file and no other is there.
+//! - `partition.metadata` and `meta.properties` name the topic and the node; no temporary file is there, except
+//!   that of a download under way.
 //!
 //! A damaged disk is judged once its node has made up for the damage.
 //!
@@ -23,11 +25,12 @@ use litemap::LiteMap;
 
 use crate::check::kinds::storage::Kind;
 use crate::check::{
-    BuiltIn, Damage, Description, Detailed, Evidence, FilesAtRest, IdleReason, Interests, ObservedEvent, Seen,
+    BuiltIn, Damage, Description, Detailed, Evidence, FilesAtRest, IdleReason, Interests, MarkLog, ObservedEvent,
+    Report, Seen,
 };
-use crate::ids::{Epoch, Offset};
+use crate::ids::Offset;
 use crate::log::FileName;
-use crate::raft::note::Note;
+use crate::raft::note::{Note, SnapshotNote};
 use crate::record::{Batches, RecordBatch};
 
 #[derive(Debug, Default)]
@@ -37,6 +40,8 @@ pub struct FilesAreInOrder {
     cuts: LiteMap<usize, usize>,
     /// For each node, the offset from which the running process has appended all records.
     appended_from: LiteMap<usize, Offset>,
+    /// For each node, whether it fetches a snapshot.
+    downloads: LiteMap<usize, bool>,
 }
 
 /// A segment as its file has it.
@@ -76,16 +81,25 @@ impl BuiltIn for FilesAreInOrder {
     };
 
     fn interests(&self) -> Interests {
-        Interests::SHELVED | Interests::NOTED | Interests::STARTED
+        Interests::SHELVED | Interests::NOTED | Interests::STARTED | Interests::SNAPSHOT
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
         let cuts = self.cuts.entry(node).or_default();
         let appended_from = self.appended_from.entry(node).or_default();
+        let is_downloading = self.downloads.entry(node).or_default();
+        match seen.report() {
+            Some(Report::SnapshotNamed { .. }) => *cuts += 1,
+            Some(Report::Snapshot(SnapshotNote::Downloading { .. })) => *is_downloading = true,
+            Some(Report::Snapshot(SnapshotNote::Abandoned { .. } | SnapshotNote::Installing { .. })) => {
+                *is_downloading = false
+            }
+            _ => {}
+        }
         let disk = match seen.observation.what {
             ObservedEvent::Started { recovered, .. } => {
-                (*cuts, *appended_from) = (*cuts + 1, recovered.end);
+                (*cuts, *appended_from, *is_downloading) = (*cuts + 1, recovered.end, false);
                 return Ok(());
             }
             ObservedEvent::Noted(&Note::Diverged { keep }) => {
@@ -95,14 +109,19 @@ impl BuiltIn for FilesAreInOrder {
             ObservedEvent::Shelved(disk) => disk,
             _ => return Ok(()),
         };
-        let damage = seen.observation.disks.of(node).map(|disk| disk.damage);
+        let view = seen.observation.disks.of(node);
+        let damage = view.map(|disk| disk.damage);
         // A node that votes again must have removed its marker.
         let has_recovered = damage == Some(Damage::Marked) && seen.state().is_some_and(|state| !state.withholds_vote);
         if damage != Some(Damage::None) && !has_recovered {
             return Ok(());
         }
         self.looked += 1;
-        look(disk, *cuts, *appended_from).or_else(|kind| self.violated(seen, kind))
+        let (log, start) =
+            (view.map_or(MarkLog::EMPTY, |disk| disk.log), seen.state().map_or(Offset::ZERO, |state| state.log_start));
+        look(disk, *cuts, *appended_from, *is_downloading)
+            .and_then(|()| start_and_epochs_fit(disk, log, start))
+            .or_else(|kind| self.violated(seen, kind))
     }
 
     fn exercised(&self) -> u64 {
@@ -110,12 +129,11 @@ impl BuiltIn for FilesAreInOrder {
     }
 }
 
-fn look(disk: &FilesAtRest<'_>, cuts: usize, appended_from: Offset) -> Result<(), Kind> {
+fn look(disk: &FilesAtRest<'_>, cuts: usize, appended_from: Offset, is_downloading: bool) -> Result<(), Kind> {
     let segments = segments(disk)?;
     segments.iter().try_for_each(|segment| tail_is_reserved(disk, segment))?;
-    names_are_known(disk, &segments)?;
+    names_are_known(disk, &segments, is_downloading)?;
     segments_roll_when_they_must(disk, &segments, cuts)?;
-    epochs_are_listed(disk, &segments)?;
     let point = recovery_point_in_the_log(disk, &segments)?;
     recovery_point_follows(disk, &segments, point, appended_from)?;
     let finished = if is_closed(disk) { segments.len() } else { segments.len().saturating_sub(1) };
@@ -194,12 +212,13 @@ fn claimed_length(bytes: &[u8]) -> u64 {
 }
 
 /// No file but those that a log at rest has.
-fn names_are_known(disk: &FilesAtRest<'_>, segments: &[Segment]) -> Result<(), Kind> {
+fn names_are_known(disk: &FilesAtRest<'_>, segments: &[Segment], is_downloading: bool) -> Result<(), Kind> {
     let has_segment = |base: Offset| segments.iter().any(|segment| segment.base == base);
     for (file, _) in disk.files {
         let is_known = match *file {
             FileName::Index(base) | FileName::TimeIndex(base) => has_segment(base),
-            FileName::Temporary(_) | FileName::Recovering | FileName::Snapshot(_) => false,
+            FileName::FETCHED_SNAPSHOT => is_downloading,
+            FileName::Temporary(_) | FileName::Recovering | FileName::TAKEN_SNAPSHOT => false,
             _ => true,
         };
         if !is_known {
@@ -229,20 +248,26 @@ fn segments_roll_when_they_must(disk: &FilesAtRest<'_>, segments: &[Segment], cu
     }
 }
 
-/// `leader-epoch-checkpoint`, as the batches have it.
-fn epochs_are_listed(disk: &FilesAtRest<'_>, segments: &[Segment]) -> Result<(), Kind> {
-    let mut starts: Vec<(Epoch, Offset)> = Vec::new();
-    for batch in segments.iter().flat_map(|segment| &segment.batches) {
-        let epoch = batch.header.leader_epoch;
-        if starts.last().is_none_or(|(last, _)| *last != epoch) {
-            starts.push((epoch, batch.base_offset()));
-        }
+/// The log starts with the first segment, and `leader-epoch-checkpoint` is as the batches have it. The epoch of the record before
+/// the start is lost if a fault has removed that file.
+fn start_and_epochs_fit(disk: &FilesAtRest<'_>, log: &MarkLog, start: Offset) -> Result<(), Kind> {
+    let first =
+        disk.files.iter().find_map(|(file, _)| if let FileName::Segment(base) = file { Some(*base) } else { None });
+    if let Some(first_offset) = first.filter(|first| start > Offset::ZERO && *first != start) {
+        return Err(Kind::StartNotInFiles { start_offset: start, first_offset });
     }
-    let lines: String = starts.iter().map(|(epoch, start)| format!("{epoch} {start}\n")).collect();
-    let owed = format!("0\n{}\n{lines}", starts.len());
+    let listed_from = |from: Offset| {
+        let (mut lines, mut index) = (Vec::new(), log.partition_point(|mark| mark.end <= from));
+        while let Some(first) = log.get(index) {
+            lines.push(format!("{} {}\n", first.epoch, first.base.max(from)));
+            index = log.partition_point(|mark| mark.epoch <= first.epoch).max(index + 1);
+        }
+        format!("0\n{}\n{}", lines.len(), lines.concat())
+    };
+    let owed = listed_from(Offset(start.0.saturating_sub(1)));
     match text(disk, FileName::LeaderEpochCheckpoint) {
-        None if starts.is_empty() => Ok(()),
-        found if found.as_deref() == Some(owed.as_str()) => Ok(()),
+        None if log.is_empty() => Ok(()),
+        Some(found) if found == owed || found == listed_from(start) => Ok(()),
         found => Err(Kind::EpochsListedWrongly { found: found.unwrap_or_default(), owed }),
     }
 }

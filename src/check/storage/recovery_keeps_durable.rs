@@ -8,6 +8,7 @@
 //! - `flushed` is at most the durable end (R12), and synced data is reported missing (R11) exactly when a durable fault
 //!   took some;
 //! - after a stop that was asked for, all of the log is called flushed, and nothing is cut;
+//! - no snapshot is damaged, and the segments have no hole, unless a fault has caused it;
 //! - the recovered quorum-state is at least the durable one.
 //!
 //! Another core reads its files itself, and is judged by its files and its first view after each start:
@@ -24,7 +25,7 @@ use std::collections::BTreeSet;
 use crate::check::kinds::storage::Kind;
 use crate::check::{
     BatchMark, BuiltIn, Damage, Description, Detailed, DiskView, Evidence, Interests, Ledger, Observation,
-    ObservedEvent, Seen,
+    ObservedEvent, Report, Seen,
 };
 use crate::ids::{Epoch, Offset};
 use crate::log::{EpochStart, Recovered};
@@ -38,6 +39,8 @@ pub struct RecoveryKeepsDurable {
     settled: usize,
     /// Nodes that stopped of their own accord and have not started since.
     closed: BTreeSet<usize>,
+    /// Nodes that have named a snapshot.
+    with_snapshot: BTreeSet<usize>,
     recoveries: u64,
 }
 
@@ -48,7 +51,8 @@ impl RecoveryKeepsDurable {
             let cuts = recovered.cuts.iter().map(|cut| cut.reason.clone()).collect();
             return Err(Kind::DurableCut { end_offset: recovered.end, durable_offset: durable_end, cuts });
         }
-        if recovered.flushed > durable_end {
+        // A power loss may keep the name of a snapshot that was not synced yet.
+        if recovered.flushed > durable_end.max(recovered.start) {
             let flushed_offset = recovered.flushed;
             return Err(Kind::RecoveredNotDurable { flushed_offset, durable_offset: durable_end });
         }
@@ -84,7 +88,7 @@ impl RecoveryKeepsDurable {
         };
         match mirror.and_then(|mirror| mirror.added().find(|mark| !is_known(mark))) {
             Some(mark) => Err(Kind::RecordsInvented { offset: mark.base, epoch: mark.epoch }),
-            None => epochs_fit_batches(disk, recovered),
+            None => epochs_fit_batches(disk, recovered, self.with_snapshot.contains(&seen.observation.node)),
         }
     }
 
@@ -137,12 +141,16 @@ fn repairs_keep_durable(seen: &Seen<'_>) -> Result<(), Kind> {
 }
 
 /// The recovered epochs begin where those of the batches do.
-fn epochs_fit_batches(disk: &DiskView<'_>, recovered: &Recovered) -> Result<(), Kind> {
+fn epochs_fit_batches(disk: &DiskView<'_>, recovered: &Recovered, has_snapshot: bool) -> Result<(), Kind> {
     let marks = disk.log.iter().take_while(|mark| mark.base < recovered.end);
     let mut stored: Vec<EpochStart> = marks.map(|mark| EpochStart { epoch: mark.epoch, start: mark.base }).collect();
     stored.dedup_by_key(|entry| entry.epoch);
     let epoch_at = |offset: Offset| stored.iter().rfind(|entry| entry.start <= offset).map(|entry| entry.epoch);
     let starts = stored.iter().chain(recovered.epochs.entries()).map(|entry| entry.start);
+    // Kafka shortens the file when it cleans, up to the end of a snapshot, which may lie inside the first segment.
+    let listed_from =
+        recovered.epochs.entries().first().filter(|_| has_snapshot).map_or(recovered.start, |first| first.start);
+    let starts = starts.map(|start| start.max(listed_from)).filter(|&start| start < recovered.end);
     let Some(offset) = starts.filter(|&start| recovered.epochs.epoch_at(start) != epoch_at(start)).min() else {
         return Ok(());
     };
@@ -201,10 +209,21 @@ impl BuiltIn for RecoveryKeepsDurable {
     };
 
     fn interests(&self) -> Interests {
-        Interests::STARTED | Interests::AUDITED | Interests::LOG | Interests::CLOSED
+        Interests::STARTED | Interests::AUDITED | Interests::LOG | Interests::CLOSED | Interests::SNAPSHOT
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        match seen.report() {
+            Some(Report::Discarded(found)) => {
+                return self.violated(seen, Kind::DamageFound { file: found.file, reason: found.reason.clone() });
+            }
+            Some(report) => {
+                self.with_snapshot
+                    .extend(matches!(report, Report::SnapshotNamed { .. }).then_some(seen.observation.node));
+                return Ok(());
+            }
+            None => {}
+        }
         let Observation { node, disks, what, .. } = *seen.observation;
         let judged = match (what, disks.of(node)) {
             (ObservedEvent::Started { recovered, .. }, Some(disk)) if seen.is_foreign() => {

@@ -244,7 +244,11 @@ impl BuiltIn for SaidOnlyDurable {
             ObservedEvent::Answered { request, response } => self.on_answered(&disk, node, request, response),
             ObservedEvent::Stepped { view } => {
                 if let Some(candidate) = view.vote {
-                    self.vote(&disk, node, (view.epoch, candidate.id));
+                    let vote = self.vote(&disk, node, (view.epoch, candidate.id));
+                    // R17: until its install is complete, a node votes by its old log, which is all that it has acknowledged.
+                    if seen.ledger.is_installing(node) && !seen.is_foreign() {
+                        self.votes[node] = Some(Vote { log: vote.log.min((view.last_epoch, view.log_end)), ..vote });
+                    }
                 }
                 return Ok(());
             }

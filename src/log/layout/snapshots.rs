@@ -7,7 +7,8 @@ use crate::log::file::{Directory, Replaced};
 use crate::log::layout::remove_segment;
 use crate::log::segment::Segment;
 use crate::log::{
-    Cleaning, DiskSeq, EpochIndex, FileName, FileOp, Layout, SnapshotFile, SnapshotId, SnapshotSettings, checkpoint,
+    Cleaning, Cleanup, DiskSeq, EpochIndex, FileName, FileOp, Layout, SnapshotFile, SnapshotId, SnapshotSettings,
+    checkpoint,
 };
 use crate::plant::{Plant, Plants};
 use crate::time::Timestamp;
@@ -56,9 +57,21 @@ impl Layout {
         }
     }
 
-    /// The result of cleaning now; `None` if it would remove nothing. The snapshot `needed` stays.
-    pub(crate) fn cleaning(&self, settings: &SnapshotSettings, needed: SnapshotId, now: Timestamp) -> Option<Cleaning> {
+    /// The result of cleaning now; `None` if it would remove nothing. The snapshot `needed` stays. The segment with the
+    /// record at `damaged` goes, whatever the retention.
+    pub(crate) fn cleaning(
+        &self,
+        settings: &SnapshotSettings,
+        needed: SnapshotId,
+        damaged: Option<Offset>,
+        now: Timestamp,
+    ) -> Option<Cleaning> {
         let segments: Vec<_> = self.segments.iter().map(|segment| (segment.base(), segment.bytes())).collect();
+        let after_damage =
+            segments.iter().find(|(base, _)| damaged.is_some_and(|damaged| damaged < *base && *base <= needed.end));
+        if let Some(&(start, _)) = after_damage.filter(|_| settings.cleanup == Cleanup::Delete) {
+            return Some(Cleaning { start, oldest: *self.snapshots.keys().find(|id| id.end >= start)? });
+        }
         let cleaning = settings.cleaning(&segments, &self.snapshots, needed, now)?;
         let beyond = segments.iter().find(|(base, _)| *base > cleaning.oldest.end && cleaning.oldest == needed);
         match beyond.filter(|_| settings.plants.contains(Plant::CleansBeyondSnapshot)) {

@@ -80,8 +80,8 @@ impl Node {
                     self.config.raft.quirks.contains(Plant::LeaderRestoresSnapshot).then_some(snapshot);
             }
             SnapshotEffect::Restore(snapshot) => self.restore(&snapshot),
-            SnapshotEffect::MayClean(needed) => {
-                let cleaning = self.layout.cleaning(self.replica.snapshot_settings(), needed, now.wall);
+            SnapshotEffect::MayClean { needed, damaged } => {
+                let cleaning = self.layout.cleaning(self.replica.snapshot_settings(), needed, damaged, now.wall);
                 self.inbox.extend(cleaning.map(|cleaning| SnapshotInput::Clean(cleaning).into()));
             }
             SnapshotEffect::Note(note) => self.snapshot_notes.push(note),

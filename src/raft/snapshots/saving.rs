@@ -33,7 +33,8 @@ pub(super) fn poll(ctx: &mut Context) {
     }
     // Snapshots grow old, and requests for them end.
     let snapshots = &mut ctx.snapshots;
-    if snapshots.named.len() > 1 && snapshots.settings().cleanup == Cleanup::Delete && !snapshots.is_kafkas {
+    let has_work = snapshots.named.len() > 1 || snapshots.damaged >= Some(ctx.log.start());
+    if has_work && snapshots.settings().cleanup == Cleanup::Delete && !snapshots.is_kafkas {
         snapshots.clean_at.get_or_insert(ctx.now.monotonic + CLEANING_PERIOD);
     }
 }
@@ -97,10 +98,14 @@ pub(super) fn abandon(ctx: &mut Context) {
     }
 }
 
-fn offer_cleaning(ctx: &mut Context) {
+/// Asks the driver which files may go.
+pub(super) fn offer_cleaning(ctx: &mut Context) {
     ctx.snapshots.clean_at = None;
-    if let Some(needed) = needed(ctx) {
-        ctx.emit(SnapshotEffect::MayClean(needed));
+    if let Some(needed) = needed(ctx).filter(|_| !ctx.snapshots.is_kafkas) {
+        ctx.emit(SnapshotEffect::MayClean {
+            needed,
+            damaged: ctx.snapshots.damaged.filter(|at| *at >= ctx.log.start()),
+        });
     }
 }
 

@@ -28,6 +28,8 @@ pub(in crate::raft) struct Snapshots {
     pub(super) install: Option<Install>,
     /// The records that recovery has skipped, and that were not read since.
     pub(super) unverified: Range<Offset>,
+    /// The last record that was found damaged. Verification rests while the log has it.
+    pub(super) damaged: Option<Offset>,
     pub(super) verify_at: Option<Instant>,
     pub(super) verifying: Option<LoadId>,
 }

@@ -1,7 +1,7 @@
 //! Slowly reads the records that recovery has skipped, the way a fetch would: through the index files.
 //!
-//! The replica cannot repair its log while it runs. After damage it makes the next recovery read that segment, which then cuts
-//! the log there (R11), or removes the segment if cleaning is on.
+//! If cleaning is on, a damaged segment is removed as soon as a snapshot replaces it. A log that is kept cannot be repaired while
+//! the node runs. The next recovery reads that segment, and cuts the log there (R11).
 
 use bytes::Bytes;
 
@@ -10,11 +10,12 @@ use crate::log::{Gone, SnapshotOp};
 use crate::raft::SnapshotNote;
 use crate::raft::context::Context;
 use crate::raft::loaded::batches_from;
+use crate::raft::snapshots::saving;
 
 pub(super) fn poll(ctx: &mut Context) {
     let (now, snapshots) = (ctx.instant(), &mut ctx.snapshots);
     snapshots.unverified.start = snapshots.unverified.start.max(ctx.log.start());
-    if snapshots.unverified.is_empty() || snapshots.verifying.is_some() {
+    if snapshots.unverified.is_empty() || snapshots.verifying.is_some() || snapshots.damaged >= Some(ctx.log.start()) {
         snapshots.verify_at = None;
         return;
     }
@@ -41,8 +42,9 @@ pub(in crate::raft) fn on_loaded(ctx: &mut Context, bytes: Result<Bytes, Gone>) 
 /// Handles that the disk has not returned the record at this offset.
 pub(in crate::raft) fn on_unreadable(ctx: &mut Context, from: Offset) {
     if ctx.snapshots.newest().is_some_and(|newest| from < newest.end) {
-        ctx.snapshots.unverified.end = Offset::ZERO;
+        ctx.snapshots.damaged = Some(from);
         ctx.snapshot_disk(SnapshotOp::Distrust(from));
         ctx.note_snapshot(SnapshotNote::Damaged { from });
+        saving::offer_cleaning(ctx);
     }
 }

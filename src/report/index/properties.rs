@@ -107,6 +107,8 @@ fn needs(exercised_by: ExercisedBy) -> Option<&'static str> {
         ExercisedBy::TailReads => "clients that read the end of the log",
         ExercisedBy::LogReads => "clients that read the log",
         ExercisedBy::KeyOperations => "clients that read and write keys",
+        ExercisedBy::Snapshots => "a small `snapshot_bytes`",
+        ExercisedBy::Cleaning => "`cleanup` set to `delete`",
         ExercisedBy::CanaryPlant => "the planted bug `canary`",
     })
 }

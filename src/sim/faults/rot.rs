@@ -2,10 +2,15 @@
 //!
 //! Only bytes below the recovery point are damaged. There a node can and must notice it, and recover (R11). Above that
 //! point, missing records look like a torn write, and the log's format cannot tell the difference.
+//!
+//! The newest snapshot may be damaged, too. Damage loses nothing if an older snapshot and the log make up for it, or if a
+//! snapshot replaces the damaged segment. A damaged segment that recovery would skip also loses its `.timeindex`, as if the node
+//! had just found the damage.
 
-use crate::check::{Damage, MarkLog};
+use crate::check::Damage;
 use crate::ids::Offset;
-use crate::log::{FileName, checkpoint};
+use crate::log::snapshot::Snapshot;
+use crate::log::{FileName, SnapshotId, checkpoint};
 use crate::scenario::FaultKind;
 use crate::sim::HostId;
 use crate::sim::decide::Stream;
@@ -34,6 +39,8 @@ enum Corruption {
     RecoveryPoint,
     /// The quorum-state is missing, and with it the node's votes.
     QuorumState,
+    /// The newest snapshot has a flipped bit, is cut short, or is missing.
+    Snapshot,
 }
 
 impl World<'_> {
@@ -45,7 +52,11 @@ impl World<'_> {
     /// each majority that elects.
     pub(crate) fn rot(&mut self, victim: HostId) -> bool {
         let state = &self.hosts[victim.index()];
-        if !self.roster.is_voter(victim) || !state.is_started() || state.marks.damage != Damage::None {
+        if !self.roster.is_voter(victim)
+            || !state.is_started()
+            || state.marks.damage != Damage::None
+            || state.marks.has_rot
+        {
             return false;
         }
         let damages = || self.roster.voters().iter().map(|voter| self.hosts[voter.index()].marks.damage);
@@ -54,15 +65,27 @@ impl World<'_> {
         if !self.plan.beyond_budget && (is_any_wiped || harmed >= self.roster.minority()) {
             return false;
         }
-        if batches_below(&state.marks, recovery_point(&state.disk)) == 0 {
+        if !can_rot(&state.marks, &state.disk) {
             return false;
         }
         self.power_off(victim);
         let state = &mut self.hosts[victim.index()];
-        // The power loss removes neither the recovery point nor anything below it.
+        // The power loss may have finished a step of cleaning or of an install.
+        if !can_rot(&state.marks, &state.disk) {
+            return true;
+        }
         let below = batches_below(&state.marks, recovery_point(&state.disk));
-        let (corruption, rotten) = corrupt(&mut state.disk, &state.marks, below, &mut state.stream);
-        state.marks.rot(&state.disk, rotten, self.run_judge.judge().ledger().committed());
+        let newest = state.marks.valid_snapshots().pop();
+        let (corruption, rotten) = match newest.filter(|_| below <= state.marks.cleaned() || state.stream.chance(1, 3))
+        {
+            Some(id) => (corrupt_snapshot(&mut state.disk, &mut state.marks, id, &mut state.stream), None),
+            None => corrupt(&mut state.disk, &state.marks, below, &mut state.stream),
+        };
+        let committed = self.run_judge.judge().ledger().committed();
+        match is_made_up_for(&state.marks, &state.disk, corruption, rotten) {
+            true => state.marks.rot_harmlessly(&state.disk, rotten, committed),
+            false => state.marks.rot(&state.disk, rotten, committed),
+        }
         if self.roster.is_only_voter(victim) && corruption == Corruption::QuorumState {
             // The log is whole. A lone voter has no other to ask, and writes no marker. So the damage ends as after a wipe: when
             // the node has a quorum-state again.
@@ -72,6 +95,49 @@ impl World<'_> {
         self.fault(Some(FaultKind::Rot), || NodeFault::Corruption.detailed(victim.0, format!("{corruption:?}")));
         self.see_damage(victim);
         true
+    }
+}
+
+/// Whether a snapshot or a segment has records below the recovery point. During an install that point is 0.
+fn can_rot(marks: &Marks, disk: &Disk) -> bool {
+    let point = recovery_point(disk);
+    batches_below(marks, point) > 0 && point >= marks.covered()
+}
+
+/// Whether the node loses no record by this damage.
+fn is_made_up_for(marks: &Marks, disk: &Disk, corruption: Corruption, rotten: Option<DamagePoint>) -> bool {
+    let Some(DamagePoint { segment, .. }) = rotten else {
+        return corruption == Corruption::Snapshot && disk.log_start() <= marks.covered();
+    };
+    let is_next =
+        |file: &FileName| matches!(*file, FileName::Segment(base) if segment < base && base <= marks.covered());
+    !marks.keeps_log && disk.names.keys().any(is_next)
+}
+
+fn corrupt_snapshot(disk: &mut Disk, marks: &mut Marks, id: SnapshotId, stream: &mut Stream) -> Corruption {
+    let file = FileName::Snapshot(id);
+    let number = disk.names[&file];
+    let mut bytes = disk.files[number].cache.clone();
+    let at = stream.index(bytes.len());
+    match stream.index(4) {
+        0 => bytes.truncate(at),
+        1 => disk.names.retain(|name, _| *name != file),
+        _ => bytes[at] ^= 1 << stream.index(8),
+    }
+    // No checksum covers the epoch of a batch, which no reader of a snapshot needs.
+    if !disk.names.contains_key(&file) || Snapshot::parse(id, &bytes.clone().into()).is_err() {
+        marks.distrust(id);
+    }
+    disk.files[number].settle(bytes);
+    settle_names(disk);
+    Corruption::Snapshot
+}
+
+/// Makes the fault's changes durable.
+fn settle_names(disk: &mut Disk) {
+    disk.durable_names.clone_from(&disk.names);
+    if disk.is_ordered() {
+        disk.begin_journal();
     }
 }
 
@@ -92,7 +158,7 @@ fn batches_below(marks: &Marks, point: Offset) -> usize {
 fn corrupt(disk: &mut Disk, marks: &Marks, below: usize, stream: &mut Stream) -> (Corruption, Option<DamagePoint>) {
     let log = marks.view().log;
     // Other nodes may lack the newest batches, so half of the time one of those is chosen.
-    let least = if stream.chance(1, 2) { below.saturating_sub(NEWEST) } else { 0 };
+    let least = if stream.chance(1, 2) { below.saturating_sub(NEWEST) } else { 0 }.max(marks.cleaned());
     let index = stream.between(least as u64, below as u64 - 1) as usize;
     let (segment, from, to) = marks.place(index);
     let number = disk.names[&FileName::Segment(segment)];
@@ -104,7 +170,7 @@ fn corrupt(disk: &mut Disk, marks: &Marks, below: usize, stream: &mut Stream) ->
         2 if bytes[at] != 0 => Corruption::Zeros,
         2 => Corruption::Cut,
         3 => Corruption::Segment,
-        4 if lower_epoch(log, index).is_some() => Corruption::Epoch,
+        4 if lower_epoch(marks, index).is_some() => Corruption::Epoch,
         4 => Corruption::Flip,
         5 => Corruption::RecoveryPoint,
         6 => Corruption::LaterEpoch,
@@ -119,7 +185,7 @@ fn corrupt(disk: &mut Disk, marks: &Marks, below: usize, stream: &mut Stream) ->
             bytes[sector..end].fill(0);
         }
         Corruption::Segment => {
-            let is_first = log.first().is_some_and(|mark| mark.base == segment);
+            let is_first = segment == disk.log_start();
             disk.names.retain(|name, _| match name {
                 FileName::Segment(base) => *base != segment && !is_first,
                 _ => true,
@@ -127,7 +193,7 @@ fn corrupt(disk: &mut Disk, marks: &Marks, below: usize, stream: &mut Stream) ->
             bytes.clear();
         }
         Corruption::Epoch => {
-            let epoch = lower_epoch(log, index).expect("invariant: the arm above asked");
+            let epoch = lower_epoch(marks, index).expect("invariant: the arm above asked");
             bytes[from + 12..from + 16].copy_from_slice(&epoch.to_be_bytes());
             disk.names.remove(&FileName::LeaderEpochCheckpoint);
         }
@@ -137,22 +203,24 @@ fn corrupt(disk: &mut Disk, marks: &Marks, below: usize, stream: &mut Stream) ->
         }
         Corruption::RecoveryPoint => disk.files[disk.names[&FileName::RecoveryPoint]].settle(b"rot".to_vec()),
         Corruption::QuorumState => disk.names.retain(|name, _| *name != FileName::QuorumState),
+        Corruption::Snapshot => unreachable!("only a segment is chosen here"),
     }
-    disk.durable_names.clone_from(&disk.names);
     let before = &disk.files[number].cache;
     let changed = before.iter().zip(&bytes).position(|(before, after)| before != after);
     let is_shorter = bytes.len() < before.len();
     let rotten = changed.or(is_shorter.then_some(bytes.len())).map(|at| DamagePoint { segment, at });
     disk.files[number].settle(bytes);
-    if disk.is_ordered() {
-        disk.begin_journal();
+    if rotten.is_some() && segment < marks.covered() {
+        disk.names.remove(&FileName::TimeIndex(segment));
     }
+    settle_names(disk);
     (corruption, rotten)
 }
 
 /// An epoch that no batch at this place of the log can have.
-fn lower_epoch(log: &MarkLog, index: usize) -> Option<u32> {
-    let before = log.get(index.checked_sub(1)?)?;
+fn lower_epoch(marks: &Marks, index: usize) -> Option<u32> {
+    let log = marks.view().log;
+    let before = log.get(index.checked_sub(1).filter(|before| *before >= marks.cleaned())?)?;
     before.epoch.0.checked_sub(1)
 }
 

@@ -79,7 +79,9 @@ impl World<'_> {
         state.marks.read_all(&state.disk);
         let mut epochs = read_epochs(&content(&state.disk, FileName::LeaderEpochCheckpoint)).unwrap_or_default();
         epochs.truncate_from(end);
-        Recovered { quorum, end, epochs, ..nothing }
+        let start = state.disk.log_start();
+        self.show_recovered(host, start, &[]);
+        Recovered { quorum, start, end, epochs, ..nothing }
     }
 
     /// Records a node's role and epoch, and the end of its log if the node tells it.

@@ -4,7 +4,9 @@
 //! An audit continues where the last one of that disk ended. It leaves out the segments that an earlier audit has read,
 //! as long as nothing has truncated or damaged them since ([`Marks::on_audited`]). The copy then looks like the
 //! directory of a node whose log begins at a snapshot, which recovery supports. So an audit costs as much as the newest
-//! segments, however long the log is. Starts of nodes read everything.
+//! segments, however long the log is.
+//!
+//! A log that is cleaned is short, so its audit reads all files, and recovers with the snapshots.
 //!
 //! [`Marks::on_audited`]: crate::sim::observe::marks::Marks::on_audited
 
@@ -15,7 +17,7 @@ use crate::check::ObservedEvent;
 use crate::ids::Offset;
 use crate::log::checkpoint::{read_epochs, write_epochs};
 use crate::log::recovery::{Demand, RecoveryOptions};
-use crate::log::{EpochIndex, EpochStart, FileName, Recovered, Recovery};
+use crate::log::{Cleanup, Discarded, EpochIndex, EpochStart, FileName, Recovered, Recovery, SnapshotSettings};
 use crate::sim::HostId;
 use crate::sim::disk::Disk;
 use crate::sim::host::crash_model;
@@ -29,7 +31,8 @@ impl World<'_> {
             return;
         }
         let state = &self.hosts[host.index()];
-        let from = state.marks.audit_from();
+        let settings = Some(self.snapshot_settings()).filter(|settings| settings.cleanup == Cleanup::Delete);
+        let from = if settings.is_some() { Offset::ZERO } else { state.marks.audit_from() };
         let mut image = imagine(&state.disk, from, crash_model(self.plan), &mut self.audits);
         if !image.names.contains_key(&FileName::MetaProperties) {
             return;
@@ -37,13 +40,21 @@ impl World<'_> {
         if from > Offset::ZERO {
             trim_epochs(&mut image, from);
         }
-        match recover_copy(image, state.recovery_options(self.plan)) {
-            Ok(recovered) => {
+        match recover_copy(image, state.recovery_options(self.plan), settings) {
+            Ok((recovered, discarded)) => {
+                self.show_recovered(host, Offset::ZERO, &discarded);
                 let what = ObservedEvent::Audited { recovered: &recovered };
                 self.run_judge.see(&self.hosts, self.now, Some(host), what);
                 self.hosts[host.index()].marks.on_audited();
             }
             Err(message) => self.node_panicked(host, &message),
+        }
+    }
+
+    /// Sometimes audits a running node of ours between two removals of segments. Real power losses seldom fall there.
+    pub(crate) fn maybe_audit_cleaning(&mut self, host: HostId) {
+        if self.later.snapshots.cleans && self.hosts[host.index()].node().is_some() {
+            self.maybe_audit(host, REMOVALS_BETWEEN_AUDITS);
         }
     }
 }
@@ -60,14 +71,24 @@ fn trim_epochs(image: &mut Disk, from: Offset) {
 }
 
 /// The real recovery, run to its end over a copy of a disk.
-fn recover_copy(mut disk: Disk, options: RecoveryOptions) -> Result<Recovered, String> {
+fn recover_copy(
+    mut disk: Disk,
+    options: RecoveryOptions,
+    snapshots: Option<SnapshotSettings>,
+) -> Result<(Recovered, Vec<Discarded>), String> {
     let recovered = catch_unwind(AssertUnwindSafe(|| {
-        let mut recovery = Recovery::new(&disk.listing(), options);
+        let mut recovery = match snapshots {
+            Some(settings) => Recovery::with_snapshots(&disk.listing(), options, settings),
+            None => Recovery::new(&disk.listing(), options),
+        };
         loop {
             match recovery.demand() {
                 Ok(Demand::Read(range)) => recovery.supply(disk.read(range)),
                 Ok(Demand::File(op)) => disk.carry_out(&op),
-                Ok(Demand::Finished) => return Ok(recovery.finish().0),
+                Ok(Demand::Finished) => {
+                    let discarded = recovery.discarded().to_vec();
+                    return Ok((recovery.finish().0, discarded));
+                }
                 Err(error) => return Err(format!("after a power loss the node would refuse to start: {error}")),
             }
         }
@@ -81,6 +102,8 @@ pub(crate) const COMMITS_BETWEEN_AUDITS: u64 = 100;
 
 /// The mean number of truncations between two audits. The traces of a truncation on disk are soon covered by newer records.
 pub(crate) const TRUNCATIONS_BETWEEN_AUDITS: u64 = 4;
+
+const REMOVALS_BETWEEN_AUDITS: u64 = 8;
 
 #[cfg(test)]
 mod tests {
@@ -108,7 +131,7 @@ mod tests {
             let mut recover = |from: Offset| {
                 let mut image = imagine(&host.disk, from, CrashModel::default(), &mut world.audits);
                 trim_epochs(&mut image, from);
-                recover_copy(image, host.recovery_options(&plan)).expect("the directory is sound")
+                recover_copy(image, host.recovery_options(&plan), None).expect("the directory is sound").0
             };
             let (whole, newest) = (recover(Offset::ZERO), recover(from));
             assert!(newest.tail.len() * 4 < whole.tail.len(), "{} of {}", newest.tail.len(), whole.tail.len());

@@ -5,6 +5,10 @@
 //!
 //! Until a recovery is over, the log ends at the first gap behind its durable batches: the node may still repair that. Another core
 //! need not. So after its recovery all segments are read as they are (`Marks::read_all`).
+//!
+//! The marks begin at offset 0 also if the log was cleaned: `snapshots` has the batches that a snapshot stands for.
+
+mod snapshots;
 
 use std::ops::Range;
 
@@ -16,8 +20,10 @@ use crate::log::file::Directory;
 use crate::log::{FileName, FileOp, FileRange, QuorumState};
 use crate::record::{Batches, HEADER_BYTES, RecordBatch};
 use crate::sim::disk::{Disk, EntryChange};
+use crate::sim::observe::marks::snapshots::SnapshotFiles;
 
 pub use crate::compat::sim::marks::*;
+pub(crate) use snapshots::Finding;
 
 /// The batches of one node's log, where they lie, and how many are durable.
 #[derive(Debug, Default)]
@@ -36,6 +42,11 @@ pub struct Marks {
     pub damage: Damage,
     /// The place from which on the bytes are damaged, even if they look like batches.
     rotten: Option<DamagePoint>,
+    snapshots: SnapshotFiles,
+    /// Whether kraftbed's own node has this disk, and does not clean its log.
+    pub(crate) keeps_log: bool,
+    /// Whether a fault has damaged files since the last complete recovery. A snapshot may have made up for it.
+    pub(crate) has_rot: bool,
 }
 
 /// The place in a segment where the damage begins.
@@ -54,9 +65,11 @@ struct Place {
     end: u64,
 }
 
-/// The places of all batches, in four bytes each.
+/// The places of the batches in segments, in four bytes each.
 #[derive(Debug, Default)]
 struct Places {
+    /// The index of the first batch with a place.
+    first: usize,
     ends: Vec<u32>,
     /// Segments, with the index of the first batch of each.
     segments: Vec<(usize, Offset)>,
@@ -64,11 +77,11 @@ struct Places {
 
 impl Places {
     fn len(&self) -> usize {
-        self.ends.len()
+        self.first + self.ends.len()
     }
 
     fn get(&self, index: usize) -> Option<Place> {
-        let &end = self.ends.get(index)?;
+        let &end = self.ends.get(index.checked_sub(self.first)?)?;
         let is_last = self.segments.last().is_some_and(|&(first, _)| first <= index);
         let above = match is_last {
             true => self.segments.len(),
@@ -84,8 +97,9 @@ impl Places {
 
     /// The places from that index on.
     fn iter_from(&self, index: usize) -> impl Iterator<Item = Place> {
+        let index = index.max(self.first);
         let mut above = self.segments.partition_point(|&(first, _)| first <= index);
-        (index..).zip(self.ends.get(index..).unwrap_or_default()).map(move |(index, &end)| {
+        (index..).zip(self.ends.get(index - self.first..).unwrap_or_default()).map(move |(index, &end)| {
             above += usize::from(self.segments.get(above).is_some_and(|&(first, _)| first <= index));
             Place { segment: self.segments[above - 1].1, end: u64::from(end) }
         })
@@ -93,13 +107,14 @@ impl Places {
 
     fn push(&mut self, Place { segment, end }: Place) {
         if self.segments.last().is_none_or(|&(_, last)| last != segment) {
-            self.segments.push((self.ends.len(), segment));
+            self.segments.push((self.len(), segment));
         }
         self.ends.push(u32::try_from(end).expect("invariant: positions in a segment fit in 31 bits"));
     }
 
     fn truncate(&mut self, kept: usize) {
-        self.ends.truncate(kept);
+        self.first = self.first.min(kept);
+        self.ends.truncate(kept - self.first);
         self.segments.truncate(self.segments.partition_point(|&(first, _)| first < kept));
     }
 }
@@ -108,6 +123,17 @@ impl Marks {
     /// Reads the disk again after a start, a power loss or a wipe. Durable batches are still there unless a fault has damaged them,
     /// so reading begins with the segment of the last durable batch.
     pub fn reread(&mut self, disk: &Disk, committed: &MarkLog) {
+        self.find_snapshot(disk, committed);
+        match self.snapshots.in_force {
+            Some(id) => self.read_around(id, disk, committed),
+            None => self.read_without_snapshot(disk),
+        }
+        self.read_quorum(disk);
+        self.share(committed);
+    }
+
+    fn read_without_snapshot(&mut self, disk: &Disk) {
+        self.forget_snapshot(disk);
         let last = self.durable.checked_sub(1).and_then(|last| self.places.get(last));
         let is_there = |place: &Place| disk.is_durable(FileName::Segment(place.segment), place.end as usize);
         let is_sound = self.damage == Damage::None && self.rotten.is_none();
@@ -116,24 +142,34 @@ impl Marks {
         self.shorten(kept);
         self.read_segments(disk, from);
         self.keep_contiguous(kept.saturating_sub(1));
-        if let Some(DamagePoint { segment, at }) = self.rotten {
+        self.cut_rotten(Offset::ZERO);
+        self.count_durable(disk);
+    }
+
+    /// Ends the log at the damage, if that lies in a segment from `start` on.
+    fn cut_rotten(&mut self, start: Offset) {
+        if let Some(DamagePoint { segment, at }) = self.rotten.filter(|rotten| rotten.segment >= start) {
             self.truncate(|place| place.segment < segment || place.segment == segment && place.end <= at as u64);
         }
-        self.count_durable(disk);
-        self.read_quorum(disk);
-        self.share(committed);
     }
 
     /// Reads every segment as a recovery has left it, with any gap or overlap between the batches.
     pub(crate) fn read_all(&mut self, disk: &Disk) {
-        self.shorten(0);
-        self.read_segments(disk, Offset::ZERO);
+        self.look_for_hole(disk);
+        let from = self.places.first.checked_sub(1).map_or(Offset::ZERO, |last| self.marks[last].end);
+        self.shorten(self.places.first);
+        self.read_segments(disk, from);
+        self.count_covered();
         self.count_durable(disk);
     }
 
     /// Follows one operation that the disk has carried out.
     pub fn follow(&mut self, op: &FileOp, disk: &Disk) {
         match op {
+            FileOp::Write { file, .. } | FileOp::Truncate { file, .. } if self.snapshots.is_replaced(*file, disk) => {}
+            FileOp::Remove { file: FileName::Snapshot(_) } | FileOp::Rename { from: FileName::Snapshot(_), .. } => {
+                self.snapshots.is_stale = true;
+            }
             FileOp::Write { file: FileName::Segment(base), at, bytes } => {
                 self.cut(|place| place.segment != *base || place.end <= *at);
                 match bytes.as_slice() {
@@ -144,14 +180,22 @@ impl Marks {
             FileOp::Truncate { file: FileName::Segment(base), length } => {
                 self.cut(|place| place.segment != *base || place.end <= *length);
             }
-            FileOp::Remove { file: FileName::Segment(base) } => self.cut(|place| place.segment != *base),
+            FileOp::Remove { file: FileName::Segment(base) } => {
+                if !self.follow_cleaning(*base, disk) {
+                    self.cut(|place| place.segment != *base);
+                }
+            }
             // Kafka splits a segment into files with other names, and renames them when they are complete.
             FileOp::Rename { to: FileName::Segment(_), .. } => {
                 self.read_all(disk);
                 self.keep_contiguous(0);
             }
             // Kafka renames a segment before it removes it, and begins with the first of several.
-            FileOp::Rename { from: FileName::Segment(base), .. } => self.truncate(|place| place.segment != *base),
+            FileOp::Rename { from: FileName::Segment(base), .. } => {
+                if !self.follow_cleaning(*base, disk) {
+                    self.truncate(|place| place.segment != *base);
+                }
+            }
             // With metadata in order, every sync makes the names of all files durable.
             FileOp::Sync { .. } | FileOp::SyncDirectory(_) if disk.is_ordered() => self.follow_names(disk),
             FileOp::Sync { file: FileName::Segment(_) } => {
@@ -165,6 +209,7 @@ impl Marks {
 
     /// Follows a sync that has made names durable.
     fn follow_names(&mut self, disk: &Disk) {
+        self.snapshots.is_stale = true;
         self.heal(disk);
         self.count_durable(disk);
         self.read_quorum(disk);
@@ -173,7 +218,12 @@ impl Marks {
     /// Records that synced bytes of the log were damaged or removed from this place on.
     pub fn rot(&mut self, disk: &Disk, rotten: Option<DamagePoint>, committed: &MarkLog) {
         self.damage = Damage::Rotten;
-        self.rotten = rotten;
+        self.rot_harmlessly(disk, rotten, committed);
+    }
+
+    /// As [`Marks::rot`], if a snapshot makes up for the damage.
+    pub(crate) fn rot_harmlessly(&mut self, disk: &Disk, rotten: Option<DamagePoint>, committed: &MarkLog) {
+        (self.rotten, self.has_rot) = (rotten, true);
         self.reread(disk, committed);
     }
 
@@ -191,8 +241,9 @@ impl Marks {
         first..if offsets.is_empty() { first } else { self.marks.partition_point(|mark| mark.base < offsets.end) }
     }
 
-    /// Reads the batch of that index; `None` if its bytes are no valid batch.
+    /// Reads the batch of that index; `None` if its bytes are no valid batch, or if only a snapshot has it.
     pub(crate) fn batch(&self, disk: &Disk, index: usize) -> Option<RecordBatch> {
+        self.places.get(index)?;
         let (segment, from, to) = self.place(index);
         let range = FileRange { file: FileName::Segment(segment), at: from as u64, length: (to - from) as u64 };
         RecordBatch::parse(&disk.read(range)).ok()
@@ -214,6 +265,9 @@ impl Marks {
             }
             (None, _) => None,
         };
+        let is_dirty = |file: &FileName| disk.names.get(file).is_some_and(|&number| disk.files[number].is_dirty());
+        let unfinished = [FileName::TAKEN_SNAPSHOT, FileName::FETCHED_SNAPSHOT].into_iter().find(is_dirty);
+        self.lapse = self.lapse.or(unfinished.map(DurabilityGap::Bytes));
         if self.lapse.is_none() && self.durable < self.marks.len() {
             let place = self.places.get(self.durable).expect("invariant: every batch has a place");
             self.lapse = Some(DurabilityGap::Bytes(FileName::Segment(place.segment)));
@@ -265,7 +319,7 @@ impl Marks {
 
     /// Removes the first batch that `is_kept` rejects, and all after it.
     fn truncate(&mut self, is_kept: impl Fn(&Place) -> bool) {
-        self.shorten(self.places.iter_from(0).take_while(is_kept).count());
+        self.shorten(self.places.first + self.places.iter_from(0).take_while(is_kept).count());
     }
 
     fn shorten(&mut self, kept: usize) {
@@ -279,13 +333,13 @@ impl Marks {
     /// that lacks synced data writes a marker (R11), and removes it when it has recovered. After a wipe, a quorum-state
     /// without a marker also ends the damage, because such a node has nothing to recover.
     fn heal(&mut self, disk: &Disk) {
-        if self.damage == Damage::None {
-            return;
-        }
         self.rotten = self.rotten.filter(|rotten| {
             let number = disk.durable_names.get(&FileName::Segment(rotten.segment));
             number.is_some_and(|&number| disk.files[number].durable().len() > rotten.at)
         });
+        if self.damage == Damage::None {
+            return;
+        }
         let is_marked = disk.durable_names.contains_key(&FileName::Recovering);
         let is_settled = disk.durable_names.contains_key(&FileName::QuorumState);
         self.damage = match (self.damage, is_marked) {
@@ -310,6 +364,7 @@ impl Marks {
         for (&name, &number) in disk.names.iter() {
             if let FileName::Segment(base) = name
                 && base >= from
+                && !self.snapshots.is_replaced(name, disk)
             {
                 self.read_valid(base, &Bytes::copy_from_slice(&disk.files[number].cache));
             }

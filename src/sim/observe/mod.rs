@@ -7,6 +7,7 @@
 //! | [`peer_requests`] | the requests and responses between replicas, read from the wire |
 //! | [`client_frames`] | the frames between clients and nodes |
 //! | [`marks`] | the batches in the log files of a node |
+//! | `replay` | the judge's own replay of the committed log, and the snapshots that it is compared with |
 //! | [`audit`] | the recovery of a copy of a disk, as a power loss would leave it |
 //! | [`busy_loops`] | the messages, ticks and steps that make no progress |
 //! | [`coverage`] | the situations that a run reached |
@@ -22,4 +23,5 @@ pub(crate) mod inputs;
 pub mod marks;
 pub mod peer_requests;
 pub mod recorder;
+pub(crate) mod replay;
 pub mod run_judge;

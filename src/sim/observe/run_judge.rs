@@ -65,6 +65,19 @@ impl RunJudge {
         }
     }
 
+    /// Shows the judge a report about the snapshots of a node, which may be down. It is no look at the node.
+    pub(crate) fn see_snapshot(&mut self, hosts: &[Host], at: Instant, host: HostId, report: Report) {
+        if self.found.is_some() {
+            return;
+        }
+        let (node, incarnation) = (host.index(), hosts[host.index()].starts.saturating_sub(1));
+        let observation =
+            Observation { at, node, incarnation, disks: &HostDisks(hosts), what: ObservedEvent::Progress(&[]) };
+        if let Some(found) = self.judge.observe_snapshot(&observation, report) {
+            self.accuse(found);
+        }
+    }
+
     /// Reports a violation that the simulator itself has found.
     pub fn accuse(&mut self, mut found: Detailed) {
         if let (Some(circumstances), Some(details)) = (&self.circumstances, &mut found.details) {

@@ -18,7 +18,9 @@ impl World<'_> {
     /// Starts the process of a node.
     pub(crate) fn start(&mut self, host: HostId) {
         self.script.on_started(host);
-        if self.foreign_nodes.hello(host).is_some() {
+        let is_foreign = self.foreign_nodes.hello(host).is_some();
+        self.hosts[host.index()].marks.keeps_log = !is_foreign && !self.later.snapshots.cleans;
+        if is_foreign {
             return self.start_foreign(host);
         }
         let plan = self.plan;
@@ -114,8 +116,9 @@ impl World<'_> {
         let state = &mut self.hosts[host.index()];
         let prng = state.incarnation_prng(self.plan);
         let State::Booting(boot) = std::mem::replace(&mut state.state, State::Down) else { return };
-        let (recovered, found, layout) =
-            boot.recovery.expect("invariant: recovery has finished").finish_with_snapshots();
+        let recovery = boot.recovery.expect("invariant: recovery has finished");
+        let discarded = recovery.discarded().to_vec();
+        let (recovered, found, layout) = recovery.finish_with_snapshots();
         self.coverage.recovered(&recovered.cuts);
         let config = node_config(self.plan, host);
         self.show_start(host, now, &config);
@@ -128,6 +131,8 @@ impl World<'_> {
         }
         let state = &mut self.hosts[host.index()];
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
+        self.show_recovered(host, shown.start, &discarded);
+        self.hosts[host.index()].marks.has_rot = false;
         self.mark(u64::from(host.0), 5, shown.end.0);
         let place = self.place(host);
         let incarnation = self.hosts[host.index()].starts - 1;

@@ -62,6 +62,7 @@ impl World<'_> {
         }
         let place = self.place(host);
         self.recorder.record(self.now, place, || EventKind::State { what: event.text(&details) });
+        self.show_snapshot_note(host, &note);
     }
 
     /// Returns the task of an operation that is about to be carried out. Operations on small files and directories belong to

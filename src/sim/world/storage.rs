@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use crate::check::{Damage, IdleReason};
 use crate::digest::Digest;
+use crate::ids::Offset;
 use crate::log::{DiskSeq, FileName, FileOp, FileRange, LoadId, QueuedOp};
 use crate::node::Input;
 use crate::scenario::FaultKind;
@@ -111,12 +112,20 @@ impl World<'_> {
         let remark = if self.recorder.is_on() && state.disk.is_cleaning(op) { phrase::BELOW_SNAPSHOT } else { "" };
         state.disk.carry_out(op);
         state.marks.follow(op, &state.disk);
-        state.marks.share(self.run_judge.judge().ledger().committed());
+        let committed = self.run_judge.judge().ledger().committed();
+        state.marks.follow_snapshots(&state.disk, committed);
+        state.marks.share(committed);
         self.mark(u64::from(host.0), 3, op_digest(op));
         let place = self.place(host);
         let (foreign_nodes, recorder) = (&self.foreign_nodes, &mut self.recorder);
         let what = || phrase::file_op(op, |file| foreign_nodes.path(host, file));
         recorder.begin(self.now, place, || EventKind::Disk { what: what() + remark });
+        self.show_snapshot_files(host);
+        if matches!(op, FileOp::Remove { file: FileName::Segment(_) })
+            && self.hosts[host.index()].marks.covered() > Offset::ZERO
+        {
+            self.maybe_audit_cleaning(host);
+        }
     }
 
     pub(crate) fn sync_fails(&mut self, host: HostId, op: &FileOp) -> bool {

@@ -37,6 +37,7 @@ use crate::sim::observe::circumstances::Circumstances;
 use crate::sim::observe::coverage::Coverage;
 use crate::sim::observe::peer_requests::PeerRequests;
 use crate::sim::observe::recorder::{Recorder, Trace};
+use crate::sim::observe::replay::Replay;
 use crate::sim::observe::run_judge::RunJudge;
 use crate::sim::queue::Queue;
 use crate::sim::roster::Roster;
@@ -68,6 +69,7 @@ pub struct World<'p> {
     pub(crate) stops: Stops,
     /// The task to which the last file operation of each node belongs.
     pub(crate) tasks: Vec<Option<Task>>,
+    pub(crate) replay: Replay,
     pub(crate) enacted: Enacted,
     pub(crate) impaired: Impaired<HostId>,
     /// The number of impairments so far.
@@ -132,6 +134,7 @@ impl<'p> World<'p> {
             script: Script::new(plan, &decider),
             stops: Stops::new(&decider, nodes),
             tasks: vec![None; nodes],
+            replay: Replay::default(),
             enacted: Enacted::new(trace),
             impaired: Impaired::default(),
             impairments: 0,

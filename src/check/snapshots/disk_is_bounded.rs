@@ -1,0 +1,85 @@
+//! A node removes old snapshots and segments, so that its files stay within the limits of its settings.
+//!
+//! If a node has too much when it names a snapshot, its oldest snapshot is gone before the same process names the next one. With
+//! cleaning, too much is more than the retention in segments and snapshots, with two snapshots at least. Without, it is more
+//! than two snapshots. A snapshot may stay for two fetch timeouts after a request (R14).
+//!
+//! Source: KIP-630; KAFKA-12205 (snapshots below the start were never removed).
+
+use crate::check::kinds::snapshots::Kind;
+use crate::check::{
+    BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Report, Seen, StoredBytes, of_node,
+};
+use crate::log::FileName;
+
+#[derive(Debug, Default)]
+pub struct DiskIsBounded {
+    /// For each node, the incarnation that last had too much, and its files then.
+    excess: Vec<Option<(u32, StoredBytes)>>,
+    judged: u64,
+}
+
+impl BuiltIn for DiskIsBounded {
+    const DESCRIPTION: Description = Description {
+        name: "disk_is_bounded",
+        statement: "A node whose files exceed the retention removes its oldest snapshot before it takes the next one (KIP-630).",
+        needs: &[Evidence::OURS],
+        not_for_kafka: Some("Kafka cleans on a timer, and does not tell which snapshots its followers need"),
+        exercised_by: ExercisedBy::Snapshots,
+        ..Description::SAFETY
+    };
+
+    fn interests(&self) -> Interests {
+        Interests::SNAPSHOT
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        let Some(Report::Stored(stored)) = seen.report() else { return Ok(()) };
+        let incarnation = seen.observation.incarnation;
+        let is_excess = match stored.bytes_max {
+            Some(most) => stored.bytes > most && stored.snapshots.len() > 1,
+            None => stored.snapshots.len() > 2,
+        };
+        let now = is_excess.then(|| (incarnation, stored.clone()));
+        let before = std::mem::replace(of_node(&mut self.excess, seen.observation.node), now);
+        let Some((_, before)) =
+            before.filter(|(then, before)| *then == incarnation && stored.needed_until <= Some(before.now))
+        else {
+            return Ok(());
+        };
+        self.judged += 1;
+        let (oldest, snapshots, bytes) = (before.snapshots[0], stored.snapshots.len(), stored.bytes);
+        // An install names its snapshot first, and then removes all others.
+        match stored.snapshots.contains(&oldest) && !seen.ledger.is_installing(seen.observation.node) {
+            true => self.violated(seen, Kind::SnapshotStays { file: FileName::Snapshot(oldest), snapshots, bytes }),
+            false => Ok(()),
+        }
+    }
+
+    fn exercised(&self) -> u64 {
+        self.judged
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::fixture::Stage;
+    use crate::ids::{Epoch, Offset};
+    use crate::log::SnapshotId;
+    use crate::time::Instant;
+
+    #[test]
+    fn the_oldest_snapshot_goes_unless_it_is_needed() {
+        let stored = |ends: &[u64], needed_until: Option<u64>| {
+            let snapshots = ends.iter().map(|&end| SnapshotId { end: Offset(end), epoch: Epoch(2) }).collect();
+            let needed_until = needed_until.map(Instant);
+            Report::Stored(StoredBytes { snapshots, bytes: 200, bytes_max: Some(100), now: Instant(5), needed_until })
+        };
+        let mut stage = Stage::led(DiskIsBounded::default());
+        assert_eq!(stage.report(0, stored(&[1, 2], None)), Ok(()));
+        assert_eq!(stage.report(0, stored(&[2, 3], None)), Ok(()));
+        assert_eq!(stage.report(0, stored(&[2, 3, 4], Some(6))), Ok(()));
+        assert!(stage.report(0, stored(&[2, 3, 4, 5], Some(5))).is_err());
+    }
+}

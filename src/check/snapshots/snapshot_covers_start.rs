@@ -1,0 +1,64 @@
+//! Whatever a power loss leaves, a snapshot has the records below the start of the log.
+//!
+//! Whenever a node removes its first segment, and after every recovery: the log starts at or below the end of a valid snapshot
+//! whose name is durable. A node that must keep its log removes nothing.
+//!
+//! Source: Kafka's `SnapshotAtLogStart`; KAFKA-14238 (retention removed too much), KAFKA-14240 (a start without the snapshot).
+
+use crate::check::kinds::snapshots::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Report, Seen};
+
+#[derive(Debug, Default)]
+pub struct SnapshotCoversStart {
+    starts: u64,
+}
+
+impl BuiltIn for SnapshotCoversStart {
+    const DESCRIPTION: Description = Description {
+        name: "snapshot_covers_start",
+        statement: "A node removes only records that a durable snapshot has, and only if cleaning is on (Kafka's SnapshotAtLogStart).",
+        needs: &[Evidence::FILES],
+        exercised_by: ExercisedBy::Cleaning,
+        ..Description::SAFETY
+    };
+
+    fn interests(&self) -> Interests {
+        Interests::SNAPSHOT
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        match seen.report() {
+            Some(&Report::LogStart { start, covered }) if start > covered => {
+                self.violated(seen, Kind::StartNotCovered { start_offset: start, covered_offset: covered })
+            }
+            Some(Report::LogStart { .. }) => {
+                self.starts += 1;
+                Ok(())
+            }
+            Some(&Report::KeptLogCleaned { start }) => {
+                self.violated(seen, Kind::KeptLogCleaned { start_offset: start })
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn exercised(&self) -> u64 {
+        self.starts
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::fixture::Stage;
+    use crate::ids::Offset;
+
+    #[test]
+    fn a_log_starts_at_or_below_the_end_of_its_snapshot() {
+        let mut stage = Stage::led(SnapshotCoversStart::default());
+        let start = |start| Report::LogStart { start: Offset(start), covered: Offset(3) };
+        assert_eq!(stage.report(1, start(3)), Ok(()));
+        assert!(stage.report(1, start(4)).is_err());
+        assert!(stage.report(1, Report::KeptLogCleaned { start: Offset(1) }).is_err());
+    }
+}

@@ -1,0 +1,119 @@
+//! A snapshot has exactly the state that the committed log has at its end.
+//!
+//! For every snapshot that gets a durable name: its durable bytes are a whole snapshot; a committed batch ends at its end, and has
+//! its epoch; its voters, producers, time index and machine are those of the judge's replay up to there. For every snapshot that a
+//! node restores: its machine then has the digest of that replay.
+//!
+//! Source: KIP-630; KAFKA-14618 and KAFKA-14619 (the wrong end), KAFKA-14104 (checksums), KAFKA-15312 (named before it is synced).
+
+use crate::check::facts::Checksum;
+use crate::check::kinds::snapshots::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Report, Seen};
+use crate::log::snapshot::Snapshot;
+use crate::log::{FileName, SnapshotId};
+
+#[derive(Debug, Default)]
+pub struct SnapshotsEqualReplay {
+    compared: u64,
+}
+
+impl BuiltIn for SnapshotsEqualReplay {
+    const DESCRIPTION: Description = Description {
+        name: "snapshots_equal_replay",
+        statement: "Every snapshot ends with a committed batch, and has the state of a replay of the log up to there (KIP-630).",
+        needs: &[Evidence::FILES, Evidence::HIGH_WATERMARK],
+        exercised_by: ExercisedBy::Snapshots,
+        ..Description::SAFETY
+    };
+
+    fn interests(&self) -> Interests {
+        Interests::SNAPSHOT
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        let found = match seen.report() {
+            Some(Report::SnapshotNamed { id, content: Err(error), .. }) => {
+                Some(Kind::SnapshotUnreadable { file: FileName::Snapshot(*id), error: error.to_string() })
+            }
+            Some(Report::SnapshotNamed { id, content: Ok(snapshot), replayed }) => {
+                misplaced(seen, *id).or_else(|| difference(snapshot, replayed.as_ref()?))
+            }
+            Some(&Report::Restored { id, machine, replayed }) => misplaced(seen, id).or_else(|| {
+                let digests = [machine?, replayed?].map(Checksum);
+                (digests[0] != digests[1]).then_some(Kind::RestoredDiffers { end_offset: id.end, digests })
+            }),
+            _ => return Ok(()),
+        };
+        self.compared += 1;
+        found.map_or(Ok(()), |kind| self.violated(seen, kind))
+    }
+
+    fn exercised(&self) -> u64 {
+        self.compared
+    }
+}
+
+fn misplaced(seen: &Seen<'_>, id: SnapshotId) -> Option<Kind> {
+    let end_offset = id.end;
+    match seen.ledger.committed_at(id.last_offset()) {
+        None => Some(Kind::SnapshotOfUncommitted { end_offset, committed_offset: seen.ledger.committed_end() }),
+        Some(last) if last.end != id.end => {
+            Some(Kind::SnapshotEndsInBatch { end_offset, batch_offsets: [last.base, last.end] })
+        }
+        Some(last) => (last.epoch != id.epoch)
+            .then_some(Kind::SnapshotOfOtherEpoch { end_offset, epochs: [id.epoch, last.epoch] }),
+    }
+}
+
+/// The data records of another application than kraftbed's are not read.
+fn difference(snapshot: &Snapshot, replayed: &Snapshot) -> Option<Kind> {
+    let part = match snapshot.state.as_ref().zip(replayed.state.as_ref()) {
+        _ if snapshot.controls != replayed.controls => "voters",
+        Some((found, owed)) if (&found.machine_name, &found.machine) != (&owed.machine_name, &owed.machine) => {
+            "state machine"
+        }
+        Some((found, owed)) if found.producers != owed.producers => "producers",
+        Some((found, owed)) if found.times != owed.times => "time index",
+        _ => return None,
+    };
+    Some(Kind::SnapshotDiffers { end_offset: snapshot.id.end, part })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::fixture::Stage;
+    use crate::ids::{Epoch, Offset};
+    use crate::log::ProducerTable;
+    use crate::log::snapshot::SnapshotState;
+    use crate::time::Timestamp;
+
+    fn snapshot(end: u64, epoch: u32, machine: &'static str) -> Snapshot {
+        let (producers, times) = (ProducerTable::new(1), bytes::Bytes::new());
+        let state = Some(SnapshotState { producers, times, machine_name: "log".into(), machine: machine.into() });
+        Snapshot {
+            id: SnapshotId { end: Offset(end), epoch: Epoch(epoch) },
+            written: Timestamp(0),
+            controls: vec![],
+            state,
+        }
+    }
+
+    #[test]
+    fn a_snapshot_ends_with_a_committed_batch_and_has_its_state() {
+        let named = |found: Snapshot| {
+            let report =
+                Report::SnapshotNamed { id: found.id, content: Ok(found), replayed: Some(snapshot(3, 2, "a")) };
+            Stage::led(SnapshotsEqualReplay::default()).report(1, report).map_err(|violation| violation.message)
+        };
+        assert_eq!(named(snapshot(3, 2, "a")), Ok(()));
+        for (wrong, words) in [
+            (snapshot(2, 2, "a"), "inside the batch"),
+            (snapshot(4, 2, "a"), "the committed log ends at 3"),
+            (snapshot(3, 1, "a"), "is of epoch 2"),
+            (snapshot(3, 2, "b"), "state machine"),
+        ] {
+            assert!(named(wrong).is_err_and(|message| message.contains(words)), "{words}");
+        }
+    }
+}

@@ -1,0 +1,139 @@
+//! The judge's own replay of the committed log, against which it holds every snapshot.
+//!
+//! The committed batches are copied from the disks before any node can remove them: when a snapshot gets its name.
+
+use std::collections::BTreeMap;
+
+use crate::check::{BatchMark, Damage, MarkLog, Report, StoredBytes};
+use crate::ids::Offset;
+use crate::log::snapshot::Snapshot;
+use crate::log::{Cleanup, Discarded, FileName, SnapshotId};
+use crate::node::applied::AppliedState;
+use crate::plant::Plants;
+use crate::raft::SnapshotNote;
+use crate::record::RecordBatch;
+use crate::sim::HostId;
+use crate::sim::host::{Host, node_config};
+use crate::sim::observe::marks::Finding;
+use crate::sim::world::World;
+use crate::time::Timestamp;
+
+#[derive(Debug, Default)]
+pub(crate) struct Replay {
+    batches: Vec<RecordBatch>,
+    /// The state and the machine's digest at each offset that was asked for.
+    states: BTreeMap<Offset, (Snapshot, u64)>,
+}
+
+impl Replay {
+    /// Copies the committed batches that are new, as far as any disk has them.
+    fn copy(&mut self, committed: &MarkLog, hosts: &[Host]) {
+        for mark in committed.iter_from(self.batches.len()) {
+            let read = |host: &Host| host.marks.batch(&host.disk, host.marks.view().log.find(mark.base)?);
+            let Some(batch) = hosts.iter().filter_map(read).find(|batch| BatchMark::of(batch) == *mark) else { return };
+            self.batches.push(batch);
+        }
+    }
+
+    /// The state after the batches below `end`; `None` unless a committed batch ends there. `state` is that of an empty log.
+    fn state_at(&mut self, end: Offset, mut state: AppliedState) -> Option<&(Snapshot, u64)> {
+        if !self.states.contains_key(&end) {
+            let last = self.batches.binary_search_by_key(&end, RecordBatch::end).ok()?;
+            let mut first = 0;
+            if let Some((from, (earlier, _))) = self.states.range(..end).next_back() {
+                state.restore(earlier);
+                first = self.batches.partition_point(|batch| batch.end() <= *from);
+            }
+            self.batches[first..=last].iter().for_each(|batch| state.apply(batch, &mut Vec::new()));
+            let id = SnapshotId { end, epoch: self.batches[last].leader_epoch() };
+            self.states.insert(end, (state.snapshot(id, Timestamp(0)), state.digest()));
+        }
+        self.states.get(&end)
+    }
+}
+
+impl World<'_> {
+    /// The committed log from offset 0 on, also the part that every node has removed.
+    pub(crate) fn committed_batches(&mut self) -> &[RecordBatch] {
+        self.replay.copy(self.run_judge.judge().ledger().committed(), &self.hosts);
+        &self.replay.batches
+    }
+
+    fn replayed(&mut self, host: HostId, end: Offset) -> Option<(Snapshot, u64)> {
+        self.committed_batches();
+        let config = node_config(self.plan, host);
+        self.replay.state_at(end, AppliedState::new(config.machine, config.raft.producers_max, Plants::NONE)).cloned()
+    }
+
+    /// Shows the judge what has changed about the snapshots in a node's files.
+    pub(crate) fn show_snapshot_files(&mut self, host: HostId) {
+        for finding in self.hosts[host.index()].marks.take_findings() {
+            let report = match finding {
+                Finding::Named(id, content) => {
+                    self.show_stored_bytes(host);
+                    Report::SnapshotNamed { id, content, replayed: self.replayed(host, id.end).map(|(state, _)| state) }
+                }
+                // A node that has lost its snapshot removes its log.
+                Finding::Start { .. } if self.hosts[host.index()].marks.damage != Damage::None => continue,
+                Finding::Start { start, covered } => Report::LogStart { start, covered },
+                Finding::Hole { end, next } => Report::Hole { end, next },
+            };
+            self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+        }
+    }
+
+    /// Shows the judge a note of any core.
+    pub(crate) fn show_snapshot_note(&mut self, host: HostId, note: &SnapshotNote) {
+        let report = match *note {
+            SnapshotNote::Restored { id, machine } => {
+                Some(Report::Restored { id, machine, replayed: self.replayed(host, id.end).map(|(_, digest)| digest) })
+            }
+            SnapshotNote::Cleaned { start } if self.snapshot_settings().cleanup == Cleanup::Keep => {
+                Some(Report::KeptLogCleaned { start })
+            }
+            _ => None,
+        };
+        for report in report.into_iter().chain([Report::Snapshot(note.clone())]) {
+            self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+        }
+    }
+
+    /// Shows the judge a recovery's result: the start of the log, and damage that no fault has caused.
+    pub(crate) fn show_recovered(&mut self, host: HostId, start: Offset, discarded: &[Discarded]) {
+        self.show_snapshot_files(host);
+        let marks = &self.hosts[host.index()].marks;
+        let is_sound = marks.damage == Damage::None && !marks.has_rot;
+        let damaged =
+            discarded.iter().find(|discarded| discarded.is_damaged && is_sound).cloned().map(Report::Discarded);
+        let start = (start > Offset::ZERO).then(|| Report::LogStart { start, covered: marks.covered() });
+        for report in damaged.into_iter().chain(start) {
+            self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+        }
+    }
+
+    fn show_stored_bytes(&mut self, host: HostId) {
+        let (state, settings) = (&self.hosts[host.index()], self.snapshot_settings());
+        let Some(node) = state.node() else { return };
+        let covered = state.marks.covered();
+        let (mut snapshots, mut bytes, mut segment_bytes) = (Vec::new(), 0, 0);
+        for (file, length) in state.disk.listing() {
+            match file {
+                FileName::Snapshot(id) => {
+                    snapshots.push(id);
+                    bytes += length;
+                }
+                // Only the segments before this one are certainly not truncated, and have no reserved space.
+                FileName::Segment(base) if base <= covered => bytes += std::mem::replace(&mut segment_bytes, length),
+                _ => {}
+            }
+        }
+        let stored = StoredBytes {
+            snapshots,
+            bytes,
+            bytes_max: settings.retention_bytes.filter(|_| settings.cleanup == Cleanup::Delete),
+            now: state.clock.read(self.now).monotonic,
+            needed_until: node.replica().snapshot_requested_at().map(|at| at + 2 * self.plan.settings.fetch_timeout),
+        };
+        self.run_judge.see_snapshot(&self.hosts, self.now, host, Report::Stored(stored));
+    }
+}
