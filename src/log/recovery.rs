@@ -467,9 +467,11 @@ impl Recovery {
                  them, "
             }
         };
+        let damaged =
+            self.discarded().first().map_or(String::new(), |damaged| format!(", and {} is damaged", damaged.file));
         let reason = format!(
             "expected a log that begins at {}, as leader-epoch-checkpoint does, found {start} in the name of the first \
-             segment. If files were moved or compressed, put them back. If they are lost, {copy}delete {}: this node then goes \
+             segment{damaged}. If files were moved or compressed, put them back. If they are lost, {copy}delete {}: this node then goes \
              on with the records from offset {start} on",
             first.start,
             FileName::LeaderEpochCheckpoint

@@ -171,9 +171,8 @@ impl Watched<'_> {
             None => (false, "no leader is known".into()),
         };
         let is_behind = has_leader && !replica.is_caught_up();
-        let behind =
-            || snapshots.obstacle(replica.view().log_end).unwrap_or_else(|| "This node still copies the log".into());
-        match why.or_else(|| is_behind.then(behind)) {
+        let why = why.or_else(|| snapshots.obstacle(replica.view().log_end));
+        match why.or_else(|| is_behind.then(|| "This node still copies the log".to_owned())) {
             None if has_leader => ("200 OK", format!("ready: {state}\n")),
             None => ("503 Service Unavailable", format!("not ready: {state}\n")),
             Some(why) => ("503 Service Unavailable", format!("not ready: {state}\n{why}\n")),

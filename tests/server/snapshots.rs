@@ -8,7 +8,7 @@ use kraftbed::ids::Offset;
 
 use crate::commands::run;
 use crate::quorum::{Quorum, Start, free_ports};
-use crate::{client, folder, metric, numbers, produce, read_all, read_from, with_arguments};
+use crate::{client, folder, get, metric, numbers, produce, read_all, read_from, with_arguments};
 
 /// Nodes with a snapshot every 1,000 bytes, short timeouts, and these further properties.
 pub fn with_snapshots(properties: &[&str]) -> Start {
@@ -18,6 +18,13 @@ pub fn with_snapshots(properties: &[&str]) -> Start {
         "quorum.election.timeout.ms=300",
     ];
     with_arguments(&often.iter().chain(properties).flat_map(|&pair| ["--override", pair]).collect::<Vec<_>>())
+}
+
+/// The same, with metrics on this port.
+fn watched(port: u16, properties: &[&str]) -> Start {
+    let mut start = with_snapshots(properties);
+    start.arguments.extend(["--metrics".into(), format!("localhost:{port}")]);
+    start
 }
 
 /// Writes these numbers, twenty in a batch of about 280 bytes.
@@ -80,9 +87,7 @@ fn kafkas_retention_keys_alone_remove_no_record() {
 #[test]
 fn a_cleaned_log_stays_small_and_begins_later() {
     let port = free_ports(1)[0];
-    let mut start = with_snapshots(&CLEAN);
-    start.arguments.extend(["--metrics".into(), format!("localhost:{port}")]);
-    let mut quorum = Quorum::start_as("delete", 1, start);
+    let mut quorum = Quorum::start_as("delete", 1, watched(port, &CLEAN));
     fill(&quorum, 1, 0..2000);
     await_line(&quorum, 1, "Cleaned the log: it begins at offset");
     for name in ["snapshots_taken_total", "snapshot_end_offset", "snapshot_bytes", "log_start_offset"] {
@@ -104,8 +109,8 @@ fn a_cleaned_log_stays_small_and_begins_later() {
 
 #[test]
 fn a_follower_behind_the_log_needs_cleaning_or_an_empty_directory() {
-    let (port, cleans) = (free_ports(1)[0], with_snapshots(&CLEAN));
-    let mut quorum = Quorum::start_as("behind", 3, cleans.clone());
+    let port = free_ports(1)[0];
+    let mut quorum = Quorum::start_as("behind", 3, with_snapshots(&CLEAN));
     fill(&quorum, 3, 0..20);
     let behind = quorum.await_leader(0).0 % 3 + 1;
     quorum.wait_for("a follower with records", || quorum.said(behind, "stdout").contains(": 19\n").then_some(()));
@@ -113,13 +118,12 @@ fn a_follower_behind_the_log_needs_cleaning_or_an_empty_directory() {
     fill(&quorum, 3, 20..1000);
     let (_, warning) = describe(&quorum);
     assert!(warning.starts_with(&format!("node {behind}: ")) && warning.contains("needs a snapshot"), "{warning}");
-    quorum.launch_as(behind, &with_snapshots(&[]));
+    quorum.launch_as(behind, &watched(port, &[]));
     await_line(&quorum, behind, "start it with kraftbed.log.cleanup=delete");
+    quorum.wait_for("the reason", || get(port, "/healthz").filter(|(_, why)| why.contains("cleanup=delete")));
     assert!(quorum.terminate(behind).success());
     assert!(files(&quorum, behind, "log")[0].ends_with("00000000000000000000.log"), "it has kept its records");
-    let mut watched = cleans;
-    watched.arguments.extend(["--metrics".into(), format!("localhost:{port}")]);
-    quorum.launch_as(behind, &watched);
+    quorum.launch_as(behind, &watched(port, &CLEAN));
     quorum.wait_for("an install", || (metric(port, "kraftbed_snapshots_installed_total") == Some(1)).then_some(()));
     quorum.wait_for("a follower that has caught up", || describe(&quorum).1.is_empty().then_some(()));
     quorum.kill(behind);

@@ -15,8 +15,8 @@ use crate::record::{Batches, RecordBatch};
 
 /// The batches of a node's log from one offset (a batch's first) to another, as its files hold them at this moment.
 pub fn batches(log_directory: &Path, from: Offset, to: Offset) -> Result<Vec<RecordBatch>, SystemError> {
-    let segment = |(file, path)| if let FileName::Segment(base) = file { Some((base, path)) } else { None };
-    let segments: Vec<(Offset, PathBuf)> = list(log_directory)?.into_iter().filter_map(segment).collect();
+    let segments: Vec<(Offset, PathBuf)> =
+        list(log_directory)?.into_iter().filter_map(|(file, path)| Some((base(file)?, path))).collect();
     let mut found = Vec::new();
     for (index, (base, path)) in segments.iter().enumerate() {
         let is_before = segments.get(index + 1).is_some_and(|(next, _)| *next <= from);
@@ -43,9 +43,7 @@ pub(crate) struct Cleaned {
 /// Reads all snapshots, and the log up to `to`. Begins again if the node has taken a snapshot or cleaned meanwhile.
 pub(crate) fn cleaned(log_directory: &Path, to: Offset) -> Result<Cleaned, SystemError> {
     let read = |files: &[(FileName, PathBuf)]| {
-        let base =
-            |(file, _): &(FileName, PathBuf)| if let FileName::Segment(base) = file { Some(*base) } else { None };
-        let start = files.iter().find_map(base).unwrap_or_default();
+        let start = files.iter().find_map(|(file, _)| base(*file)).unwrap_or_default();
         let mut snapshots = Vec::new();
         for (file, path) in files {
             if let FileName::Snapshot(id) = file {
@@ -64,10 +62,14 @@ pub(crate) fn cleaned(log_directory: &Path, to: Offset) -> Result<Cleaned, Syste
     }
 }
 
-/// The end of the log of a node that does not run.
-pub(crate) fn end(log_directory: &Path) -> Result<Offset, SystemError> {
-    let Cleaned { start, batches, .. } = cleaned(log_directory, Offset(u64::MAX))?;
-    Ok(batches.last().map_or(start, RecordBatch::end))
+/// The end of the log in a node's files, if it lies above `from`, which is the first offset of a batch. Otherwise `from`.
+pub(crate) fn end(log_directory: &Path, from: Offset) -> Result<Offset, SystemError> {
+    let last = list(log_directory)?.iter().rev().find_map(|(file, _)| base(*file)).unwrap_or_default().max(from);
+    Ok(batches(log_directory, last, Offset(u64::MAX))?.last().map_or(last, RecordBatch::end))
+}
+
+fn base(file: FileName) -> Option<Offset> {
+    if let FileName::Segment(base) = file { Some(base) } else { None }
 }
 
 /// The files of the partition, sorted.

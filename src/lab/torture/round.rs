@@ -154,6 +154,7 @@ impl Torture {
         round.records = [told.acked, told.failed, told.open];
         let quiet = self.await_quiet()?;
         round.end = Offset(quiet.high_watermark as u64);
+        self.await_files(quiet.leader, from, round.end);
         match witness {
             Some(witness) => self.compare_cleaned(&round, told, witness)?,
             None => self.compare(&round, &settings, told, from)?,
@@ -292,7 +293,10 @@ impl Torture {
     /// Waits for some seconds, or until the leader has removed records that a node which is away lacks. It then needs a snapshot.
     fn await_cleaning(&self, away: u16) {
         let plan = self.members.plan();
-        let Some(Ok(lacked)) = self.cleaning.as_ref().map(|_| disks::end(&plan.log_directory(away))) else { return };
+        let Some(Ok(lacked)) = self.cleaning.as_ref().map(|_| disks::end(&plan.log_directory(away), Offset::ZERO))
+        else {
+            return;
+        };
         let others: Vec<u16> = plan.ids().filter(|&node| node != away).collect();
         let start = || admin::log_start(&plan.endpoint(self.members.leader(&others)?.1));
         let end = Instant::now() + CLEANED_WITHIN;
@@ -375,6 +379,14 @@ impl Torture {
             if Instant::now() > end {
                 return Err(RoundError::NoQuiet { what });
             }
+            sleep(POLL);
+        }
+    }
+
+    /// Waits until the leader's files have the records from `from` to `to`. Its followers can commit them before that.
+    fn await_files(&self, leader: i32, from: Offset, to: Offset) {
+        let (directory, end) = (self.members.plan().log_directory(leader as u16), Instant::now() + QUIET_WITHIN);
+        while !disks::end(&directory, from).is_ok_and(|written| written >= to) && Instant::now() < end {
             sleep(POLL);
         }
     }
