@@ -319,7 +319,10 @@ impl PartialEq for ProducerTable {
     /// Two tables are equal if they answer alike now, whatever else they keep for truncations.
     fn eq(&self, other: &ProducerTable) -> bool {
         let known = |table: &ProducerTable| -> Vec<(i64, Vec<Written>)> {
-            let windows = table.written.keys().map(|&id| (id, table.window(id)));
+            // A restored table marks the first batch of each window, which changes no answer.
+            let unmarked = |written| Written { is_first: false, ..written };
+            let windows =
+                table.written.keys().map(|&id| (id, Vec::from_iter(table.window(id).into_iter().map(unmarked))));
             windows.filter(|(_, window)| !window.is_empty()).collect()
         };
         self.has_forgotten() == other.has_forgotten() && known(self) == known(other)
