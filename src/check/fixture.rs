@@ -42,6 +42,7 @@ pub struct Actor {
     /// The end that the node believes durable, where it differs from the durable end.
     pub flushed: Option<Offset>,
     pub is_recovering: bool,
+    pub log_start: Offset,
     incarnation: u32,
     log: MarkLog,
     durable: usize,
@@ -153,6 +154,20 @@ pub fn settled() -> End<'static> {
 impl ResponseFrame for ClientResponse {
     fn read(&self, _request: &ClientRequest) -> Option<ClientResponse> {
         Some(*self)
+    }
+}
+
+/// The refusal of a Fetch below this start.
+#[derive(Debug)]
+pub struct BelowStart(pub u64);
+
+impl ResponseFrame for BelowStart {
+    fn read(&self, _request: &ClientRequest) -> Option<ClientResponse> {
+        Some(ClientResponse { error: ErrorCode::OffsetOutOfRange.code(), leader: None, high_watermark: None })
+    }
+
+    fn refused_below(&self) -> Option<Offset> {
+        Some(Offset(self.0))
     }
 }
 
@@ -330,6 +345,7 @@ impl Actor {
             high_watermark: None,
             flushed: None,
             is_recovering: false,
+            log_start: Offset::ZERO,
             incarnation: 0,
             log: MarkLog::default(),
             durable: 0,
@@ -420,7 +436,7 @@ impl Actor {
             leader: self.leader,
             vote: self.vote,
             high_watermark: self.high_watermark,
-            log_start: Offset::ZERO,
+            log_start: self.log_start,
             flushed: self.flushed.unwrap_or(self.disk().durable_end()),
             log_end: end,
             last_epoch: self.log.last().map_or(Epoch::ZERO, |mark| mark.epoch),

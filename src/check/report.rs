@@ -35,6 +35,11 @@ pub(crate) enum Report {
         leader: Option<ReplicaId>,
     },
     Snapshot(SnapshotNote),
+    /// kraftbed's own node asks for a snapshot from this byte on, and its temporary file has so many bytes.
+    ChunkRequested {
+        position: u64,
+        written_bytes: u64,
+    },
     /// A snapshot has got a durable name. `replayed` is the state of the committed log at its end, if a batch ends there.
     SnapshotNamed {
         id: SnapshotId,

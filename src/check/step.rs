@@ -113,10 +113,21 @@ pub enum ClientRequest {
 }
 
 impl ClientRequest {
+    /// A FetchSnapshot, for which this released type has no variant: a Fetch without a wait, at an offset that no frame can name.
+    pub(crate) fn for_snapshot(epoch: Option<Epoch>) -> ClientRequest {
+        ClientRequest::Fetch { epoch, from: IN_SNAPSHOT, wait_max: Duration::ZERO }
+    }
+
+    /// Whether it is a FetchSnapshot.
+    pub(crate) fn is_for_snapshot(&self) -> bool {
+        matches!(self, ClientRequest::Fetch { from: IN_SNAPSHOT, .. })
+    }
+
     /// The name of its API.
     pub fn name(&self) -> &'static str {
         match self {
             ClientRequest::Produce { .. } => "Produce",
+            ClientRequest::Fetch { from: IN_SNAPSHOT, .. } => "FetchSnapshot",
             ClientRequest::Fetch { .. } => "Fetch",
             ClientRequest::ListOffsets { .. } => "ListOffsets",
             ClientRequest::Metadata => "Metadata",
@@ -141,6 +152,11 @@ pub struct ClientResponse {
 pub trait ResponseFrame: fmt::Debug {
     /// The content; `None` if the frame is no response to such a request.
     fn read(&self, request: &ClientRequest) -> Option<ClientResponse>;
+
+    /// The start of the log that the frame names, if it refuses a Fetch with OFFSET_OUT_OF_RANGE.
+    fn refused_below(&self) -> Option<Offset> {
+        None
+    }
 }
 
 /// An event on a connection that a node has opened.
@@ -217,6 +233,9 @@ impl NodeTime {
         (early > ROUNDING).then_some(early)
     }
 }
+
+/// See [`ClientRequest::for_snapshot`].
+const IN_SNAPSHOT: Offset = Offset(u64::MAX);
 
 /// A moment that never comes.
 pub(super) const NEVER: Instant = Instant(u64::MAX);

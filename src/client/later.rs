@@ -3,16 +3,17 @@
 //! A leader refuses a Fetch below the start of its log with OFFSET_OUT_OF_RANGE. kraftbed's node adds the start and the id of its
 //! newest snapshot; a Kafka broker adds neither, and its clients ask for the earliest offset.
 
-use bytes::{BufMut, Bytes, BytesMut};
-use kafka_protocol::messages as kafka;
+use bytes::Bytes;
+use kafka_protocol::messages::{self as kafka, fetch_snapshot_request as asked};
 use kafka_protocol::protocol::StrBytes;
 
 use crate::client::messages::Response;
-use crate::client::usual_frames::{expect_one_partition, put_our_partition};
+use crate::client::usual_frames::expect_one_partition;
 use crate::client::wire::{self, Malformed};
 use crate::ids::{Epoch, Offset};
 use crate::log::SnapshotId;
 use crate::protocol::fields::{Fields, NO_TAGS};
+use crate::protocol::later::LaterApi;
 use crate::protocol::special::EARLIEST;
 use crate::protocol::{Api, Frame, codec, errors, schema};
 
@@ -41,7 +42,7 @@ pub(crate) struct LogStart {
     pub snapshot: Option<SnapshotId>,
 }
 
-/// A response to FetchSnapshot. With an error, the other fields mean nothing.
+/// A response to FetchSnapshot. With an error, it has no size, position or bytes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Chunk {
     pub error: i16,
@@ -49,6 +50,8 @@ pub(crate) struct Chunk {
     pub size: i64,
     pub position: i64,
     pub bytes: Bytes,
+    /// The leader's id and epoch, −1 if unknown. `None` if the response has no partition.
+    pub leader: Option<(i32, i32)>,
 }
 
 impl LaterRequest {
@@ -60,24 +63,18 @@ impl LaterRequest {
                 codec::encode_request(Api::ListOffsets, list_version, correlation, client_id, &body)
             }
             LaterRequest::Chunk { topic, leader_epoch, id, position, bytes_max } => {
-                let mut frame = BytesMut::with_capacity(128);
-                frame.put_i32(0); // The length, which `sealed` writes.
-                frame.put_i16(FETCH_SNAPSHOT);
-                frame.put_i16(0);
-                frame.put_i32(correlation);
-                frame.put_i16(i16::try_from(client_id.len()).expect("invariant: a client id is below 32 KiB"));
-                frame.put_slice(client_id.as_bytes());
-                frame.put_u8(NO_TAGS);
-                frame.put_i32(-1); // replica_id: a consumer
-                frame.put_i32(i32::try_from(*bytes_max).unwrap_or(i32::MAX));
-                put_our_partition(&mut frame, topic);
-                frame.put_i32(*leader_epoch);
-                frame.put_i64(id.end.as_i64());
-                frame.put_i32(id.epoch.as_i32());
-                frame.put_u8(NO_TAGS);
-                frame.put_i64(*position as i64);
-                frame.put_slice(&[NO_TAGS; 3]); // Of the partition, the topic and the request.
-                Frame::of(codec::sealed(frame, 0))
+                let id = asked::SnapshotId::default().with_end_offset(id.end.as_i64()).with_epoch(id.epoch.as_i32());
+                let partition = asked::PartitionSnapshot::default()
+                    .with_current_leader_epoch(*leader_epoch)
+                    .with_snapshot_id(id)
+                    .with_position(*position as i64);
+                let topic =
+                    asked::TopicSnapshot::default().with_name(topic.clone().into()).with_partitions(vec![partition]);
+                let body = kafka::FetchSnapshotRequest::default()
+                    .with_replica_id((-1).into())
+                    .with_max_bytes(i32::try_from(*bytes_max).unwrap_or(i32::MAX))
+                    .with_topics(vec![topic]);
+                LaterApi::FetchSnapshot.encode_request(0, correlation, client_id, &body)
             }
         }
     }
@@ -104,7 +101,7 @@ impl AnyResponse {
 }
 
 impl Chunk {
-    /// Decodes a response to FetchSnapshot, up to the tagged fields of its partition. Returns it with its correlation id.
+    /// Decodes a response to FetchSnapshot, of any version. Returns it with its correlation id.
     pub fn parse(frame: &Bytes) -> Option<(i32, Chunk)> {
         let mut fields = Fields { rest: frame };
         let correlation = fields.i32()?;
@@ -117,8 +114,10 @@ impl Chunk {
         let (error, _id) = (fields.i16()?, fields.bytes(12)?);
         fields.expect(NO_TAGS)?;
         let (size, position) = (fields.i64()?, fields.i64()?);
-        let bytes = if error == errors::NONE { frame.slice_ref(fields.compact_bytes()?) } else { Bytes::new() };
-        Some((correlation, Chunk { error, size, position, bytes }))
+        let length = fields.varint()?.saturating_sub(1);
+        let bytes = frame.slice_ref(fields.bytes(length as usize)?);
+        let leader = fields.first_tag().and_then(|mut tag| tag.i32().zip(tag.i32())).or(Some((-1, -1)));
+        Some((correlation, Chunk { error, size, position, bytes, leader }))
     }
 }
 
@@ -132,6 +131,3 @@ fn log_start(version: i16, frame: &Bytes) -> Option<LogStart> {
     let snapshot = end.zip(epoch).map(|(end, epoch)| SnapshotId { end, epoch });
     Some(LogStart { offset: Offset::from_i64(partition.log_start_offset)?, snapshot })
 }
-
-/// The API key of FetchSnapshot.
-pub(crate) const FETCH_SNAPSHOT: i16 = 59;

@@ -59,7 +59,7 @@ impl Download {
     pub fn on_chunk(&mut self, chunk: &Chunk) -> Result<Option<(SnapshotId, Bytes)>, String> {
         let (&Chunk { size, position, .. }, count, expected) =
             (chunk, chunk.bytes.len() as i64, self.bytes.len() as i64);
-        if position != expected || count == 0 || position + count > size {
+        if position != expected || position + count > size {
             return Err(format!("{count} bytes at {position} of a snapshot of {size}, where {expected} was expected"));
         }
         self.bytes.extend_from_slice(&chunk.bytes);

@@ -49,7 +49,7 @@ pub mod producer_identity;
 pub mod quorum_info;
 pub mod session;
 pub mod table;
-mod usual_frames;
+pub(crate) mod usual_frames;
 pub mod values;
 pub mod wire;
 pub(crate) mod work;

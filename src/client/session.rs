@@ -160,6 +160,8 @@ impl Session {
             unreachable!("a snapshot was asked for")
         };
         let told = match chunk.error {
+            // The leader's disk was too slow.
+            errors::NONE if chunk.bytes.is_empty() => return self.rest(now, index),
             errors::NONE => match download.on_chunk(chunk) {
                 // The timeout is for each chunk, because a snapshot may have any size.
                 Ok(None) => {
@@ -173,7 +175,7 @@ impl Session {
                 Err(reason) => Completion::Unreadable { reason },
             },
             // The leader has removed the snapshot, or is another one.
-            SNAPSHOT_NOT_FOUND => Completion::Failed { error: chunk.error },
+            errors::SNAPSHOT_NOT_FOUND => Completion::Failed { error: chunk.error },
             error => return self.on_read(now, index, error, None, || unreachable!("the read has an error"), out),
         };
         self.end(index, told, out);
@@ -559,5 +561,3 @@ fn tail(end: i64) -> Completion {
         None => Completion::Unreadable { reason: format!("the log ends at {end}") },
     }
 }
-
-const SNAPSHOT_NOT_FOUND: i16 = 98;

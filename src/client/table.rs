@@ -24,6 +24,7 @@ use crate::history;
 use crate::history::{ClientId, Outcome, value};
 use crate::ids::Offset;
 use crate::log::SnapshotId;
+use crate::log::snapshot::Snapshot;
 use crate::machine::{Command, KvMachine};
 use crate::plant::{Plant, Plants};
 use crate::protocol::errors;
@@ -218,8 +219,8 @@ impl Table {
     }
 }
 
-fn restored(_id: SnapshotId, _file: &Bytes, _plants: Plants) -> Option<KvMachine> {
-    None
+fn restored(id: SnapshotId, file: &Bytes, plants: Plants) -> Option<KvMachine> {
+    KvMachine::restored(&Snapshot::parse(id, file).ok()?.state?.machine, plants)
 }
 
 fn unreadable(reason: String) -> Next {
@@ -230,6 +231,9 @@ fn unreadable(reason: String) -> Next {
 mod tests {
     use super::*;
     use crate::ids::Epoch;
+    use crate::log::ProducerTable;
+    use crate::log::snapshot::SnapshotState;
+    use crate::machine::SavedMachine;
     use crate::record::BatchBuilder;
     use crate::time::Timestamp;
 
@@ -334,5 +338,43 @@ mod tests {
         assert_eq!(ends(&mut table, &failed), Outcome::Open, "the command is in the log, but its result is unknown");
         table.begin(&GET).unwrap();
         assert_eq!(ends(&mut table, &failed), Outcome::Failed);
+    }
+
+    /// The snapshot of a machine that has applied one put.
+    fn snapshot(end: u64) -> (SnapshotId, Bytes) {
+        let mut machine = KvMachine::new(Plants::NONE);
+        machine.execute(Offset(0), Command::Put { key: 1, value: 5 });
+        let (producers, machine) = (ProducerTable::new(1), machine.save().into());
+        let state = Some(SnapshotState { producers, times: Bytes::new(), machine_name: "kv".into(), machine });
+        let id = SnapshotId { end: Offset(end), epoch: Epoch(1) };
+        (id, Snapshot { id, written: Timestamp(0), controls: Vec::new(), state }.encode())
+    }
+
+    #[test]
+    fn a_snapshot_answers_a_get_and_leaves_a_compare_and_set_that_it_covers_open() {
+        let (id, file) = snapshot(3);
+        let mut table = Table::new(ClientId(0), 0, Plants::NONE);
+        table.begin(&GET).unwrap();
+        fetches(&mut table, &Completion::Tail { end: Offset(2) }, 0);
+        assert_eq!(table.on_below_start(LogStart { offset: Offset(1), snapshot: Some(id) }).unwrap(), id);
+        let next = table.on_snapshot(id, &file);
+        assert!(matches!(next, Next::End(Outcome::Ok(history::Completion::Got { value: Some(5) }))), "{next:?}");
+        let restored = |at| {
+            let (mut table, _) = compares();
+            fetches(&mut table, &Completion::Produced { base: Offset(at) }, 0);
+            table.on_snapshot(id, &file)
+        };
+        assert!(matches!(restored(2), Next::End(Outcome::Open)));
+        assert!(matches!(restored(3), Next::Ask(Invocation::Fetch { from: Offset(3) })));
+    }
+
+    #[test]
+    fn a_start_without_a_whole_snapshot_is_evidence() {
+        let is_evidence = |next| matches!(next, Next::End(Outcome::Ok(history::Completion::Unreadable { .. })));
+        let (id, file) = snapshot(3);
+        assert!(is_evidence(
+            compares().0.on_below_start(LogStart { offset: Offset(4), snapshot: Some(id) }).unwrap_err()
+        ));
+        assert!(is_evidence(compares().0.on_snapshot(id, &file.slice(..file.len() - 1))));
     }
 }

@@ -184,7 +184,7 @@ fn read_count(fields: &mut Fields<'_>) -> Option<usize> {
 }
 
 /// Writes the start of the lists of topics and partitions, which hold the session's partition, up to its index.
-pub(super) fn put_our_partition(frame: &mut BytesMut, topic: &str) {
+fn put_our_partition(frame: &mut BytesMut, topic: &str) {
     frame.put_u8(ONE_ELEMENT);
     put_text(frame, topic);
     frame.put_u8(ONE_ELEMENT);

@@ -445,4 +445,13 @@ mod tests {
         }
         assert!(workload.is_done());
     }
+
+    #[test]
+    fn audit_continues_at_the_start_of_a_cleaned_log() {
+        let mut workload = audited();
+        let (serial, _) = workload.next(Instant::ZERO).expect("a read");
+        workload.skip_to(3);
+        workload.on_returned(serial, &Outcome::Failed);
+        assert_eq!(workload.next(Instant::ZERO).map(|(_, ask)| ask), Some(Invocation::Read { from: 3 }));
+    }
 }

@@ -10,6 +10,91 @@ pub(crate) mod examiner {
     pub use crate::examiner::examiner::ProbeSet as Paper;
 }
 
+/// The examiner of a cluster without snapshots.
+mod truth {
+    use std::sync::Arc;
+
+    use crate::client::Output;
+    use crate::examiner::truth::{Cleaning, StoredBatch};
+    use crate::examiner::{self, Examiner, ProbeSet};
+    use crate::ids::{Endpoint, Offset};
+    use crate::time::{Instant, Timestamp};
+
+    /// The true state of the quiet cluster.
+    #[derive(Clone, Debug)]
+    pub struct Truth {
+        /// The endpoint of every node, by id; voters come first.
+        pub nodes: Vec<Endpoint>,
+        /// The endpoint of every node for its peers, by id.
+        pub peers: Vec<Endpoint>,
+        /// The number of voters. These are the brokers that clients see.
+        pub voters: usize,
+        /// The leader's node id.
+        pub leader: usize,
+        /// The leader's epoch.
+        pub epoch: i32,
+        /// The end of the log, all of it committed.
+        pub end: Offset,
+        /// The topic's name.
+        pub topic: String,
+        /// The topic's id.
+        pub topic_id: [u8; 16],
+        /// The cluster's id.
+        pub cluster: String,
+        /// The most bytes to which a producer's batch may inflate.
+        pub inflated_bytes_max: usize,
+        /// The most bytes of a producer's batch.
+        pub batch_bytes_max: usize,
+        /// The most connections that a node serves at once.
+        pub connections_max: usize,
+        /// The most producers that a node remembers.
+        pub producers_max: usize,
+        /// The batches in the leader's files.
+        pub log: Arc<[StoredBatch]>,
+        /// The leader's wall clock.
+        pub now: Timestamp,
+        /// Chooses among probes that would be too many for each run, such as one for every version of an API. Consecutive numbers
+        /// choose all of them in turn.
+        pub variant: u64,
+    }
+
+    impl Truth {
+        fn without_snapshots(self) -> examiner::Truth {
+            examiner::Truth {
+                nodes: self.nodes,
+                peers: self.peers,
+                voters: self.voters,
+                leader: self.leader,
+                epoch: self.epoch,
+                end: self.end,
+                topic: self.topic,
+                topic_id: self.topic_id,
+                cluster: self.cluster,
+                inflated_bytes_max: self.inflated_bytes_max,
+                batch_bytes_max: self.batch_bytes_max,
+                connections_max: self.connections_max,
+                producers_max: self.producers_max,
+                log: self.log,
+                now: self.now,
+                variant: self.variant,
+                cleaning: Cleaning::default(),
+            }
+        }
+    }
+
+    impl Examiner {
+        /// An examiner that has sent nothing yet.
+        pub fn new(truth: Truth) -> Examiner {
+            Examiner::of(truth.without_snapshots())
+        }
+
+        /// Starts a set of probes; `truth` replaces the state of the previous set. The first call connects to every node.
+        pub fn begin(&mut self, now: Instant, truth: Truth, set: ProbeSet, out: &mut Vec<Output>) {
+            self.begin_set(now, truth.without_snapshots(), set, out);
+        }
+    }
+}
+
 pub(crate) mod link {
     #[doc(hidden)]
     pub use crate::client::link::{ClientIdentity as Voice, RequestPurpose as Call};
@@ -22,14 +107,15 @@ pub(crate) mod root {
         connection_pool as contact,
     };
     pub mod examiner {
+        pub use crate::compat::client::truth::Truth;
         pub use crate::examiner::examiner::*;
         pub use crate::examiner::finding::Finding;
         pub use crate::examiner::flood::FLOOD_CLIENT;
-        pub use crate::examiner::truth::{StoredBatch, Truth};
+        pub use crate::examiner::truth::StoredBatch;
     }
+    pub use crate::compat::client::truth::Truth;
     pub use crate::examiner::examiner::{Examiner, ProbeSet};
     pub use crate::examiner::finding::Finding;
-    pub use crate::examiner::truth::Truth;
 }
 
 pub(crate) mod outcome {

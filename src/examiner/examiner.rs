@@ -21,7 +21,6 @@ use crate::client::wire::batch_bytes;
 use crate::client::{Input, OperationId, Output, consume};
 use crate::examiner::finding::Finding;
 use crate::examiner::flood::{FLOOD_FROM, Flood};
-use crate::examiner::probe::Probe;
 use crate::examiner::probe::closes::closing;
 use crate::examiner::probe::partitions::{awaiting, racing, reads_of_least};
 use crate::examiner::probe::prober::{Prober, probes};
@@ -32,7 +31,7 @@ use crate::examiner::probe::waits::{of_voter, waits};
 use crate::examiner::tasks::{
     ClientRequest, Expect, MOMENT, Producer, Task, tasks, tasks_after, tasks_to_deny, tasks_without,
 };
-use crate::examiner::truth::Truth;
+use crate::examiner::truth::{Cleaning, Truth};
 use crate::ids::Offset;
 use crate::protocol::ConnectionId;
 use crate::protocol::errors::*;
@@ -85,7 +84,7 @@ pub struct Examiner {
 
 impl Examiner {
     /// An examiner that has sent nothing yet.
-    pub fn new(truth: Truth) -> Examiner {
+    pub(crate) fn of(truth: Truth) -> Examiner {
         Examiner {
             identity: ClientIdentity::new("examiner", 0),
             links: Vec::new(),
@@ -115,7 +114,7 @@ impl Examiner {
     }
 
     /// Starts a set of probes; `truth` replaces the state of the previous set. The first call connects to every node.
-    pub fn begin(&mut self, now: Instant, truth: Truth, set: ProbeSet, out: &mut Vec<Output>) {
+    pub(crate) fn begin_set(&mut self, now: Instant, truth: Truth, set: ProbeSet, out: &mut Vec<Output>) {
         assert!(self.is_done(), "one set of probes at a time");
         self.end = truth.end.as_i64();
         self.truth = truth;
@@ -125,8 +124,8 @@ impl Examiner {
             ProbeSet::LeaderCut(_) => tasks_to_deny(&self.truth),
             ProbeSet::Recovered => tasks_after(&self.truth),
             ProbeSet::SlowReads => {
-                let search = from_slow_disk(&self.truth).into_iter().collect();
-                return self.add_waiter(search, out);
+                let connection = self.connect_waiter(out);
+                return self.waiters.push(Prober::scripted(connection, &self.truth, from_slow_disk));
             }
         };
         // A leader that stays for longer than a request waits answers it at its deadline, without an error. Clocks drift.
@@ -138,16 +137,28 @@ impl Examiner {
             return self.ask_next(now, out);
         }
         let nodes = &self.truth.nodes;
-        let closing = (0..nodes.len()).map(|node| closing(&self.truth, node).into_iter().collect());
-        let probes = probes(&self.truth).into_iter().chain(closing);
-        for (index, (endpoint, probes)) in nodes.iter().cycle().zip(probes).enumerate() {
+        for (index, (node, endpoint)) in nodes.iter().enumerate().cycle().take(2 * nodes.len()).enumerate() {
             let connection = connection(nodes.len() + index);
             out.push(Output::Connect { connection, endpoint: endpoint.clone() });
-            self.probers.push(Prober::new(connection, probes));
+            self.probers.push(match index == node {
+                true => Prober::scripted(connection, &self.truth, move |truth| probes(truth, node)),
+                false => Prober::new(connection, closing(&self.truth, node).into_iter().collect()),
+            });
         }
         for (index, endpoint) in nodes.iter().enumerate() {
             self.links.push(Link::connect(connection(index), endpoint.clone(), now + PATIENCE, out));
         }
+    }
+
+    /// The state from which the examiner knows the correct answers.
+    pub(crate) fn truth(&self) -> &Truth {
+        &self.truth
+    }
+
+    /// The leader's start or snapshots have changed. The driver says so before it passes the next input.
+    pub(crate) fn on_cleaning(&mut self, cleaning: Cleaning) {
+        self.truth.cleaning = cleaning;
+        self.probers.iter_mut().chain(&mut self.waiters).for_each(|prober| prober.on_cleaning(&self.truth));
     }
 
     /// Takes an input, checks the answer if it is one, and sends the next probe.
@@ -202,6 +213,11 @@ impl Examiner {
         if self.asked_at.is_some() || !self.is_probed() {
             return;
         }
+        if let Some(Task { ask: ClientRequest::Fetch { from, .. }, expect: Expect::Records, .. }) =
+            self.tasks.front_mut()
+        {
+            *from = self.truth.cleaning.start.max(*from);
+        }
         let Some(task) = self.tasks.front().cloned() else { return self.wait(out) };
         if !self.links[task.node].is_ready() {
             return;
@@ -247,14 +263,15 @@ impl Examiner {
         // The leader has appended two more records, which it cannot commit.
         let end = self.truth.end.as_i64() + 2;
         for probes in waits(&self.truth, end) {
-            self.add_waiter(probes, out);
+            let connection = self.connect_waiter(out);
+            self.waiters.push(Prober::new(connection, probes));
         }
     }
 
-    fn add_waiter(&mut self, probes: VecDeque<Probe>, out: &mut Vec<Output>) {
+    fn connect_waiter(&self, out: &mut Vec<Output>) -> ConnectionId {
         let connection = connection(WAITERS_FROM + self.waiters.len());
         out.push(Output::Connect { connection, endpoint: self.truth.nodes[self.truth.leader].clone() });
-        self.waiters.push(Prober::new(connection, probes));
+        connection
     }
 
     fn request(&self, ask: &ClientRequest) -> Request {
@@ -309,13 +326,16 @@ impl Examiner {
     /// Sends the probes that ask about the batch that was just appended.
     fn read_back(&mut self, now: Instant, response: &Response, out: &mut Vec<Output>) {
         let (Some(task), &Response::Produce { error: NONE, base, .. }) = (self.tasks.front(), response) else { return };
-        let truth = &self.truth;
-        let probes = match task.ask {
-            ClientRequest::Awaited => reads_of_zstd(truth, base).into_iter().chain(newest(truth)).collect(),
-            ClientRequest::Timed => inside_batch(truth, base).into_iter().chain(reads_of_least(truth, base)).collect(),
+        let probes: fn(&Truth, i64) -> Vec<_> = match task.ask {
+            ClientRequest::Awaited => {
+                |truth, base| reads_of_zstd(truth, base).into_iter().chain(newest(truth)).collect()
+            }
+            ClientRequest::Timed => {
+                |truth, base| inside_batch(truth, base).into_iter().chain(reads_of_least(truth, base)).collect()
+            }
             _ => return,
         };
-        self.probers[task.node].ask(now, probes, out);
+        self.probers[task.node].ask_scripted(now, &self.truth, move |truth| probes(truth, base), out);
     }
 
     /// A Fetch at the end of the log.
@@ -414,6 +434,10 @@ impl Examiner {
                 let floor = self.truth.end.as_i64();
                 let is_all = !records.is_empty() && *high_watermark >= floor;
                 is_all.then_some(()).ok_or_else(|| format!("{} bytes, high watermark {high_watermark}", records.len()))
+            }
+            // The leader has cleaned these records while the request was under way.
+            (Expect::Records, Response::Fetch { error: OFFSET_OUT_OF_RANGE, .. }) if matches!(task.ask, ClientRequest::Fetch { from, .. } if from < self.truth.cleaning.start) => {
+                Ok(())
             }
             (Expect::Nothing | Expect::Turns, Response::Fetch { error: 0, high_watermark, records, .. }) => {
                 let is_right = records.is_empty() && *high_watermark == self.end;

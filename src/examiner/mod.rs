@@ -6,6 +6,9 @@
 //! If `connections_max` or `producers_max` is at most 64, the examiner also reaches the limit: more clients connect than
 //! the leader serves, and a producer passes the largest sequence number, 2³¹ − 1.
 //!
+//! The leader may take a snapshot or clean its log at any time. If it has done so since a probe was made, and the answer differs from
+//! the expected one, the examiner makes that group of probes anew and sends it again.
+//!
 //! The examiner needs nine connections. It sends nothing if `connections_max` has no room for them beside one for each
 //! client and, for each node, one for each listener.
 

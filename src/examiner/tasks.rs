@@ -153,7 +153,7 @@ pub(super) fn tasks(truth: &Truth) -> VecDeque<Task> {
     push(leader, "ListOffsets of an older epoch", tail(epoch - 1), Expect::Error(FENCED_LEADER_EPOCH));
     push(leader, "Fetch beyond the end", fetch(Offset(end.0 + 1000), epoch, 1), Expect::Error(OFFSET_OUT_OF_RANGE));
     for part in 0..READS {
-        let from = Offset(end.0 * part / READS);
+        let from = truth.cleaning.start + (end.0 - truth.cleaning.start.0) * part / READS;
         push(leader, "Fetch of one batch", fetch(from, epoch, 1), Expect::Records);
         push(leader, "Fetch of a few batches", fetch(from, epoch, 700), Expect::Records);
     }

@@ -4,13 +4,16 @@
 
 use std::sync::Arc;
 
+use bytes::Bytes;
+
 use crate::ids::{Endpoint, Offset};
+use crate::log::SnapshotId;
 use crate::protocol::Api;
 use crate::time::Timestamp;
 
 /// The true state of the quiet cluster.
 #[derive(Clone, Debug)]
-pub struct Truth {
+pub(crate) struct Truth {
     /// The endpoint of every node, by id; voters come first.
     pub nodes: Vec<Endpoint>,
     /// The endpoint of every node for its peers, by id.
@@ -37,13 +40,38 @@ pub struct Truth {
     pub connections_max: usize,
     /// The most producers that a node remembers.
     pub producers_max: usize,
-    /// The batches in the leader's files.
+    /// The batches in the leader's files when the probes began.
     pub log: Arc<[StoredBatch]>,
     /// The leader's wall clock.
     pub now: Timestamp,
     /// Chooses among probes that would be too many for each run, such as one for every version of an API. Consecutive numbers
     /// choose all of them in turn.
     pub variant: u64,
+    /// The part that may change in a quiet cluster, too.
+    pub cleaning: Cleaning,
+}
+
+/// The start of the leader's log, and its snapshots. Timers and the examiner's own records change them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Cleaning {
+    pub start: Offset,
+    /// Whether the leader cleans its log.
+    pub may_move: bool,
+    /// Whether the first batch is compressed with zstd, which old consumers cannot read.
+    pub starts_with_zstd: bool,
+    /// The epoch of the record before the start; 0 if there is none.
+    pub epoch_before: i32,
+    /// Oldest first.
+    pub snapshots: Arc<[StoredSnapshot]>,
+    /// The most bytes of a snapshot in one response.
+    pub chunk_bytes: usize,
+}
+
+/// A snapshot that the leader serves.
+#[derive(Clone, Debug)]
+pub(crate) struct StoredSnapshot {
+    pub id: SnapshotId,
+    pub file: Bytes,
 }
 
 /// The header of a batch in the log.
@@ -73,7 +101,22 @@ impl Truth {
         self.end.0 < self.producers_max as u64
     }
 
-    /// The largest timestamp in the log.
+    /// The start of the leader's log.
+    pub(crate) fn start(&self) -> i64 {
+        self.cleaning.start.as_i64()
+    }
+
+    /// The batches of `log` that the leader still has.
+    pub(crate) fn kept(&self) -> &[StoredBatch] {
+        &self.log[self.log.partition_point(|batch| batch.base < self.cleaning.start)..]
+    }
+
+    /// The end and the epoch of the leader's newest snapshot.
+    pub(crate) fn newest_snapshot(&self) -> Option<(i64, i32)> {
+        self.cleaning.snapshots.last().map(|newest| (newest.id.end.as_i64(), newest.id.epoch.as_i32()))
+    }
+
+    /// The largest timestamp in `log`.
     pub(crate) fn newest(&self) -> Timestamp {
         self.log.iter().map(|batch| batch.max_timestamp).max().unwrap_or(Timestamp(0))
     }

@@ -77,6 +77,14 @@ impl<'a> Fields<'a> {
         self.bytes(length as usize)
     }
 
+    /// The content of the tagged field 0, if a structure ends here and has it.
+    pub(crate) fn first_tag(&mut self) -> Option<Fields<'a>> {
+        self.varint().filter(|&count| count > 0)?;
+        self.expect(0)?;
+        let size = self.varint()?;
+        Some(Fields { rest: self.bytes(size as usize)? })
+    }
+
     /// A string after its compact length. `None` also for null.
     #[inline]
     pub fn compact_text(&mut self) -> Option<&'a str> {

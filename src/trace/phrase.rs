@@ -5,12 +5,13 @@
 //! The page of a run also searches texts: `report/page/lanes.js` colours a message by the name of its API.
 
 use std::fmt::Display;
+use std::ops::Range;
 use std::time::Duration;
 
 use bytes::Bytes;
 
 use crate::ids::{Epoch, Offset};
-use crate::log::{FileName, FileOp};
+use crate::log::{FileName, FileOp, SnapshotId};
 use crate::raft::message::{FetchResponse, Fetched, Request, Response, ResponseBody};
 use crate::raft::view::RoleKind;
 use crate::trace::EventKind;
@@ -238,6 +239,17 @@ pub fn response(request: &Request, response: &Response) -> String {
         }
     };
     format!("{}@{}{error}{body}", api_name(request), response.epoch)
+}
+
+/// A FetchSnapshot for the bytes from a position on: `FetchSnapshot@4 120@3 from byte 512`.
+pub(crate) fn snapshot_request(epoch: Epoch, id: SnapshotId, position: i64) -> String {
+    format!("FetchSnapshot@{epoch} {}@{} from byte {position}", id.end, id.epoch)
+}
+
+/// Its response, with a range of bytes and the size of the file, or with an error: `FetchSnapshot@4 bytes 512..1024 of 1300`.
+pub(crate) fn snapshot_response(epoch: Epoch, found: Result<(Range<i64>, i64), String>) -> String {
+    let found = found.map_or_else(|error| error, |(bytes, size)| format!("bytes {bytes:?} of {size}"));
+    format!("FetchSnapshot@{epoch} {found}")
 }
 
 /// A Fetch between replicas.

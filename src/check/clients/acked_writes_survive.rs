@@ -125,13 +125,14 @@ impl AckedWritesSurvive {
         }
     }
 
-    /// Reads what was not read before.
+    /// Reads the records that were not read before. Consumers skip cleaned records, but some machine has applied each of them
+    /// before a snapshot could cover it. A gateway splits batches, so a consumer may have read a part of one.
     fn on_read(&mut self, batches: &[RecordBatch]) -> Result<(), Kind> {
         for batch in batches {
-            if batch.base_offset() != self.read {
+            if !(batch.base_offset()..batch.end()).contains(&self.read) {
                 continue;
             }
-            self.read = batch.end();
+            let from = std::mem::replace(&mut self.read, batch.end());
             if batch.is_control() {
                 continue;
             }
@@ -139,7 +140,7 @@ impl AckedWritesSurvive {
                 let unreadable = |error: String| Kind::RecordUnreadable { offset: batch.base_offset(), error };
                 let record = record.map_err(|error| unreadable(error.to_string()))?;
                 let at = batch.base_offset().0 + u64::from(record.offset_delta);
-                let Some(value) = value_of(&record) else { continue };
+                let Some(value) = value_of(&record).filter(|_| at >= from.0) else { continue };
                 if let Some(found) = self.values.of(value).found {
                     return Err(Kind::ValueTwice { value: Value(value), offsets: [found, at] });
                 }
@@ -324,5 +325,20 @@ mod tests {
         read(&mut stage, &batches).unwrap();
         stage.node(1).truncate(1);
         assert!(stage.finish(settled()).unwrap_err().message.ends_with("durable on 1 of 3 voters"));
+    }
+
+    #[test]
+    fn a_machine_shows_the_values_that_consumers_have_skipped() {
+        let finish = |acked: u64| {
+            let (mut stage, batches) = committed();
+            told(&mut stage, &[acked], at(2))?;
+            let (from, high_watermark) = (Offset::ZERO, Offset(3));
+            let consumed = [batch(0, 1, &[10]), batch(1, 1, &[11])];
+            stage.see(Observation::NO_NODE, ObservedEvent::Consumed { from, batches: &consumed, high_watermark })?;
+            read(&mut stage, &batches)?;
+            stage.finish(settled())
+        };
+        finish(12).unwrap();
+        assert!(finish(13).unwrap_err().message.contains("value c0-13 was acknowledged"));
     }
 }

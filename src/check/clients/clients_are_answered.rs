@@ -5,6 +5,8 @@
 //! | any at a node that does not lead; Metadata, ApiVersions, InitProducerId | at once |
 //! | Produce with `acks=all` | when its batch is committed, and at the latest a fetch timeout after its own timeout |
 //! | Fetch | when a record at its offset is committed, or its wait is over; later by the time of a read from the disk |
+//! | Fetch below the start of the log | at once |
+//! | FetchSnapshot | after a read from the disk, or its timeout |
 //! | any that waits at a leader | when the leadership ends |
 //!
 //! Responses leave in the order of the requests, and wait while the quorum-state is written (R5). Only clients beyond
@@ -176,7 +178,8 @@ impl Served {
         connection.is_unjudged = true;
         if let Request::Fetch(fetch) = request
             && std::mem::replace(&mut connection.has_fetched, true)
-            && let Some(key) = fetch.replica
+            // A FetchSnapshot has no offset, and confirms no leader (R17).
+            && let (Some(key), Some(_)) = (fetch.replica, fetch.offset)
         {
             *of_node(&mut self.fetched, key.id.0 as usize) = time.now.monotonic;
         }
@@ -208,6 +211,11 @@ impl Served {
             ClientRequest::Metadata | ClientRequest::ApiVersions | ClientRequest::InitProducerId => now,
             // A refusal that the client takes as final waits up to a fetch timeout, until a majority confirms the leader (R10).
             ClientRequest::Produce { acks: -1, timeout, .. } => now + timeout + settings.fetch_timeout,
+            ClientRequest::Fetch { .. } if request.is_for_snapshot() => {
+                has_records_since = now;
+                now + settings.load_timeout
+            }
+            ClientRequest::Fetch { from, .. } if from < state.log_start => now,
             ClientRequest::Fetch { from, wait_max, .. } if from > state.log_end => {
                 now + wait_max + settings.fetch_timeout
             }
@@ -251,9 +259,8 @@ impl Served {
                 if connection.held_since.is_some() || !connection.unanswered.is_empty() {
                     self.next_due = now;
                 }
-                return frame
-                    .read(&asked.request)
-                    .map_or(Ok(()), |response| content::judge(mirror, &self.fetched, &asked, &response));
+                let Some(response) = frame.read(&asked.request) else { return Ok(()) };
+                return content::judge(mirror, &self.fetched, &asked, (&response, frame.refused_below()));
             }
         }
         Ok(())
@@ -331,8 +338,8 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
-    use crate::check::fixture::{Stage, batch, fetch, mark, step};
-    use crate::check::{ClientResponse, Violation};
+    use crate::check::fixture::{BelowStart, Stage, batch, fetch, mark, step};
+    use crate::check::{ClientResponse, ResponseFrame, Violation};
     use crate::ids::{Epoch, Offset, ReplicaId};
     use crate::record::{BatchBuilder, ProducerStamp};
     use crate::time::Timestamp;
@@ -496,5 +503,40 @@ mod tests {
         assert!(names(0, 3, Some(0)).unwrap_err().message.ends_with("that are on its disk"));
         assert!(names(0, 2, None).unwrap_err().message.contains("LEADER_NOT_AVAILABLE"));
         assert!(names(0, 1, Some(1)).unwrap_err().message.ends_with("that it knows"));
+    }
+
+    #[test]
+    fn out_of_range_is_right_exactly_below_the_start() {
+        // The log starts at 2 when the request arrives.
+        let waits = |from| {
+            let mut stage = asked(&[]).unwrap();
+            stage.node(0).log_start = Offset(2);
+            stage.step(0).unwrap();
+            let request =
+                Some(ClientRequest::Fetch { epoch: None, from: Offset(from), wait_max: Duration::from_secs(1) });
+            stage.handle(0, 10, StepInput::ClientRequest { connection: 1, request }).unwrap();
+            stage
+        };
+        let answers = |from, frame: &dyn ResponseFrame| {
+            waits(from).see(0, ObservedEvent::Inbound { connection: 1, what: Inbound::Responded(frame) })
+        };
+        answers(1, &BelowStart(2)).unwrap();
+        answers(2, &FINE).unwrap();
+        answers(2, &BelowStart(3)).expect("the start has moved while the request waited");
+        assert!(answers(2, &BelowStart(2)).unwrap_err().message.ends_with("serves every offset of its log"));
+        assert!(answers(1, &FINE).unwrap_err().message.ends_with("and names that start"));
+        assert!(answers(0, &BelowStart(1)).is_err());
+        assert!(waits(1).handle(0, 11, StepInput::Tick).is_err(), "the refusal is due at once");
+    }
+
+    #[test]
+    fn a_chunk_is_due_after_its_read() {
+        let request = ClientRequest::for_snapshot(Some(Epoch(2)));
+        answers(request, ClientResponse { high_watermark: None, ..FINE }).unwrap();
+        let reads = |millis| {
+            asked(&[request])?.see(0, ObservedEvent::Step(&Step { is_reading: true, ..step(millis, StepInput::Tick) }))
+        };
+        reads(510).unwrap();
+        assert!(reads(511).unwrap_err().message.contains("a client's FetchSnapshot"));
     }
 }

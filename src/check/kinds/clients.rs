@@ -117,6 +117,9 @@ kinds! { on node;
         [remedy: "node {node} stops reading from a connection with {allowed} unanswered requests"]
 
     // honest_clients_are_served
+    StartTooHigh "named_start_too_high" { named_offset: Offset, start_offset: Offset }
+        ("node {node} refuses a consumer the records below offset {named_offset}, but its log starts at {start_offset}")
+        [rule: "A node says that an offset is below the start of its log only if it has cleaned that record."]
     RefusedUnfairly "refused_unfairly" { client: usize, error: String }
         ("client {client} did nothing wrong, and was refused with {error}")
         [rule: "A client that sends only valid requests gets no error that blames it or makes it give up."]

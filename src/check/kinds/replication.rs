@@ -123,6 +123,12 @@ kinds! { on node;
         ("node {node} has {connections} open connections to node {asked_node}")
         [rule: "A node has at most two open connections to each other node."]
         [remedy: "node {node} closes a connection before it opens another one in its place"]
+    ChunkUnwritten "chunk_requested_early" { position: u64, written_bytes: u64 }
+        ("node {node} asks for a snapshot from byte {position} on, and has written only {written_bytes} bytes of it")
+        [rule: "A follower asks for the next chunk of a snapshot only when it has written the previous one."]
+    FetchDuringInstall "fetch_during_install" { asked_node: usize }
+        ("node {node} fetches from node {asked_node} while it installs a snapshot")
+        [rule: "A replica does not fetch while a snapshot replaces its log."]
     RequestBehindAnother "request_behind_another" { asked_node: usize }
         ("node {node} sends node {asked_node} a request on a connection whose last request has no answer")
         [rule: "A node sends a request to another node only on a connection that has no unanswered request."]

@@ -26,6 +26,9 @@ kinds! { on node;
         [rule: "A voter leaves its role when the timeout of that role has passed, or when a message of the leader \
                 ends it."]
         [remedy: "node {node} keeps its timer running, and leaves the role when it fires"]
+    CampaignsDuringInstall "campaigns_during_install" { epoch: Epoch }
+        ("node {node} campaigns in epoch {epoch} while it installs a snapshot")
+        [rule: "A voter does not campaign while a snapshot replaces its log."]
     ShutdownOverdue "shutdown_overdue" { late: Duration }
         ("node {node} was asked to stop, and should have begun to close its log {late:?} ago")
         [rule: "A node that is asked to stop closes its log at once. Only a leader may first wait for a successor, \

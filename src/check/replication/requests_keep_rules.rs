@@ -6,15 +6,19 @@
 //! - A request has the ids, endpoints and offsets that its version can carry. kraftbed's node works without them, and Kafka's does not.
 //! - After a refusal or a vote, a node pauses or changes its role. A few quick requests in a row are therefore right, and many are a
 //!   busy loop. That loop is too slow for `no_busy_loop`, because each turn takes a round trip.
+//! - A follower asks for the next chunk of a snapshot when it has written the last one, and fetches nothing during an install (R17).
 //!
 //! Source: Kafka's `RequestManager`; KIP-853 and KIP-1166 (the fields).
 
 use litemap::LiteMap;
 
 use crate::check::kinds::replication::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Observation, ObservedEvent, Outbound, Seen};
+use crate::check::{
+    BuiltIn, Description, Detailed, Evidence, Interests, Observation, ObservedEvent, Outbound, Report, Seen,
+};
 use crate::ids::ReplicaKey;
 use crate::raft::message::{ErrorCode, Request, ResponseBody, SaidHighWatermark};
+use crate::raft::note::SnapshotNote;
 use crate::time::Instant;
 
 #[derive(Debug, Default)]
@@ -23,6 +27,8 @@ pub struct RequestsKeepRules {
     connections: LiteMap<(usize, u64), Connection>,
     /// By node and peer.
     series: LiteMap<(usize, usize), Series>,
+    /// The nodes that install a snapshot.
+    installing: Vec<usize>,
     requests: u64,
 }
 
@@ -56,16 +62,27 @@ impl BuiltIn for RequestsKeepRules {
     };
 
     fn interests(&self) -> Interests {
-        Interests::OUTBOUND | Interests::STARTED
+        Interests::OUTBOUND | Interests::STARTED | Interests::SNAPSHOT
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let Observation { at, node, what, .. } = *seen.observation;
-        let ObservedEvent::Outbound { connection, what } = what else {
-            self.connections.retain(|&(of, _), _| of != node);
-            return Ok(());
-        };
-        self.follow(at, (node, connection), what).or_else(|kind| self.violated(seen, kind))
+        match (what, seen.report()) {
+            (ObservedEvent::Outbound { connection, what }, _) => {
+                return self.follow(at, (node, connection), what).or_else(|kind| self.violated(seen, kind));
+            }
+            (_, Some(&Report::ChunkRequested { position, written_bytes })) if position > written_bytes => {
+                return self.violated(seen, Kind::ChunkUnwritten { position, written_bytes });
+            }
+            (_, Some(Report::Snapshot(SnapshotNote::Installing { .. }))) => self.installing.push(node),
+            (_, Some(Report::Snapshot(SnapshotNote::Installed { .. }))) => self.installing.retain(|&of| of != node),
+            (ObservedEvent::Started { .. }, None) => {
+                self.connections.retain(|&(of, _), _| of != node);
+                self.installing.retain(|&of| of != node);
+            }
+            _ => {}
+        }
+        Ok(())
     }
 
     fn exercised(&self) -> u64 {
@@ -89,6 +106,9 @@ impl RequestsKeepRules {
                 let asked_node = connection.peer;
                 if std::mem::replace(&mut connection.awaits_response, true) {
                     return Err(Kind::RequestBehindAnother { asked_node });
+                }
+                if matches!(request, Request::Fetch(_)) && self.installing.contains(&node) {
+                    return Err(Kind::FetchDuringInstall { asked_node });
                 }
                 if let Some(field) = missing_field(request, version, asked_node) {
                     return Err(Kind::RequestIncomplete { asked_node, field });
@@ -144,7 +164,9 @@ mod tests {
 
     use super::*;
     use crate::check::Violation;
-    use crate::check::fixture::{Stage, answer, begin};
+    use crate::check::fixture::{Stage, answer, begin, fetch};
+    use crate::ids::{Epoch, Offset};
+    use crate::log::SnapshotId;
     use crate::raft::message::Response;
 
     fn see(stage: &mut Stage, connection: u64, what: Outbound<'_>) -> Result<(), Violation> {
@@ -198,5 +220,21 @@ mod tests {
         assert!(is_accused(ErrorCode::FencedLeaderEpoch, Duration::MAX));
         assert!(!is_accused(ErrorCode::FencedLeaderEpoch, Duration::ZERO));
         assert!(!is_accused(ErrorCode::None, Duration::MAX));
+    }
+
+    #[test]
+    fn a_follower_waits_for_its_disk_during_a_download_and_an_install() {
+        let asks = |written_bytes| connected().report(0, Report::ChunkRequested { position: 64, written_bytes });
+        asks(64).unwrap();
+        assert!(asks(0).unwrap_err().message.ends_with("has written only 0 bytes of it"));
+        let id = SnapshotId { end: Offset(9), epoch: Epoch(2) };
+        let fetches_after = |notes: &[SnapshotNote]| {
+            let mut stage = connected();
+            notes.iter().try_for_each(|note| stage.report(0, Report::Snapshot(note.clone())))?;
+            see(&mut stage, 7, Outbound::Sent { request: &fetch(0, 9), version: 16, pause: Duration::ZERO })
+        };
+        let notes = [SnapshotNote::Installing { id }, SnapshotNote::Installed { id, bytes: 1 }];
+        fetches_after(&notes).unwrap();
+        assert!(fetches_after(&notes[..1]).unwrap_err().message.ends_with("while it installs a snapshot"));
     }
 }

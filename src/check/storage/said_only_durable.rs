@@ -84,7 +84,8 @@ impl SaidOnlyDurable {
                 let fetched = &mut self.fetched[node];
                 // Kafka's network client sends while its core is still cutting the log, before any Fetch with the new end.
                 let is_repeated = seen.is_foreign() && fetched.last == claim;
-                if !is_repeated && !fetched.cut.contains(&claim) {
+                // A FetchSnapshot has no offset, and claims nothing.
+                if fetch.offset.is_some() && !is_repeated && !fetched.cut.contains(&claim) {
                     fetch_is_durable(disk, mirror, fetch)?;
                     fetched.note(claim);
                 }

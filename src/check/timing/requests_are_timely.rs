@@ -2,7 +2,7 @@
 //!
 //! | role | sends | to | until |
 //! |---|---|---|---|
-//! | follower, unattached | Fetch | any node | the role ends |
+//! | follower, unattached | Fetch, or FetchSnapshot during a download | any node | the role ends |
 //! | prospective, candidate | Vote | every voter | that voter has answered, or the election is lost |
 //! | leader | BeginQuorumEpoch | every voter that has not fetched for half a fetch timeout | it fetches again |
 //! | resigned | EndQuorumEpoch | every voter | that voter has answered |
@@ -10,7 +10,7 @@
 //! The first request is due at once, and the next one after the retry backoff: counted from the response, from the loss of the
 //! connection, or from the request timeout. A leader looks for silent voters once in half a fetch timeout. An attempt to connect
 //! counts as a request. Nothing is due while a leader writes its quorum-state, while another node's disk is busy, or while a voter
-//! has no quorum-state.
+//! has no quorum-state. The disk is busy while a follower writes a chunk of a snapshot or installs it (R17).
 //!
 //! A request that is never repeated costs nothing on a healthy network. After a lost message it costs a whole timeout.
 //!

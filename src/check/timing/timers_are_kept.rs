@@ -15,6 +15,9 @@
 //! when it hears from it, unless that leader has resigned. A node that is asked to stop waits only if it has led, and only until
 //! the deadline.
 //!
+//! FetchSnapshot counts as a fetch for both sides. While a voter installs a snapshot it does not campaign, and afterwards its timer
+//! begins anew (R17).
+//!
 //! Source: Kafka's `QuorumState`; KIP-595 (the waits of successors); KIP-996 (check-quorum and pre-votes).
 
 use std::time::Duration;
@@ -24,12 +27,12 @@ use litemap::LiteMap;
 use crate::check::kinds::timing::Kind;
 use crate::check::step::NEVER;
 use crate::check::{
-    BuiltIn, Description, Detailed, Evidence, Interests, Mirror, NodeSettings, NodeTime, ObservedEvent, Outbound, Seen,
-    StepInput, Subject, of_node,
+    BuiltIn, Description, Detailed, Evidence, Interests, Mirror, NodeSettings, NodeTime, ObservedEvent, Outbound,
+    Report, Seen, StepInput, Subject, of_node,
 };
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::message::{BeginQuorumEpochRequest, EndQuorumEpochRequest, ErrorCode, Request};
-use crate::raft::note::Note;
+use crate::raft::note::{Note, SnapshotNote};
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
 
@@ -51,6 +54,7 @@ struct Timers {
     latest: Instant,
     /// Whether the leader of this epoch has told the node that it resigned.
     is_leader_gone: bool,
+    is_installing: bool,
     /// The connection of a follower's unanswered Fetch.
     fetching_on: Option<u64>,
     /// For a leader, when each voter has fetched last. Its own entry is [`NEVER`].
@@ -91,7 +95,7 @@ impl BuiltIn for TimersAreKept {
     };
 
     fn interests(&self) -> Interests {
-        Interests::STEP | Interests::NOTED | Interests::OUTBOUND
+        Interests::STEP | Interests::NOTED | Interests::OUTBOUND | Interests::SNAPSHOT
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -101,6 +105,10 @@ impl BuiltIn for TimersAreKept {
             return Ok(());
         };
         let timers = of_node(&mut self.nodes, node);
+        if let Some(Report::Snapshot(note)) = seen.report() {
+            timers.on_snapshot(&mirror.time, note);
+            return Ok(());
+        }
         let judged = match seen.observation.what {
             ObservedEvent::Step(step) => timers.on_step(mirror, node, step.input),
             ObservedEvent::Noted(&Note::Became { role, epoch, .. }) => {
@@ -143,7 +151,7 @@ impl Timers {
             let late = time.disk_idle_since.and_then(|idle| time.late_by(stop_by.max(idle)));
             return late.map_or(Ok(()), |late| Err(Kind::ShutdownOverdue { late }));
         }
-        if let Some(late) = time.late_by(self.latest).filter(|_| !state.withholds_vote) {
+        if let Some(late) = time.late_by(self.latest).filter(|_| !state.withholds_vote && !self.is_installing) {
             return Err(Kind::RoleEndsLate { role, epoch, late });
         }
         self.step = CurrentStep { at: now, earliest_before: self.earliest, ..CurrentStep::default() };
@@ -205,6 +213,9 @@ impl Timers {
 
     fn on_became(&mut self, mirror: &Mirror, node: usize, role: RoleKind, epoch: Epoch) -> Result<(), Kind> {
         let (time, now) = (&mirror.time, mirror.time.now.monotonic);
+        if self.is_installing && matches!(role, RoleKind::Prospective | RoleKind::Candidate) {
+            return Err(Kind::CampaignsDuringInstall { epoch });
+        }
         let before = self.role.replace((role, epoch));
         if let Some((left, left_epoch)) = before
             && let Some(early) = self.too_early_by(mirror, left, (role, epoch == left_epoch))
@@ -274,6 +285,28 @@ impl Timers {
         }
     }
 
+    fn on_snapshot(&mut self, time: &NodeTime, note: &SnapshotNote) {
+        let now = time.now.monotonic;
+        match note {
+            SnapshotNote::Installing { .. } => self.is_installing = true,
+            SnapshotNote::Installed { .. } => {
+                self.is_installing = false;
+                match self.role {
+                    // A successor whose turn has come campaigns at once.
+                    Some((RoleKind::Follower, _)) if self.is_leader_gone => self.latest = self.latest.max(now),
+                    Some((RoleKind::Follower, _)) => {
+                        self.latest = now + time.settings.fetch_timeout;
+                        self.earliest = self.latest;
+                    }
+                    _ => self.restart_election_timer(time),
+                }
+            }
+            // The leader has offered a snapshot that the node may not install.
+            SnapshotNote::KeepsLog { .. } => self.discount_answer(),
+            _ => {}
+        }
+    }
+
     fn on_outbound(&mut self, connection: u64, what: Outbound<'_>) {
         match what {
             Outbound::Sent { request: Request::Fetch(_), .. } => self.fetching_on = Some(connection),
@@ -337,6 +370,7 @@ mod tests {
     use super::*;
     use crate::check::fixture::{Stage, answer, begin, end, fetch, key, step};
     use crate::check::{Step, Violation};
+    use crate::log::SnapshotId;
     use crate::raft::message::{FetchResponse, ResponseBody};
 
     fn stage(role: RoleKind) -> Stage {
@@ -426,5 +460,24 @@ mod tests {
         };
         still_runs(RoleKind::Leader).unwrap();
         assert!(still_runs(RoleKind::Follower).unwrap_err().message.contains("asked to stop"));
+    }
+
+    #[test]
+    fn a_follower_does_not_campaign_during_an_install_and_gets_a_new_timer_afterwards() {
+        let id = SnapshotId { end: Offset(9), epoch: Epoch(2) };
+        let installs = || {
+            let mut stage = answered(stage(RoleKind::Follower), 500);
+            stage.report(1, Report::Snapshot(SnapshotNote::Installing { id })).unwrap();
+            stage
+        };
+        assert!(campaigns_at(installs(), 2500).unwrap_err().message.ends_with("while it installs a snapshot"));
+        let campaigns = |millis| {
+            let mut stage = installs();
+            stage.handle(1, 3000, StepInput::DiskDone)?;
+            stage.report(1, Report::Snapshot(SnapshotNote::Installed { id, bytes: 1 }))?;
+            campaigns_at(stage, millis)
+        };
+        campaigns(5000).unwrap();
+        assert!(campaigns(4999).is_err() && campaigns(5001).is_err());
     }
 }

@@ -121,17 +121,25 @@ fn served(table: &mut Table<'_>, node: usize) {
     let (epoch, last) = (truth.epoch, truth.end.as_i64());
     let is_at = |diverging: (i32, i64)| {
         move |at: &PartitionData| {
-            (at.diverging_epoch.epoch, at.diverging_epoch.end_offset) == diverging && brings(at) == Some(0)
+            (at.diverging_epoch.epoch, at.diverging_epoch.end_offset) == diverging
+                && brings(at) == Some(0)
+                && at.snapshot_id.end_offset == -1
         }
     };
     let beyond = Position { offset: last + 3, ..end }.request(&truth);
     let question = (node, "a replica's Fetch beyond the end");
     table.ask(question, FETCH, &beyond, found(&truth, is_at((epoch, last))));
-    let ancient = Position { last_epoch: 0, ..end }.request(&truth);
-    let question = (node, "a replica's Fetch after a record of epoch 0");
-    table.ask(question, FETCH, &ancient, found(&truth, is_at((0, 0))));
+    let ancient = Position { last_epoch: 0, ..end };
+    match truth.start() {
+        0 => {
+            let question = (node, "a replica's Fetch after a record of epoch 0");
+            table.ask(question, FETCH, &ancient.request(&truth), found(&truth, is_at((0, 0))));
+        }
+        _ => offered(table, node),
+    }
     let is_nothing = is_at((-1, -1));
-    let first = Position { offset: 0, last_epoch: 0, bytes_max: 1, ..end }.request(&truth);
+    let first = Position { offset: truth.start(), last_epoch: truth.cleaning.epoch_before, bytes_max: 1, ..end }
+        .request(&truth);
     let question = (node, "a replica's Fetch of one batch");
     table.ask(question, FETCH, &first, found(&truth, |at: &PartitionData| brings(at) == Some(1)));
     // Before KIP-1166 the leader parked such a fetch, so the probe only requires the true high watermark.
@@ -141,6 +149,30 @@ fn served(table: &mut Table<'_>, node: usize) {
     let patient = Position { wait: MOMENT, ..end }.request(&truth);
     let question = (node, "a replica's Fetch at the end", MOMENT);
     table.ask_patiently(question, FETCH, &patient, found(&truth, is_nothing));
+}
+
+/// Fetches that a cleaned log cannot serve. The leader offers its newest snapshot (R15).
+fn offered(table: &mut Table<'_>, node: usize) {
+    let truth = table.truth;
+    let (end, start, before) = (Position::end(truth), truth.start(), truth.cleaning.epoch_before);
+    for (question, offset, last_epoch) in [
+        ("a new replica's Fetch from a cleaned log", 0, 0),
+        ("a replica's Fetch below the start", start - 1, before),
+        ("a replica's Fetch at the start, after a record of an older epoch", start, before - 1),
+        ("a replica's Fetch at the end, after a record of a cleaned epoch", end.offset, before - 1),
+    ] {
+        let newest = truth.newest_snapshot();
+        let is_offer = move |at: &PartitionData| {
+            let id = (at.snapshot_id.end_offset, at.snapshot_id.epoch);
+            Some(id) == newest && at.diverging_epoch.epoch == -1 && brings(at) == Some(0)
+        };
+        table.ask(
+            (node, question),
+            FETCH,
+            &Position { offset, last_epoch, ..end }.request(truth),
+            found(truth, is_offer),
+        );
+    }
 }
 
 /// This error, with the true leader, its epoch and its endpoint.
@@ -155,9 +187,9 @@ fn found(
     is_right: impl Fn(&PartitionData) -> bool + 'static,
 ) -> impl Fn(&FetchResponse) -> bool + 'static {
     let is_true = names_leader(truth);
-    let end = truth.end.as_i64();
+    let (start, end) = (truth.start(), truth.end.as_i64());
     move |answer| {
-        let said = |at: &PartitionData| (at.error_code, at.high_watermark, at.log_start_offset) == (0, end, 0);
+        let said = |at: &PartitionData| (at.error_code, at.high_watermark, at.log_start_offset) == (0, end, start);
         is_true(answer).is_some_and(|at| said(at) && is_right(at))
     }
 }

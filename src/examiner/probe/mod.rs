@@ -17,6 +17,7 @@ pub mod partitions;
 pub mod prober;
 pub(crate) mod samples;
 pub mod searches;
+mod snapshots;
 pub(crate) mod table;
 pub mod versions;
 pub mod waits;

@@ -81,19 +81,19 @@ fn reads(table: &mut Table<'_>, node: usize) {
 /// Fetches from the leader that test each byte limit, the log start offset and the last stable offset.
 fn bounded_reads(table: &mut Table<'_>, node: usize) {
     let truth = table.truth.clone();
-    let end = truth.end.as_i64();
+    let (start, end) = (truth.start(), truth.end.as_i64());
     let brings_one = move |answer: &FetchResponse| {
         let partitions: Vec<_> = answer.responses.iter().flat_map(|topic| &topic.partitions).collect();
         let [at] = partitions[..] else { return false };
         let bounds = (at.error_code, at.log_start_offset, at.high_watermark, at.last_stable_offset);
-        bounds == (0, 0, end, end) && brings(at) == Some(1)
+        bounds == (0, start, end, end) && brings(at) == Some(1)
     };
-    let mut small = read(&truth, 0);
+    let mut small = read(&truth, truth.start());
     small.topics[0].partitions[0].partition_max_bytes = 1;
     table.ask((node, "Fetch of one byte of a partition"), FETCH, &small, brings_one);
-    let whole = read(&truth, 0).with_max_bytes(1);
+    let whole = read(&truth, truth.start()).with_max_bytes(1);
     table.ask((node, "Fetch of one byte in total"), FETCH, &whole, brings_one);
-    let stable = read(&truth, 0).with_max_bytes(1).with_isolation_level(1);
+    let stable = read(&truth, truth.start()).with_max_bytes(1).with_isolation_level(1);
     let is_stable = move |answer: &FetchResponse| {
         let mut partitions = answer.responses.iter().flat_map(|topic| &topic.partitions);
         brings_one(answer) && partitions.all(|at| at.aborted_transactions.as_ref().is_some_and(Vec::is_empty))
@@ -113,7 +113,7 @@ fn bounded_reads(table: &mut Table<'_>, node: usize) {
 /// Fetches that may wait for a long time, and must not.
 fn impatient_reads(table: &mut Table<'_>, node: usize) {
     let truth = table.truth.clone();
-    let full = read(&truth, 0).with_max_bytes(1).with_min_bytes(1 << 30).with_max_wait_ms(30_000);
+    let full = read(&truth, truth.start()).with_max_bytes(1).with_min_bytes(1 << 30).with_max_wait_ms(30_000);
     table.ask((node, "Fetch of at least more bytes than at most"), FETCH, &full, brings_batches(1));
     let mut half = read(&truth, truth.end.as_i64()).with_min_bytes(1).with_max_wait_ms(30_000);
     half.topics[0].partitions.push(FetchPartition::default().with_partition(1));
@@ -128,7 +128,9 @@ fn impatient_reads(table: &mut Table<'_>, node: usize) {
 pub fn reads_of_least(truth: &Truth, base: i64) -> Vec<Probe> {
     let (node, size) = (truth.leader, timed(truth).len() as i32);
     all(truth, |table| {
-        table.ask((node, "Fetch of the last two batches"), FETCH, &read(truth, base - 1), brings_batches(2));
+        if truth.start() < base {
+            table.ask((node, "Fetch of the last two batches"), FETCH, &read(truth, base - 1), brings_batches(2));
+        }
         let enough = read(truth, base).with_min_bytes(size).with_max_wait_ms(30_000);
         table.ask((node, "Fetch of as many bytes as there are"), FETCH, &enough, brings_batches(1));
         let more = read(truth, base).with_min_bytes(size + 1).with_max_wait_ms(MOMENT.as_millis() as i32);
@@ -139,9 +141,13 @@ pub fn reads_of_least(truth: &Truth, base: i64) -> Vec<Probe> {
 /// A producer's batch that the leader gets on another connection at the same time. One of the two is a retry, which waits for the
 /// commit of the other one.
 pub fn racing(truth: &Truth, records: Bytes, end: i64) -> Vec<Probe> {
+    // The leader may clean its log while the batch waits.
+    let starts = truth.start()..=if truth.cleaning.may_move { end } else { truth.start() };
     let is_appended = move |answer: &ProduceResponse| {
         let partitions = answer.responses.iter().flat_map(|topic| &topic.partition_responses);
-        let is_right = one_is(partitions, |at| (at.error_code, at.base_offset, at.log_start_offset) == (NONE, end, 0));
+        let is_right = one_is(partitions, |at| {
+            (at.error_code, at.base_offset) == (NONE, end) && starts.contains(&at.log_start_offset)
+        });
         // Only a refusal names the leader.
         is_right && answer.node_endpoints.is_empty()
     };

@@ -34,11 +34,11 @@ pub(super) fn listed(truth: &Truth, timestamp: i64, epoch: i32) -> ListOffsetsRe
 
 /// ListOffsets of the newest record, when the log has a batch whose producer named a later time than its records have.
 pub fn newest(truth: &Truth) -> Option<Probe> {
-    // That batch lies behind this end, and its record has the smallest timestamp of all.
-    let end = truth.end.as_i64();
+    // That batch lies behind this end, and its record has the smallest timestamp of all, as the examiner's others have.
+    let (start, end) = (truth.start(), truth.end.as_i64().max(truth.start() + 1));
     let is_another = move |answer: &ListOffsetsResponse| {
         let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
-        one_is(partitions, |at| at.error_code == 0 && (0..end).contains(&at.offset))
+        one_is(partitions, |at| at.error_code == 0 && (start..end).contains(&at.offset))
     };
     let question = (truth.leader, "ListOffsets, the newest, after a batch with a false header");
     one(truth, |table| table.ask(question, LIST, &listed(truth, NEWEST, truth.epoch), is_another))
@@ -66,13 +66,14 @@ pub fn inside_batch(truth: &Truth, base: i64) -> Vec<Probe> {
 
 /// A search for the first record, while the leader's disk reads more slowly than a request may wait. The leader may ask the client to
 /// try again, but must not say that there is no such record.
-pub fn from_slow_disk(truth: &Truth) -> Option<Probe> {
-    let is_first_or_busy = |answer: &ListOffsetsResponse| {
+pub fn from_slow_disk(truth: &Truth) -> Vec<Probe> {
+    let right = [(NONE, truth.start()), (OFFSET_NOT_AVAILABLE, -1)];
+    let is_first_or_busy = move |answer: &ListOffsetsResponse| {
         let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
-        one_is(partitions, |at| matches!((at.error_code, at.offset), (NONE, 0) | (OFFSET_NOT_AVAILABLE, -1)))
+        one_is(partitions, |at| right.contains(&(at.error_code, at.offset)))
     };
     let question = (truth.leader, "ListOffsets since 1970, from a slow disk");
-    one(truth, |table| table.ask(question, LIST, &listed(truth, 0, truth.epoch), is_first_or_busy))
+    all(truth, |table| table.ask(question, LIST, &listed(truth, 0, truth.epoch), is_first_or_busy))
 }
 
 /// One partition with this error, offset and epoch.
@@ -90,7 +91,7 @@ fn by_time(table: &mut Table<'_>, node: usize) {
     let is_leader = node == truth.leader;
     // The batch with the first record of this time or a later one.
     let lists_since = |since: Timestamp| {
-        let first = truth.log.iter().find(|batch| batch.max_timestamp >= since).copied();
+        let first = truth.kept().iter().find(|batch| batch.max_timestamp >= since).copied();
         move |answer: &ListOffsetsResponse| {
             let partitions = answer.topics.iter().flat_map(|topic| &topic.partitions);
             one_is(partitions, |at| match first.filter(|_| is_leader) {
@@ -103,14 +104,15 @@ fn by_time(table: &mut Table<'_>, node: usize) {
             })
         }
     };
-    let earliest = match truth.log.first().filter(|_| is_leader) {
-        Some(first) => lists(NONE, 0, first.epoch),
+    let earliest = match truth.kept().first().filter(|_| is_leader) {
+        Some(first) => lists(NONE, truth.start(), first.epoch),
         None => lists(NOT_LEADER_OR_FOLLOWER, -1, -1),
     };
     table.ask((node, "ListOffsets, the earliest"), LIST, &listed(&truth, EARLIEST, epoch), earliest);
     table.ask((node, "ListOffsets since 1970"), LIST, &listed(&truth, 0, epoch), lists_since(Timestamp(0)));
-    table.ask((node, "ListOffsets, the newest"), LIST, &listed(&truth, NEWEST, epoch), lists_since(truth.newest()));
-    if let Some(middle) = truth.log.get(truth.log.len() / 2).filter(|_| is_leader) {
+    let newest = truth.kept().iter().map(|batch| batch.max_timestamp).max().unwrap_or(Timestamp(0));
+    table.ask((node, "ListOffsets, the newest"), LIST, &listed(&truth, NEWEST, epoch), lists_since(newest));
+    if let Some(middle) = truth.kept().get(truth.kept().len() / 2).filter(|_| is_leader) {
         let since = middle.max_timestamp;
         table.ask((node, "ListOffsets since a time"), LIST, &listed(&truth, since.0, epoch), lists_since(since));
     }
@@ -145,11 +147,12 @@ fn ends_of_epochs(table: &mut Table<'_>, node: usize) {
     let partition =
         |epoch| OffsetForLeaderPartition::default().with_current_leader_epoch(truth.epoch).with_leader_epoch(epoch);
     let refused = |error| (if node == truth.leader { error } else { NOT_LEADER_OR_FOLLOWER }, -1, -1);
-    let end_of = |epoch| match truth.log.iter().rfind(|batch| batch.epoch <= epoch).filter(|_| node == truth.leader) {
+    let end_of = |epoch| match truth.kept().iter().rfind(|batch| batch.epoch <= epoch).filter(|_| node == truth.leader)
+    {
         Some(last) => (NONE, last.epoch, last.end.as_i64()),
         None => refused(NONE),
     };
-    let first = truth.log.first().map_or(truth.epoch, |batch| batch.epoch);
+    let first = truth.kept().first().map_or(truth.epoch, |batch| batch.epoch);
     let mut cases: Vec<_> =
         (first..=truth.epoch).rev().take(4).map(|epoch| (partition(epoch), end_of(epoch))).collect();
     cases.extend([

@@ -5,11 +5,12 @@ use std::fmt::Debug;
 use std::time::Duration;
 
 use bytes::{Bytes, BytesMut};
-use kafka_protocol::messages::{ResponseHeader, TopicName};
+use kafka_protocol::messages::{FetchSnapshotRequest, FetchSnapshotResponse, ResponseHeader, TopicName};
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, StrBytes};
 
 use crate::examiner::probe::{Ending, Probe};
 use crate::examiner::truth::Truth;
+use crate::protocol::later::LaterApi;
 use crate::protocol::{Api, Frame, codec};
 
 /// Collects the probes.
@@ -40,9 +41,29 @@ impl Table<'_> {
         body: &Q,
         is_right: impl Fn(&A) -> bool + 'static,
     ) {
+        self.add((node, question, wait), (encoded(api, version, self.correlation, body), version), is_right);
+    }
+
+    /// Adds a FetchSnapshot, which is no [`Api`].
+    pub fn ask_for_snapshot(
+        &mut self,
+        (node, question): (usize, &'static str),
+        version: i16,
+        body: &FetchSnapshotRequest,
+        is_right: impl Fn(&FetchSnapshotResponse) -> bool + 'static,
+    ) {
+        let frame = LaterApi::FetchSnapshot.encode_request(version, self.correlation, "prober", body);
+        self.add((node, question, Duration::ZERO), (frame, version), is_right);
+    }
+
+    fn add<A: Decodable + HeaderVersion + Debug>(
+        &mut self,
+        (node, question, wait): (usize, &'static str, Duration),
+        (frame, version): (Frame, i16),
+        is_right: impl Fn(&A) -> bool + 'static,
+    ) {
         let correlation = self.correlation;
         self.correlation += 1;
-        let frame = encoded(api, version, correlation, body);
         let judge = move |frame, took| judge_answer(frame, took, (version, correlation, wait), &is_right);
         self.probes.push_back(Probe { question, node, wait, frame, judge: Box::new(judge), ends: Ending::Answer });
     }

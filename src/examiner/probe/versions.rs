@@ -44,7 +44,7 @@ fn topics(table: &mut Table<'_>, node: usize) {
     let truth = table.truth.clone();
     let served = if node == truth.leader { NONE } else { NOT_LEADER_OR_FOLLOWER };
     for (version, question) in [(12, "Fetch by the topic's name"), (13, "Fetch by the topic's id")] {
-        let asked = read(&truth, version, 0);
+        let asked = read(&truth, version, truth.start());
         let (name, id) = (asked.topics[0].topic.clone(), asked.topics[0].topic_id);
         let is_served = fetched(served, usize::from(node == truth.leader));
         // Clients skip a topic that they did not ask for.
@@ -102,9 +102,11 @@ fn produce(table: &mut Table<'_>, node: usize) {
 fn fetch(table: &mut Table<'_>, node: usize) {
     let truth = table.truth.clone();
     let (version, end) = (truth.version_of(Api::Fetch), truth.end.as_i64());
-    let (first, at_end) = (read(&truth, version, 0), read(&truth, version, end));
+    let (first, at_end) = (read(&truth, version, truth.start()), read(&truth, version, end));
     if node == truth.leader {
-        let (brings_one, start) = (fetched(NONE, 1), if version >= 5 { 0 } else { -1 });
+        let (error, batches) =
+            if version < 10 && truth.cleaning.starts_with_zstd { (UNSUPPORTED_COMPRESSION_TYPE, 0) } else { (NONE, 1) };
+        let (brings_one, start) = (fetched(error, batches), if version >= 5 { truth.start() } else { -1 });
         let is_right = move |answer: &FetchResponse| {
             let mut partitions = answer.responses.iter().flat_map(|topic| &topic.partitions);
             brings_one(answer) && partitions.all(|at| (at.log_start_offset, at.high_watermark) == (start, end))
@@ -130,7 +132,7 @@ fn fetch(table: &mut Table<'_>, node: usize) {
 fn list_offsets(table: &mut Table<'_>, node: usize) {
     let truth = table.truth.clone();
     let version = truth.version_of(Api::ListOffsets);
-    let (Some(first), true) = (truth.log.first(), node == truth.leader) else { return };
+    let (Some(first), true) = (truth.kept().first(), node == truth.leader) else { return };
     let found = |offset, epoch| lists(NONE, offset, if version >= 4 { epoch } else { -1 });
     let since =
         |first_version, answer| if version >= first_version { answer } else { lists(UNSUPPORTED_VERSION, -1, -1) };
@@ -139,7 +141,7 @@ fn list_offsets(table: &mut Table<'_>, node: usize) {
         (
             "ListOffsets, the earliest on this disk, in the seed's version",
             EARLIEST_LOCAL,
-            since(8, found(0, first.epoch)),
+            since(8, found(truth.start(), first.epoch)),
         ),
         ("ListOffsets of tiered storage, in the seed's version", LATEST_TIERED, since(9, found(-1, -1))),
     ];
@@ -214,7 +216,7 @@ pub fn reads_of_zstd(truth: &Truth, offset: i64) -> Vec<Probe> {
         (10, "Fetch of zstd from version 10 on", offset, NONE, 1),
     ];
     all(truth, |table| {
-        for (version, question, from, error, batches) in cases {
+        for (version, question, from, error, batches) in cases.into_iter().filter(|case| case.2 >= truth.start()) {
             let mut body = read(truth, version, from).with_max_bytes(1 << 20);
             body.topics[0].partitions[0].partition_max_bytes = 1 << 20;
             table.ask((truth.leader, question), (Api::Fetch, version), &body, fetched(error, batches));
@@ -222,7 +224,7 @@ pub fn reads_of_zstd(truth: &Truth, offset: i64) -> Vec<Probe> {
     })
 }
 
-fn read(truth: &Truth, version: i16, from: i64) -> FetchRequest {
+pub(super) fn read(truth: &Truth, version: i16, from: i64) -> FetchRequest {
     let partition = FetchPartition::default().with_fetch_offset(from).with_partition_max_bytes(1);
     let asked = match version {
         ..=12 => FetchTopic::default().with_topic(topic(truth)),

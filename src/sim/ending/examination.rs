@@ -4,10 +4,11 @@ use std::sync::Arc;
 
 use crate::check::{Examined, ObservedEvent};
 use crate::client::Input;
-use crate::examiner::truth::StoredBatch;
+use crate::examiner::truth::{Cleaning, StoredBatch, StoredSnapshot};
 use crate::examiner::{Examiner, Finding, ProbeSet, Truth};
-use crate::log::{FileName, FileRange};
-use crate::record::Batches;
+use crate::ids::Offset;
+use crate::log::{Cleanup, FileName, FileRange};
+use crate::record::{Batches, Compression};
 use crate::sim::HostId;
 use crate::sim::disk::Disk;
 use crate::sim::ending::limits::prompt;
@@ -55,14 +56,15 @@ impl World<'_> {
             },
             now: self.hosts[leader.index()].clock.read(self.now).wall,
             variant: self.plan.seed,
+            cleaning: self.cleaning_of(leader).unwrap_or_default(),
         };
         let mut outputs = Vec::new();
-        let examiner = self.examiner.get_or_insert_with(|| Examiner::new(truth.clone()));
+        let examiner = self.examiner.get_or_insert_with(|| Examiner::of(truth.clone()));
         if !examiner.is_done() {
             // An answer is missing, which the judge reports.
             return;
         }
-        examiner.begin(self.now, truth, probes, &mut outputs);
+        examiner.begin_set(self.now, truth, probes, &mut outputs);
         self.settle.examined_at = self.now;
         let host = self.examiner_host();
         outputs.into_iter().for_each(|output| self.client_output(host, output));
@@ -77,7 +79,9 @@ impl World<'_> {
             Packet::Frame { bytes, .. } => Input::Frame { connection, frame: bytes },
             Packet::Closed => Input::Closed { connection },
         };
+        let cleaning = self.examiner.as_ref().and_then(|examiner| self.changed_cleaning(examiner.truth()));
         let Some(examiner) = &mut self.examiner else { return };
+        cleaning.into_iter().for_each(|cleaning| examiner.on_cleaning(cleaning));
         let mut outputs = Vec::new();
         let finding = examiner.step(self.now, input, &mut outputs);
         let is_done = examiner.is_done();
@@ -91,6 +95,36 @@ impl World<'_> {
             let prompt = self.drills.answer_within(self.plan);
             self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Examined { finding: None, prompt });
         }
+    }
+
+    /// The leader's start and snapshots, if they differ from those that the examiner knows.
+    fn changed_cleaning(&self, truth: &Truth) -> Option<Cleaning> {
+        let replica = self.hosts[truth.leader].node()?.replica();
+        let known = truth.cleaning.snapshots.iter().map(|snapshot| snapshot.id);
+        let is_same =
+            replica.view().log_start == truth.cleaning.start && replica.snapshots().map(|(id, _)| id).eq(known);
+        if is_same { None } else { self.cleaning_of(HostId(truth.leader as u32)) }
+    }
+
+    /// The start and the snapshots that a node serves. The properties of storage compare them with its files.
+    fn cleaning_of(&self, node: HostId) -> Option<Cleaning> {
+        let (host, settings) = (&self.hosts[node.index()], self.snapshot_settings());
+        let replica = host.node()?.replica();
+        let start = replica.view().log_start;
+        let before = start.0.checked_sub(1).and_then(|last| self.run_judge.judge().ledger().committed_at(Offset(last)));
+        let first = host.marks.view().log.find(start).and_then(|index| host.marks.batch(&host.disk, index));
+        let stored = |(id, length)| {
+            let file = host.disk.load(FileRange { file: FileName::Snapshot(id), at: 0, length }).unwrap_or_default();
+            StoredSnapshot { id, file }
+        };
+        Some(Cleaning {
+            start,
+            may_move: settings.cleanup == Cleanup::Delete,
+            starts_with_zstd: first.is_some_and(|batch| batch.compression() == Some(Compression::Zstd)),
+            epoch_before: before.map_or(0, |mark| mark.epoch.as_i32()),
+            snapshots: replica.snapshots().map(stored).collect(),
+            chunk_bytes: settings.chunk_bytes,
+        })
     }
 
     fn found(&mut self, finding: Finding) {

@@ -3,16 +3,20 @@
 
 use std::time::Duration;
 
+use litemap::LiteMap;
+
 use crate::check;
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::driver::Kind;
 use crate::check::{Evidence, ObservedEvent};
 use crate::examiner::{Examiner, ProbeSet};
 use crate::ids::Epoch;
+use crate::log::SnapshotId;
 use crate::node::Node;
 use crate::node::peer::listeners::PAUSE_MAX;
 use crate::raft::RoleKind;
 use crate::scenario::plan::Plan;
+use crate::sim::HostId;
 use crate::sim::ending::drills::Drills;
 use crate::sim::ending::limits::{self, Clocks, by_any_clock, timely};
 use crate::sim::host::Host;
@@ -33,6 +37,10 @@ pub struct Settle {
     pub(crate) read_until: Instant,
     /// The fewest records that the slowest node has lacked so far, and since when.
     lacked: (u64, Instant),
+    /// The furthest byte of a snapshot that each node has asked for since the faults.
+    downloads: LiteMap<HostId, (SnapshotId, i64)>,
+    /// When one of them last grew.
+    downloaded_at: Instant,
     /// The time since which all nodes have agreed, whether or not they know each other's listeners.
     agreed_since: Option<Instant>,
     /// The time since which the cluster has been quiet.
@@ -87,6 +95,8 @@ impl Settle {
             late_until: Instant::ZERO,
             read_until: Instant::ZERO,
             lacked: (u64::MAX, Instant::ZERO),
+            downloads: LiteMap::new(),
+            downloaded_at: Instant::ZERO,
             agreed_since: None,
             quiet_since: None,
             calm: None,
@@ -152,13 +162,21 @@ impl Settle {
         }
     }
 
+    /// Notes whether a node's download has come further than any before it. A download that begins again is no progress.
+    pub(crate) fn follow_download(&mut self, node: HostId, place: (SnapshotId, i64), now: Instant) {
+        if self.has_begun() && self.downloads.get(&node) < Some(&place) {
+            self.downloads.insert(node, place);
+            self.downloaded_at = now;
+        }
+    }
+
     /// Ends the run if the cluster has had enough time to become quiet. The judge then reports what is missing.
     pub(crate) fn end_if_overdue(&mut self, now: Instant, drills: &Drills, clients: &Clients) {
         let Some(began) = self.began else { return };
         let patience = match drills.over_since().or(self.calm.map(|(_, until)| until)) {
             // The examiner's requests may take longer than the calm period.
             Some(over) => {
-                let answered = over.max(self.examined_at).since(began);
+                let answered = over.max(self.examined_at).max(self.downloaded_at).since(began);
                 // The drill waits until the cluster has been quiet again for long enough.
                 answered + (self.round * 4).max(self.quiet_for + ANSWER_WITHIN)
             }
@@ -167,7 +185,7 @@ impl Settle {
             None => {
                 // A slow read may keep both waiting.
                 let answering = clients.answered().max(self.read_until).since(began) + clients.patience();
-                let copied = self.lacked.1.max(self.read_until).since(began);
+                let copied = self.lacked.1.max(self.downloaded_at).max(self.read_until).since(began);
                 let copying = copied + (self.round * 4).max(self.quiet_for * 2);
                 answering.max(copying).max(self.round * QUIET_WITHIN_ROUNDS + clients.patience())
             }

@@ -7,18 +7,25 @@ use std::time::Duration;
 use bytes::Bytes;
 
 use crate::check::{ClientRequest, ClientResponse, ResponseFrame};
+use crate::client::later::Chunk;
 use crate::client::messages::{Hint, Response};
+use crate::client::usual_frames::expect_one_partition;
 use crate::client::wire::{self};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::protocol::Api;
 use crate::protocol::codec::{RequestStart, skip_client_id};
+use crate::protocol::errors::{NONE, OFFSET_OUT_OF_RANGE};
 use crate::protocol::fields::{Fields, NO_TAGS, NULL, ONE_ELEMENT};
+use crate::sim::observe::snapshot_frames::ChunkRequest;
 use crate::time::Timestamp;
 
 /// The request in a frame; `None` if no client of a workload sends such a frame.
 pub fn request(frame: &[u8]) -> Option<ClientRequest> {
     let RequestStart { key, version, .. } = RequestStart::parse(frame).ok()?;
-    let (api, mut fields) = (Api::find(key)?, Fields { rest: frame });
+    let Some(api) = Api::find(key) else {
+        return ChunkRequest::parse(frame).map(|asked| ClientRequest::for_snapshot(Some(asked.epoch)));
+    };
+    let mut fields = Fields { rest: frame };
     skip_client_id(&mut fields)?;
     fields.expect(NO_TAGS)?;
     match api {
@@ -43,14 +50,19 @@ pub struct ToClient<'a>(pub &'a Bytes);
 
 impl ResponseFrame for ToClient<'_> {
     fn read(&self, request: &ClientRequest) -> Option<ClientResponse> {
+        let named = |leader, epoch| Some((Epoch::from_i32(epoch)?, ReplicaId::from_i32(leader)));
         let api = match request {
+            _ if request.is_for_snapshot() => {
+                let (_, Chunk { error, leader, .. }) = Chunk::parse(self.0)?;
+                let leader = leader.and_then(|(leader, epoch)| named(leader, epoch));
+                return Some(ClientResponse { error, leader, high_watermark: None });
+            }
             ClientRequest::Produce { .. } => Api::Produce,
             ClientRequest::Fetch { .. } => Api::Fetch,
             ClientRequest::ListOffsets { .. } => Api::ListOffsets,
             ClientRequest::Metadata => Api::Metadata,
             ClientRequest::ApiVersions | ClientRequest::InitProducerId => return None,
         };
-        let named = |leader, epoch| Some((Epoch::from_i32(epoch)?, ReplicaId::from_i32(leader)));
         let hinted = |hint: Option<Hint>| hint.and_then(|hint| named(hint.leader, hint.epoch));
         let (error, leader, high_watermark) = match wire::decode(api, api.spoken().1, self.0).ok()?.1 {
             Response::Produce { error, hint, .. } => (error, hinted(hint), None),
@@ -62,6 +74,18 @@ impl ResponseFrame for ToClient<'_> {
             Response::ApiVersions { .. } | Response::InitProducerId { .. } => return None,
         };
         Some(ClientResponse { error, leader, high_watermark })
+    }
+
+    /// No response of another API begins as that of a Fetch does.
+    fn refused_below(&self) -> Option<Offset> {
+        let mut fields = Fields { rest: self.0 };
+        let _correlation_tags_and_throttle_time = fields.bytes(9)?;
+        let (NONE, _session) = (fields.i16()?, fields.i32()?) else { return None };
+        expect_one_partition(&mut fields)?;
+        let (OFFSET_OUT_OF_RANGE, _high_watermark_and_stable_offset) = (fields.i16()?, fields.bytes(16)?) else {
+            return None;
+        };
+        Offset::from_i64(fields.i64()?)
     }
 }
 

@@ -1,5 +1,6 @@
 //! Shows the judge the input of each step of kraftbed's own node, with the node's clock and the state of its disk.
 
+use std::rc::Rc;
 use std::time::Duration;
 
 use crate::check::{Inbound, NodeSettings, ObservedEvent, Step, StepInput};
@@ -11,6 +12,7 @@ use crate::protocol::codec::client_id;
 use crate::raft::RoleKind;
 use crate::sim::HostId;
 use crate::sim::observe::client_frames;
+use crate::sim::observe::snapshot_frames::{SnapshotFrame, as_fetch_response};
 use crate::sim::world::World;
 use crate::time::Now;
 
@@ -40,9 +42,10 @@ impl World<'_> {
     /// Shows the input that a node is about to handle.
     pub(crate) fn show_input(&mut self, host: HostId, now: Now, input: &Input) {
         let state = &self.hosts[host.index()];
+        let as_fetch = self.as_fetch(host, input);
         let step = Step {
             now,
-            input: self.read_input(host, input),
+            input: self.read_input(host, as_fetch.as_ref().unwrap_or(input)),
             was_paused: state.is_paused || state.effort.has_just_continued(self.now),
             is_writing: !state.disk.is_idle(),
             is_reading: state.loads.count() > 0 || matches!(input, Input::Loaded { .. }),
@@ -70,6 +73,19 @@ impl World<'_> {
             return false;
         };
         client < self.clients.len() || client_id(frame) == FLOOD_CLIENT
+    }
+
+    /// The Fetch that stands for this input, if it is a FetchSnapshot between nodes or its response.
+    fn as_fetch(&self, host: HostId, input: &Input) -> Option<Input> {
+        let &Input::Frame { connection, ref frame } = input else { return None };
+        let decoded = match SnapshotFrame::received(connection, frame)? {
+            SnapshotFrame::Request(asked) => {
+                DecodedFrame::Request(Rc::new(asked.is_of_replica().then(|| asked.as_fetch())?))
+            }
+            SnapshotFrame::Response { chunk, .. } => DecodedFrame::Response(Rc::new(as_fetch_response(&chunk))),
+        };
+        let is_client = self.network.peer(host, connection).is_some_and(|peer| peer.index() >= self.hosts.len());
+        (!is_client).then(|| Input::PeerFrame { connection, frame: frame.clone(), decoded })
     }
 
     fn read_input<'a>(&self, host: HostId, input: &'a Input) -> StepInput<'a> {

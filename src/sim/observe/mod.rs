@@ -25,3 +25,4 @@ pub mod peer_requests;
 pub mod recorder;
 pub(crate) mod replay;
 pub mod run_judge;
+pub(crate) mod snapshot_frames;

@@ -11,6 +11,7 @@ use crate::node::wire::peer_request::{self, DecodedFrame, PeerRequest};
 use crate::protocol::ConnectionId;
 use crate::raft::message::Response;
 use crate::sim::HostId;
+use crate::sim::observe::snapshot_frames::{SnapshotFrame, as_fetch_response};
 use crate::trace::phrase;
 
 pub use crate::compat::sim::peer_requests::*;
@@ -51,6 +52,27 @@ impl PeerRequests {
                 PeerMessage::Answered(asked, Rc::new(response))
             }
             None => PeerMessage::Nothing,
+        }
+    }
+
+    /// A FetchSnapshot or its response leaves a node. Returns the Fetch that stands for it.
+    pub(crate) fn hear_snapshot(
+        &mut self,
+        host: HostId,
+        connection: ConnectionId,
+        frame: &SnapshotFrame,
+    ) -> PeerMessage {
+        match frame {
+            SnapshotFrame::Request(asked) => PeerMessage::Asked(Rc::new(asked.as_fetch())),
+            SnapshotFrame::Response { correlation, chunk } => {
+                let is_next = |waiting: &&mut VecDeque<Rc<PeerRequest>>| {
+                    waiting.front().is_some_and(|asked| asked.correlation == *correlation)
+                };
+                let asked = self.waiting.get_mut(&(host, connection)).filter(is_next).and_then(VecDeque::pop_front);
+                asked.map_or(PeerMessage::Nothing, |asked| {
+                    PeerMessage::Answered(asked, Rc::new(as_fetch_response(chunk)))
+                })
+            }
         }
     }
 

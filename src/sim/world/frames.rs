@@ -7,7 +7,8 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
-use crate::check::{Inbound, ObservedEvent, Outbound};
+use crate::check::{Inbound, ObservedEvent, Outbound, Report};
+use crate::log::FileName;
 use crate::node::Input;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::protocol::{ConnectionId, Frame, old_voters};
@@ -17,6 +18,7 @@ use crate::sim::HostId;
 use crate::sim::network::{Arrival, Packet};
 use crate::sim::observe::client_frames::ToClient;
 use crate::sim::observe::peer_requests::{PeerMessage, describe_answer};
+use crate::sim::observe::snapshot_frames::{SnapshotFrame, as_fetch_response};
 use crate::sim::world::World;
 use crate::sim::world::context::context;
 use crate::trace::{EventKind, Place, phrase};
@@ -32,12 +34,18 @@ impl World<'_> {
         let (to, from) = (self.place(arrival.host), self.place(arrival.from));
         if let Packet::Frame { bytes, sent, decoded } = &arrival.parcel {
             self.recorder.caused_by(*sent);
-            let described = || match decoded {
-                Some(DecodedFrame::Request(asked)) => phrase::request(&asked.request),
+            let is_unread = decoded.is_none() && arrival.from.max(arrival.host).index() < self.hosts.len();
+            let of_snapshot = is_unread.then(|| SnapshotFrame::received(arrival.connection, bytes)).flatten();
+            let described = || match (decoded, &of_snapshot) {
+                (Some(DecodedFrame::Request(asked)), _) => phrase::request(&asked.request),
+                (_, Some(frame @ SnapshotFrame::Request(_))) => frame.describe(),
                 _ if arrival.connection.is_outbound() => describe_answer(bytes),
                 _ => PeerMessage::Nothing.describe(bytes),
             };
             self.recorder.begin(self.now, to, || EventKind::Received { from, what: described() });
+            if let Some(frame) = &of_snapshot {
+                self.snapshot_frame_arrives(&arrival, frame);
+            }
             match decoded {
                 Some(DecodedFrame::Request(asked)) => {
                     self.peer_requests.delivered(arrival.host, arrival.connection, Rc::clone(asked));
@@ -74,15 +82,60 @@ impl World<'_> {
         self.node_step(arrival.host, input);
     }
 
+    fn snapshot_frame_arrives(&mut self, arrival: &Arrival, frame: &SnapshotFrame) {
+        let Arrival { host, connection, .. } = *arrival;
+        match frame {
+            SnapshotFrame::Request(asked) => {
+                self.settle.follow_download(arrival.from, asked.place(), self.now);
+                self.peer_requests.delivered(host, connection, Rc::new(asked.as_fetch()));
+            }
+            SnapshotFrame::Response { chunk, .. } => {
+                self.show_outbound(host, connection, Outbound::Received { response: &as_fetch_response(chunk) });
+            }
+        }
+    }
+
     /// Shows a frame to the judge, and puts it on the network.
     pub(crate) fn node_sends(&mut self, host: HostId, connection: ConnectionId, frame: Frame) {
         let bytes = frame.into_payload();
-        let heard = self.peer_requests.hear(host, connection, &bytes);
         let peer = self.network.peer(host, connection);
+        let is_to_client = peer.is_some_and(|peer| peer.index() >= self.hosts.len());
+        let of_snapshot = (!is_to_client).then(|| SnapshotFrame::sent(connection, &bytes)).flatten();
+        let heard = match &of_snapshot {
+            Some(frame) => self.peer_requests.hear_snapshot(host, connection, frame),
+            None => self.peer_requests.hear(host, connection, &bytes),
+        };
+        self.show_message(host, connection, &heard);
+        if let (Some(SnapshotFrame::Request(asked)), Some(_)) = (&of_snapshot, self.hosts[host.index()].node()) {
+            let mut files = self.hosts[host.index()].disk.listing().into_iter();
+            let written_bytes =
+                files.find(|(file, _)| *file == FileName::FETCHED_SNAPSHOT).map_or(0, |(_, length)| length);
+            let report = Report::ChunkRequested { position: asked.place().1.unsigned_abs(), written_bytes };
+            self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+        }
+        match peer {
+            _ if is_to_client => self.show_inbound(host, connection, Inbound::Responded(&ToClient(&bytes))),
+            Some(peer) if self.foreign_nodes.has_any() => self.continue_exchange(host, peer, &bytes),
+            _ => {}
+        }
+        let to = peer.map_or(Place::World, |peer| self.place(peer));
+        let place = self.place(host);
+        let described = || match (&of_snapshot, &heard) {
+            (Some(frame), _) => frame.describe(),
+            (_, PeerMessage::Nothing) if !connection.is_outbound() => describe_answer(&bytes),
+            _ => heard.describe(&bytes),
+        };
+        let sent = self.recorder.record(self.now, place, || EventKind::Sent { to, what: described() });
+        let decoded = heard.into_decoded().filter(|_| of_snapshot.is_none());
+        self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded });
+    }
+
+    /// Shows the judge a message to a replica.
+    fn show_message(&mut self, host: HostId, connection: ConnectionId, heard: &PeerMessage) {
         let without_offset;
-        let what = match &heard {
+        let what = match heard {
             // A request of a node to itself, which Kafka sends as well, promises nothing to others.
-            _ if peer == Some(host) => None,
+            _ if self.network.peer(host, connection) == Some(host) => None,
             PeerMessage::Asked(asked) => match &asked.request {
                 // Kafka's brokers do not sync what they fetch, and no leader counts their copy: the offset promises nothing.
                 Request::Fetch(fetch) if self.foreign_nodes.hello(host).is_some() && !self.roster.is_voter(host) => {
@@ -99,7 +152,7 @@ impl World<'_> {
         if let Some(what) = what {
             self.run_judge.see(&self.hosts, self.now, Some(host), what);
         }
-        if let PeerMessage::Asked(asked) = &heard {
+        if let PeerMessage::Asked(asked) = heard {
             let pause = shortest_pause(&self.plan.settings);
             self.show_outbound(
                 host,
@@ -107,29 +160,13 @@ impl World<'_> {
                 Outbound::Sent { request: &asked.request, version: asked.version, pause },
             );
         }
-        if let PeerMessage::Answered(asked, response) = &heard
+        if let PeerMessage::Answered(asked, response) = heard
             && matches!(asked.request, Request::Fetch(_))
             && response.error == ErrorCode::NotLeaderOrFollower
         {
             // Kafka fetches again without a backoff until a leader is elected. The limit of steps bounds that search.
             self.end_exchange(host);
         }
-        match peer {
-            Some(peer) if peer.index() >= self.hosts.len() => {
-                self.show_inbound(host, connection, Inbound::Responded(&ToClient(&bytes)));
-            }
-            Some(peer) if self.foreign_nodes.has_any() => self.continue_exchange(host, peer, &bytes),
-            _ => {}
-        }
-        let to = peer.map_or(Place::World, |peer| self.place(peer));
-        let place = self.place(host);
-        let described = || match heard {
-            PeerMessage::Nothing if !connection.is_outbound() => describe_answer(&bytes),
-            _ => heard.describe(&bytes),
-        };
-        let sent = self.recorder.record(self.now, place, || EventKind::Sent { to, what: described() });
-        let parcel = Packet::Frame { bytes, sent, decoded: heard.into_decoded() };
-        self.network.send(context!(self), host, connection, parcel);
     }
 
     /// The response of an old voter, if this frame is another node's ApiVersions request to it. The node does not get such a

@@ -4,13 +4,15 @@
 //!   only if it names no leader.
 //! - A node that leads from the request until the response does not deny it. It refuses exactly the epochs that differ from its own,
 //!   reports no timeout before the client's timeout, and no lower high watermark than it had at the request.
+//! - Such a node refuses a Fetch below the start that it had at the request, and names that start or a later one. It says of no
+//!   other offset within its log that it is out of range. `honest_clients_are_served` judges that the start is not too high.
 //! - A leader tells the end of its log only after a majority has fetched since the request (R10).
 
 use std::cmp::Ordering;
 
 use crate::check::kinds::clients::Kind;
 use crate::check::{ClientRequest, ClientResponse, Mirror, State};
-use crate::ids::{Epoch, ReplicaId};
+use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::message::ErrorCode;
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
@@ -29,16 +31,17 @@ pub(super) struct Unanswered {
     pub state: Option<State>,
 }
 
-/// Judges a response that leaves now. `fetched` has the time of each replica's last fetch.
+/// Judges a response that leaves now. `fetched` has the time of each replica's last fetch. `start` is the start of the log
+/// that a refusal names.
 pub(super) fn judge(
     node: &Mirror,
     fetched: &[Instant],
     asked: &Unanswered,
-    response: &ClientResponse,
+    (response, start): (&ClientResponse, Option<Offset>),
 ) -> Result<(), Kind> {
     let of_leader = || {
         let leader = asked.state.filter(|state| state.role == RoleKind::Leader)?;
-        untrue_of_leader(node, &leader, asked, response)
+        untrue_of_leader(node, &leader, asked, response).or_else(|| untrue_range(&leader, asked, response.error, start))
     };
     let found = response.leader.and_then(|named| untrue_name(node, asked, response.error, named)).or_else(of_leader);
     let found = found.or_else(|| unconfirmed(node, fetched, asked).filter(|_| response.error == 0));
@@ -83,13 +86,30 @@ fn untrue_of_leader(node: &Mirror, leader: &State, asked: &Unanswered, response:
         {
             "refuses an older epoch as fenced, a later one as unknown, and not its own"
         }
-        ClientRequest::Fetch { .. } if error == 0 && response.high_watermark < leader.high_watermark => {
+        ClientRequest::Fetch { .. }
+            if error == 0 && response.high_watermark < leader.high_watermark && !asked.request.is_for_snapshot() =>
+        {
             let told = response.high_watermark.map_or("no high watermark".into(), |to| format!("high watermark {to}"));
             return Some(("reports no lower high watermark than it has", told));
         }
         _ => return None,
     };
     Some((rule, format!("error {error}")))
+}
+
+/// `leader` is the state at the request. The start may have passed the offset since.
+fn untrue_range(leader: &State, asked: &Unanswered, error: i16, start: Option<Offset>) -> Option<Broken> {
+    let ClientRequest::Fetch { from, .. } = asked.request else { return None };
+    let is_outside = error == ErrorCode::OffsetOutOfRange.code();
+    let rule = match () {
+        () if from < leader.log_start && (error == 0 || (is_outside && start < Some(leader.log_start))) => {
+            "refuses an offset below the start of its log, and names that start"
+        }
+        () if is_outside && from <= leader.log_end && start <= Some(from) => "serves every offset of its log",
+        () => return None,
+    };
+    let start = start.map_or("no start".into(), |start| format!("start {start}"));
+    Some((rule, format!("error {error} and {start} for offset {from}")))
 }
 
 fn unconfirmed(node: &Mirror, fetched: &[Instant], asked: &Unanswered) -> Option<Broken> {
