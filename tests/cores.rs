@@ -8,6 +8,8 @@
 mod mistakes;
 #[path = "cores/patches.rs"]
 mod patches;
+#[path = "cores/snapshots.rs"]
+mod snapshots;
 #[path = "support/swarm.rs"]
 mod swarm;
 #[path = "cores/upgrade.rs"]
@@ -20,7 +22,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use kraftbed::campaign::{Known, Library, Named};
-use kraftbed::foreign::{built_in, fit, open, run};
+use kraftbed::foreign::{built_in, fit, fit_full, open, run, run_full};
 use kraftbed::history::Outcome as Answer;
 use kraftbed::outcome::{Outcome, Verdict};
 use kraftbed::plain::word;
@@ -163,7 +165,7 @@ fn kafka_and_ours_commit_in_one_quorum_whoever_leads() {
 fn play_shipped(name: &str, core: &str, seed: u64) -> Finished {
     let mut named = Library::new(format!("{ROOT}/scenarios")).find(name).expect("a scenario").remove(0);
     named.scenario.set_core(core);
-    run(&fit(named.scenario.draw(seed, &named.name)), RunOptions::default())
+    run_full(&fit_full(named.scenario.draw_full(seed, &named.name)), RunOptions::default())
 }
 
 /// The JDKs from 17 on beside the one on the path, and those in `KRAFTBED_JDKS`.
@@ -269,7 +271,7 @@ fn every_command_of_the_page_shows_its_finding_and_the_cure_takes_it_away() {
         let mut named = library.find(scenario).expect("a scenario").remove(0);
         named.scenario.set_core(core);
         let run = |named: &Named| -> Result<_, Infallible> {
-            Ok(Some(run(&fit(named.scenario.draw(seed, &named.name)), RunOptions::default()).outcome))
+            Ok(Some(run_full(&fit_full(named.scenario.draw_full(seed, &named.name)), RunOptions::default()).outcome))
         };
         let Ok(Some(cured)) = known.run(&named, run) else { panic!("{finding}: no run") };
         let is_shown =

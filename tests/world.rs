@@ -14,6 +14,8 @@ mod commands;
 mod core_log;
 #[path = "world/core_settings.rs"]
 mod core_settings;
+#[path = "world/core_snapshots.rs"]
+mod core_snapshots;
 #[path = "world/cores.rs"]
 mod cores;
 #[path = "world/decisions.rs"]

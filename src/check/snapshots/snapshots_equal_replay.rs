@@ -33,7 +33,8 @@ impl BuiltIn for SnapshotsEqualReplay {
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let found = match seen.report() {
             Some(Report::SnapshotNamed { id, content: Err(error), .. }) => {
-                Some(Kind::SnapshotUnreadable { file: FileName::Snapshot(*id), error: error.to_string() })
+                let unreadable = Kind::SnapshotUnreadable { file: FileName::Snapshot(*id), error: error.to_string() };
+                misplaced(seen, *id).or(Some(unreadable))
             }
             Some(Report::SnapshotNamed { id, content: Ok(snapshot), replayed }) => {
                 misplaced(seen, *id).or_else(|| difference(snapshot, replayed.as_ref()?))

@@ -7,6 +7,7 @@ use crate::client::{Kind, Reads};
 use crate::log::FileName;
 use crate::scenario::FaultKind;
 use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
+use crate::scenario::log_start::Comparisons;
 use crate::scenario::plan::{Action, Plan, Target, Work};
 use crate::sim::HostId;
 use crate::sim::foreign::core::{Core, CoreError, Rule};
@@ -154,7 +155,14 @@ impl Cores {
             return Some("the scenario plants a bug into kraftbed's own core, which plays no node".to_owned());
         }
         let triggers = plan.steps.iter().filter_map(|step| step.trigger.when.as_ref());
-        let waits = triggers.chain(&plan.until).any(|condition| condition.elapsed.is_none());
+        let mut conditions = triggers.chain(&plan.until);
+        let is_about_start = |it: Comparisons<'_>| it.log_start_over.is_some() || it.log_start_ahead_of.is_some();
+        if let Some(Hello { name, .. }) = self.without_snapshots()
+            && conditions.clone().map(Comparisons::of).any(is_about_start)
+        {
+            return Some(format!("the scenario waits until a log is cleaned, and {name} has no snapshots"));
+        }
+        let waits = conditions.any(|condition| condition.elapsed.is_none());
         let counts = plan.expect.leader_changes.is_some();
         let names = plan.steps.iter().flat_map(|step| &step.bind).any(|(_, target)| needs_leader(target));
         // Without a leader, such a step would do nothing, and the run would pass.
@@ -168,6 +176,11 @@ impl Cores {
         let shown = self.evidence();
         let missing = needs.into_iter().find(|&(is_needed, needed, _)| is_needed && !shown.has(needed));
         missing.map(|(_, _, what)| format!("the scenario {what}, which the core does not tell"))
+    }
+
+    /// A core that plays a node, and lacks the feature `snapshots`.
+    fn without_snapshots(&self) -> Option<&Hello> {
+        self.players().find(|(core, _)| !self.cores[*core].has(Feature::Snapshots)).map(|(_, hello)| hello)
     }
 
     /// The cores that play nodes.
@@ -253,6 +266,11 @@ impl<'c> ForeignNodes<'c> {
         self.core(host).is_some_and(|core| core.has(feature))
     }
 
+    /// Whether every node can install snapshots, also after an upgrade. Otherwise no node may clean its log.
+    pub(crate) fn all_have_snapshots(&self) -> bool {
+        self.cores.as_ref().is_none_or(|cores| cores.without_snapshots().is_none())
+    }
+
     /// Whether a node tells the end of its log. Another core may not.
     pub fn is_log_end_told(&self, host: HostId) -> bool {
         self.hello(host).is_none_or(|hello| hello.view.contains(&Fact::LogEnd))
@@ -296,6 +314,13 @@ impl<'c> ForeignNodes<'c> {
             _ => true,
         };
         self.questions.push_back(Question { host, incarnation, kind: message.kind, now, core, line: message.line() });
+    }
+
+    /// Adds fields to the message of the last question.
+    pub(super) fn extend_question(&mut self, fields: &[u8]) {
+        let line = &mut self.questions.back_mut().expect("invariant: the caller has asked").line;
+        let end = line.split_off(line.len() - "}]".len());
+        line.extend(fields.iter().chain(&end));
     }
 
     /// Whether a question to a core has no answer yet.

@@ -8,6 +8,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use crate::digest::Digest;
+use crate::sim::foreign::blob::Blob;
 
 /// An optional part of the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,10 +21,13 @@ pub(crate) enum Feature {
     Listener,
     /// The core votes, resigns and hands over as KIP-595 says.
     Elections,
+    /// The core takes snapshots, cleans its log and sends snapshots to its peers, if the `settings` of `start` ask for it.
+    Snapshots,
 }
 
 impl Feature {
-    pub(crate) const ALL: &[Feature] = &[Feature::Log, Feature::Recovery, Feature::Listener, Feature::Elections];
+    pub(crate) const ALL: &[Feature] =
+        &[Feature::Log, Feature::Recovery, Feature::Listener, Feature::Elections, Feature::Snapshots];
 
     /// Its name in `features`.
     pub(crate) fn name(self) -> &'static str {
@@ -32,6 +36,7 @@ impl Feature {
             Feature::Recovery => "recovery",
             Feature::Listener => "listener",
             Feature::Elections => "elections",
+            Feature::Snapshots => "snapshots",
         }
     }
 
@@ -60,18 +65,43 @@ pub(crate) enum FeatureOutput {
         #[serde(default)]
         leader: Option<u32>,
     },
+    /// A step in the life of a snapshot, which has `size` bytes by then.
+    Snapshot {
+        event: SnapshotEvent,
+        end: u64,
+        epoch: u32,
+        #[serde(default)]
+        size: u64,
+    },
+    /// The state machine is replaced by that of a snapshot.
+    Restored {
+        end: u64,
+        epoch: u32,
+        #[serde(default)]
+        values: Vec<Blob>,
+    },
+    /// The log begins at this offset from now on.
+    Cleaned { start: u64 },
+}
+
+/// The `event` of the output `snapshot`.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum SnapshotEvent {
+    Saved,
+    Downloading,
+    Abandoned,
+    Installing,
+    Installed,
 }
 
 impl FeatureOutput {
     /// The `type` of each variant.
-    pub(super) const TYPES: &[&str] = &["log", "leadership"];
+    pub(super) const TYPES: &[&str] = &["log", "leadership", "snapshot", "restored", "cleaned"];
 
     /// Whether it does something, or tells something new, for `no_busy_loop`.
     pub(super) fn is_effect(&self) -> bool {
-        match self {
-            FeatureOutput::Log { .. } => false,
-            FeatureOutput::Leadership { .. } => true,
-        }
+        !matches!(self, FeatureOutput::Log { .. })
     }
 
     /// Adds its content to the checksum of an answer.
@@ -82,6 +112,20 @@ impl FeatureOutput {
                 digest.bytes(b"leadership");
                 digest.word(u64::from(*epoch));
                 digest.word(leader.map_or(u64::MAX, u64::from));
+            }
+            FeatureOutput::Snapshot { event, end, epoch, size } => {
+                digest.bytes(b"snapshot");
+                [*event as u64, *end, u64::from(*epoch), *size].into_iter().for_each(|word| digest.word(word));
+            }
+            FeatureOutput::Restored { end, epoch, values } => {
+                digest.bytes(b"restored");
+                digest.word(*end);
+                digest.word(u64::from(*epoch));
+                values.iter().for_each(|value| digest.bytes(&value.0));
+            }
+            FeatureOutput::Cleaned { start } => {
+                digest.bytes(b"cleaned");
+                digest.word(*start);
             }
         }
     }

@@ -6,6 +6,8 @@
 //!
 //! A core may also write entries of its own into its log. Their offsets are filled with control batches, because consumers
 //! expect no gaps. Each offset has its own batch, so that every reader gets a record in the same batch.
+//!
+//! A core with snapshots no longer has the records below its start. A Fetch there gets OFFSET_OUT_OF_RANGE.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -16,9 +18,9 @@ use kafka_protocol::messages::metadata_response::{
     MetadataResponseBroker, MetadataResponsePartition, MetadataResponseTopic,
 };
 use kafka_protocol::messages::{
-    ApiVersionsResponse, BrokerId, FetchRequest, FetchResponse, InitProducerIdResponse, ListOffsetsResponse,
-    MetadataResponse, ProduceRequest, ProduceResponse, TopicName, fetch_response, list_offsets_response,
-    produce_response,
+    ApiVersionsResponse, BrokerId, FetchRequest, FetchResponse, InitProducerIdResponse, ListOffsetsRequest,
+    ListOffsetsResponse, MetadataResponse, ProduceRequest, ProduceResponse, TopicName, fetch_response,
+    list_offsets_response, produce_response,
 };
 use kafka_protocol::protocol::Encodable;
 
@@ -29,6 +31,7 @@ use crate::node::serve::errors;
 use crate::node::wire::translate;
 use crate::protocol::codec::RequestStart;
 use crate::protocol::connection::{Inbound, Slot};
+use crate::protocol::special::EARLIEST;
 use crate::protocol::{Api, ConnectionId, Frame, Software, codec, schema};
 use crate::record::{BatchBuilder, ControlRecord, RecordBatch};
 use crate::time::Timestamp;
@@ -47,6 +50,7 @@ pub struct Gateway {
     waiting: BTreeMap<u64, Waiting>,
     /// The number of the last request to the core.
     core_requests: u64,
+    log_start: Offset,
 }
 
 /// A request of the gateway to the core, on behalf of a client.
@@ -81,13 +85,26 @@ struct Waiting {
     from: Offset,
     /// Whether this is a Produce with `acks=0`, which gets no response.
     is_silent: bool,
+    /// Whether this is a ListOffsets for the start of the log.
+    is_earliest: bool,
 }
 
 impl Gateway {
     /// The gateway of node `id`. `nodes` are the endpoints of all nodes, in the order of their ids.
     pub fn new(id: ReplicaId, nodes: Vec<Endpoint>, topic: &str) -> Gateway {
         let topic = TopicName(translate::text(topic));
-        Gateway { id, nodes, topic, inbound: BTreeMap::new(), waiting: BTreeMap::new(), core_requests: 0 }
+        let (inbound, waiting) = (BTreeMap::new(), BTreeMap::new());
+        Gateway { id, nodes, topic, inbound, waiting, core_requests: 0, log_start: Offset::ZERO }
+    }
+
+    /// The core can no longer tell the records below this offset.
+    pub(crate) fn raise_start(&mut self, to: Offset) {
+        self.log_start = self.log_start.max(to);
+    }
+
+    /// The first offset that clients can read.
+    pub(crate) fn log_start(&self) -> Offset {
+        self.log_start
     }
 
     /// Handles a new connection of a client.
@@ -135,7 +152,9 @@ impl Gateway {
         };
         if let Some((from, core_request)) = core_request {
             self.core_requests += 1;
-            self.waiting.insert(self.core_requests, Waiting { connection, slot, start, api, from, is_silent });
+            let is_earliest = api == Api::ListOffsets && timestamp_of(&start, frame) == Some(EARLIEST);
+            let waiting = Waiting { connection, slot, start, api, from, is_silent, is_earliest };
+            self.waiting.insert(self.core_requests, waiting);
             return Some((self.core_requests, core_request));
         }
         if is_silent {
@@ -164,8 +183,7 @@ impl Gateway {
             Done::Appended { at } => check_offset(*at),
             Done::Read { records, end } => {
                 check_offset(*end)?;
-                let fetch = self.waiting.get(&number).filter(|waiting| waiting.api == Api::Fetch);
-                fetch.map_or(Ok(()), |fetch| check_read(fetch.from, records, *end))
+                self.fetch_offset(number).map_or(Ok(()), |from| check_read(from, records, *end))
             }
             Done::Failed { .. } => Ok(()),
         }
@@ -173,15 +191,20 @@ impl Gateway {
 
     /// The offsets that the result of a read covers, if the request with this number is a Fetch.
     pub(crate) fn fetched(&self, number: u64, records: &[(Offset, Bytes)], end: Offset) -> Option<Range<Offset>> {
+        Some(self.fetch_offset(number)?..end_of_read(records, end))
+    }
+
+    /// The offset of the request with this number, if it is a Fetch that is not below the start.
+    fn fetch_offset(&self, number: u64) -> Option<Offset> {
         let fetch = self.waiting.get(&number).filter(|waiting| waiting.api == Api::Fetch)?;
-        Some(fetch.from..end_of_read(records, end))
+        Some(fetch.from).filter(|from| *from >= self.log_start)
     }
 
     /// Answers the client whose request the core has carried out. Returns false if no request with this number is
     /// under way, or if the result does not fit it.
     pub fn on_done(&mut self, number: u64, done: Done, out: &mut Vec<Output>) -> bool {
         let Some(waiting) = self.waiting.remove(&number) else { return false };
-        let Waiting { connection, slot, start, api, from, is_silent } = waiting;
+        let Waiting { connection, slot, start, api, from, is_silent, is_earliest } = waiting;
         if is_silent && self.has(connection) {
             match done {
                 Done::Appended { .. } => self.answer(connection, slot, None, out),
@@ -193,12 +216,16 @@ impl Gateway {
         let frame = match (api, done) {
             (Api::Produce, Done::Appended { at }) => respond(api, &start, &produced(&self.topic, at, errors::NONE)),
             (Api::Fetch, Done::Read { records, end }) => {
-                let batches = batches(from, &records, end);
-                let response = fetched(&self.topic, errors::NONE, end.as_i64());
+                let (error, batches) = match from < self.log_start {
+                    true => (errors::OFFSET_OUT_OF_RANGE, Vec::new()),
+                    false => (errors::NONE, batches(from, &records, end)),
+                };
+                let response = fetched(&self.topic, error, end.as_i64(), self.log_start);
                 codec::encode_fetch_response(start.version, start.correlation, &response, Some((0, 0)), &batches)
             }
             (Api::ListOffsets, Done::Read { end, .. }) => {
-                respond(api, &start, &listed(&self.topic, errors::NONE, end.as_i64()))
+                let offset = if is_earliest { self.log_start } else { end };
+                respond(api, &start, &listed(&self.topic, errors::NONE, offset.as_i64()))
             }
             (_, Done::Failed { code }) => refusal(api, &start, &self.topic, error_of(code)),
             // The result does not fit the request.
@@ -279,6 +306,13 @@ fn position_of(start: &RequestStart, frame: &Bytes) -> Option<Offset> {
     Offset::from_i64(asked.topics.first()?.partitions.first()?.fetch_offset)
 }
 
+/// The time that a ListOffsets asks for.
+fn timestamp_of(start: &RequestStart, frame: &Bytes) -> Option<i64> {
+    let asked: ListOffsetsRequest =
+        codec::decode_request(Api::ListOffsets, &schema::LIST_OFFSETS_REQUEST, start.version, frame).ok()?;
+    Some(asked.topics.first()?.partitions.first()?.timestamp)
+}
+
 fn check_offset(at: Offset) -> Result<(), String> {
     match at.0 < INTEGERS_END {
         true => Ok(()),
@@ -328,7 +362,7 @@ fn refusal(api: Api, start: &RequestStart, topic: &TopicName, error: i16) -> Fra
     match api {
         Api::Produce => respond(api, start, &produced(topic, Offset::ZERO, error)),
         Api::Fetch => {
-            let response = fetched(topic, error, -1);
+            let response = fetched(topic, error, -1, Offset::ZERO);
             codec::encode_fetch_response(start.version, start.correlation, &response, None, &[])
         }
         _ => respond(api, start, &listed(topic, error, -1)),
@@ -342,11 +376,12 @@ fn produced(topic: &TopicName, at: Offset, error: i16) -> ProduceResponse {
     ProduceResponse::default().with_responses(vec![topic.with_partition_responses(vec![partition])])
 }
 
-fn fetched(topic: &TopicName, error: i16, high_watermark: i64) -> FetchResponse {
+fn fetched(topic: &TopicName, error: i16, high_watermark: i64, log_start: Offset) -> FetchResponse {
     let partition = fetch_response::PartitionData::default()
         .with_error_code(error)
         .with_high_watermark(high_watermark)
         .with_last_stable_offset(high_watermark)
+        .with_log_start_offset(if log_start > Offset::ZERO { log_start.as_i64() } else { -1 })
         .with_aborted_transactions(Some(Vec::new()));
     let topic = fetch_response::FetchableTopicResponse::default().with_topic(topic.clone());
     FetchResponse::default().with_responses(vec![topic.with_partitions(vec![partition])])

@@ -4,7 +4,6 @@ use std::collections::VecDeque;
 
 use bytes::{BufMut, Bytes, BytesMut};
 
-use crate::check::ObservedEvent;
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, uuid_to_text};
 use crate::log::file::Directory;
 use crate::log::{DiskSeq, FileName, FileOp, QueuedOp, QuorumState};
@@ -53,8 +52,11 @@ impl World<'_> {
         let config = node_config(plan, host);
         let nodes: Vec<Endpoint> = self.roster.nodes().map(|node| listener(node).endpoint).collect();
         let gateway = Gateway::new(config.raft.id, nodes, &config.topic);
-        let state = &mut self.hosts[host.index()];
         let mut node = Foreign::new(&config, gateway);
+        node.application = self.new_application(host, &config);
+        let mut settings = settings_for(plan, &core);
+        self.add_snapshot_settings(&mut settings);
+        let state = &mut self.hosts[host.index()];
         let hello = self.foreign_nodes.hello(host);
         node.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
         node.told = hello.filter(|hello| hello.records == Records::New).map(|_| ToldRecords::default());
@@ -68,7 +70,7 @@ impl World<'_> {
             seed: state.incarnation_prng(plan).word() >> 11,
             voters: &self.roster.voters().iter().map(|voter| voter.0).collect::<Vec<u32>>(),
             observers: &self.roster.observers().map(|observer| observer.0).collect::<Vec<u32>>(),
-            settings: settings_for(plan, &core),
+            settings,
             files: contents.collect(),
             cluster_id: config.cluster_id.to_string(),
             directory_id: uuid_to_text(state.meta(plan).directory_id.0),
@@ -109,6 +111,7 @@ impl World<'_> {
     }
 
     fn drain_inbox(&mut self, host: HostId) {
+        self.ask_for_snapshot(host);
         while let Some(node) = self.foreign(host).filter(|node| !node.is_busy())
             && let Some((input, from)) = node.inbox.pop_front()
         {
@@ -279,11 +282,7 @@ impl World<'_> {
                 self.client_told(host, in_reply_to, Done::Read { records, end: Offset(end) })?;
             }
             Output::Error { in_reply_to, code, .. } => self.client_told(host, in_reply_to, Done::Failed { code })?,
-            Output::Applied { end, digest } => {
-                let what = ObservedEvent::Applied { batches: &[], end: Offset(end), machine: digest };
-                self.report_applied(host, Offset(end));
-                self.run_judge.see(&self.hosts, self.now, Some(host), what);
-            }
+            Output::Applied { end, digest } => self.on_applied(host, Offset(end), digest),
             Output::View(facts) => self.learn(host, facts)?,
             Output::Stopped {} => {
                 self.node_stopped(host);
@@ -303,6 +302,13 @@ impl World<'_> {
                 self.report_leadership(host, Epoch(epoch), leader.map(ReplicaId))
             }
             FeatureOutput::Log { level, text } => self.recorder.log(self.now, host.0, level, text),
+            FeatureOutput::Snapshot { event, end, epoch, size } => {
+                self.on_snapshot_event(host, event, self.checked_id(end, epoch)?, size);
+            }
+            FeatureOutput::Restored { end, epoch, values } => {
+                self.on_restored(host, self.checked_id(end, epoch)?, values);
+            }
+            FeatureOutput::Cleaned { start } => self.on_cleaned(host, self.checked_id(start, 0)?.end),
         }
         Ok(())
     }

@@ -5,9 +5,11 @@
 
 use std::collections::BTreeMap;
 
+use bytes::Bytes;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer, Serialize};
 
+use crate::log::SnapshotId;
 use crate::raft::RoleKind;
 use crate::scenario::FaultKind;
 use crate::sim::foreign::blob::Blob;
@@ -132,6 +134,19 @@ impl Message<'_> {
         line.0.extend_from_slice(b"}]");
         line.0
     }
+}
+
+/// The fields of the message `snapshot`, for which [`Fields`] has no variant. Each begins with a comma.
+pub(super) fn snapshot_fields(id: SnapshotId, values: Vec<Bytes>) -> Vec<u8> {
+    let mut line = Line(Vec::with_capacity(LINE_BYTES));
+    line.number(r#","end":"#, id.end.0);
+    line.number(r#","epoch":"#, id.epoch.0);
+    line.name(r#","values":["#);
+    for (number, value) in values.into_iter().enumerate() {
+        line.blob(if number > 0 { "," } else { "" }, &Blob(value));
+    }
+    line.name("]");
+    line.0
 }
 
 /// A line that is being written.

@@ -17,6 +17,7 @@
 //! - A [`Foreign`] node keeps the facts that the core told, and the inputs and outputs that wait for the disk. Outputs
 //!   are carried out in order; those behind a sync wait until the disk is done, and so do all inputs.
 //! - Clients speak Kafka's protocol to every node. [`crate::sim::foreign::gateway::Gateway`] makes appends and reads of it.
+//! - If the scenario cleans the logs, a core with Kafka's files gets the content of its `snapshots` from the simulator.
 //! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
 //!   not judged.
 
@@ -33,6 +34,7 @@ pub mod node;
 pub mod reader;
 pub(crate) mod reply;
 mod reports;
+mod snapshots;
 mod traffic;
 pub mod turns;
 mod upgrade;

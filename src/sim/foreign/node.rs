@@ -14,6 +14,7 @@ use crate::sim::HostId;
 use crate::sim::foreign::gateway::Gateway;
 use crate::sim::foreign::messages::{Fact, Facts, Output};
 use crate::sim::foreign::reply::AnyOutput;
+use crate::sim::foreign::snapshots::Application;
 use crate::time::Instant;
 
 /// A process of a foreign node.
@@ -51,6 +52,8 @@ pub struct Foreign {
     pub(crate) after_sync: VecDeque<AnyOutput>,
     /// The end of the records that its state machine has.
     pub(crate) applied: Offset,
+    /// Its state machine, if the simulator plays it.
+    pub(crate) application: Option<Box<Application>>,
     /// The quorum-state in its files when it started.
     pub(crate) quorum_at_start: Option<QuorumState>,
     /// Inputs that arrived meanwhile, with their senders.
@@ -127,6 +130,7 @@ impl Foreign {
             behind: VecDeque::new(),
             after_sync: VecDeque::new(),
             applied: Offset::ZERO,
+            application: None,
             quorum_at_start: None,
             inbox: VecDeque::new(),
             syncs: 0,
@@ -196,7 +200,7 @@ impl Foreign {
             leader: self.leader,
             vote: self.vote.map(ReplicaKey::of),
             high_watermark: self.high_watermark,
-            log_start: Offset::ZERO,
+            log_start: self.gateway.log_start(),
             flushed: self.log_end,
             log_end: self.log_end,
             last_epoch: Epoch::ZERO,

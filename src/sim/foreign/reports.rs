@@ -1,5 +1,7 @@
 //! Shows the judge what a core with the feature `listener` tells its application, and the batches of its files that belong to it.
 
+use std::ops::Range;
+
 use bytes::Bytes;
 
 use crate::check::{Evidence, Report};
@@ -9,14 +11,15 @@ use crate::sim::foreign::node::Foreign;
 use crate::sim::world::World;
 
 impl World<'_> {
-    /// The state machine has all records below `end`.
-    pub(super) fn report_applied(&mut self, host: HostId, end: Offset) {
-        let Some(node) = self.reporting(host) else { return };
-        let from = std::mem::replace(&mut node.applied, end);
-        let state = &self.hosts[host.index()];
+    /// The state machine got these offsets, and has all records below their end.
+    pub(super) fn report_applied(&mut self, host: HostId, offsets: Range<Offset>) {
+        if self.reporting(host).is_none() {
+            return;
+        }
+        let (state, end) = (&self.hosts[host.index()], offsets.end);
         let log = state.marks.view().log;
         let begins_epoch = |&index: &usize| index == 0 || log[index - 1].epoch != log[index].epoch;
-        let firsts = state.marks.indexes(from..end).filter(begins_epoch);
+        let firsts = state.marks.indexes(offsets).filter(begins_epoch);
         let firsts = firsts.filter_map(|index| state.marks.batch(&state.disk, index)).collect();
         self.run_judge.see_report(&self.hosts, self.now, host, Report::Applied { end, firsts });
     }

@@ -6,7 +6,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use crate::check::{Damage, ObservedEvent};
 use crate::log::recovery::Demand;
-use crate::log::{FileOp, QueuedOp, Recovery};
+use crate::log::{Cleanup, FileOp, QueuedOp, Recovery};
 use crate::node::Node;
 use crate::scenario::FaultKind;
 use crate::sim::HostId;
@@ -19,7 +19,7 @@ impl World<'_> {
     pub(crate) fn start(&mut self, host: HostId) {
         self.script.on_started(host);
         let is_foreign = self.foreign_nodes.hello(host).is_some();
-        self.hosts[host.index()].marks.keeps_log = !is_foreign && !self.later.snapshots.cleans;
+        self.hosts[host.index()].marks.keeps_log = !is_foreign && self.snapshot_settings().cleanup == Cleanup::Keep;
         if is_foreign {
             return self.start_foreign(host);
         }

@@ -19,8 +19,9 @@ impl World<'_> {
     /// The settings with which every node starts.
     pub(crate) fn snapshot_settings(&self) -> SnapshotSettings {
         let keys = &self.later.snapshots;
+        let cleans = keys.cleans && self.foreign_nodes.all_have_snapshots();
         SnapshotSettings {
-            cleanup: if keys.cleans { Cleanup::Delete } else { Cleanup::Keep },
+            cleanup: if cleans { Cleanup::Delete } else { Cleanup::Keep },
             snapshot_bytes: keys.snapshot_bytes(self.plan.duration),
             snapshot_interval: Some(keys.snapshot_interval),
             retention_bytes: Some(keys.retention_bytes),

@@ -34,6 +34,7 @@ final class Clients implements RaftClient.Listener<byte[]> {
     private List<Object[]> untold = new ArrayList<>();
     private final CRC32 digest = new CRC32();
     private long end;
+    private Batch<byte[]> last;
 
     Clients(int node, Outputs outputs) {
         this.node = node;
@@ -64,6 +65,11 @@ final class Clients implements RaftClient.Listener<byte[]> {
             core.resign(epoch);
     }
 
+    /** The last batch that was applied. */
+    Batch<byte[]> last() {
+        return last;
+    }
+
     @Override public void handleCommit(BatchReader<byte[]> reader) {
         try (reader) {
             while (reader.hasNext())
@@ -83,6 +89,7 @@ final class Clients implements RaftClient.Listener<byte[]> {
             offset++;
         }
         end = batch.lastOffset() + 1;
+        last = batch;
     }
 
     @Override public void handleLeaderChange(LeaderAndEpoch leader) {
@@ -96,7 +103,14 @@ final class Clients implements RaftClient.Listener<byte[]> {
     }
 
     @Override public void handleLoadSnapshot(SnapshotReader<byte[]> reader) {
-        throw new IllegalStateException("there are no snapshots");
+        List<byte[]> values = new ArrayList<>();
+        try (reader) {
+            while (reader.hasNext())
+                values.addAll(reader.next().records());
+        }
+        end = reader.lastContainedLogOffset() + 1;
+        untold.clear();
+        outputs.tell("restored", "end", end, "epoch", reader.lastContainedLogEpoch(), "values", values);
     }
 
     /** Kafka asks for it since 4.3. */

@@ -5,6 +5,7 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchSnapshotRequestData;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.network.Send;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -49,8 +50,11 @@ final class Incoming {
     private final PriorityQueue<Late> late = new PriorityQueue<>(Comparator.comparingLong(Late::at).thenComparingInt(Late::connection));
     /** The time from a response with records to its sending, in milliseconds. */
     private final IntSupplier sendDelay;
+    /** The most bytes of a snapshot in one response. Kafka has no setting for it before 4.3. */
+    private final int chunkBytes;
 
-    Incoming(Outputs outputs, Time clock, ListenerName listener, IntSupplier sendDelay) {
+    Incoming(Outputs outputs, Time clock, ListenerName listener, IntSupplier sendDelay, int chunkBytes) {
+        this.chunkBytes = chunkBytes;
         this.sendDelay = sendDelay;
         this.outputs = outputs;
         this.clock = clock;
@@ -96,6 +100,8 @@ final class Incoming {
             if (!APIS.contains(api) || !api.isVersionSupported(header.apiVersion()))
                 throw new UnsupportedVersionException(api + " " + header.apiVersion());
             ApiMessage data = Versions.parseRequest(header, request);
+            if (data instanceof FetchSnapshotRequestData chunk)
+                chunk.setMaxBytes(Math.min(chunk.maxBytes(), chunkBytes));
             RaftRequest.Inbound inbound =
                 new RaftRequest.Inbound(listener, header.correlationId(), header.apiVersion(), data, clock.milliseconds());
             Versions.handle(core, inbound).whenComplete((response, error) -> {

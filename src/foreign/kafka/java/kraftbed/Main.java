@@ -39,7 +39,7 @@ public final class Main {
         switch (message.type) {
             case "hello" -> greet();
             case "start" -> step(message, nodes);
-            case "opened", "frame", "closed", "tick", "append", "read", "resign", "shutdown" -> {
+            case "opened", "frame", "closed", "tick", "append", "read", "snapshot", "resign", "shutdown" -> {
                 if (nodes.containsKey(id))
                     step(message, nodes);
                 else
@@ -102,7 +102,7 @@ public final class Main {
         return "";
     }
 
-    private static final List<String> FEATURES = List.of("log", "recovery", "listener", "elections");
+    private static final List<String> FEATURES = List.of("log", "recovery", "listener", "elections", "snapshots");
     private static final List<String> FAULTS = List.of("cut", "cut_one_way", "isolate", "reset", "stall", "jitter", "pause", "drift",
         "kill", "power", "torn", "lost_sectors", "lost_entries", "slow_sync", "failed_sync", "kill_in_recovery", "shutdown", "resign");
 }

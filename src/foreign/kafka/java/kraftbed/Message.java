@@ -28,6 +28,8 @@ final class Message {
     int limit;
     /** A frame, or the value of a record. */
     byte[] bytes;
+    /** The records of a snapshot. */
+    final List<byte[]> values = new ArrayList<>(0);
 
     /** Reads a message behind its opening brace. */
     static Message read(JsonParser json) throws IOException {
@@ -65,6 +67,10 @@ final class Message {
             case "msg_id" -> operation = json.getIntValue();
             case "limit" -> limit = json.getIntValue();
             case "bytes", "value" -> bytes = json.getBinaryValue();
+            case "values" -> {
+                while (json.nextToken() != JsonToken.END_ARRAY)
+                    values.add(json.getBinaryValue());
+            }
             default -> json.skipChildren();
         }
     }

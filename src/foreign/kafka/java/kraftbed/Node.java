@@ -60,7 +60,8 @@ final class Node {
         boolean isBackoffRandom = start.settings.path("random_backoff").asBoolean();
         random = isBackoffRandom ? new RandomBackoff(seed, config.electionBackoffMaxMs()) : new Random(seed);
         outgoing = new Outgoing(outputs, clock);
-        incoming = new Incoming(outputs, clock, LISTENER, sendDelay(start.settings, seeds.split()));
+        incoming = new Incoming(outputs, clock, LISTENER, sendDelay(start.settings, seeds.split()),
+            start.settings.path("snapshot_chunk_bytes").asInt(Integer.MAX_VALUE));
         channel = new KafkaNetworkChannel(clock, LISTENER,
             Versions.networkClient(outgoing, Node::resolve, name, config.requestTimeoutMs(), clock), config.requestTimeoutMs(), name);
         clients = new Clients(id, outputs);
@@ -79,6 +80,8 @@ final class Node {
             new Buffers(), clock, clock, fetchWaitMs(start.settings, config), isController, start.cluster,
             isVoter ? List.of() : bootstrapServers(start, seeds.split()), listeners,
             new SupportedVersionRange((short) 0, (short) 1), random, config);
+        if (start.settings.path("snapshots").asBoolean())
+            Versions.cleanEvery(core, start.settings.path("clean_every_ms").asLong(seeds.nextLong(100, 2000)));
         core.register(clients);
         TreeMap<Integer, InetSocketAddress> addresses = new TreeMap<>();
         for (int voter : start.voters)
@@ -99,6 +102,7 @@ final class Node {
             case "opened", "frame", "closed" -> onConnection(message.connection, message);
             case "append" -> clients.append(message.operation, message.bytes, core);
             case "read" -> clients.read(message.operation, message.limit);
+            case "snapshot" -> storage.snapshots.take(core, clients.last(), message.values);
             case "resign" -> clients.resign(core);
             case "shutdown" -> core.shutdown(SHUTDOWN_MS);
             default -> { }

@@ -14,9 +14,11 @@ final class Storage {
     /** The default of metadata.log.segment.ms, a week. */
     private static final long SEGMENT_MS_DEFAULT = 604_800_000;
     private static final int TASK_LAG_MS_MAX = 20;
+    private static final long NO_LIMIT = -1;
 
     final Tasks tasks;
     final ElectionFile elections;
+    final Snapshots snapshots;
     /** Kafka's RaftLog, which is called ReplicatedLog before 4.3. */
     final Object log;
     private final Folder folder;
@@ -30,13 +32,18 @@ final class Storage {
         tasks = new Tasks(clock, random, settings.path("tasks_at_once").asBoolean() ? 0 : TASK_LAG_MS_MAX);
         elections = new ElectionFile(settings);
         long segmentMs = random.nextBoolean() ? SEGMENT_MS_DEFAULT : 500 + random.nextInt(5000);
-        Object kafkas = Versions.log(start.node, settings.path("segment_ms").asLong(segmentMs), clock, tasks);
+        Object kafkas = Versions.log(start.node, settings.path("segment_ms").asLong(segmentMs),
+            settings.path("retention_bytes").asLong(NO_LIMIT), settings.path("retention_ms").asLong(NO_LIMIT), clock,
+            tasks);
         // Another: Kafka counts on what a restarted node has read from its log, whether or not the disk holds it.
         if (settings.path("sync_on_start").asBoolean())
             Versions.flush(kafkas);
         // Another: a leader without followers counts a record as committed, and only then syncs it.
         boolean isAppendSynced = settings.path("sync_on_append").asBoolean() && start.voters.size() == 1;
-        log = isAppendSynced ? Versions.after(kafkas, "appendAsLeader", () -> Versions.flush(kafkas)) : kafkas;
+        Object cured = isAppendSynced ? Versions.after(kafkas, "appendAsLeader", () -> Versions.flush(kafkas)) : kafkas;
+        snapshots = new Snapshots(settings, tasks, outputs);
+        boolean isWatched = settings.path("snapshots").asBoolean();
+        log = isWatched ? Versions.asLog((method, arguments) -> snapshots.callLog(cured, method, arguments)) : cured;
     }
 
     /** Must be called before any code of Kafka's runs for this node. */

@@ -26,6 +26,7 @@ import org.apache.kafka.raft.QuorumState;
 import org.apache.kafka.raft.QuorumStateStore;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
+import org.apache.kafka.snapshot.SnapshotWriter;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -72,17 +73,19 @@ final class Versions {
     }
 
     /** Kafka's own log: KafkaRaftLog since 4.3, and Scala's KafkaMetadataLog before. Its settings are a Scala class until 4.0. */
-    static Object log(int node, long segmentMs, Time time, Tasks tasks) {
+    static Object log(int node, long segmentMs, long retentionBytes, long retentionMs, Time time, Tasks tasks) {
         List<Object> arguments = new ArrayList<>(
             List.of(new TopicPartition("__cluster_metadata", 0), Uuid.METADATA_TOPIC_ID, Folder.PATH.toFile(), time, tasks));
         Class<?> config = classNamed("org.apache.kafka.raft.MetadataLogConfig", "kafka.raft.MetadataLogConfig");
         if (isScala(config)) {
             int batchBytes = KafkaRaftClient.MAX_BATCH_SIZE_BYTES;
-            // The defaults of retention in bytes and milliseconds, and of the delay before a file is deleted.
-            arguments.add(create(config, Storage.SEGMENT_BYTES, batchBytes, segmentMs, 100L << 20, 604_800_000L, batchBytes, batchBytes,
-                60_000L, node));
+            // A file is deleted after a minute, as by default.
+            arguments.add(create(config, Storage.SEGMENT_BYTES, batchBytes, segmentMs, retentionBytes, retentionMs,
+                batchBytes, batchBytes, 60_000L, node));
         } else {
-            Map<String, Object> values = Map.of("metadata.log.segment.bytes", Storage.SEGMENT_BYTES, "metadata.log.segment.ms", segmentMs);
+            Map<String, Object> values = Map.of("metadata.log.segment.bytes", Storage.SEGMENT_BYTES,
+                "metadata.log.segment.ms", segmentMs, "metadata.max.retention.bytes", retentionBytes,
+                "metadata.max.retention.ms", retentionMs);
             arguments.add(create(config, new AbstractConfig((ConfigDef) read(fieldOf(config, "CONFIG_DEF"), null), values, false)));
             arguments.add(node);
         }
@@ -94,9 +97,38 @@ final class Versions {
         call(methodOf(LOG, "flush"), log, true);
     }
 
+    static long startOffset(Object log) {
+        return (long) call(methodOf(LOG, "startOffset"), log);
+    }
+
+    /** A log whose calls go to the handler. */
+    static Object asLog(Handler handler) {
+        return implement(LOG, handler);
+    }
+
+    /** The class of a snapshot's id moved in 4.1. */
+    @SuppressWarnings("unchecked")
+    static Optional<SnapshotWriter<byte[]>> createSnapshot(KafkaRaftClient<?> client, long end, int epoch, long time) {
+        Method method = methodOf(KafkaRaftClient.class, "createSnapshot");
+        Object id = create(method.getParameterTypes()[0], end, epoch);
+        return (Optional<SnapshotWriter<byte[]>>) call(method, client, id, time);
+    }
+
+    /** Kafka cleans its log once a minute, and has no setting for it. */
+    static void cleanEvery(KafkaRaftClient<?> client, long ms) {
+        Object cleaner = read(fieldOf(KafkaRaftClient.class, "snapshotCleaner"), client);
+        try {
+            fieldOf(cleaner.getClass(), "delayMs").setLong(cleaner, ms);
+        } catch (IllegalAccessException error) {
+            throw new Misfit("the delay of " + cleaner.getClass().getName() + " cannot be set");
+        }
+        Object timer = read(fieldOf(cleaner.getClass(), "timer"), cleaner);
+        call(methodOf(timer.getClass(), "reset"), timer, ms);
+    }
+
     /** The same log, which does something more after each call of one method. */
     static Object after(Object log, String name, Runnable more) {
-        return implement(LOG, (method, values) -> {
+        return asLog((method, values) -> {
             Object result = method.invoke(log, values);
             if (method.getName().equals(name))
                 more.run();

@@ -1,6 +1,7 @@
 package kraftbed.disk;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** The cures for findings about Kafka's segments. They act on the disk, so Kafka's code stays as it is. */
@@ -14,17 +15,35 @@ public final class Cures {
 
     private final boolean isTruncationSynced;
     private final boolean areOffsetsChecked;
+    private final boolean isInstallRepeated;
 
     /** Takes a test for whether the switch of a name is on. */
     public Cures(Predicate<String> isOn) {
         isTruncationSynced = isOn.test("sync_on_truncate");
         areOffsetsChecked = isOn.test("check_offsets");
+        isInstallRepeated = isOn.test("repeat_install");
     }
 
     /** Kafka has shortened this file, or renamed it before its removal. */
     void afterTruncation(Folder folder, String name) {
         if (isTruncationSynced && name.endsWith(SEGMENT))
             folder.syncAll();
+    }
+
+    /**
+     * Removes an empty last segment that begins at the end of a snapshot, unless it is the only one. Kafka then sees
+     * that the snapshot is ahead of the log, and replaces the log again.
+     */
+    void beforeRecovery(Folder folder) {
+        List<String> names = folder.list(Folder.PATH).stream().map(path -> path.getFileName().toString()).toList();
+        List<String> segments = names.stream().filter(name -> name.endsWith(SEGMENT)).toList();
+        if (!isInstallRepeated || segments.size() < 2)
+            return;
+        String last = segments.get(segments.size() - 1);
+        String prefix = last.replace(SEGMENT, "-");
+        boolean hasSnapshot = names.stream().anyMatch(name -> name.startsWith(prefix) && name.endsWith(".checkpoint"));
+        if (hasSnapshot && folder.find(Folder.PATH.resolve(last)).length() == 0)
+            folder.remove(Folder.PATH.resolve(last));
     }
 
     /** Erases the length of the first batch with a wrong offset, so that Kafka's recovery ends the log there. */

@@ -66,6 +66,11 @@ public final class FileCalls {
         return exists(file);
     }
 
+    /** Kafka protects a finished snapshot, and never writes to one. */
+    public static boolean setReadOnly(File file) {
+        return exists(file);
+    }
+
     /** Kafka sorts by the time of a file only where its records have none. */
     public static long lastModified(File file) {
         return 0;
@@ -132,6 +137,15 @@ public final class FileCalls {
     public static Path createFile(Path path, FileAttribute<?>... attributes) throws IOException {
         Folder.current().create(path);
         return path;
+    }
+
+    /** The JDK puts a random number between prefix and suffix. Here it is the first number that gives a new name. */
+    public static Path createTempFile(Path directory, String prefix, String suffix, FileAttribute<?>... attributes)
+        throws IOException {
+        int number = 0;
+        while (exists(directory.resolve(prefix + number + suffix)))
+            number++;
+        return createFile(directory.resolve(prefix + number + suffix));
     }
 
     public static Path move(Path from, Path to, CopyOption... options) throws IOException {

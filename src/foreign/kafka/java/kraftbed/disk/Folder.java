@@ -40,6 +40,7 @@ public final class Folder {
         this.cures = cures;
         contents.forEach((name, bytes) -> files.put(name, new Inode(name, bytes, this)));
         files.values().forEach(cures::beforeRecovery);
+        cures.beforeRecovery(this);
     }
 
     /** Kafka's file operations go to this folder from here on. */
