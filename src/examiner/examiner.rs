@@ -411,23 +411,10 @@ impl Examiner {
                 let is_same = self.bases.contains(&(sequence, base));
                 is_same.then_some(()).ok_or_else(|| format!("{}, expected one of {:?}", found(), self.bases))
             }
-            (Expect::Error(expected), response) => {
-                let (error, hint) = match response {
-                    Response::Produce { error, hint, .. } | Response::Fetch { error, hint, .. } => {
-                        (*error, hint.as_ref())
-                    }
-                    Response::Tail { error, .. } => (*error, None),
-                    _ => return Err(found()),
-                };
-                let (leader, epoch) = (self.truth.leader, self.truth.epoch);
-                let misleads = hint.is_some_and(|hint| {
-                    let is_elsewhere = hint.endpoint.as_ref().is_some_and(|at| *at != self.truth.nodes[leader]);
-                    (hint.leader, hint.epoch) != (leader as i32, epoch) || is_elsewhere
-                });
-                (error == *expected && !misleads)
-                    .then_some(())
-                    .ok_or_else(|| format!("{}, expected error {expected}", found()))
-            }
+            (&Expect::Error(expected), response) => self
+                .is_refusal(response, expected)
+                .then_some(())
+                .ok_or_else(|| format!("{}, expected error {expected}", found())),
             (Expect::Records, Response::Fetch { error: 0, high_watermark, records, .. }) => {
                 let &ClientRequest::Fetch { from, bytes_max, .. } = &task.ask else { return Err(found()) };
                 consume::check(from, records, *high_watermark, bytes_max)?;
@@ -449,6 +436,21 @@ impl Examiner {
             }
             _ => Err(found()),
         }
+    }
+
+    /// Whether the response has this error, and names no leader except the true one.
+    fn is_refusal(&self, response: &Response, expected: i16) -> bool {
+        let (error, hint) = match response {
+            Response::Produce { error, hint, .. } | Response::Fetch { error, hint, .. } => (*error, hint.as_ref()),
+            Response::Tail { error, .. } => (*error, None),
+            _ => return false,
+        };
+        let (leader, epoch) = (self.truth.leader, self.truth.epoch);
+        let misleads = hint.is_some_and(|hint| {
+            let is_elsewhere = hint.endpoint.as_ref().is_some_and(|at| *at != self.truth.nodes[leader]);
+            (hint.leader, hint.epoch) != (leader as i32, epoch) || is_elsewhere
+        });
+        error == expected && !misleads
     }
 }
 

@@ -5,7 +5,8 @@
 //! - DescribeQuorum shows the offset and the time of each voter's last fetch. A voter was caught up at the time of a fetch if it
 //!   then had the leader's whole log, or has that much at its next fetch.
 //!
-//! Only fetches after a record of the leader's own epoch are judged, because these cannot diverge.
+//! Only fetches after a record of the leader's own epoch are judged, because these cannot diverge. A fetch below the start of the log
+//! gets a snapshot, and does not count (R15).
 //!
 //! Source: Kafka's `LeaderState.maybeUpdateHighWatermark` and `ReplicaState.updateFollowerState`; KIP-836.
 
@@ -96,7 +97,9 @@ impl Leadership {
     fn on_fetch(&mut self, mirror: &Mirror, leader: &State, fetch: &FetchRequest) {
         let Some(voter) = fetch.replica.and_then(|key| mirror.voters().find(key.id)) else { return };
         let last = of_node(&mut self.fetches, voter.key.id.0 as usize);
-        let offset = fetch.offset.filter(|&offset| fetch.last_epoch == Some(leader.epoch) && offset <= leader.log_end);
+        let offset = fetch.offset.filter(|offset| {
+            fetch.last_epoch == Some(leader.epoch) && (leader.log_start..=leader.log_end).contains(offset)
+        });
         let leader_then = (mirror.time.now.wall, leader.log_end);
         *last = offset.map(|offset| {
             let moments = [Some(leader_then), last.map(|last| last.leader_then)];

@@ -399,6 +399,7 @@ mod tests {
     use super::*;
     use crate::check::Violation;
     use crate::check::fixture::Stage;
+    use crate::ids::Epoch;
     use crate::record::BatchBuilder;
     use crate::time::Timestamp;
 
