@@ -392,7 +392,7 @@
 //!
 //! **A node only says what is on disk.** While a vote, an epoch or a leadership is being written, no frame leaves. A
 //! replica fetches only when its whole log is flushed, and a leader counts only what it has flushed. Kafka has one
-//! thread that waits for each sync, so it needs no such rules. Here the disk is asynchronous. The rules R1 to R12 of
+//! thread that waits for each sync, so it needs no such rules. Here the disk is asynchronous. The rules R1 to R17 of
 //! [`raft`] state what must wait; the code may emit effects in any order, because one place, the gate, holds back the
 //! frames.
 //!

@@ -106,3 +106,69 @@ fn machine_name(kind: MachineKind) -> &'static str {
         MachineKind::Monotonic => "monotonic",
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use bytes::Bytes;
+
+    use super::*;
+    use crate::ids::{Epoch, Offset};
+    use crate::machine::kv::Command;
+    use crate::record::{BatchBuilder, ProducerStamp};
+
+    const KINDS: [MachineKind; 3] = [MachineKind::Log, MachineKind::Kv, MachineKind::Monotonic];
+    const ID: SnapshotId = SnapshotId { end: Offset(20), epoch: Epoch(1) };
+
+    fn apply(state: &mut AppliedState, offsets: std::ops::Range<u64>) {
+        for offset in offsets {
+            let stamp = ProducerStamp { id: (offset % 2) as i64, epoch: 0, base_sequence: offset as i32 / 2 };
+            let mut builder = BatchBuilder::new(Timestamp(offset as i64)).producer(stamp);
+            builder.push(None, Some(&Command::Put { key: offset as u32 % 3, value: offset }.encode(offset, 30)));
+            state.apply(&builder.build().stamped(Offset(offset), ID.epoch), &mut Vec::new());
+        }
+    }
+
+    fn saved(kind: MachineKind) -> (AppliedState, Bytes) {
+        let mut state = AppliedState::new(kind, 10, Plants::NONE);
+        apply(&mut state, 0..ID.end.0);
+        let bytes = state.snapshot(ID, Timestamp(7)).encode();
+        (state, bytes)
+    }
+
+    #[test]
+    fn a_restored_state_goes_on_like_the_saved_one() {
+        for kind in KINDS {
+            let ((mut state, bytes), mut restored) = (saved(kind), AppliedState::new(kind, 10, Plants::NONE));
+            assert_eq!(restored.restore(&Snapshot::parse(ID, &bytes).expect("a snapshot")), Some(state.digest()));
+            let later = SnapshotId { end: Offset(23), ..ID };
+            apply(&mut state, 20..23);
+            apply(&mut restored, 20..23);
+            assert_eq!(restored.snapshot(later, Timestamp(8)), state.snapshot(later, Timestamp(8)));
+        }
+    }
+
+    #[test]
+    fn a_snapshot_that_is_cut_or_has_another_name_is_refused() {
+        let (_, bytes) = saved(MachineKind::Kv);
+        assert!((0..bytes.len()).all(|end| Snapshot::parse(ID, &bytes.slice(..end)).is_err()));
+        assert!(Snapshot::parse(SnapshotId { end: Offset(21), ..ID }, &bytes).is_err());
+    }
+
+    /// No checksum covers the epoch of a batch. The plant passes damaged bytes on to the parsers behind the checksums.
+    #[test]
+    fn a_flipped_bit_is_refused_or_harmless() {
+        for kind in KINDS {
+            let (mut state, bytes) = saved(kind);
+            let sound = Snapshot::parse(ID, &bytes).expect("a snapshot");
+            for (at, bit) in (0..bytes.len()).flat_map(|at| [(at, 1), (at, 128)]) {
+                let mut damaged = bytes.to_vec();
+                damaged[at] ^= bit;
+                let damaged = Bytes::from(damaged);
+                assert!(Snapshot::parse(ID, &damaged).ok().is_none_or(|found| found == sound), "byte {at}");
+                if let Ok(found) = Snapshot::verify(ID, &damaged, Plants::NONE.and(Plant::SnapshotSkipsChecksums)) {
+                    state.restore(&found);
+                }
+            }
+        }
+    }
+}

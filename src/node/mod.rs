@@ -27,6 +27,8 @@ pub mod node;
 pub(crate) mod peer;
 pub(crate) mod serve;
 pub mod settings;
+#[cfg(test)]
+mod snapshot_tests;
 pub mod vote_right;
 pub(crate) mod wire;
 

@@ -49,8 +49,7 @@ impl BuiltIn for DiskIsBounded {
         };
         self.judged += 1;
         let (oldest, snapshots, bytes) = (before.snapshots[0], stored.snapshots.len(), stored.bytes);
-        // An install names its snapshot first, and then removes all others.
-        match stored.snapshots.contains(&oldest) && !seen.ledger.is_installing(seen.observation.node) {
+        match stored.snapshots.contains(&oldest) {
             true => self.violated(seen, Kind::SnapshotStays { file: FileName::Snapshot(oldest), snapshots, bytes }),
             false => Ok(()),
         }

@@ -148,3 +148,39 @@ fn wire_id(id: Option<SnapshotId>) -> (i64, i32) {
 fn read_id(end: i64, epoch: i32) -> Option<SnapshotId> {
     Some(SnapshotId { end: Offset::from_i64(end)?, epoch: Epoch::from_i32(epoch)? })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ids::ReplicaKey;
+    use crate::node::Config;
+    use crate::raft::{self, VoterSet};
+
+    /// The frame with each byte changed in turn, and cut at each byte.
+    fn damaged(frame: &Bytes) -> impl Iterator<Item = Bytes> {
+        let changed = |at: usize| Bytes::from([&frame[..at], &[!frame[at]], &frame[at + 1..]].concat());
+        (0..frame.len()).flat_map(move |at| [changed(at), frame.slice(..at)])
+    }
+
+    #[test]
+    fn messages_are_read_as_they_were_written_and_damage_does_not_panic() {
+        let names = Names::of(&Config::new(raft::Config::new(ReplicaId(1), VoterSet::default())));
+        let (id, epoch) = (SnapshotId { end: Offset(20), epoch: Epoch(3) }, Epoch(4));
+        let replica = Some(ReplicaKey::of(ReplicaId(2)));
+        let request =
+            FetchSnapshotRequest { replica, epoch: Some(epoch), id: Some(id), position: Some(5), max_bytes: 9 };
+        let bytes = SnapshotChunk::Bytes { id, size: 8, position: 5, bytes: Bytes::from_static(b"abc") };
+        for version in [0, 1] {
+            let frame = write_request(&request, version, 1, &names).payload();
+            assert_eq!(read_request(&frame, version, &names).expect("a request").ok(), Some(request));
+            damaged(&frame).for_each(|frame| drop(read_request(&frame, version, &names)));
+            for chunk in [bytes.clone(), SnapshotChunk::NotFound, SnapshotChunk::OutOfRange] {
+                let (leader, endpoint) = (Some(ReplicaId(1)), (version == 1).then(|| Endpoint::new("localhost", 1)));
+                let response = FetchSnapshotResponse { error: ErrorCode::None, epoch, leader, endpoint, chunk };
+                let rest = write_response(&response, version, 1, &names).payload().slice(4..);
+                damaged(&rest).for_each(|rest| drop(read_response(rest, version, epoch, &names)));
+                assert_eq!(read_response(rest, version, epoch, &names), Ok(response));
+            }
+        }
+    }
+}

@@ -70,7 +70,6 @@ impl World<'_> {
         for finding in self.hosts[host.index()].marks.take_findings() {
             let report = match finding {
                 Finding::Named(id, content) => {
-                    self.show_stored_bytes(host);
                     Report::SnapshotNamed { id, content, replayed: self.replayed(host, id.end).map(|(state, _)| state) }
                 }
                 // A node that has lost its snapshot removes its log.
@@ -91,6 +90,7 @@ impl World<'_> {
             SnapshotNote::Cleaned { start } if self.snapshot_settings().cleanup == Cleanup::Keep => {
                 Some(Report::KeptLogCleaned { start })
             }
+            SnapshotNote::Saved { .. } => self.stored_bytes(host).map(Report::Stored),
             _ => None,
         };
         for report in report.into_iter().chain([Report::Snapshot(note.clone())]) {
@@ -111,9 +111,9 @@ impl World<'_> {
         }
     }
 
-    fn show_stored_bytes(&mut self, host: HostId) {
+    fn stored_bytes(&self, host: HostId) -> Option<StoredBytes> {
         let (state, settings) = (&self.hosts[host.index()], self.snapshot_settings());
-        let Some(node) = state.node() else { return };
+        let node = state.node()?;
         let covered = state.marks.covered();
         let (mut snapshots, mut bytes, mut segment_bytes) = (Vec::new(), 0, 0);
         for (file, length) in state.disk.listing() {
@@ -127,13 +127,12 @@ impl World<'_> {
                 _ => {}
             }
         }
-        let stored = StoredBytes {
+        Some(StoredBytes {
             snapshots,
             bytes,
             bytes_max: settings.retention_bytes.filter(|_| settings.cleanup == Cleanup::Delete),
             now: state.clock.read(self.now).monotonic,
             needed_until: node.replica().snapshot_requested_at().map(|at| at + 2 * self.plan.settings.fetch_timeout),
-        };
-        self.run_judge.see_snapshot(&self.hosts, self.now, host, Report::Stored(stored));
+        })
     }
 }

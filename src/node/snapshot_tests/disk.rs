@@ -1,0 +1,146 @@
+//! The data directory of a node in a script, and the states in which a power loss can leave it.
+
+use std::fmt::Write;
+
+use crate::ids::{DirectoryId, ReplicaId, uuid_to_text};
+use crate::log::recovery::RecoveryOptions;
+use crate::log::{
+    CLUSTER_METADATA_ID, Demand, FileName, FileOp, FoundSnapshots, Layout, MetaProperties, Recovered, Recovery,
+    SnapshotSettings,
+};
+use crate::sim::disk::Disk;
+
+pub(super) struct Directory {
+    pub disk: Disk,
+    pub settings: SnapshotSettings,
+    meta: MetaProperties,
+    is_only_voter: bool,
+    /// All operations so far.
+    history: Vec<FileOp>,
+    /// The first of them that was traced.
+    traced: Option<usize>,
+}
+
+impl Directory {
+    pub(super) fn new(node_id: ReplicaId, is_only_voter: bool, settings: SnapshotSettings) -> Directory {
+        let directory_id = DirectoryId([node_id.0 as u8 + 6; 16]);
+        let meta = MetaProperties { cluster_id: uuid_to_text([0; 16]).into(), node_id, directory_id };
+        let format = Layout::format_new_voter(&meta, CLUSTER_METADATA_ID);
+        let (disk, history) = (Disk::default(), Vec::new());
+        let mut directory = Directory { disk, settings, meta, is_only_voter, history, traced: None };
+        format.into_iter().for_each(|op| drop(directory.carry_out(op)));
+        directory
+    }
+
+    pub(super) fn wipe(&mut self) {
+        (self.disk, self.history) = (Disk::default(), Vec::new());
+        Layout::format(&self.meta, CLUSTER_METADATA_ID).into_iter().for_each(|op| drop(self.carry_out(op)));
+    }
+
+    /// Returns the line that shows the operation, during a trace. Indexes and temporary copies of text files are left out.
+    pub(super) fn carry_out(&mut self, op: FileOp) -> Option<String> {
+        self.disk.carry_out(&op);
+        let line = match &op {
+            FileOp::Write { file, .. } => format!("write {}", short(*file)),
+            FileOp::Preallocate { file, .. } => format!("extend {}", short(*file)),
+            FileOp::Truncate { file, .. } => format!("truncate {}", short(*file)),
+            FileOp::Sync { file } => format!("sync {}", short(*file)),
+            FileOp::SyncDirectory(_) => "sync directory".into(),
+            FileOp::Rename { from, to } if short(*from).ends_with(".tmp") => format!("replace {}", short(*to)),
+            FileOp::Rename { from, to } => format!("rename {} to {}", short(*from), short(*to)),
+            FileOp::Remove { file } => format!("remove {}", short(*file)),
+        };
+        self.history.push(op);
+        (self.traced.is_some() && !line.ends_with("index") && !line.ends_with(".tmp")).then(|| format!("    {line}"))
+    }
+
+    /// Recovers, and describes the result.
+    pub(super) fn recover(&mut self, lines: &mut String) -> Option<(Recovered, FoundSnapshots, Layout)> {
+        let options = RecoveryOptions {
+            topic_id: CLUSTER_METADATA_ID,
+            tail_bytes_max: 1 << 20,
+            producers_max: 1_000,
+            segment_bytes: 1 << 20,
+            preallocate_bytes: 0,
+            is_only_voter: self.is_only_voter,
+        };
+        let mut recovery = Recovery::with_snapshots(&self.disk.listing(), options, self.settings);
+        loop {
+            match recovery.demand() {
+                Ok(Demand::Read(range)) => recovery.supply(self.disk.read(range)),
+                Ok(Demand::File(op)) => drop(self.carry_out(op)),
+                Ok(Demand::Finished) => break,
+                Err(error) => return writeln!(lines, "does not start: {error}").ok().and(None),
+            }
+        }
+        for discarded in recovery.discarded() {
+            writeln!(lines, "discards {}: {}", short(discarded.file), discarded.reason).ok()?;
+        }
+        let (recovered, found, layout) = recovery.finish_with_snapshots();
+        write!(lines, "starts with log {}..{}", recovered.start, recovered.end).ok()?;
+        found.newest.iter().try_for_each(|newest| write!(lines, ", snapshot {}", newest.id)).ok()?;
+        if found.skipped_end > recovered.start {
+            write!(lines, ", not read below {}", found.skipped_end).ok()?;
+        }
+        lines.push_str(if recovered.recovering.is_some() { ", and has lost records\n" } else { "\n" });
+        Some((recovered, found, layout))
+    }
+
+    pub(super) fn files(&self) -> String {
+        let names = self.disk.listing().into_iter().map(|(file, _)| file);
+        Vec::from_iter(names.filter(|file| matches!(file, FileName::Segment(_) | FileName::Snapshot(_))).map(short))
+            .join(" ")
+    }
+
+    pub(super) fn flip(&mut self, file: FileName, at: usize) {
+        let byte = self.disk.files[self.disk.names[&file]].cache[at] ^ 1;
+        self.carry_out(FileOp::Write { file, at: at as u64, bytes: vec![vec![byte].into()] });
+        self.carry_out(FileOp::Sync { file });
+    }
+
+    pub(super) fn remove(&mut self, file: FileName) {
+        self.carry_out(FileOp::Remove { file });
+    }
+
+    pub(super) fn begin_trace(&mut self) {
+        self.traced = Some(self.history.len());
+    }
+
+    /// Recovers from a power loss after each traced operation. It keeps each subset of the unsynced changes of names, with and
+    /// without the unsynced bytes. Returns the different results, in the order in which they first occur.
+    pub(super) fn crashes(&mut self) -> String {
+        let traced = self.traced.take().expect("a trace has begun");
+        let (mut disk, mut results) = (Disk::default(), Vec::new());
+        for (index, op) in self.history.iter().enumerate() {
+            disk.carry_out(op);
+            let is_index = |file| matches!(file, FileName::Index(_) | FileName::TimeIndex(_));
+            let changes = Vec::from_iter(disk.pending.iter().filter(|change| !is_index(change.name())));
+            for choice in (0..2u32 << changes.len()).filter(|_| index >= traced) {
+                let mut names = disk.durable_names.clone();
+                let kept = changes.iter().enumerate().filter(|(bit, _)| choice >> (bit + 1) & 1 == 1);
+                kept.for_each(|(_, change)| change.apply(&mut names));
+                let mut left = Directory::new(self.meta.node_id, self.is_only_voter, self.settings);
+                left.disk = Disk::default();
+                for (&file, &number) in names.iter() {
+                    let content = &disk.files[number];
+                    let bytes = if choice & 1 == 1 { content.cache.clone() } else { content.durable().into_owned() };
+                    left.carry_out(FileOp::Write { file, at: 0, bytes: vec![bytes.into()] });
+                }
+                let mut lines = String::new();
+                left.recover(&mut lines);
+                let result = format!("{}\n", lines.lines().last().expect("recovery has a result"));
+                results.extend((!results.contains(&result)).then_some(result));
+            }
+        }
+        results.concat()
+    }
+}
+
+/// The name of a file, without its folder and its leading zeros.
+fn short(file: FileName) -> String {
+    let path = file.to_string();
+    let name = path.rsplit('/').next().unwrap_or_default();
+    let (stem, suffix) = name.split_at(name.find('.').unwrap_or(name.len()));
+    let parts = stem.split('-').map(|part| part.parse::<u64>().map_or(part.to_owned(), |number| number.to_string()));
+    Vec::from_iter(parts).join("-") + suffix
+}

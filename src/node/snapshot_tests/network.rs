@@ -1,0 +1,155 @@
+//! The steps of the nodes in a script, and the connections between them.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::fmt::Write;
+use std::time::Duration;
+
+use bytes::Bytes;
+use kafka_protocol::messages::produce_request::{PartitionProduceData, TopicProduceData};
+use kafka_protocol::messages::{ProduceRequest, TopicName};
+
+use crate::node::snapshot_tests::Stage;
+use crate::node::{Input, Output};
+use crate::protocol::codec::encode_request;
+use crate::protocol::{Api, ConnectionId};
+use crate::raft::{Note, SnapshotNote};
+use crate::record::BatchBuilder;
+use crate::time::{Instant, Now, Timestamp};
+
+#[derive(Default)]
+pub(super) struct Network {
+    now: Instant,
+    pub isolated: BTreeSet<u32>,
+    /// The other end of each open connection.
+    ends: BTreeMap<End, End>,
+    accepted: u64,
+    inputs: VecDeque<(u32, Input)>,
+}
+
+type End = (u32, ConnectionId);
+
+impl Network {
+    pub(super) fn clock(&self) -> Now {
+        Now { monotonic: self.now, wall: Timestamp((self.now.0 / 1_000_000) as i64) }
+    }
+
+    pub(super) fn isolate(&mut self, id: u32) {
+        self.isolated.insert(id);
+        self.disconnect(id);
+    }
+
+    pub(super) fn disconnect(&mut self, id: u32) {
+        for end in Vec::from_iter(self.ends.keys().copied().filter(|end| end.0 == id)) {
+            self.close(end);
+            self.inputs.push_back((id, Input::Closed { connection: end.1 }));
+        }
+    }
+
+    /// Sends one batch, on a connection of its own.
+    pub(super) fn produce(&mut self, id: u32, records: usize) {
+        let (mut builder, mut parts) = (BatchBuilder::new(self.clock().wall), Vec::new());
+        (0..records).for_each(|_| builder.push(None, Some(&[b'x'; 100])));
+        builder.build().gather(&mut parts);
+        let partition = PartitionProduceData::default().with_records(Some(Bytes::from(parts.concat())));
+        let topic = TopicProduceData::default().with_name(TopicName("__cluster_metadata".into()));
+        let topics = vec![topic.with_partition_data(vec![partition])];
+        let request = ProduceRequest::default().with_acks(-1).with_timeout_ms(1000).with_topic_data(topics);
+        let frame = encode_request(Api::Produce, 9, 1, &"script".into(), &request).into_payload();
+        let connection = self.accept(id);
+        self.inputs.push_back((id, Input::Frame { connection, frame }));
+    }
+
+    fn accept(&mut self, id: u32) -> ConnectionId {
+        self.accepted += 1;
+        let connection = ConnectionId(self.accepted);
+        self.inputs.push_back((id, Input::Opened { connection, listener: 0 }));
+        connection
+    }
+
+    fn close(&mut self, end: End) {
+        if let Some(other) = self.ends.remove(&end) {
+            self.ends.remove(&other);
+            self.inputs.push_back((other.0, Input::Closed { connection: other.1 }));
+        }
+    }
+}
+
+impl Stage {
+    /// Passes on all inputs, and those that follow from them.
+    pub(super) fn settle(&mut self) {
+        while let Some((id, input)) = self.network.inputs.pop_front() {
+            let mut out = Vec::new();
+            if let Some(node) = self.hosts.get_mut(&id).and_then(|host| host.node.as_mut()) {
+                node.step(self.network.clock(), input, &mut out);
+                self.carry_out(id, out);
+            }
+        }
+    }
+
+    pub(super) fn wait(&mut self, duration: Duration) {
+        let until = self.network.now + duration;
+        loop {
+            self.settle();
+            let deadlines = self.hosts.iter().filter_map(|(&id, host)| Some((host.node.as_ref()?.deadline()?, id)));
+            let Some((deadline, id)) = deadlines.min().filter(|due| due.0 <= until) else { break };
+            self.network.now = self.network.now.max(deadline);
+            self.network.inputs.push_back((id, Input::Tick));
+        }
+        self.network.now = until;
+    }
+
+    pub(super) fn carry_out(&mut self, id: u32, out: Vec<Output>) {
+        let running = Vec::from_iter(self.hosts.iter().filter(|(_, host)| host.node.is_some()).map(|(&id, _)| id));
+        let (host, network) = (self.hosts.get_mut(&id).expect("a node"), &mut self.network);
+        let mut lines = Vec::from_iter(host.node.iter_mut().flat_map(|node| node.take_snapshot_notes()).map(words));
+        for output in out {
+            match output {
+                Output::Connect { connection, endpoint } => {
+                    let to = u32::from(endpoint.port);
+                    if !running.contains(&to) || network.isolated.contains(&to) || network.isolated.contains(&id) {
+                        network.inputs.push_back((id, Input::Closed { connection }));
+                        continue;
+                    }
+                    let ends = [(id, connection), (to, network.accept(to))];
+                    network.ends.extend([(ends[0], ends[1]), (ends[1], ends[0])]);
+                    network.inputs.push_back((id, Input::Opened { connection, listener: 0 }));
+                }
+                Output::Frame { connection, frame } => {
+                    if let Some(&(to, connection)) = network.ends.get(&(id, connection)) {
+                        network.inputs.push_back((to, Input::Frame { connection, frame: frame.into_payload() }));
+                    }
+                }
+                Output::Close { connection } => network.close((id, connection)),
+                Output::File(queued) => {
+                    lines.extend(host.directory.carry_out(queued.op));
+                    network.inputs.extend(queued.completes.map(|seq| (id, Input::DiskDone { seq })));
+                }
+                Output::Load { load, range } => {
+                    network.inputs.push_back((id, Input::Loaded { load, bytes: host.directory.disk.load(range) }));
+                }
+                Output::Note(Note::Diverged { keep }) => lines.push(format!("has diverged, and keeps {keep}")),
+                _ => {}
+            }
+        }
+        // A refused offer is repeated after each pause.
+        for line in lines.into_iter().map(|line| format!("n{id} {line}")) {
+            if !line.contains("refuses") || !self.shown.contains(&line) {
+                writeln!(self.shown, "{line}").expect("a string grows");
+            }
+        }
+    }
+}
+
+fn words(note: SnapshotNote) -> String {
+    match note {
+        SnapshotNote::Saved { id, .. } => format!("has saved {id}"),
+        SnapshotNote::Downloading { id } => format!("fetches {id}"),
+        SnapshotNote::Abandoned { id, why } => format!("gives up {id}: {why}"),
+        SnapshotNote::Installing { id } => format!("installs {id}"),
+        SnapshotNote::Installed { id, .. } => format!("has installed {id}"),
+        SnapshotNote::Restored { id, .. } => format!("restores its state from {id}"),
+        SnapshotNote::Cleaned { start } => format!("cleans below {start}"),
+        SnapshotNote::KeepsLog { id } => format!("refuses {id}, and keeps its log"),
+        SnapshotNote::Damaged { from } => format!("finds damage at {from}"),
+    }
+}
