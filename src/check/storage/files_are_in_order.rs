@@ -8,8 +8,9 @@
 //! - no segment is larger than `segment.bytes` unless one batch alone is, and segments roll only when they must (a cut may
 //!   leave a segment that its successor no longer fits behind, so one more may be early for each cut and each start, and
 //!   each snapshot may end one);
-//! - `leader-epoch-checkpoint` lists exactly the epochs of the batches, from the record before the start on; the recovery point lies in the log, after a clean
-//!   stop at its end, and the running process has appended at most `recovery_point_bytes` after it;
+//! - `leader-epoch-checkpoint` lists exactly the epochs of the batches, from the record before the start on;
+//! - the recovery point lies in the log, after a clean stop at its end, and the running process has appended at most
+//!   `recovery_point_bytes` after it;
 //! - index files belong to segments, a sealed segment has those that Kafka would have written (a cut may forget the time of
 //!   one), and each entry is true;
 //! - `quorum-state` is of version 0, Kafka's format for a static voter set;
@@ -25,10 +26,9 @@ use litemap::LiteMap;
 
 use crate::check::kinds::storage::Kind;
 use crate::check::{
-    BuiltIn, Damage, Description, Detailed, Evidence, FilesAtRest, IdleReason, Interests, MarkLog, ObservedEvent,
-    Report, Seen,
+    BuiltIn, Damage, Description, Detailed, Evidence, FilesAtRest, IdleReason, Interests, ObservedEvent, Report, Seen,
 };
-use crate::ids::Offset;
+use crate::ids::{Epoch, Offset};
 use crate::log::FileName;
 use crate::raft::note::{Note, SnapshotNote};
 use crate::record::{Batches, RecordBatch};
@@ -117,10 +117,13 @@ impl BuiltIn for FilesAreInOrder {
             return Ok(());
         }
         self.looked += 1;
-        let (log, start) =
-            (view.map_or(MarkLog::EMPTY, |disk| disk.log), seen.state().map_or(Offset::ZERO, |state| state.log_start));
-        look(disk, *cuts, *appended_from, *is_downloading)
-            .and_then(|()| start_and_epochs_fit(disk, log, start))
+        let start = seen.state().map_or(Offset::ZERO, |state| state.log_start);
+        let before = view.and_then(|view| Some(view.log[view.log.find_end(start)?].epoch));
+        segments(disk)
+            .and_then(|segments| {
+                look(disk, &segments, *cuts, *appended_from, *is_downloading)?;
+                start_and_epochs_fit(disk, &segments, start, before)
+            })
             .or_else(|kind| self.violated(seen, kind))
     }
 
@@ -129,13 +132,18 @@ impl BuiltIn for FilesAreInOrder {
     }
 }
 
-fn look(disk: &FilesAtRest<'_>, cuts: usize, appended_from: Offset, is_downloading: bool) -> Result<(), Kind> {
-    let segments = segments(disk)?;
+fn look(
+    disk: &FilesAtRest<'_>,
+    segments: &[Segment],
+    cuts: usize,
+    appended_from: Offset,
+    is_downloading: bool,
+) -> Result<(), Kind> {
     segments.iter().try_for_each(|segment| tail_is_reserved(disk, segment))?;
-    names_are_known(disk, &segments, is_downloading)?;
-    segments_roll_when_they_must(disk, &segments, cuts)?;
-    let point = recovery_point_in_the_log(disk, &segments)?;
-    recovery_point_follows(disk, &segments, point, appended_from)?;
+    names_are_known(disk, segments, is_downloading)?;
+    segments_roll_when_they_must(disk, segments, cuts)?;
+    let point = recovery_point_in_the_log(disk, segments)?;
+    recovery_point_follows(disk, segments, point, appended_from)?;
     let finished = if is_closed(disk) { segments.len() } else { segments.len().saturating_sub(1) };
     for (index, segment) in segments.iter().enumerate() {
         let rest = if index < finished { IdleReason::Closed } else { IdleReason::Calm };
@@ -248,26 +256,29 @@ fn segments_roll_when_they_must(disk: &FilesAtRest<'_>, segments: &[Segment], cu
     }
 }
 
-/// The log starts with the first segment, and `leader-epoch-checkpoint` is as the batches have it. The epoch of the record before
-/// the start is lost if a fault has removed that file.
-fn start_and_epochs_fit(disk: &FilesAtRest<'_>, log: &MarkLog, start: Offset) -> Result<(), Kind> {
-    let first =
-        disk.files.iter().find_map(|(file, _)| if let FileName::Segment(base) = file { Some(*base) } else { None });
-    if let Some(first_offset) = first.filter(|first| start > Offset::ZERO && *first != start) {
-        return Err(Kind::StartNotInFiles { start_offset: start, first_offset });
+/// The log starts with the first segment, and `leader-epoch-checkpoint` is as the batches have it. It begins with `before`, the
+/// epoch of the record before the start, unless a fault has removed that file.
+fn start_and_epochs_fit(
+    disk: &FilesAtRest<'_>,
+    segments: &[Segment],
+    start: Offset,
+    before: Option<Epoch>,
+) -> Result<(), Kind> {
+    if let Some(first) = segments.first().filter(|first| start > Offset::ZERO && first.base != start) {
+        return Err(Kind::StartNotInFiles { start_offset: start, first_offset: first.base });
     }
-    let listed_from = |from: Offset| {
-        let (mut lines, mut index) = (Vec::new(), log.partition_point(|mark| mark.end <= from));
-        while let Some(first) = log.get(index) {
-            lines.push(format!("{} {}\n", first.epoch, first.base.max(from)));
-            index = log.partition_point(|mark| mark.epoch <= first.epoch).max(index + 1);
-        }
-        format!("0\n{}\n{}", lines.len(), lines.concat())
+    let listed = |before: Option<Epoch>| {
+        let batches = segments.iter().flat_map(|segment| &segment.batches);
+        let mut starts = Vec::from_iter(before.map(|epoch| (epoch, Offset(start.0 - 1))));
+        starts.extend(batches.map(|batch| (batch.header.leader_epoch, batch.base_offset())));
+        starts.dedup_by_key(|(epoch, _)| *epoch);
+        let lines: String = starts.iter().map(|(epoch, start)| format!("{epoch} {start}\n")).collect();
+        format!("0\n{}\n{lines}", starts.len())
     };
-    let owed = listed_from(Offset(start.0.saturating_sub(1)));
+    let owed = listed(before);
     match text(disk, FileName::LeaderEpochCheckpoint) {
-        None if log.is_empty() => Ok(()),
-        Some(found) if found == owed || found == listed_from(start) => Ok(()),
+        None if owed == "0\n0\n" => Ok(()),
+        Some(found) if found == owed || found == listed(None) => Ok(()),
         found => Err(Kind::EpochsListedWrongly { found: found.unwrap_or_default(), owed }),
     }
 }
@@ -399,7 +410,6 @@ mod tests {
     use super::*;
     use crate::check::Violation;
     use crate::check::fixture::Stage;
-    use crate::ids::Epoch;
     use crate::record::BatchBuilder;
     use crate::time::Timestamp;
 
