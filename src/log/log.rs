@@ -259,8 +259,8 @@ impl Log {
         // The records of an older epoch end below the start, where this log cannot show that they differ.
         let is_older = self.epochs.entries().first().is_some_and(|first| epoch < first.epoch);
         let is_trusted = end == self.start && self.quirks.contains(Plant::FetchAtStartUnchecked);
-        if is_older && self.start > Offset::ZERO && !is_trusted {
-            return Position::BeforeStart;
+        if is_older && self.start > Offset::ZERO {
+            return if is_trusted { Position::Valid } else { Position::BeforeStart };
         }
         let (own_epoch, own_end) = self.end_of_epoch(epoch);
         if own_epoch == epoch && (end <= own_end || self.quirks.contains(Plant::FetchTrustsEpoch)) {

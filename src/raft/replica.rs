@@ -361,8 +361,10 @@ impl Replica {
         if !was_open && ctx.gate.is_open() {
             transition::extend_election(&mut self.role, ctx);
         }
+        let has_flushed = ctx.log.on_disk_done(seq);
+        snapshots::on_disk_done(&mut self.role, ctx);
         shutdown::on_disk_done(ctx, seq);
-        if !ctx.log.on_disk_done(seq) {
+        if !has_flushed {
             return;
         }
         ctx.advance_recovery_point();
@@ -402,7 +404,7 @@ impl Replica {
             if let Some(transition) = recovering::conclude_inquiry(ctx) {
                 transition::apply(&mut self.role, ctx, transition);
             }
-            snapshots::poll(&mut self.role, ctx);
+            snapshots::poll(ctx);
             recovering::try_end(ctx);
             recovering::remind(ctx);
             shutdown::poll(&mut self.role, ctx);

@@ -20,18 +20,19 @@ pub(super) mod verifying;
 use crate::raft::context::Context;
 use crate::raft::role::Role;
 
-/// Takes the next steps whose disk operations are complete, or whose time has come.
-pub(super) fn poll(role: &mut Role, ctx: &mut Context) {
-    if ctx.snapshots.settings.is_none() {
-        return;
-    }
+/// Ends an install that is durable, also in a replica that stops.
+pub(super) fn on_disk_done(role: &mut Role, ctx: &mut Context) {
     if installing::try_finish(ctx)
         && let Role::Follower(follower) = role
     {
         // The leader was not asked while the disk worked, so its silence says nothing.
         follower.restart_timer(ctx);
     }
-    if !ctx.snapshots.is_installing() {
+}
+
+/// Takes the next steps whose disk operations are complete, or whose time has come.
+pub(super) fn poll(ctx: &mut Context) {
+    if ctx.snapshots.settings.is_some() && !ctx.snapshots.is_installing() {
         saving::poll(ctx);
         verifying::poll(ctx);
     }
