@@ -35,6 +35,7 @@ fn main() {
 fn restart(folder: &Path, mebibytes: u64) {
     let port = TcpListener::bind("127.0.0.1:0").and_then(|free| free.local_addr()).expect("a free port").port();
     let text = format!("node.id=1\nlisteners=PLAINTEXT://localhost:{port}\nlog.dirs=data\n");
+    let text = format!("{text}controller.quorum.voters=1@localhost:{port}\n");
     fs::write(folder.join("node.properties"), text).expect("target/tmp can be written");
     let mut node = Node::start(folder, port);
     println!("{:>10} {:>10} {:>16} {:>16}", "log, MiB", "after", "serves after, s", "most memory, MiB");

@@ -15,6 +15,7 @@ use std::fs::{self, File, OpenOptions, TryLockError};
 use std::io::{self, IoSlice, Read, Seek, SeekFrom, Write};
 use std::os::unix::fs::FileExt;
 use std::path::{Path, PathBuf};
+use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
 use bytes::{Bytes, BytesMut};
@@ -33,6 +34,8 @@ pub struct DataDirectory {
     clock: Clock,
     /// The durations of syncs since the last [`take`](Self::take_sync_times).
     sync_times: Vec<Duration>,
+    /// The thread that closes the segment which was removed last.
+    closer: Option<JoinHandle<()>>,
     _lock: File,
 }
 
@@ -99,6 +102,7 @@ impl DataDirectory {
             open: Vec::new(),
             clock: Clock::start(),
             sync_times: Vec::new(),
+            closer: None,
             _lock: lock,
         })
     }
@@ -163,20 +167,31 @@ impl DataDirectory {
                 let path = self.path(*from);
                 fs::rename(&path, self.path(*to)).map_err(|source| failed("rename", &path, source))
             }
-            FileOp::Remove { file } => {
-                self.forget(*file);
-                let path = self.path(*file);
-                match fs::remove_file(&path) {
-                    Err(source) if source.kind() != io::ErrorKind::NotFound => Err(failed("remove", &path, source)),
-                    _ => Ok(()),
-                }
-            }
+            FileOp::Remove { file } => self.remove(*file),
         }
     }
 
     /// How long each sync took since the last call.
     pub fn take_sync_times(&mut self) -> impl Iterator<Item = Duration> {
         self.sync_times.drain(..)
+    }
+
+    /// The kernel frees a file's pages and blocks when its last handle is closed, which takes 4 ms for 20 MiB. For a segment, another
+    /// thread does that, so that appends need not wait.
+    fn remove(&mut self, name: FileName) -> Result<(), FileError> {
+        self.forget(name);
+        let path = self.path(name);
+        let held = matches!(name, FileName::Segment(_)).then(|| File::open(&path).ok()).flatten();
+        match fs::remove_file(&path) {
+            Err(source) if source.kind() != io::ErrorKind::NotFound => return Err(failed("remove", &path, source)),
+            _ => {}
+        }
+        if let Some(held) = held {
+            let _ = self.closer.take().map(JoinHandle::join);
+            // Without a thread, the handle is closed here.
+            self.closer = thread::Builder::new().name("kraftbed-close".into()).spawn(move || drop(held)).ok();
+        }
+        Ok(())
     }
 
     /// The first part comes last. In a segment it is a batch's header, so other programs that read the file meanwhile find the
