@@ -82,6 +82,10 @@ fn kafkas_retention_keys_alone_remove_no_record() {
     await_line(&quorum, 1, "Restored the state from the snapshot at offset");
     assert_eq!(describe(&quorum), (None, String::new()));
     assert!(!quorum.said(1, "stdout").contains("expected"), "the machine has kept its counters");
+    quorum.kill(1);
+    quorum.launch_as(1, &Start::default());
+    await_line(&quorum, 1, "it has another kraftbed.machine, so the node applies the whole log");
+    quorum.wait_for("a replay", || (quorum.said(1, "stdout").matches(": 0\n").count() == 2).then_some(()));
 }
 
 #[test]

@@ -9,11 +9,7 @@ use std::time::Duration;
 
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId};
 use crate::log::checkpoint::{read_meta, read_recovery_point};
-use crate::log::recovery::RecoveryOptions;
-use crate::log::{
-    Cleanup, Demand, FileName, FileRange, FoundSnapshots, Layout, MetaProperties, QuorumState, Recovered, Recovery,
-    RecoveryError, SnapshotSettings,
-};
+use crate::log::{FileName, FileRange, Layout, MetaProperties, QuorumState, Recovered, RecoveryError};
 use crate::node::settings::{ServerConfig, ServerSettings};
 use crate::node::{Config, Node, Output};
 use crate::plant::Quirk;
@@ -23,7 +19,8 @@ use crate::server::clock::Clock;
 use crate::server::console::{Console, Level};
 use crate::server::data::allow_vote;
 use crate::server::data::files::{DataDirectory, FileError, has_log_besides};
-use crate::server::data::snapshots::{self, Keeps};
+use crate::server::data::recover::recover;
+use crate::server::data::snapshots;
 use crate::server::entropy;
 use crate::server::net::addresses::host_name;
 
@@ -210,59 +207,6 @@ pub(in crate::server) fn format(
         directory.perform(&operation)?;
     }
     Ok(meta)
-}
-
-/// Reads and repairs until recovery knows what there is.
-pub(in crate::server) fn recover(
-    config: &Config,
-    segment_bytes: u64,
-    settings: SnapshotSettings,
-    directory: &mut DataDirectory,
-    console: &Console,
-) -> Result<(Recovered, FoundSnapshots, Layout), StartError> {
-    let is_only_voter = config.raft.voters.len() == 1 && config.raft.voters.find(config.raft.id).is_some();
-    let options = RecoveryOptions {
-        topic_id: config.topic_id,
-        tail_bytes_max: config.raft.log_tail_bytes_max,
-        producers_max: config.raft.producers_max,
-        segment_bytes,
-        preallocate_bytes: PREALLOCATE_BYTES,
-        is_only_voter,
-    };
-    let files = directory.list()?;
-    // Without a recovery point, the files are Kafka's.
-    let has_cleaned =
-        settings.cleanup == Cleanup::Delete && files.iter().any(|(file, _)| *file == FileName::RecoveryPoint);
-    let keeps = if has_cleaned { Keeps::Damaged } else { Keeps::All };
-    let mut recovery = Recovery::with_snapshots(&files, options, settings);
-    let mut is_first = true;
-    loop {
-        match recovery.demand()? {
-            Demand::Read(range) => recovery.supply(directory.read(range)?.unwrap_or_default()),
-            Demand::File(operation) => {
-                // Recovery would remove the later files. If an operator has compressed the same file on all nodes, no node would have
-                // their records then.
-                if let Some((from, next)) = recovery.missing_file() {
-                    return Err(StartError::MissingFile { file: FileName::Segment(from), next });
-                }
-                if std::mem::take(&mut is_first) {
-                    snapshots::set_aside(recovery.discarded(), keeps, directory, console)?;
-                }
-                directory.perform(&operation)?;
-            }
-            Demand::Finished => break,
-        }
-    }
-    let has_lost_segments = recovery.discarded().iter().any(|gone| matches!(gone.file, FileName::Segment(_)));
-    let (mut recovered, found, layout) = recovery.finish_with_snapshots();
-    if is_only_voter && has_lost_segments && recovered.start == recovered.end {
-        snapshots::warn_of_reuse(recovered.end, console);
-    }
-    // Without its quorum-state, a voter that is left alone does not know in which epochs the others have led.
-    if is_only_voter && recovered.quorum.is_none() {
-        recovered.quorum = recovered.epochs.last().map(|last| allow_vote::after_unknown_epochs(last.epoch));
-    }
-    Ok((recovered, found, layout))
 }
 
 /// The hosts of the quorum.
@@ -529,9 +473,6 @@ const META_BYTES_MAX: u64 = 1 << 16;
 /// The most bytes of one read of the log, 2 MiB. A disk that reads 20 MB in a second needs a tenth of a second for them, in which
 /// the node answers no follower. Consumers may ask for 50 MiB.
 const LOAD_BYTES_MAX: usize = 2 << 20;
-
-/// Space reserved ahead of the log's end, 16 MiB.
-const PREALLOCATE_BYTES: u64 = 16 << 20;
 
 #[cfg(test)]
 mod tests {

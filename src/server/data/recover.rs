@@ -1,0 +1,103 @@
+//! Drives the recovery of a real directory, for `serve` and `storage allow-vote`.
+
+use crate::ids::Offset;
+use crate::log::file::Directory;
+use crate::log::recovery::RecoveryOptions;
+use crate::log::{
+    Cleanup, Demand, Discarded, FileName, FileOp, FoundSnapshots, Layout, Recovered, Recovery, SnapshotSettings,
+};
+use crate::node::Config;
+use crate::node::applied::AppliedState;
+use crate::server::console::Console;
+use crate::server::data::allow_vote;
+use crate::server::data::files::DataDirectory;
+use crate::server::data::snapshots::{self, Keeps};
+use crate::server::data::start::StartError;
+
+/// Recovers a directory. If the snapshots have another state machine and the log is whole, the node goes on without them, so that
+/// its machine gets every record.
+pub(super) fn recover(
+    config: &Config,
+    segment_bytes: u64,
+    settings: SnapshotSettings,
+    directory: &mut DataDirectory,
+    console: &Console,
+) -> Result<(Recovered, FoundSnapshots, Layout), StartError> {
+    let (first, found, layout) = recover_once(config, segment_bytes, settings, directory, console)?;
+    let mut state = AppliedState::new(config.machine, config.raft.producers_max, config.raft.quirks);
+    let is_other =
+        found.newest.as_ref().is_some_and(|newest| newest.state.is_some() && state.restore(newest).is_none());
+    if !is_other || first.start > Offset::ZERO {
+        return Ok((first, found, layout));
+    }
+    let reason = "it has another kraftbed.machine, so the node applies the whole log";
+    let other = |&id| Discarded { file: FileName::Snapshot(id), reason: reason.into(), is_damaged: false };
+    let others: Vec<Discarded> = found.files.keys().map(other).collect();
+    snapshots::set_aside(&others, Keeps::All, directory, console)?;
+    for operation in others
+        .iter()
+        .map(|other| FileOp::Remove { file: other.file })
+        .chain([FileOp::SyncDirectory(Directory::Partition)])
+    {
+        directory.perform(&operation)?;
+    }
+    let (mut recovered, found, layout) = recover_once(config, segment_bytes, settings, directory, console)?;
+    recovered.cuts.splice(..0, first.cuts);
+    Ok((recovered, found, layout))
+}
+
+/// Reads and repairs until recovery knows what there is.
+fn recover_once(
+    config: &Config,
+    segment_bytes: u64,
+    settings: SnapshotSettings,
+    directory: &mut DataDirectory,
+    console: &Console,
+) -> Result<(Recovered, FoundSnapshots, Layout), StartError> {
+    let is_only_voter = config.raft.voters.len() == 1 && config.raft.voters.find(config.raft.id).is_some();
+    let options = RecoveryOptions {
+        topic_id: config.topic_id,
+        tail_bytes_max: config.raft.log_tail_bytes_max,
+        producers_max: config.raft.producers_max,
+        segment_bytes,
+        preallocate_bytes: PREALLOCATE_BYTES,
+        is_only_voter,
+    };
+    let files = directory.list()?;
+    // Without a recovery point, the files are Kafka's.
+    let has_cleaned =
+        settings.cleanup == Cleanup::Delete && files.iter().any(|(file, _)| *file == FileName::RecoveryPoint);
+    let keeps = if has_cleaned { Keeps::Damaged } else { Keeps::All };
+    let mut recovery = Recovery::with_snapshots(&files, options, settings);
+    let mut is_first = true;
+    loop {
+        match recovery.demand()? {
+            Demand::Read(range) => recovery.supply(directory.read(range)?.unwrap_or_default()),
+            Demand::File(operation) => {
+                // Recovery would remove the later files. If an operator has compressed the same file on all nodes, no node would have
+                // their records then.
+                if let Some((from, next)) = recovery.missing_file() {
+                    return Err(StartError::MissingFile { file: FileName::Segment(from), next });
+                }
+                if std::mem::take(&mut is_first) {
+                    snapshots::set_aside(recovery.discarded(), keeps, directory, console)?;
+                }
+                directory.perform(&operation)?;
+            }
+            Demand::Finished => break,
+        }
+    }
+    let has_lost_segments = recovery.discarded().iter().any(|gone| matches!(gone.file, FileName::Segment(_)));
+    let (mut recovered, found, layout) = recovery.finish_with_snapshots();
+    if is_only_voter && has_lost_segments && recovered.start == recovered.end {
+        snapshots::warn_of_reuse(recovered.end, console);
+    }
+    // Without its quorum-state, a voter that is left alone does not know in which epochs the others have led.
+    if is_only_voter && recovered.quorum.is_none() {
+        recovered.quorum = recovered.epochs.last().map(|last| allow_vote::after_unknown_epochs(last.epoch));
+    }
+    Ok((recovered, found, layout))
+}
+
+/// Space reserved ahead of the log's end, 16 MiB.
+const PREALLOCATE_BYTES: u64 = 16 << 20;
