@@ -168,7 +168,7 @@ impl MarkLog {
     pub fn share(&mut self, other: &MarkLog) {
         while self.compared < self.pages.len().min(other.pages.len()) {
             let (own, others) = (&mut self.pages[self.compared], &other.pages[self.compared]);
-            if own == others {
+            if !Rc::ptr_eq(own, others) && own == others {
                 *own = Rc::clone(others);
             }
             self.compared += 1;

@@ -18,7 +18,7 @@ use std::process::Command;
 
 use rustix::time::{ClockId, clock_gettime};
 
-use work::WORK;
+use work::{WORK, largest_node_kib};
 
 fn main() {
     let arguments: Vec<String> = env::args().collect();
@@ -28,17 +28,27 @@ fn main() {
         return measure(kind, size.parse().expect("a size is a number"));
     }
     println!(
-        "{:<44} {:>10} {:>10} {:>10} {:>10} {:>8} {:>8} {:>8}",
-        "", "usual size", "s", "x10", "x100", "MiB", "x10", "x100"
+        "{:<44} {:>10} {:>10} {:>10} {:>10} {:>9} {:>8} {:>8} {:>8}",
+        "", "usual size", "s", "x10", "x100", "x100/x10", "MiB", "x10", "x100"
     );
     for work in WORK {
         let cells = [1, 10, 100].map(|times| measured(work.name, work.usual * times));
         let [one, ten, hundred] = cells;
         println!(
-            "{:<44} {:>10} {:>10.3} {:>10.3} {:>10.3} {:>8.0} {:>8.0} {:>8.0}",
-            work.name, work.usual, one.seconds, ten.seconds, hundred.seconds, one.mib, ten.mib, hundred.mib
+            "{:<44} {:>10} {:>10.3} {:>10.3} {:>10.3} {:>9.1} {:>8.0} {:>8.0} {:>8.0}",
+            work.name,
+            work.usual,
+            one.seconds,
+            ten.seconds,
+            hundred.seconds,
+            hundred.seconds / ten.seconds,
+            one.mib,
+            ten.mib,
+            hundred.mib
         );
     }
+    let [ten, hundred] = [300, 3_000].map(largest_node_kib);
+    println!("the largest node with cleaning, in KiB of its printed state: {ten} in 300 s, {hundred} in 3000 s");
 }
 
 /// The time and memory of one process.

@@ -81,7 +81,7 @@ impl World<'_> {
 
     pub(crate) fn node_stopped(&mut self, host: HostId) {
         self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Closed);
-        self.show_files_of(host, IdleReason::Closed);
+        self.maybe_show_files_of(host, IdleReason::Closed);
         self.kill(host);
         self.stopped_gracefully(host);
     }

@@ -43,6 +43,8 @@ pub struct Nemesis {
     pub(super) waiting: Option<WaitingFault>,
     /// The node that the next fault hits; without it, the fault chooses one.
     pub(super) chosen: Option<HostId>,
+    /// The committed records in the logs that random wipes and rot have hit.
+    records_hit: u64,
     is_over: bool,
 }
 
@@ -69,7 +71,18 @@ impl Nemesis {
         let timeout = plan.settings.fetch_timeout.as_nanos() as u64;
         let period = Duration::from_nanos(stream.pause(timeout / 2, timeout * 4));
         let (ends, waiting, chosen) = (BTreeMap::new(), None, None);
-        Nemesis { stream, turns: 0, kinds, period, ends, ends_scheduled: 0, waiting, chosen, is_over: false }
+        Nemesis {
+            stream,
+            turns: 0,
+            kinds,
+            period,
+            ends,
+            ends_scheduled: 0,
+            waiting,
+            chosen,
+            records_hit: 0,
+            is_over: false,
+        }
     }
 
     /// The number of faults under way.
@@ -409,6 +422,8 @@ impl World<'_> {
         }
         let voters = self.roster.voters();
         let victim = voters[self.nemesis.stream.index(voters.len())];
+        let Some(records) = self.affordable_loss(victim) else { return };
+        self.nemesis.records_hit += records;
         self.fault_counts.count(FaultKind::Wipe);
         self.fault(Some(FaultKind::Wipe), || NodeFault::DiskLoss.on(victim.0));
         self.enact(|| Action::Wipe(Target::Id(victim.0)));
@@ -418,10 +433,22 @@ impl World<'_> {
     /// Damages synced bytes of a voter, unless that could lose committed records.
     fn inject_rot(&mut self) {
         let Some(victim) = self.victim(AnyFault::Rot) else { return };
+        let Some(records) = self.affordable_loss(victim) else { return };
         if self.rot(victim) {
+            self.nemesis.records_hit += records;
             let lasting = self.restart_later(victim);
             self.enact(|| timed(Action::Rot(Target::Id(victim.0)), Some(lasting)));
         }
+    }
+
+    /// The records that a node must copy again if it loses its log; `None` if random faults have made nodes copy too many. Without
+    /// this limit, the cost of a run whose nodes keep their logs would grow with the square of its duration.
+    fn affordable_loss(&self, victim: HostId) -> Option<u64> {
+        let committed = self.run_judge.judge().ledger().committed_end().0;
+        // A snapshot replaces the cleaned records, but the judge compares them again.
+        let cleaned = self.hosts[victim.index()].disk.log_start().0.min(committed);
+        let records = committed - cleaned + cleaned / 8;
+        (self.nemesis.records_hit + records <= RECORDS_HIT_FREELY + COPIES_MAX * committed).then_some(records)
     }
 
     /// Whether this node may lose its disk. An observer always may.
@@ -555,6 +582,10 @@ fn list(links: &[(HostId, HostId)]) -> String {
 
 /// The most unsynced sectors for which a planned power loss waits.
 const TORN_SECTORS_MAX: u64 = 3;
+
+/// Random wipes and rot hit so many records, which few short runs reach, and the committed log so many times more.
+const RECORDS_HIT_FREELY: u64 = 20_000;
+const COPIES_MAX: u64 = 4;
 
 /// The shortest duration of a fault, in nanoseconds.
 const DURATION_NANOS_MIN: u64 = 1_000_000;

@@ -4,6 +4,7 @@
 //! Objects for messages, connections, reads, files and faults must be freed again, or long runs run out of memory. A
 //! test compares the counts after an hour with those after a minute.
 
+use crate::sim::host::Host;
 use crate::sim::world::World;
 
 pub use crate::compat::sim::world_size::*;
@@ -31,6 +32,12 @@ pub struct WorldSize {
 }
 
 impl World<'_> {
+    /// A measure of the memory of the largest running node: the length of its whole state as `Debug` prints it. Nodes share
+    /// their buffers with the judge, so no count of the allocator belongs to one of them.
+    pub fn largest_node(&self) -> usize {
+        self.hosts.iter().filter_map(Host::node).map(|node| format!("{node:?}").len()).max().unwrap_or(0)
+    }
+
     /// The counts at this moment.
     pub fn holdings(&self) -> WorldSize {
         let disks = self.hosts.iter().map(|host| &host.disk);

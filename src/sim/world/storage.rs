@@ -99,10 +99,21 @@ impl World<'_> {
                 // The judge sees the files now, because later appends would overwrite the mistakes of a truncation or a recovery.
                 // Operation 1 is the sync of the recovered log.
                 if has_cut_log || (seq == DiskSeq(1) && self.audits.chance(1, STARTS_BETWEEN_LOOKS)) {
-                    self.show_files_of(host, IdleReason::Calm);
+                    self.maybe_show_files_of(host, IdleReason::Calm);
                 }
             }
             None => self.kick_disk(host),
+        }
+    }
+
+    /// Shows the judge a node's files. The larger they are, the more of these chances pass, so that the cost of each is bounded.
+    pub(crate) fn maybe_show_files_of(&mut self, host: HostId, rest: IdleReason) {
+        let bytes: u64 = self.hosts[host.index()].disk.listing().iter().map(|(_, length)| length).sum();
+        let allowed = &mut self.look_bytes[host.index()];
+        *allowed += LOOK_BYTES;
+        if *allowed >= bytes {
+            *allowed = 0;
+            self.show_files_of(host, rest);
         }
     }
 
@@ -235,3 +246,6 @@ pub(crate) const FAST_READ: Duration = Duration::from_micros(200);
 
 /// The judge sees a node's files after one start in this many, because it must read all of them.
 const STARTS_BETWEEN_LOOKS: u64 = 2;
+
+/// Files up to this size are shown at every chance.
+const LOOK_BYTES: u64 = 256 << 10;

@@ -16,7 +16,7 @@ use crate::raft::RoleKind;
 use crate::raft::note::Note;
 use crate::scenario::FaultKind;
 use crate::scenario::file_moment::Task;
-use crate::scenario::full_plan::{LATER_KEYS_MISSING, LaterKeys};
+use crate::scenario::full_plan::{FullPlan, LATER_KEYS_MISSING, LaterKeys};
 use crate::scenario::plan::Plan;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::disk::Disk;
@@ -81,6 +81,8 @@ pub struct World<'p> {
     /// By node.
     pub(crate) activity: Vec<Activity>,
     pub(crate) audits: Stream,
+    /// By node: the bytes of files that the next look at them may read.
+    pub(super) look_bytes: Vec<u64>,
     pub(super) decider: Decider,
     pub(super) digest: Digest,
     pub(crate) events: u64,
@@ -100,6 +102,11 @@ impl<'p> World<'p> {
     /// The same, with other cores on some nodes.
     pub fn with_foreign_nodes(plan: &'p Plan, trace: Trace, foreign_nodes: ForeignNodes<'p>) -> World<'p> {
         World::with_later_keys(plan, LaterKeys::default(), trace, foreign_nodes)
+    }
+
+    /// Like [`World::new`], with every key of the scenario. `tests/bench/costs/work.rs` has an example.
+    pub fn with_full_plan(plan: &'p FullPlan, trace: Trace) -> World<'p> {
+        World::with_later_keys(plan, plan.later().clone(), trace, ForeignNodes::none())
     }
 
     pub(crate) fn with_later_keys(
@@ -144,6 +151,7 @@ impl<'p> World<'p> {
             peer_requests: PeerRequests::new(Names::of(&node_config(plan, HostId(0)))),
             activity: vec![Activity::default(); nodes],
             audits: decider.stream("audit"),
+            look_bytes: vec![0; nodes],
             decider,
             digest: Digest::new(),
             events: 0,

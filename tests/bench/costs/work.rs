@@ -5,6 +5,7 @@ use std::hint::black_box;
 
 use kraftbed::campaign::check::{Options, Verdict, check};
 use kraftbed::check::all;
+use kraftbed::foreign::run_full;
 use kraftbed::history::Model;
 use kraftbed::history::engine::Budget;
 use kraftbed::history::engine::decide;
@@ -12,7 +13,9 @@ use kraftbed::history::format::Hints;
 use kraftbed::history::objects::{Action, Clock, Entry, NIL, OPEN, ObjectHistory};
 use kraftbed::outcome;
 use kraftbed::scenario::Scenario;
-use kraftbed::sim::{RunOptions, run};
+use kraftbed::sim::recorder::Trace;
+use kraftbed::sim::{RunOptions, World};
+use kraftbed::time::Instant;
 
 use crate::explained::{self, explain};
 
@@ -26,7 +29,8 @@ pub struct Work {
 
 /// All kinds.
 pub const WORK: &[Work] = &[
-    Work { name: "run with faults, virtual seconds", usual: 30, run: long_run },
+    Work { name: "run with faults, virtual seconds", usual: 30, run: |seconds| passes(&long_run(seconds, "")) },
+    Work { name: "the same with cleaning", usual: 30, run: |seconds| passes(&long_run(seconds, CLEANING)) },
     Work { name: "appends without faults, operations", usual: 1_000, run: |size| operations("append", size) },
     Work { name: "producers without faults, operations", usual: 1_000, run: |size| operations("producer", size) },
     Work { name: "scenario on one line, decisions", usual: 1_000, run: one_line },
@@ -40,12 +44,27 @@ pub const WORK: &[Work] = &[
     Work { name: "explain a stale read of a register", usual: 1_000, run: |size| explained_kind(4, size) },
 ];
 
-fn long_run(seconds: u64) {
-    passes(&format!(
-        r#"{{ "about": "Long.", "version": 1, "voters": 3, "duration": "{seconds}s",
+/// The settings of a long run whose nodes clean their logs.
+const CLEANING: &str = r#""cleanup": "delete", "snapshot_bytes": 16384, "retention_bytes": 65536"#;
+
+/// For a long run with cleaning, the largest node in KiB at any tenth second: see [`World::largest_node`].
+pub fn largest_node_kib(seconds: u64) -> usize {
+    let plan = scenario(&long_run(seconds, CLEANING)).draw_full(1, "costs");
+    let mut world = World::with_full_plan(&plan, Trace::Digest);
+    world.begin();
+    let size_at = |second: u64| {
+        while world.step(Some(Instant(second * 1_000_000_000))) {}
+        world.largest_node() >> 10
+    };
+    (10..=seconds).step_by(10).map(size_at).max().unwrap_or(0)
+}
+
+fn long_run(seconds: u64, settings: &str) -> String {
+    format!(
+        r#"{{ "about": "Long.", "version": 1, "voters": 3, "duration": "{seconds}s", "settings": {{ {settings} }},
             "workload": [{{ "clients": 3, "kind": "append", "rate": "20/s" }}],
             "faults": {{ "swarm": ["network", "disk", "process", "clock"] }} }}"#
-    ));
+    )
 }
 
 fn operations(kind: &str, count: u64) {
@@ -56,7 +75,7 @@ fn operations(kind: &str, count: u64) {
 }
 
 fn passes(text: &str) {
-    let finished = run(&scenario(text).draw(1, "costs"), RunOptions::default());
+    let finished = run_full(&scenario(text).draw_full(1, "costs"), RunOptions::default());
     assert_eq!(finished.outcome.verdict, outcome::Verdict::Passed);
 }
 
