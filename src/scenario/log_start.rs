@@ -16,6 +16,7 @@ pub(crate) struct Comparisons<'c> {
 }
 
 impl Comparisons<'_> {
+    /// The parts of a condition.
     pub fn of(condition: &Condition) -> Comparisons<'_> {
         let field = condition.high_watermark_ahead_of.as_ref();
         if let Some(Target::List(parts)) = field

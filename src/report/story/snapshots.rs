@@ -3,8 +3,8 @@
 use crate::check::Details;
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight};
-use crate::trace::phrase::SnapshotEvent;
-use crate::trace::{EventKind, words};
+use crate::trace::phrase::{SegmentOp, SnapshotEvent};
+use crate::trace::{Event, EventKind, words};
 
 /// The last event of each kind on the accused node. Snapshots are routine, so most violations get only an install.
 pub(super) fn of_accused(past: &Past<'_>, details: &Details) -> Vec<Moment> {
@@ -18,9 +18,19 @@ pub(super) fn of_accused(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     };
     // A later event of an install says more than an earlier one.
     let install = [E::Downloading, E::Abandoned, E::KeepsLog, E::Installing, E::Installed].map(last).into_iter().max();
-    let (weight, rows) = match is_about_snapshots {
-        true => (Weight::Essential, vec![install.flatten(), last(E::Saved), last(E::Restored), last(E::Cleaned)]),
-        false => (Weight::Helpful, vec![install.flatten()]),
+    let install = install.flatten();
+    let is_append = |event: &Event| {
+        let is_write =
+            matches!(&event.kind, EventKind::Disk { what } if SegmentOp::parse(what) == Some(SegmentOp::Write));
+        is_write && event.place == violation.place
+    };
+    let (weight, rows) = match install {
+        _ if is_about_snapshots => {
+            (Weight::Essential, vec![install, last(E::Saved), last(E::Restored), last(E::Cleaned)])
+        }
+        // The node has not got beyond this snapshot.
+        Some(row) if !past.events[row..].iter().any(is_append) => (Weight::Essential, vec![install]),
+        _ => (Weight::Helpful, vec![install]),
     };
     rows.into_iter().flatten().map(|row| Moment::new(weight, row, words::event(&past.events[row]))).collect()
 }

@@ -57,7 +57,8 @@ impl World<'_> {
         };
         self.coverage.snapshot_event(event);
         match event {
-            E::Installing => self.tasks[host.index()] = Some(Task::Install),
+            // Our node notes this while its last chunk is still to be written.
+            E::Installing if self.foreign_nodes.hello(host).is_some() => self.tasks[host.index()] = Some(Task::Install),
             E::Installed | E::Abandoned => self.tasks[host.index()] = None,
             _ => {}
         }
@@ -70,20 +71,23 @@ impl World<'_> {
     /// the task before them, until the node appends records or votes.
     #[inline]
     pub(crate) fn follow_task(&mut self, host: HostId, op: &FileOp) -> Option<Task> {
-        let before = self.tasks[host.index()];
+        let (state, before) = (&self.hosts[host.index()], self.tasks[host.index()]);
         let is_install = before == Some(Task::Install);
         let task = match *op {
             FileOp::Write { file: FileName::Segment(_), ref bytes, .. } if !bytes.is_empty() => None,
             FileOp::Write { file: FileName::Temporary(Replaced::QuorumState), .. } => None,
             FileOp::Write { file: file @ FileName::Numbered(_), .. }
             | FileOp::Sync { file: file @ FileName::Numbered(_) } => {
-                self.task_of_file(host, file).filter(|_| !is_install).or(before)
+                self.task_of_file(host, file).filter(|_| !is_install || state.node().is_some()).or(before)
             }
             FileOp::Rename { from, to: FileName::Snapshot(_) } => match self.task_of_file(host, from) {
                 Some(Task::Download) => Some(Task::Install),
                 task => task,
             },
-            _ if !is_install && self.hosts[host.index()].disk.is_cleaning(op) => Some(Task::Cleaning),
+            _ if before == Some(Task::Download) && self.run_judge.judge().ledger().is_installing(host.index()) => {
+                Some(Task::Install)
+            }
+            _ if !is_install && state.disk.is_cleaning(op) => Some(Task::Cleaning),
             _ => before,
         };
         self.tasks[host.index()] = task;
