@@ -5,6 +5,7 @@ use std::sync::atomic::AtomicBool;
 use crate::campaign::library::Named;
 use crate::campaign::sweep::{Failure, SweepSettings, run_sweep};
 use crate::plant::{Plant, Plants};
+use crate::scenario::snapshot_keys::SnapshotKeys;
 
 pub use crate::compat::campaign::hunt::*;
 
@@ -80,7 +81,10 @@ fn hunt_one(options: &HuntOptions, named: &Named, plant: Plant, interrupted: &At
         from += stride;
     }
     let plants = Plants::NONE.and(plant);
-    let standard = swept(sweep_of(options.standard.clone(), 1, options.standard_seeds, plants, options.jobs));
+    let mut standard = options.standard.clone();
+    // By itself, that scenario takes no snapshot.
+    standard.scenario.snapshots = named.scenario.draw_full(1, "").later().snapshots.are_set().then(SnapshotKeys::small);
+    let standard = swept(sweep_of(standard, 1, options.standard_seeds, plants, options.jobs));
     if (is_partial || standard.partial) && caught.is_none() {
         return None;
     }

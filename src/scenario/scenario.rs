@@ -18,6 +18,7 @@ use crate::scenario::plan::{Decisions, DefaultDraw, Expect, Plan, Settings, Work
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::reader::{DAY, Node, Object, Reader};
 use crate::scenario::settings::{SETTINGS, Unit};
+use crate::scenario::snapshot_keys::SnapshotKeys;
 use crate::scenario::steps::ScriptReader;
 use crate::scenario::swarm::{ClusterTraits, faults};
 use crate::scenario::upgrade::{Upgrade, WrittenUpgrade};
@@ -52,6 +53,8 @@ pub struct Scenario {
     waived: Vec<String>,
     /// The model that counts instead of that of the text.
     power_loss: Option<PowerLoss>,
+    /// The keys that count instead of those of the text.
+    pub(crate) snapshots: Option<SnapshotKeys>,
 }
 
 impl Scenario {
@@ -90,6 +93,7 @@ impl Scenario {
             upgrade_to: None,
             waived: Vec::new(),
             power_loss: None,
+            snapshots: None,
         })
     }
 
@@ -145,6 +149,7 @@ impl Scenario {
 
     fn overridden(&self, mut later: LaterKeys) -> LaterKeys {
         later.power_loss = self.power_loss.unwrap_or(later.power_loss);
+        later.snapshots = self.snapshots.unwrap_or(later.snapshots);
         later
     }
 

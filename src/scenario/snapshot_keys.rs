@@ -51,6 +51,12 @@ impl SnapshotKeys {
         })
     }
 
+    /// Keys with which a short run cleans often, and downloads snapshots in several chunks.
+    pub fn small() -> SnapshotKeys {
+        let usual = SnapshotKeys::default();
+        SnapshotKeys { cleans: true, snapshot_bytes: Some(4096), retention_bytes: 4096, chunk_bytes: 512, ..usual }
+    }
+
     /// The bytes between two snapshots in a run whose faults last this long. By default a short run takes none. A long run
     /// takes many, because each of its starts, audits and power losses reads the newest segment.
     pub fn snapshot_bytes(&self, duration: Duration) -> u64 {

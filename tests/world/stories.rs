@@ -1,21 +1,23 @@
-//! The stories of eleven failures, as `run` prints them. After a change to stories, read the differences in `tests/golden/stories.txt`.
+//! The stories of twelve failures, as `run` prints them. After a change to stories, read the differences in `tests/golden/stories.txt`.
 
 #![expect(clippy::disallowed_methods, reason = "reads and writes the golden file")]
 
 use std::fs;
 
 use kraftbed::campaign::Library;
+use kraftbed::foreign::run_full;
 use kraftbed::report::story::{Story, text};
+use kraftbed::sim::RunOptions;
 use kraftbed::sim::recorder::Trace;
-use kraftbed::sim::{RunOptions, run};
 
 use crate::plants::CAUGHT;
 use crate::program::ROOT;
 
 /// Planted bugs, each with another kind of story.
-const TOLD: [&str; 11] = [
+const TOLD: [&str; 12] = [
     "acks_when_flushed",
     "any_fetch_confirms",
+    "cleaning_syncs_once",
     "commits_older_epoch",
     "commits_wake_nobody",
     "cut_off_leader_stays",
@@ -44,7 +46,8 @@ fn story(name: &str) -> String {
     let (_, seed) = CAUGHT.into_iter().find(|(caught, _)| *caught == name).expect("it is a planted bug");
     let named = Library::new(format!("{ROOT}/scenarios")).find(name).expect("it ships").remove(0);
     let outcome =
-        run(&named.scenario.draw(seed, name), RunOptions { trace: Trace::Recorded, ..RunOptions::default() }).outcome;
+        run_full(&named.scenario.draw_full(seed, name), RunOptions { trace: Trace::Recorded, ..RunOptions::default() })
+            .outcome;
     let details = outcome.details.as_ref().unwrap_or_else(|| panic!("{name}: seed {seed} has no details"));
     let story =
         Story::of(details, &outcome.trace).unwrap_or_else(|| panic!("{name}: there is no story of {details:?}"));

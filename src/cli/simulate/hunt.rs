@@ -22,7 +22,7 @@ pub struct Arguments {
     /// Planted bugs. Without them, all.
     #[arg(value_parser = show::parse_plant)]
     plants: Vec<Plant>,
-    /// Runs of the scenario `standard` for each planted bug.
+    /// Runs of the scenario `standard` for each planted bug. For a bug about snapshots, these runs take small ones and clean.
     #[arg(long, default_value_t = 200)]
     standard_seeds: u64,
     /// The number of parallel runs. Without it, one for each processor.
