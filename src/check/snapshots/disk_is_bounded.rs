@@ -42,9 +42,9 @@ impl BuiltIn for DiskIsBounded {
         };
         let now = is_excess.then(|| (incarnation, stored.clone()));
         let before = std::mem::replace(of_node(&mut self.excess, seen.observation.node), now);
-        let Some((_, before)) =
-            before.filter(|(then, before)| *then == incarnation && stored.needed_until <= Some(before.now))
-        else {
+        // The node forgets a request when it decides to remove that snapshot, which is before the file goes.
+        let was_free = |before: &StoredBytes| stored.needed_until.max(before.needed_until) <= Some(before.now);
+        let Some((_, before)) = before.filter(|(then, before)| *then == incarnation && was_free(before)) else {
             return Ok(());
         };
         self.judged += 1;
@@ -79,6 +79,7 @@ mod tests {
         assert_eq!(stage.report(0, stored(&[1, 2], None)), Ok(()));
         assert_eq!(stage.report(0, stored(&[2, 3], None)), Ok(()));
         assert_eq!(stage.report(0, stored(&[2, 3, 4], Some(6))), Ok(()));
+        assert_eq!(stage.report(0, stored(&[2, 3, 4], None)), Ok(()));
         assert!(stage.report(0, stored(&[2, 3, 4, 5], Some(5))).is_err());
     }
 }
