@@ -66,3 +66,27 @@ impl Download {
         Ok((position + count == size).then(|| (self.id, std::mem::take(&mut self.bytes).into())))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ids::{Epoch, Offset};
+
+    #[test]
+    fn a_download_begins_again_at_another_leader_and_takes_only_the_next_bytes() {
+        let mut read = LaterRead::snapshot(SnapshotId { end: Offset(9), epoch: Epoch(1) });
+        let mut fetch = |connection, position| {
+            let request = read.request(StrBytes::default(), (ConnectionId(connection), 1), 2);
+            let (LaterRequest::Chunk { position: asked, .. }, LaterRead::Snapshot(download)) = (request, &mut read)
+            else {
+                panic!("a chunk is requested")
+            };
+            let chunk = Chunk { size: 4, position, bytes: Bytes::from_static(b"ab"), ..Chunk::default() };
+            (asked, download.on_chunk(&chunk).map(|file| file.map(|(_, file)| file.len())).ok())
+        };
+        assert_eq!(fetch(1, 0), (0, Some(None)));
+        assert_eq!(fetch(2, 0), (0, Some(None)));
+        assert_eq!(fetch(2, 1), (2, None));
+        assert_eq!(fetch(2, 2), (2, Some(Some(4))));
+    }
+}

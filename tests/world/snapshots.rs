@@ -2,11 +2,12 @@
 
 use kraftbed::check;
 use kraftbed::foreign::run_full;
+use kraftbed::history::{self, Invocation};
 use kraftbed::outcome::{Outcome, Verdict};
 use kraftbed::scenario::{Plan, Scenario};
 use kraftbed::sim::recorder::Trace;
 use kraftbed::sim::{RunOptions, run};
-use kraftbed::trace::words;
+use kraftbed::trace::{Event, EventKind, words};
 
 use crate::program::Desk;
 
@@ -99,4 +100,22 @@ fn shrink_keeps_snapshots_only_if_the_failure_needs_them() {
             said.stdout
         );
     }
+}
+
+#[test]
+fn replicas_and_clients_below_the_start_go_on() {
+    let kinds = ["append", "kv", "cas"].map(|kind| format!(r#"{{"clients": 1, "kind": "{kind}", "rate": "40/s"}}"#));
+    let text = late_follower(r#""heal""#)
+        .replace(r#"{"clients": 2, "kind": "append", "rate": "40/s"}"#, &kinds.join(", "))
+        .replace("2048", r#"256, "snapshot_chunk_bytes": 128"#);
+    let options = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
+    let finished = run_full(&parse(&text).draw_full(1, "x"), options);
+    assert_eq!(finished.outcome.verdict, Verdict::Passed);
+    for words in ["FetchSnapshot v0#", " from byte 128", " bytes 128..256 of "] {
+        let has_words = |event: &Event| matches!(&event.kind, EventKind::Sent { what, .. } if what.contains(words));
+        assert!(finished.outcome.trace.iter().any(has_words), "{words}");
+    }
+    let reads = finished.history.iter().filter(|operation| matches!(operation.ask, Invocation::Read { .. }));
+    let mut later = reads.map(|read| &read.outcome).skip_while(|outcome| **outcome != history::Outcome::Failed);
+    assert!(later.any(|outcome| matches!(outcome, history::Outcome::Ok(_))), "a read succeeds after a failed one");
 }
