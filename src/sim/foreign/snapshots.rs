@@ -10,7 +10,7 @@ use bytes::Bytes;
 use crate::check::{Evidence, ObservedEvent};
 use crate::ids::{Epoch, Offset};
 use crate::log::snapshot::{Snapshot, SnapshotState};
-use crate::log::{Cleanup, SnapshotId};
+use crate::log::{Cleanup, SnapshotId, SnapshotSettings};
 use crate::node::Config;
 use crate::node::applied::AppliedState;
 use crate::plant::Plants;
@@ -29,15 +29,35 @@ use crate::time::{Instant, Timestamp};
 #[derive(Debug)]
 pub(crate) struct Application {
     state: AppliedState,
-    /// The id that a snapshot of this state has; `None` while the last snapshot has all batches.
-    unsaved: Option<SnapshotId>,
+    settings: SnapshotSettings,
     unsaved_bytes: u64,
     saved_at: Instant,
+    /// A snapshot that the core gets when it is no longer busy. It may have applied further batches by then.
+    due: Option<Snapshot>,
 }
 
 impl Application {
-    fn on_saved(&mut self, now: Instant) {
-        (self.unsaved, self.unsaved_bytes, self.saved_at) = (None, 0, now);
+    /// Returns the machine's digest.
+    fn apply(&mut self, batches: &[RecordBatch], now: Instant) -> u64 {
+        for batch in batches {
+            self.state.apply(batch, &mut Vec::new());
+            self.unsaved_bytes += batch.size_bytes() as u64;
+        }
+        let is_due = self.unsaved_bytes >= self.settings.snapshot_bytes
+            || self.settings.snapshot_interval.is_some_and(|interval| now.since(self.saved_at) >= interval);
+        if let Some(last) = batches.last().filter(|_| is_due && self.due.is_none()) {
+            let id = SnapshotId { end: last.end(), epoch: last.leader_epoch() };
+            (self.due, self.unsaved_bytes, self.saved_at) = (Some(self.state.snapshot(id, Timestamp(0))), 0, now);
+        }
+        self.state.digest()
+    }
+
+    /// Returns the machine's digest. Without a state in the values, the machine starts empty, and then differs from the others.
+    fn restore(&mut self, id: SnapshotId, values: &[Bytes], now: Instant) -> u64 {
+        let state = SnapshotState::parse(id, values).ok().flatten();
+        self.state.restore(&Snapshot { id, written: Timestamp(0), controls: Vec::new(), state });
+        (self.due, self.unsaved_bytes, self.saved_at) = (None, 0, now);
+        self.state.digest()
     }
 }
 
@@ -45,9 +65,10 @@ impl World<'_> {
     /// The state machine of a process that starts, if the simulator plays it.
     pub(super) fn new_application(&self, host: HostId, config: &Config) -> Option<Box<Application>> {
         let has_kafkas_files = self.foreign_nodes.hello(host).is_some_and(|hello| hello.files == Format::Kafka);
-        (has_kafkas_files && self.snapshot_settings().cleanup == Cleanup::Delete).then(|| {
-            let state = AppliedState::new(config.machine, config.raft.producers_max, Plants::default());
-            Box::new(Application { state, unsaved: None, unsaved_bytes: 0, saved_at: self.now })
+        let settings = self.snapshot_settings();
+        (has_kafkas_files && settings.cleanup == Cleanup::Delete).then(|| {
+            let state = AppliedState::new(config.machine, config.raft.producers_max, Plants::NONE);
+            Box::new(Application { state, settings, unsaved_bytes: 0, saved_at: self.now, due: None })
         })
     }
 
@@ -76,14 +97,8 @@ impl World<'_> {
         let state = &self.hosts[host.index()];
         let indexes = if has_application { state.marks.indexes(from..end) } else { 0..0 };
         let batches: Vec<RecordBatch> = indexes.filter_map(|index| state.marks.batch(&state.disk, index)).collect();
-        let machine = self.application(host).map_or(digest, |application| {
-            for batch in &batches {
-                application.state.apply(batch, &mut Vec::new());
-                application.unsaved = Some(SnapshotId { end: batch.end(), epoch: batch.leader_epoch() });
-                application.unsaved_bytes += batch.size_bytes() as u64;
-            }
-            application.state.digest()
-        });
+        let now = self.now;
+        let machine = self.application(host).map_or(digest, |application| application.apply(&batches, now));
         // The judge can hold the batches against the committed ones only if the node's view is up to date.
         let is_judged =
             self.foreign_nodes.evidence.has(Evidence::LISTENER | Evidence::FILES | Evidence::HIGH_WATERMARK);
@@ -91,32 +106,18 @@ impl World<'_> {
         self.run_judge.see(&self.hosts, self.now, Some(host), what);
     }
 
-    /// Asks for a snapshot if one is due. A node that is not busy has no outputs left, so its core has applied the same batches.
+    /// Gives the core a snapshot that is due.
     pub(super) fn ask_for_snapshot(&mut self, host: HostId) {
-        if self.foreign(host).is_none_or(|node| node.is_busy() || node.application.is_none()) {
-            return;
-        }
-        let (settings, now) = (self.snapshot_settings(), self.now);
-        let Some(application) = self.application(host) else { return };
-        let is_due = application.unsaved_bytes >= settings.snapshot_bytes
-            || settings.snapshot_interval.is_some_and(|interval| now.since(application.saved_at) >= interval);
-        let Some(id) = application.unsaved.filter(|_| is_due) else { return };
-        let values = application.state.snapshot(id, Timestamp(0)).values();
-        application.on_saved(now);
+        let idle = self.foreign(host).filter(|node| !node.is_busy());
+        let Some(snapshot) = idle.and_then(|node| node.application.as_mut()?.due.take()) else { return };
         self.send_to_core(host, "snapshot", Fields::Nothing {});
-        self.foreign_nodes.extend_question(&snapshot_fields(id, values));
+        self.foreign_nodes.extend_question(&snapshot_fields(snapshot.id, snapshot.values()));
     }
 
     /// Handles the output `restored`.
     pub(super) fn on_restored(&mut self, host: HostId, id: SnapshotId, values: Vec<Blob>) {
         let (values, now): (Vec<Bytes>, _) = (values.into_iter().map(|value| value.0).collect(), self.now);
-        let machine = self.application(host).map(|application| {
-            // Without a state the machine starts empty, and then differs from the others.
-            let state = SnapshotState::parse(id, &values).ok().flatten();
-            application.on_saved(now);
-            application.state.restore(&Snapshot { id, written: Timestamp(0), controls: Vec::new(), state });
-            application.state.digest()
-        });
+        let machine = self.application(host).map(|application| application.restore(id, &values, now));
         if let Some(node) = self.foreign(host) {
             node.applied = id.end;
         }

@@ -263,7 +263,9 @@ fn session_config(plan: &Plan, decider: &Decider, client: usize, nodes: usize) -
     // One client in sixteen compresses its batches. With more, decompression would take most of the time, because the
     // checks read every record many times. The neutral draw is no compression.
     let draw = decider.stream(&format!("compression {client}")).index(64);
-    config.compression = Compression::ALL.get(draw).copied().unwrap_or_default();
+    // kraftbed's leader stores a batch as it comes, and Kafka's core fails on a record that is larger than its compressed batch.
+    let is_mixed = (1..nodes).contains(&plan.cores.len());
+    config.compression = Compression::ALL.get(draw).copied().filter(|_| !is_mixed).unwrap_or_default();
     config
 }
 

@@ -26,6 +26,7 @@ import java.util.zip.CRC32;
 final class Clients implements RaftClient.Listener<byte[]> {
     private final int node;
     private final Outputs outputs;
+    private final Snapshots snapshots;
     /** The epoch in which this node leads, or -1. */
     private int epoch = -1;
     /** Operations that wait for their record to be committed, by its offset. */
@@ -34,9 +35,9 @@ final class Clients implements RaftClient.Listener<byte[]> {
     private List<Object[]> untold = new ArrayList<>();
     private final CRC32 digest = new CRC32();
     private long end;
-    private Batch<byte[]> last;
 
-    Clients(int node, Outputs outputs) {
+    Clients(int node, Outputs outputs, Snapshots snapshots) {
+        this.snapshots = snapshots;
         this.node = node;
         this.outputs = outputs;
     }
@@ -65,11 +66,6 @@ final class Clients implements RaftClient.Listener<byte[]> {
             core.resign(epoch);
     }
 
-    /** The last batch that was applied. */
-    Batch<byte[]> last() {
-        return last;
-    }
-
     @Override public void handleCommit(BatchReader<byte[]> reader) {
         try (reader) {
             while (reader.hasNext())
@@ -89,7 +85,7 @@ final class Clients implements RaftClient.Listener<byte[]> {
             offset++;
         }
         end = batch.lastOffset() + 1;
-        last = batch;
+        snapshots.onApplied(batch);
     }
 
     @Override public void handleLeaderChange(LeaderAndEpoch leader) {

@@ -28,7 +28,8 @@ final class Message {
     int limit;
     /** A frame, or the value of a record. */
     byte[] bytes;
-    /** The records of a snapshot. */
+    /** The end of a snapshot, and its records. */
+    long end;
     final List<byte[]> values = new ArrayList<>(0);
 
     /** Reads a message behind its opening brace. */
@@ -67,6 +68,7 @@ final class Message {
             case "msg_id" -> operation = json.getIntValue();
             case "limit" -> limit = json.getIntValue();
             case "bytes", "value" -> bytes = json.getBinaryValue();
+            case "end" -> end = json.getLongValue();
             case "values" -> {
                 while (json.nextToken() != JsonToken.END_ARRAY)
                     values.add(json.getBinaryValue());

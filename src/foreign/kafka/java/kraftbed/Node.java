@@ -64,8 +64,8 @@ final class Node {
             start.settings.path("snapshot_chunk_bytes").asInt(Integer.MAX_VALUE));
         channel = new KafkaNetworkChannel(clock, LISTENER,
             Versions.networkClient(outgoing, Node::resolve, name, config.requestTimeoutMs(), clock), config.requestTimeoutMs(), name);
-        clients = new Clients(id, outputs);
         storage = new Storage(start, clock, new Random(seeds.nextLong()), outputs);
+        clients = new Clients(id, outputs, storage.snapshots);
         boolean isVoter = start.voters.contains(id);
         // Cures for a node that asks to be polled again and again while it has nothing to do. The cure of an observer must not hide a
         // voter that does the same.
@@ -80,7 +80,7 @@ final class Node {
             new Buffers(), clock, clock, fetchWaitMs(start.settings, config), isController, start.cluster,
             isVoter ? List.of() : bootstrapServers(start, seeds.split()), listeners,
             new SupportedVersionRange((short) 0, (short) 1), random, config);
-        if (start.settings.path("snapshots").asBoolean())
+        if (storage.snapshots.isOn)
             Versions.cleanEvery(core, start.settings.path("clean_every_ms").asLong(seeds.nextLong(100, 2000)));
         core.register(clients);
         TreeMap<Integer, InetSocketAddress> addresses = new TreeMap<>();
@@ -102,7 +102,7 @@ final class Node {
             case "opened", "frame", "closed" -> onConnection(message.connection, message);
             case "append" -> clients.append(message.operation, message.bytes, core);
             case "read" -> clients.read(message.operation, message.limit);
-            case "snapshot" -> storage.snapshots.take(core, clients.last(), message.values);
+            case "snapshot" -> storage.snapshots.take(core, message.end, message.values);
             case "resign" -> clients.resign(core);
             case "shutdown" -> core.shutdown(SHUTDOWN_MS);
             default -> { }

@@ -4,37 +4,57 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.KafkaRaftClient;
+import org.apache.kafka.snapshot.RawSnapshotReader;
 import org.apache.kafka.snapshot.RawSnapshotWriter;
 
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Writes the application's snapshots through the core, and reports the core's downloads and cleaning. The simulator
  * decides when a snapshot is due, and gives its records.
  */
 final class Snapshots {
+    final boolean isOn;
     private final Outputs outputs;
     private final Tasks tasks;
     /** Whether a snapshot leaves out the last record of a batch that has several (KAFKA-14619). */
     private final boolean isInsideBatch;
+    /** A cure: a log that has lost its epochs in a truncation names the epoch of its last snapshot. */
+    private final boolean hasEpochOfSnapshot;
+    /** Another: a follower truncates the records of later epochs than that of the snapshot which it will download. */
+    private final boolean truncatesFirst;
+    /** The batches that were applied since the last snapshot, by their ends. */
+    private final TreeMap<Long, Batch<byte[]>> applied = new TreeMap<>();
     /** The last snapshot that the core began to download. */
     private RawSnapshotWriter download;
 
     Snapshots(JsonNode settings, Tasks tasks, Outputs outputs) {
         this.outputs = outputs;
         this.tasks = tasks;
+        isOn = settings.path("snapshots").asBoolean();
+        hasEpochOfSnapshot = settings.path("epoch_from_snapshot").asBoolean();
+        truncatesFirst = settings.path("truncate_before_download").asBoolean();
         isInsideBatch = settings.path("snapshots_inside_batches").asBoolean()
             && !settings.path("align_snapshots").asBoolean();
     }
 
+    void onApplied(Batch<byte[]> batch) {
+        if (isOn)
+            applied.put(batch.lastOffset() + 1, batch);
+    }
+
     /**
-     * Takes a snapshot that ends with this batch. A controller does that on another thread, and only logs a failure. So
-     * the core goes on before the file is created, and again before it gets its name.
+     * A controller takes a snapshot on another thread, and only logs a failure. So the core goes on before the file is
+     * created, and again before it gets its name.
      */
-    void take(KafkaRaftClient<byte[]> core, Batch<byte[]> last, List<byte[]> values) {
-        long end = isInsideBatch && last.records().size() > 1 ? last.lastOffset() : last.lastOffset() + 1;
+    void take(KafkaRaftClient<byte[]> core, long batchEnd, List<byte[]> values) {
+        Batch<byte[]> last = applied.get(batchEnd);
+        applied.headMap(batchEnd).clear();
+        long end = isInsideBatch && last.records().size() > 1 ? batchEnd - 1 : batchEnd;
         tasks.scheduleOnce("create-snapshot", () ->
             Versions.createSnapshot(core, end, last.epoch(), last.appendTimestamp()).ifPresent(writer -> {
                 writer.append(values);
@@ -48,19 +68,33 @@ final class Snapshots {
     }
 
     /** Passes a call of the core on to its log, and reports the effect. */
-    Object callLog(Object log, Method method, Object[] arguments) throws ReflectiveOperationException {
-        Object result = method.invoke(log, arguments);
+    Object onCall(Object log, Method method, Object[] arguments) throws ReflectiveOperationException {
         String name = method.getName();
+        if (name.equals("lastFetchedEpoch") && hasEpochOfSnapshot)
+            return lastEpoch(log, method);
+        Object result = method.invoke(log, arguments);
         if (name.equals("createNewSnapshotUnchecked"))
-            return ((Optional<?>) result).map(writer -> watch((RawSnapshotWriter) writer));
+            return ((Optional<?>) result).map(writer -> beginDownload(log, (RawSnapshotWriter) writer));
         if (name.equals("truncateToLatestSnapshot") && (boolean) result)
             tell("installed", download);
         if (name.equals("maybeClean") && (boolean) result)
-            outputs.tell("cleaned", "start", Versions.startOffset(log));
+            outputs.tell("cleaned", "start", Versions.callLog(log, "startOffset"));
         return result;
     }
 
-    private RawSnapshotWriter watch(RawSnapshotWriter writer) {
+    private static Object lastEpoch(Object log, Method lastFetchedEpoch) throws ReflectiveOperationException {
+        try {
+            return lastFetchedEpoch.invoke(log);
+        } catch (InvocationTargetException noEpoch) {
+            Optional<?> latest = (Optional<?>) Versions.callLog(log, "latestSnapshot");
+            return ((RawSnapshotReader) latest.orElseThrow(() -> noEpoch)).snapshotId().epoch();
+        }
+    }
+
+    private RawSnapshotWriter beginDownload(Object log, RawSnapshotWriter writer) {
+        var id = writer.snapshotId();
+        if (truncatesFirst && (int) Versions.callLog(log, "lastFetchedEpoch") > id.epoch())
+            Versions.callLog(log, "truncateToEndOffset", id);
         download = writer;
         tell("downloading", writer);
         return Versions.implement(RawSnapshotWriter.class, (method, arguments) -> {

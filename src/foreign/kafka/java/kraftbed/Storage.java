@@ -42,8 +42,7 @@ final class Storage {
         boolean isAppendSynced = settings.path("sync_on_append").asBoolean() && start.voters.size() == 1;
         Object cured = isAppendSynced ? Versions.after(kafkas, "appendAsLeader", () -> Versions.flush(kafkas)) : kafkas;
         snapshots = new Snapshots(settings, tasks, outputs);
-        boolean isWatched = settings.path("snapshots").asBoolean();
-        log = isWatched ? Versions.asLog((method, arguments) -> snapshots.callLog(cured, method, arguments)) : cured;
+        log = snapshots.isOn ? Versions.asLog((method, values) -> snapshots.onCall(cured, method, values)) : cured;
     }
 
     /** Must be called before any code of Kafka's runs for this node. */

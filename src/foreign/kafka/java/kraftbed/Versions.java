@@ -94,11 +94,11 @@ final class Versions {
     }
 
     static void flush(Object log) {
-        call(methodOf(LOG, "flush"), log, true);
+        callLog(log, "flush", true);
     }
 
-    static long startOffset(Object log) {
-        return (long) call(methodOf(LOG, "startOffset"), log);
+    static Object callLog(Object log, String method, Object... arguments) {
+        return call(methodOf(LOG, method), log, arguments);
     }
 
     /** A log whose calls go to the handler. */
