@@ -40,11 +40,10 @@ impl BuiltIn for DiskIsBounded {
             Some(most) => stored.bytes > most && stored.snapshots.len() > 1,
             None => stored.snapshots.len() > 2,
         };
-        let now = is_excess.then(|| (incarnation, stored.clone()));
+        let is_needed = stored.needed_until > Some(stored.now);
+        let now = (is_excess && !is_needed).then(|| (incarnation, stored.clone()));
         let before = std::mem::replace(of_node(&mut self.excess, seen.observation.node), now);
-        // The node forgets a request when it decides to remove that snapshot, which is before the file goes.
-        let was_free = |before: &StoredBytes| stored.needed_until.max(before.needed_until) <= Some(before.now);
-        let Some((_, before)) = before.filter(|(then, before)| *then == incarnation && was_free(before)) else {
+        let Some((_, before)) = before.filter(|(then, _)| *then == incarnation) else {
             return Ok(());
         };
         self.judged += 1;
@@ -77,9 +76,8 @@ mod tests {
         };
         let mut stage = Stage::led(DiskIsBounded::default());
         assert_eq!(stage.report(0, stored(&[1, 2], None)), Ok(()));
-        assert_eq!(stage.report(0, stored(&[2, 3], None)), Ok(()));
-        assert_eq!(stage.report(0, stored(&[2, 3, 4], Some(6))), Ok(()));
-        assert_eq!(stage.report(0, stored(&[2, 3, 4], None)), Ok(()));
-        assert!(stage.report(0, stored(&[2, 3, 4, 5], Some(5))).is_err());
+        assert_eq!(stage.report(0, stored(&[2, 3], Some(6))), Ok(()));
+        assert_eq!(stage.report(0, stored(&[2, 3, 4], Some(5))), Ok(()));
+        assert!(stage.report(0, stored(&[2, 3, 4, 5], None)).is_err());
     }
 }

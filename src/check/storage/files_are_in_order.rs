@@ -26,9 +26,10 @@ use litemap::LiteMap;
 
 use crate::check::kinds::storage::Kind;
 use crate::check::{
-    BuiltIn, Damage, Description, Detailed, Evidence, FilesAtRest, IdleReason, Interests, ObservedEvent, Report, Seen,
+    BuiltIn, Damage, Description, Detailed, Evidence, FilesAtRest, IdleReason, Interests, MarkLog, ObservedEvent,
+    Report, Seen,
 };
-use crate::ids::{Epoch, Offset};
+use crate::ids::Offset;
 use crate::log::FileName;
 use crate::raft::note::{Note, SnapshotNote};
 use crate::record::{Batches, RecordBatch};
@@ -118,11 +119,10 @@ impl BuiltIn for FilesAreInOrder {
         }
         self.looked += 1;
         let start = seen.state().map_or(Offset::ZERO, |state| state.log_start);
-        let before = view.and_then(|view| Some(view.log[view.log.find_end(start)?].epoch));
         segments(disk)
             .and_then(|segments| {
                 look(disk, &segments, *cuts, *appended_from, *is_downloading)?;
-                start_and_epochs_fit(disk, &segments, start, before)
+                start_and_epochs_fit(disk, &segments, start, view.map_or(MarkLog::EMPTY, |disk| disk.log))
             })
             .or_else(|kind| self.violated(seen, kind))
     }
@@ -256,29 +256,34 @@ fn segments_roll_when_they_must(disk: &FilesAtRest<'_>, segments: &[Segment], cu
     }
 }
 
-/// The log starts with the first segment, and `leader-epoch-checkpoint` is as the batches have it. It begins with `before`, the
-/// epoch of the record before the start, unless a fault has removed that file.
+/// The log starts with the first segment, and `leader-epoch-checkpoint` is as the batches have it. It begins with the epoch of
+/// the record before the start, unless a fault has removed that file. `log` has the batches before the segments that are shown.
 fn start_and_epochs_fit(
     disk: &FilesAtRest<'_>,
     segments: &[Segment],
     start: Offset,
-    before: Option<Epoch>,
+    log: &MarkLog,
 ) -> Result<(), Kind> {
-    if let Some(first) = segments.first().filter(|first| start > Offset::ZERO && first.base != start) {
-        return Err(Kind::StartNotInFiles { start_offset: start, first_offset: first.base });
+    let shown = segments.first().map_or(start, |first| first.base);
+    if start > Offset::ZERO && shown != start {
+        return Err(Kind::StartNotInFiles { start_offset: start, first_offset: shown });
     }
-    let listed = |before: Option<Epoch>| {
+    let listed = |from: Offset| {
+        let (mut starts, mut index) = (Vec::new(), log.partition_point(|mark| mark.end <= from));
+        while let Some(first) = log.get(index).filter(|first| first.base < shown) {
+            starts.push((first.epoch, first.base.max(from)));
+            index = log.partition_point(|mark| mark.epoch <= first.epoch).max(index + 1);
+        }
         let batches = segments.iter().flat_map(|segment| &segment.batches);
-        let mut starts = Vec::from_iter(before.map(|epoch| (epoch, Offset(start.0 - 1))));
         starts.extend(batches.map(|batch| (batch.header.leader_epoch, batch.base_offset())));
         starts.dedup_by_key(|(epoch, _)| *epoch);
         let lines: String = starts.iter().map(|(epoch, start)| format!("{epoch} {start}\n")).collect();
         format!("0\n{}\n{lines}", starts.len())
     };
-    let owed = listed(before);
+    let owed = listed(Offset(start.0.saturating_sub(1)));
     match text(disk, FileName::LeaderEpochCheckpoint) {
         None if owed == "0\n0\n" => Ok(()),
-        Some(found) if found == owed || found == listed(None) => Ok(()),
+        Some(found) if found == owed || found == listed(start) => Ok(()),
         found => Err(Kind::EpochsListedWrongly { found: found.unwrap_or_default(), owed }),
     }
 }
@@ -410,6 +415,7 @@ mod tests {
     use super::*;
     use crate::check::Violation;
     use crate::check::fixture::Stage;
+    use crate::ids::Epoch;
     use crate::record::BatchBuilder;
     use crate::time::Timestamp;
 
