@@ -106,7 +106,8 @@ impl Source {
 pub fn sources(folder: &str) -> Vec<Source> {
     let mut sources: Vec<Source> = files(folder, "rs").iter().map(|(path, text)| Source::new(path, text)).collect();
     let for_tests: Vec<String> = sources.iter().flat_map(Source::test_files).collect();
-    for source in sources.iter_mut().filter(|source| for_tests.contains(&source.path)) {
+    let is_within = |path: &str, file: &str| path == file || path.starts_with(&file.replace(".rs", "/"));
+    for source in sources.iter_mut().filter(|source| for_tests.iter().any(|file| is_within(&source.path, file))) {
         source.is_test.fill(true);
     }
     sources

@@ -78,6 +78,6 @@ mod tests {
         assert_eq!(stage.report(0, stored(&[1, 2], None)), Ok(()));
         assert_eq!(stage.report(0, stored(&[2, 3], Some(6))), Ok(()));
         assert_eq!(stage.report(0, stored(&[2, 3, 4], Some(5))), Ok(()));
-        assert!(stage.report(0, stored(&[2, 3, 4, 5], None)).is_err());
+        assert!(stage.report(0, stored(&[2, 3, 4, 5], None)).unwrap_err().message.contains("among 4 snapshots"));
     }
 }

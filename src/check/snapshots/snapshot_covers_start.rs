@@ -58,7 +58,7 @@ mod tests {
         let mut stage = Stage::led(SnapshotCoversStart::default());
         let start = |start| Report::LogStart { start: Offset(start), covered: Offset(3) };
         assert_eq!(stage.report(1, start(3)), Ok(()));
-        assert!(stage.report(1, start(4)).is_err());
+        assert_eq!(stage.report(1, start(4)).unwrap_err().property, "snapshot_covers_start");
         assert!(stage.report(1, Report::KeptLogCleaned { start: Offset(1) }).is_err());
     }
 }

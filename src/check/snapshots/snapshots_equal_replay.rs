@@ -114,7 +114,7 @@ mod tests {
             (snapshot(3, 1, "a"), "is of epoch 2"),
             (snapshot(3, 2, "b"), "state machine"),
         ] {
-            assert!(named(wrong).is_err_and(|message| message.contains(words)), "{words}");
+            assert!(named(wrong).unwrap_err().contains(words), "{words}");
         }
     }
 }

@@ -21,10 +21,15 @@
 //!
 //! Source: Kafka's `LogManager`, `LogSegment.append`, `OffsetIndex`, `TimeIndex`, `LeaderEpochCheckpointFile`.
 
+mod indexes;
+
 use bytes::Bytes;
 use litemap::LiteMap;
 
 use crate::check::kinds::storage::Kind;
+use crate::check::storage::files_are_in_order::indexes::{
+    offset_index_is_true, time_index_is_true, time_indexes_are_there,
+};
 use crate::check::{
     BuiltIn, Damage, Description, Detailed, Evidence, FilesAtRest, IdleReason, Interests, MarkLog, ObservedEvent,
     Report, Seen,
@@ -330,73 +335,8 @@ fn recovery_point_follows(
     if bytes > allowed_bytes { Err(Kind::RecoveryPointLags { offset: point, bytes, allowed_bytes }) } else { Ok(()) }
 }
 
-/// An entry of `.index` is the last offset of a batch, relative to the segment, and where that batch begins. Of a segment
-/// that is closed all of them are owed.
-fn offset_index_is_true(disk: &FilesAtRest<'_>, segment: &Segment, rest: IdleReason) -> Result<(), Kind> {
-    let file = FileName::Index(segment.base);
-    let mut owed = Vec::new();
-    let mut indexed = 0;
-    for (position, batch) in segment.places().filter(|_| rest == IdleReason::Closed) {
-        if position - indexed > INDEX_INTERVAL_BYTES {
-            indexed = position;
-            owed.push(entry(segment, batch, position));
-        }
-    }
-    let Some(bytes) = bytes(disk, file) else {
-        return if owed.is_empty() { Ok(()) } else { Err(Kind::FileMissing { file }) };
-    };
-    let found: Vec<(u32, u32)> = bytes.chunks(8).map(|entry| (number(entry, 0), number(entry, 4))).collect();
-    if rest == IdleReason::Closed && found != owed {
-        return Err(Kind::IndexDiffers { file, found: format!("{found:?}"), owed: format!("{owed:?}") });
-    }
-    let places: Vec<(u32, u32)> = segment.places().map(|(position, batch)| entry(segment, batch, position)).collect();
-    match found.iter().find(|entry| !places.contains(entry)) {
-        None if found.is_sorted_by(|one, next| one.0 < next.0 && one.1 < next.1) => Ok(()),
-        None => Err(Kind::IndexFalls { file, found: format!("{found:?}") }),
-        Some(&(last, position)) => Err(Kind::IndexInventsBatch { file, last, position }),
-    }
-}
-
-/// An entry of `.timeindex` is the timestamp of a batch and its last offset; both ascend. (A truncation forgets what is
-/// between two entries, so which ones there are is not judged.)
-fn time_index_is_true(disk: &FilesAtRest<'_>, segment: &Segment) -> Result<(), Kind> {
-    let file = FileName::TimeIndex(segment.base);
-    let Some(bytes) = bytes(disk, file) else { return Ok(()) };
-    let time = |entry: &[u8]| (u64::from(number(entry, 0)) << 32 | u64::from(number(entry, 4))) as i64;
-    let found: Vec<(i64, u32)> = bytes.chunks(12).map(|entry| (time(entry), number(entry, 8))).collect();
-    let last = |batch: &RecordBatch| (batch.end() - segment.base - 1) as u32;
-    let times: Vec<(i64, u32)> =
-        segment.batches.iter().map(|batch| (batch.header.max_timestamp.0, last(batch))).collect();
-    let ascends = found.windows(2).all(|pair| pair[0].0 < pair[1].0 && pair[0].1 < pair[1].1);
-    match found.iter().find(|entry| !times.contains(entry)) {
-        None if ascends => Ok(()),
-        None => Err(Kind::IndexFalls { file, found: format!("{found:?}") }),
-        Some(&(time, last)) => Err(Kind::TimeIndexInventsBatch { file, time: time.to_string(), last }),
-    }
-}
-
-/// A finished segment has the time of its newest batch, unless a truncation has forgotten it.
-fn time_indexes_are_there(disk: &FilesAtRest<'_>, finished: &[Segment], cuts: usize) -> Result<(), Kind> {
-    let files = finished.iter().filter(|segment| !segment.batches.is_empty());
-    let files = files.map(|segment| FileName::TimeIndex(segment.base));
-    let missing: Vec<FileName> = files.filter(|&file| bytes(disk, file).is_none_or(Bytes::is_empty)).collect();
-    match missing.first().filter(|_| missing.len() > cuts) {
-        None => Ok(()),
-        Some(&file) => Err(Kind::TimeIndexMissing { file, missing: missing.len() }),
-    }
-}
-
 fn is_closed(disk: &FilesAtRest<'_>) -> bool {
     disk.rest == IdleReason::Closed
-}
-
-fn entry(segment: &Segment, batch: &RecordBatch, position: u64) -> (u32, u32) {
-    ((batch.end() - segment.base - 1) as u32, position as u32)
-}
-
-/// Four bytes of an entry; for an entry that was cut short, a number that no other entry has.
-fn number(entry: &[u8], at: usize) -> u32 {
-    entry.get(at..at + 4).map_or(u32::MAX, |field| u32::from_be_bytes([field[0], field[1], field[2], field[3]]))
 }
 
 fn bytes<'a>(disk: &FilesAtRest<'a>, file: FileName) -> Option<&'a Bytes> {
@@ -406,9 +346,6 @@ fn bytes<'a>(disk: &FilesAtRest<'a>, file: FileName) -> Option<&'a Bytes> {
 fn text(disk: &FilesAtRest<'_>, file: FileName) -> Option<String> {
     bytes(disk, file).map(|bytes| String::from_utf8_lossy(bytes).into_owned())
 }
-
-/// Kafka's default of `index.interval.bytes`.
-const INDEX_INTERVAL_BYTES: u64 = 4096;
 
 #[cfg(test)]
 mod tests {
