@@ -213,7 +213,7 @@ pub(in crate::log) const INDEX_ENTRY_BYTES: u64 = 8;
 
 /// The least distance between a batch and the last index entry at which the batch gets an entry of its own. (Kafka:
 /// `index.interval.bytes`.)
-const INDEX_INTERVAL_BYTES: u32 = 4096;
+pub(in crate::log) const INDEX_INTERVAL_BYTES: u32 = 4096;
 
 /// Kafka's value for a missing timestamp. (Kafka: `RecordBatch.NO_TIMESTAMP`.)
 const NO_TIMESTAMP: i64 = -1;

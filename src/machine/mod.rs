@@ -22,7 +22,9 @@ pub trait StateMachine: std::fmt::Debug {
 }
 
 /// A machine that can be put into a snapshot. Each of them has a function `restored`, which reads these bytes.
-pub(crate) trait SavedMachine: StateMachine {
+pub(crate) trait SavedMachine:
+    StateMachine + Send + Sync + std::panic::UnwindSafe + std::panic::RefUnwindSafe
+{
     /// The whole state, which begins with that of the digest. Numbers are big-endian.
     fn save(&self) -> Vec<u8>;
 }

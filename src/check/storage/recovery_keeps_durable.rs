@@ -135,7 +135,8 @@ fn repairs_keep_durable(seen: &Seen<'_>) -> Result<(), Kind> {
     let is_sound = disks.of(node).is_some_and(|disk| disk.damage == Damage::None);
     let mirror = seen.ledger.node(node).filter(|_| is_sound && seen.kinds.overlap(Interests::LOG));
     let cut = mirror.and_then(|mirror| mirror.removed.get(mirror.removed_durable.checked_sub(1)?));
-    let Some(last) = cut else { return Ok(()) };
+    // A recovery may end an install, whose snapshot replaces a diverged log.
+    let Some(last) = cut.filter(|last| last.end > recovered.start) else { return Ok(()) };
     let cuts = recovered.cuts.iter().map(|cut| cut.reason.clone()).collect();
     Err(Kind::DurableCut { end_offset: recovered.end, durable_offset: last.end, cuts })
 }

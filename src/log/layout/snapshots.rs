@@ -83,7 +83,6 @@ impl Layout {
     /// Syncs the indexes of the segments that end below `end`. From then on recovery skips these segments, and reads find
     /// their batches through the index files.
     fn leave_to_indexes(&mut self, end: Offset, out: &mut Vec<FileOp>) {
-        let before = out.len();
         for segment in self.segments.iter_mut().filter(|segment| segment.end() < end && segment.has_places()) {
             let (index, time_index) = (FileName::Index(segment.base()), FileName::TimeIndex(segment.base()));
             if segment.time_index().is_empty() {
@@ -93,7 +92,6 @@ impl Layout {
             segment.forget_places();
             out.extend(segment.index_file().map(|_| FileOp::Sync { file: index }));
         }
-        out.extend((out.len() > before).then_some(SYNC_NAMES));
     }
 
     fn name(&mut self, from: FileName, id: SnapshotId, file: SnapshotFile, out: &mut Vec<FileOp>) {
@@ -128,12 +126,12 @@ impl Layout {
         if !plants.contains(Plant::OldSnapshotsStay) {
             self.remove_snapshots_below(oldest, out);
         }
-        out.push(SYNC_NAMES);
-        if start > self.start {
-            self.start = start;
-            self.epochs.forget_below(start);
-            Replaced::LeaderEpochCheckpoint.replace(checkpoint::write_epochs(&self.epochs), out);
+        if start <= self.start {
+            return out.push(SYNC_NAMES);
         }
+        self.start = start;
+        self.epochs.forget_below(start);
+        Replaced::LeaderEpochCheckpoint.replace(checkpoint::write_epochs(&self.epochs), out);
     }
 
     fn remove_snapshots_below(&mut self, oldest: SnapshotId, out: &mut Vec<FileOp>) {

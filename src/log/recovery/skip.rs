@@ -8,7 +8,7 @@ use bytes::{Buf, Bytes};
 use litemap::LiteMap;
 
 use crate::ids::Offset;
-use crate::log::segment::{INDEX_ENTRY_BYTES, Segment};
+use crate::log::segment::{INDEX_ENTRY_BYTES, INDEX_INTERVAL_BYTES, Segment};
 use crate::log::{EpochIndex, FileName, FileRange};
 use crate::record::RecordBatch;
 
@@ -57,7 +57,10 @@ impl Skip {
                     let goes_on = batches.windows(2).all(|pair| pair[0].end() == pair[1].base_offset());
                     let has_epoch =
                         |batch: &RecordBatch| epochs.epoch_at(batch.base_offset()) == Some(batch.leader_epoch());
-                    if !begins || !goes_on || batches.last()?.end() != end || !batches.iter().all(has_epoch) {
+                    let last = batches.last()?;
+                    // A power loss in the middle of a cleaning can bring a segment back without its index.
+                    let lacks_entry = rest.len() - last.size_bytes() > INDEX_INTERVAL_BYTES as usize;
+                    if !begins || !goes_on || last.end() != end || lacks_entry || !batches.iter().all(has_epoch) {
                         return None;
                     }
                     self.segments.push(Segment::indexed(base..end, length, index_bytes));
