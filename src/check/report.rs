@@ -3,6 +3,8 @@
 //! The ledger holds a report while the subscribers are called: those of `Interests::REPORTED` for another core's report, which
 //! comes with a look at the node, and those of `Interests::SNAPSHOT` for the others.
 
+use std::time::Duration;
+
 use bytes::Bytes;
 
 use crate::ids::{Epoch, Offset, ReplicaId};
@@ -69,6 +71,10 @@ pub(crate) enum Report {
     /// A recovery has found damage that no fault has caused.
     Discarded(Discarded),
     Stored(StoredBytes),
+    /// After the faults, a snapshot or a cleaning needs one more sync for a segment, which takes this long at most.
+    SegmentSync {
+        within: Duration,
+    },
 }
 
 /// The files of a node at the moment when it names a snapshot.

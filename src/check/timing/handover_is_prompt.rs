@@ -8,13 +8,17 @@
 //! A voter that knows of the resignation has no such reason. If it refuses all the same and another node wins, that is a violation.
 //! (`votes_are_fair` reports the refusal itself for kraftbed's own node.)
 //!
+//! A node that names a snapshot or cleans its log syncs for each segment, and its votes wait behind that (R1). Each of these syncs
+//! extends the limits.
+//!
 //! Source: KIP-595, EndQuorumEpoch.
 
 use std::time::Duration;
 
 use crate::check::kinds::timing::Kind;
 use crate::check::{
-    BuiltIn, Description, Detailed, End, Evidence, Handover, Interests, Ledger, Observation, ObservedEvent, Seen, State,
+    BuiltIn, Description, Detailed, End, Evidence, Handover, Interests, Ledger, Observation, ObservedEvent, Report,
+    Seen, State,
 };
 use crate::ids::ReplicaId;
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody};
@@ -50,6 +54,8 @@ struct Owed {
     is_contested: bool,
     /// Whether there is another leader.
     is_led: bool,
+    /// The time for the syncs of snapshots and cleaning so far.
+    upkeep: Duration,
 }
 
 impl BuiltIn for HandoverIsPrompt {
@@ -62,7 +68,11 @@ impl BuiltIn for HandoverIsPrompt {
     };
 
     fn interests(&self) -> Interests {
-        Interests::HANDED_OVER | Interests::ELECTION | Interests::DOWN | Interests::ELECTION_MESSAGE
+        Interests::HANDED_OVER
+            | Interests::ELECTION
+            | Interests::DOWN
+            | Interests::ELECTION_MESSAGE
+            | Interests::SNAPSHOT
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -80,10 +90,15 @@ impl BuiltIn for HandoverIsPrompt {
                 late_campaigner: None,
                 is_contested: false,
                 is_led: false,
+                upkeep: Duration::ZERO,
             });
             return Ok(());
         }
         let Some(owed) = &mut self.owed else { return Ok(()) };
+        if let Some(report) = seen.report() {
+            owed.upkeep += if let Report::SegmentSync { within } = report { *within } else { Duration::ZERO };
+            return Ok(());
+        }
         match seen.observation.what {
             ObservedEvent::Asked { request } => {
                 owed.hears(request);
@@ -178,11 +193,13 @@ impl Owed {
             return None;
         }
         self.is_led = true;
+        // The best successor may still have waited for a disk when the second one campaigned.
+        self.is_contested |= !self.upkeep.is_zero() && self.late_campaigner.is_some();
         let owed = self.led_within();
         let is_prompt = took <= owed && (self.is_contested || state.epoch == epoch.next());
         let (told, successors) = (self.told, self.named.len());
         // A message may have to wait for its connection, but not for long.
-        if told < successors && took > prompt / 6 {
+        if told < successors && took > prompt / 6 + self.upkeep {
             return Some(Kind::SuccessorsNotTold { epoch, told, successors });
         }
         let (leader_node, leader_epoch) = (state.key.id, state.epoch);
@@ -203,12 +220,13 @@ impl Owed {
     fn led_within(&self) -> Duration {
         let Handover { prompt, alone_for, elected_within, .. } = self.handover;
         let has_lost = self.can_lose() && self.late_campaigner.is_some() && self.late_campaigner != self.campaigner;
-        match () {
+        let limit = match () {
             () if self.is_contested => elected_within,
             // `alone_for` is the wait by the fastest clock, and the second successor may have the slowest.
             () if has_lost => prompt + alone_for * 2,
             () => prompt,
-        }
+        };
+        limit + self.upkeep
     }
 
     /// A node has stopped.
@@ -325,6 +343,20 @@ mod tests {
         led_after(&[1, 2, 3], 10).unwrap();
         assert!(led_after(&[1, 2, 3], 30).unwrap_err().message.contains("the limit is 28ms"));
         assert!(led_after(&[1, 2], 10).unwrap_err().message.contains("the limit is 8ms"));
+    }
+
+    #[test]
+    fn each_cleaned_segment_adds_a_sync_to_the_limit() {
+        let led_after = |segments: usize| {
+            let mut stage = Stage::led(HandoverIsPrompt::default());
+            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(handover(24, 99))).unwrap();
+            let removal = Report::SegmentSync { within: Duration::from_millis(1) };
+            (0..segments).for_each(|_| stage.report(1, removal.clone()).unwrap());
+            (0..25).for_each(|_| stage.follows(2, 0, 2).unwrap());
+            stage.leads(1, 3)
+        };
+        led_after(2).unwrap();
+        assert!(led_after(1).unwrap_err().message.contains("after 26ms, the limit is 25ms"));
     }
 
     #[test]

@@ -2,13 +2,14 @@
 
 use std::sync::Arc;
 
-use crate::check::{Examined, ObservedEvent};
+use crate::check::{Examined, ObservedEvent, Report};
 use crate::client::Input;
 use crate::examiner::truth::{Cleaning, StoredBatch, StoredSnapshot};
 use crate::examiner::{Examiner, Finding, ProbeSet, Truth};
 use crate::ids::Offset;
-use crate::log::{Cleanup, FileName, FileRange};
+use crate::log::{Cleanup, FileName, FileOp, FileRange};
 use crate::record::{Batches, Compression};
+use crate::scenario::file_moment::Task;
 use crate::sim::HostId;
 use crate::sim::disk::Disk;
 use crate::sim::ending::limits::prompt;
@@ -97,6 +98,21 @@ impl World<'_> {
         }
     }
 
+    /// Notes a file operation that extends the limits of a quiet cluster. A node syncs the indexes of each segment before it names a
+    /// snapshot, and the directory after it removes a segment (R14). Appends and votes wait behind these syncs (R1).
+    pub(crate) fn follow_segment_syncs(&mut self, host: HostId, op: &FileOp) {
+        let task = match op {
+            FileOp::Sync { file: FileName::Index(_) | FileName::TimeIndex(_) } => Task::Snapshot,
+            FileOp::Remove { file: FileName::Segment(_) } => Task::Cleaning,
+            _ => return,
+        };
+        if self.settle.has_begun() && self.tasks[host.index()] == Some(task) {
+            self.settle.segment_syncs.push(self.now);
+            let report = Report::SegmentSync { within: self.plan.settings.sync.1 };
+            self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+        }
+    }
+
     /// The leader's start and snapshots, if they differ from those that the examiner knows.
     fn changed_cleaning(&self, truth: &Truth) -> Option<Cleaning> {
         let replica = self.hosts[truth.leader].node()?.replica();
@@ -138,6 +154,8 @@ impl World<'_> {
         // A search by time may read all segments one after another.
         let reads = FAST_READ * host.disk.names.len() as u32;
         let prompt = if may_wait { self.drills.answer_within(self.plan) } else { prompt(self.plan) + reads };
+        let syncs = self.settle.segment_syncs.iter().rev().take_while(|&&at| self.now.since(at) <= took).count();
+        let prompt = prompt + self.plan.settings.sync.1 * syncs as u32;
         let what = ObservedEvent::Examined { finding: Some(&examined), prompt };
         self.run_judge.see(&self.hosts, self.now, None, what);
         if let Some((from, batches, high_watermark)) = read {

@@ -41,6 +41,8 @@ pub struct Settle {
     downloads: LiteMap<HostId, (SnapshotId, i64)>,
     /// When one of them last grew.
     downloaded_at: Instant,
+    /// The syncs since the faults that snapshots and cleaning have needed for single segments.
+    pub(super) segment_syncs: Vec<Instant>,
     /// The time since which all nodes have agreed, whether or not they know each other's listeners.
     agreed_since: Option<Instant>,
     /// The time since which the cluster has been quiet.
@@ -97,6 +99,7 @@ impl Settle {
             lacked: (u64::MAX, Instant::ZERO),
             downloads: LiteMap::new(),
             downloaded_at: Instant::ZERO,
+            segment_syncs: Vec::new(),
             agreed_since: None,
             quiet_since: None,
             calm: None,

@@ -132,6 +132,7 @@ impl World<'_> {
         let what = || phrase::file_op(op, |file| foreign_nodes.path(host, file));
         recorder.begin(self.now, place, || EventKind::Disk { what: what() + remark });
         self.show_snapshot_files(host);
+        self.follow_segment_syncs(host, op);
         if matches!(op, FileOp::Remove { file: FileName::Segment(_) })
             && self.hosts[host.index()].marks.covered() > Offset::ZERO
         {
