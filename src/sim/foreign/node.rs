@@ -52,6 +52,8 @@ pub struct Foreign {
     pub(crate) after_sync: VecDeque<AnyOutput>,
     /// The end of the records that its state machine has.
     pub(crate) applied: Offset,
+    /// The last epoch that its application was told to lead.
+    pub(crate) leads_in: Option<Epoch>,
     /// Its state machine, if the simulator plays it.
     pub(crate) application: Option<Box<Application>>,
     /// The quorum-state in its files when it started.
@@ -130,6 +132,7 @@ impl Foreign {
             behind: VecDeque::new(),
             after_sync: VecDeque::new(),
             applied: Offset::ZERO,
+            leads_in: None,
             application: None,
             quorum_at_start: None,
             inbox: VecDeque::new(),

@@ -37,6 +37,9 @@ impl World<'_> {
     }
 
     pub(super) fn report_leadership(&mut self, host: HostId, epoch: Epoch, leader: Option<ReplicaId>) {
+        if let Some(node) = self.foreign(host).filter(|_| leader == Some(ReplicaId(host.0))) {
+            node.leads_in = Some(epoch);
+        }
         if self.reporting(host).is_some() {
             self.run_judge.see_report(&self.hosts, self.now, host, Report::Leadership { epoch, leader });
         }

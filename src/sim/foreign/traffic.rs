@@ -7,9 +7,10 @@ use crate::protocol::ConnectionId;
 use crate::sim::HostId;
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::Rule;
+use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::gateway::{CoreRequest, Done};
 use crate::sim::foreign::host::Breach;
-use crate::sim::foreign::messages::{Fields, Reads};
+use crate::sim::foreign::messages::{Fact, Fields, Reads};
 use crate::sim::foreign::node::Peer;
 use crate::sim::network::Packet;
 use crate::sim::observe::peer_requests::PeerMessage;
@@ -67,9 +68,12 @@ impl World<'_> {
     pub(super) fn client_asks(&mut self, host: HostId, connection: ConnectionId, frame: &Bytes) {
         let Some(hello) = self.foreign_nodes.hello(host) else { return };
         let (told, reads) = (hello.view.clone(), hello.reads);
+        let has_listener = self.foreign_nodes.has_feature(host, Feature::Listener);
         let Some(node) = self.foreign(host) else { return };
         let leader = node.leader(&told);
-        let is_follower = leader.is_none_or(|(leader, _)| leader.0 != host.0);
+        // A new leader tells its application when that has all records of earlier epochs.
+        let is_behind = |epoch| has_listener && told.contains(&Fact::Leader) && node.leads_in != Some(epoch);
+        let is_follower = leader.is_none_or(|(leader, epoch)| leader.0 != host.0 || is_behind(epoch));
         let mut replies = Vec::new();
         let request = node.gateway.on_frame(connection, frame, leader, &mut replies);
         if let (Some((msg_id, CoreRequest::Read { from, limit })), Some(told)) = (&request, &mut node.told) {

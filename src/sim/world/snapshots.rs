@@ -74,7 +74,11 @@ impl World<'_> {
         let (state, before) = (&self.hosts[host.index()], self.tasks[host.index()]);
         let is_install = before == Some(Task::Install);
         let task = match *op {
-            FileOp::Write { file: FileName::Segment(_), ref bytes, .. } if !bytes.is_empty() => None,
+            FileOp::Write { file: FileName::Segment(_), ref bytes, .. }
+                if bytes.iter().any(|part| !part.is_empty()) =>
+            {
+                None
+            }
             FileOp::Write { file: FileName::Temporary(Replaced::QuorumState), .. } => None,
             FileOp::Write { file: file @ FileName::Numbered(_), .. }
             | FileOp::Sync { file: file @ FileName::Numbered(_) } => {

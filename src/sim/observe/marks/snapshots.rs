@@ -154,7 +154,12 @@ impl Marks {
                 continue;
             }
             self.begin_at(base, committed);
-            self.read_segments(disk, base);
+            for &(next, number) in &segments[index..] {
+                // A power loss can undo a truncation. A recovery may still repair that overlap, or is accused of it.
+                let overlap = self.marks.iter_from(self.places.first).filter(|mark| mark.base >= next).count();
+                self.shorten(self.marks.len() - overlap);
+                self.read_valid(next, &Bytes::copy_from_slice(&disk.files[number].cache));
+            }
             self.keep_contiguous(self.places.first.saturating_sub(1));
             self.cut_rotten(base);
             let falls = self.marks.get(self.places.first).is_some_and(|first| first.epoch < id.epoch);

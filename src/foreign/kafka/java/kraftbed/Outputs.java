@@ -104,7 +104,8 @@ final class Outputs {
         writeObject("log", "level", level, "text", text);
     }
 
-    private void writeObject(String type, Object... fields) {
+    /** Writes an output without a view before it. */
+    void writeObject(String type, Object... fields) {
         write(() -> {
             json.writeStartObject();
             json.writeStringField("type", type);

@@ -108,6 +108,11 @@ final class Snapshots {
 
     private void tell(String event, RawSnapshotWriter writer) {
         var id = writer.snapshotId();
-        outputs.tell("snapshot", "event", event, "end", id.offset(), "epoch", id.epoch(), "size", writer.sizeInBytes());
+        Object[] fields = {"event", event, "end", id.offset(), "epoch", id.epoch(), "size", writer.sizeInBytes()};
+        // A follower abandons its download in the middle of a change of role, where a view would mix two epochs.
+        if (event.equals("abandoned"))
+            outputs.writeObject("snapshot", fields);
+        else
+            outputs.tell("snapshot", fields);
     }
 }
