@@ -9,7 +9,7 @@
 use std::collections::BTreeSet;
 
 use crate::campaign::library::Named;
-use crate::campaign::marks::{DEMANDED, RARE};
+use crate::campaign::marks::{DEMANDED, DEMANDED_WITH_CLEANING, RARE};
 use crate::campaign::sweep::{Sweep, SweepSettings, full_plan_of};
 use crate::check::{self, ExercisedBy};
 use crate::client::workload::Acks;
@@ -62,9 +62,10 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
                 .all(|kind| !kind.is_in_swarms() || kind.needs_datagrams() || faults.contains(kind));
             let is_examined = !is_waived(&first.waive, "answers_are_right") && !first.workload.is_empty();
             if has_all && is_examined && drawn.iter().any(|plan| fills_files_and_memory(plan)) {
-                let marks =
-                    DEMANDED.iter().flat_map(|(group, names)| names.iter().map(move |name| format!("{group}:{name}")));
-                expected.extend(marks);
+                let of_cleaning = if drawn.iter().any(cleans_often) { DEMANDED_WITH_CLEANING } else { &[] };
+                let groups = DEMANDED.iter().chain(of_cleaning);
+                expected
+                    .extend(groups.flat_map(|(group, names)| names.iter().map(move |name| format!("{group}:{name}"))));
             }
         }
     }
@@ -118,6 +119,12 @@ fn fills_files_and_memory(plan: &Plan) -> bool {
     plan.settings.segment_bytes <= SEGMENT_BYTES_SMALL && plan.settings.log_tail_bytes <= LOG_TAIL_BYTES_SMALL
 }
 
+/// Whether a node that is away for a second may need a snapshot.
+fn cleans_often(plan: &FullPlan) -> bool {
+    let keys = &plan.later().snapshots;
+    keys.cleans && keys.snapshot_bytes(plan.duration).max(keys.retention_bytes) <= SNAPSHOT_BYTES_SMALL
+}
+
 /// Whether the plan contains what exercises a property.
 fn exercises(plan: &FullPlan, needed: ExercisedBy) -> bool {
     let any = |fits: fn(&Work) -> bool| plan.workload.iter().any(fits);
@@ -148,6 +155,8 @@ const DRAWS: u64 = 64;
 const SEGMENT_BYTES_SMALL: u64 = 32_768;
 const LOG_TAIL_BYTES_SMALL: usize = 262_144;
 const RECOVERY_POINT_BYTES_SMALL: usize = 65_536;
+
+const SNAPSHOT_BYTES_SMALL: u64 = 2_048;
 
 /// The notes that need only faults of the network and of processes. The others need a damaged or lost disk, or are in [`RARE`], except
 /// for `contradiction`: only golden scripts reach it, because honest peers on streams do not contradict themselves.

@@ -103,6 +103,13 @@ pub const DEMANDED: &[(&str, &[&str])] = &[
     ("limit", &["requests in flight", "unflushed bytes"]),
 ];
 
+/// Marks that such a sweep must also reach if its nodes take small snapshots and clean their logs.
+pub(crate) const DEMANDED_WITH_CLEANING: &[(&str, &[&str])] = &[
+    ("snapshot", &["abandoned", "downloading", "installed", "log_cleaned", "restored", "saved"]),
+    // Tasks in which a process ends.
+    ("stopped_in", &["cleaning", "download", "install", "snapshot"]),
+];
+
 /// Marks that sweeps reach seldom or never, each with the reason.
 pub const RARE: &[(&str, &str)] = &[
     ("note:new_voter", "a voter must lose its disk before the first election"),

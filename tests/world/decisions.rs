@@ -4,9 +4,10 @@ use std::path::Path;
 
 use kraftbed::campaign::Library;
 use kraftbed::check;
+use kraftbed::foreign::run_full;
 use kraftbed::outcome::Verdict;
 use kraftbed::scenario::plan::{Decisions, DefaultDraw, Plan};
-use kraftbed::scenario::{FaultKind, Scenario};
+use kraftbed::scenario::{FaultKind, FullPlan, Scenario};
 use kraftbed::sim::recorder::Trace;
 use kraftbed::sim::{Finished, RunOptions, run};
 
@@ -14,7 +15,7 @@ use crate::plants::CAUGHT;
 use crate::program::{Desk, ROOT};
 
 /// Scenario and seed: every family of faults, datagrams, one voter, ties, steps with draws of their own.
-const SAMPLE: [(&str, u64); 11] = [
+const SAMPLE: [(&str, u64); 12] = [
     ("standard", 1),
     ("standard", 2),
     ("disk_faults", 5),
@@ -24,13 +25,17 @@ const SAMPLE: [(&str, u64); 11] = [
     ("rotten_disks", 3),
     ("lost_disks", 2),
     ("restarts_of_all", 1),
+    ("crashes_in_snapshots", 1),
     ("canElectNewLeaderAfterOldLeaderFailure", 7),
     ("slow_leader_cut_off", 1),
 ];
 
+fn scenario(name: &str) -> Scenario {
+    Library::new(format!("{ROOT}/scenarios")).find(name).expect("it ships").remove(0).scenario
+}
+
 fn plan(name: &str, seed: u64) -> Plan {
-    let named = Library::new(format!("{ROOT}/scenarios")).find(name).expect("it ships").remove(0);
-    named.scenario.draw(seed, name)
+    scenario(name).draw(seed, name)
 }
 
 fn run_recorded(plan: &Plan) -> Finished {
@@ -38,15 +43,15 @@ fn run_recorded(plan: &Plan) -> Finished {
 }
 
 /// The plan of a scenario's text.
-fn reread(text: &str, name: &str) -> Plan {
+fn reread(text: &str, name: &str) -> FullPlan {
     let properties: Vec<&str> = check::all().iter().map(|(name, _)| *name).collect();
     let scenario = Scenario::parse("scenario.json", text, &properties).unwrap_or_else(|error| panic!("{error}"));
-    scenario.draw(scenario.seed().expect("a resolved scenario pins its seed"), name)
+    scenario.draw_full(scenario.seed().expect("a resolved scenario pins its seed"), name)
 }
 
 fn assert_replays(name: &str, seed: u64) {
-    let plan = plan(name, seed);
-    let first = run_recorded(&plan);
+    let plan = scenario(name).draw_full(seed, name);
+    let first = run_full(&plan, RunOptions { trace: Trace::Recorded, ..RunOptions::default() });
     assert!(first.decisions.values().map(|draws| draws.len()).sum::<usize>() > 100, "{name} seed {seed} draws nothing");
     let resolved = reread(&plan.decided(first.decisions.clone()).to_scenario_text(), name);
     assert_eq!(
@@ -55,7 +60,8 @@ fn assert_replays(name: &str, seed: u64) {
         "{name} seed {seed}"
     );
     for otherwise in [DefaultDraw::Neutral, DefaultDraw::Seed] {
-        let again = run(&Plan { otherwise, ..resolved.clone() }, RunOptions::default()).outcome;
+        let again =
+            run_full(&resolved.with(Plan { otherwise, ..Plan::clone(&resolved) }), RunOptions::default()).outcome;
         assert_eq!(again.digest, first.outcome.digest, "{name} seed {seed}, otherwise {otherwise:?}");
         assert_eq!(again.verdict, first.outcome.verdict, "{name} seed {seed}, otherwise {otherwise:?}");
         assert_eq!(again.doses, first.outcome.doses, "{name} seed {seed}, otherwise {otherwise:?}");

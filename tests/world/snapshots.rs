@@ -69,7 +69,7 @@ fn a_step_stops_a_node_in_each_task() {
         let outcome = passed(&late_follower(&format!(
             r#"{{"crash": "late", "during": {{"after": "{task}"}}, "lasting": "100ms"}}"#
         )));
-        for mark in [&format!("stopped_in:{task}"), "snapshot:saved_and_installed_in_run"] {
+        for mark in [&format!("stopped_in:{task}"), "snapshot:saved_and_fetched_in_run"] {
             assert_eq!(outcome.exercised.get(mark), Some(&1), "{mark}");
         }
     }

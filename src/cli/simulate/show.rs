@@ -17,7 +17,7 @@ use crate::plant::Plant;
 use crate::report::schema::run::RunOutput;
 use crate::report::schema::{self, Hexadecimal};
 use crate::scenario::plan::Expect;
-use crate::sim::observe::coverage::{RUN_WITH_INSTALL, SNAPSHOT, STOPPED_BEFORE};
+use crate::sim::observe::coverage::{RUN_WITH_FETCH, SNAPSHOT, STOPPED_BEFORE};
 use crate::trace::phrase::SnapshotEvent;
 use crate::usage::{cpu_time, peak_rss_bytes};
 
@@ -135,9 +135,9 @@ pub(crate) fn snapshots(exercised: &BTreeMap<String, u64>) -> Option<String> {
     let count = |mark: &str| exercised.get(mark).copied().unwrap_or(0);
     let events = [SnapshotEvent::Saved, SnapshotEvent::Installed, SnapshotEvent::Cleaned];
     let [saved, installed, cleaned] = events.map(|event| count(&format!("{SNAPSHOT}:{}", event.name())));
-    let runs = count(RUN_WITH_INSTALL);
+    let runs = count(RUN_WITH_FETCH);
     (saved > 0).then(|| {
-        format!("snapshots: saved {saved}, installed {installed}, runs with both {runs}, logs cleaned {cleaned}")
+        format!("snapshots: saved {saved}, installed {installed}, logs cleaned {cleaned}; runs that saved and fetched one {runs}")
     })
 }
 

@@ -21,8 +21,8 @@ pub(crate) const STOPPED_BEFORE: &str = "stopped_before";
 /// The group of the marks that count events of snapshots.
 pub(crate) const SNAPSHOT: &str = "snapshot";
 
-/// A run reaches this mark once if its nodes have saved a snapshot and installed one.
-pub(crate) const RUN_WITH_INSTALL: &str = "snapshot:saved_and_installed_in_run";
+/// A run reaches this mark once if its nodes have saved a snapshot, and fetched a whole one.
+pub(crate) const RUN_WITH_FETCH: &str = "snapshot:saved_and_fetched_in_run";
 
 /// How often each mark was reached.
 #[derive(Debug, Default)]
@@ -124,8 +124,9 @@ impl Coverage {
         let hit = |(kind, role): &(AnyFault, RoleKind)| format!("hit:{}_{}", kind.row().name, role.name());
         let hits = self.hits.iter().map(move |(pair, &count)| (hit(pair), count));
         let has = |event: SnapshotEvent| self.counts.contains_key(&(SNAPSHOT, event.name()));
-        let both =
-            (has(SnapshotEvent::Saved) && has(SnapshotEvent::Installed)).then(|| (RUN_WITH_INSTALL.to_owned(), 1));
+        // After a crash in an install, recovery finishes it without a note.
+        let has_fetched = has(SnapshotEvent::Installing) || has(SnapshotEvent::Installed);
+        let both = (has(SnapshotEvent::Saved) && has_fetched).then(|| (RUN_WITH_FETCH.to_owned(), 1));
         counts.chain(changes).chain(answers).chain(hits).chain(both)
     }
 
