@@ -82,6 +82,8 @@ pub(crate) enum Report {
 pub(crate) struct StoredBytes {
     /// Oldest first.
     pub snapshots: Vec<SnapshotId>,
+    /// The base offset of the first segment.
+    pub start: Offset,
     /// The size of the snapshots, and of the segments that end at or below the newest one.
     pub bytes: u64,
     /// The retention; `None` if cleaning is off.

@@ -29,8 +29,8 @@ pub(crate) enum SnapshotInput {
     Response { call: CallId, body: Result<FetchSnapshotResponse, CallError> },
     /// The content of the file that [`SnapshotEffect::Take`] has asked for.
     Taken { id: SnapshotId, bytes: Bytes },
-    /// The driver's choice after [`SnapshotEffect::MayClean`].
-    Clean(Cleaning),
+    /// The driver's choice after each [`SnapshotEffect::MayClean`]; `None` if all files stay.
+    Clean(Option<Cleaning>),
 }
 
 #[derive(Debug)]

@@ -1,8 +1,9 @@
 //! A node removes old snapshots and segments, so that its files stay within the limits of its settings.
 //!
-//! If a node has too much when it names a snapshot, its oldest snapshot is gone before the same process names the next one. With
-//! cleaning, too much is more than the retention in segments and snapshots, with two snapshots at least. Without, it is more
-//! than two snapshots. A snapshot may stay for two fetch timeouts after a request (R14).
+//! If a node has too much when it names a snapshot, its oldest snapshot or segments below that one are gone before the
+//! same process names the next one. With cleaning, too much is more than the retention in segments and snapshots, with
+//! two snapshots at least. Without, it is more than two snapshots. A snapshot may stay for two fetch timeouts after a
+//! request (R14).
 //!
 //! Source: KIP-630; KAFKA-12205 (snapshots below the start were never removed).
 
@@ -22,7 +23,7 @@ pub struct DiskIsBounded {
 impl BuiltIn for DiskIsBounded {
     const DESCRIPTION: Description = Description {
         name: "disk_is_bounded",
-        statement: "A node whose files exceed the retention removes its oldest snapshot before it takes the next one (KIP-630).",
+        statement: "A node whose files exceed the retention removes its oldest files before it takes the next one (KIP-630).",
         needs: &[Evidence::OURS],
         not_for_kafka: Some("Kafka cleans on a timer, and does not tell which snapshots its followers need"),
         exercised_by: ExercisedBy::Snapshots,
@@ -48,7 +49,8 @@ impl BuiltIn for DiskIsBounded {
         };
         self.judged += 1;
         let (oldest, snapshots, bytes) = (before.snapshots[0], stored.snapshots.len(), stored.bytes);
-        match stored.snapshots.contains(&oldest) {
+        let has_cleaned_below = before.start < stored.start && stored.start <= oldest.end;
+        match stored.snapshots.contains(&oldest) && !has_cleaned_below {
             true => self.violated(seen, Kind::SnapshotStays { file: FileName::Snapshot(oldest), snapshots, bytes }),
             false => Ok(()),
         }
@@ -72,7 +74,14 @@ mod tests {
         let stored = |ends: &[u64], needed_until: Option<u64>| {
             let snapshots = ends.iter().map(|&end| SnapshotId { end: Offset(end), epoch: Epoch(2) }).collect();
             let needed_until = needed_until.map(Instant);
-            Report::Stored(StoredBytes { snapshots, bytes: 200, bytes_max: Some(100), now: Instant(5), needed_until })
+            Report::Stored(StoredBytes {
+                snapshots,
+                start: Offset::ZERO,
+                bytes: 200,
+                bytes_max: Some(100),
+                now: Instant(5),
+                needed_until,
+            })
         };
         let mut stage = Stage::led(DiskIsBounded::default());
         assert_eq!(stage.report(0, stored(&[1, 2], None)), Ok(()));

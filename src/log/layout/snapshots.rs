@@ -57,8 +57,8 @@ impl Layout {
         }
     }
 
-    /// The result of cleaning now; `None` if it would remove nothing. The snapshot `needed` stays. The segment with the
-    /// record at `damaged` goes, whatever the retention.
+    /// The result of the next step of cleaning; `None` if it would remove nothing. The snapshot `needed` stays. The segment with
+    /// the record at `damaged` goes, whatever the retention.
     pub(crate) fn cleaning(
         &self,
         settings: &SnapshotSettings,
@@ -67,12 +67,16 @@ impl Layout {
         now: Timestamp,
     ) -> Option<Cleaning> {
         let segments: Vec<_> = self.segments.iter().map(|segment| (segment.base(), segment.bytes())).collect();
+        let up_to = |start| Some(Cleaning { start, oldest: *self.snapshots.keys().find(|id| id.end >= start)? });
         let after_damage =
             segments.iter().find(|(base, _)| damaged.is_some_and(|damaged| damaged < *base && *base <= needed.end));
-        if let Some(&(start, _)) = after_damage.filter(|_| settings.cleanup == Cleanup::Delete) {
-            return Some(Cleaning { start, oldest: *self.snapshots.keys().find(|id| id.end >= start)? });
+        let cleaning = match after_damage.filter(|_| settings.cleanup == Cleanup::Delete) {
+            Some(&(start, _)) => up_to(start)?,
+            None => settings.cleaning(&segments, &self.snapshots, needed, now)?,
+        };
+        if let Some(&(start, _)) = segments.get(CLEANED_SEGMENTS_MAX).filter(|(base, _)| *base < cleaning.start) {
+            return up_to(start);
         }
-        let cleaning = settings.cleaning(&segments, &self.snapshots, needed, now)?;
         let beyond = segments.iter().find(|(base, _)| *base > cleaning.oldest.end && cleaning.oldest == needed);
         match beyond.filter(|_| settings.plants.contains(Plant::CleansBeyondSnapshot)) {
             Some(&(start, _)) => Some(Cleaning { start, ..cleaning }),
@@ -107,7 +111,7 @@ impl Layout {
         for segment in std::mem::replace(&mut self.segments, vec![Segment::new(id.end)]) {
             remove_segment(segment.base(), out);
         }
-        self.remove_snapshots_below(id, out);
+        out.extend(self.remove_snapshots_below(id));
         out.push(SYNC_NAMES);
         create_segment(id.end, out);
         (self.start, self.reserved, self.epochs) = (id.end, 0, EpochIndex::after(id));
@@ -123,9 +127,8 @@ impl Layout {
             // Otherwise a power loss could undo this removal and keep the next one, which leaves a hole.
             out.extend((!plants.contains(Plant::CleaningSyncsOnce)).then_some(SYNC_NAMES));
         }
-        if !plants.contains(Plant::OldSnapshotsStay) {
-            self.remove_snapshots_below(oldest, out);
-        }
+        let removals = self.remove_snapshots_below(oldest);
+        out.extend(removals.filter(|_| !plants.contains(Plant::OldSnapshotsStay)));
         if start <= self.start {
             return out.push(SYNC_NAMES);
         }
@@ -134,10 +137,10 @@ impl Layout {
         Replaced::LeaderEpochCheckpoint.replace(checkpoint::write_epochs(&self.epochs), out);
     }
 
-    fn remove_snapshots_below(&mut self, oldest: SnapshotId, out: &mut Vec<FileOp>) {
+    fn remove_snapshots_below(&mut self, oldest: SnapshotId) -> impl Iterator<Item = FileOp> + use<> {
         let kept = self.snapshots.split_off(&oldest);
         let removed = std::mem::replace(&mut self.snapshots, kept);
-        out.extend(removed.into_keys().map(|id| FileOp::Remove { file: FileName::Snapshot(id) }));
+        removed.into_keys().map(|id| FileOp::Remove { file: FileName::Snapshot(id) })
     }
 }
 
@@ -148,3 +151,6 @@ pub(in crate::log) fn create_segment(base: Offset, out: &mut Vec<FileOp>) {
 }
 
 pub(in crate::log) const SYNC_NAMES: FileOp = FileOp::SyncDirectory(Directory::Partition);
+
+/// The most segments that one operation removes. Appends wait for it, and a log that was kept may have thousands.
+const CLEANED_SEGMENTS_MAX: usize = 4;

@@ -82,7 +82,7 @@ impl Node {
             SnapshotEffect::Restore(snapshot) => self.restore(&snapshot),
             SnapshotEffect::MayClean { needed, damaged } => {
                 let cleaning = self.layout.cleaning(self.replica.snapshot_settings(), needed, damaged, now.wall);
-                self.inbox.extend(cleaning.map(|cleaning| SnapshotInput::Clean(cleaning).into()));
+                self.inbox.push_back(SnapshotInput::Clean(cleaning).into());
             }
             SnapshotEffect::Note(note) => self.snapshot_notes.push(note),
         }

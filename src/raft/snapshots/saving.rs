@@ -1,7 +1,8 @@
 //! Takes snapshots (R13), and cleans the log below them (R14).
 //!
 //! A snapshot is written one synced chunk at a time, so that votes and appends pass between the chunks. It counts when it is
-//! durable under its name. The driver knows the segments, so it chooses the files to remove.
+//! durable under its name. The driver knows the segments, so it chooses the files to remove. It chooses a few at a time,
+//! for the same reason.
 
 use std::time::Duration;
 
@@ -13,12 +14,19 @@ use crate::plant::Plant;
 use crate::raft::SnapshotNote;
 use crate::raft::any::SnapshotEffect;
 use crate::raft::context::Context;
-use crate::raft::snapshots::state::{Named, Saving};
+use crate::raft::snapshots::state::{CleaningStep, Named, Saving};
 
 pub(super) fn poll(ctx: &mut Context) {
+    let is_done = |step: &mut CleaningStep| matches!(*step, CleaningStep::Removing { done } if done <= ctx.disk_done);
+    if ctx.snapshots.cleaning.take_if(is_done).is_some() {
+        offer_cleaning(ctx);
+    }
     match &ctx.snapshots.saving {
         None => try_begin(ctx),
-        Some(Saving::Writing { done, .. }) if *done <= ctx.disk_done => write_next(ctx),
+        // New files wait for the removal of old ones.
+        Some(Saving::Writing { done, .. }) if *done <= ctx.disk_done && ctx.snapshots.cleaning.is_none() => {
+            write_next(ctx)
+        }
         &Some(Saving::Naming { id, file, done }) if done <= ctx.disk_done => {
             ctx.snapshots.saving = None;
             ctx.snapshots.named.push(Named { id, bytes: file.bytes, requested: None });
@@ -101,7 +109,8 @@ pub(super) fn abandon(ctx: &mut Context) {
 /// Asks the driver which files may go.
 pub(super) fn offer_cleaning(ctx: &mut Context) {
     ctx.snapshots.clean_at = None;
-    if let Some(needed) = needed(ctx).filter(|_| !ctx.snapshots.is_kafkas) {
+    if let Some(needed) = needed(ctx).filter(|_| !ctx.snapshots.is_kafkas && ctx.snapshots.cleaning.is_none()) {
+        ctx.snapshots.cleaning = Some(CleaningStep::Offered);
         ctx.emit(SnapshotEffect::MayClean {
             needed,
             damaged: ctx.snapshots.damaged.filter(|at| *at >= ctx.log.start()),
@@ -115,8 +124,9 @@ fn needed(ctx: &Context) -> Option<SnapshotId> {
 }
 
 /// Raises the start of the log, and then removes the files. A load that comes too late finds its offset below the start.
-pub(in crate::raft) fn on_clean(ctx: &mut Context, cleaning: Cleaning) {
-    let Cleaning { start, oldest } = cleaning;
+pub(in crate::raft) fn on_clean(ctx: &mut Context, cleaning: Option<Cleaning>) {
+    ctx.snapshots.cleaning = None;
+    let Some(cleaning @ Cleaning { start, oldest }) = cleaning else { return };
     if ctx.snapshots.is_installing()
         || Some(oldest) > needed(ctx)
         || start > ctx.log.flushed().min(ctx.applier.applied())
@@ -128,7 +138,8 @@ pub(in crate::raft) fn on_clean(ctx: &mut Context, cleaning: Cleaning) {
         ctx.log.raise_start(start);
         ctx.note_snapshot(SnapshotNote::Cleaned { start });
     }
-    ctx.snapshot_disk(SnapshotOp::Clean(cleaning));
+    let done = ctx.snapshot_disk(SnapshotOp::Clean(cleaning));
+    ctx.snapshots.cleaning = Some(CleaningStep::Removing { done });
 }
 
 /// (Kafka: `KafkaRaftClient.RaftMetadataLogCleanerManager`.)

@@ -24,6 +24,7 @@ pub(in crate::raft) struct Snapshots {
     /// When the records since the last snapshot have waited long enough for the next one.
     pub(super) save_at: Option<Instant>,
     pub(super) clean_at: Option<Instant>,
+    pub(super) cleaning: Option<CleaningStep>,
     pub(super) download: Option<Download>,
     pub(super) install: Option<Install>,
     /// The records that recovery has skipped, and that were not read since.
@@ -58,6 +59,16 @@ pub(super) enum Saving {
     Naming {
         id: SnapshotId,
         file: SnapshotFile,
+        done: DiskSeq,
+    },
+}
+
+/// The steps of cleaning. They repeat until the driver chooses no file.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum CleaningStep {
+    /// The driver chooses files.
+    Offered,
+    Removing {
         done: DiskSeq,
     },
 }

@@ -129,6 +129,7 @@ impl World<'_> {
         }
         Some(StoredBytes {
             snapshots,
+            start: state.disk.log_start(),
             bytes,
             bytes_max: settings.retention_bytes.filter(|_| settings.cleanup == Cleanup::Delete),
             now: state.clock.read(self.now).monotonic,

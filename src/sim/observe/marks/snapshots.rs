@@ -21,6 +21,8 @@ use crate::sim::observe::marks::{Marks, Places};
 pub(super) struct SnapshotFiles {
     /// The snapshots with durable names, oldest first, and whether each is valid.
     named: Vec<(SnapshotId, FileNumber, bool)>,
+    /// The snapshots whose removal a power loss could still undo.
+    removed: Vec<(SnapshotId, FileNumber, bool)>,
     /// The snapshot that stands for batches.
     pub in_force: Option<SnapshotId>,
     /// The segments that are still there, but no longer belong to the log.
@@ -49,7 +51,8 @@ impl SnapshotFiles {
 
     /// Reads the snapshots that are new.
     fn list(&mut self, disk: &Disk) {
-        let before = std::mem::take(&mut self.named);
+        let mut before = std::mem::take(&mut self.removed);
+        before.append(&mut self.named);
         for (&file, &number) in
             disk.names.iter().rev().take_while(|(file, _)| {
                 !matches!(file, FileName::Segment(_) | FileName::Index(_) | FileName::TimeIndex(_))
@@ -68,6 +71,11 @@ impl SnapshotFiles {
             });
             self.named.insert(0, (id, number, is_valid));
         }
+        before.retain(|&(id, number, _)| {
+            let file = FileName::Snapshot(id);
+            disk.durable_names.get(&file) == Some(&number) && disk.names.get(&file) != Some(&number)
+        });
+        self.removed = before;
     }
 
     fn valid(&self) -> impl DoubleEndedIterator<Item = SnapshotId> {
