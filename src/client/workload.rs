@@ -307,12 +307,15 @@ impl Workload {
 
     fn draw_question(&mut self) -> Option<Question> {
         let drawn = self.prng.below(10);
+        let known = self.position.saturating_sub(self.start);
         match drawn {
             _ if self.brief.reads == Reads::None => None,
             0..6 => None,
             6 | 7 if self.brief.reads == Reads::Tail => Some(Question::End),
             6 | 7 => Some(Question::Next),
             8 => Some(Question::Next),
+            // A repeated read costs more in a long log, so there it is rarer.
+            _ if known > SHORT_LOG && !self.prng.chance(SHORT_LOG, known) => Some(Question::Next),
             // A repeated read must return the same records. Half of these reads begin at the start of the log.
             _ if self.prng.chance(1, 2) => Some(Question::Again { from: self.start }),
             // The others may begin just below it, where another leader may still have records.
@@ -390,6 +393,9 @@ const AUDIT_RETRY_AFTER: Duration = Duration::from_millis(100);
 
 /// How often it does so: for longer than a few elections. Then an acknowledged value counts as lost.
 const AUDIT_RETRIES_MAX: u32 = 200;
+
+/// The most records in a log that clients read again at the full rate.
+const SHORT_LOG: u64 = 4096;
 
 #[cfg(test)]
 mod tests {

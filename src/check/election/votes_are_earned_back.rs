@@ -157,6 +157,7 @@ impl VotesAreEarnedBack {
         let is_owed = |index: usize| lost.log.get(index).is_some_and(|mark| Some(mark) == committed.get(index));
         let missing = (0..lost.log.len())
             .take_while(|&index| is_owed(index))
+            .filter(|&index| index >= disk.durable || disk.log.get(index) != committed.get(index))
             .map(|index| committed[index])
             .find(|mark| disk.durable_at(mark.base).as_ref() != Some(mark));
         let Some(mark) = missing else { return Ok(()) };

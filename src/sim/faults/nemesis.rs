@@ -447,7 +447,7 @@ impl World<'_> {
         let committed = self.run_judge.judge().ledger().committed_end().0;
         // A snapshot replaces the cleaned records, but the judge compares them again.
         let cleaned = self.hosts[victim.index()].disk.log_start().0.min(committed);
-        let records = committed - cleaned + cleaned / 8;
+        let records = committed - cleaned + cleaned / 4;
         (self.nemesis.records_hit + records <= RECORDS_HIT_FREELY + COPIES_MAX * committed).then_some(records)
     }
 

@@ -29,8 +29,8 @@ pub struct Work {
 
 /// All kinds.
 pub const WORK: &[Work] = &[
-    Work { name: "run with faults, virtual seconds", usual: 30, run: |seconds| passes(&long_run(seconds, "")) },
-    Work { name: "the same with cleaning", usual: 30, run: |seconds| passes(&long_run(seconds, CLEANING)) },
+    Work { name: "three runs with faults, virtual seconds", usual: 30, run: |seconds| long_runs(seconds, "") },
+    Work { name: "the same with cleaning", usual: 30, run: |seconds| long_runs(seconds, CLEANING) },
     Work { name: "appends without faults, operations", usual: 1_000, run: |size| operations("append", size) },
     Work { name: "producers without faults, operations", usual: 1_000, run: |size| operations("producer", size) },
     Work { name: "scenario on one line, decisions", usual: 1_000, run: one_line },
@@ -59,6 +59,11 @@ pub fn largest_node_kib(seconds: u64) -> usize {
     (10..=seconds).step_by(10).map(size_at).max().unwrap_or(0)
 }
 
+/// Each seed has other faults and clients, and so other costs.
+fn long_runs(seconds: u64, settings: &str) {
+    (1..=3).for_each(|seed| passes(seed, &long_run(seconds, settings)));
+}
+
 fn long_run(seconds: u64, settings: &str) -> String {
     format!(
         r#"{{ "about": "Long.", "version": 1, "voters": 3, "duration": "{seconds}s", "settings": {{ {settings} }},
@@ -68,14 +73,17 @@ fn long_run(seconds: u64, settings: &str) -> String {
 }
 
 fn operations(kind: &str, count: u64) {
-    passes(&format!(
-        r#"{{ "about": "Much to do.", "version": 1, "voters": 3,
+    passes(
+        1,
+        &format!(
+            r#"{{ "about": "Much to do.", "version": 1, "voters": 3,
             "workload": [{{ "clients": 3, "kind": "{kind}", "operations": {count} }}] }}"#
-    ));
+        ),
+    );
 }
 
-fn passes(text: &str) {
-    let finished = run_full(&scenario(text).draw_full(1, "costs"), RunOptions::default());
+fn passes(seed: u64, text: &str) {
+    let finished = run_full(&scenario(text).draw_full(seed, "costs"), RunOptions::default());
     assert_eq!(finished.outcome.verdict, outcome::Verdict::Passed);
 }
 
