@@ -44,14 +44,14 @@ pub(crate) fn note(core: &str) -> Option<String> {
 /// The switches of a shipped adapter that are not the cure of a finding.
 pub(crate) fn other_switches(name: &str) -> &'static [&'static str] {
     match name {
-        "kafka" => &["controller_observers", "log_debug", "log_trace", "real_fetch_wait"],
+        "kafka" => &["controller_observers", "log_debug", "log_trace", "real_fetch_wait", "snapshots_inside_batches"],
         _ => &[],
     }
 }
 
 /// The settings of a shipped adapter that are numbers.
 pub(crate) fn numbers(name: &str) -> &'static [&'static str] {
-    if name == "kafka" { &["bootstrap_servers", "segment_ms", "send_delay_ms"] } else { &[] }
+    if name == "kafka" { &["bootstrap_servers", "clean_every_ms", "segment_ms", "send_delay_ms"] } else { &[] }
 }
 
 /// Remembers what a command has said of itself.

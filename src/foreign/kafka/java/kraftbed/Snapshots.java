@@ -27,10 +27,13 @@ final class Snapshots {
     private final boolean hasEpochOfSnapshot;
     /** Another: a follower truncates the records of later epochs than that of the snapshot which it will download. */
     private final boolean truncatesFirst;
+    /** Another: a snapshot that is still being written when the core installs a later one gets no name. */
+    private final boolean dropsLate;
     /** The batches that were applied since the last snapshot, by their ends. */
     private final TreeMap<Long, Batch<byte[]>> applied = new TreeMap<>();
     /** The last snapshot that the core began to download. */
     private RawSnapshotWriter download;
+    private long installedEnd;
 
     Snapshots(JsonNode settings, Tasks tasks, Outputs outputs) {
         this.outputs = outputs;
@@ -38,6 +41,7 @@ final class Snapshots {
         isOn = settings.path("snapshots").asBoolean();
         hasEpochOfSnapshot = settings.path("epoch_from_snapshot").asBoolean();
         truncatesFirst = settings.path("truncate_before_download").asBoolean();
+        dropsLate = settings.path("drop_late_snapshots").asBoolean();
         isInsideBatch = settings.path("snapshots_inside_batches").asBoolean()
             && !settings.path("align_snapshots").asBoolean();
     }
@@ -60,6 +64,8 @@ final class Snapshots {
                 writer.append(values);
                 tasks.scheduleOnce("freeze-snapshot", () -> {
                     try (writer) {
+                        if (dropsLate && end < installedEnd)
+                            return;
                         long size = writer.freeze();
                         outputs.tell("snapshot", "event", "saved", "end", end, "epoch", last.epoch(), "size", size);
                     }
@@ -75,8 +81,10 @@ final class Snapshots {
         Object result = method.invoke(log, arguments);
         if (name.equals("createNewSnapshotUnchecked"))
             return ((Optional<?>) result).map(writer -> beginDownload(log, (RawSnapshotWriter) writer));
-        if (name.equals("truncateToLatestSnapshot") && (boolean) result)
+        if (name.equals("truncateToLatestSnapshot") && (boolean) result) {
+            installedEnd = download.snapshotId().offset();
             tell("installed", download);
+        }
         if (name.equals("maybeClean") && (boolean) result)
             outputs.tell("cleaned", "start", Versions.callLog(log, "startOffset"));
         return result;
