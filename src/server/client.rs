@@ -53,7 +53,7 @@ impl Client {
     }
 
     /// Asks for the start of the leader's log, and waits as [`Client::ask`] does. The offset comes as a [`Completion::Tail`].
-    pub fn earliest(&mut self) -> io::Result<Completion> {
+    pub(crate) fn earliest(&mut self) -> io::Result<Completion> {
         let id = self.next_id();
         self.session.ask_later(self.clock.monotonic(), id, LaterRead::Earliest, &mut self.outputs);
         let told = self.step(Input::Tick);
