@@ -69,6 +69,10 @@ impl Replica {
         ctx.snapshots = found.map(|found| Snapshots::new(found, durable.start)).unwrap_or_default();
         let newest = found.and_then(|found| found.newest.as_ref());
         ctx.committed = newest.map_or(durable.start, |newest| newest.id.end);
+        // A crash in an install leaves a recovery point of 0, for which recovery reports the start of the log.
+        if newest.is_some() && ctx.recovery_point == durable.start {
+            ctx.recovery_point = Offset::ZERO;
+        }
         if newest.is_some_and(|newest| newest.state.is_some()) {
             ctx.applier.skip_to(ctx.committed);
         } else if durable.start > Offset::ZERO {

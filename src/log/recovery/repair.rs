@@ -16,6 +16,7 @@ use litemap::LiteMap;
 use crate::log::checkpoint;
 use crate::log::file::{Directory, Replaced};
 use crate::log::layout::snapshots::{SYNC_NAMES, create_segment};
+use crate::log::recovery::snapshots::Search;
 use crate::log::recovery::{Phase, Recovery};
 use crate::log::segment::Segment;
 use crate::log::{FileName, FileOp, FileRange};
@@ -89,10 +90,11 @@ impl Recovery {
 
     /// Removes whole segments and snapshots. Each step leaves a directory about which the next recovery decides the same.
     fn plan_discards(&self, out: &mut Vec<FileOp>) {
-        let Some(search) = self.search.as_ref().filter(|search| !search.discarded.is_empty()) else { return };
+        let changes = |search: &&Search| search.replaces_log || !search.discarded.is_empty();
+        let Some(search) = self.search.as_ref().filter(changes) else { return };
         // After a kill, the name of the snapshot that replaces the files may not be durable yet.
         out.push(SYNC_NAMES);
-        // The files may be the only proof of a loss.
+        // The files, or their absence, may be the only proof of a loss.
         if let Some(epoch) = self.recovering {
             Replaced::Recovering.replace(checkpoint::write_marker(epoch), out);
         }

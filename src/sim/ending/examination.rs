@@ -101,12 +101,14 @@ impl World<'_> {
     /// Notes a file operation that extends the limits of a quiet cluster. A node syncs the indexes of each segment before it names a
     /// snapshot, and the directory after it removes a segment (R14). Appends and votes wait behind these syncs (R1).
     pub(crate) fn follow_segment_syncs(&mut self, host: HostId, op: &FileOp) {
-        let task = match op {
-            FileOp::Sync { file: FileName::Index(_) | FileName::TimeIndex(_) } => Task::Snapshot,
-            FileOp::Remove { file: FileName::Segment(_) } => Task::Cleaning,
-            _ => return,
+        let is_upkeep = match op {
+            FileOp::Sync { file: FileName::Index(_) | FileName::TimeIndex(_) } => {
+                self.hosts[host.index()].disk.names.contains_key(&FileName::TAKEN_SNAPSHOT)
+            }
+            FileOp::Remove { file: FileName::Segment(_) } => self.tasks[host.index()] == Some(Task::Cleaning),
+            _ => false,
         };
-        if self.settle.has_begun() && self.tasks[host.index()] == Some(task) {
+        if is_upkeep && self.settle.has_begun() {
             self.settle.segment_syncs.push(self.now);
             let report = Report::SegmentSync { within: self.plan.settings.sync.1 };
             self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
