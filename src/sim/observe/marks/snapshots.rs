@@ -126,7 +126,11 @@ impl Marks {
         let (start, covered) = (disk.log_start(), self.covered());
         self.snapshots.replaced.retain(|replaced| segments(disk).any(|(_, number)| number == *replaced));
         if base < start && self.snapshots.replaced.is_empty() {
-            self.snapshots.findings.push(Finding::Start { start, covered });
+            // With metadata in order, no power loss keeps this removal and undoes the earlier naming of a snapshot.
+            let is_pending = |file: &&FileName| disk.is_ordered() && !disk.durable_names.contains_key(file);
+            let end_of = |file: &FileName| if let FileName::Snapshot(id) = file { id.end } else { Offset::ZERO };
+            let pending = disk.names.iter().map(|(file, _)| file).filter(is_pending).map(end_of);
+            self.snapshots.findings.push(Finding::Start { start, covered: pending.fold(covered, Offset::max) });
             self.snapshots.is_stale |= self.snapshots.in_force.is_none();
         }
         let is_first = self.places.segments.first().is_some_and(|&(_, first)| first == base);

@@ -16,12 +16,14 @@ public final class Cures {
     private final boolean isTruncationSynced;
     private final boolean areOffsetsChecked;
     private final boolean isInstallRepeated;
+    private final boolean areNamesSynced;
 
     /** Takes a test for whether the switch of a name is on. */
     public Cures(Predicate<String> isOn) {
         isTruncationSynced = isOn.test("sync_on_truncate");
         areOffsetsChecked = isOn.test("check_offsets");
         isInstallRepeated = isOn.test("repeat_install");
+        areNamesSynced = isOn.test("sync_names_on_start");
     }
 
     /** Kafka has shortened this file, or renamed it before its removal. */
@@ -30,14 +32,21 @@ public final class Cures {
             folder.syncAll();
     }
 
+    void beforeRecovery(Folder folder) {
+        if (areNamesSynced)
+            folder.syncNames();
+        if (isInstallRepeated)
+            removeSegmentOfInstall(folder);
+    }
+
     /**
      * Removes an empty last segment that begins at the end of a snapshot, unless it is the only one. Kafka then sees
      * that the snapshot is ahead of the log, and replaces the log again.
      */
-    void beforeRecovery(Folder folder) {
+    private static void removeSegmentOfInstall(Folder folder) {
         List<String> names = folder.list(Folder.PATH).stream().map(path -> path.getFileName().toString()).toList();
         List<String> segments = names.stream().filter(name -> name.endsWith(SEGMENT)).toList();
-        if (!isInstallRepeated || segments.size() < 2)
+        if (segments.size() < 2)
             return;
         String last = segments.get(segments.size() - 1);
         String prefix = last.replace(SEGMENT, "-");
