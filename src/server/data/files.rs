@@ -14,6 +14,7 @@ use std::fmt;
 use std::fs::{self, File, OpenOptions, TryLockError};
 use std::io::{self, IoSlice, Read, Seek, SeekFrom, Write};
 use std::os::unix::fs::FileExt;
+use std::panic::AssertUnwindSafe;
 use std::path::{Path, PathBuf};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
@@ -35,7 +36,7 @@ pub struct DataDirectory {
     /// The durations of syncs since the last [`take`](Self::take_sync_times).
     sync_times: Vec<Duration>,
     /// The thread that closes the segment which was removed last.
-    closer: Option<JoinHandle<()>>,
+    closer: AssertUnwindSafe<Option<JoinHandle<()>>>,
     _lock: File,
 }
 
@@ -102,7 +103,7 @@ impl DataDirectory {
             open: Vec::new(),
             clock: Clock::start(),
             sync_times: Vec::new(),
-            closer: None,
+            closer: AssertUnwindSafe(None),
             _lock: lock,
         })
     }
@@ -189,7 +190,7 @@ impl DataDirectory {
         if let Some(held) = held {
             let _ = self.closer.take().map(JoinHandle::join);
             // Without a thread, the handle is closed here.
-            self.closer = thread::Builder::new().name("kraftbed-close".into()).spawn(move || drop(held)).ok();
+            *self.closer = thread::Builder::new().name("kraftbed-close".into()).spawn(move || drop(held)).ok();
         }
         Ok(())
     }
