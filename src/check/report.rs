@@ -45,8 +45,8 @@ pub(crate) enum Report {
     /// A snapshot has got a durable name. `replayed` is the state of the committed log at its end, if a batch ends there.
     SnapshotNamed {
         id: SnapshotId,
-        content: Result<Snapshot, DecodeError>,
-        replayed: Option<Snapshot>,
+        content: Result<Box<Snapshot>, DecodeError>,
+        replayed: Option<Box<Snapshot>>,
     },
     /// The node has restored a snapshot. These are the digests of its machine, and of the replay.
     Restored {

@@ -98,7 +98,7 @@ pub const CAUGHT: [(&str, u64); 104] = [
     ("snapshot_skips_checksums", 2),
     ("stale_producers_accepted", 2),
     ("starts_without_snapshot", 1),
-    ("succession_ignored", 2),
+    ("succession_ignored", 6),
     ("superseded_answer_obeyed", 5),
     ("tells_end_as_high_watermark", 76),
     ("topic_ids_one_version_late", 2),

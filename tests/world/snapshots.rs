@@ -1,4 +1,5 @@
 //! Snapshots in scenarios: their keys, the faults that aim at them, and their place in traces and in `shrink`.
+#![expect(clippy::disallowed_methods, reason = "`shrink` reads a file")]
 
 use kraftbed::check;
 use kraftbed::foreign::run_full;

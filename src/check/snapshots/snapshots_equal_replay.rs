@@ -103,8 +103,11 @@ mod tests {
     #[test]
     fn a_snapshot_ends_with_a_committed_batch_and_has_its_state() {
         let named = |found: Snapshot| {
-            let report =
-                Report::SnapshotNamed { id: found.id, content: Ok(found), replayed: Some(snapshot(3, 2, "a")) };
+            let report = Report::SnapshotNamed {
+                id: found.id,
+                content: Ok(found.into()),
+                replayed: Some(snapshot(3, 2, "a").into()),
+            };
             Stage::led(SnapshotsEqualReplay::default()).report(1, report).map_err(|violation| violation.message)
         };
         assert_eq!(named(snapshot(3, 2, "a")), Ok(()));

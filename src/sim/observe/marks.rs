@@ -180,10 +180,8 @@ impl Marks {
             FileOp::Truncate { file: FileName::Segment(base), length } => {
                 self.cut(|place| place.segment != *base || place.end <= *length);
             }
-            FileOp::Remove { file: FileName::Segment(base) } => {
-                if !self.follow_cleaning(*base, disk) {
-                    self.cut(|place| place.segment != *base);
-                }
+            FileOp::Remove { file: FileName::Segment(base) } if !self.follow_cleaning(*base, disk) => {
+                self.cut(|place| place.segment != *base);
             }
             // Kafka splits a segment into files with other names, and renames them when they are complete.
             FileOp::Rename { to: FileName::Segment(_), .. } => {
@@ -191,10 +189,8 @@ impl Marks {
                 self.keep_contiguous(0);
             }
             // Kafka renames a segment before it removes it, and begins with the first of several.
-            FileOp::Rename { from: FileName::Segment(base), .. } => {
-                if !self.follow_cleaning(*base, disk) {
-                    self.truncate(|place| place.segment != *base);
-                }
+            FileOp::Rename { from: FileName::Segment(base), .. } if !self.follow_cleaning(*base, disk) => {
+                self.truncate(|place| place.segment != *base);
             }
             // With metadata in order, every sync makes the names of all files durable.
             FileOp::Sync { .. } | FileOp::SyncDirectory(_) if disk.is_ordered() => self.follow_names(disk),

@@ -69,9 +69,11 @@ impl World<'_> {
     pub(crate) fn show_snapshot_files(&mut self, host: HostId) {
         for finding in self.hosts[host.index()].marks.take_findings() {
             let report = match finding {
-                Finding::Named(id, content) => {
-                    Report::SnapshotNamed { id, content, replayed: self.replayed(host, id.end).map(|(state, _)| state) }
-                }
+                Finding::Named(id, content) => Report::SnapshotNamed {
+                    id,
+                    content,
+                    replayed: self.replayed(host, id.end).map(|(state, _)| Box::new(state)),
+                },
                 // A node that has lost its snapshot removes its log.
                 Finding::Start { .. } if self.hosts[host.index()].marks.damage != Damage::None => continue,
                 Finding::Start { start, covered } => Report::LogStart { start, covered },

@@ -36,7 +36,7 @@ pub(super) struct SnapshotFiles {
 #[derive(Debug)]
 pub(crate) enum Finding {
     /// A snapshot has got a durable name.
-    Named(SnapshotId, Result<Snapshot, DecodeError>),
+    Named(SnapshotId, Result<Box<Snapshot>, DecodeError>),
     /// The first segment has this base offset, and the newest snapshot this end.
     Start { start: Offset, covered: Offset },
     /// A recovery has left segments that end at one offset and go on at the other.
@@ -66,7 +66,7 @@ impl SnapshotFiles {
             let is_valid = known.unwrap_or_else(|| {
                 let content = Snapshot::parse(id, &Bytes::from(disk.files[number].durable().into_owned()));
                 let is_valid = content.is_ok();
-                self.findings.push(Finding::Named(id, content));
+                self.findings.push(Finding::Named(id, content.map(Box::new)));
                 is_valid
             });
             self.named.insert(0, (id, number, is_valid));
