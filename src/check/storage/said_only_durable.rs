@@ -10,8 +10,8 @@
 //! - a message that names an epoch: that epoch, or a later one, is durable; if it names the leader: that leader is durable.
 //!
 //! Kafka's core makes a request before the connection is ready, and Raft permits late messages. So a Fetch may also claim a log that
-//! the sender had durably in the same epoch and has cut since, if it said so then. If the sender is in a later epoch by
-//! now, the log end in its Fetch or Vote request is not judged: it ignores the answer. Nor is that of a Vote request if the
+//! the sender had durably in the same epoch and has cut or replaced since, if it said so then. If the sender is in a later
+//! epoch by now, the log end in its Fetch or Vote request is not judged: it ignores the answer. Nor is that of a Vote request if the
 //! sender follows another leader of that epoch.
 //!
 //! Another core may name an epoch as its last one that it has won and written no record of (`Mirror::empty_epoch_at`).
@@ -51,7 +51,7 @@ type Claim = (Epoch, Option<Offset>, Option<Epoch>);
 #[derive(Clone, Debug, Default)]
 struct Fetched {
     last: Claim,
-    /// Those that came before a cut of the log, all of the epoch of the last one.
+    /// Those that came before a cut of the log or another last epoch, as after an install. All are of the epoch of the last one.
     cut: Vec<Claim>,
 }
 
@@ -59,7 +59,7 @@ impl Fetched {
     fn note(&mut self, claim: Claim) {
         if claim.0 != self.last.0 {
             self.cut.clear();
-        } else if claim.1 < self.last.1 && !self.cut.contains(&self.last) {
+        } else if (claim.1 < self.last.1 || claim.2 != self.last.2) && !self.cut.contains(&self.last) {
             self.cut.push(self.last);
         }
         self.last = claim;

@@ -28,6 +28,11 @@ final class ElectionFile implements QuorumStateStore {
         isVoteKept = settings.path("keep_vote").asBoolean();
     }
 
+    /** Whether the file has a later epoch than this one. */
+    boolean isAfter(int epoch) {
+        return written != null && written.epoch() > epoch;
+    }
+
     /** The vote in the file's epoch, or null. */
     Integer vote() {
         return written == null ? null : written.optionalVotedKey().map(key -> key.id()).orElse(null);

@@ -28,7 +28,8 @@ final class View {
 
     void tell() {
         Integer leader = quorum.leaderId().isPresent() ? quorum.leaderId().getAsInt() : null;
-        Integer vote = votes.vote();
+        // A follower removes its unfinished snapshot after it has written the next epoch, and before it enters that.
+        Object vote = told != null && votes.isAfter(quorum.epoch()) ? told[FACTS.indexOf("vote")] : votes.vote();
         Long highWatermark = core.highWatermark().isPresent() ? core.highWatermark().getAsLong() : null;
         Object[] facts = {role(), quorum.epoch(), leader, vote, highWatermark, core.logEndOffset(), voters};
         List<Object> changed = new ArrayList<>();
