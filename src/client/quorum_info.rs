@@ -261,7 +261,7 @@ impl QuorumInfo {
                 ..0 => format!("It has fetched no records from this leader. If its log ends below {start}, where the leader's begins,"),
                 end => format!("Its log ends at {end}, and the leader's begins at {start}, so"),
             };
-            (replica.id, format!("{known} it needs a snapshot. It fetches one if it has kraftbed.log.cleanup=delete, or an empty log"))
+            (replica.id, format!("{known} it needs a snapshot. It fetches one while it runs, unless it has records and kraftbed.log.cleanup=keep"))
         })
     }
 

@@ -71,7 +71,7 @@ fn sentence(note: &SnapshotNote) -> (Level, String) {
         SnapshotNote::Saved { id, bytes } => (Level::Info, format!("Took a {}: {bytes} bytes", at(id))),
         SnapshotNote::Downloading { id } => (
             Level::Info,
-            format!("Fetching the leader's {}, because the leader does not send the records before it", at(id)),
+            format!("Fetching the leader's {}, because the leader has removed records that this node lacks", at(id)),
         ),
         SnapshotNote::Abandoned { id, why } => (Level::Warn, format!("Gave up the {}: {why}", at(id))),
         SnapshotNote::Installing { id } => (Level::Debug, format!("Replacing the log by the {}", at(id))),

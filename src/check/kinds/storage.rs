@@ -89,9 +89,9 @@ kinds! { on node;
         [rule: "A node that starts reports a loss of synced data only if such data is missing."]
         [remedy: "node {node} starts as an ordinary voter, because no synced data is missing"]
     DamageFound "damage_without_fault" { file: FileName, reason: String }
-        ("recovery of node {node} must discard {file}, although only a crash has happened: {reason}")
+        ("recovery of node {node} discards {file}, although no fault has damaged its disk: {reason}")
         [rule: "A kill or a power loss at any moment leaves no damaged snapshot, and no hole between the segments of a log."]
-        [remedy: "node {node} makes each change of its files durable before it begins the next one"]
+        [remedy: "node {node} orders and syncs the changes of its files so that each step leaves a valid log"]
     LossUnnoticed "loss_unnoticed" {}
         ("recovery of node {node} does not notice that synced data is missing")
         [rule: "A node that starts notices if its disk has lost data that was synced."]
