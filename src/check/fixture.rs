@@ -159,7 +159,7 @@ impl ResponseFrame for ClientResponse {
 
 /// The refusal of a Fetch below this start.
 #[derive(Debug)]
-pub struct BelowStart(pub u64);
+pub(crate) struct BelowStart(pub u64);
 
 impl ResponseFrame for BelowStart {
     fn read(&self, _request: &ClientRequest) -> Option<ClientResponse> {

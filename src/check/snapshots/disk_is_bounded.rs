@@ -14,7 +14,7 @@ use crate::check::{
 use crate::log::FileName;
 
 #[derive(Debug, Default)]
-pub struct DiskIsBounded {
+pub(crate) struct DiskIsBounded {
     /// For each node, the incarnation that last had too much, and its files then.
     excess: Vec<Option<(u32, StoredBytes)>>,
     judged: u64,

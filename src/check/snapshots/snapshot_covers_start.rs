@@ -1,4 +1,4 @@
-//! Whatever a power loss leaves, a snapshot has the records below the start of the log.
+//! A durable snapshot has all records below the start of the log.
 //!
 //! Whenever a node removes its first segment, and after every recovery: the log starts at or below the end of a valid snapshot
 //! whose name is durable. A node that must keep its log removes nothing.
@@ -9,7 +9,7 @@ use crate::check::kinds::snapshots::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Report, Seen};
 
 #[derive(Debug, Default)]
-pub struct SnapshotCoversStart {
+pub(crate) struct SnapshotCoversStart {
     starts: u64,
 }
 

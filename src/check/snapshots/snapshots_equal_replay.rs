@@ -13,7 +13,7 @@ use crate::log::snapshot::Snapshot;
 use crate::log::{FileName, SnapshotId};
 
 #[derive(Debug, Default)]
-pub struct SnapshotsEqualReplay {
+pub(crate) struct SnapshotsEqualReplay {
     compared: u64,
 }
 

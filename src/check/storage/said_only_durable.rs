@@ -51,15 +51,15 @@ type Claim = (Epoch, Option<Offset>, Option<Epoch>);
 #[derive(Clone, Debug, Default)]
 struct Fetched {
     last: Claim,
-    /// Those that came before a cut of the log or another last epoch, as after an install. All are of the epoch of the last one.
+    /// Those that came before a cut of the log, or before an install of another core. All are of the epoch of the last one.
     cut: Vec<Claim>,
 }
 
 impl Fetched {
-    fn note(&mut self, claim: Claim) {
+    fn note(&mut self, claim: Claim, is_foreign: bool) {
         if claim.0 != self.last.0 {
             self.cut.clear();
-        } else if (claim.1 < self.last.1 || claim.2 != self.last.2) && !self.cut.contains(&self.last) {
+        } else if (claim.1 < self.last.1 || is_foreign && claim.2 != self.last.2) && !self.cut.contains(&self.last) {
             self.cut.push(self.last);
         }
         self.last = claim;
@@ -87,7 +87,7 @@ impl SaidOnlyDurable {
                 // A FetchSnapshot has no offset, and claims nothing.
                 if fetch.offset.is_some() && !is_repeated && !fetched.cut.contains(&claim) {
                     fetch_is_durable(disk, mirror, fetch)?;
-                    fetched.note(claim);
+                    fetched.note(claim, seen.is_foreign());
                 }
                 Ok(())
             }
