@@ -183,6 +183,13 @@ impl Cores {
         self.players().find(|(core, _)| !self.cores[*core].has(Feature::Snapshots)).map(|(_, hello)| hello)
     }
 
+    /// A core that plays a node, and whose voters cannot change. The judge needs Kafka's files and messages for that.
+    fn with_fixed_voters(&self) -> Option<&Hello> {
+        let is_kafka = |hello: &Hello| hello.wire == Format::Kafka && hello.files == Format::Kafka;
+        let mut players = self.players();
+        players.find(|(core, hello)| !self.cores[*core].has(Feature::Voters) || !is_kafka(hello)).map(|(_, it)| it)
+    }
+
     /// The cores that play nodes.
     fn hellos(&self) -> impl Iterator<Item = &Hello> {
         self.players().map(|(_, hello)| hello)
@@ -269,6 +276,11 @@ impl<'c> ForeignNodes<'c> {
     /// Whether every node can install snapshots, also after an upgrade. Otherwise no node may clean its log.
     pub(crate) fn all_have_snapshots(&self) -> bool {
         self.cores.as_ref().is_none_or(|cores| cores.without_snapshots().is_none())
+    }
+
+    /// Whether every node can follow a change of voters, also after an upgrade. Otherwise the quorum stays static.
+    pub(crate) fn all_change_voters(&self) -> bool {
+        self.cores.as_ref().is_none_or(|cores| cores.with_fixed_voters().is_none())
     }
 
     /// Whether a node tells the end of its log. Another core may not.

@@ -23,11 +23,13 @@ pub(crate) enum Feature {
     Elections,
     /// The core takes snapshots, cleans its log and sends snapshots to its peers, if the `settings` of `start` ask for it.
     Snapshots,
+    /// The core's voters change as KIP-853 says, if the `settings` of `start` ask for it.
+    Voters,
 }
 
 impl Feature {
     pub(crate) const ALL: &[Feature] =
-        &[Feature::Log, Feature::Recovery, Feature::Listener, Feature::Elections, Feature::Snapshots];
+        &[Feature::Log, Feature::Recovery, Feature::Listener, Feature::Elections, Feature::Snapshots, Feature::Voters];
 
     /// Its name in `features`.
     pub(crate) fn name(self) -> &'static str {
@@ -37,6 +39,7 @@ impl Feature {
             Feature::Listener => "listener",
             Feature::Elections => "elections",
             Feature::Snapshots => "snapshots",
+            Feature::Voters => "voters",
         }
     }
 
