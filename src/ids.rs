@@ -119,6 +119,14 @@ impl DirectoryId {
     pub fn parse(text: &str) -> Option<DirectoryId> {
         uuid_from_text(text).map(DirectoryId)
     }
+
+    /// The UUID of these random bytes; `None` if a shell would take its text for a flag. (Kafka: `Uuid.randomUuid`.)
+    pub(crate) fn from_random(mut uuid: [u8; 16]) -> Option<DirectoryId> {
+        // RFC 4122, 4.4: version 4, variant 1.
+        uuid[6] = (uuid[6] & 0x0f) | 0x40;
+        uuid[8] = (uuid[8] & 0x3f) | 0x80;
+        Some(DirectoryId(uuid)).filter(|id| !id.to_text().starts_with('-'))
+    }
 }
 
 impl fmt::Display for DirectoryId {
@@ -151,6 +159,11 @@ impl ReplicaKey {
     /// (Kafka: `ReplicaKey` matching in `VoterSet.isVoter`.)
     pub fn admits(&self, other: ReplicaKey) -> bool {
         self.id == other.id && (self.directory.is_none() || self.directory == other.directory)
+    }
+
+    /// The key in a sentence: `node 3 with directory id …`.
+    pub(crate) fn in_words(self) -> String {
+        format!("node {}{}", self.id, self.directory.map_or(String::new(), |id| format!(" with directory id {id}")))
     }
 }
 

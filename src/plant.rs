@@ -172,6 +172,23 @@ later {
     InstallSkipsTruncation "install_skips_truncation": "a follower names a fetched snapshot while its diverged records are still there",
     CleaningSyncsOnce "cleaning_syncs_once": "cleaning syncs the directory only after the last removal",
     FetchAtStartUnchecked "fetch_at_start_unchecked": "a leader accepts any older epoch in a fetch from the start of its log",
+    // Changes of voters.
+    SnapshotVotersFromLogEnd "snapshot_voters_from_log_end": "a snapshot has the voters at the end of the log, not those at its own end",
+    ObserverFetchesUnflushed "observer_fetches_unflushed": "an observer fetches before its log is durable, although it may become a voter (KAFKA-17332)",
+    RemovedLeaderCountsItself "removed_leader_counts_itself": "a leader that has removed itself counts its own log for commits (KAFKA-16530)",
+    DirectoryIdsIgnored "directory_ids_ignored": "a leader counts a replica with a new disk as the voter with the same id",
+    AddedVoterLacksEndpoints "added_voter_lacks_endpoints": "DescribeQuorum has no endpoints for a voter that was added (KAFKA-17604)",
+    FeatureRangeInV3 "feature_range_in_v3": "version 3 of ApiVersions has a range of kraft.version that begins at 0 (KAFKA-17011)",
+    VoterJumpRefused "voter_jump_refused": "a node stops if two voter sets in a row share no majority (KAFKA-17973)",
+    ChangeBeforeOwnCommit "change_before_own_commit": "a leader changes the voters before it has committed a record of its epoch",
+    TwoChangesAtOnce "two_changes_at_once": "a leader changes the voters before the last change is committed",
+    TruncationKeepsVoters "truncation_keeps_voters": "a node keeps the voters of a record that it has truncated",
+    VotersCountWhenCommitted "voters_count_when_committed": "a follower uses new voters only when their record is committed",
+    RecoveringObserverVotes "recovering_observer_votes": "a node that has lost records votes if its remaining log makes it an observer",
+    EmptiedVoterKeepsKey "emptied_voter_keeps_key": "a voter that has lost its quorum-state goes on with its directory id",
+    RemovedVoterNeverCampaigns "removed_voter_never_campaigns": "a voter stops campaigning as soon as its log has its removal",
+    VotesOnlyForKnownVoters "votes_only_for_known_voters": "a node votes only if its own log has both itself and the candidate as voters",
+    ChangeAckedAtAppend "change_acked_at_append": "a leader reports a change of voters as done before it is committed",
 }
 }
 

@@ -120,6 +120,20 @@ pub(crate) fn write_meta(meta: &MetaProperties) -> String {
     format!("#\nnode.id={node}\ndirectory.id={directory}\nversion=1\ncluster.id={cluster}\n")
 }
 
+/// The line of `meta.properties` with the directory ids that a node has given up (R24). Kafka ignores it.
+pub(in crate::log) fn write_former_directories(former: &[DirectoryId]) -> String {
+    format!("{FORMER_DIRECTORIES}{}\n", Vec::from_iter(former.iter().map(DirectoryId::to_string)).join(","))
+}
+
+/// The ids in that line.
+pub(in crate::log) fn read_former_directories(meta: &[u8]) -> Vec<DirectoryId> {
+    let text = String::from_utf8_lossy(meta);
+    let ids = text.lines().find_map(|line| line.strip_prefix(FORMER_DIRECTORIES)).unwrap_or_default();
+    ids.split(',').filter_map(DirectoryId::parse).collect()
+}
+
+const FORMER_DIRECTORIES: &str = "kraftbed.former.directory.ids=";
+
 /// Parses `meta.properties`, version 0 or 1. (Kafka: `MetaProperties`.)
 pub(crate) fn read_meta(bytes: &[u8]) -> Result<MetaProperties, TextError> {
     let mut lines = Lines::of(bytes)?;

@@ -34,10 +34,11 @@ use bytes::Bytes;
 use crate::ids::{DirectoryId, Epoch, Offset};
 use crate::log::checkpoint;
 use crate::log::segment::Segment;
+use crate::log::snapshot::Snapshot;
 use crate::log::{
     DiskOp, DiskSeq, EpochIndex, EpochStart, MetaProperties, QuorumState, SnapshotFile, SnapshotId, Stored,
 };
-use crate::record::RecordBatch;
+use crate::record::{RecordBatch, VoterRecord};
 
 pub use crate::compat::log::layout::*;
 
@@ -114,6 +115,26 @@ impl Layout {
     pub fn vouch_for_new_voter() -> Vec<FileOp> {
         let mut out = vec![FileOp::Remove { file: FileName::Temporary(Replaced::QuorumState) }];
         Replaced::QuorumState.replace(QuorumState::NEW_VOTER.to_text(), &mut out);
+        out
+    }
+
+    /// The operations that write the bootstrap checkpoint of a dynamic quorum. They come before those of [`Layout::format`].
+    pub(crate) fn bootstrap(voters: &[VoterRecord]) -> Vec<FileOp> {
+        let (file, bytes) = (FileName::TAKEN_SNAPSHOT, vec![Snapshot::bootstrap(voters).encode()]);
+        vec![
+            FileOp::Remove { file },
+            FileOp::Write { file, at: 0, bytes },
+            FileOp::Sync { file },
+            FileOp::Rename { from: file, to: FileName::Snapshot(SnapshotId::BOOTSTRAP) },
+            FileOp::SyncDirectory(Directory::Partition),
+        ]
+    }
+
+    /// The operations that give a directory another id, and record its former ones (R24).
+    pub(crate) fn replace_key(meta: &MetaProperties, former: &[DirectoryId]) -> Vec<FileOp> {
+        let mut out = vec![FileOp::Remove { file: FileName::Temporary(Replaced::MetaProperties) }];
+        let text = checkpoint::write_meta(meta) + &checkpoint::write_former_directories(former);
+        Replaced::MetaProperties.replace(text, &mut out);
         out
     }
 

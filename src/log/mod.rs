@@ -99,6 +99,9 @@ pub struct SnapshotId {
 }
 
 impl SnapshotId {
+    /// The bootstrap checkpoint, which has the first voters of a dynamic quorum and stands for no records.
+    pub(crate) const BOOTSTRAP: SnapshotId = SnapshotId { end: Offset::ZERO, epoch: Epoch::ZERO };
+
     /// The offset of the last record that the snapshot replaces.
     pub(crate) fn last_offset(self) -> Offset {
         Offset(self.end.0.saturating_sub(1))

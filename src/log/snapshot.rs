@@ -26,7 +26,7 @@ use crate::ids::{Epoch, Offset};
 use crate::log::{ProducerTable, SnapshotId};
 use crate::plant::{Plant, Plants};
 use crate::record::batch::seal_again;
-use crate::record::{BatchBuilder, ControlRecord, DecodeError, RecordBatch};
+use crate::record::{BatchBuilder, ControlRecord, DecodeError, RecordBatch, VoterRecord};
 use crate::time::Timestamp;
 
 /// The state that the committed records below `id.end` leave.
@@ -52,6 +52,12 @@ pub(crate) struct SnapshotState {
 }
 
 impl Snapshot {
+    /// The bootstrap checkpoint of a dynamic quorum with these first voters. (Kafka: `Formatter.writeDynamicQuorumSnapshot`.)
+    pub fn bootstrap(voters: &[VoterRecord]) -> Snapshot {
+        let controls = vec![ControlRecord::KRaftVersion(1), ControlRecord::Voters(voters.to_vec())];
+        Snapshot { id: SnapshotId::BOOTSTRAP, written: Timestamp(0), controls, state: None }
+    }
+
     /// Parses a whole file, and verifies its checksums, its header and its footer.
     pub fn parse(id: SnapshotId, bytes: &Bytes) -> Result<Snapshot, DecodeError> {
         let (mut controls, mut values) = (Vec::new(), Vec::new());

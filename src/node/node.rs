@@ -7,20 +7,25 @@
 //! **Invariants**
 //! - Every ticket stays in `waiting` until the replica answers it, even if its connection is lost.
 
+mod later;
+mod loads;
+mod plants;
 mod snapshots;
+mod voters;
 
 use std::collections::VecDeque;
 
 use bytes::Bytes;
 
 use crate::ids::{ReplicaId, ReplicaKey};
-use crate::log::file::Directory;
 use crate::log::snapshot::Snapshot;
-use crate::log::{DiskSeq, FileName, FileOp, FoundSnapshots, Gone, Layout, LoadId, QueuedOp, Recovered, Stored};
+use crate::log::{DiskSeq, FileName, FileOp, Layout, LoadId, QueuedOp, Recovered, Stored};
 use crate::node::applied::AppliedState;
 use crate::node::connection_limiter::RequestSource;
 use crate::node::inbound::InboundConnections;
 use crate::node::metrics::Metrics;
+use crate::node::node::plants::plant_bugs;
+use crate::node::node::voters::SentChanges;
 use crate::node::peer::duplicate_ids::DuplicateIds;
 use crate::node::peer::listeners::Listeners;
 use crate::node::peer::peers::{AnyBody, AnyResponse, Body, PeerResponse, Peers};
@@ -30,13 +35,14 @@ use crate::node::serve::exchange::{Caller, Context, Handled, OutgoingResponse, P
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::{Config, Input, Output};
-use crate::plant::{Plant, Plants};
+use crate::plant::Plant;
 use crate::prng::Prng;
 use crate::protocol::codec::{RequestStart, client_id};
 use crate::protocol::later::LaterApi;
 use crate::protocol::{Api, ConnectionId};
 use crate::raft::{
-    self, AnyEffect, AnyInput, Effect, Note, Replica, SnapshotInput, SnapshotNote, Ticket, TicketResponse,
+    self, AnyEffect, AnyInput, Effect, Features, Note, Replica, SnapshotInput, SnapshotNote, Ticket, TicketResponse,
+    VoterInput, VoterNote,
 };
 use crate::record::{DecodeError, RecordBatch};
 use crate::time::{Instant, Now};
@@ -61,6 +67,10 @@ pub struct Node {
     /// Loads that first read this `.index` file.
     locating: Vec<(LoadId, FileName, Stored)>,
     snapshot_notes: Vec<SnapshotNote>,
+    voter_notes: Vec<VoterNote>,
+    sent_changes: SentChanges,
+    /// The report that the replica owed at the last step, and its `kraft.version`.
+    standing: Option<Standing>,
     /// The last snapshot, for the plant that returns to it.
     planted_snapshot: Option<Snapshot>,
     is_stopped: bool,
@@ -70,6 +80,8 @@ pub struct Node {
     file_ops: Vec<FileOp>,
     lines: Vec<String>,
 }
+
+type Standing = (Option<(ReplicaKey, (i16, i16))>, i16);
 
 #[derive(Debug)]
 struct PendingRequest {
@@ -83,10 +95,14 @@ enum Awaited {
     Basic(PendingResponse),
     /// The response to a FetchSnapshot.
     Chunk,
+    /// The response to an UpdateRaftVoter.
+    Update,
+    /// The response to another change of voters.
+    Change(LaterApi),
 }
 
 impl Node {
-    /// Starts a node from the recovered state of its disk, without snapshots.
+    /// Starts a node from the recovered state of its disk, without snapshots and changes of voters.
     pub fn recover(
         config: Config,
         durable: Recovered,
@@ -98,11 +114,11 @@ impl Node {
         Node::start(config, durable, None, layout, prng, now, out)
     }
 
-    /// As [`Node::recover`]. With `found`, snapshots are on.
+    /// As [`Node::recover`]. With `features`, snapshots are on and voters can change.
     pub(crate) fn start(
         config: Config,
         durable: Recovered,
-        found: impl Into<Option<FoundSnapshots>>,
+        features: impl Into<Option<Features>>,
         layout: Layout,
         mut prng: Prng,
         now: Now,
@@ -112,8 +128,8 @@ impl Node {
         let replica_prng = Prng::new(prng.word(), 0);
         let mut effects = Vec::new();
         let directory = Some(durable.meta.directory_id);
-        let found = found.into();
-        let replica = Replica::start(config.raft.clone(), durable, found.as_ref(), replica_prng, now, &mut effects);
+        let features = features.into();
+        let replica = Replica::start(config.raft.clone(), durable, features.as_ref(), replica_prng, now, &mut effects);
         let mut node = Node {
             names: Names::of(&config),
             listeners: Listeners::new(ReplicaKey { id: config.raft.id, directory }),
@@ -130,6 +146,9 @@ impl Node {
             duplicate_ids: DuplicateIds::default(),
             locating: Vec::new(),
             snapshot_notes: Vec::new(),
+            voter_notes: Vec::new(),
+            sent_changes: SentChanges::default(),
+            standing: None,
             planted_snapshot: None,
             is_stopped: false,
             inbox: VecDeque::new(),
@@ -137,7 +156,7 @@ impl Node {
             file_ops: Vec::new(),
             lines: Vec::new(),
         };
-        if let Some(newest) = found.and_then(|found| found.newest).filter(|newest| newest.state.is_some()) {
+        if let Some(newest) = features.and_then(|it| it.found.newest).filter(|newest| newest.state.is_some()) {
             node.restore(&newest);
         }
         node.carry_out(now, out);
@@ -174,12 +193,18 @@ impl Node {
         self.begin_serving(out);
         if self.inbound.is_serving() && !self.is_stopped {
             self.exchange_listeners(now, out);
+            self.exchange_changes(now, out);
         }
     }
 
     /// The latest time at which the driver must send a `Tick`.
     pub fn deadline(&self) -> Option<Instant> {
-        Instant::earliest([self.replica.deadline(), self.inbound.deadline(), self.listeners.deadline()])
+        Instant::earliest([
+            self.replica.deadline(),
+            self.inbound.deadline(),
+            self.listeners.deadline(),
+            self.sent_changes.deadline(),
+        ])
     }
 
     /// The replica, for drivers that inspect its state.
@@ -251,9 +276,9 @@ impl Node {
             return;
         }
         if let Ok(start) = RequestStart::parse(frame)
-            && let Some(LaterApi::FetchSnapshot) = LaterApi::find(start.key)
+            && let Some(api) = LaterApi::find(start.key)
         {
-            return self.on_fetch_snapshot(now, connection, frame, start, out);
+            return self.on_later_request(now, connection, frame, (api, start), out);
         }
         let (api, RequestStart { version, correlation, .. }) = match supported(frame) {
             Ok(supported) => supported,
@@ -276,7 +301,10 @@ impl Node {
             Ok(Handled::Reply(reply)) => self.reply(caller, reply, out),
             Ok(Handled::Learned(reply, voter, listeners)) => {
                 self.listeners.learn(voter, listeners);
-                self.reply(caller, reply, out);
+                match self.on_voter_update(now, caller, frame) {
+                    true => self.hold_or_resume(connection, out),
+                    false => self.reply(caller, reply, out),
+                }
             }
             Ok(Handled::Wait(response, input)) => {
                 self.duplicate_ids.see(&input, self.replica.voters());
@@ -344,6 +372,10 @@ impl Node {
             Some(AnyResponse::Snapshot(call, body)) => {
                 self.inbox.push_back(SnapshotInput::Response { call, body }.into())
             }
+            Some(AnyResponse::Probed(call, versions)) => {
+                self.inbox.push_back(VoterInput::Probed { call, versions }.into())
+            }
+            Some(AnyResponse::Changed(answer)) => self.sent_changes.answer = Some(answer),
             Some(AnyResponse::Basic(PeerResponse::Replica(call, body))) => {
                 self.inbox.push_back(raft::Input::Response { call, body }.into())
             }
@@ -356,6 +388,12 @@ impl Node {
 
     /// Reports this node's listeners to the leader, and asks it for those of the other nodes.
     fn exchange_listeners(&mut self, now: Now, out: &mut Vec<Output>) {
+        let standing @ (report, kraft_version) = (self.replica.owed_report(), self.replica.kraft_version());
+        if self.replica.kraft_versions().is_some() && self.standing.replace(standing) != Some(standing) {
+            self.listeners.begin_anew(report.map(|(key, _)| key), kraft_version);
+            self.peers.kraft_versions = report.map_or((0, 0), |(_, versions)| versions);
+            self.peers.leave_listeners(out);
+        }
         while let Some((to, call)) = self.listeners.next_call(now.monotonic, &self.config, &self.replica.published()) {
             let outcome = self.peers.send_any(to, AnyBody::Basic(Body::Listeners(call)), &self.names, out);
             self.receive(now, outcome);
@@ -381,41 +419,42 @@ impl Node {
     fn carry_out(&mut self, now: Now, out: &mut Vec<Output>) {
         let mut effects = std::mem::take(&mut self.effects);
         for effect in effects.drain(..) {
-            let effect = match effect {
-                AnyEffect::Basic(effect) => effect,
-                AnyEffect::Snapshot(effect) => {
-                    self.carry_out_snapshot(now, *effect, out);
-                    continue;
-                }
-            };
             match effect {
-                Effect::Send { to, call, body } => {
-                    let outcome = self.peers.send_any(to, AnyBody::Basic(Body::Replica(call, body)), &self.names, out);
-                    self.receive(now, outcome);
-                }
-                Effect::Answer { ticket, body } => self.on_answer(now, ticket, body, out),
-                Effect::Disk { seq, op } => {
-                    self.layout.plan(seq, op, &mut self.file_ops);
-                    if !self.config.raft.quirks.is_empty() {
-                        plant_bugs(&mut self.file_ops, self.config.raft.quirks);
-                    }
-                    self.queue_file_ops(seq, out);
-                }
-                Effect::Load { load, what } => self.load(load, what, out),
-                Effect::Apply { batches } => self.apply(batches, out),
-                Effect::Stopped => {
-                    self.is_stopped = true;
-                    out.push(Output::Stopped);
-                }
-                Effect::Note(note) => {
-                    if let Some(snapshot) = self.planted_snapshot.take_if(|_| matches!(note, Note::Leads { .. })) {
-                        self.applied.restore(&snapshot);
-                    }
-                    out.push(Output::Note(note));
-                }
+                AnyEffect::Basic(effect) => self.carry_out_basic(now, effect, out),
+                AnyEffect::Snapshot(effect) => self.carry_out_snapshot(now, *effect, out),
+                AnyEffect::Voters(effect) => self.carry_out_for_voters(now, *effect, out),
             }
         }
         self.effects = effects;
+    }
+
+    fn carry_out_basic(&mut self, now: Now, effect: Effect, out: &mut Vec<Output>) {
+        match effect {
+            Effect::Send { to, call, body } => {
+                let outcome = self.peers.send_any(to, AnyBody::Basic(Body::Replica(call, body)), &self.names, out);
+                self.receive(now, outcome);
+            }
+            Effect::Answer { ticket, body } => self.on_answer(now, ticket, body, out),
+            Effect::Disk { seq, op } => {
+                self.layout.plan(seq, op, &mut self.file_ops);
+                if !self.config.raft.quirks.is_empty() {
+                    plant_bugs(&mut self.file_ops, self.config.raft.quirks);
+                }
+                self.queue_file_ops(seq, out);
+            }
+            Effect::Load { load, what } => self.load(load, what, out),
+            Effect::Apply { batches } => self.apply(batches, out),
+            Effect::Stopped => {
+                self.is_stopped = true;
+                out.push(Output::Stopped);
+            }
+            Effect::Note(note) => {
+                if let Some(snapshot) = self.planted_snapshot.take_if(|_| matches!(note, Note::Leads { .. })) {
+                    self.applied.restore(&snapshot);
+                }
+                out.push(Output::Note(note));
+            }
+        }
     }
 
     /// Emits the planned file operations of one disk operation.
@@ -439,7 +478,7 @@ impl Node {
 
     fn on_answer(&mut self, now: Now, ticket: Ticket, body: TicketResponse, out: &mut Vec<Output>) {
         let PendingRequest { caller, response: Awaited::Basic(response), since } = self.take_waiting(ticket) else {
-            unreachable!("a FetchSnapshot is answered with {body:?}");
+            unreachable!("a request of a later API is answered with {body:?}");
         };
         if let TicketResponse::Proposed(raft::Proposed::Committed(_)) = body {
             self.metrics.count_commit(now.monotonic.since(since));
@@ -464,29 +503,6 @@ impl Node {
     fn await_answer(&mut self, waiting: PendingRequest) {
         self.waiting.push_back((self.next_ticket, waiting));
         self.next_ticket = Ticket(self.next_ticket.0 + 1);
-    }
-
-    fn load(&mut self, load: LoadId, what: Stored, out: &mut Vec<Output>) {
-        if let Some(range) = self.layout.missing_index(&what) {
-            self.locating.push((load, range.file, what));
-            return out.push(Output::Load { load, range });
-        }
-        match self.layout.locate(&what) {
-            Some(range) => out.push(Output::Load { load, range }),
-            None => self.inbox.push_back(raft::Input::Loaded { load, bytes: Err(Gone) }.into()),
-        }
-    }
-
-    /// Passes the result of a read to the replica. If it is an index, the read of the records follows with the same id.
-    fn on_loaded(&mut self, load: LoadId, bytes: Result<Bytes, Gone>, out: &mut Vec<Output>) {
-        let locating = self.locating.extract_if(.., |(known, ..)| *known == load).next();
-        match (locating, bytes) {
-            (Some((_, file, what)), Ok(index)) => {
-                self.layout.keep_index(file, index);
-                self.load(load, what, out);
-            }
-            (_, bytes) => self.inbox.push_back(raft::Input::Loaded { load, bytes }.into()),
-        }
     }
 
     fn apply(&mut self, batches: Vec<RecordBatch>, out: &mut Vec<Output>) {
@@ -559,25 +575,5 @@ fn print_values(batch: &RecordBatch, lines: &mut Vec<String>) {
         let offset = batch.base_offset() + u64::from(record.offset_delta);
         let value = record.value.as_deref().map(String::from_utf8_lossy);
         lines.push(format!("{offset}: {}", value.as_deref().unwrap_or("null")));
-    }
-}
-
-/// Plants bugs in the file operations of one disk operation.
-fn plant_bugs(ops: &mut Vec<FileOp>, plants: Plants) {
-    let is_segment_sync = |op: &FileOp| matches!(op, FileOp::Sync { file: FileName::Segment(_) });
-    if plants.contains(Plant::SegmentNameNotSynced)
-        && let [.., segment, FileOp::SyncDirectory(Directory::Partition)] = ops.as_slice()
-        && is_segment_sync(segment)
-    {
-        ops.pop();
-    }
-    if plants.contains(Plant::AppendsNotSynced) {
-        let syncs = ops.iter_mut().filter(|op| is_segment_sync(op));
-        syncs.for_each(|op| *op = FileOp::SyncDirectory(Directory::Partition));
-    }
-    if plants.contains(Plant::RemovesBeforeRename)
-        && let Some(rename) = ops.iter().position(|op| matches!(op, FileOp::Rename { to: FileName::QuorumState, .. }))
-    {
-        ops.insert(rename, FileOp::Remove { file: FileName::QuorumState });
     }
 }

@@ -145,7 +145,8 @@ impl Stage {
         lines.lines().try_for_each(|line| writeln!(self.shown, "n{id} {line}"))?;
         if let Some((recovered, found, layout)) = started {
             let (prng, mut out) = (Prng::new(id.into(), 1), Vec::new());
-            host.node = Some(Node::start(host.config.clone(), recovered, found, layout, prng, now, &mut out));
+            let features = raft::Features { found, voters: raft::VoterSettings::default() };
+            host.node = Some(Node::start(host.config.clone(), recovered, features, layout, prng, now, &mut out));
             self.carry_out(id, out);
         }
         Ok(())

@@ -14,7 +14,7 @@ use std::collections::VecDeque;
 use kafka_protocol::messages::ApiVersionsResponse;
 
 use crate::protocol::Frame;
-use crate::protocol::later::LaterApi;
+use crate::protocol::later::{KRAFT_VERSION, LaterApi};
 use crate::protocol::versions::{Api, highest_common};
 
 /// A connection that another host has opened.
@@ -109,7 +109,9 @@ pub struct Common {
     fetch: Option<i16>,
     update_raft_voter: Option<i16>,
     describe_quorum: Option<i16>,
-    pub(crate) fetch_snapshot: Option<i16>,
+    later: [Option<i16>; LaterApi::ALL.len()],
+    /// The range of `kraft.version` that the other node supports.
+    pub(crate) kraft_versions: (i16, i16),
 }
 
 impl Common {
@@ -120,6 +122,7 @@ impl Common {
             highest_common(ours, (range.min_version, range.max_version))
         };
         let common = |api: Api, served_from: i16| by_key(api.key(), (served_from, api.offer().max));
+        let feature = theirs.supported_features.iter().find(|feature| &*feature.name == KRAFT_VERSION);
         Common {
             vote: common(Api::Vote, 0),
             begin_quorum_epoch: common(Api::BeginQuorumEpoch, 0),
@@ -127,8 +130,14 @@ impl Common {
             fetch: common(Api::Fetch, REPLICA_FETCH_VERSION_MIN),
             update_raft_voter: common(Api::UpdateRaftVoter, 0),
             describe_quorum: common(Api::DescribeQuorum, LISTENERS_VERSION_MIN),
-            fetch_snapshot: by_key(LaterApi::FetchSnapshot.key(), LaterApi::FetchSnapshot.versions()),
+            later: LaterApi::ALL.map(|api| by_key(api.key(), api.versions())),
+            kraft_versions: feature.map_or((0, 0), |feature| (feature.min_version, feature.max_version)),
         }
+    }
+
+    /// As [`Common::version`].
+    pub(crate) fn later_version(&self, api: LaterApi) -> Option<i16> {
+        self.later[LaterApi::ALL.iter().position(|known| *known == api)?]
     }
 
     /// The common version of an API, if there is one.

@@ -4,7 +4,7 @@
 
 use std::fmt;
 
-use bytes::Bytes;
+use bytes::{Bytes, BytesMut};
 use kafka_protocol::messages::api_versions_response::ApiVersion;
 use kafka_protocol::protocol::{Decodable, Encodable};
 
@@ -14,12 +14,18 @@ use crate::record::DecodeError;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum LaterApi {
+    /// Raises `kraft.version` from 0 to 1.
+    UpdateFeatures = 57,
     /// Replicas and clients read a snapshot (KIP-630). Version 1 has directory ids and endpoints.
     FetchSnapshot = 59,
+    /// Makes an observer a voter (KIP-853). Version 1 can be answered before the commit.
+    AddRaftVoter = 80,
+    RemoveRaftVoter = 81,
 }
 
 impl LaterApi {
-    pub const ALL: [LaterApi; 1] = [LaterApi::FetchSnapshot];
+    pub const ALL: [LaterApi; 4] =
+        [LaterApi::UpdateFeatures, LaterApi::FetchSnapshot, LaterApi::AddRaftVoter, LaterApi::RemoveRaftVoter];
 
     /// The API with this key, if it is one of these.
     pub fn find(key: i16) -> Option<LaterApi> {
@@ -34,14 +40,22 @@ impl LaterApi {
     /// The lowest and the highest version.
     pub fn versions(self) -> (i16, i16) {
         match self {
-            LaterApi::FetchSnapshot => (0, 1),
+            LaterApi::UpdateFeatures => (0, 2),
+            LaterApi::FetchSnapshot | LaterApi::AddRaftVoter => (0, 1),
+            LaterApi::RemoveRaftVoter => (0, 0),
         }
+    }
+
+    /// As [`codec::begin_request`].
+    pub fn begin_request(self, version: i16, correlation: i32, client: &str) -> BytesMut {
+        let mut buffer = codec::begin_request(STAND_IN, version, correlation, client);
+        buffer[KEY].copy_from_slice(&self.key().to_be_bytes());
+        buffer
     }
 
     /// As [`codec::encode_request`].
     pub fn encode_request<T: Encodable>(self, version: i16, correlation: i32, client: &str, body: &T) -> Frame {
-        let mut buffer = codec::begin_request(STAND_IN, version, correlation, client);
-        buffer[KEY].copy_from_slice(&self.key().to_be_bytes());
+        let mut buffer = self.begin_request(version, correlation, client);
         body.encode(&mut buffer, version).expect("invariant: a request is built for its version");
         Frame::of(codec::sealed(buffer, 0))
     }
@@ -76,6 +90,9 @@ pub(crate) fn with_later_apis(ranges: impl Iterator<Item = ApiVersion>) -> Vec<A
     all.sort_by_key(|range| range.api_key);
     all
 }
+
+/// The feature that says whether voters can change.
+pub(crate) const KRAFT_VERSION: &str = "kraft.version";
 
 pub(crate) const STAND_IN: Api = Api::Vote;
 

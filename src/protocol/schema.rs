@@ -11,6 +11,7 @@
 
 pub mod answers;
 pub(crate) mod snapshots;
+pub(crate) mod voters;
 
 use crate::protocol::versions::Api;
 use crate::record::DecodeError;

@@ -3,22 +3,24 @@
 
 use bytes::Bytes;
 
-use crate::ids::Offset;
+use crate::ids::{DirectoryId, Offset};
 use crate::log::snapshot::Snapshot;
-use crate::log::{Cleaning, DiskSeq, SnapshotId, SnapshotOp};
-use crate::raft::message::{FetchSnapshotRequest, FetchSnapshotResponse};
-use crate::raft::{CallError, CallId, Destination, Effect, Input, SnapshotNote, Ticket};
+use crate::log::{Cleaning, DiskSeq, MetaProperties, SnapshotId, SnapshotOp};
+use crate::raft::message::{ChangeOutcome, FetchSnapshotRequest, FetchSnapshotResponse, VoterChange};
+use crate::raft::{CallError, CallId, Destination, Effect, Input, SnapshotNote, Ticket, VoterNote};
 
 #[derive(Debug)]
 pub(crate) enum AnyInput {
     Basic(Input),
     Snapshot(Box<SnapshotInput>),
+    Voters(Box<VoterInput>),
 }
 
 #[derive(Debug)]
 pub(crate) enum AnyEffect {
     Basic(Effect),
     Snapshot(Box<SnapshotEffect>),
+    Voters(Box<VoterEffect>),
 }
 
 #[derive(Debug)]
@@ -63,6 +65,40 @@ pub(crate) enum SnapshotEffect {
     Note(SnapshotNote),
 }
 
+#[derive(Debug)]
+pub(crate) enum VoterInput {
+    Request {
+        ticket: Ticket,
+        change: VoterChange,
+    },
+    /// The range of `kraft.version` that the receiver of a [`VoterEffect::Probe`] supports.
+    Probed {
+        call: CallId,
+        versions: Result<(i16, i16), CallError>,
+    },
+}
+
+#[derive(Debug)]
+pub(crate) enum VoterEffect {
+    /// Ask a node for its versions, on a new connection.
+    Probe {
+        to: Destination,
+        call: CallId,
+    },
+    /// As [`Effect::Answer`].
+    Answer {
+        ticket: Ticket,
+        outcome: ChangeOutcome,
+    },
+    /// Replace `meta.properties`, as a disk operation with this number.
+    ReplaceKey {
+        seq: DiskSeq,
+        meta: MetaProperties,
+        former: Vec<DirectoryId>,
+    },
+    Note(VoterNote),
+}
+
 impl AnyEffect {
     /// Whether the effect sends something, and so must pass the gate.
     pub fn is_frame(&self) -> bool {
@@ -71,14 +107,37 @@ impl AnyEffect {
             AnyEffect::Snapshot(effect) => {
                 matches!(**effect, SnapshotEffect::Send { .. } | SnapshotEffect::Answer { .. })
             }
+            AnyEffect::Voters(effect) => matches!(**effect, VoterEffect::Probe { .. } | VoterEffect::Answer { .. }),
         }
     }
 
-    /// The effect of a replica whose snapshots are off.
+    /// The request that the effect sends.
+    pub fn call(&self) -> Option<CallId> {
+        match self {
+            AnyEffect::Basic(Effect::Send { call, .. }) => Some(*call),
+            AnyEffect::Basic(_) => None,
+            AnyEffect::Snapshot(it) => {
+                if let SnapshotEffect::Send { call, .. } = **it {
+                    Some(call)
+                } else {
+                    None
+                }
+            }
+            AnyEffect::Voters(it) => {
+                if let VoterEffect::Probe { call, .. } = **it {
+                    Some(call)
+                } else {
+                    None
+                }
+            }
+        }
+    }
+
+    /// The effect of a replica from a released entry point.
     pub fn into_basic(self) -> Effect {
         match self {
             AnyEffect::Basic(effect) => effect,
-            AnyEffect::Snapshot(effect) => unreachable!("a replica without snapshots has emitted {effect:?}"),
+            other => unreachable!("a replica without features has emitted {other:?}"),
         }
     }
 }
@@ -92,6 +151,18 @@ impl From<Input> for AnyInput {
 impl From<SnapshotInput> for AnyInput {
     fn from(input: SnapshotInput) -> AnyInput {
         AnyInput::Snapshot(Box::new(input))
+    }
+}
+
+impl From<VoterInput> for AnyInput {
+    fn from(input: VoterInput) -> AnyInput {
+        AnyInput::Voters(Box::new(input))
+    }
+}
+
+impl From<VoterEffect> for AnyEffect {
+    fn from(effect: VoterEffect) -> AnyEffect {
+        AnyEffect::Voters(Box::new(effect))
     }
 }
 

@@ -32,6 +32,10 @@ pub(super) enum SentRequest {
     FetchSnapshot,
     /// The question of a voter without a quorum-state for the peer's epoch.
     Epoch,
+    /// The question of a leader for the versions of a new voter.
+    Versions,
+    /// A pre-vote that only tells the peer this replica's epoch (R23).
+    Notice,
 }
 
 impl SentRequest {
@@ -102,8 +106,13 @@ impl Calls {
 
     /// Leaves a peer alone until this time.
     pub fn back_off(&mut self, peer: Peer, until: Instant) {
-        self.busy.retain(|(busy, _)| *busy != peer);
+        self.forget(peer);
         self.busy.push((peer, State::BackingOff { until }));
+    }
+
+    /// Forgets the request to a peer, or its backoff.
+    pub fn forget(&mut self, peer: Peer) {
+        self.busy.retain(|(busy, _)| *busy != peer);
     }
 
     /// Forgets all requests and backoffs after a change of role. (Kafka: `RequestManager.resetAll`.)

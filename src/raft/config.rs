@@ -15,7 +15,7 @@ pub struct Config {
     pub listeners: Vec<Listener>,
     /// The static voters (`controller.quorum.voters`). Voter records in the log replace them.
     pub voters: VoterSet,
-    /// The bootstrap servers (`controller.quorum.bootstrap.servers`). If empty, the voters' endpoints are used.
+    /// The bootstrap servers (`controller.quorum.bootstrap.servers`). A replica asks them and the voters for the leader.
     pub bootstrap: Vec<Endpoint>,
     /// The shortest election timeout, 1 s; the longest is twice as long. (`controller.quorum.election.timeout.ms`.)
     pub election_timeout: Duration,

@@ -18,13 +18,14 @@ use crate::prng::Prng;
 use crate::raft::apply::Applier;
 use crate::raft::calls::{Calls, Peer, SentRequest};
 use crate::raft::gate::Gate;
-use crate::raft::message::{FetchResponse, FetchSnapshotResponse, ResponseBody, SnapshotChunk};
+use crate::raft::membership::state::Membership;
+use crate::raft::message::{FetchResponse, FetchSnapshotResponse, ResponseBody, SnapshotChunk, VoteRequest};
 use crate::raft::recovering::state::VoteRecovery;
 use crate::raft::shutdown::stage::ShutdownStage;
 use crate::raft::snapshots::state::Snapshots;
 use crate::raft::{
     AnyEffect, CallId, Config, Destination, Effect, ErrorCode, Note, Refusal, Request, Response, SnapshotEffect,
-    SnapshotNote, Ticket, TicketResponse, Voter, VoterHistory, VoterSet,
+    SnapshotNote, Ticket, TicketResponse, Voter, VoterEffect, VoterHistory, VoterNote, VoterSet,
 };
 use crate::record::{ControlRecord, RecordBatch};
 use crate::time::{Instant, Now};
@@ -56,6 +57,7 @@ pub(super) struct Context {
     pub prng: Prng,
     pub log: Log,
     pub voters: VoterHistory,
+    pub membership: Membership,
     /// The state in memory. [`Context::persist`] writes it to the disk.
     pub election: Election,
     /// The state that was written to the disk last.
@@ -103,7 +105,11 @@ impl Context {
 
     /// The newest voter set in the log, committed or not.
     pub fn voters(&self) -> &VoterSet {
-        self.voters.last()
+        let follows = || self.election.leader.is_some_and(|leader| leader != self.key.id);
+        match self.plants().contains(Plant::VotersCountWhenCommitted) && follows() {
+            true => self.voters.at(self.committed),
+            false => self.voters.last(),
+        }
     }
 
     /// Whether this replica votes. Replicas outside the voter set are observers. (Kafka: `QuorumState.isVoter`.)
@@ -116,25 +122,31 @@ impl Context {
         self.voters().len() == 1 && self.is_voter()
     }
 
-    /// Whether this replica may ask for votes and win. It must be a voter, remember its votes, and not be shutting
+    /// Whether this replica is a voter, or was one before a change that it does not know to be committed (R21).
+    pub fn is_electable(&self) -> bool {
+        self.is_voter()
+            || self.membership.settings.is_some()
+                && !self.plants().contains(Plant::RemovedVoterNeverCampaigns)
+                && self.voters.is_electable(self.key, self.committed)
+    }
+
+    /// Whether a leader may count this replica as a voter, now or later, whatever its own log says.
+    pub fn may_become_voter(&self) -> bool {
+        let is_dynamic = self.voters.kraft_version() > 0 || self.voters().is_empty();
+        self.is_voter() || is_dynamic && self.membership.settings.is_some_and(|settings| settings.can_vote)
+    }
+
+    /// Whether this replica may ask for votes and win. It must be electable, remember its votes, and not be shutting
     /// down: a leader that stops at once is of no use, and a lone voter has no followers. (Java continues an election
     /// that is under way and resigns if it wins, which wastes an epoch.) During an install it has no log to lead with (R17).
     pub fn may_campaign(&self) -> bool {
         let is_busy = self.shutdown.is_requested() || self.snapshots.is_installing();
-        !self.vote_recovery.withholds_vote() && !is_busy && self.is_voter()
+        !self.vote_recovery.withholds_vote() && !is_busy && self.is_electable()
     }
 
     /// Records whether a peer answered the last request.
     pub fn note_reachable(&mut self, peer: Peer, is: Reachable) {
-        let voter = match peer {
-            Peer::Replica(id) => Some(id),
-            Peer::Bootstrap(index) => {
-                let endpoint = &self.config.bootstrap[index];
-                let is_there = |voter: &&Voter| voter.endpoints.iter().any(|at| at.endpoint == *endpoint);
-                self.voters().iter().find(is_there).map(|voter| voter.key.id)
-            }
-        };
-        let Some(id) = voter else { return };
+        let Peer::Replica(id) = peer else { return };
         match is {
             Reachable::Yes => self.unanswered.retain(|(known, _)| *known != id),
             Reachable::No => match self.unanswered.iter_mut().find(|(known, _)| *known == id) {
@@ -175,6 +187,11 @@ impl Context {
     /// As [`Context::note`], about a snapshot.
     pub fn note_snapshot(&mut self, note: SnapshotNote) {
         self.emit(SnapshotEffect::Note(note));
+    }
+
+    /// As [`Context::note`], about the voters.
+    pub fn note_voters(&mut self, note: VoterNote) {
+        self.emit(VoterEffect::Note(note));
     }
 
     /// Tells the trace what was decided.
@@ -254,7 +271,8 @@ impl Context {
         let mut first_of_epoch = Vec::new();
         for batch in &batches {
             if batch.is_control() {
-                learn_voters(&mut self.voters, batch);
+                let controls = ControlRecord::parse_batch(batch).unwrap_or_default();
+                self.learn_voters((batch.base_offset().0..).map(Offset).zip(controls));
             }
             self.bytes_since_recovery_point += batch.size_bytes();
             first_of_epoch.extend(self.log.append(batch.clone()));
@@ -263,13 +281,22 @@ impl Context {
         self.log.submitted(seq);
     }
 
+    /// Takes over the voters and the `kraft.version` of these control records (R18).
+    pub fn learn_voters(&mut self, controls: impl Iterator<Item = (Offset, ControlRecord)>) {
+        controls.for_each(|(offset, control)| self.voters.learn(offset, &control));
+        self.membership.has_news = true;
+    }
+
     /// Truncates the log to `keep`, which must not be below a committed record. The layout lowers the recovery point if
     /// needed (R11).
     pub fn truncate(&mut self, keep: Offset) {
         assert!(keep >= self.committed || !self.plants().is_empty(), "a committed record was about to be truncated");
         self.persist();
         let end = self.log.truncate(keep);
-        self.voters.truncate(end);
+        if !self.plants().contains(Plant::TruncationKeepsVoters) {
+            self.voters.truncate(end);
+            self.membership.has_news = true;
+        }
         self.recovery_point = self.recovery_point.min(end);
         self.disk(DiskOp::Truncate { end, epochs: self.log.epochs().entries().to_vec() });
         // The bytes of a load may be older than the truncation, so they are requested again.
@@ -338,11 +365,44 @@ impl Context {
     /// Sends a request to a voter, unless one is unanswered or the voter is being left alone.
     pub fn send_to_voter(&mut self, id: ReplicaId, asked: SentRequest, body: Request) {
         let peer = Peer::Replica(id);
-        let Some(voter) = self.voters().find(id) else { return };
-        let Some(listener) = voter.endpoints.first() else { return };
-        let to = Destination { replica: Some(voter.key), endpoint: listener.endpoint.clone() };
-        if self.calls.is_ready(peer) {
+        if let Some(to) = self.destination(peer).filter(|_| self.calls.is_ready(peer)) {
             self.send(peer, to, asked, body);
+        }
+    }
+
+    /// The receiver of a request to a voter or a bootstrap server.
+    pub fn destination(&self, peer: Peer) -> Option<Destination> {
+        match peer {
+            Peer::Replica(id) => self.voters().find(id)?.destination(),
+            Peer::Bootstrap(index) => {
+                Some(Destination { replica: None, endpoint: self.config.bootstrap[index].clone() })
+            }
+        }
+    }
+
+    /// The bootstrap servers, except this replica and the voters.
+    pub fn bootstrap_servers(&self) -> impl Iterator<Item = Peer> {
+        let is_known = |endpoint: &Endpoint| {
+            let mut known =
+                self.config.listeners.iter().chain(self.remote_voters().flat_map(|it| it.endpoints.first()));
+            known.any(|listener| listener.endpoint == *endpoint)
+        };
+        let servers = self.config.bootstrap.iter().enumerate();
+        servers.filter(move |(_, endpoint)| !is_known(endpoint)).map(|(index, _)| Peer::Bootstrap(index))
+    }
+
+    /// A pre-vote of this replica, for any receiver.
+    pub fn vote_request(&self) -> VoteRequest {
+        VoteRequest {
+            epoch: self.election.epoch,
+            candidate: Some(self.key),
+            voter: None,
+            last_epoch: Some(self.log.last_epoch()),
+            // The end in memory is safe here. A candidate's own vote is written to the disk after all these records
+            // (R1), and its request waits for that vote (R5). So a candidate that crashes and restarts with a shorter
+            // log has asked no voter yet.
+            last_offset: Some(self.log.end()),
+            pre_vote: true,
         }
     }
 
@@ -406,43 +466,17 @@ impl Context {
     }
 }
 
+impl Voter {
+    /// The receiver of a request to this voter; `None` if it has no listener.
+    pub(super) fn destination(&self) -> Option<Destination> {
+        Some(Destination { replica: Some(self.key), endpoint: self.endpoints.first()?.endpoint.clone() })
+    }
+}
+
 /// The shortest timer. Kafka's settings allow 0, which would be a busy loop.
 pub(super) const TIMER_MIN: Duration = Duration::from_millis(1);
 
 /// The epoch after this one; `None` at the limit of Kafka's 31 bits, which only a forged message can reach.
 pub(super) fn next_epoch(epoch: Epoch) -> Option<Epoch> {
     (epoch.0 < i32::MAX as u32).then(|| epoch.next())
-}
-
-/// Takes over the voters and the `kraft.version` of a control batch. (KIP-853: valid from the append on.)
-pub(super) fn learn_voters(voters: &mut VoterHistory, batch: &RecordBatch) {
-    let Ok(controls) = ControlRecord::parse_batch(batch) else { return };
-    for (offset, control) in (batch.base_offset().0..).zip(controls) {
-        learn_control(voters, Offset(offset), &control);
-    }
-}
-
-/// Takes over the voters or the `kraft.version` of a control record, if it contains any.
-pub(super) fn learn_control(voters: &mut VoterHistory, offset: Offset, control: &ControlRecord) {
-    if let ControlRecord::KRaftVersion(level) = control {
-        voters.finalize(offset, *level);
-    }
-    if let Some(set) = voter_set(control) {
-        voters.append(offset, set);
-    }
-}
-
-/// The voter set in a control record; `None` if there is none, or if it lists an id twice.
-fn voter_set(control: &ControlRecord) -> Option<VoterSet> {
-    let ControlRecord::Voters(records) = control else { return None };
-    let mut voters: Vec<Voter> = records
-        .iter()
-        .map(|voter| Voter {
-            key: ReplicaKey { id: voter.id, directory: Some(voter.directory) },
-            endpoints: voter.endpoints.clone(),
-        })
-        .collect();
-    voters.sort_by_key(|voter| voter.key.id);
-    let is_distinct = voters.windows(2).all(|pair| pair[0].key.id != pair[1].key.id);
-    is_distinct.then(|| VoterSet::new(voters))
 }

@@ -6,7 +6,7 @@
 //! pass.
 //!
 //! **Invariants**
-//! - Frames leave in the order of their emission: no frame overtakes one that is held back. FetchSnapshot and its responses
+//! - Frames leave in the order of their emission: no frame overtakes one that is held back. Frames about snapshots and voters
 //!   leave after the others, which have other tickets and calls.
 //! - A request that was forgotten while it was held back never leaves.
 //!
@@ -14,14 +14,14 @@
 
 use crate::log::DiskSeq;
 use crate::raft::calls::Calls;
-use crate::raft::{AnyEffect, Effect, SnapshotEffect};
+use crate::raft::{AnyEffect, Effect};
 
 /// Holds back frames while the election state is being written.
 #[derive(Debug, Default)]
 pub(super) struct Gate {
     waits_for: Option<DiskSeq>,
     held: Vec<Effect>,
-    held_snapshots: Vec<SnapshotEffect>,
+    held_later: Vec<AnyEffect>,
 }
 
 impl Gate {
@@ -38,10 +38,8 @@ impl Gate {
             return;
         }
         self.waits_for = None;
-        self.held.retain(|effect| !matches!(effect, Effect::Send { call, .. } if !calls.is_outstanding(*call)));
-        self.held_snapshots
-            .retain(|effect| !matches!(effect, SnapshotEffect::Send { call, .. } if !calls.is_outstanding(*call)));
-        out.extend(self.held.drain(..).map(AnyEffect::from).chain(self.held_snapshots.drain(..).map(AnyEffect::from)));
+        let held = self.held.drain(..).map(AnyEffect::from).chain(self.held_later.drain(..));
+        out.extend(held.filter(|frame| frame.call().is_none_or(|call| calls.is_outstanding(call))));
     }
 
     /// Called at the end of a step. If the gate is closed, takes the frames out of the effects from `first` on.
@@ -53,7 +51,7 @@ impl Gate {
         for frame in out.extract_if(first.., |effect| effect.is_frame()) {
             match frame {
                 AnyEffect::Basic(effect) => self.held.push(effect),
-                AnyEffect::Snapshot(effect) => self.held_snapshots.push(*effect),
+                later => self.held_later.push(later),
             }
         }
     }

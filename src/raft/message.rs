@@ -254,3 +254,50 @@ pub(crate) enum SnapshotChunk {
     /// Bytes from `position` on, of a file with `size` bytes. There are none if the leader's disk was too slow.
     Bytes { id: SnapshotId, size: u64, position: u64, bytes: Bytes },
 }
+
+/// A request to change the voters (KIP-853).
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum VoterChange {
+    /// AddRaftVoter. Without `waits_for_commit`, it is answered at the append.
+    Add { key: ReplicaKey, listeners: Vec<Listener>, waits_for_commit: bool },
+    /// RemoveRaftVoter.
+    Remove { key: ReplicaKey },
+    /// UpdateRaftVoter: a voter reports its listeners, and the least and the greatest `kraft.version` that it supports.
+    Update { key: ReplicaKey, listeners: Vec<Listener>, kraft_versions: (i16, i16) },
+    /// UpdateFeatures for `kraft.version`. A dry run only makes the checks.
+    Upgrade { level: i16, is_dry_run: bool },
+}
+
+/// The answer to a [`VoterChange`].
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ChangeOutcome {
+    /// Kafka's error code; 0 if the change is made.
+    pub error: i16,
+    pub message: String,
+}
+
+/// The errors of a change, with Kafka's codes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ChangeError {
+    /// The change may still be committed, if this node was the leader when the request came.
+    NotLeader = 6,
+    /// The change is not possible yet, or its outcome is unknown.
+    TimedOut = 7,
+    UnsupportedVersion = 35,
+    InvalidRequest = 42,
+    InvalidUpdateVersion = 95,
+    InconsistentClusterId = 104,
+    DuplicateVoter = 126,
+    VoterNotFound = 127,
+}
+
+impl ChangeOutcome {
+    pub const DONE: ChangeOutcome = ChangeOutcome { error: 0, message: String::new() };
+}
+
+impl ChangeError {
+    /// The outcome with this error.
+    pub fn because(self, message: impl Into<String>) -> ChangeOutcome {
+        ChangeOutcome { error: self as i16, message: message.into() }
+    }
+}

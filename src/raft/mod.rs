@@ -38,8 +38,13 @@
 //! another. If a node finds in its own quorum-state file that it leads an epoch, it starts as resigned, never
 //! as leader.
 //!
-//! **Observers** are replicas outside the voter set. They fetch, but they do not vote, and their fetches commit
+//! **Observers** are replicas outside the voter set. They fetch, but they do not campaign, and their fetches commit
 //! nothing.
+//!
+//! **Changes of voters.** At `kraft.version` 1 the voters are records in the log, and a voter is a *key*: a node id with the id
+//! of its directory. The last voter record is in force, committed or not. The leader adds or removes one voter at a time, so
+//! that the majorities of the old set and the new one overlap (KIP-853). A replica that may have forgotten its promises takes
+//! a new key.
 //!
 //! # The modules
 //!
@@ -55,7 +60,8 @@
 //! | `apply`, `loaded` | passes committed batches to the state machine; finds batches in the bytes of a load |
 //! | `recovering` | withholds the vote of a replica that has lost data (R11) |
 //! | `snapshots` | takes and installs snapshots, and cleans the log |
-//! | `any` | the inputs and effects of a replica with snapshots |
+//! | `membership` | the replica's own key, and the changes with which it joins the voters |
+//! | `any` | the inputs and effects of a replica with snapshots and changes of voters |
 //! | `shutdown` | hands leadership over, and closes the log |
 //! | `invariants` | the conditions that are checked after every step |
 //! | [`config`], [`message`], [`note`], [`view`], [`voters`] | settings, messages, events for the trace, visible state, voter sets |
@@ -80,6 +86,12 @@
 //! | R14: cleaning removes whole segments below a snapshot, oldest first, each durably | `snapshots/saving.rs`; the layout |
 //! | R15: a leader offers a snapshot only if its log cannot serve the fetch | [`crate::log::Log::position`] |
 //! | R16: an install leaves the old log or the new one after any crash; R17: it acknowledges nothing | `snapshots/installing.rs` |
+//! | R18: the last voter record in memory is in force; a truncation restores the one before | [`VoterHistory`] |
+//! | R19: one change at a time, after a commit in the leader's epoch; R20: only keys of the present set count | `role/leader/changes.rs` |
+//! | R21: a removed voter campaigns until it knows that its removal is committed | `membership.rs` |
+//! | R22: a replica votes by the logs, not by its own set, which may be stale | `requests.rs` |
+//! | R23: no replica stays ahead of the leader's epoch in silence | `membership.rs` |
+//! | R24: a key that may have forgotten promises is never used again | `recovering.rs` |
 //!
 //! A vote request may contain the end of the log in memory, although R2 is strict about fetches. The reason is that the
 //! candidate writes its own vote after all appends (R1), and the request waits for that vote (R5).
@@ -124,7 +136,7 @@
 //! - A vote request with the receiver's own id fails an assertion in Java. Here it gets INVALID_REQUEST.
 //! - In Java, a prospective replica returns to its leader only when its pre-vote is lost. Here it also does when it gets a
 //!   BeginQuorumEpoch of this leader. After an EndQuorumEpoch, it asks for pre-votes again.
-//! - In Java, any replica gets a vote. Here a configured voter votes only for the configured voters.
+//! - In Java, any replica gets a vote. Here a static candidate gets one only if both nodes are configured voters.
 //! - A divergence below the high watermark stops the Java process. Here the answer is dropped, and the replica pauses.
 //! - Java appends or silently drops fetched batches that leave a gap, lower the epoch, or have an epoch later than the
 //!   current one, and restarts its fetch timer. Here the whole answer is dropped, so that the follower gives up such a
@@ -148,13 +160,16 @@
 //! - The quorum-state is rewritten at the start only if it changes.
 //! - In Java a voter without a quorum-state votes at once, even if it had voted before its disk was replaced. Here it
 //!   first asks all other voters, and votes again only after it has recovered (`recovering.rs`).
+//! - In Java a removed voter never campaigns, which can leave a quorum without a leader. Here it does (R21).
+//! - Java adds an observer that was caught up at any time. Here it must have been within the last fetch timeout.
+//! - In Java a node that has voted for itself restarts as a candidate. In a dynamic quorum it does so here only if it knows no
+//!   leader, because its log may have other voters by now.
+//! - Java answers an upgrade of `kraft.version` at the append. Here the answer waits for the commit.
 //!
 //! # What is missing
 //!
-//! The voter set cannot be changed by a request. Voters come from control records, by offset, and a truncation restores the
-//! earlier ones ([`VoterHistory`]).
-//!
-//! A replica from [`Replica::recover`] has no snapshots, because [`Input`] and [`Effect`] cannot express them. It answers a
+//! A replica from [`Replica::recover`] has no snapshots, changes no voters and keeps its key, because [`Input`] and [`Effect`]
+//! cannot express these. It answers a
 //! fetch below the start of its log with OFFSET_OUT_OF_RANGE, and drops an offered snapshot with a pause.
 //!
 //! The recovery point is written when enough bytes are flushed, and at shutdown. The replica does not know about
@@ -168,6 +183,7 @@ mod context;
 mod gate;
 mod invariants;
 mod loaded;
+mod membership;
 pub mod message;
 pub mod note;
 mod parked;
@@ -189,8 +205,11 @@ pub use replica::Replica;
 pub use view::{Progress, Published, RoleKind, View, VoteRight};
 pub use voters::{Voter, VoterHistory, VoterSet};
 
-pub(crate) use any::{AnyEffect, AnyInput, SnapshotEffect, SnapshotInput};
-pub(crate) use note::SnapshotNote;
+pub(crate) use any::{AnyEffect, AnyInput, SnapshotEffect, SnapshotInput, VoterEffect, VoterInput};
+pub(crate) use membership::state::{Features, VoterSettings};
+pub(crate) use membership::voters_found;
+pub(crate) use note::{SnapshotNote, VoterNote};
+pub(crate) use voters::KRAFT_VERSIONS;
 
 use bytes::Bytes;
 

@@ -5,6 +5,7 @@ use std::fmt;
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::SnapshotId;
 use crate::raft::RoleKind;
+use crate::raft::message::VoterChange;
 
 /// An event inside a replica. Every variant appears in a golden script (`tests/tidy.rs`).
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -69,6 +70,22 @@ pub(crate) enum SnapshotNote {
     /// The record at this offset, which lies below a snapshot, cannot be read. Cleaning removes its segment; without
     /// cleaning, the next start repairs the log.
     Damaged { from: Offset },
+}
+
+/// An event about the voters, or about this replica's key.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum VoterNote {
+    /// These voters are in force: at the start of a node in a dynamic quorum, and after each change of their keys or of the
+    /// version. `offset` is that of their record; `None` if the bootstrap checkpoint or the configuration names them.
+    Changed { voters: Vec<ReplicaKey>, kraft_version: i16, offset: Option<Offset> },
+    /// The replica may have forgotten promises, and gives its key up (R24).
+    NewKey { former: ReplicaKey, key: ReplicaKey },
+    /// The same is needed, but the key is pinned. The replica does nothing from here on.
+    NeedsNewKey,
+    /// The node asks its leader for this change, to become a voter.
+    Joining { change: VoterChange },
+    /// That change has failed. The node repeats it after a fetch timeout.
+    JoinRefused { error: i16, message: String },
 }
 
 impl Note {

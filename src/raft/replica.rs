@@ -5,13 +5,15 @@
 //! which frame must wait for which disk operation.
 
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
-use crate::log::{DiskOp, DiskSeq, FoundSnapshots, LoadId, Log, Recovered, SnapshotId, SnapshotSettings};
+use crate::log::{DiskOp, DiskSeq, LoadId, Log, Recovered, SnapshotId, SnapshotSettings};
 use crate::plant::Plant;
 use crate::prng::Prng;
 use crate::raft::apply::Applier;
 use crate::raft::calls::{Calls, Peer};
-use crate::raft::context::{Context, Election, Reachable, learn_control};
+use crate::raft::context::{Context, Election, Reachable};
 use crate::raft::gate::Gate;
+use crate::raft::membership::state::Membership;
+use crate::raft::message::VoterChange;
 use crate::raft::recovering::state::VoteRecovery;
 use crate::raft::role::Role;
 use crate::raft::role::next::{Next, Transition};
@@ -19,8 +21,9 @@ use crate::raft::shutdown::stage::ShutdownStage;
 use crate::raft::snapshots::saving;
 use crate::raft::snapshots::state::Snapshots;
 use crate::raft::{
-    AnyEffect, AnyInput, CallId, Config, Effect, Input, Progress, Published, Refusal, RoleKind, SnapshotInput, Ticket,
-    View, VoteRight, VoterHistory, VoterSet, invariants, recovering, shutdown, snapshots, transition,
+    AnyEffect, AnyInput, CallId, Config, Effect, Features, Input, KRAFT_VERSIONS, Progress, Published, Refusal,
+    RoleKind, SnapshotInput, Ticket, View, VoteRight, VoterHistory, VoterInput, VoterSet, invariants, membership,
+    recovering, shutdown, snapshots, transition,
 };
 use crate::time::{Instant, Now};
 
@@ -55,17 +58,18 @@ impl Replica {
         replica
     }
 
-    /// As [`Replica::recover`]. With `found`, snapshots are on. If the newest one has a state, the driver restores it, and the
+    /// As [`Replica::recover`]. With `features`, snapshots are on and voters can change. If the newest snapshot has a state, the driver restores it, and the
     /// replica applies the records after it. Otherwise it applies the whole log.
     pub(crate) fn start(
         config: Config,
         durable: Recovered,
-        found: Option<&FoundSnapshots>,
+        features: Option<&Features>,
         prng: Prng,
         now: Now,
         out: &mut Vec<AnyEffect>,
     ) -> Replica {
-        let mut ctx = context(config, &durable, prng, now);
+        let mut ctx = context(config, &durable, features, prng, now);
+        let found = features.map(|features| &features.found);
         ctx.snapshots = found.map(|found| Snapshots::new(found, durable.start)).unwrap_or_default();
         let newest = found.and_then(|found| found.newest.as_ref());
         ctx.committed = newest.map_or(durable.start, |newest| newest.id.end);
@@ -115,6 +119,10 @@ impl Replica {
         match input {
             AnyInput::Basic(input) => self.on_input(input),
             AnyInput::Snapshot(input) => self.on_snapshot_input(*input),
+            AnyInput::Voters(input) => match *input {
+                VoterInput::Request { ticket, change } => self.on_change(ticket, change),
+                VoterInput::Probed { call, versions } => self.on_probed(call, versions),
+            },
         }
         self.settle();
         self.finish(first);
@@ -236,6 +244,44 @@ impl Replica {
         self.ctx.voters()
     }
 
+    /// All voter sets in the log.
+    pub(crate) fn voter_history(&self) -> &VoterHistory {
+        &self.ctx.voters
+    }
+
+    /// The level of `kraft.version` at the end of the log.
+    pub(crate) fn kraft_version(&self) -> i16 {
+        self.ctx.voters.kraft_version()
+    }
+
+    /// The range of `kraft.version` in which this replica can be a voter; `None` for a broker, and if voters never change.
+    pub(crate) fn kraft_versions(&self) -> Option<(i16, i16)> {
+        self.ctx.membership.settings.filter(|settings| settings.can_vote).map(|_| KRAFT_VERSIONS)
+    }
+
+    /// The committed level of `kraft.version` above 0, with the offset of its record.
+    pub(crate) fn finalized_version(&self) -> Option<(Offset, i16)> {
+        self.ctx.voters.level_at(self.ctx.committed).filter(|(_, level)| *level > 0)
+    }
+
+    /// The report that this voter owes each leader: its key, and the range of `kraft.version` that it offers. A static voter
+    /// offers only 0 while it may not vote, so that no upgrade makes it a dynamic voter.
+    pub(crate) fn owed_report(&self) -> Option<(ReplicaKey, (i16, i16))> {
+        let (ctx, versions) = (&self.ctx, self.kraft_versions());
+        match self.kraft_version() {
+            1.. if versions.is_some() => ctx.membership.is_outdated.then_some((ctx.key, KRAFT_VERSIONS)),
+            _ => ctx
+                .voters()
+                .find(ctx.key.id)
+                .map(|_| (ctx.key, versions.filter(|_| !ctx.vote_recovery.withholds_vote()).unwrap_or_default())),
+        }
+    }
+
+    /// The change that this observer wants its leader to make, so that it becomes a voter.
+    pub(crate) fn wanted_change(&self) -> Option<VoterChange> {
+        membership::wanted_change(&self.role, &self.ctx)
+    }
+
     /// The epoch of the first record, or of the last one before an empty log.
     pub(crate) fn first_epoch(&self) -> Option<Epoch> {
         self.ctx.log.epochs().epoch_at(self.ctx.log.start())
@@ -286,7 +332,7 @@ impl Replica {
 
     /// Whether this replica may vote, and what it waits for if not.
     pub fn vote_right(&self) -> VoteRight {
-        if self.ctx.is_voter() {
+        if self.ctx.is_voter() || self.ctx.vote_recovery.withholds_vote() && self.ctx.may_become_voter() {
             return recovering::vote_right(&self.ctx);
         }
         let recorded = self.ctx.voters().find(self.ctx.key.id).and_then(|voter| voter.key.directory);
@@ -405,7 +451,7 @@ impl Replica {
         }
         for _ in 0..TRANSITIONS_MAX {
             let ctx = &mut self.ctx;
-            if let Some(transition) = recovering::conclude_inquiry(ctx) {
+            if let Some(transition) = recovering::poll(ctx) {
                 transition::apply(&mut self.role, ctx, transition);
             }
             snapshots::poll(ctx);
@@ -435,6 +481,7 @@ impl Replica {
     /// durable.
     fn finish(&mut self, first: usize) {
         let ctx = &mut self.ctx;
+        membership::follow_voters(&self.role, ctx);
         ctx.persist();
         ctx.gate.hold(&mut ctx.out, first);
         invariants::check(&self.role, ctx, &ctx.out[first..]);
@@ -458,12 +505,8 @@ impl Replica {
     }
 }
 
-fn context(config: Config, recovered: &Recovered, prng: Prng, now: Now) -> Context {
+fn context(config: Config, recovered: &Recovered, features: Option<&Features>, prng: Prng, now: Now) -> Context {
     assert!(recovered.flushed <= recovered.end, "the flushed end lies within the log");
-    let mut voters = VoterHistory::new(config.voters.clone());
-    for (offset, control) in &recovered.controls {
-        learn_control(&mut voters, *offset, control);
-    }
     let election = recovered.quorum.as_ref().map_or_else(Election::default, |file| Election {
         epoch: file.epoch,
         leader: file.leader,
@@ -476,7 +519,8 @@ fn context(config: Config, recovered: &Recovered, prng: Prng, now: Now) -> Conte
         out: Vec::new(),
         prng,
         log: Log::recover(recovered, config.log_tail_bytes_max, config.quirks),
-        voters,
+        voters: membership::voters_found(&config, recovered, features.map(|features| &features.found)),
+        membership: Membership::new(recovered.meta.clone(), features),
         written: election.clone(),
         election,
         gate: Gate::default(),

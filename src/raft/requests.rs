@@ -8,12 +8,12 @@ use crate::plant::Plant;
 use crate::raft::calls::Peer;
 use crate::raft::context::{Context, Reachable, TIMER_MIN};
 use crate::raft::message::{
-    BeginQuorumEpochRequest, EndQuorumEpochRequest, FetchRequest, FetchSnapshotRequest, ResponseBody, SnapshotChunk,
-    VoteRequest,
+    BeginQuorumEpochRequest, ChangeError, EndQuorumEpochRequest, FetchRequest, FetchSnapshotRequest, ResponseBody,
+    SnapshotChunk, VoteRequest, VoterChange,
 };
 use crate::raft::role::Role;
 use crate::raft::role::next::Transition;
-use crate::raft::{ErrorCode, LinkId, Note, Replica, Request, Ticket, transition};
+use crate::raft::{ErrorCode, LinkId, Note, Replica, Request, Ticket, VoterEffect, VoterSet, transition};
 use crate::time::Instant;
 
 impl Replica {
@@ -174,6 +174,18 @@ impl Replica {
         self.ctx.respond_chunk(ticket, error, SnapshotChunk::None);
     }
 
+    /// Handles a request to change the voters.
+    pub(super) fn on_change(&mut self, ticket: Ticket, change: VoterChange) {
+        let outcome = match &mut self.role {
+            _ if self.ctx.membership.settings.is_none() => {
+                ChangeError::UnsupportedVersion.because("this node was started without changes of voters")
+            }
+            Role::Leader(leader) => return leader.on_change(&mut self.ctx, ticket, change),
+            _ => ChangeError::NotLeader.because(format!("node {} is not the leader", self.ctx.key.id)),
+        };
+        self.ctx.emit(VoterEffect::Answer { ticket, outcome });
+    }
+
     /// Handles the epoch and the leader in a message of this epoch or a later one, and changes the role if needed.
     /// Returns `false` if the message contradicts the known state. (Kafka: `maybeTransition`, which then throws and
     /// stops the process.)
@@ -201,7 +213,10 @@ impl Replica {
             ctx.contradiction("a message names another leader of this epoch");
             return false;
         }
-        let endpoint = leader.and_then(|leader| ctx.voters().endpoint_of_leader(leader, endpoint, ctx.key));
+        // The address of a dynamic voter may have changed in a record that this log lacks.
+        let told = endpoint.clone().filter(|_| ctx.voters.kraft_version() > 0);
+        let endpoint =
+            leader.and_then(|leader| told.or_else(|| ctx.voters().endpoint_of_leader(leader, endpoint, ctx.key)));
         let can_follow = match &self.role {
             _ if is_later => true,
             Role::Unattached(_) | Role::Candidate(_) => true,
@@ -229,13 +244,9 @@ fn is_for(receiver: Option<ReplicaKey>, ctx: &Context) -> bool {
 /// Decides about a vote from the role, the epoch and the log. (Kafka: `canGrantVote` of each state.)
 fn would_grant(role: &Role, ctx: &Context, request: &VoteRequest, candidate: ReplicaKey) -> bool {
     // R11: a replica that has lost synced data does not remember its votes.
-    if ctx.vote_recovery.withholds_vote() && !ctx.plants().contains(Plant::RecoveringVotes) {
-        return false;
-    }
-    // A voter that was removed, and starts again with its old configuration, counts other majorities: it would lead without
-    // acknowledged records, or beside another leader. Dynamic voters vote for any candidate, because their own log may lack its
-    // voter record. (KIP-853.)
-    if ctx.voters.kraft_version() == 0 && !ctx.voters().contains(candidate) {
+    let forgets = ctx.plants().contains(Plant::RecoveringVotes)
+        || ctx.plants().contains(Plant::RecoveringObserverVotes) && !ctx.is_voter();
+    if ctx.vote_recovery.withholds_vote() && !forgets || !may_support(ctx, request, candidate) {
         return false;
     }
     let is_up_to_date = is_up_to_date(ctx, request);
@@ -245,7 +256,9 @@ fn would_grant(role: &Role, ctx: &Context, request: &VoteRequest, candidate: Rep
         // While the leader answers, there is no reason to elect another one. A pre-vote does no harm before the first
         // answer, nor after the leader has resigned.
         Role::Follower(follower) => {
-            let has_leader = follower.has_fetched && !follower.leader_resigned;
+            // An observer stays a follower of a silent leader, and may be a voter without knowing it.
+            let is_silent = !ctx.is_voter() && follower.fetch_deadline <= ctx.instant();
+            let has_leader = follower.has_fetched && !follower.leader_resigned && !is_silent;
             let hears_leader = has_leader && !ctx.plants().contains(Plant::FollowerGrantsPreVotes);
             request.pre_vote && !hears_leader && is_up_to_date
         }
@@ -258,6 +271,19 @@ fn would_grant(role: &Role, ctx: &Context, request: &VoteRequest, candidate: Rep
             (None, Some(_)) => false,
             (None, None) => is_up_to_date,
         },
+    }
+}
+
+/// R22: a candidate that names this replica's directory has it in a voter record, which this log may still lack. A static
+/// candidate must be configured here: if it was taken off the other nodes' lists, it counts other majorities, and would lead
+/// without acknowledged records, or beside another leader.
+fn may_support(ctx: &Context, request: &VoteRequest, candidate: ReplicaKey) -> bool {
+    let is_dynamic = request.voter.is_some_and(|voter| voter.directory.is_some());
+    let has_both = |voters: &VoterSet| voters.contains(candidate) && voters.contains(ctx.key);
+    match ctx.membership.settings {
+        None => ctx.voters.kraft_version() > 0 || ctx.voters().contains(candidate),
+        Some(_) if ctx.plants().contains(Plant::VotesOnlyForKnownVoters) => has_both(ctx.voters()),
+        Some(settings) => settings.can_vote && (is_dynamic || has_both(&ctx.config.voters)),
     }
 }
 

@@ -19,7 +19,7 @@ use crate::raft::role::candidate::Candidate;
 use crate::raft::role::next::Transition;
 use crate::raft::role::prospective::Prospective;
 use crate::raft::snapshots::verifying;
-use crate::raft::{CallError, CallId, ErrorCode, Note, Replica, Response, recovering, transition};
+use crate::raft::{CallError, CallId, ErrorCode, Note, Replica, Response, membership, recovering, transition};
 
 impl Replica {
     /// Handles a response or a failure. Only the answer to the current request counts (R4).
@@ -35,6 +35,7 @@ impl Replica {
         let is_old = body.as_ref().is_err_and(|error| *error == CallError::Unsupported);
         self.ctx.note_reachable(peer, if is_there || is_old { Reachable::Yes } else { Reachable::No });
         match body {
+            _ if asked == SentRequest::Notice => self.ctx.back_off(peer),
             Ok(response) if asked == SentRequest::Epoch => recovering::on_epoch_answer(&mut self.ctx, peer, &response),
             Ok(response) if response.error == ErrorCode::UnsupportedVersion => self.on_unsupported(peer, asked),
             Ok(Response { error, epoch, leader, endpoint, body }) => {
@@ -58,6 +59,14 @@ impl Replica {
             && let Role::Follower(follower) = &mut self.role
         {
             follower.on_chunk(&mut self.ctx, peer, chunk);
+        }
+    }
+
+    /// As [`Replica::on_response`], for the versions of a new voter.
+    pub(super) fn on_probed(&mut self, call: CallId, versions: Result<(i16, i16), CallError>) {
+        match (self.ctx.calls.finish(call), &mut self.role) {
+            (Some(_), Role::Leader(leader)) => leader.on_probed(&mut self.ctx, versions),
+            _ => self.ctx.note(Note::StaleAnswer),
         }
     }
 
@@ -88,6 +97,11 @@ impl Replica {
         (epoch, leader, endpoint): (Epoch, Option<ReplicaId>, Option<Endpoint>),
     ) -> bool {
         let own = self.ctx.election.epoch;
+        // A peer without a leader learns later epochs from the next election.
+        if error == ErrorCode::UnknownLeaderEpoch && leader.is_some() && membership::on_peer_behind(&mut self.ctx, peer)
+        {
+            return false;
+        }
         if epoch < own || error == ErrorCode::UnknownLeaderEpoch {
             // The peer lags behind, and would give the same answer again at once.
             self.fail(peer, asked);

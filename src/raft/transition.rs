@@ -88,7 +88,7 @@ pub(super) fn initial(ctx: &mut Context) -> Role {
             role = follow(ctx, leader);
         }
     } else if file.epoch < last_epoch {
-        // Only a lone voter starts with a log but without the file. Its vote is lost, but that epoch is over.
+        // A lone voter, or a replica with a new key, starts with a log but without the file. That epoch is over.
         ctx.election = Election { epoch: last_epoch, ..Election::default() };
     } else if file.leader == Some(me) && ctx.plants().contains(Plant::RestartsAsLeader) {
         role = Role::Leader(Box::new(Leader::begin(ctx, vec![me])));
@@ -98,8 +98,8 @@ pub(super) fn initial(ctx: &mut Context) -> Role {
         let untold = ctx.remote_voters().map(|voter| voter.key.id).collect();
         let election_deadline = ctx.random_election_deadline();
         role = Role::Resigned(Resigned { successors: Vec::new(), untold, election_deadline });
-    } else if file.vote.is_some_and(|vote| vote.admits(ctx.key)) && ctx.is_voter() {
-        let tally = Tally::new(ctx.voters(), me);
+    } else if resumes_candidacy(ctx, &file) {
+        let tally = Tally::new(ctx.voters(), ctx.key);
         let election_deadline = ctx.random_election_deadline();
         ctx.election.leader = None;
         role = Role::Candidate(Candidate { tally, election_deadline });
@@ -112,6 +112,14 @@ pub(super) fn initial(ctx: &mut Context) -> Role {
         apply(&mut role, ctx, Transition::Prospective);
     }
     role
+}
+
+/// Whether the replica had voted for itself, and goes on with that election. If it has followed the winner since, its log may
+/// have other voters: (1) B loses an epoch to A; (2) A removes C and itself, which leaves B alone; (3) B restarts, and would win
+/// that epoch, too. The script `a_restarted_loser_does_not_win_its_epoch_with_other_voters` replays it.
+fn resumes_candidacy(ctx: &Context, file: &Election) -> bool {
+    let has_same_voters = file.leader.is_none() || ctx.voters.kraft_version() == 0;
+    file.vote.is_some_and(|vote| vote.admits(ctx.key)) && ctx.is_electable() && has_same_voters
 }
 
 fn follow(ctx: &Context, leader: ReplicaId) -> Role {
@@ -144,7 +152,7 @@ fn become_follower(role: &mut Role, ctx: &mut Context, epoch: Epoch, leader: Rep
 }
 
 fn become_prospective(role: &mut Role, ctx: &mut Context) -> Role {
-    let tally = Tally::new(ctx.voters(), ctx.key.id);
+    let tally = Tally::new(ctx.voters(), ctx.key);
     let election_deadline = ctx.random_election_deadline();
     let leader_resigned = matches!(role, Role::Follower(follower) if follower.leader_resigned);
     std::mem::replace(role, Role::Prospective(Prospective { tally, election_deadline, leader_resigned }))
@@ -154,7 +162,7 @@ fn become_candidate(role: &mut Role, ctx: &mut Context) -> Role {
     let epoch = next_epoch(ctx.election.epoch).expect("invariant: prospectives check that an epoch is left");
     ctx.election = Election { epoch, leader: None, leader_endpoint: None, vote: Some(ctx.key) };
     ctx.note(Note::Voted { epoch, candidate: ctx.key });
-    let tally = Tally::new(ctx.voters(), ctx.key.id);
+    let tally = Tally::new(ctx.voters(), ctx.key);
     let election_deadline = ctx.random_election_deadline();
     std::mem::replace(role, Role::Candidate(Candidate { tally, election_deadline }))
 }
@@ -187,7 +195,7 @@ fn become_resigned(role: &mut Role, ctx: &mut Context) -> Role {
 fn vote(role: &mut Role, ctx: &mut Context, candidate: ReplicaKey) {
     assert!(candidate.id != ctx.key.id, "a vote for oneself is a candidacy");
     assert!(ctx.election.vote.is_none_or(|vote| vote.id == candidate.id), "one vote per epoch");
-    let is_planted = ctx.plants().contains(Plant::RecoveringVotes);
+    let is_planted = !ctx.plants().is_empty();
     assert!(!ctx.vote_recovery.withholds_vote() || is_planted, "a replica that has forgotten its votes does not vote");
     let fresh = ctx.random_election_deadline();
     match role {
@@ -234,6 +242,7 @@ fn forget_calls(ctx: &mut Context) {
     }
     ctx.fetch_is_retry = true;
     ctx.leader_is_suspect = false;
+    ctx.membership.ahead_since = None;
     ctx.calls.forget_all();
 }
 

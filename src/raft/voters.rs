@@ -1,6 +1,12 @@
 //! The voters and their changes in the log; majorities and the high watermark. (Kafka: `VoterSet`, `VoterSetHistory`.)
 
+use std::sync::Arc;
+
 use crate::ids::{Endpoint, Listener, Offset, ReplicaId, ReplicaKey};
+use crate::record::{ControlRecord, VoterRecord};
+
+/// The least and the greatest `kraft.version` that this node supports. At 0 the voters are configured, at 1 they are in the log.
+pub(crate) const KRAFT_VERSIONS: (i16, i16) = (0, 1);
 
 /// A voter.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,6 +21,8 @@ pub struct Voter {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VoterSet {
     voters: Vec<Voter>,
+    /// The range of `kraft.version` that each voter supports; empty unless the set comes from a record.
+    kraft_versions: Vec<(i16, i16)>,
 }
 
 impl VoterSet {
@@ -22,7 +30,49 @@ impl VoterSet {
     pub fn new(mut voters: Vec<Voter>) -> VoterSet {
         voters.sort_by_key(|voter| voter.key.id);
         assert!(voters.windows(2).all(|pair| pair[0].key.id != pair[1].key.id), "a voter is named twice");
-        VoterSet { voters }
+        VoterSet { voters, kraft_versions: Vec::new() }
+    }
+
+    /// The set in a KRAFT_VOTERS record; `None` if that lists an id twice.
+    pub(crate) fn of_records(records: &[VoterRecord]) -> Option<VoterSet> {
+        let mut records = Vec::from_iter(records);
+        records.sort_by_key(|record| record.id);
+        records.windows(2).all(|pair| pair[0].id != pair[1].id).then(|| VoterSet {
+            voters: records.iter().map(|it| Voter { key: it.key(), endpoints: it.endpoints.clone() }).collect(),
+            kraft_versions: records.iter().map(|record| record.kraft_versions).collect(),
+        })
+    }
+
+    /// The entries of the record that this set comes from.
+    pub(crate) fn records(&self) -> Vec<VoterRecord> {
+        let record = |(Voter { key, endpoints }, &kraft_versions): (&Voter, &(i16, i16))| {
+            Some(VoterRecord { id: key.id, directory: key.directory?, endpoints: endpoints.clone(), kraft_versions })
+        };
+        self.voters.iter().zip(&self.kraft_versions).filter_map(record).collect()
+    }
+
+    /// The same, with this entry in place of the one with its key.
+    pub(crate) fn records_with(&self, voter: VoterRecord) -> Vec<VoterRecord> {
+        self.records().into_iter().map(|old| if old.key() == voter.key() { voter.clone() } else { old }).collect()
+    }
+
+    /// Whether the record of this set has the voter with other listeners or versions than these.
+    pub(crate) fn is_outdated(&self, key: ReplicaKey, listeners: &[Listener], versions: (i16, i16)) -> bool {
+        let differs =
+            |known: &[Listener]| known.len() != listeners.len() || known.iter().any(|it| !listeners.contains(it));
+        let mut entries = self.voters.iter().zip(&self.kraft_versions);
+        entries.any(|(voter, known)| voter.key == key && (*known != versions || differs(&voter.endpoints)))
+    }
+
+    /// The keys of the voters, sorted by id.
+    pub(crate) fn keys(&self) -> impl Iterator<Item = ReplicaKey> {
+        self.voters.iter().map(|voter| voter.key)
+    }
+
+    /// Whether at most one voter was added or removed, so that each majority of one set shares a voter with each of the other.
+    pub(crate) fn is_near(&self, earlier: &VoterSet) -> bool {
+        let kept = self.keys().filter(|key| earlier.contains(*key)).count();
+        earlier.is_empty() || self.len() + earlier.len() - 2 * kept <= 1
     }
 
     /// The voters, sorted by id.
@@ -78,7 +128,11 @@ impl VoterSet {
 /// The voter sets, each with the offset of its record. The last one is in force, committed or not. (KIP-853.)
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VoterHistory {
-    configured: VoterSet,
+    /// The set without a record: that of the bootstrap checkpoint, or else of the configuration.
+    initial: VoterSet,
+    initial_level: i16,
+    /// The name of the listener that peers use.
+    listener: Option<Arc<str>>,
     changes: Vec<(Offset, VoterSet)>,
     /// The finalized levels of `kraft.version`, each with the offset of its record.
     levels: Vec<(Offset, i16)>,
@@ -87,7 +141,38 @@ pub struct VoterHistory {
 impl VoterHistory {
     /// A history that begins with the configured set.
     pub fn new(configured: VoterSet) -> VoterHistory {
-        VoterHistory { configured, changes: Vec::new(), levels: Vec::new() }
+        VoterHistory::begin(configured, &[], None)
+    }
+
+    /// A history that begins with the records of the bootstrap checkpoint, if there are any. `own` is the replica's listener
+    /// for peers.
+    pub(crate) fn begin(configured: VoterSet, bootstrap: &[ControlRecord], own: Option<&Listener>) -> VoterHistory {
+        let listener = own.map(|own| own.name.clone());
+        let mut history =
+            VoterHistory { initial: configured, initial_level: 0, listener, changes: Vec::new(), levels: Vec::new() };
+        bootstrap.iter().for_each(|control| history.learn(Offset::ZERO, control));
+        if let Some((_, initial)) = history.changes.pop() {
+            (history.initial, history.initial_level) = (initial, history.kraft_version());
+        }
+        history.truncate(Offset::ZERO);
+        history
+    }
+
+    /// Takes over the voters or the `kraft.version` of a control record, if it has any.
+    pub(crate) fn learn(&mut self, offset: Offset, control: &ControlRecord) {
+        match control {
+            ControlRecord::KRaftVersion(level) => self.finalize(offset, *level),
+            ControlRecord::Voters(records) => {
+                let Some(mut set) = VoterSet::of_records(records) else { return };
+                // Kafka lists the listeners of a voter in any order.
+                for voter in &mut set.voters {
+                    voter.endpoints.sort_by_key(|at| Some(&at.name) != self.listener.as_ref());
+                }
+                self.changes.retain(|(earlier, _)| *earlier < offset);
+                self.append(offset, set);
+            }
+            _ => {}
+        }
     }
 
     /// Adds the voter set of the control record at `offset`. (Kafka: in force from the append on, committed or not.)
@@ -112,18 +197,41 @@ impl VoterHistory {
 
     /// The level of `kraft.version` at the end of the log; 0 for quorums with static voters. (Kafka: `KRaftVersion`.)
     pub fn kraft_version(&self) -> i16 {
-        self.levels.last().map_or(0, |(_, level)| *level)
+        self.levels.last().map_or(self.initial_level, |(_, level)| *level)
+    }
+
+    /// The last level in a log that ends at `end`, with the offset of its record.
+    pub(crate) fn level_at(&self, end: Offset) -> Option<(Offset, i16)> {
+        self.levels.iter().rfind(|(offset, _)| *offset < end).copied()
+    }
+
+    /// The offset of the last voter record.
+    pub(crate) fn last_offset(&self) -> Option<Offset> {
+        self.changes.last().map(|(offset, _)| *offset)
+    }
+
+    /// The set before the last one.
+    pub(crate) fn previous(&self) -> &VoterSet {
+        self.at(self.last_offset().unwrap_or_default())
+    }
+
+    /// Whether this replica is a voter, or the last change of keys has removed it at or above `committed` (R21). An earlier
+    /// change is committed, because a leader makes one at a time.
+    pub(crate) fn is_electable(&self, key: ReplicaKey, committed: Offset) -> bool {
+        let last = self.last();
+        let same = self.changes.iter().rev().take_while(|(_, set)| set.keys().eq(last.keys()));
+        last.contains(key) || same.last().is_some_and(|(since, _)| *since >= committed && self.at(*since).contains(key))
     }
 
     /// The set in force for a log that ends at `end`.
     pub fn at(&self, end: Offset) -> &VoterSet {
         let change = self.changes.iter().rev().find(|(offset, _)| *offset < end);
-        change.map_or(&self.configured, |(_, voters)| voters)
+        change.map_or(&self.initial, |(_, voters)| voters)
     }
 
     /// The set in force at the end of the log.
     pub fn last(&self) -> &VoterSet {
-        self.changes.last().map_or(&self.configured, |(_, voters)| voters)
+        self.changes.last().map_or(&self.initial, |(_, voters)| voters)
     }
 }
 

@@ -8,7 +8,7 @@
 //! Messages are written in version 0. For LEADER_CHANGE, version 1 can be read, too; its directory ids are skipped.
 //! Unknown tagged fields are skipped.
 
-use crate::ids::{DirectoryId, Endpoint, Listener, ReplicaId};
+use crate::ids::{DirectoryId, Endpoint, Listener, ReplicaId, ReplicaKey};
 use crate::record::compress::Compression;
 use crate::record::primitives::{Reader, put_compact_text, put_uvarint};
 use crate::record::record::Spans;
@@ -145,6 +145,11 @@ impl ControlRecord {
 }
 
 impl VoterRecord {
+    /// The voter's id and directory.
+    pub(crate) fn key(&self) -> ReplicaKey {
+        ReplicaKey { id: self.id, directory: Some(self.directory) }
+    }
+
     fn read(value: &mut Reader<'_>) -> Result<VoterRecord, DecodeError> {
         let id = read_id(value, "voter id")?;
         let directory = DirectoryId(value.uuid("voter directory")?);

@@ -39,8 +39,7 @@ pub const MODULES: &[(&str, &str)] = &[
         "sim",
         "time prng plant record log protocol raft machine node history client examiner check scenario trace outcome",
     ),
-    // Metrics and lag are read off a view.
-    ("server", "time prng plant record log protocol raft::config raft::note raft::view machine node client history"),
+    ("server", "time prng plant record log protocol raft machine node client history"),
     // Processes, which the simulator asks through a function from bytes to bytes.
     ("foreign", "check scenario outcome sim"),
     ("usage", ""),

@@ -12,13 +12,13 @@ use std::collections::BTreeMap;
 use bytes::{Buf, Bytes};
 use litemap::LiteMap;
 
-use crate::ids::Offset;
+use crate::ids::{DirectoryId, Offset};
 use crate::log::recovery::scan::Scan;
 use crate::log::recovery::{Recovery, RecoveryError};
 use crate::log::snapshot::{FORMAT_VERSION, Snapshot};
 use crate::log::{Cleanup, FileName, FileRange, SnapshotFile, SnapshotId, SnapshotSettings};
 use crate::plant::Plant;
-use crate::record::{DecodeError, HEADER_BYTES};
+use crate::record::{ControlRecord, DecodeError, HEADER_BYTES};
 use crate::time::Timestamp;
 
 /// The snapshots of a node after recovery.
@@ -33,6 +33,10 @@ pub(crate) struct FoundSnapshots {
     pub is_kafkas: bool,
     /// Recovery has not read the records below this offset.
     pub skipped_end: Offset,
+    /// The KRAFT_VERSION and KRAFT_VOTERS records of the bootstrap checkpoint.
+    pub bootstrap: Vec<ControlRecord>,
+    /// The directory ids that this node has given up (R24).
+    pub former_directories: Vec<DirectoryId>,
 }
 
 /// A whole segment or snapshot that recovery removes, and why.
@@ -62,8 +66,15 @@ impl Search {
     /// Considers the snapshots that reach the start of the log. The bootstrap checkpoint stands for no records.
     pub fn new(files: &LiteMap<FileName, u64>, start: Offset, settings: SnapshotSettings) -> Search {
         let unread = snapshots_in(files).filter(|(id, _)| id.end >= start).collect();
-        let found =
-            FoundSnapshots { settings, newest: None, files: BTreeMap::new(), is_kafkas: false, skipped_end: start };
+        let found = FoundSnapshots {
+            settings,
+            newest: None,
+            files: BTreeMap::new(),
+            is_kafkas: false,
+            skipped_end: start,
+            bootstrap: Vec::new(),
+            former_directories: Vec::new(),
+        };
         Search { unread, found, discarded: Vec::new(), replaces_log: false }
     }
 
@@ -129,6 +140,33 @@ impl Recovery {
         self.search.as_ref().map_or(&[], |search| &search.discarded)
     }
 
+    /// Reads the first voters of a dynamic quorum. A node that guessed them could lead alone.
+    pub(super) fn read_bootstrap(&mut self, bytes: &Bytes) -> Result<(), RecoveryError> {
+        let (id, Some(search)) = (SnapshotId::BOOTSTRAP, &mut self.search) else { return Ok(()) };
+        let checkpoint = Snapshot::parse(id, bytes).map_err(|DecodeError { at, what, expected, found, .. }| {
+            let reason = format!(
+                "{what}: expected {expected}, found {found}. This file names the first voters. If the quorum has had a leader, \
+                 delete it: the log names the voters then"
+            );
+            RecoveryError { file: FileName::Snapshot(id), at: at as u64, reason }
+        })?;
+        search.found.bootstrap = checkpoint.controls;
+        Ok(())
+    }
+
+    /// Whether neither the configuration nor the files that were read so far name another node.
+    pub(super) fn is_only_voter(&self) -> bool {
+        let Some((search, own)) = self.search.as_ref().zip(self.texts.meta.as_ref()) else {
+            return self.options.is_only_voter;
+        };
+        let snapshot = search.found.newest.iter().flat_map(|newest| &newest.controls);
+        let controls = search.found.bootstrap.iter().chain(snapshot).chain(self.scan.controls.iter().map(|(_, it)| it));
+        let mut sets =
+            controls.filter_map(|it| if let ControlRecord::Voters(voters) = it { Some(voters) } else { None });
+        self.options.is_only_voter
+            && sets.next_back().is_none_or(|last| last.iter().all(|voter| voter.id == own.node_id))
+    }
+
     pub(super) fn newest_snapshot(&self) -> Option<&Snapshot> {
         self.search.as_ref()?.found.newest.as_ref()
     }
@@ -143,6 +181,7 @@ impl Recovery {
 
     /// Begins another scan if this one has shown that another start or no snapshot is needed. Returns whether it has.
     pub(super) fn scans_again(&mut self) -> bool {
+        let is_only_voter = self.is_only_voter();
         let Some((id, search)) = self.newest_snapshot().map(|newest| newest.id).zip(self.search.as_mut()) else {
             return false;
         };
@@ -156,7 +195,7 @@ impl Recovery {
             return true;
         }
         let has_had_records = self.scan.end().max(point.unwrap_or_default()) > Offset::ZERO;
-        let can_refill = is_kept && self.scan.start() == Offset::ZERO && has_had_records && !self.options.is_only_voter;
+        let can_refill = is_kept && self.scan.start() == Offset::ZERO && has_had_records && !is_only_voter;
         // Kafka replaces such a log. If all its voters have one, no leader could refill it.
         let is_left_by_kafka = search.found.is_kafkas && point.is_none();
         if self.scan.continues(id) || !can_refill || is_left_by_kafka {

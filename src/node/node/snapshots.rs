@@ -12,9 +12,10 @@ use crate::node::wire::fetch_snapshot;
 use crate::plant::Plant;
 use crate::protocol::codec::RequestStart;
 use crate::protocol::later::LaterApi;
-use crate::protocol::{Api, ConnectionId, Frame};
+use crate::protocol::{Api, ConnectionId};
 use crate::raft::message::FetchSnapshotResponse;
 use crate::raft::{SnapshotEffect, SnapshotInput, SnapshotNote, Ticket};
+use crate::record::ControlRecord;
 use crate::time::Now;
 
 impl Node {
@@ -31,16 +32,7 @@ impl Node {
         start: RequestStart,
         out: &mut Vec<Output>,
     ) {
-        let RequestStart { version, correlation, .. } = start;
-        let (api, (min, max)) = (LaterApi::FetchSnapshot, LaterApi::FetchSnapshot.versions());
-        if !(min..=max).contains(&version) {
-            return self.hang_up(
-                connection,
-                frame,
-                &format!("{api} has versions {min} to {max} here, not {version}"),
-                out,
-            );
-        }
+        let (api, RequestStart { version, correlation, .. }) = (LaterApi::FetchSnapshot, start);
         let asked = match fetch_snapshot::read_request(frame, version, &self.names) {
             Ok(asked) => asked,
             Err(error) => return self.hang_up(connection, frame, &format!("{api}, {error}"), out),
@@ -57,7 +49,7 @@ impl Node {
                 self.inbox.push_back(SnapshotInput::Request { ticket: self.next_ticket, body }.into());
                 self.await_answer(PendingRequest { caller, response: Awaited::Chunk, since: now.monotonic });
             }
-            Err(refused) => self.reply_chunk(caller, refused.encode(version, correlation), refused.error, out),
+            Err(refused) => self.reply_later(api, caller, refused.encode(version, correlation), refused.error, out),
         }
         self.hold_or_resume(connection, out);
     }
@@ -74,7 +66,12 @@ impl Node {
                 self.queue_file_ops(seq, out);
             }
             SnapshotEffect::Take(id) => {
-                let snapshot = self.applied.snapshot(id, now.wall);
+                let mut snapshot = self.applied.snapshot(id, now.wall);
+                if self.config.raft.quirks.contains(Plant::SnapshotVotersFromLogEnd)
+                    && let Some(ControlRecord::Voters(voters)) = snapshot.controls.last_mut()
+                {
+                    *voters = self.replica.voters().records();
+                }
                 self.inbox.push_back(SnapshotInput::Taken { id, bytes: snapshot.encode() }.into());
                 self.planted_snapshot =
                     self.config.raft.quirks.contains(Plant::LeaderRestoresSnapshot).then_some(snapshot);
@@ -98,12 +95,6 @@ impl Node {
         let (cx, published) = (self.context(now, caller), self.replica.published());
         response.endpoint = response.leader.and_then(|id| cx.quorum_endpoint_of(&published, id)).or(response.endpoint);
         let frame = fetch_snapshot::write_response(&response, caller.version, caller.correlation, &self.names);
-        self.reply_chunk(caller, frame, fetch_snapshot::error_of(&response), out);
-        self.hold_or_resume(caller.connection, out);
-    }
-
-    fn reply_chunk(&mut self, caller: Caller, frame: Frame, error: i16, out: &mut Vec<Output>) {
-        self.metrics.count_later_request(LaterApi::FetchSnapshot, error);
-        self.inbound.respond(caller.connection, caller.slot, Some(frame), out);
+        self.reply_later(LaterApi::FetchSnapshot, caller, frame, fetch_snapshot::error_of(&response), out);
     }
 }

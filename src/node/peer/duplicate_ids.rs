@@ -32,7 +32,7 @@ impl DuplicateIds {
     /// Registers a request, if it is a voter's fetch.
     pub fn see(&mut self, input: &Input, voters: &VoterSet) {
         let Input::Request { link, body: Request::Fetch(fetch), .. } = input else { return };
-        if let Some(sender) = fetch.replica.filter(|sender| voters.find(sender.id).is_some()) {
+        if let Some(sender) = fetch.replica.filter(|sender| voters.contains(*sender)) {
             self.fetched(sender.id, *link);
         }
     }

@@ -46,18 +46,24 @@ impl ListenerRequest {
 
     /// Encodes the request.
     pub fn encode(&self, version: i16, correlation: i32, names: &Names) -> Frame {
+        self.encode_for(version, correlation, (0, 0), names)
+    }
+
+    /// The same for a voter that supports this range of `kraft.version`.
+    pub(crate) fn encode_for(&self, version: i16, correlation: i32, (least, most): (i16, i16), names: &Names) -> Frame {
         match self {
             ListenerRequest::Tell { epoch, voter, listeners } => {
                 let listeners = listeners.iter().map(|at| {
                     let listener = update_raft_voter_request::Listener::default().with_name(text(&at.name));
                     listener.with_host(text(&at.endpoint.host)).with_port(at.endpoint.port)
                 });
-                // The range of `kraft.version` stays 0 to 0, because the set of voters cannot be changed.
+                let range = update_raft_voter_request::KRaftVersionFeature::default().with_min_supported_version(least);
                 let body = UpdateRaftVoterRequest::default()
                     .with_cluster_id(Some(names.cluster.clone()))
                     .with_current_leader_epoch(epoch.as_i32())
                     .with_voter_id(voter.id.as_i32())
                     .with_voter_directory_id(voter.directory.map_or(Uuid::nil(), |id| Uuid::from_bytes(id.0)))
+                    .with_k_raft_version_feature(range.with_max_supported_version(most))
                     .with_listeners(listeners.collect());
                 codec::encode_request(self.api(), version, correlation, &names.client, &body)
             }

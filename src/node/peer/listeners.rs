@@ -17,6 +17,8 @@
 //! The response lists every voter. For a voter that has not reported its listeners, it contains only the configured
 //! one.
 //!
+//! At `kraft.version` 1 the voter records have all listeners. A voter reports its own only if its entry differs, and no node asks.
+//!
 //! A leader whose version lacks UpdateRaftVoter is not called again until the next election.
 //!
 //! **Invariants**
@@ -37,6 +39,9 @@ use crate::time::Instant;
 #[derive(Debug)]
 pub struct Listeners {
     own: ReplicaKey,
+    /// Whether the node owes a report; `None` if that follows from the voters alone.
+    owes_report: Option<bool>,
+    is_dynamic: bool,
     known: BTreeMap<ReplicaId, Vec<Listener>>,
     /// The leader for these calls, with its epoch.
     leader: Option<(Epoch, ReplicaId)>,
@@ -53,7 +58,24 @@ impl Listeners {
     /// Knows no listeners yet.
     pub fn new(own: ReplicaKey) -> Listeners {
         let known = BTreeMap::new();
-        Listeners { own, known, leader: None, is_told: false, is_mute: false, due: None, pause: PAUSE_MIN }
+        Listeners {
+            own,
+            owes_report: None,
+            is_dynamic: false,
+            known,
+            leader: None,
+            is_told: false,
+            is_mute: false,
+            due: None,
+            pause: PAUSE_MIN,
+        }
+    }
+
+    /// Follows a change of the report that the node owes, or of `kraft.version`. The calls to the leader begin anew.
+    pub(crate) fn begin_anew(&mut self, reported: Option<ReplicaKey>, kraft_version: i16) {
+        (self.own, self.owes_report) = (reported.unwrap_or(self.own), Some(reported.is_some()));
+        (self.is_dynamic, self.leader, self.due) = (kraft_version > 0, None, None);
+        self.known.retain(|_, _| kraft_version == 0);
     }
 
     /// The listeners of that node, if they are known.
@@ -73,7 +95,7 @@ impl Listeners {
 
     /// Stores the listeners that a voter has reported.
     pub fn learn(&mut self, id: ReplicaId, listeners: Vec<Listener>) {
-        self.known.insert(id, listeners);
+        self.known.extend((!self.is_dynamic).then_some((id, listeners)));
     }
 
     /// The call to the leader that is due, if any, and its destination.
@@ -88,11 +110,12 @@ impl Listeners {
         if leader != self.leader {
             self.leader = leader;
             // The leader keeps the listeners of voters only, so an observer does not report its own.
-            self.is_told = published.voters.find(self.own.id).is_none();
+            self.is_told = !self.owes_report.unwrap_or(published.voters.find(self.own.id).is_some());
             self.is_mute = false;
             self.due = leader.map(|_| now);
             self.pause = PAUSE_MIN;
         }
+        self.due.take_if(|_| self.is_told && self.is_dynamic);
         self.due.filter(|due| *due <= now)?;
         let (epoch, leader) = leader?;
         self.due = Some(now + config.raft.request_timeout.max(PAUSE_MIN));
@@ -147,6 +170,9 @@ impl Listeners {
     /// Whether the other nodes' listeners are known, as far as this node needs them.
     pub fn are_complete(&self, config: &Config, published: &Published<'_>) -> bool {
         let is_known = |id: ReplicaId| id == self.own.id || self.known.contains_key(&id);
+        if self.is_dynamic {
+            return self.due.is_none();
+        }
         !self.has_more_to_learn(config, published) || published.voters.iter().all(|voter| is_known(voter.key.id))
     }
 

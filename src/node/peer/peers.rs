@@ -6,7 +6,7 @@
 //! connections.
 //!
 //! Requests about listeners (`node::peer::listeners`) have their own connection to the leader, because the replica's
-//! connection nearly always carries a parked Fetch.
+//! connection nearly always carries a parked Fetch. So do changes of voters.
 //!
 //! **Invariants**
 //! - A connection carries at most one unanswered request.
@@ -25,11 +25,12 @@ use crate::node::peer::listener_calls;
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::wire::translate;
-use crate::node::wire::{answers, fetch_snapshot};
+use crate::node::wire::{answers, fetch_snapshot, voter_changes};
 use crate::protocol::connection::{Common, Outbound};
 use crate::protocol::errors::UNSUPPORTED_VERSION;
+use crate::protocol::later::LaterApi;
 use crate::protocol::{Api, ConnectionId, Frame, codec, schema};
-use crate::raft::message::{FetchSnapshotRequest, FetchSnapshotResponse};
+use crate::raft::message::{ChangeOutcome, FetchSnapshotRequest, FetchSnapshotResponse, VoterChange};
 use crate::raft::{CallError, CallId, Destination, ErrorCode, Request, Response};
 use crate::record::DecodeError;
 
@@ -57,6 +58,9 @@ pub enum PeerResponse {
 pub(crate) enum AnyBody {
     Basic(Body),
     Snapshot(CallId, FetchSnapshotRequest),
+    /// The question for a new voter's range of `kraft.version`, which the negotiation of a new connection answers.
+    Probe(CallId),
+    Change(VoterChange),
 }
 
 /// The outcome of any request.
@@ -64,6 +68,16 @@ pub(crate) enum AnyBody {
 pub(crate) enum AnyResponse {
     Basic(PeerResponse),
     Snapshot(CallId, Result<FetchSnapshotResponse, CallError>),
+    Probed(CallId, Result<(i16, i16), CallError>),
+    Changed(Result<ChangeOutcome, CallError>),
+}
+
+/// The purpose of a connection. The replica has one to each peer; the others lead to the leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Lane {
+    Replica,
+    Listeners,
+    Changes,
 }
 
 /// The destinations that this node has sent requests to, with their connections.
@@ -72,12 +86,14 @@ pub struct Peers {
     peers: Vec<Peer>,
     next_connection: ConnectionId,
     correlation: i32,
+    /// The range of `kraft.version` that this node reports with its listeners.
+    pub(crate) kraft_versions: (i16, i16),
 }
 
 #[derive(Debug)]
 struct Peer {
     to: Destination,
-    is_for_listeners: bool,
+    lane: Lane,
     link: Option<(ConnectionId, Outbound)>,
     call: Option<Call>,
 }
@@ -92,7 +108,7 @@ struct Call {
 impl Peers {
     /// No connections yet. `correlation` is random, so that two incarnations do not use the same numbers.
     pub fn new(correlation: i32) -> Peers {
-        Peers { peers: Vec::new(), next_connection: ConnectionId::FIRST_OUTBOUND, correlation }
+        Peers { peers: Vec::new(), next_connection: ConnectionId::FIRST_OUTBOUND, correlation, kraft_versions: (0, 0) }
     }
 
     /// Sends a request, at once or as soon as its connection is ready.
@@ -103,10 +119,10 @@ impl Peers {
         names: &Names,
         out: &mut Vec<Output>,
     ) -> Option<AnyResponse> {
-        let index = self.find_or_add(&to, matches!(body, AnyBody::Basic(Body::Listeners(_))));
+        let index = self.find_or_add(&to, body.lane());
         let peer = &mut self.peers[index];
         // A connection that was opened for an earlier request, and is not ready since then, may never be.
-        let is_superseding = peer.call.is_some();
+        let is_superseding = peer.call.is_some() || matches!(body, AnyBody::Probe(_));
         let is_replaced = |state: &Outbound| is_superseding || !matches!(state, Outbound::Ready(_));
         if let Some((connection, _)) =
             peer.link.take_if(|(_, state)| is_replaced(state) || peer.to.endpoint != to.endpoint)
@@ -132,14 +148,19 @@ impl Peers {
     /// true when the replica emitted them, but may be wrong by the time they would leave.
     pub fn forget_unsent(&mut self, is_awaited: impl Fn(CallId) -> bool) {
         for peer in &mut self.peers {
-            let is_over = |call: &Call| matches!(call.body, AnyBody::Basic(Body::Replica(id, _)) | AnyBody::Snapshot(id, _) if !is_awaited(id));
+            let is_over = |call: &Call| matches!(call.body, AnyBody::Basic(Body::Replica(id, _)) | AnyBody::Snapshot(id, _) | AnyBody::Probe(id) if !is_awaited(id));
             peer.call.take_if(|call| call.sent.is_none() && is_over(call));
         }
     }
 
     /// Closes the connection for calls about listeners, if there is one.
     pub fn leave_listeners(&mut self, out: &mut Vec<Output>) {
-        let Some(peer) = self.peers.iter_mut().find(|peer| peer.is_for_listeners) else { return };
+        self.leave(Lane::Listeners, out);
+    }
+
+    /// Closes the connection to the leader that has this purpose, if there is one.
+    pub(crate) fn leave(&mut self, lane: Lane, out: &mut Vec<Output>) {
+        let Some(peer) = self.peers.iter_mut().find(|peer| peer.lane == lane) else { return };
         peer.call = None;
         if let Some((connection, _)) = peer.link.take() {
             out.push(Output::Close { connection });
@@ -237,6 +258,11 @@ impl Peers {
                 let response = fetch_snapshot::read_response(rest, version, asked.epoch.unwrap_or_default(), names);
                 AnyResponse::Snapshot(*id, Ok(response.ok()?))
             }
+            (AnyBody::Change(change), _) => {
+                let outcome = voter_changes::read_response(voter_changes::api_of(change)?, version, rest);
+                AnyResponse::Changed(Ok(outcome.ok()?))
+            }
+            (AnyBody::Probe(_), _) => unreachable!("a probe sends no request of its own"),
         };
         peer.call = None;
         Some(outcome)
@@ -274,7 +300,11 @@ impl Peers {
         let correlation = self.next_correlation();
         let peer = &mut self.peers[index];
         let call = peer.call.as_mut().expect("invariant: only a waiting call is dispatched");
-        match call.body.encode(common, correlation, names) {
+        if let AnyBody::Probe(id) = call.body {
+            peer.call = None;
+            return Some(AnyResponse::Probed(id, Ok(common.kraft_versions)));
+        }
+        match call.body.encode(common, correlation, self.kraft_versions, names) {
             Some((version, frame)) => {
                 call.sent = Some((version, correlation));
                 out.push(Output::Frame { connection, frame });
@@ -298,17 +328,18 @@ impl Peers {
         self.peers.iter().position(|peer| peer.link.as_ref().is_some_and(|(link, _)| *link == connection))
     }
 
-    /// Replicas are identified by their id, whatever their address; bootstrap servers by their address. At most one
-    /// connection is for listeners: the one to the leader.
-    fn find_or_add(&mut self, to: &Destination, is_for_listeners: bool) -> usize {
+    /// Replicas are identified by their id, whatever their address; bootstrap servers by their address. The other lanes
+    /// have one connection each.
+    fn find_or_add(&mut self, to: &Destination, lane: Lane) -> usize {
+        self.peers.retain(|peer| peer.link.is_some());
         let known = self.peers.iter().position(|peer| match (peer.to.replica, to.replica) {
-            _ if peer.is_for_listeners || is_for_listeners => peer.is_for_listeners == is_for_listeners,
+            _ if peer.lane != Lane::Replica || lane != Lane::Replica => peer.lane == lane,
             (Some(known), Some(wanted)) => known.id == wanted.id,
             (None, None) => peer.to.endpoint == to.endpoint,
             _ => false,
         });
         known.unwrap_or_else(|| {
-            self.peers.push(Peer { to: to.clone(), is_for_listeners, link: None, call: None });
+            self.peers.push(Peer { to: to.clone(), lane, link: None, call: None });
             self.peers.len() - 1
         })
     }
@@ -320,15 +351,32 @@ impl Peers {
 }
 
 impl AnyBody {
-    /// The request as a frame, with its version; `None` if no common version can express it.
-    fn encode(&self, common: Common, correlation: i32, names: &Names) -> Option<(i16, Frame)> {
+    fn lane(&self) -> Lane {
         match self {
-            AnyBody::Basic(body) => {
-                let version = common.version(body.api())?;
-                Some((version, body.encode(version, correlation, names)?))
+            AnyBody::Basic(Body::Listeners(_)) => Lane::Listeners,
+            AnyBody::Change(_) => Lane::Changes,
+            AnyBody::Basic(Body::Replica(..)) | AnyBody::Snapshot(..) | AnyBody::Probe(_) => Lane::Replica,
+        }
+    }
+
+    /// The request as a frame, with its version; `None` if no common version can express it.
+    fn encode(&self, common: Common, correlation: i32, offered: (i16, i16), names: &Names) -> Option<(i16, Frame)> {
+        match self {
+            AnyBody::Basic(Body::Replica(_, request)) => {
+                let version = common.version(translate::api_of(request))?;
+                Some((version, translate::call(request, version, correlation, names)?))
             }
+            AnyBody::Basic(Body::Listeners(call)) => {
+                let version = common.version(call.api())?;
+                Some((version, call.encode_for(version, correlation, offered, names)))
+            }
+            AnyBody::Change(change) => {
+                let version = common.later_version(voter_changes::api_of(change)?)?;
+                Some((version, voter_changes::write_request(change, version, correlation, names)?))
+            }
+            AnyBody::Probe(_) => None,
             AnyBody::Snapshot(_, request) => {
-                let version = common.fetch_snapshot?;
+                let version = common.later_version(LaterApi::FetchSnapshot)?;
                 Some((version, fetch_snapshot::write_request(request, version, correlation, names)))
             }
         }
@@ -339,26 +387,13 @@ impl AnyBody {
             AnyBody::Basic(Body::Replica(id, _)) => AnyResponse::Basic(PeerResponse::Replica(id, Err(error))),
             AnyBody::Basic(Body::Listeners(_)) => AnyResponse::Basic(PeerResponse::Listeners(Err(error))),
             AnyBody::Snapshot(id, _) => AnyResponse::Snapshot(id, Err(error)),
+            AnyBody::Probe(id) => AnyResponse::Probed(id, Err(error)),
+            AnyBody::Change(_) => AnyResponse::Changed(Err(error)),
         }
     }
 }
 
 impl Body {
-    fn api(&self) -> Api {
-        match self {
-            Body::Replica(_, request) => translate::api_of(request),
-            Body::Listeners(call) => call.api(),
-        }
-    }
-
-    /// The request as a frame; `None` if the version cannot express it.
-    fn encode(&self, version: i16, correlation: i32, names: &Names) -> Option<Frame> {
-        match self {
-            Body::Replica(_, request) => translate::call(request, version, correlation, names),
-            Body::Listeners(call) => Some(call.encode(version, correlation, names)),
-        }
-    }
-
     fn answered(&self, version: i16, rest: Bytes, names: &Names) -> Result<PeerResponse, DecodeError> {
         match self {
             Body::Replica(id, request) => {

@@ -8,7 +8,7 @@
 use std::time::Duration;
 
 use bytes::Bytes;
-use kafka_protocol::messages::api_versions_response::ApiVersion;
+use kafka_protocol::messages::api_versions_response::{ApiVersion, FinalizedFeatureKey, SupportedFeatureKey};
 use kafka_protocol::messages::{ApiVersionsRequest, ApiVersionsResponse, FetchRequest};
 
 use crate::node::serve::coordinators::{find_coordinator, init_producer_id, offset_fetch};
@@ -23,8 +23,9 @@ use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::wire::replica_fetch;
 use crate::node::wire::translate;
 use crate::node::wire::translate::{Fetcher, Refused};
+use crate::plant::Plant;
 use crate::prng::Prng;
-use crate::protocol::later::with_later_apis;
+use crate::protocol::later::{KRAFT_VERSION, with_later_apis};
 use crate::protocol::versions::OFFERS;
 use crate::protocol::{Api, Frame, Software, codec, schema};
 use crate::raft::{Input, LinkId, Request, Response, Ticket, TicketResponse};
@@ -62,7 +63,7 @@ pub fn serve(
         Api::FindCoordinator => Ok(find_coordinator(cx, &cx.decode(&schema::FIND_COORDINATOR_REQUEST, frame)?)),
         Api::ApiVersions => {
             let _: ApiVersionsRequest = cx.decode(&schema::API_VERSIONS_REQUEST, frame)?;
-            Ok(Handled::frame(cx.respond(&offered()), errors::NONE))
+            Ok(Handled::frame(cx.respond(&offered(cx)), errors::NONE))
         }
         Api::InitProducerId => Ok(init_producer_id(cx, &cx.decode(&schema::INIT_PRODUCER_ID_REQUEST, frame)?, prng)),
         Api::OffsetForLeaderEpoch => {
@@ -104,12 +105,25 @@ pub fn unknown_api_versions(correlation: i32) -> Frame {
     codec::encode_response(Api::ApiVersions, 0, correlation, &body.with_api_keys(vec![range]))
 }
 
-fn offered() -> ApiVersionsResponse {
+fn offered(cx: &Context<'_>) -> ApiVersionsResponse {
     let ranges = OFFERS.iter().map(|offer| {
         let range = ApiVersion::default().with_api_key(offer.api.key());
         range.with_min_version(offer.min).with_max_version(offer.max)
     });
-    Software::sign(ApiVersionsResponse::default().with_api_keys(with_later_apis(ranges)))
+    let mut response = ApiVersionsResponse::default().with_api_keys(with_later_apis(ranges));
+    let name = || translate::text(KRAFT_VERSION);
+    // KAFKA-17011: clients of version 3 fail on a range that begins at 0.
+    let from = if cx.config.raft.quirks.contains(Plant::FeatureRangeInV3) { 3 } else { 4 };
+    if let Some((least, most)) = cx.replica.kraft_versions().filter(|_| cx.caller.version >= from) {
+        let feature = SupportedFeatureKey::default().with_name(name());
+        response.supported_features.push(feature.with_min_version(least).with_max_version(most));
+    }
+    if let Some((offset, level)) = cx.replica.finalized_version().filter(|_| cx.caller.version >= 3) {
+        let feature = FinalizedFeatureKey::default().with_name(name());
+        response.finalized_features.push(feature.with_min_version_level(level).with_max_version_level(level));
+        response.finalized_features_epoch = offset.as_i64();
+    }
+    Software::sign(response)
 }
 
 /// A replica's Fetch, which waits no longer than a consumer's. The limit of bytes for consumers does not apply.

@@ -22,6 +22,8 @@ use crate::node::serve::errors;
 use crate::node::serve::exchange::{Context, Handled, OutgoingResponse, leader_id};
 use crate::node::vote_right::why_no_vote;
 use crate::node::wire::translate;
+use crate::node::wire::voter_changes::LISTENERS_MAX;
+use crate::plant::Plant;
 use crate::raft::message::ErrorCode;
 use crate::raft::view::Progress;
 use crate::raft::{Published, Voter};
@@ -92,9 +94,11 @@ fn partition(cx: &Context<'_>) -> MetadataResponsePartition {
         .with_isr_nodes(voters().filter(|&id| !lags(id)).collect())
 }
 
-/// The voters with a known endpoint.
+/// The voters and the leader, as far as their endpoints are known. A leader may have removed itself, or be new to this node.
 fn brokers<'a>(cx: &'a Context<'a>, published: &'a Published<'a>) -> impl Iterator<Item = (ReplicaId, Endpoint)> + 'a {
-    members(cx, published).into_iter().filter_map(|id| Some((id, cx.endpoint_of(published, id)?)))
+    let members = members(cx, published);
+    let leader = published.leader.filter(|leader| !members.contains(leader));
+    members.into_iter().chain(leader).filter_map(|id| Some((id, cx.endpoint_of(published, id)?)))
 }
 
 /// The voters. A node without configured voters learns them from the leader.
@@ -127,7 +131,6 @@ pub fn cluster(cx: &Context<'_>, asked: &DescribeClusterRequest) -> Handled {
 
 /// Answers DescribeQuorum. Only the leader knows the positions of the other replicas.
 pub fn quorum(cx: &Context<'_>, asked: &DescribeQuorumRequest) -> Handled {
-    let published = cx.replica.published();
     let topics = asked.topics.iter().map(|topic| {
         let partitions = topic.partitions.iter().map(|partition| {
             let is_ours = topic.topic_name == cx.names.topic && partition.partition_index == 0;
@@ -142,7 +145,7 @@ pub fn quorum(cx: &Context<'_>, asked: &DescribeQuorumRequest) -> Handled {
     });
     let mut response = DescribeQuorumResponse::default().with_topics(topics.collect());
     if cx.caller.version >= 2 {
-        response.nodes = published.voters.iter().map(|voter| quorum_node(cx, voter)).collect();
+        response.nodes = cx.replica.voters().iter().map(|voter| quorum_node(cx, voter)).collect();
     }
     let partitions = response.topics.iter().flat_map(|topic| &topic.partitions);
     let error = errors::first_error(partitions.map(|partition| partition.error_code));
@@ -180,7 +183,7 @@ fn quorum_partition(cx: &Context<'_>) -> quorum_response::PartitionData {
 fn replica_state(cx: &Context<'_>, row: &Progress) -> quorum_response::ReplicaState {
     // The leader is always caught up with itself, also between the steps of its replica. (Kafka:
     // `LeaderState.describeReplicaState`.)
-    let is_leader = row.is_voter && row.key.id == cx.config.raft.id;
+    let is_leader = row.key == cx.replica.view().key;
     let millis = |at: Option<Timestamp>| if is_leader { cx.now.wall.0 } else { at.map_or(-1, |at| at.0) };
     let state = quorum_response::ReplicaState::default()
         .with_replica_id(BrokerId(row.key.id.as_i32()))
@@ -197,7 +200,9 @@ fn replica_state(cx: &Context<'_>, row: &Progress) -> quorum_response::ReplicaSt
 fn quorum_node(cx: &Context<'_>, voter: &Voter) -> quorum_response::Node {
     let id = voter.key.id;
     let told = if id == cx.config.raft.id { Some(&cx.config.advertised[..]) } else { cx.listeners.of(id) };
-    let listeners = told.unwrap_or(&voter.endpoints);
+    let is_added = || cx.replica.voter_history().at(Offset::ZERO).find(id).is_none();
+    let is_lost = cx.config.raft.quirks.contains(Plant::AddedVoterLacksEndpoints) && is_added();
+    let listeners = if is_lost { &[] } else { told.unwrap_or(&voter.endpoints) };
     let listeners = listeners.iter().map(|at| {
         let listener = quorum_response::Listener::default().with_name(translate::text(&at.name));
         listener.with_host(translate::text(&at.endpoint.host)).with_port(at.endpoint.port)
@@ -207,10 +212,10 @@ fn quorum_node(cx: &Context<'_>, voter: &Voter) -> quorum_response::Node {
 }
 
 /// Answers UpdateRaftVoter. Only the leader stores the listeners of a voter. It keeps them in memory, as Kafka's leader
-/// does when the voters are configured. (Kafka: `UpdateVoterHandler`.)
+/// does when the voters are configured. The node also passes the request to its replica, for the voter records. (Kafka: `UpdateVoterHandler`.)
 pub fn update_voter(cx: &Context<'_>, asked: &UpdateRaftVoterRequest) -> Handled {
     let published = cx.replica.published();
-    let voter = ReplicaId::from_i32(asked.voter_id).filter(|id| published.voters.find(*id).is_some());
+    let voter = ReplicaId::from_i32(asked.voter_id).filter(|id| cx.replica.voters().find(*id).is_some());
     let (epoch, ours) = (Epoch::from_i32(asked.current_leader_epoch), Some(published.epoch));
     let refusal = match voter {
         _ if asked.cluster_id.as_ref().is_some_and(|named| *named != cx.names.cluster) => {
@@ -223,14 +228,7 @@ pub fn update_voter(cx: &Context<'_>, asked: &UpdateRaftVoterRequest) -> Handled
         None => Some(errors::VOTER_NOT_FOUND),
         Some(_) => None,
     };
-    let mut leader =
-        CurrentLeader::default().with_leader_id(leader_id(&published)).with_leader_epoch(published.epoch.as_i32());
-    if let Some(at) = published.leader.and_then(|id| cx.quorum_endpoint_of(&published, id)) {
-        leader = leader.with_host(translate::text(&at.host)).with_port(i32::from(at.port));
-    }
-    let error = refusal.unwrap_or(errors::NONE);
-    let response = UpdateRaftVoterResponse::default().with_error_code(error).with_current_leader(leader);
-    let reply = OutgoingResponse::Frame(cx.respond(&response), error);
+    let reply = voter_updated(cx, refusal.unwrap_or(errors::NONE));
     match voter.filter(|_| refusal.is_none()) {
         None => Handled::Reply(reply),
         Some(voter) => {
@@ -242,5 +240,14 @@ pub fn update_voter(cx: &Context<'_>, asked: &UpdateRaftVoterRequest) -> Handled
     }
 }
 
-/// The most listeners of a node, 100.
-const LISTENERS_MAX: usize = 100;
+/// The response to an UpdateRaftVoter.
+pub(crate) fn voter_updated(cx: &Context<'_>, error: i16) -> OutgoingResponse {
+    let published = cx.replica.published();
+    let mut leader =
+        CurrentLeader::default().with_leader_id(leader_id(&published)).with_leader_epoch(published.epoch.as_i32());
+    if let Some(at) = published.leader.and_then(|id| cx.quorum_endpoint_of(&published, id)) {
+        leader = leader.with_host(translate::text(&at.host)).with_port(i32::from(at.port));
+    }
+    let response = UpdateRaftVoterResponse::default().with_error_code(error).with_current_leader(leader);
+    OutgoingResponse::Frame(cx.respond(&response), error)
+}

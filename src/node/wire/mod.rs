@@ -6,6 +6,7 @@
 //! | [`answers`] | decodes responses |
 //! | [`replica_fetch`] | a faster reader and writer for the usual Fetch of a replica and its response |
 //! | `fetch_snapshot` | FetchSnapshot and its response |
+//! | `voter_changes` | AddRaftVoter, RemoveRaftVoter and UpdateFeatures, and their responses |
 //! | [`peer_request`] | decodes frames for drivers that watch the wire |
 //! | [`names`], [`fetched`] | the names that messages contain; the batches in a Fetch response |
 
@@ -16,3 +17,4 @@ pub mod names;
 pub mod peer_request;
 pub mod replica_fetch;
 pub mod translate;
+pub(crate) mod voter_changes;

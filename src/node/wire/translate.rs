@@ -461,7 +461,7 @@ pub(super) fn directory_or_nil(key: Option<ReplicaKey>) -> Uuid {
     key.and_then(|key| key.directory).map_or(Uuid::nil(), |directory| Uuid::from_bytes(directory.0))
 }
 
-fn listener(name: &str, host: &str, port: u16) -> Listener {
+pub(super) fn listener(name: &str, host: &str, port: u16) -> Listener {
     Listener { name: name.into(), endpoint: Endpoint::new(host, port) }
 }
 

@@ -1,6 +1,8 @@
 //! The state of R11. Only `recovering.rs` changes it; the roles ask whether the replica may vote.
 
-use crate::ids::{Epoch, Offset, ReplicaId};
+use crate::ids::{Epoch, Offset};
+use crate::raft::VoterSet;
+use crate::raft::calls::Peer;
 use crate::time::Instant;
 
 /// The state of a replica that may have forgotten its votes. The default is a replica that has lost nothing.
@@ -23,10 +25,23 @@ pub(super) struct Loss {
     pub until_flushed: Option<Offset>,
 }
 
-/// The epochs that other voters have answered since this process started.
-#[derive(Debug, Default)]
+/// The question of a replica without a quorum-state, and the epochs that others have answered since this process started.
+#[derive(Debug)]
 pub(super) struct Inquiry {
-    heard: Vec<(ReplicaId, Epoch)>,
+    pub kind: InquiryKind,
+    /// The voters that must answer.
+    pub voters: VoterSet,
+    pub heard: Vec<(Peer, Epoch)>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum InquiryKind {
+    /// The replica may have voted by its id, so all other voters must answer.
+    Static,
+    /// The bootstrap checkpoint names the replica's key. Any epoch above 0 ends the inquiry, also that of a bootstrap server.
+    Initial,
+    /// The replica needs a new key, and may take none.
+    Endless,
 }
 
 impl VoteRecovery {
@@ -52,16 +67,16 @@ impl VoteRecovery {
 }
 
 impl Inquiry {
-    /// Keeps the highest epoch that this voter has answered.
-    pub fn hear(&mut self, from: ReplicaId, epoch: Epoch) {
+    /// Keeps the highest epoch that this peer has answered.
+    pub fn hear(&mut self, from: Peer, epoch: Epoch) {
         match self.heard.iter_mut().find(|(known, _)| *known == from) {
             Some((_, known)) => *known = epoch.max(*known),
             None => self.heard.push((from, epoch)),
         }
     }
 
-    /// Whether this voter has answered.
-    pub fn has_heard(&self, voter: ReplicaId) -> bool {
+    /// Whether this peer has answered.
+    pub fn has_heard(&self, voter: Peer) -> bool {
         self.heard.iter().any(|(known, _)| *known == voter)
     }
 

@@ -1,7 +1,7 @@
 //! The election state of prospective replicas and candidates: the votes, and the requests for them. (Kafka:
 //! `EpochElection`.)
 
-use crate::ids::ReplicaId;
+use crate::ids::{ReplicaId, ReplicaKey};
 use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::Context;
 use crate::raft::message::VoteRequest;
@@ -30,9 +30,10 @@ pub(in crate::raft) enum Poll {
 }
 
 impl Tally {
-    /// An election among these voters. `own` has voted for itself.
-    pub fn new(voters: &VoterSet, own: ReplicaId) -> Tally {
-        let votes = voters.iter().map(|voter| (voter.key.id, (voter.key.id == own).then_some(Ballot::Granted)));
+    /// An election among these voters. The vote of `own` counts only if it is one of them (R21). Another key with its id is dead.
+    pub fn new(voters: &VoterSet, own: ReplicaKey) -> Tally {
+        let ballot = if voters.contains(own) { Ballot::Granted } else { Ballot::Rejected };
+        let votes = voters.iter().map(|voter| (voter.key.id, (voter.key.id == own.id).then_some(ballot)));
         Tally { votes: votes.collect() }
     }
 
@@ -76,17 +77,8 @@ pub(in crate::raft) fn ask_for_votes(ctx: &mut Context, tally: &Tally, poll: Pol
         if vote.is_some() {
             continue;
         }
-        let request = VoteRequest {
-            epoch: ctx.election.epoch,
-            candidate: Some(ctx.key),
-            voter: ctx.voters().find(id).map(|voter| voter.key),
-            last_epoch: Some(ctx.log.last_epoch()),
-            // The end in memory is safe here. The candidate's own vote is written to the disk after all these records
-            // (R1), and the request waits for that vote (R5). So a candidate that crashes and restarts with a shorter
-            // log has asked no voter yet.
-            last_offset: Some(ctx.log.end()),
-            pre_vote: poll == Poll::PreVote,
-        };
+        let voter = ctx.voters().find(id).map(|voter| voter.key);
+        let request = VoteRequest { voter, pre_vote: poll == Poll::PreVote, ..ctx.vote_request() };
         ctx.send_to_voter(id, SentRequest::Vote, Request::Vote(request));
     }
 }

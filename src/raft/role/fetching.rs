@@ -1,4 +1,4 @@
-//! Sends fetches: to the leader while it answers, otherwise to any bootstrap server. (Kafka:
+//! Sends fetches: to the leader while it answers, otherwise to any voter or bootstrap server. (Kafka:
 //! `maybeSendFetchToBestNode`, `maybeSendFetchToAnyBootstrap`.)
 //!
 //! At most one fetch is unanswered. None is sent until the whole log is durable (R2), because a fetch tells the leader
@@ -53,36 +53,28 @@ fn offset_to_fetch(ctx: &Context) -> Option<Offset> {
     if ctx.calls.is_any_outstanding() || ctx.shutdown.is_closing() || ctx.snapshots.waits_for_disk(ctx.disk_done) {
         return None;
     }
-    // R2 holds for retries, too.
+    if ctx.plants().contains(Plant::ObserverFetchesUnflushed) && !ctx.is_voter() {
+        return Some(ctx.log.end());
+    }
+    // R2 holds for retries, too, and for observers, because the leader may count one as a voter before it knows that.
     let is_durable = ctx.log.flushed() == ctx.log.end();
     let skips_rule = ctx.fetch_is_retry && ctx.plants().contains(Plant::RetryFetchesUnflushed);
     (is_durable || skips_rule).then(|| ctx.log.flushed())
 }
 
-/// Fetches from a random bootstrap server, or the next one that is ready, except `besides`.
+/// Fetches from a random voter or bootstrap server, or the next one that is ready, except `besides`.
 fn send_to_any_bootstrap(ctx: &mut Context, offset: Offset, besides: Option<Peer>) -> bool {
-    let by_endpoint = !ctx.config.bootstrap.is_empty();
-    let count = if by_endpoint { ctx.config.bootstrap.len() } else { ctx.remote_voters().count() };
-    if count == 0 {
+    let voters = ctx.remote_voters().map(|voter| Peer::Replica(voter.key.id));
+    let mut peers = Vec::from_iter(voters.chain(ctx.bootstrap_servers()));
+    if peers.is_empty() {
         return false;
     }
-    let first = ctx.prng.below(count as u64) as usize;
-    for index in (0..count).map(|step| (first + step) % count) {
-        let (peer, to) = if by_endpoint {
-            let endpoint = ctx.config.bootstrap[index].clone();
-            (Peer::Bootstrap(index), Destination { replica: None, endpoint })
-        } else {
-            let Some(voter) = ctx.remote_voters().nth(index) else { continue };
-            let Some(listener) = voter.endpoints.first() else { continue };
-            let endpoint = listener.endpoint.clone();
-            (Peer::Replica(voter.key.id), Destination { replica: Some(voter.key), endpoint })
-        };
-        if ctx.calls.is_ready(peer) && Some(peer) != besides {
-            send(ctx, peer, to, offset);
-            return true;
-        }
-    }
-    false
+    let first = ctx.prng.below(peers.len() as u64) as usize;
+    peers.rotate_left(first);
+    let mut ready = peers.into_iter().filter(|peer| ctx.calls.is_ready(*peer) && Some(*peer) != besides);
+    let Some((peer, to)) = ready.find_map(|peer| Some((peer, ctx.destination(peer)?))) else { return false };
+    send(ctx, peer, to, offset);
+    true
 }
 
 fn send(ctx: &mut Context, peer: Peer, to: Destination, offset: Offset) {

@@ -3,7 +3,7 @@
 //! The leader flushes its log while it replicates it: an append goes to the disk and to the parked fetches in the same
 //! step, and counts for the leader's own log only when it is flushed (R6). The submodules handle the requests:
 //! `fetches` those of replicas, `reads` those of consumers, `loads` both if the records are no longer in memory,
-//! `snapshots` FetchSnapshot, `proposals` those of producers, and `confirms` linearizable reads. This file contains the progress of the replicas,
+//! `snapshots` FetchSnapshot, `changes` those that change the voters, `proposals` those of producers, and `confirms` linearizable reads. This file contains the progress of the replicas,
 //! the high watermark, check-quorum and the heartbeats.
 //!
 //! **Invariants**
@@ -11,6 +11,7 @@
 //! - The high watermark is unknown until it is above the start of the epoch (KAFKA-12619; figure 8 of the paper).
 //! - Every ticket is answered when the leadership ends.
 
+pub(in crate::raft) mod changes;
 pub(in crate::raft) mod confirms;
 pub(in crate::raft) mod fetches;
 pub(in crate::raft) mod loads;
@@ -21,12 +22,13 @@ pub(in crate::raft) mod snapshots;
 use std::cmp::Reverse;
 use std::time::Duration;
 
-use crate::ids::{Offset, ReplicaId, ReplicaKey};
+use crate::ids::{DirectoryId, Offset, ReplicaId, ReplicaKey};
 use crate::plant::Plant;
 use crate::raft::calls::SentRequest;
 use crate::raft::context::{Context, TIMER_MIN};
-use crate::raft::message::BeginQuorumEpochRequest;
+use crate::raft::message::{BeginQuorumEpochRequest, ChangeError};
 use crate::raft::parked::Parked;
+use crate::raft::role::leader::changes::PendingChange;
 use crate::raft::role::leader::confirms::{Confirm, Recognition};
 use crate::raft::role::leader::fetches::ParkedFetch;
 use crate::raft::role::leader::loads::Loads;
@@ -36,7 +38,7 @@ use crate::raft::role::next::{Next, Transition};
 use crate::raft::snapshots::verifying;
 use crate::raft::voters::high_watermark;
 use crate::raft::{LinkId, Note, Progress, Request};
-use crate::record::{BatchBuilder, ControlRecord};
+use crate::record::{BatchBuilder, ControlRecord, VoterRecord};
 use crate::time::{Instant, Now, Timestamp};
 
 /// The state of a leader.
@@ -46,7 +48,8 @@ pub(in crate::raft) struct Leader {
     pub epoch_start: Offset,
     /// Whether `Note::Leads` was emitted.
     pub leads: bool,
-    began: Instant,
+    /// When the leadership began, or the voters last changed.
+    counted_since: Instant,
     replicas: Vec<ReplicaState>,
     check_quorum_deadline: Instant,
     heartbeat_deadline: Instant,
@@ -57,6 +60,7 @@ pub(in crate::raft) struct Leader {
     confirms: Parked<Confirm>,
     proposals: Proposals,
     loads: Loads,
+    change: Option<PendingChange>,
     /// The least offset at which the disk has not returned the records.
     unreadable: Option<Offset>,
     /// A counter that orders confirms and answered fetches for R10.
@@ -70,14 +74,20 @@ pub(in crate::raft) struct Leader {
 struct ReplicaState {
     key: ReplicaKey,
     is_voter: bool,
+    /// The directory in its last request, which the key of a static voter lacks.
+    directory: Option<DirectoryId>,
+    /// The listeners and versions that a static voter has reported.
+    report: Option<VoterRecord>,
     end: Option<Offset>,
     /// The previous end and the new one, after a fetch with a lower end. Either the replica has lost records, or the
     /// fetch is an old one that arrived late.
     went_back: Option<(Offset, Offset)>,
     last_fetch: Option<Now>,
     last_caught_up: Option<Timestamp>,
-    /// The end and the wall clock of the leader at this replica's last fetch.
-    leader_then: Option<(Offset, Timestamp)>,
+    /// The same moment by the monotonic clock.
+    caught_up_at: Option<Instant>,
+    /// The end and the time of the leader at this replica's last fetch.
+    leader_then: Option<(Offset, Now)>,
     /// Whether it has fetched since a majority was last counted for check-quorum.
     counts_for_quorum: bool,
     /// The connection of the last answer to one of its fetches, and the value of `moment` then (R10).
@@ -95,15 +105,23 @@ impl ReplicaState {
         ReplicaState {
             key,
             is_voter: false,
+            directory: None,
+            report: None,
             end: None,
             went_back: None,
             last_fetch: None,
             last_caught_up: None,
+            caught_up_at: None,
             leader_then: None,
             counts_for_quorum: false,
             answered: None,
             recognised: None,
         }
+    }
+
+    /// Whether this is the state of that replica.
+    fn is_of(&self, key: ReplicaKey) -> bool {
+        if self.is_voter { self.key.admits(key) } else { self.key == key }
     }
 
     /// Whether its state is kept: always for a voter, and for an observer until it has not fetched for five minutes.
@@ -122,7 +140,7 @@ impl Leader {
         let leader = Leader {
             epoch_start,
             leads: false,
-            began: ctx.instant(),
+            counted_since: ctx.instant(),
             replicas: ctx.remote_voters().map(|voter| ReplicaState::voter(voter.key)).collect(),
             check_quorum_deadline: ctx.instant() + check_quorum_timeout(ctx),
             heartbeat_deadline: ctx.instant(),
@@ -132,6 +150,7 @@ impl Leader {
             confirms: Parked::default(),
             proposals: Proposals::default(),
             loads: Loads::default(),
+            change: None,
             unreadable: None,
             moment: 0,
             ends: Vec::new(),
@@ -141,15 +160,17 @@ impl Leader {
             voters: ctx.voters().iter().map(|voter| voter.key.id).collect(),
             granting,
         };
-        let batch = BatchBuilder::control(epoch_start, ctx.election.epoch, ctx.now.wall, &[record]);
-        ctx.append(vec![batch]);
+        let records = [vec![record], changes::first_records(ctx)].concat();
+        ctx.append(vec![BatchBuilder::control(epoch_start, ctx.election.epoch, ctx.now.wall, &records)]);
         leader
     }
 
     /// Does what is due: heartbeats, answers that waited long enough, the check that a majority still fetches.
     pub fn poll(&mut self, ctx: &mut Context) -> Next {
         let now = ctx.instant();
-        if ctx.shutdown.is_requested() {
+        self.poll_change(ctx);
+        // R20: a leader that has removed itself serves until that is committed.
+        if ctx.shutdown.is_requested() || !ctx.voters.is_electable(ctx.key, ctx.committed) {
             return Next::Become(Transition::Resigned);
         }
         // A leader whose disk hangs refuses all records once its memory is full. (In Java it stops answering, and its
@@ -191,6 +212,7 @@ impl Leader {
             self.confirms.deadline(),
             self.loads.deadline(),
             self.proposals.deadline(),
+            self.change.as_ref().map(|change| change.deadline),
         ])
     }
 
@@ -230,7 +252,9 @@ impl Leader {
         self.ends.clear();
         self.ends.push((ctx.key, own_end));
         self.ends.extend(self.replicas.iter().filter_map(|replica| Some((replica.key, replica.end?))));
-        let Some(to) = high_watermark(ctx.voters(), &self.ends) else { return };
+        let counts_itself = ctx.plants().contains(Plant::RemovedLeaderCountsItself) && !ctx.is_voter();
+        let voters = if counts_itself { ctx.voters.previous() } else { ctx.voters() };
+        let Some(to) = high_watermark(voters, &self.ends) else { return };
         // KAFKA-12619: records of older epochs are only committed together with a record of this epoch.
         if to <= self.epoch_start && !ctx.plants().contains(Plant::CommitsOlderEpoch) {
             return;
@@ -299,25 +323,25 @@ impl Leader {
             ctx.note(Note::AcknowledgementTakenBack { voter: replica.key.id, from, to });
         }
         let caught_up = match replica.leader_then {
-            _ if end >= ctx.log.end() => Some(ctx.now.wall),
+            _ if end >= ctx.log.end() => Some(ctx.now),
             // The replica has all records that existed at its previous fetch, so it was caught up at that time. (Kafka:
             // `ReplicaState.updateFollowerState`.)
             Some((leader_end, at)) if end >= leader_end => Some(at),
             _ => None,
         };
-        replica.last_caught_up = replica.last_caught_up.max(caught_up);
-        replica.leader_then = Some((ctx.log.end(), ctx.now.wall));
+        replica.last_caught_up = replica.last_caught_up.max(caught_up.map(|at| at.wall));
+        replica.caught_up_at = replica.caught_up_at.max(caught_up.map(|at| at.monotonic));
+        replica.leader_then = Some((ctx.log.end(), ctx.now));
         replica.end = Some(end);
     }
 
     /// The index of this replica's state. A replica that is no voter is added as an observer, and forgotten after five
     /// minutes.
     fn find_or_track(&mut self, ctx: &Context, key: ReplicaKey) -> usize {
-        let is_same = |replica: &ReplicaState| match replica.is_voter {
-            true => replica.key.admits(key),
-            false => replica.key == key,
-        };
+        let by_id = ctx.plants().contains(Plant::DirectoryIdsIgnored);
+        let is_same = |state: &ReplicaState| state.is_of(key) || by_id && state.is_voter && state.key.id == key.id;
         if let Some(index) = self.replicas.iter().position(is_same) {
+            self.replicas[index].directory = key.directory;
             return index;
         }
         self.replicas.retain(|replica| replica.is_kept(ctx.instant()));
@@ -368,6 +392,10 @@ impl Leader {
             self.end_confirms(ctx);
         }
         self.end_fetches(ctx);
+        self.end_change(
+            ctx,
+            ChangeError::NotLeader.because("the leadership has ended, and the change may still be committed"),
+        );
         if !quirks.contains(Plant::WaitingLoadsForgotten) {
             self.end_loads(ctx);
         }
@@ -435,7 +463,7 @@ impl Leader {
         let is_recent = |at: Instant| at + timeout * 2 > now;
         let heard = voters().filter(|voter| voter.last_fetch.is_some_and(|fetch| is_recent(fetch.monotonic))).count();
         let is_followed = heard + usize::from(ctx.is_voter()) >= ctx.voters().majority();
-        assert!(is_followed || is_recent(self.began), "a leader without a majority has not noticed it");
+        assert!(is_followed || is_recent(self.counted_since), "a leader without a majority has not noticed it");
     }
 
     /// Whether check-quorum applies. It does not for a lone voter.

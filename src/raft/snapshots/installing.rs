@@ -16,15 +16,16 @@
 
 use bytes::Bytes;
 
+use crate::ids::Offset;
 use crate::log::snapshot::Snapshot;
 use crate::log::{Cleanup, FileName, ProducerTable, SnapshotFile, SnapshotId, SnapshotOp};
 use crate::plant::Plant;
 use crate::raft::any::SnapshotEffect;
-use crate::raft::context::{Context, learn_control};
+use crate::raft::context::Context;
 use crate::raft::message::SnapshotChunk;
 use crate::raft::snapshots::saving;
 use crate::raft::snapshots::state::{Download, Install, Named};
-use crate::raft::{Note, SnapshotNote, VoterHistory, recovering};
+use crate::raft::{Note, SnapshotNote, recovering};
 
 /// Begins to fetch an offered snapshot. Returns whether the answer has brought the replica further.
 pub(in crate::raft) fn on_offer(ctx: &mut Context, id: SnapshotId) -> Result<bool, &'static str> {
@@ -121,10 +122,8 @@ pub(super) fn try_finish(ctx: &mut Context) -> bool {
     let producers =
         snapshot.state.as_ref().map_or_else(ProducerTable::without_earlier, |state| state.producers.clone());
     ctx.log.replace(id, producers.limit(ctx.config.producers_max));
-    ctx.voters = VoterHistory::new(ctx.config.voters.clone());
-    for (offset, control) in snapshot.placed_controls() {
-        learn_control(&mut ctx.voters, offset, &control);
-    }
+    ctx.voters.truncate(Offset::ZERO);
+    ctx.learn_voters(snapshot.placed_controls());
     (ctx.recovery_point, ctx.bytes_since_recovery_point) = (id.end, 0);
     ctx.applier.skip_to(id.end);
     recovering::on_installed(ctx);

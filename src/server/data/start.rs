@@ -14,6 +14,7 @@ use crate::node::settings::{ServerConfig, ServerSettings};
 use crate::node::{Config, Node, Output};
 use crate::plant::Quirk;
 use crate::prng::Prng;
+use crate::raft::{Features, VoterSettings};
 use crate::record::{ControlRecord, VoterRecord};
 use crate::server::clock::Clock;
 use crate::server::console::{Console, Level};
@@ -133,7 +134,8 @@ pub(in crate::server) fn start_with(
         config.raft.election_timeout = config.raft.election_timeout.saturating_mul(allow_vote::TIMEOUT_FACTOR);
     }
     // Reading the log may take minutes. They must not count for the timers: the node would campaign at once.
-    Ok(Node::start(config, recovered, found, layout, prng, clock.now(), out))
+    let features = Features { found, voters: VoterSettings::default() };
+    Ok(Node::start(config, recovered, features, layout, prng, clock.now(), out))
 }
 
 /// Says why the epoch is large if [`recover`] has made up for a quorum-state that was not among these files.
@@ -382,12 +384,7 @@ pub(in crate::server) fn meta_of(config: &Config, id: DirectoryId) -> MetaProper
 /// A random UUID whose text a shell takes for no flag. (Kafka: `Uuid.randomUuid`.)
 pub(in crate::server) fn random_directory_id() -> Result<DirectoryId, StartError> {
     loop {
-        let mut uuid: [u8; 16] = entropy::bytes().map_err(StartError::Randomness)?;
-        // RFC 4122, 4.4: version 4, variant 1.
-        uuid[6] = (uuid[6] & 0x0f) | 0x40;
-        uuid[8] = (uuid[8] & 0x3f) | 0x80;
-        let id = DirectoryId(uuid);
-        if !id.to_text().starts_with('-') {
+        if let Some(id) = DirectoryId::from_random(entropy::bytes().map_err(StartError::Randomness)?) {
             return Ok(id);
         }
     }

@@ -8,6 +8,7 @@ use crate::check::{Damage, ObservedEvent};
 use crate::log::recovery::Demand;
 use crate::log::{Cleanup, FileOp, QueuedOp, Recovery};
 use crate::node::Node;
+use crate::raft::{Features, VoterSettings};
 use crate::scenario::FaultKind;
 use crate::sim::HostId;
 use crate::sim::host::{Deferred, State, node_config};
@@ -124,7 +125,9 @@ impl World<'_> {
         self.show_start(host, now, &config);
         let outputs = &mut self.outputs;
         let shown = recovered.clone();
-        let node = catch_unwind(AssertUnwindSafe(|| Node::start(config, recovered, found, layout, prng, now, outputs)));
+        let features = Features { found, voters: VoterSettings::default() };
+        let node =
+            catch_unwind(AssertUnwindSafe(|| Node::start(config, recovered, features, layout, prng, now, outputs)));
         match node {
             Err(panic) => return self.node_panicked(host, &panic_message(&*panic)),
             Ok(node) => self.hosts[host.index()].state = State::Up(Box::new(node)),

@@ -193,7 +193,7 @@ impl Leader {
         let Some(key) = fetch.replica else { return };
         self.moment += 1;
         let moment = self.moment;
-        if let Some(replica) = self.replicas.iter_mut().find(|replica| replica.key.admits(key)) {
+        if let Some(replica) = self.replicas.iter_mut().find(|replica| replica.is_of(key)) {
             replica.answered = Some((fetch.link, moment));
         }
     }

@@ -1,0 +1,127 @@
+//! Decides whether synced data is missing (R11), and whether a node may start without it.
+
+use crate::ids::{Epoch, Offset};
+use crate::log::recovery::{Cut, Recovery, RecoveryError};
+use crate::log::{Cleanup, EpochIndex, FileName};
+
+impl Recovery {
+    /// Refuses a log whose first segments were removed by hand. The epoch checkpoint then begins before them. After cleaning it
+    /// does, too, but then a snapshot has their records.
+    pub(super) fn check_beginning(&self) -> Result<(), RecoveryError> {
+        let first = self.texts.checkpoint.as_ref().and_then(|epochs| epochs.entries().first());
+        let start = self.scan.start();
+        let Some(first) = first.filter(|first| first.start < start) else { return Ok(()) };
+        if let Some(search) = &self.search {
+            let was_whole = first.start == Offset::ZERO && start > Offset(1) && self.texts.recovery_point.is_some();
+            if search.found.settings.cleanup == Cleanup::Delete || (search.found.newest.is_some() && !was_whole) {
+                return Ok(());
+            }
+        }
+        let copy = match self.is_only_voter() {
+            true => "",
+            false => {
+                "start this node with an empty log directory, so that it copies the log from another voter. If no voter has \
+                 them, "
+            }
+        };
+        let damaged =
+            self.discarded().first().map_or(String::new(), |damaged| format!(", and {} is damaged", damaged.file));
+        let reason = format!(
+            "expected a log that begins at {}, as leader-epoch-checkpoint does, found {start} in the name of the first \
+             segment{damaged}. If files were moved or compressed, put them back. If they are lost, {copy}delete {}: this node then goes \
+             on with the records from offset {start} on",
+            first.start,
+            FileName::LeaderEpochCheckpoint
+        );
+        Err(RecoveryError { file: FileName::Segment(start), at: 0, reason })
+    }
+
+    /// Decides whether synced data is missing.
+    pub(super) fn judge(&mut self) -> Result<(), RecoveryError> {
+        let (start, end) = (self.scan.start(), self.scan.end());
+        let point = self.texts.recovery_point.unwrap_or(start);
+        let is_missing = end < point;
+        let first_log_cut = self.cuts.len();
+        self.cuts.extend(self.scan.cuts(&self.files));
+        for cut in &mut self.cuts[first_log_cut..] {
+            cut.below_recovery_point = is_missing;
+        }
+        for cut in &mut self.cuts {
+            cut.end = end;
+        }
+        if is_missing && self.cuts.len() == first_log_cut {
+            let last = self.scan.segments.last();
+            self.cuts.push(Cut {
+                file: FileName::Segment(last.map_or(start, |segment| segment.base())),
+                at: last.map_or(0, |segment| segment.bytes()),
+                bytes: 0,
+                end,
+                reason: format!("all records below {point} were durable, but the log ends at {end}"),
+                below_recovery_point: true,
+            });
+        }
+        self.judge_snapshots()?;
+        let is_missing = self.cuts.iter().any(|cut| cut.below_recovery_point) || self.texts.is_evidence_lost;
+        if is_missing && self.is_only_voter() {
+            // Other unreadable files are written again, and do not stop the node.
+            let is_evidence = |cut: &&Cut| matches!(cut.file, FileName::RecoveryPoint | FileName::Recovering);
+            let cut = self.cuts.iter().find(|cut| cut.below_recovery_point);
+            let cut = cut.or_else(|| self.cuts.iter().find(is_evidence));
+            let cut = cut.expect("invariant: missing data has a cut, and lost evidence an unreadable file");
+            // Without this file, recovery treats the end of the log as one that a power loss has left.
+            let evidence = if cut.below_recovery_point { FileName::RecoveryPoint } else { cut.file };
+            let then = match self.newest_snapshot().filter(|newest| newest.id.end > end) {
+                Some(newest) => format!("after snapshot {}, without the damaged segments", newest.id),
+                None => format!("with the records below offset {end}, and removes all others, undamaged ones too"),
+            };
+            let reason = format!(
+                "synced data is missing and no other voter has it: {}. If you delete {evidence}, the node goes on {then}. Copy the \
+                 directory before that",
+                cut.reason
+            );
+            return Err(RecoveryError { file: cut.file, at: cut.at, reason });
+        }
+        self.recovering = match is_missing {
+            true => Some(self.newest_epoch()),
+            false => self.texts.marker,
+        };
+        Ok(())
+    }
+
+    /// Notes a loss that only the snapshots show.
+    fn judge_snapshots(&mut self) -> Result<(), RecoveryError> {
+        let (start, end) = (self.scan.start(), self.scan.end());
+        if let Some((file, reason)) = self.lacks_snapshot().or(self.missing.take()) {
+            if self.is_only_voter() {
+                let reason = format!(
+                    "{reason}. No other voter has them. With kraftbed.log.cleanup=keep and without {}, the node goes on with the \
+                     records from offset {start} on",
+                    FileName::LeaderEpochCheckpoint
+                );
+                return Err(RecoveryError { file, at: 0, reason });
+            }
+            self.cuts.push(Cut { file, at: 0, bytes: 0, end, reason, below_recovery_point: true });
+        }
+        let is_known = self.texts.marker.is_some() || self.cuts.iter().any(|cut| cut.below_recovery_point);
+        if let Some((file, reason)) = self.lacks_covered_records().filter(|_| !is_known) {
+            if self.is_only_voter() {
+                let reason =
+                    format!("{reason}. If you move the file away, the node uses these offsets again for new records");
+                return Err(RecoveryError { file, at: 0, reason });
+            }
+            self.cuts.push(Cut { file, at: 0, bytes: 0, end, reason, below_recovery_point: true });
+        }
+        Ok(())
+    }
+
+    /// The highest epoch that this directory knows. Removed batches do not count: the checksum does not cover their
+    /// epoch, so a flipped bit could produce an epoch that the quorum never reaches. This loses nothing, because an
+    /// epoch is in quorum-state before its first batch is written.
+    fn newest_epoch(&self) -> Epoch {
+        let quorum = self.texts.quorum.as_ref().map(|quorum| quorum.epoch);
+        let checkpoint = self.texts.checkpoint.as_ref().and_then(EpochIndex::last).map(|entry| entry.epoch);
+        let kept = self.scan.epochs.last().map(|entry| entry.epoch);
+        let known = [quorum, checkpoint, self.texts.marker, kept];
+        known.into_iter().flatten().max().unwrap_or(Epoch::ZERO)
+    }
+}

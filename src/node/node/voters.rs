@@ -1,0 +1,167 @@
+//! The node's part in changes of voters. A leader passes a request to its replica. A follower forwards it to the leader, as
+//! Kafka's brokers do, and sends the changes with which its own replica joins.
+//!
+//! **Invariant.** At most one change is on its way to the leader, on a connection of its own.
+
+use bytes::Bytes;
+
+use crate::ids::ReplicaKey;
+use crate::log::Layout;
+use crate::node::Output;
+use crate::node::connection_limiter::RequestSource;
+use crate::node::node::{Awaited, Node, PendingRequest};
+use crate::node::peer::listeners::PAUSE_MIN;
+use crate::node::peer::peers::{AnyBody, Lane};
+use crate::node::serve::describe;
+use crate::node::serve::exchange::Caller;
+use crate::node::wire::voter_changes;
+use crate::protocol::codec::RequestStart;
+use crate::protocol::later::LaterApi;
+use crate::protocol::{Api, ConnectionId, errors, schema};
+use crate::raft::message::{ChangeError, ChangeOutcome, VoterChange};
+use crate::raft::{CallError, Destination, Ticket, VoterEffect, VoterInput, VoterNote};
+use crate::time::{Instant, Now};
+
+/// The changes that a node sends to its leader.
+#[derive(Debug, Default)]
+pub(super) struct SentChanges {
+    /// The end of the wait for the leader's answer, and the ticket of the request if it is forwarded.
+    open: Option<(Instant, Option<Ticket>)>,
+    /// The leader's answer, or the reason why there is none.
+    pub answer: Option<Result<ChangeOutcome, CallError>>,
+    /// The last change that the replica wanted, and when it may be repeated.
+    own: Option<(VoterChange, Instant)>,
+}
+
+impl SentChanges {
+    /// When the wait for an answer ends, or else when the node's own change is repeated.
+    pub fn deadline(&self) -> Option<Instant> {
+        self.open.map(|(deadline, _)| deadline).or(self.own.as_ref().map(|(_, again)| *again))
+    }
+}
+
+impl Node {
+    /// The events about voters since the last call. [`Output`] is released, and gets no variant for them.
+    pub(crate) fn take_voter_notes(&mut self) -> Vec<VoterNote> {
+        std::mem::take(&mut self.voter_notes)
+    }
+
+    /// Handles AddRaftVoter, RemoveRaftVoter or UpdateFeatures.
+    pub(super) fn on_voter_change(
+        &mut self,
+        now: Now,
+        connection: ConnectionId,
+        frame: &Bytes,
+        (api, RequestStart { version, correlation, .. }): (LaterApi, RequestStart),
+        out: &mut Vec<Output>,
+    ) {
+        let asked = match voter_changes::read_request(api, version, frame, &self.names) {
+            Ok(asked) => asked,
+            Err(error) => return self.hang_up(connection, frame, &format!("{api}, {error}"), out),
+        };
+        let (slot, listener) = self.inbound.open_slot(connection, frame);
+        // `Api` is released, so this request counts as an UpdateRaftVoter where one must be named.
+        let caller = Caller { connection, slot, listener, api: Api::UpdateRaftVoter, version, correlation };
+        if self.inbound.admits(connection, RequestSource::Stranger, frame, out) {
+            let ticket = self.next_ticket;
+            self.await_answer(PendingRequest { caller, response: Awaited::Change(api), since: now.monotonic });
+            match (asked, self.leader_to_ask()) {
+                (Err(refusal), _) => self.on_outcome(now, ticket, &refusal, out),
+                (Ok(change), None) => self.inbox.push_back(VoterInput::Request { ticket, change }.into()),
+                (Ok(_), Some(_)) if self.sent_changes.open.is_some() => {
+                    let refusal = ChangeError::TimedOut.because("another change of voters is under way");
+                    self.on_outcome(now, ticket, &refusal, out);
+                }
+                (Ok(change), Some(leader)) => self.send_change(now, leader, change, Some(ticket), out),
+            }
+        }
+        self.hold_or_resume(connection, out);
+    }
+
+    /// Passes an UpdateRaftVoter that has passed the node's checks to the replica. Returns false if voters never change.
+    pub(super) fn on_voter_update(&mut self, now: Now, caller: Caller, frame: &Bytes) -> bool {
+        let asked = self.context(now, caller).decode(&schema::UPDATE_RAFT_VOTER_REQUEST, frame).ok();
+        let change = asked.as_ref().and_then(voter_changes::update_of);
+        let Some(change) = change.filter(|_| self.replica.kraft_versions().is_some()) else { return false };
+        self.inbox.push_back(VoterInput::Request { ticket: self.next_ticket, change }.into());
+        self.await_answer(PendingRequest { caller, response: Awaited::Update, since: now.monotonic });
+        true
+    }
+
+    pub(super) fn carry_out_for_voters(&mut self, now: Now, effect: VoterEffect, out: &mut Vec<Output>) {
+        match effect {
+            VoterEffect::Probe { to, call } => {
+                let outcome = self.peers.send_any(to, AnyBody::Probe(call), &self.names, out);
+                self.receive(now, outcome);
+            }
+            VoterEffect::Answer { ticket, outcome } => self.on_outcome(now, ticket, &outcome, out),
+            VoterEffect::ReplaceKey { seq, meta, former } => {
+                self.file_ops.extend(Layout::replace_key(&meta, &former));
+                self.queue_file_ops(seq, out);
+            }
+            VoterEffect::Note(note) => self.voter_notes.push(note),
+        }
+    }
+
+    /// Ends the change that is on its way to the leader, and sends the one that the replica wants, if it is due.
+    pub(super) fn exchange_changes(&mut self, now: Now, out: &mut Vec<Output>) {
+        let has_answer = self.sent_changes.answer.is_some();
+        if let Some((_, ticket)) = self.sent_changes.open.take_if(|(until, _)| has_answer || *until <= now.monotonic) {
+            self.peers.leave(Lane::Changes, out);
+            let outcome = match self.sent_changes.answer.take() {
+                Some(Ok(outcome)) => outcome,
+                Some(Err(CallError::Unsupported)) => {
+                    ChangeError::UnsupportedVersion.because("the leader's version does not have this request")
+                }
+                _ => ChangeError::TimedOut.because("the leader has not answered, but may still make the change"),
+            };
+            match ticket {
+                Some(ticket) => self.on_outcome(now, ticket, &outcome, out),
+                None if outcome.error == errors::NONE => {}
+                None => {
+                    self.voter_notes.push(VoterNote::JoinRefused { error: outcome.error, message: outcome.message })
+                }
+            }
+        }
+        let wanted = self.replica.wanted_change().and_then(|change| Some((change, self.leader_to_ask()?)));
+        let Some((change, leader)) = wanted else { return self.sent_changes.own = None };
+        let is_early = |(last, again): &(VoterChange, Instant)| *last == change && now.monotonic < *again;
+        if self.sent_changes.open.is_none() && !self.sent_changes.own.as_ref().is_some_and(is_early) {
+            let again = now.monotonic + self.config.raft.fetch_timeout.max(PAUSE_MIN);
+            self.sent_changes.own = Some((change.clone(), again));
+            self.voter_notes.push(VoterNote::Joining { change: change.clone() });
+            self.send_change(now, leader, change, None, out);
+        }
+    }
+
+    /// The leader, if it is another node with a known endpoint.
+    fn leader_to_ask(&self) -> Option<Destination> {
+        let published = self.replica.published();
+        let leader = published.leader.filter(|leader| *leader != self.config.raft.id)?;
+        Some(Destination { replica: Some(ReplicaKey::of(leader)), endpoint: published.leader_endpoint?.clone() })
+    }
+
+    fn send_change(
+        &mut self,
+        now: Now,
+        to: Destination,
+        change: VoterChange,
+        ticket: Option<Ticket>,
+        out: &mut Vec<Output>,
+    ) {
+        // The leader itself waits for a request timeout.
+        self.sent_changes.open = Some((now.monotonic + 2 * self.config.raft.request_timeout, ticket));
+        let outcome = self.peers.send_any(to, AnyBody::Change(change), &self.names, out);
+        self.receive(now, outcome);
+    }
+
+    fn on_outcome(&mut self, now: Now, ticket: Ticket, outcome: &ChangeOutcome, out: &mut Vec<Output>) {
+        let PendingRequest { caller, response, .. } = self.take_waiting(ticket);
+        let Awaited::Change(api) = response else {
+            let reply = describe::voter_updated(&self.context(now, caller), outcome.error);
+            return self.reply(caller, reply, out);
+        };
+        let frame = voter_changes::write_response(api, caller.version, caller.correlation, outcome);
+        self.reply_later(api, caller, frame, voter_changes::error_of(api, outcome), out);
+    }
+}

@@ -1,0 +1,129 @@
+//! A replica's own place among voters that change (KIP-853): its key, and the change that makes it a voter.
+//!
+//! | file | job |
+//! |---|---|
+//! | `voters` | the voter sets in the log; the last one is in force (R18) |
+//! | `role/leader/changes` | the leader adds, removes and updates voters, and upgrades `kraft.version` (R19) |
+//! | `recovering` | decides when a key must be given up (R24) |
+//!
+//! **Why a removed voter campaigns** until it knows that its removal is committed (R21): (1) A of the voters A and B removes
+//! itself, and restarts before B has fetched that record; (2) B needs A's vote, but A's log is longer; (3) if A does not campaign,
+//! no node is ever elected. The script `a_removed_leader_campaigns_until_its_removal_is_committed` replays it.
+
+pub(super) mod state;
+
+use crate::ids::DirectoryId;
+use crate::log::{DiskSeq, FoundSnapshots, Recovered};
+use crate::plant::Plant;
+use crate::raft::calls::{Peer, SentRequest};
+use crate::raft::context::Context;
+use crate::raft::message::{VoteRequest, VoterChange};
+use crate::raft::role::Role;
+use crate::raft::{Config, KRAFT_VERSIONS, Request, VoterEffect, VoterHistory, VoterNote};
+
+/// The voters of a recovered directory: those of the log, the snapshot, the bootstrap checkpoint or the configuration (R18).
+pub(crate) fn voters_found<'a>(
+    config: &Config,
+    recovered: &Recovered,
+    found: impl Into<Option<&'a FoundSnapshots>>,
+) -> VoterHistory {
+    let bootstrap = found.into().map_or(&[][..], |found| &found.bootstrap);
+    let mut voters = VoterHistory::begin(config.voters.clone(), bootstrap, config.listeners.first());
+    recovered.controls.iter().for_each(|(offset, control)| voters.learn(*offset, control));
+    voters
+}
+
+/// Follows the voters at the end of a step, and notes a change of their keys or their version.
+pub(super) fn follow_voters(role: &Role, ctx: &mut Context) {
+    if ctx.membership.settings.is_none() {
+        return;
+    }
+    if !ctx.membership.former.is_empty() {
+        follow_replacement(role, ctx);
+    }
+    if !std::mem::take(&mut ctx.membership.has_news) {
+        return;
+    }
+    if ctx.plants().contains(Plant::VoterJumpRefused) {
+        assert!(ctx.voters.last().is_near(ctx.voters.previous()), "the last two voter sets share no majority");
+    }
+    ctx.membership.is_outdated = ctx.voters().is_outdated(ctx.key, &ctx.config.listeners, KRAFT_VERSIONS);
+    let (voters, kraft_version) = (Vec::from_iter(ctx.voters().keys()), ctx.voters.kraft_version());
+    let now = (kraft_version > 0).then(|| voters.clone());
+    if std::mem::replace(&mut ctx.membership.noted, now) != ctx.membership.noted {
+        ctx.note_voters(VoterNote::Changed { voters, kraft_version, offset: ctx.voters.last_offset() });
+    }
+}
+
+/// A replica replaces a former key of its own that the leader's voters name, until the new key is a committed voter.
+fn follow_replacement(role: &Role, ctx: &mut Context) {
+    let named = ctx.voters().find(ctx.key.id).and_then(|voter| voter.key.directory);
+    let is_current = matches!(role, Role::Follower(follower) if follower.is_caught_up);
+    ctx.membership.is_replacing |= is_current && named.is_some_and(|named| ctx.membership.former.contains(&named));
+    ctx.membership.is_replacing &= !ctx.voters.at(ctx.committed).contains(ctx.key);
+}
+
+/// The next change that makes this observer a voter, if it joins by itself: first a voter with its id goes. (Kafka:
+/// `KafkaRaftClient.pollFollowerAsObserver`.)
+pub(super) fn wanted_change(role: &Role, ctx: &Context) -> Option<VoterChange> {
+    let joins = ctx.membership.is_replacing || ctx.membership.settings?.auto_join;
+    if !joins || !ctx.may_become_voter() || ctx.voters.kraft_version() == 0 || ctx.is_voter() {
+        return None;
+    }
+    let is_current = matches!(role, Role::Follower(follower) if follower.is_caught_up && !follower.leader_resigned);
+    if !is_current || ctx.vote_recovery.withholds_vote() || ctx.shutdown.is_requested() {
+        return None;
+    }
+    Some(match ctx.voters().find(ctx.key.id) {
+        Some(voter) => VoterChange::Remove { key: voter.key },
+        None => VoterChange::Add { key: ctx.key, listeners: ctx.config.listeners.clone(), waits_for_commit: false },
+    })
+}
+
+/// R24: gives up a key that may have forgotten its votes and acknowledgements. No frame leaves before the new one is durable.
+/// Returns false if the key is pinned, and the replica may not go on with it.
+pub(super) fn take_new_key(ctx: &mut Context) -> bool {
+    let Some(settings) = ctx.membership.settings else { return true };
+    if settings.is_key_pinned && ctx.config.voters.is_empty() {
+        ctx.note_voters(VoterNote::NeedsNewKey);
+        return false;
+    }
+    if settings.is_key_pinned || ctx.plants().contains(Plant::EmptiedVoterKeepsKey) {
+        return true;
+    }
+    let (former, membership) = (ctx.key, &mut ctx.membership);
+    membership.former.insert(0, membership.meta.directory_id);
+    membership.former.truncate(FORMER_KEYS_MAX);
+    membership.meta.directory_id = loop {
+        let bits = u128::from(ctx.prng.word()) << 64 | u128::from(ctx.prng.word());
+        if let Some(id) = DirectoryId::from_random(bits.to_be_bytes()) {
+            break id;
+        }
+    };
+    ctx.key.directory = Some(membership.meta.directory_id);
+    let (meta, formers) = (membership.meta.clone(), membership.former.clone());
+    ctx.disk_seq += 1;
+    ctx.emit(VoterEffect::ReplaceKey { seq: DiskSeq(ctx.disk_seq), meta, former: formers });
+    ctx.frames_wait_for = DiskSeq(ctx.disk_seq);
+    ctx.gate.close_until(ctx.frames_wait_for);
+    ctx.note_voters(VoterNote::NewKey { former, key: ctx.key });
+    true
+}
+
+/// R23: this peer is in an earlier epoch. A Fetch never raises an epoch, and a leader calls only its voters. So a replica that
+/// may not campaign tells its epoch with a pre-vote, if that lasts for a fetch timeout. Returns whether it has.
+pub(super) fn on_peer_behind(ctx: &mut Context, peer: Peer) -> bool {
+    let now = ctx.instant();
+    if ctx.membership.settings.is_none() || ctx.may_campaign() || ctx.snapshots.download().is_some() {
+        return false;
+    }
+    let is_due = now.since(*ctx.membership.ahead_since.get_or_insert(now)) >= ctx.fetch_timeout();
+    let Some(to) = ctx.destination(peer).filter(|_| is_due) else { return false };
+    ctx.membership.ahead_since = None;
+    let request = VoteRequest { voter: to.replica, ..ctx.vote_request() };
+    ctx.send(peer, to, SentRequest::Notice, Request::Vote(request));
+    true
+}
+
+/// A crash can interrupt the taking of a key, so the key that the voters name need not be the last one.
+const FORMER_KEYS_MAX: usize = 8;

@@ -1,0 +1,63 @@
+//! The state of a replica's own membership. Only `membership.rs` changes it, except that a change of the log sets `has_news`.
+
+use crate::ids::{DirectoryId, ReplicaKey};
+use crate::log::{FoundSnapshots, MetaProperties};
+use crate::time::Instant;
+
+/// The parts of a start that the released entry points lack.
+#[derive(Clone, Debug)]
+pub(crate) struct Features {
+    pub found: FoundSnapshots,
+    pub voters: VoterSettings,
+}
+
+/// How a node takes part in changes of voters.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct VoterSettings {
+    /// False for a broker, which never votes.
+    pub can_vote: bool,
+    /// Whether an observer asks to become a voter. (`controller.quorum.auto.join.enable`.)
+    pub auto_join: bool,
+    /// Whether the user has chosen the directory id, so that the node takes no other one. (`--replica-directory-id`.)
+    pub is_key_pinned: bool,
+}
+
+#[derive(Debug)]
+pub(in crate::raft) struct Membership {
+    /// `None` in a replica from a released entry point, which changes neither voters nor its key.
+    pub settings: Option<VoterSettings>,
+    /// Whether the voters may have changed in this step.
+    pub has_news: bool,
+    /// Whether the voters have this replica with other listeners or versions than its own.
+    pub is_outdated: bool,
+    /// Since when peers answer that they do not know this replica's epoch.
+    pub ahead_since: Option<Instant>,
+    pub(super) meta: MetaProperties,
+    /// The directory ids that this replica has given up, the last one first.
+    pub(super) former: Vec<DirectoryId>,
+    pub(super) is_replacing: bool,
+    /// The keys in the last note; `None` at `kraft.version` 0.
+    pub(super) noted: Option<Vec<ReplicaKey>>,
+}
+
+impl Default for VoterSettings {
+    fn default() -> VoterSettings {
+        VoterSettings { can_vote: true, auto_join: false, is_key_pinned: false }
+    }
+}
+
+impl Membership {
+    /// The state at the start of a replica.
+    pub fn new(meta: MetaProperties, features: Option<&Features>) -> Membership {
+        Membership {
+            settings: features.map(|features| features.voters),
+            has_news: true,
+            is_outdated: false,
+            ahead_since: None,
+            meta,
+            former: features.map(|features| features.found.former_directories.clone()).unwrap_or_default(),
+            is_replacing: false,
+            noted: None,
+        }
+    }
+}
