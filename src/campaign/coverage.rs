@@ -9,7 +9,7 @@
 use std::collections::BTreeSet;
 
 use crate::campaign::library::Named;
-use crate::campaign::marks::{DEMANDED, DEMANDED_WITH_CLEANING, RARE};
+use crate::campaign::marks::{DEMANDED, DEMANDED_WITH_CLEANING, DEMANDED_WITH_OPERATOR, RARE};
 use crate::campaign::sweep::{Sweep, SweepSettings, full_plan_of};
 use crate::check::{self, ExercisedBy};
 use crate::client::workload::Acks;
@@ -63,7 +63,9 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
             let is_examined = !is_waived(&first.waive, "answers_are_right") && !first.workload.is_empty();
             if has_all && is_examined && drawn.iter().any(|plan| fills_files_and_memory(plan)) {
                 let of_cleaning = if drawn.iter().any(cleans_often) { DEMANDED_WITH_CLEANING } else { &[] };
-                let groups = DEMANDED.iter().chain(of_cleaning);
+                let has_operator = drawn.iter().any(|plan| plan.later().operator.is_some());
+                let groups =
+                    DEMANDED.iter().chain(of_cleaning).chain(DEMANDED_WITH_OPERATOR.iter().filter(|_| has_operator));
                 expected
                     .extend(groups.flat_map(|(group, names)| names.iter().map(move |name| format!("{group}:{name}"))));
             }

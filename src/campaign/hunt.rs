@@ -1,10 +1,12 @@
 //! Plants every known bug in turn, and shows in how many seeds, and by which property, each is caught.
 
 use std::sync::atomic::AtomicBool;
+use std::time::Duration;
 
 use crate::campaign::library::Named;
 use crate::campaign::sweep::{Failure, SweepSettings, run_sweep};
 use crate::plant::{Plant, Plants};
+use crate::scenario::quorum_keys::OperatorKeys;
 use crate::scenario::snapshot_keys::SnapshotKeys;
 
 pub use crate::compat::campaign::hunt::*;
@@ -82,8 +84,11 @@ fn hunt_one(options: &HuntOptions, named: &Named, plant: Plant, interrupted: &At
     }
     let plants = Plants::NONE.and(plant);
     let mut standard = options.standard.clone();
-    // By itself, that scenario takes no snapshot.
-    standard.scenario.snapshots = named.scenario.draw_full(1, "").later().snapshots.are_set().then(SnapshotKeys::small);
+    // By itself, that scenario takes no snapshot and changes no voters.
+    let plan = named.scenario.draw_full(1, "");
+    standard.scenario.snapshots = plan.later().snapshots.are_set().then(SnapshotKeys::small);
+    let operator = OperatorKeys { pause: Duration::from_secs(1) };
+    standard.scenario.operator = plan.later().may_change_voters(&plan).then_some(operator);
     let standard = swept(sweep_of(standard, 1, options.standard_seeds, plants, options.jobs));
     if (is_partial || standard.partial) && caught.is_none() {
         return None;

@@ -223,7 +223,7 @@ impl Library {
         self.files()?.iter().map(File::load).collect()
     }
 
-    /// Every scenario but the planted ones and those for other cores, by path.
+    /// Every scenario but the planted ones, the mistakes and those for other cores, by path.
     pub fn sound(&self) -> Result<Vec<Named>, LoadError> {
         load_sound(&self.root, &self.files()?)
     }
@@ -272,12 +272,12 @@ impl File {
     }
 }
 
-/// The scenarios of a folder, except those in a folder `planted` or `cores` below it. If the folder itself has such a name, all
-/// of them.
+/// The scenarios of a folder, except those in a folder `planted`, `cores` or `mistakes` below it. If the folder itself has
+/// such a name, all of them.
 fn load_sound(folder: &Path, files: &[File]) -> Result<Vec<Named>, LoadError> {
     let is_special = |file: &&File| {
         let below = file.path.strip_prefix(folder).unwrap_or(&file.path);
-        below.components().any(|part| part.as_os_str() == PLANTED || part.as_os_str() == CORES)
+        below.components().any(|part| [PLANTED, CORES, MISTAKES].iter().any(|name| part.as_os_str() == *name))
     };
     files.iter().filter(|file| !is_special(file)).map(File::load).collect()
 }
@@ -364,6 +364,9 @@ const PLANTED: &str = "planted";
 
 /// The folder of scenarios that show findings of other cores.
 const CORES: &str = "cores";
+
+/// The folder of scenarios in which an operator makes a mistake.
+const MISTAKES: &str = "mistakes";
 
 /// The folder of scenarios in a repository.
 const FOLDER: &str = "scenarios";

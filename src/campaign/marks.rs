@@ -110,6 +110,10 @@ pub(crate) const DEMANDED_WITH_CLEANING: &[(&str, &[&str])] = &[
     ("stopped_in", &["cleaning", "download", "install", "snapshot"]),
 ];
 
+/// Marks that such a sweep must also reach if an operator changes voters.
+pub(crate) const DEMANDED_WITH_OPERATOR: &[(&str, &[&str])] =
+    &[("voters", &["added", "leader_removed", "new_key", "removed"])];
+
 /// Marks that sweeps reach seldom or never, each with the reason.
 pub const RARE: &[(&str, &str)] = &[
     ("note:new_voter", "a voter must lose its disk before the first election"),

@@ -13,13 +13,16 @@ use std::ops::{Deref, DerefMut};
 use crate::plain;
 use crate::scenario::describe::write_line;
 use crate::scenario::error::ScenarioError;
-use crate::scenario::json::Value;
+use crate::scenario::json::{Shape, Value};
+use crate::scenario::keys;
 use crate::scenario::plan::{Decisions, Plan};
 use crate::scenario::power_loss::PowerLoss;
+use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
 use crate::scenario::reader::{Object, Reader};
 use crate::scenario::snapshot_keys::SnapshotKeys;
 use crate::scenario::text::show_duration;
 use crate::scenario::upgrade::Upgrade;
+use crate::scenario::voter_step::VoterStep;
 
 /// The plan of one run, with every key of its scenario.
 ///
@@ -46,6 +49,8 @@ pub(crate) struct LaterKeys {
     /// [`Scenario::draw_full`](super::Scenario::draw_full) sets it, together with the cores.
     pub upgrade: Option<Upgrade>,
     pub snapshots: SnapshotKeys,
+    pub quorum: QuorumKeys,
+    pub operator: Option<OperatorKeys>,
 }
 
 impl FullPlan {
@@ -115,7 +120,32 @@ impl LaterKeys {
         let power_loss = scenario.get("power_loss").map(|node| PowerLoss::read(reader, &node)).transpose()?;
         let settings = scenario.get("settings").map(|node| reader.open_object(&node)).transpose()?;
         let snapshots = settings.map(|settings| SnapshotKeys::read(reader, &settings)).transpose()?.unwrap_or_default();
-        Ok(LaterKeys { power_loss: power_loss.unwrap_or_default(), upgrade: None, snapshots })
+        let (quorum, operator) = (QuorumKeys::read(reader, scenario)?, OperatorKeys::read(reader, scenario)?);
+        Ok(LaterKeys { power_loss: power_loss.unwrap_or_default(), upgrade: None, snapshots, quorum, operator })
+    }
+
+    /// Whether the quorum is dynamic, or the operator or a step may ask for a change.
+    pub(crate) fn may_change_voters(&self, plan: &Plan) -> bool {
+        self.quorum.is_dynamic || self.operator.is_some() || VoterStep::is_in(plan)
+    }
+
+    /// Keys about snapshots and voters that are nearer to their defaults, the nearest first.
+    pub(crate) fn simpler(&self) -> Vec<LaterKeys> {
+        let with = |quorum, operator| LaterKeys { quorum, operator, ..self.clone() };
+        let of_voters = [
+            with(QuorumKeys::default(), None),
+            with(self.quorum, None),
+            with(QuorumKeys { auto_join: false, ..self.quorum }, self.operator),
+            with(QuorumKeys { founders_ask: false, ..self.quorum }, self.operator),
+        ];
+        let of_snapshots =
+            self.snapshots.simpler().into_iter().map(|snapshots| LaterKeys { snapshots, ..self.clone() });
+        of_snapshots.chain(of_voters).filter(|other| other != self).collect()
+    }
+
+    /// Makes the quorum static, without an operator.
+    pub(crate) fn keep_voters_fixed(&mut self) {
+        (self.quorum, self.operator) = Default::default();
     }
 
     /// Whether this plan came from a scenario with later keys, and these are not its keys.
@@ -135,12 +165,21 @@ impl LaterKeys {
 
     /// A scenario with these keys after those of its plan, but before the long list of decisions.
     fn after(&self, mut members: Vec<(&'static str, Value)>) -> Value {
-        if self.snapshots.are_set() {
-            let place =
-                members.iter().rposition(|(name, _)| ["voters", "observers"].contains(name)).map_or(0, |at| at + 1);
-            let has_settings = members.get(place).is_some_and(|(name, _)| *name == "settings");
-            let settings = if has_settings { members.remove(place).1 } else { Value::object([]) };
-            members.insert(place, ("settings", settings.with_members(self.snapshots.members())));
+        if let Some((key, value)) = self.quorum.member() {
+            let (place, value) = take(&mut members, key, value);
+            members.insert(place, (key, value));
+        }
+        let added: Vec<_> = self.snapshots.members().into_iter().chain(self.quorum.settings()).collect();
+        if !added.is_empty() {
+            let (place, settings) = take(&mut members, "settings", Value::object([]));
+            members.insert(place, ("settings", settings.with_members(added)));
+        }
+        if let Some(operator) = self.operator {
+            let (place, mut workload) = take(&mut members, "workload", Value::list([]));
+            if let Shape::List(groups) = &mut workload.shape {
+                groups.push(operator.to_value());
+            }
+            members.insert(place, ("workload", workload));
         }
         let place = members.iter().position(|(name, _)| *name == "decisions").unwrap_or(members.len());
         members.splice(place..place, self.members());
@@ -182,11 +221,31 @@ impl fmt::Display for FullPlan {
             let keys: Vec<String> = self.later.snapshots.members().into_iter().map(words).collect();
             write_line(f, "snapshots", &keys.join(", "))?;
         }
+        let QuorumKeys { is_dynamic, auto_join, founders_ask } = self.later.quorum;
+        if self.later.may_change_voters(self) {
+            let operator =
+                self.later.operator.map(|it| format!("an operator who acts every {}", show_duration(it.pause)));
+            let words = [
+                Some(if is_dynamic { "dynamic" } else { "static at first" }),
+                founders_ask.then_some("formatted without --new-voter"),
+                auto_join.then_some("auto join"),
+                operator.as_deref(),
+            ];
+            write_line(f, "quorum", &words.into_iter().flatten().collect::<Vec<_>>().join(", "))?;
+        }
         if self.later.power_loss == PowerLoss::Ordered {
             writeln!(f, "{:<10}a power loss keeps metadata in order", "disks")?;
         }
         Ok(())
     }
+}
+
+/// Removes the value of a key, or takes an empty one. Returns the place for it, behind the keys that come before it.
+fn take(members: &mut Vec<(&'static str, Value)>, key: &str, empty: Value) -> (usize, Value) {
+    let before = &keys::SCENARIO[..keys::SCENARIO.iter().position(|known| *known == key).unwrap_or(0)];
+    let place = members.iter().take_while(|(name, _)| before.contains(name)).count();
+    let is_there = members.get(place).is_some_and(|(name, _)| *name == key);
+    (place, if is_there { members.remove(place).1 } else { empty })
 }
 
 /// Why a plan that lacks its later keys is not run.

@@ -7,6 +7,7 @@ use crate::client::work::{Kind, Reads};
 use crate::client::workload::Acks;
 use crate::scenario::fault::{AnyFault, Family, FaultKind};
 use crate::scenario::plan::Moment;
+use crate::scenario::quorum_keys::{AUTO_JOIN, NEW_VOTERS};
 use crate::scenario::settings::SETTINGS;
 use crate::scenario::snapshot_keys;
 
@@ -18,6 +19,7 @@ pub const SCENARIO: &[&str] = &[
     "seed",
     "voters",
     "observers",
+    "quorum",
     "core",
     "core_settings",
     "upgrade",
@@ -59,13 +61,14 @@ pub const CONDITION: &[&str] = &[
     "high_watermark_ahead_of",
     "log_start_over",
     "log_start_ahead_of",
+    "voters",
     "leader",
     "elapsed",
     "on",
     "at_most",
 ];
 
-/// The actions of `do`. `heal` may stand alone as a string. The faults from `slow_sync` to `reorder` are those of
+/// The actions of `do`. `heal` and `upgrade` may stand alone as strings. The faults from `slow_sync` to `reorder` are those of
 /// [`crate::scenario::impairment`].
 pub const ACTIONS: &[&str] = &[
     "crash",
@@ -91,12 +94,16 @@ pub const ACTIONS: &[&str] = &[
     "drop",
     "duplicate",
     "reorder",
+    "add_voter",
+    "remove_voter",
+    "upgrade",
+    "reformat",
     "heal",
     "one_of",
 ];
 
 /// Keys that may stand beside the name of an action.
-pub const ACTION_OPTIONS: &[&str] = &["within", "by", "odds", "during", "lasting"];
+pub const ACTION_OPTIONS: &[&str] = &["within", "by", "odds", "during", "lasting", "refused", "with", "controllers"];
 
 /// The values of `during` that name no file operation.
 pub const MOMENTS: &[(&str, Moment)] = &[("sync", Moment::Sync), ("recovery", Moment::Recovery)];
@@ -156,7 +163,7 @@ pub fn stream_shape(name: &str) -> String {
 
 /// The keys of `settings`.
 pub fn settings() -> Vec<&'static str> {
-    SETTINGS.iter().map(|setting| setting.name).chain(snapshot_keys::NAMES).collect()
+    SETTINGS.iter().map(|setting| setting.name).chain(snapshot_keys::NAMES).chain([AUTO_JOIN, NEW_VOTERS]).collect()
 }
 
 /// The keys of `faults`.

@@ -31,6 +31,7 @@ pub mod keys;
 pub(crate) mod log_start;
 pub mod plan;
 pub(crate) mod power_loss;
+pub(crate) mod quorum_keys;
 pub mod reader;
 pub mod scenario;
 pub mod settings;
@@ -39,6 +40,9 @@ pub mod steps;
 pub mod swarm;
 pub mod text;
 pub(crate) mod upgrade;
+mod voter_rules;
+pub(crate) mod voter_step;
+mod workload;
 pub mod write;
 
 pub use error::{ScenarioError, nearest};

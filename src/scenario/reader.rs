@@ -308,6 +308,16 @@ impl<'a> Reader<'a> {
     }
 }
 
+/// The value of a key that has a default.
+pub(super) fn optional<'a, T>(
+    object: &Object<'a>,
+    name: &str,
+    default: T,
+    read: impl FnOnce(&Node<'a>) -> Result<T, ScenarioError>,
+) -> Result<T, ScenarioError> {
+    object.get(name).map_or(Ok(default), |node| read(&node))
+}
+
 fn nanos_within(node: &Node<'_>, least: u64, most: u64) -> Option<(u64, u64)> {
     node.as_text().and_then(parse_nanos).filter(|(nanos, _)| (least..=most).contains(nanos))
 }

@@ -3,8 +3,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use crate::client::work::{Kind, Reads};
-use crate::client::workload::Acks;
 use crate::digest::Digest;
 use crate::plant::{Plant, Plants};
 use crate::scenario::core_settings;
@@ -14,14 +12,19 @@ use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::full_plan::{COVERS_WITHIN, FullPlan, LaterKeys};
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
-use crate::scenario::plan::{Decisions, DefaultDraw, Expect, Plan, Settings, Work};
+use crate::scenario::plan::{Decisions, DefaultDraw, Expect, Plan, Settings};
 use crate::scenario::power_loss::PowerLoss;
-use crate::scenario::reader::{DAY, Node, Object, Reader};
+use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
+use crate::scenario::reader::{DAY, Node, Object, Reader, optional};
 use crate::scenario::settings::{SETTINGS, Unit};
 use crate::scenario::snapshot_keys::SnapshotKeys;
 use crate::scenario::steps::ScriptReader;
 use crate::scenario::swarm::{ClusterTraits, faults};
 use crate::scenario::upgrade::{Upgrade, WrittenUpgrade};
+use crate::scenario::voter_rules;
+use crate::scenario::workload::read_workload;
+
+pub use crate::scenario::workload::{CLIENTS_MAX, OPERATIONS_MAX, VALUE_BYTES_MAX};
 
 /// A scenario that was read and checked. Ranges are still ranges; [`Scenario::draw`] settles them.
 ///
@@ -55,6 +58,8 @@ pub struct Scenario {
     power_loss: Option<PowerLoss>,
     /// The keys that count instead of those of the text.
     pub(crate) snapshots: Option<SnapshotKeys>,
+    /// The operator of a dynamic quorum that counts instead of the quorum of the text.
+    pub(crate) operator: Option<OperatorKeys>,
 }
 
 impl Scenario {
@@ -94,6 +99,7 @@ impl Scenario {
             waived: Vec::new(),
             power_loss: None,
             snapshots: None,
+            operator: None,
         })
     }
 
@@ -150,6 +156,8 @@ impl Scenario {
     fn overridden(&self, mut later: LaterKeys) -> LaterKeys {
         later.power_loss = self.power_loss.unwrap_or(later.power_loss);
         later.snapshots = self.snapshots.unwrap_or(later.snapshots);
+        later.quorum.is_dynamic |= self.operator.is_some();
+        later.operator = self.operator.or(later.operator);
         later
     }
 
@@ -298,7 +306,9 @@ fn read(reader: &Reader<'_>, root: &Value) -> Result<(Plan, LaterKeys), Scenario
     }
     let workload = optional(&object, "workload", Vec::new(), |node| read_workload(reader, node, datagram))?;
     let clients = workload.iter().map(|work| work.clients).sum();
-    let cluster = ClusterTraits { voters, voters_most, clients, datagram, beyond_budget };
+    // A dynamic quorum may grow, so only its run can tell whether a disk may be lost.
+    let takes_losses = beyond_budget || QuorumKeys::is_always_dynamic(reader, &object)?;
+    let cluster = ClusterTraits { voters, voters_most, clients, datagram, beyond_budget: takes_losses };
     let mut script = ScriptReader::new(reader, cluster, voters + observers);
     let plan = Plan {
         name: String::new(),
@@ -325,12 +335,15 @@ fn read(reader: &Reader<'_>, root: &Value) -> Result<(Plan, LaterKeys), Scenario
         covers_within: optional(&object, "covers_within", COVERS_WITHIN, |node| reader.number(node, 1, u64::MAX))?,
     };
     check_whole(reader, &object, &plan)?;
-    Ok((plan, LaterKeys::read(reader, &object)?))
+    let mut later = LaterKeys::read(reader, &object)?;
+    voter_rules::check(reader, &object, &plan, &mut later)?;
+    Ok((plan, later))
 }
 
 /// Rules that bind several keys.
 fn check_whole(reader: &Reader<'_>, object: &Object<'_>, plan: &Plan) -> Result<(), ScenarioError> {
-    if plan.beyond_budget && plan.waive.is_empty() {
+    let violates = plan.expect.violates.is_some();
+    if plan.beyond_budget && plan.waive.is_empty() && !violates {
         let node = reader.require(object, "beyond_budget")?;
         return Err(reader.refuse(
             &node,
@@ -338,15 +351,14 @@ fn check_whole(reader: &Reader<'_>, object: &Object<'_>, plan: &Plan) -> Result<
             r#""waive" to list what need not hold beyond the budget"#,
         ));
     }
-    let violates = plan.expect.violates.is_some();
     let is_harmful = plan.quirks.each().any(|plant| !plant.is_harmless());
-    if violates && !is_harmful {
+    if violates && !is_harmful && !plan.beyond_budget {
         let expect = reader.object(&reader.require(object, "expect")?, keys::EXPECT)?;
         let node = reader.require(&expect, "violates")?;
         return Err(reader.refuse(
             &node,
             "a violation without a planted bug",
-            r#""plant" with the bug that causes it"#,
+            r#""plant" with the bug that causes it, or "beyond_budget": true"#,
         ));
     }
     let has_swarm = object.get("faults").is_some_and(|faults| match &faults.value.shape {
@@ -434,59 +446,6 @@ fn read_settings(reader: &Reader<'_>, node: &Node<'_>) -> Result<Settings, Scena
     Ok(settings)
 }
 
-fn read_workload(reader: &Reader<'_>, node: &Node<'_>, datagram: bool) -> Result<Vec<Work>, ScenarioError> {
-    let entries = reader.list(node, "a list of groups of clients")?;
-    let mut workload = Vec::new();
-    let mut clients = 0;
-    for entry in &entries {
-        let work = read_work(reader, entry, datagram)?;
-        clients += work.clients;
-        if clients > CLIENTS_MAX {
-            return Err(reader.refuse(entry, format!("{clients} clients"), format!("at most {CLIENTS_MAX} in all")));
-        }
-        workload.push(work);
-    }
-    Ok(workload)
-}
-
-fn read_work(reader: &Reader<'_>, node: &Node<'_>, datagram: bool) -> Result<Work, ScenarioError> {
-    let object = reader.object(node, keys::WORK)?;
-    let work = Work {
-        clients: reader.number(&reader.require(&object, "clients")?, 1, CLIENTS_MAX.into())? as u32,
-        kind: reader.word(&reader.require(&object, "kind")?, &keys::work_kinds())?,
-        operations: object.get("operations").map(|node| reader.number(&node, 1, OPERATIONS_MAX)).transpose()?,
-        rate: object.get("rate").map(|node| reader.rate(&node)).transpose()?,
-        value_bytes: optional(&object, "value_bytes", 64, |node| reader.number(node, 16, VALUE_BYTES_MAX))? as usize,
-        reads: optional(&object, "reads", Reads::Tail, |node| reader.word(node, keys::READS))?,
-        acks: optional(&object, "acks", Acks::All, |node| reader.word(node, keys::ACKS))?,
-    };
-    if work.operations.is_none() && work.rate.is_none() {
-        return Err(reader.refuse(node, "clients without work", r#""operations", "rate", or both"#));
-    }
-    if let Some(node) = object.get("rate") {
-        // A seed may draw the highest rate for the fewest clients.
-        let clients = reader.at(Draws::Least).number(&reader.require(&object, "clients")?, 1, CLIENTS_MAX.into())?;
-        let (count, period) = reader.at(Draws::Most).rate(&node)?;
-        if period * (clients as u32) < PACE * u32::try_from(count).unwrap_or(u32::MAX) {
-            return Err(reader.wrong(&node, "at most a million a second for each client"));
-        }
-    }
-    if work.kind.is_about_keys() && work.reads == Reads::Committed {
-        let node = reader.require(&object, "reads")?;
-        return Err(reader.refuse(&node, "clients of keys that read what is committed", r#""tail" or "none""#));
-    }
-    if work.acks != Acks::All && work.kind != Kind::Append {
-        let node = reader.require(&object, "acks")?;
-        return Err(reader.refuse(&node, "writers that need an answer", r#"it beside "kind": "append""#));
-    }
-    if datagram && work.reads == Reads::Tail {
-        let node = object.get("reads").unwrap_or_else(|| node.clone());
-        let expected = r#""reads": "committed" or "none": without connections nothing confirms a leader"#;
-        return Err(reader.refuse(&node, "linearizable reads in datagram mode", expected));
-    }
-    Ok(work)
-}
-
 fn read_waive(reader: &Reader<'_>, node: &Node<'_>) -> Result<Vec<String>, ScenarioError> {
     let entries = reader.list(node, "a list of properties")?;
     let mut waived = Vec::new();
@@ -552,15 +511,6 @@ fn read_bounds(reader: &Reader<'_>, node: &Node<'_>) -> Result<(u64, u64), Scena
     Ok((least, most))
 }
 
-fn optional<'a, T>(
-    object: &Object<'a>,
-    name: &str,
-    default: T,
-    read: impl FnOnce(&Node<'a>) -> Result<T, ScenarioError>,
-) -> Result<T, ScenarioError> {
-    object.get(name).map_or(Ok(default), |node| read(&node))
-}
-
 /// The words of `otherwise`.
 pub const OTHERWISE: &[(&str, DefaultDraw)] = &[("seed", DefaultDraw::Seed), ("neutral", DefaultDraw::Neutral)];
 
@@ -570,23 +520,11 @@ const VERSION: u64 = 1;
 /// How long faults run unless the scenario says otherwise.
 const DURATION: Duration = Duration::from_secs(30);
 
-/// No client asks more often.
-const PACE: Duration = Duration::from_micros(1);
-
 /// Most nodes of a cluster, observers included.
 pub const NODES_MAX: u32 = 16;
 
-/// Most clients of all groups together.
-pub const CLIENTS_MAX: u32 = 255;
-
 /// Most voters.
 pub const VOTERS_MAX: u64 = 9;
-
-/// Most operations of one group of clients.
-pub const OPERATIONS_MAX: u64 = 10_000_000;
-
-/// Most bytes of one value.
-pub const VALUE_BYTES_MAX: u64 = 1 << 20;
 
 const OBSERVERS_MAX: u64 = 16;
 

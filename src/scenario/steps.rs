@@ -16,6 +16,7 @@ use crate::scenario::log_start::Comparisons;
 use crate::scenario::plan::{Action, Condition, LeaderIs, Moment, Step, Target, Trigger, WatermarkScope};
 use crate::scenario::reader::{self, Node, Object, Reader};
 use crate::scenario::swarm::ClusterTraits;
+use crate::scenario::voter_step::{CHANGES, FORMATS, Format, REFUSALS, Verb, VoterStep};
 
 pub use crate::compat::scenario::steps::*;
 
@@ -100,6 +101,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
             high_watermark_ahead_of: high_watermark_ahead_of.as_ref(),
             log_start_over: number("log_start_over", OFFSETS)?,
             log_start_ahead_of: log_start_ahead_of.as_ref(),
+            voters: object.get("voters").map(|node| self.reader.number(&node, 1, self.nodes.into())).transpose()?,
         };
         let condition = Condition {
             high_watermark_over: number("high_watermark_over", OFFSETS)?,
@@ -114,13 +116,17 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
         let speaks_of_offsets = condition.high_watermark_over.is_some()
             || condition.high_watermark_gains.is_some()
             || condition.high_watermark_times.is_some()
-            || condition.high_watermark_ahead_of.is_some();
+            || Comparisons { voters: None, ..comparisons }.pack().is_some();
         if !speaks_of_offsets && let Some(on) = object.get("on") {
             let expected = r#"it beside a condition on the high watermark, such as "high_watermark_over""#;
             return Err(self.reader.refuse(&on, "nodes without a condition", expected));
         }
-        if !speaks_of_offsets && condition.leader.is_none() && condition.elapsed.is_none() {
-            let expected = format!("at least one of {}", either(&keys::CONDITION[..8]));
+        if !speaks_of_offsets
+            && comparisons.voters.is_none()
+            && condition.leader.is_none()
+            && condition.elapsed.is_none()
+        {
+            let expected = format!("at least one of {}", either(&keys::CONDITION[..9]));
             return Err(self.reader.refuse(node, "a condition that says nothing", expected));
         }
         Ok(condition)
@@ -245,14 +251,16 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
     }
 
     fn action(&self, node: &Node<'a>) -> Result<Action, ScenarioError> {
-        if node.as_text() == Some("heal") {
-            return Ok(Action::Heal);
+        match node.as_text() {
+            Some("heal") => return Ok(Action::Heal),
+            Some("upgrade") => return Ok(VoterStep::new(Verb::Upgrade, Target::All).pack()),
+            _ => {}
         }
         let known = keys::ACTIONS;
         if let Some(word) = node.as_text() {
             let expected = match nearest(word, known) {
-                None => format!("an object with one of {}; \"heal\" may stand alone", either(known)),
-                Some("heal") => r#""heal""#.into(),
+                None => format!("an object with one of {}; \"heal\" and \"upgrade\" may stand alone", either(known)),
+                Some(near @ ("heal" | "upgrade")) => format!("{near:?}"),
                 Some(near) => format!("an object such as {}", example(near)),
             };
             return Err(self.reader.wrong(node, expected));
@@ -290,10 +298,32 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
             "partition" => Action::Partition(self.groups(&value)?),
             "cut" => Action::Cut(self.pairs(&value, Place::Link)?),
             "cut_one_way" => Action::CutOneWay(self.pairs(&value, Place::Link)?),
+            "add_voter" | "remove_voter" | "upgrade" | "reformat" => self.voter_step(name, &object, &value)?.pack(),
             "heal" => Action::HealNodes(target()?),
             _ => Action::OneOf(self.alternatives(&value)?),
         };
         self.timed(action, &object, duration("lasting")?)
+    }
+
+    fn voter_step(&self, name: &str, action: &Object<'a>, value: &Node<'a>) -> Result<VoterStep, ScenarioError> {
+        let reader = self.reader;
+        let format = action.get("with").map_or(Ok(Format::NoInitialControllers), |node| reader.word(&node, FORMATS))?;
+        let verb = CHANGES.iter().find(|(word, _)| *word == name).map_or(Verb::Reformat(format), |(_, verb)| *verb);
+        let target = match verb {
+            Verb::Upgrade if value.as_number() == Some(1) => Target::All,
+            Verb::Upgrade => return Err(reader.wrong(value, "1, the only later level of kraft.version")),
+            _ => self.target(value, Place::Action)?,
+        };
+        let controllers = action.get("controllers");
+        if let Some(node) = &controllers
+            && !matches!(format, Format::InitialControllers | Format::NewVoter)
+        {
+            let expected = r#"it beside "with": "initial_controllers" or "new_voter""#;
+            return Err(reader.refuse(node, "a list that this format does not write", expected));
+        }
+        let controllers = controllers.map(|node| self.target(&node, Place::Action)).transpose()?;
+        let refused = action.get("refused").map(|node| reader.word(&node, REFUSALS)).transpose()?;
+        Ok(VoterStep { verb, target, refused, controllers })
     }
 
     /// An action with its options `during` and `lasting`.
@@ -399,6 +429,8 @@ fn is_list_of_lists(node: &Node<'_>) -> bool {
 fn options_of(name: &str) -> Vec<&'static str> {
     match name {
         "shutdown" => vec!["within"],
+        "add_voter" | "remove_voter" | "upgrade" => vec!["refused"],
+        "reformat" => vec!["with", "controllers"],
         "crash" | "kill" => vec!["during", "lasting"],
         "pause" | "rot" | "isolate" | "partition" | "cut" | "cut_one_way" => vec!["lasting"],
         _ => Entry::parse(name).map(Entry::options).unwrap_or_default(),

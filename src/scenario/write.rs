@@ -15,6 +15,7 @@ use crate::scenario::plan::{Action, Condition, Expect, LeaderIs, Plan, Settings,
 use crate::scenario::scenario::{OTHERWISE, Scenario};
 use crate::scenario::settings::{SETTINGS, Unit};
 use crate::scenario::text::{show_duration, show_rate};
+use crate::scenario::voter_step::VoterStep;
 
 impl Plan {
     /// The resolved scenario.
@@ -148,6 +149,7 @@ pub(crate) fn condition(condition: &Condition) -> Value {
     members.extend(comparisons.high_watermark_ahead_of.map(|of| ("high_watermark_ahead_of", target(of))));
     members.extend(number(comparisons.log_start_over).map(|value| ("log_start_over", value)));
     members.extend(comparisons.log_start_ahead_of.map(|of| ("log_start_ahead_of", target(of))));
+    members.extend(number(comparisons.voters).map(|value| ("voters", value)));
     members.extend(condition.leader.as_ref().map(|is| ("leader", leader(is))));
     members.extend(condition.elapsed.map(|elapsed| ("elapsed", duration(elapsed))));
     match &condition.on {
@@ -168,7 +170,7 @@ fn leader(leader: &LeaderIs) -> Value {
     }
 }
 
-fn target(of: &Target) -> Value {
+pub(super) fn target(of: &Target) -> Value {
     match of {
         Target::Leader => Value::text("leader"),
         Target::Voters => Value::text("voters"),
@@ -189,6 +191,9 @@ fn target(of: &Target) -> Value {
 }
 
 pub(crate) fn action(of: &Action) -> Value {
+    if let Some(step) = VoterStep::of(of) {
+        return step.to_value();
+    }
     let pairs = |pairs: &[(Target, Target)]| {
         Value::list(pairs.iter().map(|(from, to)| Value::list([target(from), target(to)])))
     };

@@ -385,18 +385,20 @@ impl Host {
 
     /// The identity of this machine's disk. Each disk has an id of its own.
     pub fn meta(&self, plan: &Plan) -> MetaProperties {
-        let mut prng = Prng::new(
-            plan.seed,
-            crate::digest::Digest::of(format!("directory {} {}", self.id.0, self.wipes).as_bytes()),
-        );
-        let mut directory = [0u8; 16];
-        directory[..8].copy_from_slice(&prng.word().to_be_bytes());
-        directory[8..].copy_from_slice(&prng.word().to_be_bytes());
-        MetaProperties {
-            cluster_id: crate::ids::uuid_to_text([0; 16]).into(),
-            node_id: ReplicaId(self.id.0),
-            directory_id: DirectoryId(directory),
-        }
+        meta_of(plan, self.id, self.wipes)
+    }
+}
+
+/// The identity of a machine's disk after so many replacements.
+pub(crate) fn meta_of(plan: &Plan, id: HostId, wipes: u64) -> MetaProperties {
+    let mut prng = Prng::new(plan.seed, crate::digest::Digest::of(format!("directory {} {wipes}", id.0).as_bytes()));
+    let mut directory = [0u8; 16];
+    directory[..8].copy_from_slice(&prng.word().to_be_bytes());
+    directory[8..].copy_from_slice(&prng.word().to_be_bytes());
+    MetaProperties {
+        cluster_id: crate::ids::uuid_to_text([0; 16]).into(),
+        node_id: ReplicaId(id.0),
+        directory_id: DirectoryId(directory),
     }
 }
 

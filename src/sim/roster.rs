@@ -3,10 +3,11 @@
 //! Only this file reads the numbers of voters and observers from a plan. Callers ask for the voters, and assume no range
 //! of ids.
 
+use crate::ids::ReplicaKey;
 use crate::scenario::Plan;
 use crate::sim::HostId;
 
-/// The voters and observers of a world.
+/// The voters and observers of a world. The voters are those of the last committed set.
 ///
 /// **Invariant.** The voters are ascending, and each is one of the nodes.
 #[derive(Clone, Debug)]
@@ -19,6 +20,11 @@ impl Roster {
     /// The roster with which a run begins.
     pub(crate) fn initial(plan: &Plan) -> Roster {
         Roster { node_count: plan.voters + plan.observers, voters: (0..plan.voters).map(HostId).collect() }
+    }
+
+    /// Takes the voters from a set that was committed. A node counts as a voter while the set has any key with its id.
+    pub(crate) fn follow(&mut self, keys: &[ReplicaKey]) {
+        self.voters = self.nodes().filter(|node| keys.iter().any(|key| key.id.0 == node.0)).collect();
     }
 
     /// Voters and observers, ascending.

@@ -7,8 +7,9 @@ use crate::campaign::shrink::trials::{Failed, Trials, read};
 use crate::foreign;
 use crate::outcome::Verdict;
 use crate::scenario::FullPlan;
-use crate::scenario::full_plan::COVERS_WITHIN;
+use crate::scenario::full_plan::{COVERS_WITHIN, LaterKeys};
 use crate::scenario::plan::{Expect, Plan};
+use crate::scenario::voter_step::{Verb, VoterStep};
 use crate::sim::observe::recorder::Trace;
 use crate::sim::{Finished, RunOptions};
 
@@ -48,7 +49,7 @@ pub fn shrink(
     shrink_full(&plan.clone().into(), options, interrupted, report)
 }
 
-/// The same with every key of the scenario. Of the later keys, only those about snapshots change.
+/// The same with every key of the scenario. Of the later keys, only those about snapshots and voters change.
 pub(crate) fn shrink_full(
     plan: &FullPlan,
     options: &ShrinkOptions,
@@ -60,11 +61,22 @@ pub(crate) fn shrink_full(
     let Some(first) = Failed::of(&original.outcome) else { return Err(NotShrunk::Passed(Box::new(original))) };
     let mut trials = Trials::new(options, interrupted, &first).with_later_keys(plan.later());
     let (mut best, mut failed) = (Plan::clone(plan), first.clone());
-    if let Some(found) = trials.first(&as_steps(plan, &original.actions, &failed), TRIES_AS_STEPS) {
+    // The goals of the operator become steps, too. If the failure is lost that way, the operator stays.
+    let without_operator = vec![LaterKeys { operator: None, ..plan.later().clone() }];
+    let stepped = trials.first_with(without_operator, &as_steps(plan, &original.actions, &failed), TRIES_AS_STEPS);
+    let stepped = stepped.or_else(|| {
+        plan.later().operator?;
+        let mut faults = original.actions.clone();
+        faults.retain(|(_, action)| VoterStep::of(action).is_none_or(|step| matches!(step.verb, Verb::Reformat(_))));
+        trials.first(&as_steps(plan, &faults, &failed), TRIES_AS_STEPS)
+    });
+    if let Some(found) = stepped {
         (best, failed) = found;
     }
     loop {
-        while let Some(found) = trials.first_with_fewer_snapshots(&best, TRIES_WITHOUT_SNAPSHOTS) {
+        while let Some(found) =
+            trials.first_with(trials.later_keys().simpler(), std::slice::from_ref(&best), TRIES_WITH_SIMPLER_KEYS)
+        {
             (best, failed) = found;
         }
         let before = best.clone();
@@ -101,7 +113,7 @@ fn file_of(mut plan: FullPlan, original: &Finished) -> String {
     plan.about = format!("The violation of {} by {scenario} with seed {seed}, made smaller.", violation.property);
     let is_planted = plan.quirks.each().any(|plant| !plant.is_harmless());
     // The search has removed the expected changes of leadership, unless they are what is violated.
-    let violates = is_planted.then(|| violation.property.to_owned());
+    let violates = (is_planted || plan.expect.violates.is_some()).then(|| violation.property.to_owned());
     plan.expect = Expect { violates, within_seeds: None, leader_changes: plan.expect.leader_changes };
     plan.covers_within = COVERS_WITHIN;
     plan.to_short_text()
@@ -110,5 +122,5 @@ fn file_of(mut plan: FullPlan, original: &Finished) -> String {
 /// Seeds with which the faults as steps are tried.
 const TRIES_AS_STEPS: u64 = 50;
 
-/// Seeds with which simpler keys about snapshots are tried.
-const TRIES_WITHOUT_SNAPSHOTS: u64 = 8;
+/// Seeds with which simpler keys about snapshots and voters are tried.
+const TRIES_WITH_SIMPLER_KEYS: u64 = 8;

@@ -10,6 +10,7 @@ use crate::scenario::FaultKind;
 use crate::scenario::file_moment::FileMoment;
 use crate::scenario::plan::{Action, Decisions, DefaultDraw, Moment, Plan, Reads, Settings, Step, Target, Trigger};
 use crate::scenario::settings::SETTINGS;
+use crate::scenario::voter_step::{Verb, VoterStep};
 use crate::sim::faults::enacted::EnactedAction;
 
 /// One kind of simplification.
@@ -26,6 +27,7 @@ pub const PASSES: &[Pass] = &[
     Pass { propose: fewer_clients, tries: 8 },
     Pass { propose: fewer_faults, tries: 8 },
     Pass { propose: fewer_steps, tries: 8 },
+    Pass { propose: later_voters, tries: 8 },
     Pass { propose: earlier, tries: 8 },
     Pass { propose: fewer_nodes, tries: 20 },
     Pass { propose: no_chance, tries: 60 },
@@ -142,6 +144,28 @@ fn fewer_steps(plan: &Plan, failed: &Failed) -> Vec<Plan> {
     proposals
 }
 
+/// The run begins with the voters that its first change would bring about.
+fn later_voters(plan: &Plan, _: &Failed) -> Vec<Plan> {
+    let change = |(step, of): (usize, &Step)| {
+        of.actions.iter().enumerate().find_map(|(action, of)| Some((step, action, VoterStep::of(of)?)))
+    };
+    let Some((step, action, change)) = plan.steps.iter().enumerate().find_map(change) else { return Vec::new() };
+    // The voters have the lowest ids, so the node changes places with the one at the border.
+    let (node, border, voters) = match (change.verb, change.target) {
+        (Verb::Add, Target::Id(node)) if node >= plan.voters => (node, plan.voters, plan.voters + 1),
+        (Verb::Remove, Target::Id(node)) if node < plan.voters && plan.voters > 1 => {
+            (node, plan.voters - 1, plan.voters - 1)
+        }
+        _ => return Vec::new(),
+    };
+    let mut other = Plan { voters, observers: plan.voters + plan.observers - voters, ..plan.clone() };
+    other.steps[step].actions.remove(action);
+    let swap = |id: u32| if [node, border].contains(&id) { node + border - id } else { id };
+    other.steps.iter_mut().flat_map(|step| &mut step.actions).for_each(|action| rename(action, &swap));
+    keep_to_nodes(&mut other);
+    vec![other]
+}
+
 /// Steps follow each other sooner.
 fn earlier(plan: &Plan, _: &Failed) -> Vec<Plan> {
     let times: Vec<Duration> = plan.steps.iter().filter_map(|step| step.trigger.at).collect();
@@ -162,7 +186,9 @@ fn earlier(plan: &Plan, _: &Failed) -> Vec<Plan> {
 
 fn fewer_nodes(plan: &Plan, _: &Failed) -> Vec<Plan> {
     let mut proposals: Vec<Plan> = changed(plan, |plan| plan.observers = 0).into_iter().collect();
-    let fewer_voters = (1..plan.voters).filter(|voters| voters % 2 == 1).map(|voters| (voters, plan.observers));
+    let changes_voters = VoterStep::is_in(plan);
+    let fewer_voters =
+        (1..plan.voters).filter(|voters| voters % 2 == 1 || changes_voters).map(|voters| (voters, plan.observers));
     let fewer_observers = [0, 1, plan.observers / 2].map(|observers| (plan.voters, observers.min(plan.observers)));
     for (voters, observers) in fewer_voters.chain(fewer_observers) {
         // The ids of nodes that go become others, so that the steps keep their number.
@@ -190,6 +216,11 @@ fn keep_to_nodes(plan: &mut Plan) {
 }
 
 fn is_possible(action: &mut Action, nodes: u32) -> bool {
+    if let Some(mut step) = VoterStep::of(action) {
+        let is_there = step.controllers.iter_mut().chain([&mut step.target]).all(|of| keep(of, &|id| id < nodes));
+        *action = step.pack();
+        return is_there;
+    }
     match action {
         Action::Cut(pairs) | Action::CutOneWay(pairs) | Action::ImpairLinks { links: pairs, .. } => {
             pairs.retain_mut(|(from, to)| {

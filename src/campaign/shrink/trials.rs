@@ -89,17 +89,17 @@ impl<'a> Trials<'a> {
         &self.later
     }
 
-    /// Tries a plan without snapshots, without cleaning, or with a default about them. The first of these keys with which it
-    /// fails in the same way stay.
-    pub(super) fn first_with_fewer_snapshots(&mut self, plan: &Plan, tries: u64) -> Option<(Plan, Failed)> {
-        let (plans, before) = ([Plan { covers_within: COVERS_WITHIN, ..plan.clone() }], self.later.snapshots);
-        for snapshots in before.simpler() {
-            self.later.snapshots = snapshots;
+    /// Tries plans with other later keys. The first of these keys with which one fails in the same way stay.
+    pub(super) fn first_with(&mut self, others: Vec<LaterKeys>, plans: &[Plan], tries: u64) -> Option<(Plan, Failed)> {
+        let plans: Vec<Plan> = plans.iter().map(|plan| Plan { covers_within: COVERS_WITHIN, ..plan.clone() }).collect();
+        let before = self.later.clone();
+        for later in others {
+            self.later = later;
             if let Some(found) = self.first(&plans, tries) {
                 return Some(found);
             }
         }
-        self.later.snapshots = before;
+        self.later = before;
         None
     }
 

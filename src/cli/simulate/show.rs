@@ -17,7 +17,9 @@ use crate::plant::Plant;
 use crate::report::schema::run::RunOutput;
 use crate::report::schema::{self, Hexadecimal};
 use crate::scenario::plan::Expect;
-use crate::sim::observe::coverage::{RUN_WITH_FETCH, SNAPSHOT, STOPPED_BEFORE};
+use crate::sim::observe::coverage::{
+    RUN_WITH_CHANGE, RUN_WITH_CHANGE_AND_CLEANING, RUN_WITH_FETCH, SNAPSHOT, STOPPED_BEFORE, VOTERS, VoterMark,
+};
 use crate::trace::phrase::SnapshotEvent;
 use crate::usage::{cpu_time, peak_rss_bytes};
 
@@ -138,6 +140,17 @@ pub(crate) fn snapshots(exercised: &BTreeMap<String, u64>) -> Option<String> {
     let runs = count(RUN_WITH_FETCH);
     (saved > 0).then(|| {
         format!("snapshots: saved {saved}, installed {installed}, logs cleaned {cleaned}; runs that saved and fetched one {runs}")
+    })
+}
+
+/// The line that counts the committed changes of voters; `None` without any.
+pub(crate) fn voters(exercised: &BTreeMap<String, u64>) -> Option<String> {
+    let count = |mark: &str| exercised.get(mark).copied().unwrap_or(0);
+    let marks = [VoterMark::Added, VoterMark::Removed, VoterMark::Upgraded];
+    let [added, removed, upgraded] = marks.map(|mark| count(&format!("{VOTERS}:{}", mark.name())));
+    let (runs, cleaned) = (count(RUN_WITH_CHANGE), count(RUN_WITH_CHANGE_AND_CLEANING));
+    (added + removed + upgraded > 0).then(|| {
+        format!("voters: added {added}, removed {removed}, upgrades {upgraded}; runs that changed voters {runs}, and also cleaned a log {cleaned}")
     })
 }
 

@@ -427,7 +427,7 @@ fn print_sweep(
     ))?;
     let doses: Vec<String> = result.doses.iter().map(|(kind, count)| format!("{} {count}", kind.name())).collect();
     say(format_args!("faults: {}", if doses.is_empty() { "none".to_owned() } else { doses.join(", ") }))?;
-    show::stops(&result.exercised).into_iter().chain(show::snapshots(&result.exercised)).try_for_each(say)?;
+    [show::stops, show::snapshots, show::voters].iter().filter_map(|line| line(&result.exercised)).try_for_each(say)?;
     if let Some([p50, p99, most]) = settle_times(result) {
         say(format_args!("from the end of faults to quiet: p50 {p50:.2} s, p99 {p99:.2} s, most {most:.2} s"))?;
     }

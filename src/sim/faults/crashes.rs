@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use crate::check::{Damage, IdleReason, ObservedEvent};
+use crate::scenario::voter_step::Format;
 use crate::sim::HostId;
 use crate::sim::disk::Disk;
 use crate::sim::host::{Deferred, State, crash_model};
@@ -54,6 +55,7 @@ impl World<'_> {
         state.wipes += 1;
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
         state.marks.damage = Damage::Wiped;
+        self.choose_format(host, Format::NoInitialControllers, None);
         self.see_damage(host);
     }
 

@@ -5,9 +5,11 @@
 //! | [`nemesis`] | faults at random times |
 //! | [`awaited_role`], [`hits`] | faults that wait until a node has a certain role |
 //! | [`script`], [`targets`] | the steps of a scenario, and the nodes that they mean |
+//! | `voter_steps` | the steps that change voters or format a disk anew |
 //! | [`impaired`], [`held`] | faults that a step puts on single nodes and links, and the list of those in force |
 //! | [`crashes`] | crashes, wipes and pauses of nodes |
 //! | `stops` | kills and power losses that wait for a moment between two file operations |
+//! | `budget` | the losses of disks and the changes of voters that a quorum survives |
 //! | [`rot`] | damage to synced bytes |
 //! | [`enacted`] | what nemesis and script did, as actions that steps can repeat |
 //! | [`fault_counts`] | how many faults of each kind took effect |
@@ -15,6 +17,7 @@
 //! [`crate::scenario::fault`] lists the kinds of fault, and says how to add one.
 
 pub mod awaited_role;
+mod budget;
 pub mod crashes;
 pub mod enacted;
 pub mod fault_counts;
@@ -26,3 +29,4 @@ pub mod rot;
 pub mod script;
 pub(crate) mod stops;
 pub mod targets;
+mod voter_steps;

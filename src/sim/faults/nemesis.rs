@@ -414,23 +414,24 @@ impl World<'_> {
         self.pause(victim, Some(lasts));
     }
 
-    /// Replaces a voter's disk, unless that could lose committed records.
+    /// Replaces the disk of a voter, or of any node if the voters may change, unless that could lose committed records.
     fn inject_wipe(&mut self) {
         let all_up = self.hosts.iter().all(|host| host.is_up() && host.marks.damage == Damage::None);
-        if !self.may_wipe_a_voter() || !all_up {
+        let mut victims: Vec<HostId> = match self.voters_may_change() {
+            true => self.roster.nodes().collect(),
+            false => self.roster.voters().iter().copied().filter(|_| all_up).collect(),
+        };
+        victims.retain(|&victim| self.may_wipe(victim));
+        if victims.is_empty() {
             return;
         }
-        let voters = self.roster.voters();
-        let victim = voters[self.nemesis.stream.index(voters.len())];
+        let victim = victims[self.nemesis.stream.index(victims.len())];
         let Some(records) = self.affordable_loss(victim) else { return };
         self.nemesis.records_hit += records;
-        self.fault_counts.count(FaultKind::Wipe);
-        self.fault(Some(FaultKind::Wipe), || NodeFault::DiskLoss.on(victim.0));
-        self.enact(|| Action::Wipe(Target::Id(victim.0)));
-        self.wipe(victim);
+        self.try_wipe(victim, Action::Wipe(Target::Id(victim.0)));
     }
 
-    /// Damages synced bytes of a voter, unless that could lose committed records.
+    /// Damages synced bytes of a node, unless that could lose committed records.
     fn inject_rot(&mut self) {
         let Some(victim) = self.victim(AnyFault::Rot) else { return };
         let Some(records) = self.affordable_loss(victim) else { return };
@@ -449,17 +450,6 @@ impl World<'_> {
         let cleaned = self.hosts[victim.index()].disk.log_start().0.min(committed);
         let records = committed - cleaned + cleaned / 4;
         (self.nemesis.records_hit + records <= RECORDS_HIT_FREELY + COPIES_MAX * committed).then_some(records)
-    }
-
-    /// Whether this node may lose its disk. An observer always may.
-    pub(crate) fn may_wipe(&self, victim: HostId) -> bool {
-        !self.roster.is_voter(victim) || self.may_wipe_a_voter()
-    }
-
-    /// Whether a voter may lose its disk: there are three voters or more, and none of them is wiped or recovering.
-    fn may_wipe_a_voter(&self) -> bool {
-        let is_harmed = self.roster.voters().iter().any(|voter| self.hosts[voter.index()].marks.damage != Damage::None);
-        (self.roster.minority() > 0 && !is_harmed) || self.plan.beyond_budget
     }
 
     /// Kills a node, replaces its disk by an empty one, and starts it again later.

@@ -44,30 +44,18 @@ enum Corruption {
 }
 
 impl World<'_> {
-    /// Cuts the power of a voter and damages its synced bytes, unless that could lose committed records. Returns
+    /// Cuts the power of a node and damages its synced bytes, unless that could lose committed records. Returns
     /// whether it did.
-    ///
-    /// This needs three voters or more, none of them wiped, and the damaged voters must stay a minority. Then every
-    /// node that can be elected has all committed records: each majority that commits shares an undamaged voter with
-    /// each majority that elects.
     pub(crate) fn rot(&mut self, victim: HostId) -> bool {
         let state = &self.hosts[victim.index()];
-        if !self.roster.is_voter(victim)
-            || !state.is_started()
-            || state.marks.damage != Damage::None
-            || state.marks.has_rot
-        {
+        let is_sound = state.marks.damage == Damage::None && !state.marks.has_rot;
+        if !self.may_vote_later(victim) || !state.is_started() || !is_sound {
             return false;
         }
-        let damages = || self.roster.voters().iter().map(|voter| self.hosts[voter.index()].marks.damage);
-        let harmed = damages().filter(|&damage| damage != Damage::None).count();
-        let is_any_wiped = damages().any(|damage| damage == Damage::Wiped);
-        if !self.plan.beyond_budget && (is_any_wiped || harmed >= self.roster.minority()) {
+        if !self.may_rot(victim) || !can_rot(&state.marks, &state.disk) {
             return false;
         }
-        if !can_rot(&state.marks, &state.disk) {
-            return false;
-        }
+        let writes_no_marker = self.roster.is_only_voter(victim) || self.voters_may_change();
         self.power_off(victim);
         let state = &mut self.hosts[victim.index()];
         // The power loss may have finished a step of cleaning or of an install.
@@ -86,15 +74,20 @@ impl World<'_> {
             true => state.marks.rot_harmlessly(&state.disk, rotten, committed),
             false => state.marks.rot(&state.disk, rotten, committed),
         }
-        if self.roster.is_only_voter(victim) && corruption == Corruption::QuorumState {
-            // The log is whole. A lone voter has no other to ask, and writes no marker. So the damage ends as after a wipe: when
-            // the node has a quorum-state again.
+        if writes_no_marker && corruption == Corruption::QuorumState {
+            // The log is whole. A lone voter has no other to ask, and a node of a dynamic quorum takes a new key (R24). Neither
+            // writes a marker. So the damage ends as after a wipe: when the node has a quorum-state again.
             state.marks.damage = Damage::Wiped;
         }
         self.fault_counts.count(FaultKind::Rot);
         self.fault(Some(FaultKind::Rot), || NodeFault::Corruption.detailed(victim.0, format!("{corruption:?}")));
         self.see_damage(victim);
         true
+    }
+
+    /// Whether the node is a voter, or may become one. Only then it must notice damage.
+    pub(super) fn may_vote_later(&self, host: HostId) -> bool {
+        self.roster.is_voter(host) || self.membership.is_dynamic()
     }
 }
 

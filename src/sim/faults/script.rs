@@ -9,6 +9,7 @@ use crate::scenario::FaultKind;
 use crate::scenario::file_moment::FileMoment;
 use crate::scenario::log_start::Comparisons;
 use crate::scenario::plan::{Action, Condition, LeaderIs, Moment, Plan, Step, Target, Trigger, WatermarkScope};
+use crate::scenario::voter_step::VoterStep;
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::faults::enacted::{dies_in_recovery, of_crash, timed};
@@ -205,6 +206,7 @@ impl World<'_> {
                 let ends = self.resolve_exactly(target).into_iter().map(|host| self.script.log_ends[host.index()]);
                 starts_over(ends.max().unwrap_or_default())
             })
+            && comparisons.voters.is_none_or(|voters| self.roster.voters().len() as u64 == voters)
             && condition.leader.as_ref().is_none_or(|leader| self.leader_is(leader))
             && condition.elapsed.is_none_or(|elapsed| self.now.since(armed.at) >= elapsed)
     }
@@ -266,6 +268,9 @@ impl World<'_> {
     }
 
     fn act(&mut self, action: &Action) {
+        if let Some(step) = VoterStep::of(action) {
+            return self.act_on_voters(&step);
+        }
         match action {
             Action::OneOf(actions) => {
                 let drawn = self.script.stream.index(actions.len());
@@ -333,15 +338,7 @@ impl World<'_> {
                     self.start(host);
                 }
             }
-            Action::Wipe(_) if !self.may_wipe(host) => {
-                self.fault(None, || format!("n{} keeps its disk: no more durable faults are allowed", host.0));
-            }
-            Action::Wipe(_) => {
-                self.fault_counts.count(FaultKind::Wipe);
-                self.fault(Some(FaultKind::Wipe), || NodeFault::DiskLoss.on(host.0));
-                self.enact(|| Action::Wipe(Target::Id(host.0)));
-                self.wipe(host);
-            }
+            Action::Wipe(_) => _ = self.try_wipe(host, Action::Wipe(Target::Id(host.0))),
             Action::Rot(_) => self.step_rots(host, None),
             Action::Resign(_) if self.leader() == Some(host) && !self.hosts[host.index()].is_paused => {
                 self.fault_counts.count(FaultKind::Resign);
@@ -377,9 +374,22 @@ impl World<'_> {
         self.stays_down(host, lasting);
     }
 
+    /// Replaces the disk of a node for this action, if the budget allows it.
+    pub(super) fn try_wipe(&mut self, host: HostId, action: Action) -> bool {
+        if !self.may_wipe(host) {
+            self.fault(None, || format!("n{} keeps its disk: no more durable faults are allowed", host.0));
+            return false;
+        }
+        self.fault_counts.count(FaultKind::Wipe);
+        self.fault(Some(FaultKind::Wipe), || NodeFault::DiskLoss.on(host.0));
+        self.enact(|| action);
+        self.wipe(host);
+        true
+    }
+
     fn step_rots(&mut self, host: HostId, lasting: Option<Duration>) {
         if !self.rot(host) {
-            let is_voter = self.roster.is_voter(host);
+            let is_voter = self.may_vote_later(host);
             let why = match self.hosts[host.index()].is_started() {
                 false => "it is down",
                 true if !is_voter => "it is no voter",

@@ -40,7 +40,7 @@ impl World<'_> {
         if from > Offset::ZERO {
             trim_epochs(&mut image, from);
         }
-        match recover_copy(image, state.recovery_options(self.plan), settings) {
+        match recover_copy(image, self.recovery_options(host), settings) {
             Ok((recovered, discarded)) => {
                 self.show_recovered(host, Offset::ZERO, &discarded);
                 let what = ObservedEvent::Audited { recovered: &recovered };

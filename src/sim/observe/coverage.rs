@@ -24,6 +24,38 @@ pub(crate) const SNAPSHOT: &str = "snapshot";
 /// A run reaches this mark once if its nodes have saved a snapshot, and fetched a whole one.
 pub(crate) const RUN_WITH_FETCH: &str = "snapshot:saved_and_fetched_in_run";
 
+/// The group of the marks that count changes of voters.
+pub(crate) const VOTERS: &str = "voters";
+
+/// A run reaches this mark once if it has committed the addition or the removal of a voter.
+pub(crate) const RUN_WITH_CHANGE: &str = "voters:changed_in_run";
+
+/// The same, if a node has also cleaned its log.
+pub(crate) const RUN_WITH_CHANGE_AND_CLEANING: &str = "voters:changed_and_cleaned_in_run";
+
+/// An event about voters. The first four count when their record is committed.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum VoterMark {
+    Added,
+    Removed,
+    LeaderRemoved,
+    Upgraded,
+    /// A truncation has taken a node back to an earlier set.
+    Reverted,
+    NewKey,
+    /// A node asks for a change by itself.
+    Joining,
+    ListRemoved,
+}
+
+impl VoterMark {
+    /// The name in the group `voters`.
+    pub fn name(self) -> &'static str {
+        ["added", "removed", "leader_removed", "upgraded", "reverted", "new_key", "joining", "list_removed"]
+            [self as usize]
+    }
+}
+
 /// How often each mark was reached.
 #[derive(Debug, Default)]
 pub struct Coverage {
@@ -99,6 +131,10 @@ impl Coverage {
         self.count(SNAPSHOT, event.name());
     }
 
+    pub(crate) fn voters(&mut self, mark: VoterMark) {
+        self.count(VOTERS, mark.name());
+    }
+
     /// Counts the parts that a node has cut from its files in recovery.
     pub fn recovered(&mut self, cuts: &[Cut]) {
         for cut in cuts {
@@ -126,8 +162,15 @@ impl Coverage {
         let has = |event: SnapshotEvent| self.counts.contains_key(&(SNAPSHOT, event.name()));
         // After a crash in an install, recovery finishes it without a note.
         let has_fetched = has(SnapshotEvent::Installing) || has(SnapshotEvent::Installed);
-        let both = (has(SnapshotEvent::Saved) && has_fetched).then(|| (RUN_WITH_FETCH.to_owned(), 1));
-        counts.chain(changes).chain(answers).chain(hits).chain(both)
+        let has_changed =
+            [VoterMark::Added, VoterMark::Removed].iter().any(|it| self.counts.contains_key(&(VOTERS, it.name())));
+        let of_run = [
+            (RUN_WITH_FETCH, has(SnapshotEvent::Saved) && has_fetched),
+            (RUN_WITH_CHANGE, has_changed),
+            (RUN_WITH_CHANGE_AND_CLEANING, has_changed && has(SnapshotEvent::Cleaned)),
+        ];
+        let of_run = of_run.into_iter().filter(|(_, is_reached)| *is_reached).map(|(mark, _)| (mark.to_owned(), 1));
+        counts.chain(changes).chain(answers).chain(hits).chain(of_run)
     }
 
     fn count(&mut self, group: &'static str, name: &'static str) {

@@ -8,10 +8,10 @@ use crate::check::{Damage, ObservedEvent};
 use crate::log::recovery::Demand;
 use crate::log::{Cleanup, FileOp, QueuedOp, Recovery};
 use crate::node::Node;
-use crate::raft::{Features, VoterSettings};
+use crate::raft::Features;
 use crate::scenario::FaultKind;
 use crate::sim::HostId;
-use crate::sim::host::{Deferred, State, node_config};
+use crate::sim::host::{Deferred, State};
 use crate::sim::world::{ScheduledEvent, World, panic_message};
 use crate::trace::{EventKind, phrase};
 
@@ -19,19 +19,25 @@ impl World<'_> {
     /// Starts the process of a node.
     pub(crate) fn start(&mut self, host: HostId) {
         self.script.on_started(host);
+        self.maybe_remove_list(host);
         let is_foreign = self.foreign_nodes.hello(host).is_some();
         self.hosts[host.index()].marks.keeps_log = !is_foreign && self.snapshot_settings().cleanup == Cleanup::Keep;
         if is_foreign {
             return self.start_foreign(host);
         }
-        let plan = self.plan;
-        self.hosts[host.index()].begin_boot(plan);
+        self.hosts[host.index()].begin_boot(self.plan);
+        let format = self.format_without_list(host);
+        if let (State::Booting(boot), Some(format)) = (&mut self.hosts[host.index()].state, format)
+            && !boot.format.is_empty()
+        {
+            boot.format = format.into();
+        }
         self.boot_step(host);
     }
 
     pub(crate) fn boot_step(&mut self, host: HostId) {
         loop {
-            let options = self.hosts[host.index()].recovery_options(self.plan);
+            let options = self.recovery_options(host);
             let (is_only_voter, snapshots) = (options.is_only_voter, self.snapshot_settings());
             let state = &mut self.hosts[host.index()];
             let State::Booting(boot) = &mut state.state else { return };
@@ -121,11 +127,12 @@ impl World<'_> {
         let discarded = recovery.discarded().to_vec();
         let (recovered, found, layout) = recovery.finish_with_snapshots();
         self.coverage.recovered(&recovered.cuts);
-        let config = node_config(self.plan, host);
+        self.starts_with(host, &recovered.meta);
+        let config = self.config_of(host);
         self.show_start(host, now, &config);
+        let features = Features { found, voters: self.voter_settings() };
         let outputs = &mut self.outputs;
         let shown = recovered.clone();
-        let features = Features { found, voters: VoterSettings::default() };
         let node =
             catch_unwind(AssertUnwindSafe(|| Node::start(config, recovered, features, layout, prng, now, outputs)));
         match node {
@@ -146,6 +153,7 @@ impl World<'_> {
             self.run_judge.see(&self.hosts, self.now, Some(host), what);
         }
         self.take_snapshot_notes(host);
+        self.take_voter_notes(host);
         self.roles[host.index()] = None;
         self.execute(host);
         self.notice_role(host);

@@ -14,6 +14,7 @@
 //! | `frames` | packets that reach a host, and frames that leave a node |
 //! | [`storage`] | disk operations, syncs that are slow or fail, reads |
 //! | `snapshots` | the settings and notes of snapshots, and the file operations that belong to them |
+//! | `membership` | the keys, formats and configurations of nodes, and the committed voters |
 //! | `finish` | the judgement of the final state, and the results |
 //! | [`size`] | counts of objects that must not accumulate |
 //! | [`context`] | the state that a part may use while it acts |
@@ -26,6 +27,7 @@ pub mod context;
 mod event;
 pub(crate) mod finish;
 mod frames;
+pub(crate) mod membership;
 mod phases;
 pub mod size;
 mod snapshots;

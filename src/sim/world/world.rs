@@ -43,6 +43,7 @@ use crate::sim::queue::Queue;
 use crate::sim::roster::Roster;
 use crate::sim::world::clients::Clients;
 use crate::sim::world::context::context;
+use crate::sim::world::membership::Membership;
 use crate::sim::{HostId, NODES_MAX};
 use crate::time::Instant;
 use crate::trace::{Event, EventKind, Place};
@@ -58,6 +59,7 @@ pub struct World<'p> {
     pub(crate) queue: Queue<ScheduledEvent>,
     pub(crate) hosts: Vec<Host>,
     pub(crate) roster: Roster,
+    pub(crate) membership: Membership,
     pub(crate) network: Network,
     pub(crate) clients: Clients,
     pub(crate) examiner: Option<Examiner>,
@@ -111,10 +113,14 @@ impl<'p> World<'p> {
 
     pub(crate) fn with_later_keys(
         plan: &'p Plan,
-        later: LaterKeys,
+        mut later: LaterKeys,
         trace: Trace,
         foreign_nodes: ForeignNodes<'p>,
     ) -> World<'p> {
+        let lacks_keys = later.are_missing_from(plan);
+        if !foreign_nodes.all_change_voters() {
+            later.keep_voters_fixed();
+        }
         let roster = Roster::initial(plan);
         let nodes = roster.node_count();
         assert!(nodes <= NODES_MAX, "a world holds at most {NODES_MAX} nodes");
@@ -125,6 +131,7 @@ impl<'p> World<'p> {
         let hosts = roster.nodes().map(host).collect();
         let mut world = World {
             plan,
+            membership: Membership::new(plan, &later),
             later,
             now: Instant::ZERO,
             queue: Queue::new(plan.shuffle_ties.then(|| decider.stream("ties"))),
@@ -160,7 +167,7 @@ impl<'p> World<'p> {
             leaders: Vec::new(),
             foreign_nodes,
         };
-        if world.later.are_missing_from(plan) {
+        if lacks_keys {
             world.run_judge.give_up(LATER_KEYS_MISSING.to_owned());
         }
         world
@@ -189,6 +196,9 @@ impl<'p> World<'p> {
         self.now = at;
         self.recorder.caused_by(None);
         self.happen(what);
+        if self.voters_may_change() {
+            self.follow_voters();
+        }
         self.record_faults();
         true
     }
@@ -311,6 +321,7 @@ impl<'p> World<'p> {
         self.hosts[host.index()].effort.holds(unflushed.unwrap_or(0));
         self.count_step(host, self.outputs.len());
         self.take_snapshot_notes(host);
+        self.take_voter_notes(host);
         if let Some(view) = self.hosts[host.index()].view() {
             self.script.reached(host, view.high_watermark, view.log_end);
             self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Stepped { view });

@@ -1,0 +1,110 @@
+//! The fault budget: which losses of disks, and which changes of voters, a correct quorum survives.
+//!
+//! A key is *harmed* if it cannot vote: its disk is wiped, damaged or still recovers, or its node has another key by now. A
+//! *possible set* is the committed voter set, a later one that may still be committed, or the result of requests that may
+//! still take effect. The keys that are not harmed must remain a majority of every possible set. While any node has a static
+//! list, the limit of a static quorum applies to the nodes in that list, too.
+//!
+//! Crashes, cuts and pauses have no limit, because they end. For the same reason every node keeps a live bootstrap server.
+
+use crate::check::Damage;
+use crate::ids::ReplicaKey;
+use crate::raft::message::VoterChange;
+use crate::sim::HostId;
+use crate::sim::roster::Roster;
+use crate::sim::world::World;
+
+impl World<'_> {
+    /// Whether this node may lose its disk. In a static quorum, an observer always may. A voter may if there are three voters
+    /// or more, and none of them is wiped or recovering.
+    pub(crate) fn may_wipe(&self, victim: HostId) -> bool {
+        self.may_harm(victim, |list| list.minority() > 0 && self.damages(list).all(|damage| damage == Damage::None))
+    }
+
+    /// Whether synced bytes of this node may rot. In a static quorum no voter may be wiped, and the damaged voters must stay a
+    /// minority. Then every node that can be elected has all committed records: each majority that commits shares an undamaged
+    /// voter with each majority that elects.
+    pub(super) fn may_rot(&self, victim: HostId) -> bool {
+        self.may_harm(victim, |list| {
+            self.damages(list).all(|damage| damage != Damage::Wiped)
+                && self.damages(list).filter(|&damage| damage != Damage::None).count() < list.minority()
+        })
+    }
+
+    /// Whether the operator may send this request.
+    pub(crate) fn may_change_voters(&self, change: &VoterChange) -> bool {
+        self.plan.beyond_budget || self.keeps_majorities(None, Some(change))
+    }
+
+    fn may_harm(&self, victim: HostId, list_survives: impl Fn(&Roster) -> bool) -> bool {
+        let list = Roster::initial(self.plan);
+        let is_listed = list.is_voter(victim) && self.membership.members.iter().any(|member| member.has_list);
+        let survives = || !self.voters_may_change() || self.keeps_majorities(Some(victim), None);
+        self.plan.beyond_budget || ((!is_listed || list_survives(&list)) && survives())
+    }
+
+    fn damages(&self, list: &Roster) -> impl Iterator<Item = Damage> {
+        list.voters().iter().map(|voter| self.hosts[voter.index()].marks.damage)
+    }
+
+    /// Whether every possible set keeps its majority, with this further victim or this further request.
+    fn keeps_majorities(&self, victim: Option<HostId>, request: Option<&VoterChange>) -> bool {
+        let requests: Vec<VoterChange> = self.open_changes().into_iter().chain(request.cloned()).collect();
+        let may_upgrade = requests.iter().any(|request| matches!(request, VoterChange::Upgrade { .. }));
+        let member = |host: HostId| &self.membership.members[host.index()];
+        let is_sound = |host: HostId| Some(host) != victim && self.can_vote(host);
+        let is_whole = |key: &&ReplicaKey| {
+            let host = HostId(key.id.0);
+            // An upgrade records the key that the node has last reported, which may be its former one.
+            let may_be_former = key.directory.is_none() && may_upgrade && member(host).has_former_key;
+            is_sound(host) && key.admits(self.key_of(host)) && !may_be_former
+        };
+        // A node may join by itself while it is harmed, or by a late request with a former key.
+        let may_join_harmed = |host: &HostId| {
+            (self.later.quorum.auto_join || member(*host).replaces_key)
+                && (!is_sound(*host) || member(*host).has_former_key)
+        };
+        with_results(self.written_sets(), &requests).iter().all(|set| {
+            let others = self.roster.nodes().filter(|host| set.iter().all(|key| key.id.0 != host.0));
+            2 * set.iter().filter(is_whole).count() > set.len() + others.filter(may_join_harmed).count()
+        })
+    }
+
+    /// Whether the node's disk is sound. Kraftbed's node without a quorum-state may yet give up its key (R24).
+    fn can_vote(&self, host: HostId) -> bool {
+        let disk = self.hosts[host.index()].marks.view();
+        disk.damage == Damage::None && (disk.quorum.is_some() || self.foreign_nodes.hello(host).is_some())
+    }
+
+    /// The committed voter set, and the sets in records that may still be committed.
+    fn written_sets(&self) -> Vec<Vec<ReplicaKey>> {
+        vec![self.membership.committed.clone()]
+    }
+
+    /// The requests of the operator that may still take effect.
+    fn open_changes(&self) -> Vec<VoterChange> {
+        Vec::new()
+    }
+}
+
+/// These sets, and all that the requests can make of them in any order.
+fn with_results(mut sets: Vec<Vec<ReplicaKey>>, requests: &[VoterChange]) -> Vec<Vec<ReplicaKey>> {
+    let mut next = 0;
+    while next < sets.len() {
+        for request in requests {
+            let mut result = sets[next].clone();
+            match request {
+                VoterChange::Add { key, .. } if result.iter().all(|voter| voter.id != key.id) => result.push(*key),
+                VoterChange::Remove { key } => result.retain(|voter| !voter.admits(*key)),
+                _ => {}
+            }
+            result.sort_by_key(|key| key.id);
+            // The leader refuses to remove the last voter.
+            if !result.is_empty() && !sets.contains(&result) {
+                sets.push(result);
+            }
+        }
+        next += 1;
+    }
+    sets
+}
