@@ -51,6 +51,7 @@ pub mod session;
 pub mod table;
 pub(crate) mod usual_frames;
 pub mod values;
+pub(crate) mod voter_changes;
 pub mod wire;
 pub(crate) mod work;
 pub mod workload;

@@ -17,7 +17,7 @@ mod truth {
     use crate::client::Output;
     use crate::examiner::truth::{Cleaning, StoredBatch};
     use crate::examiner::{self, Examiner, ProbeSet};
-    use crate::ids::{Endpoint, Offset};
+    use crate::ids::{Endpoint, Offset, ReplicaId, ReplicaKey};
     use crate::time::{Instant, Timestamp};
 
     /// The true state of the quiet cluster.
@@ -63,7 +63,8 @@ mod truth {
             examiner::Truth {
                 nodes: self.nodes,
                 peers: self.peers,
-                voters: self.voters,
+                peer_listener: "PLAINTEXT".into(),
+                voters: (0..self.voters as u32).map(|id| ReplicaKey::of(ReplicaId(id))).collect(),
                 leader: self.leader,
                 epoch: self.epoch,
                 end: self.end,

@@ -381,10 +381,8 @@ impl Examiner {
         match (&task.expect, response) {
             (Expect::Leader, Response::Metadata { error: 0, brokers, leader, epoch }) => {
                 let is_true = (*leader, *epoch) == (self.truth.leader as i32, self.truth.epoch);
-                let knows_all = self.truth.nodes[..self.truth.voters]
-                    .iter()
-                    .enumerate()
-                    .all(|(id, endpoint)| brokers.iter().any(|(broker, at)| *broker == id as i32 && at == endpoint));
+                let is_named = |id: i32| brokers.contains(&(id, self.truth.nodes[id as usize].clone()));
+                let knows_all = self.truth.voter_ids().all(is_named);
                 (is_true && knows_all).then_some(()).ok_or_else(found)
             }
             (Expect::NewIdentity, &Response::InitProducerId { error: 0, id, epoch }) => {

@@ -210,7 +210,7 @@ fn tasks_of_aged(truth: &Truth) -> impl Iterator<Item = Task> {
 
 /// More clients than the leader serves at once. Voters are served all the same, if there are others.
 fn tasks_of_flood(truth: &Truth) -> impl Iterator<Item = Task> {
-    let (node, is_alone) = (truth.leader, truth.voters == 1);
+    let (node, is_alone) = (truth.leader, truth.voters.len() == 1);
     [
         ("a Fetch while too many clients connect", ClientRequest::Flood, Expect::Turns),
         ("Metadata while clients wait", ClientRequest::Crowd, Expect::Leader),

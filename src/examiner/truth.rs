@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use bytes::Bytes;
 
-use crate::ids::{Endpoint, Offset};
+use crate::ids::{Endpoint, Offset, ReplicaKey};
 use crate::log::SnapshotId;
 use crate::protocol::Api;
 use crate::time::Timestamp;
@@ -14,12 +14,14 @@ use crate::time::Timestamp;
 /// The true state of the quiet cluster.
 #[derive(Clone, Debug)]
 pub(crate) struct Truth {
-    /// The endpoint of every node, by id; voters come first.
+    /// The endpoint of every node, by id.
     pub nodes: Vec<Endpoint>,
     /// The endpoint of every node for its peers, by id.
     pub peers: Vec<Endpoint>,
-    /// The number of voters. These are the brokers that clients see.
-    pub voters: usize,
+    /// The name of the listener for peers.
+    pub peer_listener: Arc<str>,
+    /// The voters, ascending. These are the brokers that clients see. They have directories if `kraft.version` is 1.
+    pub voters: Vec<ReplicaKey>,
     /// The leader's node id.
     pub leader: usize,
     /// The leader's epoch.
@@ -87,6 +89,19 @@ impl Truth {
     /// The one of these that the variant chooses.
     pub(crate) fn choose<T: Clone>(&self, among: &[T]) -> T {
         among[(self.variant % among.len() as u64) as usize].clone()
+    }
+
+    pub(crate) fn voter_ids(&self) -> impl Iterator<Item = i32> {
+        self.voters.iter().map(|key| key.id.as_i32())
+    }
+
+    pub(crate) fn is_voter(&self, id: i32) -> bool {
+        self.voter_ids().any(|voter| voter == id)
+    }
+
+    /// Whether `kraft.version` is 1.
+    pub(crate) fn is_dynamic(&self) -> bool {
+        self.voters.iter().any(|key| key.directory.is_some())
     }
 
     /// The version of this API that the variant chooses, among all that nodes serve.

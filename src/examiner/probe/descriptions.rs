@@ -1,7 +1,7 @@
 //! Descriptions of the cluster, and requests for features that do not exist. (Kafka: `KafkaApis`, `ControllerApis`.)
 
 use kafka_protocol::messages::describe_quorum_request as quorum_request;
-use kafka_protocol::messages::describe_quorum_response::ReplicaState;
+use kafka_protocol::messages::describe_quorum_response::{Node, PartitionData, ReplicaState};
 use kafka_protocol::messages::metadata_request::MetadataRequestTopic;
 use kafka_protocol::messages::offset_fetch_request::OffsetFetchRequestTopic;
 use kafka_protocol::messages::update_raft_voter_request as update_request;
@@ -37,8 +37,8 @@ pub(super) fn ask(table: &mut Table<'_>, node: usize) {
 fn are_voters(truth: &Truth, brokers: impl Iterator<Item = (i32, String, i32)>) -> bool {
     let mut found: Vec<_> = brokers.collect();
     found.sort();
-    let nodes = truth.nodes[..truth.voters].iter().enumerate();
-    found.into_iter().eq(nodes.map(|(id, at)| (id as i32, at.host.to_string(), i32::from(at.port))))
+    let nodes = truth.voter_ids().map(|id| (id, &truth.nodes[id as usize]));
+    found.into_iter().eq(nodes.map(|(id, at)| (id, at.host.to_string(), i32::from(at.port))))
 }
 
 fn metadata(table: &mut Table<'_>, node: usize) {
@@ -47,7 +47,7 @@ fn metadata(table: &mut Table<'_>, node: usize) {
     let unknown = MetadataRequestTopic::default().with_name(Some(stranger()));
     let unidentified = MetadataRequestTopic::default().with_name(None).with_topic_id(Uuid::from_bytes([7; 16]));
     let body = MetadataRequest::default().with_topics(Some(vec![ours, unknown, unidentified]));
-    let voters: Vec<BrokerId> = (0..truth.voters as i32).map(BrokerId).collect();
+    let voters: Vec<BrokerId> = truth.voter_ids().map(BrokerId).collect();
     // Newer clients fetch by this id.
     let identity = (Some(topic(&truth)), Uuid::from_bytes(truth.topic_id));
     let is_right = move |answer: &MetadataResponse| {
@@ -99,14 +99,14 @@ fn quorum(table: &mut Table<'_>, node: usize) {
     let body = DescribeQuorumRequest::default().with_topics(vec![asked(topic(&truth), 0), unknown]);
     // Times come with version 1, and the voters' listeners with 2.
     let version = truth.version_of(Api::DescribeQuorum);
-    let described = if version >= 2 { truth.voters } else { 0 };
     let (leader, end) = (truth.leader, truth.end.as_i64());
     let ids = move |rows: &[ReplicaState]| -> Vec<i32> { rows.iter().map(|row| row.replica_id.0).collect() };
     let is_right = move |answer: &DescribeQuorumResponse| {
         let found: Vec<_> = answer.topics.iter().flat_map(|topic| &topic.partitions).collect();
         let [ours, unknown] = found[..] else { return false };
         let named = (ours.leader_id.0, ours.leader_epoch) == (leader as i32, truth.epoch);
-        let is_named = named && unknown.error_code == UNKNOWN_TOPIC_OR_PARTITION && answer.nodes.len() == described;
+        let has_nodes = if version >= 2 { are_listeners(&truth, &answer.nodes) } else { answer.nodes.is_empty() };
+        let is_named = named && unknown.error_code == UNKNOWN_TOPIC_OR_PARTITION && has_nodes;
         if node != leader {
             return is_named && ours.error_code == NOT_LEADER_OR_FOLLOWER && ours.current_voters.is_empty();
         }
@@ -116,21 +116,42 @@ fn quorum(table: &mut Table<'_>, node: usize) {
             let is_caught_up = row.last_caught_up_timestamp >= row.last_fetch_timestamp;
             row.log_end_offset == end && has_times == (version >= 1) && is_caught_up
         };
-        let observers = (truth.voters as i32..truth.nodes.len() as i32).chain([OBSERVER.0]);
+        let observers = (0..truth.nodes.len() as i32).filter(|&id| !truth.is_voter(id)).chain([OBSERVER.0]);
         // A node that lost its directory is a new observer with the same id. The leader remembers the old one for a
-        // while.
+        // while, also if the new one has become a voter.
         let mut observing = ids(&ours.observers);
+        observing.retain(|&id| !truth.is_dynamic() || !truth.is_voter(id));
         observing.dedup();
         let has_all = |id: &i32| ours.observers.iter().any(|row| row.replica_id.0 == *id && is_at_end(row));
         is_named
             && (ours.error_code, ours.high_watermark) == (0, end)
-            && ids(&ours.current_voters).into_iter().eq(0..truth.voters as i32)
+            && ids(&ours.current_voters).into_iter().eq(truth.voter_ids())
             && ours.current_voters.iter().all(is_at_end)
-            && ours.current_voters[leader].replica_directory_id.is_nil() == (version < 2)
+            && (version < 2 || are_directories(&truth, ours))
             && observing.iter().all(has_all)
             && observers.eq(observing)
     };
     table.ask((node, "DescribeQuorum"), (Api::DescribeQuorum, version), &body, is_right);
+}
+
+/// Whether these are the voters, each with the listener that its peers use.
+fn are_listeners(truth: &Truth, nodes: &[Node]) -> bool {
+    let has_peer_listener = |node: &Node| {
+        let peer = &truth.peers[node.node_id.0 as usize];
+        node.listeners.iter().any(|at| *at.host == *peer.host && at.port == peer.port)
+    };
+    nodes.iter().map(|node| node.node_id.0).eq(truth.voter_ids()) && nodes.iter().all(has_peer_listener)
+}
+
+/// Whether each voter has its directory, and is no observer as well. A static quorum shows at least the leader's.
+fn are_directories(truth: &Truth, described: &PartitionData) -> bool {
+    described.current_voters.iter().zip(&truth.voters).all(|(row, key)| match key.directory {
+        Some(directory) => {
+            let has_it = |row: &ReplicaState| *row.replica_directory_id.as_bytes() == directory.0;
+            has_it(row) && !described.observers.iter().any(has_it)
+        }
+        None => row.replica_id != described.leader_id || !row.replica_directory_id.is_nil(),
+    })
 }
 
 /// Reports of listeners that the node must refuse, because it would send clients there. (Kafka: `UpdateVoterHandler`.)

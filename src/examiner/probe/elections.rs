@@ -195,14 +195,14 @@ fn farewells(table: &mut Table<'_>, node: usize) {
     table.ask((node, "EndQuorumEpoch of another cluster"), END, &foreign, is_refused);
 }
 
-/// A voter other than this node. With a single voter, an id that does not exist.
+/// A voter other than this node. With a single voter, the id of no voter.
 fn other(truth: &Truth, node: usize) -> i32 {
-    (0..truth.voters).find(|&voter| voter != node).unwrap_or(truth.voters) as i32
+    truth.voter_ids().find(|&voter| voter != node as i32).unwrap_or(node as i32 + 1)
 }
 
 /// A node that is neither the leader nor this node.
 fn rival(truth: &Truth, node: usize) -> i32 {
-    (0..truth.voters + 2).find(|&voter| voter != node && voter != truth.leader).unwrap_or_default() as i32
+    truth.voter_ids().chain(0..3).find(|&id| id != node as i32 && id != truth.leader as i32).unwrap_or_default()
 }
 
 pub(super) fn topic(truth: &Truth) -> TopicName {

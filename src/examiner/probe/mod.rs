@@ -20,6 +20,7 @@ pub mod searches;
 mod snapshots;
 pub(crate) mod table;
 pub mod versions;
+mod voters;
 pub mod waits;
 
 use std::fmt;

@@ -9,7 +9,7 @@ use crate::client::{Input, Output};
 use crate::examiner::finding::Finding;
 use crate::examiner::probe::table::Table;
 use crate::examiner::probe::{
-    Ending, Probe, batches, descriptions, elections, fetches, partitions, searches, snapshots, versions,
+    Ending, Probe, batches, descriptions, elections, fetches, partitions, searches, snapshots, versions, voters,
 };
 use crate::examiner::truth::Truth;
 use crate::protocol::ConnectionId;
@@ -156,6 +156,7 @@ pub fn probes(truth: &Truth, node: usize) -> Vec<Probe> {
     searches::ask(&mut table, node);
     batches::ask(&mut table, node);
     versions::ask(&mut table, node);
+    voters::ask(&mut table, node);
     descriptions::ask(&mut table, node);
     table.probes.into()
 }

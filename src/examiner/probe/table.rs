@@ -8,6 +8,7 @@ use bytes::{Bytes, BytesMut};
 use kafka_protocol::messages::{FetchSnapshotRequest, FetchSnapshotResponse, ResponseHeader, TopicName};
 use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, StrBytes};
 
+use crate::client::voter_changes::ChangeRequest;
 use crate::examiner::probe::{Ending, Probe};
 use crate::examiner::truth::Truth;
 use crate::protocol::later::LaterApi;
@@ -54,6 +55,22 @@ impl Table<'_> {
     ) {
         let frame = LaterApi::FetchSnapshot.encode_request(version, self.correlation, "prober", body);
         self.add((node, question, Duration::ZERO), (frame, version), is_right);
+    }
+
+    /// Adds a change of voters that must end with this error.
+    pub fn ask_for_change(
+        &mut self,
+        (node, question): (usize, &'static str),
+        request: ChangeRequest,
+        cluster: &str,
+        error: i16,
+    ) {
+        let frame = request.encode(Some(cluster), Duration::from_secs(30));
+        let judge = Box::new(move |frame, _| match request.read(&frame) {
+            Ok(answer) if answer.error == error => Ok(()),
+            answer => Err(format!("the answer is {answer:?}, expected error {error}")),
+        });
+        self.probes.push_back(Probe { question, node, wait: Duration::ZERO, frame, judge, ends: Ending::Answer });
     }
 
     fn add<A: Decodable + HeaderVersion + Debug>(

@@ -35,10 +35,12 @@ impl World<'_> {
             let what = ObservedEvent::Examined { finding: None, prompt: self.drills.answer_within(self.plan) };
             return self.run_judge.see(&self.hosts, self.now, None, what);
         }
+        let Some(voters) = self.run_judge.judge().ledger().voters(leader.index()) else { return };
         let truth = Truth {
             nodes: self.roster.nodes().map(|node| client_listener(self.plan, node).endpoint).collect(),
             peers: self.roster.nodes().map(|node| listener(node).endpoint).collect(),
-            voters: self.roster.voters().len(),
+            peer_listener: listener(leader).name,
+            voters: voters.iter().map(|voter| voter.key).collect(),
             leader: leader.index(),
             epoch: view.epoch.as_i32(),
             end: self.run_judge.judge().ledger().committed_end(),
