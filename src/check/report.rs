@@ -7,9 +7,10 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
-use crate::ids::{Epoch, Offset, ReplicaId};
+use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::snapshot::Snapshot;
 use crate::log::{Discarded, SnapshotId};
+use crate::raft::message::VoterChange;
 use crate::raft::note::SnapshotNote;
 use crate::record::{DecodeError, RecordBatch};
 use crate::time::Instant;
@@ -71,10 +72,43 @@ pub(crate) enum Report {
     /// A recovery has found damage that no fault has caused.
     Discarded(Discarded),
     Stored(StoredBytes),
+    Change(ChangeReport),
     /// After the faults, a snapshot or a cleaning needs one more sync for a segment, which takes this long at most.
     SegmentSync {
         within: Duration,
     },
+}
+
+/// An event of the requests that change the voters.
+#[derive(Clone, Debug)]
+pub(crate) enum ChangeReport {
+    Arrived,
+    /// The node answers. When the request arrived, the ledger had so many voter records. `alone_in` is the epoch that the node
+    /// led then, unless another such request has been open there since.
+    Answered {
+        change: VoterChange,
+        error: i16,
+        records: usize,
+        alone_in: Option<Epoch>,
+    },
+    /// The operator has its answer to a request that the scenario expects to be refused.
+    Mistake {
+        change: VoterChange,
+        expected: i16,
+        error: i16,
+    },
+    /// A run with an operator ends.
+    Ended(Unfinished),
+}
+
+/// The facts from which the judge finds the changes that are missing at the end of a run.
+#[derive(Clone, Debug)]
+pub(crate) struct Unfinished {
+    /// The first goal that the operator has not reached, and its last answer, in words.
+    pub goal: Option<(String, String)>,
+    /// The key on the disk of each node.
+    pub keys: Vec<ReplicaKey>,
+    pub auto_join: bool,
 }
 
 /// The files of a node at the moment when it names a snapshot.

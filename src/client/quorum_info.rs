@@ -90,6 +90,11 @@ pub struct Versions {
     offsets: Option<i16>,
 }
 
+impl Versions {
+    /// Those of every node whose voters can change.
+    pub(crate) const WITH_DIRECTORIES: Versions = Versions { cluster: 1, quorum: 2, offsets: None };
+}
+
 /// The ApiVersions request, as a frame with its length.
 pub fn ask_versions() -> Bytes {
     request(Api::ApiVersions, 0, &kafka::ApiVersionsRequest::default())

@@ -296,6 +296,11 @@ impl ChangeOutcome {
 }
 
 impl ChangeError {
+    /// Whether a change may still be made after this error. UpdateFeatures has 41, NOT_CONTROLLER, in place of 6.
+    pub fn leaves_outcome_open(error: i16) -> bool {
+        [ChangeError::NotLeader as i16, ChangeError::TimedOut as i16, 41].contains(&error)
+    }
+
     /// The outcome with this error.
     pub fn because(self, message: impl Into<String>) -> ChangeOutcome {
         ChangeOutcome { error: self as i16, message: message.into() }

@@ -15,6 +15,7 @@
 //! | `stops` | whether random kills and power losses wait for file operations in this run; then for each, whether it does, and for which | they do not |
 //! | `script` | `any` and `one_of` | the first |
 //! | `answers`, `compression 0` | answers that clients lose, the compression that a client uses | none |
+//! | `goals`, `operator` | the time and the kind of the operator's random goals; the nodes that get its requests | the longest pause; the leader |
 //! | `ties` | for each event: its place among the events of the same instant | order of scheduling |
 //! | `drills`, `audit` | the test of a healthy cluster after the faults; the moments at which the checker tries a recovery from the disks | resign; none |
 

@@ -35,6 +35,12 @@ pub enum Packet {
     Closed,
 }
 
+impl Packet {
+    pub(super) fn frame(&self) -> Option<&Bytes> {
+        if let Packet::Frame { bytes, .. } = self { Some(bytes) } else { None }
+    }
+}
+
 /// Connections by place.
 #[derive(Debug, Default)]
 pub struct Connections {
@@ -142,6 +148,12 @@ impl Connections {
             end.host == acceptor && end.is_open && !opener.is_open
         };
         self.places.iter().flatten().filter(is_half_open).count()
+    }
+
+    /// The frames on their way from the openers of connections.
+    pub(crate) fn requests_under_way(&self) -> impl Iterator<Item = &Bytes> {
+        let packets = self.places.iter().flatten().flat_map(|connection| &connection.lanes[0].in_flight);
+        packets.filter_map(Packet::frame)
     }
 
     /// The number of connections.

@@ -22,6 +22,7 @@
 //! | [`mod@run`] | runs a plan to its end |
 //! | [`world`] | the loop and the phases of a run; starts of nodes, frames, disk operations, clients |
 //! | `faults` | the nemesis, the steps of a scenario, and their effects |
+//! | `operator` | the client that changes the voters |
 //! | `ending` | the phases after the faults: healing, settling, examination, drill |
 //! | `observe` | shows files and frames to the judge, records the trace, counts marks |
 //! | [`foreign`] | nodes that another program plays |
@@ -45,6 +46,7 @@ pub mod host;
 pub mod image;
 pub mod network;
 pub(crate) mod observe;
+pub(crate) mod operator;
 pub mod queue;
 pub(crate) mod roster;
 pub mod run;

@@ -184,6 +184,12 @@ impl Network {
         self.connections.last_arrival().is_some_and(|at| at > now + self.latency.1)
     }
 
+    /// The frames on their way from the openers of connections, datagrams included.
+    pub(crate) fn requests_under_way(&self) -> impl Iterator<Item = &bytes::Bytes> {
+        let datagrams = self.datagrams.iter().flatten().filter(|(_, lane, _)| *lane == 0);
+        datagrams.filter_map(|(.., packet)| packet.frame()).chain(self.connections.requests_under_way())
+    }
+
     /// The host at the other end.
     pub fn peer(&self, host: HostId, id: ConnectionId) -> Option<HostId> {
         let &(number, side) = self.tables[host.index()].get(&id)?;

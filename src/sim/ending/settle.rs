@@ -1,5 +1,5 @@
-//! The time after the faults: links and disks become fast, all nodes start, clients finish, and the cluster must become
-//! quiet.
+//! The time after the faults: links and disks become fast, all nodes start, clients and the operator finish, and the
+//! cluster must become quiet.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use crate::check::kinds::ViolationKind;
 use crate::check::kinds::driver::Kind;
 use crate::check::{Evidence, ObservedEvent};
 use crate::examiner::{Examiner, ProbeSet};
-use crate::ids::Epoch;
+use crate::ids::{Epoch, ReplicaKey};
 use crate::log::SnapshotId;
 use crate::node::Node;
 use crate::node::peer::listeners::PAUSE_MAX;
@@ -43,6 +43,8 @@ pub struct Settle {
     downloaded_at: Instant,
     /// The syncs since the faults that snapshots and cleaning have needed for single segments.
     pub(super) segment_syncs: Vec<Instant>,
+    /// The committed voters at the last check.
+    voters: Vec<ReplicaKey>,
     /// The time since which all nodes have agreed, whether or not they know each other's listeners.
     agreed_since: Option<Instant>,
     /// The time since which the cluster has been quiet.
@@ -100,6 +102,7 @@ impl Settle {
             downloads: LiteMap::new(),
             downloaded_at: Instant::ZERO,
             segment_syncs: Vec::new(),
+            voters: Vec::new(),
             agreed_since: None,
             quiet_since: None,
             calm: None,
@@ -283,7 +286,12 @@ impl World<'_> {
 
     /// Notes whether the cluster is quiet, and returns whether it has been quiet for long enough.
     pub(crate) fn stays_quiet(&mut self) -> bool {
-        let (agrees, now) = (self.agrees(), self.now);
+        self.replace_dead_keys();
+        // A node may change the voters between two of these checks.
+        let has_same_voters = self.settle.voters == self.membership.committed;
+        self.settle.voters.clone_from(&self.membership.committed);
+        let (agrees, now) =
+            (self.agrees() && self.voters_are_settled() && (has_same_voters || self.operator.is_none()), self.now);
         let settle = &mut self.settle;
         settle.agreed_since = agrees.then(|| settle.agreed_since.unwrap_or(now));
         let is_quiet = agrees && settle.is_informed(&self.hosts, now, self.plan);

@@ -80,11 +80,6 @@ impl World<'_> {
     fn written_sets(&self) -> Vec<Vec<ReplicaKey>> {
         vec![self.membership.committed.clone()]
     }
-
-    /// The requests of the operator that may still take effect.
-    fn open_changes(&self) -> Vec<VoterChange> {
-        Vec::new()
-    }
 }
 
 /// These sets, and all that the requests can make of them in any order.

@@ -60,8 +60,9 @@ impl World<'_> {
         if self.enacted.actions.is_none() {
             return;
         }
-        let (nodes, clients) = (self.hosts.len() as u32, self.clients.len() as u32);
-        let links = links.iter().map(|(from, to)| (from.0, to.0));
+        let (nodes, clients) = (self.hosts.len() as u32, self.plan.workload.iter().map(|work| work.clients).sum());
+        // A step cannot name the operator by a number.
+        let links = links.iter().map(|(from, to)| (from.0, to.0)).filter(|(from, to)| *from.max(to) < nodes + clients);
         let (between_nodes, of_clients): (BTreeSet<_>, BTreeSet<_>) =
             links.partition(|(from, to)| *from.max(to) < nodes);
         if !between_nodes.is_empty() {

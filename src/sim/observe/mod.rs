@@ -6,6 +6,7 @@
 //! | [`inputs`] | the input of each step of a node |
 //! | [`peer_requests`] | the requests and responses between replicas, read from the wire |
 //! | [`client_frames`] | the frames between clients and nodes |
+//! | `change_frames` | the requests that change the voters, and their responses |
 //! | [`marks`] | the batches in the log files of a node |
 //! | `replay` | the judge's own replay of the committed log, and the snapshots that it is compared with |
 //! | [`audit`] | the recovery of a copy of a disk, as a power loss would leave it |
@@ -16,6 +17,7 @@
 
 pub mod audit;
 pub(crate) mod busy_loops;
+pub(crate) mod change_frames;
 pub(crate) mod circumstances;
 pub(crate) mod client_frames;
 pub mod coverage;

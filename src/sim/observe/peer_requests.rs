@@ -19,7 +19,7 @@ pub use crate::compat::sim::peer_requests::*;
 /// The requests that were delivered and wait for their answers.
 #[derive(Debug)]
 pub struct PeerRequests {
-    names: Names,
+    pub(super) names: Names,
     waiting: LiteMap<(HostId, ConnectionId), VecDeque<Rc<PeerRequest>>>,
 }
 

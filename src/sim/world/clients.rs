@@ -37,6 +37,8 @@ pub struct Clients {
     answered: Instant,
     /// Draws which answers are lost.
     losses: Stream,
+    /// Whether the operator is the last client.
+    has_operator: bool,
 }
 
 impl Clients {
@@ -66,17 +68,24 @@ impl Clients {
             patience,
             answered: Instant::ZERO,
             losses: decider.stream("answers"),
+            has_operator: false,
         }
+    }
+
+    /// Counts the operator as the last client, and returns its host.
+    pub(super) fn add_operator(&mut self, nodes: usize) -> HostId {
+        self.has_operator = true;
+        HostId((nodes + self.clients.len()) as u32)
     }
 
     /// The number of clients.
     pub fn len(&self) -> usize {
-        self.clients.len()
+        self.clients.len() + usize::from(self.has_operator)
     }
 
     /// Whether there are no clients.
     pub fn is_empty(&self) -> bool {
-        self.clients.is_empty()
+        self.len() == 0
     }
 
     /// Operations that have ended.
@@ -106,6 +115,11 @@ impl Clients {
         self.answered
     }
 
+    /// The operator has reached a goal, which counts as a successful operation.
+    pub(crate) fn note_progress(&mut self, now: Instant) {
+        self.answered = now;
+    }
+
     /// All operations with their answers.
     pub fn history(&self) -> &[Operation] {
         self.history.operations()
@@ -123,15 +137,18 @@ impl World<'_> {
         if client == self.clients.len() {
             return self.deliver_to_examiner(arrival);
         }
-        let connection = arrival.connection;
-        if matches!(arrival.parcel, Packet::Frame { .. }) && self.answer_is_lost() {
+        let (connection, mut parcel) = (arrival.connection, arrival.parcel);
+        if matches!(parcel, Packet::Frame { .. }) && self.answer_is_lost() {
             // The connection is reset while the answer is on its way, so the client cannot know the outcome.
             self.network.close(context!(self), arrival.host, connection);
             let what = || format!("the connection of c{client} is reset, and an answer is lost with it");
             self.fault_counts.count_and_tell(FaultKind::Reset, what);
-            return self.client_step(client, client::Input::Closed { connection });
+            parcel = Packet::Closed;
         }
-        let input = match arrival.parcel {
+        if client == self.clients.clients.len() {
+            return self.deliver_to_operator(Arrival { parcel, ..arrival });
+        }
+        let input = match parcel {
             Packet::Syn => return,
             Packet::Accepted => client::Input::Opened { connection },
             Packet::Frame { bytes, .. } => client::Input::Frame { connection, frame: bytes },
@@ -148,6 +165,9 @@ impl World<'_> {
 
     pub(crate) fn client_timer(&mut self, client: u32) {
         let index = client as usize;
+        if index == self.clients.clients.len() {
+            return self.operator_timer();
+        }
         if self.clients.timers[index] != Some(self.now) {
             return;
         }
@@ -158,7 +178,7 @@ impl World<'_> {
 
     /// Lets clients finish their work without pauses.
     pub(crate) fn finish_clients(&mut self) {
-        for index in 0..self.clients.len() {
+        for index in 0..self.clients.clients.len() {
             self.clients.clients[index].finish();
             self.client_step(index, client::Input::Tick);
         }

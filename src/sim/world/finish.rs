@@ -82,6 +82,7 @@ impl World<'_> {
     }
 
     fn judge_end(&mut self) {
+        self.show_unfinished_changes();
         let views: Vec<_> = self.hosts.iter().map(Host::view).collect();
         let disks: Vec<DiskView<'_>> = self.hosts.iter().map(|host| host.marks.view()).collect();
         let done = |host: &Host| WorkDone {

@@ -54,6 +54,7 @@ impl World<'_> {
                     self.show_outbound(arrival.host, arrival.connection, Outbound::Received { response })
                 }
                 None => {
+                    self.change_arrives(arrival.host, arrival.connection, bytes);
                     if let Some(versions) = self.old_versions(&arrival, bytes) {
                         return self.node_sends(arrival.host, arrival.connection, versions);
                     }
@@ -106,6 +107,7 @@ impl World<'_> {
             None => self.peer_requests.hear(host, connection, &bytes),
         };
         self.show_message(host, connection, &heard);
+        self.change_is_answered(host, connection, &bytes);
         if let (Some(SnapshotFrame::Request(asked)), Some(_)) = (&of_snapshot, self.hosts[host.index()].node()) {
             let mut files = self.hosts[host.index()].disk.listing().into_iter();
             let written_bytes =

@@ -33,12 +33,14 @@ use crate::sim::host::{Host, State, host_at, node_config};
 use crate::sim::network::{FlowControl, HostState, Network};
 use crate::sim::observe::audit::COMMITS_BETWEEN_AUDITS;
 use crate::sim::observe::busy_loops::Activity;
+use crate::sim::observe::change_frames::ArrivedChange;
 use crate::sim::observe::circumstances::Circumstances;
 use crate::sim::observe::coverage::Coverage;
 use crate::sim::observe::peer_requests::PeerRequests;
 use crate::sim::observe::recorder::{Recorder, Trace};
 use crate::sim::observe::replay::Replay;
 use crate::sim::observe::run_judge::RunJudge;
+use crate::sim::operator::Operator;
 use crate::sim::queue::Queue;
 use crate::sim::roster::Roster;
 use crate::sim::world::clients::Clients;
@@ -62,6 +64,7 @@ pub struct World<'p> {
     pub(crate) membership: Membership,
     pub(crate) network: Network,
     pub(crate) clients: Clients,
+    pub(crate) operator: Option<Operator>,
     pub(crate) examiner: Option<Examiner>,
     pub(crate) run_judge: RunJudge,
     pub(crate) recorder: Recorder,
@@ -80,6 +83,7 @@ pub struct World<'p> {
     pub(crate) drills: Drills,
     pub(crate) coverage: Coverage,
     pub(crate) peer_requests: PeerRequests,
+    pub(crate) arrived_changes: Vec<ArrivedChange>,
     /// By node.
     pub(crate) activity: Vec<Activity>,
     pub(crate) audits: Stream,
@@ -125,7 +129,8 @@ impl<'p> World<'p> {
         let nodes = roster.node_count();
         assert!(nodes <= NODES_MAX, "a world holds at most {NODES_MAX} nodes");
         let decider = Decider::new(plan, trace);
-        let clients = Clients::new(plan, &decider, nodes);
+        let mut clients = Clients::new(plan, &decider, nodes);
+        let operator = later.may_change_voters(plan).then(|| Operator::new(clients.add_operator(nodes), &decider));
         let circumstances = (!plan.cores.is_empty()).then(|| Circumstances::new(&roster));
         let host = |id| Host { disk: Disk::new(later.power_loss), ..Host::new(plan, &decider, id) };
         let hosts = roster.nodes().map(host).collect();
@@ -139,6 +144,7 @@ impl<'p> World<'p> {
             roster,
             // One client more: the examiner.
             network: Network::new(plan, &decider, clients.len() + 1),
+            operator,
             examiner: None,
             clients,
             run_judge: RunJudge::new(&judge_options(plan)).with_circumstances(circumstances),
@@ -156,6 +162,7 @@ impl<'p> World<'p> {
             drills: Drills::new(&decider),
             coverage: Coverage::default(),
             peer_requests: PeerRequests::new(Names::of(&node_config(plan, HostId(0)))),
+            arrived_changes: Vec::new(),
             activity: vec![Activity::default(); nodes],
             audits: decider.stream("audit"),
             look_bytes: vec![0; nodes],

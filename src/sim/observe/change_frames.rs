@@ -1,0 +1,90 @@
+//! Reads the requests that change the voters, and their responses, whether an operator or a node has sent them.
+
+use bytes::Bytes;
+
+use crate::check::{ChangeReport, Report};
+use crate::ids::Epoch;
+use crate::node::wire::names::Names;
+use crate::node::wire::voter_changes;
+use crate::protocol::ConnectionId;
+use crate::protocol::codec::RequestStart;
+use crate::protocol::later::LaterApi;
+use crate::raft::RoleKind;
+use crate::raft::message::{ChangeOutcome, VoterChange};
+use crate::sim::HostId;
+use crate::sim::world::World;
+use crate::time::Instant;
+
+/// A request that has reached a node, which has not answered it.
+#[derive(Debug)]
+pub(crate) struct ArrivedChange {
+    /// The node, and the number of its starts.
+    process: (HostId, u32),
+    connection: ConnectionId,
+    api: LaterApi,
+    start: RequestStart,
+    change: VoterChange,
+    at: Instant,
+    /// The number of voter records that the judge knew then.
+    records: usize,
+    /// The epoch that the node led then, as long as no other such request has been open there.
+    alone_in: Option<Epoch>,
+}
+
+impl World<'_> {
+    /// The requests that may still append a voter record.
+    pub(crate) fn open_changes(&self) -> Vec<VoterChange> {
+        let names = &self.peer_requests.names;
+        let under_way = self.network.requests_under_way().filter_map(|frame| Some(read(frame, names)?.2));
+        let arrived = self.arrived_changes.iter().filter(|arrived| self.is_open(arrived));
+        under_way.chain(arrived.map(|arrived| arrived.change.clone())).chain(self.operator_asks()).collect()
+    }
+
+    /// A node still works on a request for a while after its connection is lost.
+    fn is_open(&self, arrived: &ArrivedChange) -> bool {
+        let (node, starts) = arrived.process;
+        let host = &self.hosts[node.index()];
+        let is_recent = self.now.since(arrived.at) < self.plan.settings.request_timeout * 3;
+        host.is_up()
+            && host.starts == starts
+            && (is_recent || host.is_paused || self.network.peer(node, arrived.connection).is_some())
+    }
+
+    /// Notes a frame that reaches a node, if it asks for a change.
+    pub(crate) fn change_arrives(&mut self, node: HostId, connection: ConnectionId, frame: &Bytes) {
+        let is_request = !connection.is_outbound();
+        let Some((api, start, change)) = read(frame, &self.peer_requests.names).filter(|_| is_request) else { return };
+        let mut open = std::mem::take(&mut self.arrived_changes);
+        open.retain(|arrived| self.is_open(arrived));
+        let host = &self.hosts[node.index()];
+        let mut alone_in = host.view().filter(|view| view.role == RoleKind::Leader).map(|view| view.epoch);
+        for other in open.iter_mut().filter(|other| other.process.0 == node) {
+            (other.alone_in, alone_in) = (None, None);
+        }
+        let (process, records) = ((node, host.starts), 0);
+        open.push(ArrivedChange { process, connection, api, start, change, at: self.now, records, alone_in });
+        self.arrived_changes = open;
+        self.run_judge.see_snapshot(&self.hosts, self.now, node, Report::Change(ChangeReport::Arrived));
+    }
+
+    /// Shows the judge a frame that leaves a node, if it answers such a request.
+    pub(crate) fn change_is_answered(&mut self, node: HostId, connection: ConnectionId, frame: &Bytes) {
+        let is_answered = |arrived: &ArrivedChange| {
+            (arrived.process, arrived.connection) == ((node, self.hosts[node.index()].starts), connection)
+                && frame.starts_with(&arrived.start.correlation.to_be_bytes())
+        };
+        let Some(place) = self.arrived_changes.iter().position(is_answered) else { return };
+        let ArrivedChange { api, start, change, records, alone_in, .. } = self.arrived_changes.remove(place);
+        let Ok(ChangeOutcome { error, .. }) = voter_changes::read_response(api, start.version, frame.slice(4..)) else {
+            return;
+        };
+        let report = ChangeReport::Answered { change, error, records, alone_in };
+        self.run_judge.see_snapshot(&self.hosts, self.now, node, Report::Change(report));
+    }
+}
+
+fn read(frame: &Bytes, names: &Names) -> Option<(LaterApi, RequestStart, VoterChange)> {
+    let start = RequestStart::parse(frame).ok()?;
+    let api = LaterApi::find(start.key).filter(|api| *api != LaterApi::FetchSnapshot)?;
+    Some((api, start, voter_changes::read_request(api, start.version, frame, names).ok()?.ok()?))
+}

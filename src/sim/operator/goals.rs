@@ -1,0 +1,161 @@
+//! The goals of the operator: those of steps, random ones, and the dead keys that are left after the faults.
+//!
+//! A *dead key* is a voter whose node has another directory. After the faults the operator replaces those that no node replaces
+//! by itself.
+
+use std::collections::VecDeque;
+use std::fmt;
+use std::time::Duration;
+
+use crate::check::{ChangeReport, Report, Unfinished};
+use crate::ids::ReplicaKey;
+use crate::log::FileName;
+use crate::protocol::errors;
+use crate::scenario::plan::Target;
+use crate::scenario::voter_step::{Verb, VoterStep};
+use crate::sim::HostId;
+use crate::sim::decide::Decider;
+use crate::sim::operator::{Goal, Operator, Wish};
+use crate::sim::world::World;
+
+impl Operator {
+    pub(crate) fn new(host: HostId, decider: &Decider) -> Operator {
+        Operator {
+            host,
+            wishes: VecDeque::new(),
+            call: None,
+            calls: 0,
+            next_node: None,
+            due: None,
+            next_goal_at: None,
+            goals: decider.stream("goals"),
+            receivers: decider.stream("operator"),
+        }
+    }
+}
+
+impl Goal {
+    pub(super) fn node(self) -> Option<HostId> {
+        match self {
+            Goal::Add(node) | Goal::Remove(node) => Some(node),
+            Goal::Upgrade => None,
+        }
+    }
+
+    fn step(self) -> VoterStep {
+        match self {
+            Goal::Add(node) => VoterStep::new(Verb::Add, Target::Id(node.0)),
+            Goal::Remove(node) => VoterStep::new(Verb::Remove, Target::Id(node.0)),
+            Goal::Upgrade => VoterStep::new(Verb::Upgrade, Target::All),
+        }
+    }
+}
+
+impl fmt::Display for Goal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Goal::Add(node) => write!(f, "add n{}", node.0),
+            Goal::Remove(node) => write!(f, "remove n{}", node.0),
+            Goal::Upgrade => f.write_str("upgrade the quorum"),
+        }
+    }
+}
+
+impl World<'_> {
+    /// Gives the operator a goal, behind its others. With `refusal` it is a mistake, which is sent whatever the budget says, and must
+    /// get this error. Any unknown outcome counts as REQUEST_TIMED_OUT, so with that error the request is sent only once.
+    pub(crate) fn operator_wants(&mut self, goal: Goal, refusal: Option<i16>) {
+        let Some(operator) = &mut self.operator else { return };
+        operator.wishes.push_back(Wish { goal, refusal, last_error: None });
+        if operator.wishes.len() == 1 && operator.call.is_none() {
+            operator.next_node = None;
+            self.wake_operator(self.now);
+        }
+        self.fault(None, || format!("the operator wants to {goal}"));
+    }
+
+    /// Adds a random goal if one is due. The second goal is the last one that waits.
+    pub(super) fn draw_goal(&mut self) {
+        let (now, is_over) = (self.now, self.settle.has_begun());
+        let Some(pause) = self.later.operator.as_ref().map(|keys| keys.pause) else { return };
+        let Some(operator) = self.operator.as_mut().filter(|operator| operator.next_goal_at <= Some(now)) else {
+            return;
+        };
+        let pause = operator.goals.pause(pause.as_nanos() as u64 / 8 + 1, pause.as_nanos() as u64 * 15 / 8);
+        let is_first = operator.next_goal_at.replace(now + Duration::from_nanos(pause)).is_none();
+        let (waiting, first) = (operator.wishes.len(), operator.wishes.front().map(|wish| wish.goal.node()));
+        if is_over || is_first || waiting > 1 || first == Some(None) {
+            return self.wake_for_goal();
+        }
+        if let Some(goal) = self.random_goal().filter(|goal| first != Some(goal.node())) {
+            self.enact(|| goal.step().pack());
+            self.operator_wants(goal, None);
+        }
+        self.wake_for_goal();
+    }
+
+    fn wake_for_goal(&mut self) {
+        let at = self.operator.as_ref().and_then(|operator| operator.next_goal_at);
+        at.filter(|_| !self.settle.has_begun()).into_iter().for_each(|at| self.schedule_operator(at));
+    }
+
+    /// Small quorums grow more often than they shrink, and a third of the removals hit the leader.
+    fn random_goal(&mut self) -> Option<Goal> {
+        let (leader, is_dynamic) = (self.leader(), self.membership.is_dynamic());
+        let dead: Vec<HostId> = self.dead_keys().map(|key| HostId(key.id.0)).collect();
+        let (voters, observers) = (self.roster.voters(), self.roster.observers().collect::<Vec<_>>());
+        let draws = &mut self.operator.as_mut()?.goals;
+        if !is_dynamic {
+            return draws.chance(1, 2).then_some(Goal::Upgrade);
+        }
+        if !dead.is_empty() && draws.chance(2, 3) {
+            return Some(Goal::Add(dead[draws.index(dead.len())]));
+        }
+        let grows = voters.len() <= 1 || draws.chance(if voters.len() == 2 { 4 } else { 3 }, 6);
+        match leader {
+            _ if grows && !observers.is_empty() => Some(Goal::Add(observers[draws.index(observers.len())])),
+            _ if voters.len() <= 1 => None,
+            Some(leader) if draws.chance(1, 3) => Some(Goal::Remove(leader)),
+            _ => Some(Goal::Remove(voters[draws.index(voters.len())])),
+        }
+    }
+
+    fn dead_keys(&self) -> impl Iterator<Item = ReplicaKey> {
+        self.membership.committed.iter().copied().filter(|key| !key.admits(self.key_of(HostId(key.id.0))))
+    }
+
+    /// After the faults, gives the operator the next dead key that the node itself does not replace (R24).
+    pub(crate) fn replace_dead_keys(&mut self) {
+        if self.operator.as_ref().is_none_or(|operator| !operator.wishes.is_empty()) || self.later.quorum.auto_join {
+            return;
+        }
+        let is_former = |key: &ReplicaKey| {
+            let disk = &self.hosts[key.id.0 as usize].disk;
+            let meta = disk.names.get(&FileName::MetaProperties).map_or(&[][..], |&file| &disk.files[file].cache);
+            key.directory.is_some_and(|directory| String::from_utf8_lossy(meta).contains(&directory.to_text()))
+        };
+        let is_settled = |key: &ReplicaKey| self.hosts[key.id.0 as usize].view().is_some_and(|view| !view.is_unsure);
+        let left = self.dead_keys().find(|key| is_settled(key) && !is_former(key));
+        left.into_iter().for_each(|key| self.operator_wants(Goal::Add(HostId(key.id.0)), None));
+    }
+
+    /// Whether the voters stay as they are: no goal, no request and no dead key is left, and all nodes that join by themselves vote.
+    pub(crate) fn voters_are_settled(&self) -> bool {
+        let Some(operator) = &self.operator else { return true };
+        let joins = self.later.quorum.auto_join && self.membership.is_dynamic();
+        let all_joined = !joins || self.roster.observers().next().is_none();
+        operator.wishes.is_empty() && all_joined && self.dead_keys().next().is_none() && self.open_changes().is_empty()
+    }
+
+    /// Shows the judge the changes that are still missing at the end of the run.
+    pub(crate) fn show_unfinished_changes(&mut self) {
+        let Some(operator) = &self.operator else { return };
+        let goal = operator
+            .wishes
+            .front()
+            .map(|wish| (wish.goal.to_string(), wish.last_error.map_or("none".into(), errors::describe)));
+        let keys = self.roster.nodes().map(|node| self.key_of(node)).collect();
+        let report = ChangeReport::Ended(Unfinished { goal, keys, auto_join: self.later.quorum.auto_join });
+        self.run_judge.see_snapshot(&self.hosts, self.now, HostId(0), Report::Change(report));
+    }
+}

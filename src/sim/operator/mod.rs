@@ -1,0 +1,70 @@
+//! The operator: a client that changes the voters while all faults go on.
+//!
+//! It works on its goals in their order. It describes the quorum, sends the change that the goal still needs, and begins again.
+//! Errors 6 and 7 and a lost connection leave the outcome unknown, and any other refusal may come from a former leader. So a goal
+//! ends only with a success, or when a leader shows the change and the judge knows it to be committed. While a leader shows an
+//! uncommitted change, the operator already asks for its next one, which that leader must refuse.
+//!
+//! | file | job |
+//! |---|---|
+//! | `goals` | the goals: those of steps, random ones, and the dead keys that are left after the faults |
+//! | `calls` | the requests for a goal, each on a connection of its own |
+//!
+//! The operator is the last client of a world whose voters may change. Other worlds have none.
+
+mod calls;
+mod goals;
+
+use std::collections::VecDeque;
+
+use crate::client::voter_changes::ChangeRequest;
+use crate::protocol::ConnectionId;
+use crate::sim::HostId;
+use crate::sim::decide::Stream;
+use crate::time::Instant;
+
+/// A state of the voters that the operator brings about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Goal {
+    /// The node votes with its present key. A dead key with its id is removed first.
+    Add(HostId),
+    Remove(HostId),
+    /// `kraft.version` is 1.
+    Upgrade,
+}
+
+#[derive(Debug)]
+pub(crate) struct Operator {
+    host: HostId,
+    wishes: VecDeque<Wish>,
+    call: Option<Call>,
+    /// The number of calls so far.
+    calls: u64,
+    /// The node to describe next. `None` for the leader.
+    next_node: Option<HostId>,
+    /// The end of the call under way, or the beginning of the next one.
+    due: Option<Instant>,
+    next_goal_at: Option<Instant>,
+    /// Draws the random goals. Steps that replace them leave the other draws as they are.
+    goals: Stream,
+    receivers: Stream,
+}
+
+/// A goal that is not reached yet.
+#[derive(Clone, Copy, Debug)]
+struct Wish {
+    goal: Goal,
+    /// For a mistake, the error with which it must be refused.
+    refusal: Option<i16>,
+    last_error: Option<i16>,
+}
+
+/// A request under way.
+#[derive(Debug)]
+struct Call {
+    connection: ConnectionId,
+    to: HostId,
+    /// The request, and the place of its goal among the wishes. `None` for DescribeQuorum.
+    change: Option<(ChangeRequest, usize)>,
+    is_sent: bool,
+}
