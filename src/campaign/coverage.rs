@@ -141,6 +141,7 @@ fn exercises(plan: &FullPlan, needed: ExercisedBy) -> bool {
         ExercisedBy::KeyOperations => any(|work| work.kind.is_about_keys()),
         ExercisedBy::Snapshots => plan.later().snapshots.are_set() && plan.cores.is_empty(),
         ExercisedBy::Cleaning => plan.later().snapshots.cleans && plan.cores.is_empty(),
+        ExercisedBy::VoterChanges => plan.later().quorum.is_dynamic && plan.cores.is_empty(),
         ExercisedBy::CanaryPlant => plan.quirks.contains(Plant::Canary),
     }
 }

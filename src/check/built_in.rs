@@ -117,6 +117,8 @@ pub(crate) enum ExercisedBy {
     Snapshots,
     /// Settings with which nodes clean their logs.
     Cleaning,
+    /// A dynamic quorum of our own nodes.
+    VoterChanges,
     /// The planted bug `canary`.
     CanaryPlant,
 }

@@ -5,7 +5,7 @@ use std::time::Duration;
 use crate::check::built_in::boxed;
 use crate::check::{
     BatchMark, BuiltIn, ClientRequest, ClientResponse, Damage, DiskView, Drill, DurabilityGap, End, Judge, MarkLog,
-    NodeSettings, Observation, ObservedEvent, ResponseFrame, Settle, Step, StepInput, Violation,
+    NodeSettings, Observation, ObservedEvent, ResponseFrame, Settle, Step, StepInput, Violation, WrittenVoters,
 };
 use crate::history::{ClientId, Invocation, Operation, Outcome};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
@@ -33,7 +33,7 @@ pub struct Stage {
 /// A node as a test wants it to look.
 #[derive(Clone, Debug)]
 pub struct Actor {
-    key: ReplicaKey,
+    pub(crate) key: ReplicaKey,
     pub role: RoleKind,
     pub epoch: Epoch,
     pub leader: Option<ReplicaId>,
@@ -61,6 +61,14 @@ pub fn mark(base: u64, end: u64, epoch: u32) -> BatchMark {
 /// The key of a node.
 pub fn key(node: u32) -> ReplicaKey {
     ReplicaKey::of(ReplicaId(node))
+}
+
+fn keyed(node: u32) -> ReplicaKey {
+    ReplicaKey { directory: Some(crate::ids::DirectoryId([node as u8 + 1; 16])), ..key(node) }
+}
+
+fn keyed_set(voters: &[u32]) -> VoterSet {
+    VoterSet::new(voters.iter().map(|&id| Voter { key: keyed(id), endpoints: vec![] }).collect())
 }
 
 /// A leader makes itself known.
@@ -182,6 +190,41 @@ impl Stage {
         stage.follows(1, 0, 2).unwrap();
         stage.follows(2, 0, 2).unwrap();
         stage
+    }
+
+    /// As [`Stage::led`], but the voters are those of a bootstrap checkpoint, and the judge reads the logs.
+    pub(crate) fn dynamic(property: impl BuiltIn) -> Stage {
+        let mut stage = Stage::of(property, 3);
+        stage.shows_voters(&[0, 1, 2]);
+        for node in 0..3 {
+            stage.judge.ledger_mut().enter_initial_voters(node, stage.voters.clone(), 1);
+            stage.node(node).key = keyed(node as u32);
+            stage.node(node).write(&[mark(0, 3, 2)]).sync().high_watermark(3);
+        }
+        stage.leads(0, 2).unwrap();
+        (1..3).for_each(|node| stage.follows(node, 0, 2).unwrap());
+        stage
+    }
+
+    /// The views of all nodes have these voters from here on.
+    pub(crate) fn shows_voters(&mut self, voters: &[u32]) {
+        self.voters = keyed_set(voters);
+    }
+
+    /// The node writes and syncs a voter record of epoch 2.
+    pub(crate) fn writes_voters(&mut self, node: usize, offset: u64, voters: &[u32]) -> Result<(), Violation> {
+        let (batch, voters) = (mark(offset, offset + 1, 2), keyed_set(voters));
+        let record = WrittenVoters {
+            offset: batch.base,
+            epoch: batch.epoch,
+            batch,
+            voters,
+            kraft_version: 1,
+            begins_epoch: false,
+        };
+        self.judge.ledger_mut().enter_write(node, batch.base, vec![record]);
+        self.node(node).write(&[batch]).sync();
+        self.step(node)
     }
 
     /// A stage of so many voters.

@@ -68,8 +68,10 @@ impl Interests {
     pub const PROGRESS: Interests = Interests(1 << 28);
     /// A node with another core told its application something.
     pub(crate) const REPORTED: Interests = Interests(1 << 29);
-    /// A report about the snapshots of any node.
+    /// A report about the snapshots or the `kraft.version` of any node.
     pub(crate) const SNAPSHOT: Interests = Interests(1 << 30);
+    /// The voters in a node's log may have changed.
+    pub(crate) const VOTERS: Interests = Interests(1 << 31);
 
     /// The number of kinds that a set has room for.
     pub(super) const KINDS_MAX: usize = u64::BITS as usize;

@@ -122,6 +122,11 @@ impl Judge {
         self.properties.iter().map(|property| property.entries()).sum()
     }
 
+    /// The ledger, for the driver's readings of voters.
+    pub(crate) fn ledger_mut(&mut self) -> &mut Ledger {
+        &mut self.ledger
+    }
+
     /// The judge's knowledge of the run.
     pub fn ledger(&self) -> &Ledger {
         &self.ledger

@@ -26,6 +26,7 @@ pub(crate) mod snapshots;
 pub(crate) mod storage;
 mod table;
 pub(crate) mod timing;
+pub(crate) mod voters;
 
 pub(crate) use table::{Explanation, Value, ViolationKind};
 
@@ -68,6 +69,7 @@ const TABLES: &[&[Explanation]] = &[
     snapshots::EXPLANATIONS,
     storage::EXPLANATIONS,
     timing::EXPLANATIONS,
+    voters::EXPLANATIONS,
 ];
 
 #[cfg(test)]

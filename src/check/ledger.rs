@@ -13,14 +13,14 @@
 //! It judges nothing.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
-use crate::check::voters::SeenVoters;
+use crate::check::node_voters::{NodeVoters, WrittenVoters};
 use crate::check::{BatchMark, Damage, DiskView, Interests, MarkLog, NodeTime, Observation, ObservedEvent, Report};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{Request, ResponseBody};
 use crate::raft::note::{Note, SnapshotNote};
 use crate::raft::view::{RoleKind, View};
-use crate::raft::voters::VoterSet;
 use crate::time::Instant;
 
 /// The judge's knowledge of a run.
@@ -31,12 +31,17 @@ pub struct Ledger {
     committed_in: Vec<(usize, Epoch)>,
     fresh: usize,
     unbacked: Option<Offset>,
-    granted: BTreeMap<(Epoch, usize), ReplicaKey>,
+    /// The votes of a node in an epoch.
+    pub(super) granted: BTreeMap<(Epoch, usize), Vec<Grant>>,
+    pub(super) voter_records: Vec<Arc<WrittenVoters>>,
     epoch_max: Epoch,
     epoch_max_before: Epoch,
     /// The report that comes with the current observation.
     pub(super) report: Option<Report>,
 }
+
+/// The key of a voter, if it was seen, and that of its candidate.
+type Grant = (Option<ReplicaKey>, ReplicaKey);
 
 /// A node as of the last look at it.
 #[derive(Debug, Default)]
@@ -67,7 +72,13 @@ pub struct Mirror {
     /// that it is new: fetches that reported them may still be under way or remembered, and rightly.
     lost: MarkLog,
     damage: Damage,
-    voters: SeenVoters,
+    pub(super) voters: NodeVoters,
+    /// The key of its disk; `None` for a disk that no process has shown yet.
+    pub(super) key: Option<ReplicaKey>,
+    /// The last keys that it had when a fault took its records or its votes, each with its durable log at that time.
+    pub(super) dead_keys: Vec<(ReplicaKey, MarkLog)>,
+    /// The running process knows that the records below this offset are committed.
+    pub(super) known_committed: Offset,
     /// Whether another core than kraftbed's plays it.
     pub(super) is_foreign: bool,
     /// Whether it is between steps 2 and 6 of an install (R16).
@@ -118,20 +129,23 @@ impl Ledger {
             ObservedEvent::Stepped { view } => self.look(observation, &view),
             ObservedEvent::Started { view, .. } => {
                 let mirror = self.mirror(node);
-                (mirror.state, mirror.before) = (None, None);
+                (mirror.state, mirror.before, mirror.known_committed) = (None, None, Offset::ZERO);
                 Interests::STARTED | self.look(observation, &view)
             }
             ObservedEvent::Down { .. } => {
                 let mirror = self.mirror(node);
                 (mirror.state, mirror.before, mirror.is_installing) = (None, None, false);
                 let changes = observation.disks.of(node).map_or(Interests::NONE, |disk| mirror.take_in(&disk));
+                mirror.voters.write(Offset::ZERO, std::iter::empty());
                 Interests::DOWN | changes
             }
             ObservedEvent::Answered { request, response } => {
                 if let (Request::Vote(asked), ResponseBody::Vote { granted: true }) = (request, &response.body)
                     && let (false, Some(candidate)) = (asked.pre_vote, asked.candidate)
                 {
-                    self.granted.entry((asked.epoch, node)).or_insert(candidate);
+                    let grant = (self.node(node).and_then(|mirror| mirror.key), candidate);
+                    let grants = self.granted.entry((asked.epoch, node)).or_default();
+                    grants.extend((!grants.contains(&grant)).then_some(grant));
                 }
                 Interests::ANSWERED | about_elections(request)
             }
@@ -167,6 +181,17 @@ impl Ledger {
         if let Report::Snapshot(note @ (SnapshotNote::Installing { .. } | SnapshotNote::Installed { .. })) = &report {
             self.mirror(node).is_installing = matches!(note, SnapshotNote::Installing { .. });
         }
+        if let Report::Snapshot(note @ (SnapshotNote::Installed { id, .. } | SnapshotNote::Restored { id, .. })) =
+            &report
+        {
+            let (mirror, committed) = (of_node(&mut self.nodes, node), &self.committed);
+            mirror.known_committed = mirror.known_committed.max(id.end);
+            if matches!(note, SnapshotNote::Installed { .. }) {
+                let is_covered =
+                    |it: &WrittenVoters| it.offset < id.end && committed.at(it.batch.base) == Some(it.batch);
+                mirror.voters.reread(&self.voter_records, is_covered);
+            }
+        }
         self.report = Some(report);
     }
 
@@ -183,16 +208,6 @@ impl Ledger {
     /// All nodes ever seen, by dense number.
     pub fn nodes(&self) -> &[Mirror] {
         &self.nodes
-    }
-
-    /// The voters in force on a node; `None` before the first look at it.
-    pub(crate) fn voters(&self, node: usize) -> Option<&VoterSet> {
-        Some(self.node(node)?.voters()).filter(|voters| !voters.is_empty())
-    }
-
-    /// The voters that were in force on a node when its log ended at this offset; `None` before the first look at it.
-    pub(crate) fn voters_at(&self, node: usize, offset: Offset) -> Option<&VoterSet> {
-        Some(self.node(node)?.voters.at(offset)).filter(|voters| !voters.is_empty())
     }
 
     /// Every batch that is committed, from the start of the log.
@@ -241,7 +256,7 @@ impl Ledger {
 
     /// The candidate that a node granted its vote in that epoch, as far as it said so on the wire.
     pub fn granted(&self, epoch: Epoch, voter: usize) -> Option<ReplicaKey> {
-        self.granted.get(&(epoch, voter)).copied()
+        self.granted.get(&(epoch, voter))?.first().map(|(_, candidate)| *candidate)
     }
 
     /// How many marks are kept for the last looks at nodes alone.
@@ -267,18 +282,24 @@ impl Ledger {
         mirror.incarnation = observation.incarnation;
         mirror.before = mirror.state.replace(state);
         let mut kinds = State::changes(mirror.before.as_ref(), &state);
-        // The voters change only with the log. The first look at a process counts as a change.
-        if kinds.overlap(Interests::CURSORS) {
-            mirror.voters.enter(view.voters, view.log_end);
-        }
         if let Some(disk) = observation.disks.of(observation.node) {
             kinds = kinds | mirror.take_in(&disk);
         }
+        if mirror.before.is_none() {
+            mirror.voters.add_found(&self.voter_records, &mirror.log);
+        }
+        // The voters change only with the log. The first look at a process counts as a change.
+        if kinds.overlap(Interests::CURSORS) && mirror.voters.look(view.voters, view.log_end) {
+            kinds = kinds | Interests::VOTERS;
+        }
+        mirror.key = Some(state.key);
+        mirror.known_committed = mirror.known_committed.max(state.high_watermark.unwrap_or_default());
         if mirror.is_foreign && state.role == RoleKind::Leader && mirror.won.is_none_or(|(won, _)| won < state.epoch) {
             mirror.won = Some((state.epoch, mirror.log.last().copied()));
         }
         if mirror.damage == Damage::None && !mirror.lost.is_empty() {
             mirror.lost.truncate(0);
+            mirror.dead_keys.retain(|(key, _)| *key != state.key);
         }
         mirror.log.share(&self.committed);
         if let Some(to) = state.high_watermark
@@ -318,11 +339,6 @@ impl Ledger {
 }
 
 impl Mirror {
-    /// The voters in force on the node; empty before the first look at it.
-    pub(crate) fn voters(&self) -> &VoterSet {
-        self.voters.latest()
-    }
-
     /// The epoch that this node has won with a log that ended at `end` as it does now. Kafka enters an epoch into its
     /// `leader-epoch-checkpoint` when it wins, and names it as its last one even if it resigns before its first record. That
     /// is as safe as an empty record of the epoch: the voters have judged this very log.
@@ -371,6 +387,9 @@ impl Mirror {
         if is_fresh(disk.damage, self.damage) {
             self.lost = self.log.clone();
             self.lost.truncate(self.durable);
+            self.dead_keys.splice(..0, self.key.map(|key| (key, self.lost.clone())));
+            self.dead_keys.truncate(DEAD_KEYS_MAX);
+            self.key.take_if(|_| disk.damage == Damage::Wiped);
         }
         self.damage = disk.damage;
         let mut kinds = Interests::NONE;
@@ -452,6 +471,9 @@ pub(super) fn of_node<T: Default>(entries: &mut Vec<T>, node: usize) -> &mut T {
     }
     &mut entries[node]
 }
+
+/// A leader replaces a dead key long before its node has lost so many more.
+const DEAD_KEYS_MAX: usize = 4;
 
 /// The kind of a message that is not about a fetch.
 fn about_elections(request: &Request) -> Interests {

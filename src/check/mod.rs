@@ -59,8 +59,10 @@ mod interests;
 mod judge;
 pub(crate) mod kinds;
 mod ledger;
+mod ledger_voters;
 mod liveness;
 mod mark_log;
+mod node_voters;
 mod observation;
 mod process;
 mod property;
@@ -94,6 +96,7 @@ pub use step::{
 };
 
 pub(crate) use built_in::{Description, ExercisedBy, Subject};
+pub(crate) use node_voters::WrittenVoters;
 pub(crate) use registry::{descriptions, judging, not_for_kafka, only_for_ours};
 pub(crate) use report::{ChangeReport, Report, StoredBytes, Unfinished};
 

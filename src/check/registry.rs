@@ -5,11 +5,14 @@ use std::collections::BTreeMap;
 use crate::check::built_in::boxed;
 use crate::check::process::canary::{Canary, CanaryProperty};
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Property, Subject, UNTIL};
-use crate::check::{clients, election, liveness, process, replication, snapshots, storage, timing};
+use crate::check::{clients, election, liveness, process, replication, snapshots, storage, timing, voters};
 
 /// Causes stand before their consequences: if one step violates two properties, the first one is reported.
 const PROPERTIES: &[Entry] = &[
     entry::<process::never_panics::NeverPanics>(),
+    entry::<voters::voters_follow_log::VotersFollowLog>(),
+    entry::<voters::voters_change_one_by_one::VotersChangeOneByOne>(),
+    entry::<voters::keys_are_not_reused::KeysAreNotReused>(),
     entry::<election::one_leader_per_epoch::OneLeaderPerEpoch>(),
     entry::<election::vote_uniqueness::VoteUniqueness>(),
     entry::<election::votes_are_earned_back::VotesAreEarnedBack>(),
@@ -23,6 +26,7 @@ const PROPERTIES: &[Entry] = &[
     entry::<replication::offset_and_epoch_identify_content::OffsetAndEpochIdentifyContent>(),
     entry::<replication::committed_stays::CommittedStays>(),
     entry::<replication::committed_is_durable_on_majority::CommittedIsDurableOnMajority>(),
+    entry::<voters::electable_nodes_are_complete::ElectableNodesAreComplete>(),
     entry::<replication::leader_commits_own_epoch::LeaderCommitsOwnEpoch>(),
     entry::<replication::high_watermark_moves_forward::HighWatermarkMovesForward>(),
     entry::<storage::said_only_durable::SaidOnlyDurable>(),

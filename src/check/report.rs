@@ -38,6 +38,8 @@ pub(crate) enum Report {
         leader: Option<ReplicaId>,
     },
     Snapshot(SnapshotNote),
+    /// The node's voters have changed, and it is at this level of `kraft.version`.
+    KraftVersion(i16),
     /// kraftbed's own node asks for a snapshot from this byte on, and its temporary file has so many bytes.
     ChunkRequested {
         position: u64,

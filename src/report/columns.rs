@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Serialize, Serializer};
 
 use crate::history::objects::Clock;
-use crate::report::tracks::{Field, ROLES, Track, tracks};
+use crate::report::tracks::{Field, ROLES, Track, tracks, voter_track};
 use crate::report::{Finding, Operation, Report, schema};
 use crate::time::Instant;
 use crate::trace::core_log::LogLine;
@@ -97,15 +97,15 @@ struct PrefixData<'a> {
 }
 
 /// The tracks of one node. On the page a field has two columns: `epochAt` with the rows of its changes, `epoch` with its values.
-struct NodeTracks(BTreeMap<Field, Track>);
+/// The second member has its voters.
+struct NodeTracks(BTreeMap<Field, Track>, Track);
 
 impl Serialize for NodeTracks {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_map(Field::ALL.into_iter().flat_map(|field| {
-            let (rows, values) =
-                self.0.get(&field).into_iter().flatten().map(|&(row, value)| (row as i64, value)).unzip();
-            let columns: [(String, Vec<i64>); 2] =
-                [(format!("{}At", field.name()), rows), (field.name().to_owned(), values)];
+        let tracks = Field::ALL.into_iter().map(|field| (field.name(), self.0.get(&field)));
+        serializer.collect_map(tracks.chain([("voters", Some(&self.1))]).flat_map(|(name, track)| {
+            let (rows, values) = track.into_iter().flatten().map(|&(row, value)| (row as i64, value)).unzip();
+            let columns: [(String, Vec<i64>); 2] = [(format!("{name}At"), rows), (name.to_owned(), values)];
             columns
         }))
     }
@@ -257,7 +257,11 @@ impl Table {
             kinds: KINDS,
             roles: ROLES,
             operations,
-            tracks: tracks.map(|(node, of)| (self.place(&words::place(Place::Node(node))), NodeTracks(of))).collect(),
+            tracks: tracks
+                .map(|(node, of)| {
+                    (self.place(&words::place(Place::Node(node))), NodeTracks(of, voter_track(report.events, node)))
+                })
+                .collect(),
             texts: self.texts.in_order(),
             at: since.collect(),
             place: self.rows.iter().map(|row| row.place).collect(),

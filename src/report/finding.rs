@@ -148,7 +148,9 @@ fn matters(kind: &EventKind) -> bool {
     match kind {
         EventKind::Note(note) => !matches!(note, Note::HighWatermark { .. } | Note::StaleAnswer),
         EventKind::Started { .. } | EventKind::Down { .. } | EventKind::Fault { .. } => true,
-        EventKind::State { .. } => phrase::SnapshotEvent::of(kind).is_some(),
+        EventKind::State { .. } => {
+            phrase::SnapshotEvent::of(kind).is_some() || crate::trace::voter_phrase::is_any(kind)
+        }
         _ => false,
     }
 }

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::trace::phrase::{self, Fetch, NodeFault, SnapshotEvent};
-use crate::trace::{Event, EventKind, Place};
+use crate::trace::{Event, EventKind, Place, voter_phrase};
 
 /// Something that a node has at every moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -78,6 +78,18 @@ pub fn tracks(events: &[Event]) -> BTreeMap<u32, BTreeMap<Field, Track>> {
         }
     }
     tracks.of
+}
+
+/// The voters that a node has over time, as one bit for each node; -1 while it is down. [`Field`] is released, and has none for them.
+pub(crate) fn voter_track(events: &[Event], node: u32) -> Track {
+    let bits = |voters: Vec<u32>| voters.iter().fold(0, |bits, voter| bits | 1i64.checked_shl(*voter).unwrap_or(0));
+    let mut track = Track::new();
+    for (row, event) in events.iter().enumerate().filter(|(_, event)| event.place == Place::Node(node)) {
+        let is_end = matches!(event.kind, EventKind::Down { .. }) && !track.is_empty();
+        let value = voter_phrase::voters_of(&event.kind).map(|(voters, _)| bits(voters)).or(is_end.then_some(-1));
+        track.extend(value.map(|value| (row, value)));
+    }
+    track
 }
 
 #[derive(Default)]

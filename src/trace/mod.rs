@@ -8,6 +8,7 @@ pub mod codec;
 pub(crate) mod core_log;
 pub(crate) mod phrase;
 pub mod timeline;
+pub(crate) mod voter_phrase;
 pub mod words;
 
 use crate::history::Operation;

@@ -161,7 +161,10 @@ impl AckedWritesSurvive {
         if let Some((&value, &ValueStatus { acked: Some(offset), .. })) = lost {
             return Err(Kind::ValueLost { value: Value(value), offset, read_offset: self.read });
         }
-        let Some(voters) = end.up().find_map(|(node, _)| ledger.voters(node)) else { return Ok(()) };
+        let Some(voters) = ledger.committed_voters().or_else(|| end.up().find_map(|(node, _)| ledger.voters(node)))
+        else {
+            return Ok(());
+        };
         for (index, mark) in ledger.committed().iter().enumerate() {
             let holds = |voter: usize| {
                 let disk = end.disks.get(voter);

@@ -1,7 +1,7 @@
 //! The record that begins an epoch tells the truth about its election.
 //!
 //! The first batch of an epoch e that reaches any machine is a LEADER_CHANGE: it names the node that leads e, all
-//! voters, and the voters that granted e: a majority, the leader among them, each of which (but the leader) granted e on the
+//! voters, and the voters that granted e: a majority, the leader among them if it is a voter, each of which (but the leader) granted e on the
 //! wire. For later readers of the log (a tool, a snapshot, an auditor) this record is the only evidence.
 //!
 //! Source: KIP-595, "LeaderChangeMessage".
@@ -10,14 +10,14 @@ use std::collections::BTreeMap;
 
 use crate::check::kinds::election::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Ledger, ObservedEvent, Report, Seen};
-use crate::ids::{Epoch, ReplicaId};
+use crate::ids::{Epoch, ReplicaId, ReplicaKey};
 use crate::raft::view::RoleKind;
-use crate::raft::voters::VoterSet;
 use crate::record::{ControlRecord, RecordBatch};
 
 #[derive(Debug, Default)]
 pub struct LeaderChangeIsTrue {
-    leaders: BTreeMap<Epoch, ReplicaId>,
+    /// The leader of each epoch, and the voters among which it was elected.
+    leaders: BTreeMap<Epoch, (ReplicaKey, Vec<ReplicaKey>)>,
     /// The largest epoch whose record was judged: they come in order.
     judged: Option<Epoch>,
     records: u64,
@@ -27,26 +27,26 @@ impl LeaderChangeIsTrue {
     fn judge(&self, ledger: &Ledger, epoch: Epoch, batch: &RecordBatch) -> Result<(), Kind> {
         let records = ControlRecord::parse_batch(batch)
             .map_err(|error| Kind::LeaderChangeUnreadable { epoch, error: error.to_string() })?;
-        let [ControlRecord::LeaderChange { leader, voters, granting }] = &records[..] else {
+        let [ControlRecord::LeaderChange { leader, voters, granting }, ..] = &records[..] else {
             return Err(Kind::LeaderChangeMissing { epoch, records: format!("{records:?}") });
         };
-        let (leader, leader_node) = (*leader, self.leaders.get(&epoch).copied());
-        if leader_node != Some(leader) {
+        let (leader, leader_node) = (*leader, self.leaders.get(&epoch).map(|(key, _)| key.id));
+        let Some((key, in_force)) = self.leaders.get(&epoch).filter(|(key, _)| key.id == leader) else {
             return Err(Kind::LeaderChangeNamesOther { epoch, named_node: leader, leader_node });
-        }
-        let in_force = ledger.voters_at(leader.0 as usize, batch.base_offset());
-        let voter_nodes: Vec<ReplicaId> =
-            in_force.into_iter().flat_map(VoterSet::iter).map(|voter| voter.key.id).collect();
+        };
+        let voter_nodes: Vec<ReplicaId> = in_force.iter().map(|key| key.id).collect();
         let mut named = voters.clone();
         named.sort();
         if named != voter_nodes {
             return Err(Kind::LeaderChangeVoters { epoch, named_nodes: named, voter_nodes });
         }
-        let is_majority = granting.len() > voter_nodes.len() / 2 && granting.contains(&leader);
+        let is_voter = in_force.iter().any(|voter| voter.admits(*key));
+        let is_majority = granting.len() > voter_nodes.len() / 2 && granting.contains(&leader) == is_voter;
         if !is_majority {
             return Err(Kind::LeaderChangeMinority { epoch, granting_nodes: granting.clone(), leader_node: leader });
         }
-        let said = |voter: ReplicaId| ledger.granted(epoch, voter.0 as usize).is_some_and(|key| key.id == leader);
+        let said =
+            |voter: ReplicaId| in_force.iter().any(|key| key.id == voter && ledger.has_granted(epoch, *key, leader));
         match granting.iter().find(|&&voter| voter != leader && !said(voter)) {
             Some(&voter_node) => Err(Kind::LeaderChangeVote { epoch, voter_node, leader_node: leader }),
             None => Ok(()),
@@ -92,8 +92,10 @@ impl BuiltIn for LeaderChangeIsTrue {
             return Ok(());
         }
         let state = seen.state();
-        if let Some(state) = state.filter(|state| state.role == RoleKind::Leader) {
-            self.leaders.insert(state.epoch, state.key.id);
+        if let Some((state, mirror)) =
+            state.filter(|state| state.role == RoleKind::Leader).zip(seen.ledger.node(seen.observation.node))
+        {
+            self.leaders.insert(state.epoch, (state.key, mirror.voters_before(state.epoch).keys().collect()));
         }
         Ok(())
     }

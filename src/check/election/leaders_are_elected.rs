@@ -57,13 +57,14 @@ impl BuiltIn for LeadersAreElected {
         if self.led_before[node] == Some(epoch) {
             return self.violated(seen, Kind::LeadsAgain { epoch });
         }
-        let granted = |voter: usize| seen.ledger.granted(epoch, voter).is_some_and(|to| to.id == own);
-        let voters = mirror.voters().iter().map(|voter| voter.key.id.0 as usize);
-        let grants: Vec<usize> = voters.filter(|&voter| voter == node || granted(voter)).collect();
-        if grants.len() >= mirror.voters().majority() {
+        let voters = mirror.voters_before(epoch);
+        let grants =
+            voters.keys().filter(|voter| voter.admits(view.key) || seen.ledger.has_granted(epoch, *voter, own));
+        let grants: Vec<usize> = grants.map(|voter| voter.id.0 as usize).collect();
+        if grants.len() >= voters.majority() {
             return Ok(());
         }
-        let (votes_needed, voters) = (mirror.voters().majority(), mirror.voters().len());
+        let (votes_needed, voters) = (voters.majority(), voters.len());
         self.violated(seen, Kind::NoMajority { epoch, granting_nodes: grants, votes_needed, voters })
     }
 

@@ -4,7 +4,7 @@
 //! - where the log knows a later epoch than the file, that epoch is over: no leader, no vote;
 //! - otherwise the epoch and the vote are those of the file, and
 //!   - a node that led the epoch is resigned, a node that voted for itself is a candidate, a node that followed a leader follows
-//!     it, and any other node is unattached;
+//!     it, and any other node is unattached. A dynamic voter that has followed the winner of its election follows it again;
 //! - a voter that recovers from missing synced data (R11) neither campaigns nor leads, and starts above its marker;
 //! - a voter without the file knows neither epoch nor vote nor leader.
 //!
@@ -17,18 +17,18 @@
 //! Source: Kafka's `QuorumState.initialize`; KAFKA-10527.
 
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror, ObservedEvent, Seen};
 use crate::ids::{Epoch, ReplicaId};
 use crate::log::Recovered;
 use crate::raft::view::{RoleKind, View};
-use crate::raft::voters::VoterSet;
 
 #[derive(Debug, Default)]
 pub struct RestartsKeepRoles {
     starts: u64,
 }
 
-fn role_is_kept(view: &View<'_>, voters: &VoterSet, recovered: &Recovered) -> Result<(), Kind> {
+fn role_is_kept(view: &View<'_>, mirror: &Mirror, recovered: &Recovered) -> Result<(), Kind> {
+    let voters = mirror.voters();
     let file = recovered.quorum.as_ref();
     let (epoch, leader) = file.map_or((Epoch::ZERO, None), |file| (file.epoch, file.leader));
     let vote = file.and_then(|file| file.vote).map(|key| key.id);
@@ -50,21 +50,25 @@ fn role_is_kept(view: &View<'_>, voters: &VoterSet, recovered: &Recovered) -> Re
         let kind = Kind::RoleWithoutFile { epoch: view.epoch, role, leader_node, vote_node };
         return if begins_anew_in(Epoch::ZERO) { Ok(()) } else { Err(kind) };
     }
-    if let Some(above) = recovered.recovering.filter(|above| epoch <= *above) {
+    let may_vote = voters.contains(view.key) || voters.is_empty() || mirror.kraft_version() > 0;
+    if let Some(above) = recovered.recovering.filter(|above| epoch < above.next() && (may_vote || epoch < *above)) {
         let kind = Kind::RoleInRecovery { epoch: view.epoch, role, leader_node, vote_node, lost_epoch: above };
-        return if begins_anew_in(above.next()) { Ok(()) } else { Err(kind) };
+        return if begins_anew_in(if may_vote { above.next() } else { above }) { Ok(()) } else { Err(kind) };
     }
     if epoch < last {
         return begins_anew_in(last).then_some(()).ok_or_else(differs);
     }
     let is_known = |leader: ReplicaId| voters.find(leader).is_some();
+    // A snapshot may have told a removed voter that its removal is committed.
+    let campaigns = voters.contains(view.key) || mirror.may_campaign() && role == RoleKind::Candidate;
+    let resumes = campaigns && (leader.is_none() || mirror.kraft_version() == 0 || mirror.is_foreign);
     let owed = match (leader, vote) {
         _ if view.is_recovering => match leader.filter(|leader| *leader != own && is_known(*leader)) {
             Some(_) => RoleKind::Follower,
             None => RoleKind::Unattached,
         },
         (Some(leader), _) if leader == own => RoleKind::Resigned,
-        (_, Some(vote)) if vote == own && voters.contains(view.key) => RoleKind::Candidate,
+        (_, Some(vote)) if vote == own && resumes => RoleKind::Candidate,
         (Some(leader), _) if is_known(leader) => RoleKind::Follower,
         _ => RoleKind::Unattached,
     };
@@ -116,7 +120,7 @@ impl BuiltIn for RestartsKeepRoles {
         if mirror.is_foreign && follows_winner(&view, recovered) {
             return Ok(());
         }
-        role_is_kept(&view, voters, recovered).or_else(|kind| self.violated(seen, kind))
+        role_is_kept(&view, mirror, recovered).or_else(|kind| self.violated(seen, kind))
     }
 
     fn exercised(&self) -> u64 {

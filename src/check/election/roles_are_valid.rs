@@ -1,6 +1,7 @@
 //! A node has no role that the voter set, its leader or its vote rules out.
 //!
-//! State check: only members of the voter set in force campaign or lead; a leader knows itself as leader; a candidate has
+//! State check: only members of the voter set in force campaign or lead, and removed voters that do not know of the
+//! commit (R21); a leader knows itself as leader; a candidate has
 //! voted for itself; a node that recovers from missing synced data, or does not know yet whether it has lost any, neither
 //! campaigns nor leads (R11), and grants no vote.
 //!
@@ -8,20 +9,21 @@
 //! rule R11 of [`crate::raft`].
 
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror, ObservedEvent, Seen};
 use crate::raft::message::ResponseBody;
 use crate::raft::view::{RoleKind, View};
-use crate::raft::voters::VoterSet;
 
 #[derive(Debug, Default)]
 pub struct RolesAreValid {
     looked: u64,
 }
 
-fn role_is_valid(view: &View<'_>, voters: Option<&VoterSet>) -> Result<(), Kind> {
+fn role_is_valid(view: &View<'_>, mirror: Option<&Mirror>) -> Result<(), Kind> {
     let campaigns = matches!(view.role, RoleKind::Prospective | RoleKind::Candidate | RoleKind::Leader);
     let (role, epoch) = (view.role, view.epoch);
-    if campaigns && !voters.is_some_and(|voters| voters.contains(view.key)) {
+    // A leader that removes itself resigns after the commit, which `voter_changes_finish` judges.
+    let has_led = |mirror: &Mirror| role == RoleKind::Leader && mirror.before.is_some_and(|before| before.role == role);
+    if campaigns && !mirror.is_some_and(|mirror| mirror.may_campaign() || has_led(mirror)) {
         return Err(Kind::CampaignsAsObserver { epoch, role });
     }
     if campaigns && (view.is_recovering || view.is_unsure) {
@@ -56,7 +58,7 @@ impl BuiltIn for RolesAreValid {
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let judged = match seen.observation.what {
             ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. } => {
-                role_is_valid(&view, seen.ledger.voters(seen.observation.node))
+                role_is_valid(&view, seen.ledger.node(seen.observation.node))
             }
             ObservedEvent::Answered { response, .. } if response.body == (ResponseBody::Vote { granted: true }) => {
                 match seen.state() {

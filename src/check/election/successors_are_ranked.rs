@@ -13,7 +13,7 @@ use litemap::LiteMap;
 
 use crate::check::kinds::election::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
-use crate::ids::{Epoch, Offset, ReplicaId};
+use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{EndQuorumEpochRequest, ErrorCode, FetchRequest, Fetched, Request, Response, ResponseBody};
 use crate::raft::voters::VoterSet;
 
@@ -27,6 +27,8 @@ pub struct SuccessorsAreRanked {
 #[derive(Clone, Copy, Debug, Default)]
 struct Told {
     epoch: Epoch,
+    /// The directory in the last fetch.
+    directory: Option<DirectoryId>,
     /// The leader has answered a fetch from here.
     certain: Option<Offset>,
     /// The furthest fetch that was sent.
@@ -37,11 +39,13 @@ struct Told {
 }
 
 impl SuccessorsAreRanked {
-    fn told(&self, voter: ReplicaId, epoch: Epoch) -> Told {
-        match self.voters.get(&voter) {
-            Some(told) if told.epoch == epoch => *told,
-            // The fetches of earlier epochs are forgotten.
-            Some(told) if told.epoch > epoch => Told { epoch, possible: Some(Offset(u64::MAX)), ..Told::default() },
+    fn told(&self, voter: ReplicaKey, epoch: Epoch) -> Told {
+        match self.voters.get(&voter.id) {
+            Some(told) if told.epoch == epoch && voter.admits(ReplicaKey { directory: told.directory, ..voter }) => {
+                *told
+            }
+            // The fetches of earlier epochs and of former keys are forgotten.
+            Some(told) if told.epoch >= epoch => Told { epoch, possible: Some(Offset(u64::MAX)), ..Told::default() },
             _ => Told { epoch, ..Told::default() },
         }
     }
@@ -51,9 +55,10 @@ impl SuccessorsAreRanked {
         if self.voters.get(&key.id).is_some_and(|told| told.epoch > fetch.epoch) {
             return;
         }
-        let told = self.told(key.id, fetch.epoch);
+        let told = self.told(ReplicaKey::of(key.id), fetch.epoch);
         let told = Told {
             epoch: fetch.epoch,
+            directory: key.directory,
             // A voter that has lost its disk begins again.
             certain: told.certain.map(|certain| certain.min(offset)),
             possible: told.possible.max(Some(offset)),
@@ -77,12 +82,11 @@ impl SuccessorsAreRanked {
     }
 
     fn on_end(&mut self, voters: Option<&VoterSet>, end: &EndQuorumEpochRequest) -> Option<Kind> {
-        let named = || end.successors.iter().map(|key| key.id);
-        let first_node = named().next()?;
-        let first = self.told(first_node, end.epoch);
+        let first = *end.successors.first()?;
+        let (first_node, first) = (first.id, self.told(first, end.epoch));
         // A voter that is not named may be ahead, too.
-        let ids = voters.into_iter().flat_map(VoterSet::iter).map(|voter| voter.key.id);
-        let mut others = named().chain(ids).map(|id| (id, self.told(id, end.epoch)));
+        let keys = end.successors.iter().copied().chain(voters.into_iter().flat_map(VoterSet::keys));
+        let mut others = keys.map(|key| (key.id, self.told(key, end.epoch)));
         let ahead = others.find(|(_, told)| told.certain > first.possible);
         self.judged += 1;
         let (ahead_node, ahead) = ahead?;

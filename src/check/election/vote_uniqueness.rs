@@ -11,20 +11,27 @@ use std::collections::BTreeMap;
 
 use crate::check::kinds::election::Kind;
 use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, Interests, Observation, ObservedEvent, Seen};
-use crate::ids::{Epoch, ReplicaId};
-use crate::raft::message::{Request, ResponseBody};
+use crate::ids::{Epoch, ReplicaId, ReplicaKey};
+use crate::raft::message::{Request, ResponseBody, VoteRequest};
 
 #[derive(Debug, Default)]
 pub struct VoteUniqueness {
-    votes: BTreeMap<(usize, Epoch), ReplicaId>,
+    /// The candidate of a node in an epoch, and the node's key at that time.
+    votes: BTreeMap<(usize, Epoch), (ReplicaId, Option<ReplicaKey>)>,
     cast: u64,
 }
 
 impl VoteUniqueness {
-    fn cast(&mut self, seen: &Seen<'_>, epoch: Epoch, candidate: ReplicaId) -> Result<(), Detailed> {
+    fn cast(&mut self, seen: &Seen<'_>, vote: &VoteRequest, candidate: ReplicaId) -> Result<(), Detailed> {
         self.cast += 1;
         let node = seen.observation.node;
-        let first = *self.votes.entry((node, epoch)).or_insert(candidate);
+        let (epoch, own) = (vote.epoch, seen.state().map(|state| state.key));
+        let known = self.votes.entry((node, epoch)).or_insert((candidate, own));
+        // Among dynamic voters, a node with another directory id is another voter.
+        if known.1 != own && vote.voter.is_some_and(|voter| voter.directory.is_some()) {
+            *known = (candidate, own);
+        }
+        let (first, _) = *known;
         if first == candidate {
             return Ok(());
         }
@@ -49,18 +56,16 @@ impl BuiltIn for VoteUniqueness {
         let Observation { node, disks, what, .. } = *seen.observation;
         match what {
             ObservedEvent::Down { .. } if disks.of(node).is_some_and(|disk| disk.damage == Damage::Wiped) => {
-                self.votes.retain(|&(voter, _), candidate| voter != node || candidate.0 as usize != node);
+                self.votes.retain(|&(voter, _), (candidate, _)| voter != node || candidate.0 as usize != node);
                 Ok(())
             }
             ObservedEvent::Asked { request: Request::Vote(vote) } if !vote.pre_vote => match vote.candidate {
-                Some(candidate) => self.cast(seen, vote.epoch, candidate.id),
+                Some(candidate) => self.cast(seen, vote, candidate.id),
                 None => Ok(()),
             },
             ObservedEvent::Answered { request: Request::Vote(vote), response } if !vote.pre_vote => {
                 match (vote.candidate, &response.body) {
-                    (Some(candidate), ResponseBody::Vote { granted: true }) => {
-                        self.cast(seen, vote.epoch, candidate.id)
-                    }
+                    (Some(candidate), ResponseBody::Vote { granted: true }) => self.cast(seen, vote, candidate.id),
                     _ => Ok(()),
                 }
             }

@@ -23,7 +23,7 @@ use crate::check::kinds::election::Kind;
 use crate::check::{
     BuiltIn, Damage, Description, Detailed, Evidence, Interests, MarkLog, ObservedEvent, Outbound, Seen, of_node,
 };
-use crate::ids::Epoch;
+use crate::ids::{Epoch, ReplicaKey};
 use crate::log::Recovered;
 use crate::raft::message::{ErrorCode, Request, ResponseBody};
 use crate::raft::note::Note;
@@ -43,6 +43,7 @@ pub struct VotesAreEarnedBack {
 struct Voter {
     /// The last epoch in which its quorum-state named another node, as leader or by its vote.
     supported: Epoch,
+    key: Option<ReplicaKey>,
     /// The disk's content before a loss, until the node votes again.
     lost: Option<Lost>,
     /// While its process has no quorum-state: the connections of its unanswered questions, and the highest epoch in an answer.
@@ -69,6 +70,11 @@ impl VotesAreEarnedBack {
         let Some(state) = mirror.state else { return };
         if state.role == RoleKind::Leader {
             self.led.insert(state.epoch);
+        }
+        // A new key has promised nothing. A static voter has, by its id.
+        let voter = self.voter(node);
+        if voter.key.replace(state.key) != Some(state.key) && !mirror.is_listed() {
+            (voter.lost, voter.supported) = (None, Epoch::ZERO);
         }
         let (election, vote) = (mirror.election, mirror.election.vote.map(|vote| vote.id));
         if [election.leader, vote].into_iter().flatten().any(|named| named != state.key.id) {

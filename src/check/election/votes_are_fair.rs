@@ -5,7 +5,7 @@
 //!
 //! | refused | because |
 //! |---|---|
-//! | both | the other log is behind, or the voter has lost data (R11) |
+//! | both | the other log is behind, the voter has lost data (R11), or its static list lacks one of the two (R22) |
 //! | a pre-vote | the voter knows a leader of that epoch, which has not told it that it resigned |
 //! | a vote | the voter knows a leader of that epoch, or has voted for another candidate |
 //!
@@ -104,7 +104,10 @@ impl VotesAreFair {
         };
         let own = (seen.ledger.node(node)?.empty_epoch_at(own.1).unwrap_or_default().max(own.0), own.1);
         let what = if asked.pre_vote { "pre-vote" } else { "vote" };
-        let is_unfair = !has_reason && theirs >= own && self.withheld.get(&node) < Some(&epoch);
+        let mirror = seen.ledger.node(node)?;
+        let is_static = asked.voter.is_none_or(|voter| voter.directory.is_none());
+        let is_stranger = is_static && !(mirror.is_listed() && mirror.voters.lists(asked.candidate?));
+        let is_unfair = !has_reason && !is_stranger && theirs >= own && self.withheld.get(&node) < Some(&epoch);
         is_unfair.then_some(Kind::VoteRefusedWithoutReason { epoch, candidate_node, what })
     }
 }

@@ -3,13 +3,15 @@
 //! At the first moment when any node's high watermark passes x: |{v ∈ voters in force on that node : the committed batches
 //! below x on v's disk survive every power loss}| ≥ n/2 + 1. The evidence is the content of the disks, not
 //! a node's cursor. A disk that a durable fault took away counts until its node has earned its vote back, or has learned that it is
-//! new: leaders may still count the fetches that it sent before.
+//! new: leaders may still count the fetches that it sent before. A dynamic voter is a directory id, and no later disk of its node counts
+//! for it.
 //!
 //! Source: Kafka's `MajorityReachedHighWatermark`, which counts unflushed and diverged logs;
 //! TLA+ `CommittedEntriesReachMajority`.
 
 use crate::check::kinds::replication::Kind;
 use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Seen};
+use crate::ids::ReplicaKey;
 
 #[derive(Debug, Default)]
 pub struct CommittedIsDurableOnMajority {
@@ -37,8 +39,8 @@ impl BuiltIn for CommittedIsDurableOnMajority {
         let Some(voters) = seen.ledger.voters(seen.observation.node) else { return Ok(()) };
         for mark in seen.ledger.freshly_committed() {
             self.judged += 1;
-            let nodes = voters.iter().map(|voter| voter.key.id.0 as usize);
-            let holders: Vec<usize> = nodes.filter(|&voter| holds(seen, voter, mark)).collect();
+            let holders =
+                Vec::from_iter(voters.keys().filter(|&key| holds(seen, key, mark)).map(|key| key.id.0 as usize));
             if holders.len() < voters.majority() {
                 let (offset, epoch, voters) = (mark.base, mark.epoch, voters.len());
                 return self
@@ -53,10 +55,12 @@ impl BuiltIn for CommittedIsDurableOnMajority {
     }
 }
 
-fn holds(seen: &Seen<'_>, voter: usize, mark: &BatchMark) -> bool {
-    let Some(disk) = seen.observation.disks.of(voter) else { return false };
-    disk.durable_at(mark.base).as_ref() == Some(mark)
-        || seen.ledger.node(voter).is_some_and(|mirror| mirror.lost(mark, &disk))
+fn holds(seen: &Seen<'_>, voter: ReplicaKey, mark: &BatchMark) -> bool {
+    let Some(disk) = seen.observation.disks.of(voter.id.0 as usize) else { return false };
+    match seen.ledger.node(voter.id.0 as usize) {
+        Some(mirror) => mirror.has_acknowledged(voter, mark, &disk),
+        None => disk.durable_at(mark.base).as_ref() == Some(mark),
+    }
 }
 
 #[cfg(test)]

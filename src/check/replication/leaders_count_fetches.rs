@@ -57,7 +57,7 @@ impl BuiltIn for LeadersCountFetches {
     };
 
     fn interests(&self) -> Interests {
-        Interests::STEP | Interests::ELECTION | Interests::PROGRESS
+        Interests::STEP | Interests::ELECTION | Interests::PROGRESS | Interests::VOTERS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -80,6 +80,10 @@ impl BuiltIn for LeadersCountFetches {
                 found
             }
             ObservedEvent::Progress(rows) => rows.iter().find_map(|row| leadership.misreported(row)),
+            _ if !seen.kinds.overlap(Interests::ELECTION) => {
+                leadership.fetches.clear();
+                None
+            }
             _ => {
                 *leadership = Leadership { first_end: state.log_end, fetches: Vec::new() };
                 None
@@ -95,8 +99,8 @@ impl BuiltIn for LeadersCountFetches {
 
 impl Leadership {
     fn on_fetch(&mut self, mirror: &Mirror, leader: &State, fetch: &FetchRequest) {
-        let Some(voter) = fetch.replica.and_then(|key| mirror.voters().find(key.id)) else { return };
-        let last = of_node(&mut self.fetches, voter.key.id.0 as usize);
+        let Some(voter) = fetch.replica.filter(|key| mirror.voters().contains(*key)) else { return };
+        let last = of_node(&mut self.fetches, voter.id.0 as usize);
         let offset = fetch.offset.filter(|offset| {
             fetch.last_epoch == Some(leader.epoch) && (leader.log_start..=leader.log_end).contains(offset)
         });
@@ -112,7 +116,8 @@ impl Leadership {
     fn missed_commit(&self, mirror: &Mirror, leader: &State) -> Option<Kind> {
         let end = leader.high_watermark.map_or(self.first_end, |high_watermark| high_watermark + 1);
         let followers = self.fetches.iter().flatten().filter(|last| last.offset >= end).count();
-        let (holders, voters) = (followers + usize::from(leader.flushed >= end), mirror.voters());
+        let (holders, voters) =
+            (followers + usize::from(leader.flushed >= end && mirror.voters().contains(leader.key)), mirror.voters());
         let offset = Offset(end.0.saturating_sub(1));
         (holders >= voters.majority()).then_some(Kind::CommitMissed {
             offset,
@@ -123,7 +128,7 @@ impl Leadership {
     }
 
     fn misreported(&self, row: &Progress) -> Option<Kind> {
-        let last = (*self.fetches.get(row.key.id.0 as usize)?)?;
+        let last = self.fetches.get(row.key.id.0 as usize)?.filter(|_| row.is_voter)?;
         let millis = |at: Option<Timestamp>| at.map_or(-1, |at| at.0);
         let (field, found, owed) = match () {
             () if row.end != Some(last.offset) => {

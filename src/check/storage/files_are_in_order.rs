@@ -127,6 +127,10 @@ impl BuiltIn for FilesAreInOrder {
         segments(disk)
             .and_then(|segments| {
                 look(disk, &segments, *cuts, *appended_from, *is_downloading)?;
+                let is_static = seen.ledger.node(node).is_none_or(|mirror| mirror.kraft_version() == 0);
+                if is_static && seen.ledger.voter_records().is_empty() {
+                    quorum_state_is_static(disk)?;
+                }
                 start_and_epochs_fit(disk, &segments, start, view.map_or(MarkLog::EMPTY, |disk| disk.log))
             })
             .or_else(|kind| self.violated(seen, kind))
@@ -156,7 +160,6 @@ fn look(
         time_index_is_true(disk, segment)?;
     }
     time_indexes_are_there(disk, &segments[..finished], cuts)?;
-    quorum_state_is_static(disk)?;
     for (file, line) in disk.owed {
         let (file, line) = (*file, line.clone());
         let text = text(disk, file).ok_or(Kind::FileMissing { file })?;

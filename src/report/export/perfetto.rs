@@ -20,6 +20,7 @@ use crate::report::tracks::{self, Field};
 use crate::time::Instant;
 use crate::trace::core_log::LogLine;
 use crate::trace::phrase::SnapshotEvent;
+use crate::trace::voter_phrase;
 use crate::trace::{Event, EventId, EventKind, Place, timeline, words};
 
 /// The trace events of a trace.
@@ -128,7 +129,7 @@ impl Tracks {
     fn add(&mut self, event: &Event, processes: &mut Processes) {
         let what = words::event(event);
         match &event.kind {
-            kind if SnapshotEvent::of(kind).is_some() => self.moment(event, DISK, &what),
+            kind if SnapshotEvent::of(kind).is_some() || voter_phrase::is_any(kind) => self.moment(event, DISK, &what),
             // `add_counters` shows the states of nodes.
             EventKind::Tick | EventKind::State { .. } => {}
             EventKind::Sent { .. } if !self.arrived.contains(&event.id) => {

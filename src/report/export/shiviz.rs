@@ -19,6 +19,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use crate::trace::phrase::SnapshotEvent;
+use crate::trace::voter_phrase;
 use crate::trace::{Event, EventId, EventKind, Place, words};
 
 /// A vector clock.
@@ -28,8 +29,11 @@ type Clock = BTreeMap<Place, u64>;
 pub fn export(events: &[Event]) -> String {
     let is_violation = |event: &Event| matches!(event.kind, EventKind::Violated { .. });
     let end = events.iter().rposition(is_violation).map_or(events.len(), |last| last + 1);
-    let is_hidden =
-        |kind| matches!(kind, &EventKind::Tick | EventKind::State { .. }) && SnapshotEvent::of(kind).is_none();
+    let is_hidden = |kind| {
+        matches!(kind, &EventKind::Tick | EventKind::State { .. })
+            && SnapshotEvent::of(kind).is_none()
+            && !voter_phrase::is_any(kind)
+    };
     let shown: Vec<&Event> = events[..end].iter().filter(|event| !is_hidden(&event.kind)).collect();
     let cut = shown.len().saturating_sub(EVENTS_MAX);
     let mut log = Log { text: format!("{PARSER}\n\n"), ..Log::default() };

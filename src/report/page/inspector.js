@@ -12,11 +12,14 @@ const Inspector = (() => {
     ['vote', state => (state.vote < 0 ? '–' : `n${state.vote}`), ['vote']],
     ['hw', state => orDash(state.hw), ['hw']],
     ['end', state => orDash(state.end), ['end']],
+    ...([...Nodes.of.values()].some(node => node.voters.at.length > 0) ? [['voters', state => named(state.voters), ['voters']]] : []),
     ['', state => [state.recovering === 1 ? 'recovering' : '', state.paused === 1 ? 'paused' : ''].join(' ').trim(), ['recovering', 'paused']],
   ]
   const LOG_LINES = 5
   const logAfter = Uint32Array.from(Run.log, line => line.after)
   const orDash = number => (number < 0 ? '–' : String(number))
+  // One bit stands for each node.
+  const named = bits => (bits <= 0 ? '–' : [...bits.toString(2)].reverse().flatMap((bit, node) => (bit === '1' ? [`n${node}`] : [])).join(' '))
 
   function show() {
     if (Run.n === 0) return

@@ -113,7 +113,7 @@ const Run = (() => {
 
 // What is known of every node at an event: the last change up to it.
 const Nodes = (() => {
-  const fields = ['role', 'epoch', 'leader', 'vote', 'hw', 'end', 'recovering', 'paused']
+  const fields = ['role', 'epoch', 'leader', 'vote', 'hw', 'end', 'recovering', 'paused', 'voters']
   const of = new Map()
   for (const [place, track] of Object.entries(Run.tracks)) {
     const node = {}

@@ -28,6 +28,7 @@ mod stake;
 mod story;
 pub mod subjects;
 pub mod text;
+mod voters;
 
 pub use moment::{Moment, Weight};
 pub use stake::at_stake;

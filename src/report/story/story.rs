@@ -7,7 +7,7 @@ use crate::report::story::beliefs::{self, Belief};
 use crate::report::story::moment::{Moment, Weight};
 use crate::report::story::past::Past;
 use crate::report::story::subjects::{self, Subject};
-use crate::report::story::{chapters, clients, remedy, snapshots};
+use crate::report::story::{chapters, clients, remedy, snapshots, voters};
 use crate::trace::{Event, Place};
 
 /// Why a run violated a property.
@@ -27,9 +27,9 @@ impl Story {
         let past = Past::before_violation(events)?;
         let subjects = subjects::of(details);
         let mut moments: Vec<Moment> = subjects.iter().flat_map(|subject| chapters::of(&past, subject)).collect();
-        let of_snapshots = snapshots::of_accused(&past, details);
-        let has_subjects = !moments.is_empty() || of_snapshots.iter().any(|moment| moment.weight == Weight::Essential);
-        moments.extend(of_snapshots.into_iter().filter(|_| has_subjects));
+        let background = [snapshots::of_accused(&past, details), voters::of(&past, details)].concat();
+        let has_subjects = !moments.is_empty() || background.iter().any(|moment| moment.weight == Weight::Essential);
+        moments.extend(background.into_iter().filter(|_| has_subjects));
         moments.extend(chapters::last_stop(&past).filter(|stop| has_subjects || stop.weight == Weight::Essential));
         if moments.is_empty() {
             return None;

@@ -3,8 +3,8 @@
 use std::fmt::Write;
 
 use crate::plain;
-use crate::report::story::Story;
 use crate::report::story::beliefs::Belief;
+use crate::report::story::{Story, voters};
 use crate::trace::{Event, Place, phrase, words};
 
 /// The story in lines; `events` is the trace from which it was made.
@@ -21,8 +21,11 @@ pub fn lines(story: &Story, events: &[Event]) -> String {
     });
     text += &table(rows.collect());
     text += "\nthe nodes at that moment:\n\n";
-    let names = ["node", "role", "epoch", "leader", "vote", "log end", "high watermark"].map(str::to_owned);
-    text += &table(std::iter::once(names).chain(story.beliefs.iter().map(cells)).collect());
+    let before = &events[..story.moments.last().map_or(0, |last| last.row + 1)];
+    let rows = Vec::from_iter(story.beliefs.iter().map(|belief| cells(belief, voters::on_node(before, belief.node))));
+    let voters = if rows.iter().any(|[.., voters]| !voters.is_empty()) { "voters" } else { "" };
+    let names = ["node", "role", "epoch", "leader", "vote", "log end", "high watermark", voters].map(str::to_owned);
+    text += &table(std::iter::once(names).chain(rows).collect());
     if let Some(remedy) = &story.remedy {
         write!(text, "\ncorrect behaviour: {}\n", plain::line(remedy))
             .expect("invariant: writing to a string succeeds");
@@ -30,12 +33,13 @@ pub fn lines(story: &Story, events: &[Event]) -> String {
     text
 }
 
-fn cells(belief: &Belief) -> [String; 7] {
+fn cells(belief: &Belief, voters: Option<Vec<u32>>) -> [String; 8] {
+    let voters = Vec::from_iter(voters.into_iter().flatten().map(|voter| format!("n{voter}"))).join(" ");
     let number = |number: Option<u64>| number.map_or("-".to_owned(), |number| number.to_string());
     let node = |node: Option<u64>| node.map_or("-".to_owned(), |node| format!("n{node}"));
     let Belief { role, epoch, leader, vote, end, high_watermark, .. } = *belief;
     let name = node(Some(belief.node.into()));
-    [name, role.to_owned(), number(epoch), node(leader), node(vote), number(end), number(high_watermark)]
+    [name, role.to_owned(), number(epoch), node(leader), node(vote), number(end), number(high_watermark), voters]
 }
 
 /// Lines with aligned columns.

@@ -339,6 +339,7 @@ impl World<'_> {
             if self.stops_before(host, &op) {
                 return Ok(Next::Nothing);
             }
+            self.read_voters(host, &op);
             self.carry_out(host, &op);
             return Ok(Next::Output);
         }

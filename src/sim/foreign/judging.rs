@@ -53,6 +53,9 @@ impl World<'_> {
         let Some(node) = self.foreign(host).filter(|node| node.has_facts) else { return };
         let is_first = !std::mem::replace(&mut node.is_announced, true);
         let recovered = is_first.then(|| self.recovered_by(host));
+        if is_first {
+            self.read_initial_voters(host);
+        }
         let Some(view) = self.hosts[host.index()].view() else { return };
         self.script.reached(host, view.high_watermark, view.log_end);
         if view.high_watermark > Some(Offset::ZERO) {

@@ -9,6 +9,7 @@
 //! | `change_frames` | the requests that change the voters, and their responses |
 //! | [`marks`] | the batches in the log files of a node |
 //! | `replay` | the judge's own replay of the committed log, and the snapshots that it is compared with |
+//! | `voters` | the voter records that a node finds or writes |
 //! | [`audit`] | the recovery of a copy of a disk, as a power loss would leave it |
 //! | [`busy_loops`] | the messages, ticks and steps that make no progress |
 //! | [`coverage`] | the situations that a run reached |
@@ -28,3 +29,4 @@ pub mod recorder;
 pub(crate) mod replay;
 pub mod run_judge;
 pub(crate) mod snapshot_frames;
+mod voters;

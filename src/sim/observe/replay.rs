@@ -120,7 +120,7 @@ impl World<'_> {
         let (mut snapshots, mut bytes, mut segment_bytes) = (Vec::new(), 0, 0);
         for (file, length) in state.disk.listing() {
             match file {
-                FileName::Snapshot(id) => {
+                FileName::Snapshot(id) if id != SnapshotId::BOOTSTRAP => {
                     snapshots.push(id);
                     bytes += length;
                 }

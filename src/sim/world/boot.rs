@@ -148,6 +148,8 @@ impl World<'_> {
         let incarnation = self.hosts[host.index()].starts - 1;
         let end = shown.end;
         self.recorder.begin(self.now, place, || EventKind::Started { incarnation, what: phrase::start(end) });
+        self.read_initial_voters(host);
+        self.read_queued_voters(host);
         if let Some(view) = self.hosts[host.index()].view() {
             let what = ObservedEvent::Started { view, recovered: &shown };
             self.run_judge.see(&self.hosts, self.now, Some(host), what);

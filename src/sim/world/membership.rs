@@ -20,7 +20,7 @@ use crate::sim::host::{State, client_listener, listener, meta_of, node_config};
 use crate::sim::observe::coverage::VoterMark;
 use crate::sim::roster::Roster;
 use crate::sim::world::World;
-use crate::trace::EventKind;
+use crate::trace::{EventKind, voter_phrase};
 
 #[derive(Debug)]
 pub(crate) struct Membership {
@@ -195,7 +195,7 @@ impl World<'_> {
     pub(crate) fn take_voter_notes(&mut self, host: HostId) {
         let State::Up(node) = &mut self.hosts[host.index()].state else { return };
         for note in node.take_voter_notes() {
-            let what = format!("{note:?}");
+            let what = voter_phrase::note(&note);
             match note {
                 VoterNote::Changed { offset, .. } => {
                     if offset < std::mem::replace(&mut self.membership.members[host.index()].voters_offset, offset) {
@@ -212,7 +212,7 @@ impl World<'_> {
                 VoterNote::NeedsNewKey | VoterNote::JoinRefused { .. } => {}
             }
             let place = self.place(host);
-            self.recorder.record(self.now, place, || EventKind::State { what });
+            what.map(|what| self.recorder.record(self.now, place, || EventKind::State { what }));
         }
     }
 

@@ -7,7 +7,7 @@ use crate::check::kinds::process::Kind;
 use crate::check::{self, Canary, Detailed, Inbound, NO_BUSY_LOOP, ObservedEvent, Outbound};
 use crate::digest::Digest;
 use crate::examiner::Examiner;
-use crate::ids::Epoch;
+use crate::ids::{Epoch, ReplicaKey};
 use crate::node::wire::names::Names;
 use crate::node::{Input, Output};
 use crate::plant::Plant;
@@ -94,6 +94,8 @@ pub struct World<'p> {
     pub(crate) events: u64,
     pub(crate) outputs: Vec<Output>,
     pub(crate) roles: Vec<Option<RoleKind>>,
+    /// The voters that the trace shows for each process.
+    pub(crate) shown_voters: Vec<Option<Vec<ReplicaKey>>>,
     /// The epoch and the node of each leader that was elected before the drill.
     pub(crate) leaders: Vec<(u32, u32)>,
     pub(crate) foreign_nodes: ForeignNodes<'p>,
@@ -171,6 +173,7 @@ impl<'p> World<'p> {
             events: 0,
             outputs: Vec::with_capacity(32),
             roles: vec![None; nodes],
+            shown_voters: vec![None; nodes],
             leaders: Vec::new(),
             foreign_nodes,
         };
@@ -329,6 +332,7 @@ impl<'p> World<'p> {
         self.count_step(host, self.outputs.len());
         self.take_snapshot_notes(host);
         self.take_voter_notes(host);
+        self.read_queued_voters(host);
         if let Some(view) = self.hosts[host.index()].view() {
             self.script.reached(host, view.high_watermark, view.log_end);
             self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Stepped { view });
@@ -406,6 +410,7 @@ impl<'p> World<'p> {
     }
 
     pub(crate) fn notice_role(&mut self, host: HostId) {
+        self.record_voters(host);
         let Some(role) = self.hosts[host.index()].role() else { return };
         let before = self.roles[host.index()].replace(role);
         if before == Some(role) {

@@ -1,0 +1,59 @@
+//! The kinds of violation of the properties in `check/voters/`.
+
+use crate::check::kinds::table::kinds;
+use crate::ids::{Epoch, Offset};
+use crate::raft::voters::VoterSet;
+
+kinds! { on node;
+    // voters_follow_log
+    VotersDiffer "voters_differ_from_log" { own_nodes: Vec<usize>, voter_nodes: Vec<usize>, voters_offset: Option<Offset> }
+        ("node {node} has the voters {own_nodes:?}, but its log has {voter_nodes:?}{}{}",
+         voters_offset.map_or(String::new(), |offset| format!(" at offset {offset}")),
+         if own_nodes == voter_nodes { ", with another directory id" } else { "" })
+        [rule: "A node's voters are those of the last voter record in its log, committed or not. Without one, they are those of \
+                its snapshot, its bootstrap checkpoint or its configuration."]
+        [remedy: "node {node} reads every voter record that it appends, and forgets every one that it truncates"]
+    VersionDiffers "kraft_version_differs_from_log" { own_version: u32, log_version: u32 }
+        ("node {node} is at kraft.version {own_version}, but its log has {log_version}")
+        [rule: "A node's kraft.version is that of the last such record in its log, committed or not."]
+
+    // voters_change_one_by_one
+    VotersJump "voters_jump" { voters_offset: Offset, from_nodes: Vec<usize>, to_nodes: Vec<usize> }
+        ("node {node} changes the voters from {from_nodes:?} to {to_nodes:?} in one record, at offset {voters_offset}")
+        [rule: "A voter record adds or removes one voter at most, and none in the first batch of an epoch. A voter with another \
+                directory id is another voter."]
+    VersionFell "kraft_version_fell" { voters_offset: Offset }
+        ("node {node} lowers kraft.version at offset {voters_offset}")
+        [rule: "The kraft.version of a log never falls."]
+    ChangeBeforeOwnCommit "change_before_own_commit" { voters_offset: Offset, epoch: Epoch }
+        ("node {node} changes the voters at offset {voters_offset}, before any record of its epoch {epoch} is committed")
+        [rule: "A leader changes the voters only after it has committed a record of its own epoch. Until then, a change of an \
+                earlier leader that it does not know may still be committed."]
+        [remedy: "node {node} refuses the change with REQUEST_TIMED_OUT"]
+    ChangeOverlaps "changes_overlap" { voters_offset: Offset, previous_offset: Offset, epoch: Epoch }
+        ("node {node} changes the voters at offset {voters_offset} in epoch {epoch}, while the change at offset {previous_offset} \
+          is not committed")
+        [rule: "A leader changes the voters only after the last change is committed, so that the majorities of all sets in use \
+                overlap."]
+        [remedy: "node {node} refuses the change with REQUEST_TIMED_OUT"]
+
+    // electable_nodes_are_complete
+    IncompleteNodeElectable "incomplete_node_electable" {
+        candidate_node: usize, offset: Offset, epoch: Epoch, granting_nodes: Vec<usize>, voter_nodes: Vec<usize>
+    }
+        ("node {candidate_node} lacks the committed record at offset {offset} of epoch {epoch}, but {granting_nodes:?} of its \
+          voters {voter_nodes:?} could elect it")
+        [rule: "Every majority that can elect a node has a voter with all committed records, which refuses a shorter log."]
+
+    // keys_are_not_reused
+    KeyReused "key_reused" { epoch: Epoch, lost_epoch: Epoch }
+        ("node {node} takes part in epoch {epoch} with the directory id under which it has lost its state of epoch {lost_epoch}")
+        [rule: "A node that has lost its quorum-state may have forgotten votes and acknowledgements. In a dynamic quorum it never \
+                uses that directory id again."]
+        [remedy: "node {node} takes a new directory id, and is an observer until a leader adds it"]
+}
+
+/// The voters as a fact.
+pub(crate) fn nodes(voters: &VoterSet) -> Vec<usize> {
+    voters.keys().map(|key| key.id.0 as usize).collect()
+}

@@ -1,0 +1,6 @@
+//! The properties of changing voters (KIP-853).
+
+pub(super) mod electable_nodes_are_complete;
+pub(super) mod keys_are_not_reused;
+pub(super) mod voters_change_one_by_one;
+pub(super) mod voters_follow_log;

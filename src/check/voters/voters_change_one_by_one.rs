@@ -1,0 +1,90 @@
+//! A leader adds or removes one voter at a time (R19).
+//!
+//! For every voter record, when its leader writes it: in the first batch of an epoch it has the keys that were in force before.
+//! Otherwise a record of that epoch is committed, the previous voter record is committed, and at most one key is added or removed.
+//! `kraft.version` never falls.
+//!
+//! Source: Raft thesis 4.1, with Ongaro's correction of 2015; KIP-853.
+
+use crate::check::kinds::voters::{Kind, nodes};
+use crate::check::{
+    BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, Mirror, Seen, WrittenVoters,
+};
+
+#[derive(Debug, Default)]
+pub(crate) struct VotersChangeOneByOne {
+    /// The records that were judged, by their index among all written ones.
+    judged: Vec<bool>,
+}
+
+impl BuiltIn for VotersChangeOneByOne {
+    const DESCRIPTION: Description = Description {
+        name: "voters_change_one_by_one",
+        statement: "A leader adds or removes one voter at a time, after it has committed the last change and a record of its \
+                    epoch (Raft thesis 4.1).",
+        needs: &[Evidence::FILES, Evidence::LOG_END, Evidence::HIGH_WATERMARK],
+        exercised_by: ExercisedBy::VoterChanges,
+        ..Description::SAFETY
+    };
+
+    fn interests(&self) -> Interests {
+        Interests::VOTERS
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        let Some(mirror) = seen.ledger.node(seen.observation.node) else { return Ok(()) };
+        let all = seen.ledger.voter_records();
+        self.judged.resize(all.len(), false);
+        for (index, record) in all.iter().enumerate() {
+            if !self.judged[index] && mirror.voters.records().contains(record) {
+                self.judged[index] = true;
+                judge(seen.ledger, mirror, record).or_else(|kind| self.violated(seen, kind))?;
+            }
+        }
+        Ok(())
+    }
+
+    fn exercised(&self) -> u64 {
+        self.judged.len() as u64
+    }
+}
+
+fn judge(ledger: &Ledger, writer: &Mirror, record: &WrittenVoters) -> Result<(), Kind> {
+    let WrittenVoters { offset: voters_offset, epoch, .. } = *record;
+    let previous = writer.voters.records().iter().rfind(|earlier| earlier.offset < voters_offset);
+    let before = writer.voters.before(|earlier| earlier.offset < voters_offset);
+    let is_step =
+        if record.begins_epoch { record.voters.keys().eq(before.keys()) } else { record.voters.is_near(before) };
+    if !is_step {
+        return Err(Kind::VotersJump { voters_offset, from_nodes: nodes(before), to_nodes: nodes(&record.voters) });
+    }
+    if previous.is_some_and(|previous| record.kraft_version < previous.kraft_version) {
+        return Err(Kind::VersionFell { voters_offset });
+    }
+    if record.begins_epoch {
+        return Ok(());
+    }
+    let committed = ledger.committed();
+    if committed.get(committed.partition_point(|mark| mark.epoch < epoch)).is_none_or(|first| first.epoch != epoch) {
+        return Err(Kind::ChangeBeforeOwnCommit { voters_offset, epoch });
+    }
+    match previous.filter(|previous| !ledger.is_committed(previous)) {
+        Some(previous) => Err(Kind::ChangeOverlaps { voters_offset, previous_offset: previous.offset, epoch }),
+        None => Ok(()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::fixture::Stage;
+
+    #[test]
+    fn a_change_waits_for_the_commit_of_the_last_one() {
+        let mut stage = Stage::dynamic(VotersChangeOneByOne::default());
+        assert_eq!(stage.writes_voters(0, 3, &[0, 1]), Ok(()));
+        assert!(stage.writes_voters(0, 4, &[0]).unwrap_err().message.contains("at offset 3 is not committed"));
+        let mut stage = Stage::dynamic(VotersChangeOneByOne::default());
+        assert!(stage.writes_voters(0, 3, &[0]).unwrap_err().message.contains("from [0, 1, 2] to [0]"));
+    }
+}

@@ -1,0 +1,69 @@
+//! A node's voters and its `kraft.version` are those of the last records in its log, committed or not (R18).
+//!
+//! After every step, the keys in the node's view equal the judge's own reading of its log, its snapshot and its bootstrap
+//! checkpoint. A node with other voters counts other majorities, so that two leaders can commit.
+//!
+//! Source: KIP-853; Raft thesis 4.1.
+
+use crate::check::kinds::voters::{Kind, nodes};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, ObservedEvent, Report, Seen};
+
+#[derive(Debug, Default)]
+pub(crate) struct VotersFollowLog {
+    changes: u64,
+}
+
+impl BuiltIn for VotersFollowLog {
+    const DESCRIPTION: Description = Description {
+        name: "voters_follow_log",
+        statement: "A node's voters and kraft.version are those of the last records in its log, committed or not (KIP-853).",
+        needs: &[Evidence::FILES, Evidence::LOG_END],
+        exercised_by: ExercisedBy::VoterChanges,
+        ..Description::SAFETY
+    };
+
+    fn interests(&self) -> Interests {
+        Interests::VOTERS | Interests::CURSORS | Interests::HIGH_WATERMARK | Interests::SNAPSHOT
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        let node = seen.observation.node;
+        let Some(mirror) = seen.ledger.node(node).filter(|mirror| mirror.voters.are_read()) else { return Ok(()) };
+        let view = match (seen.observation.what, seen.report()) {
+            (_, Some(&Report::KraftVersion(level))) if level != mirror.kraft_version() => {
+                let [own_version, log_version] = [level, mirror.kraft_version()].map(|it| it.unsigned_abs().into());
+                return self.violated(seen, Kind::VersionDiffers { own_version, log_version });
+            }
+            (ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. }, _) => view,
+            _ => return Ok(()),
+        };
+        self.changes += u64::from(seen.kinds.overlap(Interests::VOTERS) && mirror.kraft_version() > 0);
+        // Another core may show its new log before it says that the install is over.
+        if view.voters.keys().eq(mirror.voters().keys()) || seen.is_foreign() && seen.ledger.is_installing(node) {
+            return Ok(());
+        }
+        let voters_offset = mirror.voters.records().last().map(|record| record.offset);
+        let (own_nodes, voter_nodes) = (nodes(view.voters), nodes(mirror.voters()));
+        self.violated(seen, Kind::VotersDiffer { own_nodes, voter_nodes, voters_offset })
+    }
+
+    fn exercised(&self) -> u64 {
+        self.changes
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::fixture::Stage;
+
+    #[test]
+    fn a_truncation_brings_back_the_earlier_voters() {
+        let mut stage = Stage::dynamic(VotersFollowLog::default());
+        stage.shows_voters(&[0, 1]);
+        assert_eq!(stage.writes_voters(1, 3, &[0, 1]), Ok(()));
+        assert!(stage.report(1, Report::KraftVersion(0)).is_err());
+        stage.node(1).truncate(1);
+        assert!(stage.step(1).unwrap_err().message.contains("has the voters [0, 1], but its log has [0, 1, 2]"));
+    }
+}

@@ -1,0 +1,41 @@
+//! The moments of changing voters: which node first had a set, and which sets the nodes of a violation have.
+
+use crate::check::Details;
+use crate::report::story::past::{self, Past};
+use crate::report::story::{Moment, Weight};
+use crate::trace::{Event, EventKind, Place, voter_phrase, words};
+
+/// The last changes of voters, each on its leader, and the last ones on the nodes that the violation names.
+pub(super) fn of(past: &Past<'_>, details: &Details) -> Vec<Moment> {
+    let EventKind::Violated { property, message } = &past.events[past.last()].kind else { return Vec::new() };
+    let is_about_voters =
+        ["voter", "key", "electable"].iter().any(|word| property.contains(word) || message.contains(word));
+    let weight = if is_about_voters { Weight::Essential } else { Weight::Helpful };
+    let sets =
+        past.events.iter().enumerate().filter_map(|(row, event)| Some((row, voter_phrase::voters_of(&event.kind)?)));
+    let mut changes: Vec<(usize, (Vec<u32>, _))> = Vec::new();
+    for (row, set) in sets.filter(|(_, (_, offset))| offset.is_some()) {
+        let is_new = changes.iter().all(|(_, known)| *known != set);
+        changes.extend(is_new.then_some((row, set)));
+    }
+    let firsts = changes.iter().rev().take(CHANGES_MAX).map(|(row, _)| *row);
+    let last = |node: u64, is_meant: fn(&EventKind) -> bool| {
+        past.events.iter().rposition(|event| past::is_node(event.place, node) && is_meant(&event.kind))
+    };
+    let of_node =
+        |node| [last(node, |kind| voter_phrase::voters_of(kind).is_some()), last(node, voter_phrase::is_new_key)];
+    let named = details.facts.numbers("node").into_iter().filter(|_| is_about_voters).take(NODES_MAX);
+    let accused = if let Place::Node(node) = past.events[past.last()].place { Some(node.into()) } else { None };
+    let rows = firsts.chain(accused.into_iter().chain(named).flat_map(of_node).flatten());
+    rows.map(|row| Moment::new(weight, row, words::event(&past.events[row]))).collect()
+}
+
+/// The voters that a node has after these events; `None` if its process has told none.
+pub(super) fn on_node(events: &[Event], node: u32) -> Option<Vec<u32>> {
+    let own = events.iter().rev().filter(|event| event.place == Place::Node(node));
+    let mut of_process = own.take_while(|event| !matches!(event.kind, EventKind::Down { .. }));
+    of_process.find_map(|event| voter_phrase::voters_of(&event.kind)).map(|(voters, _)| voters)
+}
+
+const CHANGES_MAX: usize = 3;
+const NODES_MAX: usize = 3;

@@ -1,0 +1,107 @@
+//! Reads the voters of a node from its files and from the writes that it queues, for the judge, and records their changes.
+
+use bytes::Bytes;
+
+use crate::check::{BatchMark, Report, WrittenVoters};
+use crate::ids::{Offset, ReplicaKey};
+use crate::log::snapshot::Snapshot;
+use crate::log::{FileName, FileOp, FileRange, SnapshotId};
+use crate::node::Output;
+use crate::raft::VoterSet;
+use crate::record::{Batches, ControlRecord, RecordBatch};
+use crate::sim::HostId;
+use crate::sim::host::Host;
+use crate::sim::world::World;
+use crate::trace::{EventKind, voter_phrase};
+
+impl World<'_> {
+    /// Reads the bootstrap checkpoint of a node, before the first look at its process.
+    pub(crate) fn read_initial_voters(&mut self, host: HostId) {
+        if !self.voters_may_change() {
+            return;
+        }
+        self.shown_voters[host.index()] = None;
+        let id = SnapshotId::BOOTSTRAP;
+        let bytes =
+            self.hosts[host.index()].disk.read(FileRange { file: FileName::Snapshot(id), at: 0, length: 1 << 20 });
+        let controls = Snapshot::parse(id, &bytes).map(|checkpoint| checkpoint.controls).unwrap_or_default();
+        let (voters, level) = voters_in(&controls)
+            .map_or_else(|| (self.config_of(host).raft.voters, 0), |(_, voters, level)| (voters, level));
+        self.run_judge.judge.ledger_mut().enter_initial_voters(host.index(), voters, level);
+    }
+
+    /// Reads the writes of a step of our node, before the judge looks at the node.
+    pub(crate) fn read_queued_voters(&mut self, host: HostId) {
+        if !self.voters_may_change() {
+            return;
+        }
+        let outputs = std::mem::take(&mut self.outputs);
+        for output in &outputs {
+            if let Output::File(queued) = output {
+                self.read_voters(host, &queued.op);
+            }
+        }
+        self.outputs = outputs;
+    }
+
+    /// Reads the voter records in an operation that a node of any core queues.
+    pub(crate) fn read_voters(&mut self, host: HostId, op: &FileOp) {
+        let (true, FileOp::Write { file: FileName::Segment(_), bytes, .. }) = (self.voters_may_change(), op) else {
+            return;
+        };
+        let bytes = Bytes::from(bytes.concat());
+        let mut batches = Batches::of(&bytes).map_while(Result::ok).peekable();
+        let Some(from) = batches.peek().map(RecordBatch::base_offset) else { return };
+        let records = batches.filter(RecordBatch::is_control).filter_map(|batch| written(&batch)).collect();
+        self.run_judge.judge.ledger_mut().enter_write(host.index(), from, records);
+    }
+
+    /// Records the voters in a node's view if they have changed, after a look at it.
+    pub(crate) fn record_voters(&mut self, host: HostId) {
+        let Some(view) = Some(&self.hosts[host.index()]).filter(|_| self.voters_may_change()).and_then(Host::view)
+        else {
+            return;
+        };
+        let shown = &mut self.shown_voters[host.index()];
+        if shown.as_ref().is_some_and(|shown| view.voters.keys().eq(shown.iter().copied())) {
+            return;
+        }
+        *shown = Some(view.voters.keys().collect());
+        let offset = self.run_judge.judge().ledger().offset_of(host.index(), view.voters);
+        let is_former = |key: ReplicaKey| !key.admits(self.key_of(HostId(key.id.0)));
+        let what = voter_phrase::voters(view.voters.keys().map(|key| (key.id, is_former(key))), offset);
+        let place = self.place(host);
+        self.recorder.record(self.now, place, || EventKind::State { what });
+        if let Some(level) = self.hosts[host.index()].node().map(|node| node.replica().kraft_version()) {
+            self.run_judge.see_snapshot(&self.hosts, self.now, host, Report::KraftVersion(level));
+        }
+    }
+}
+
+fn written(batch: &RecordBatch) -> Option<WrittenVoters> {
+    let controls = ControlRecord::parse_batch(batch).ok()?;
+    let (index, voters, kraft_version) = voters_in(&controls)?;
+    let (offset, begins_epoch) =
+        (Offset(batch.base_offset().0 + index as u64), matches!(controls[0], ControlRecord::LeaderChange { .. }));
+    Some(WrittenVoters {
+        offset,
+        epoch: batch.leader_epoch(),
+        batch: BatchMark::of(batch),
+        voters,
+        kraft_version,
+        begins_epoch,
+    })
+}
+
+/// The last voter record among these, with its index and the level of `kraft.version`.
+fn voters_in(controls: &[ControlRecord]) -> Option<(usize, VoterSet, i16)> {
+    let (mut voters, mut level) = (None, 1);
+    for (index, control) in controls.iter().enumerate() {
+        match control {
+            ControlRecord::Voters(records) => voters = Some((index, VoterSet::of_records(records)?)),
+            ControlRecord::KRaftVersion(told) => level = *told,
+            _ => {}
+        }
+    }
+    voters.map(|(index, voters)| (index, voters, level))
+}
