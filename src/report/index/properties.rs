@@ -109,6 +109,7 @@ fn needs(exercised_by: ExercisedBy) -> Option<&'static str> {
         ExercisedBy::KeyOperations => "clients that read and write keys",
         ExercisedBy::Snapshots => "a small `snapshot_bytes`",
         ExercisedBy::Cleaning => "`cleanup` set to `delete`",
+        ExercisedBy::VoterChanges => "a dynamic quorum",
         ExercisedBy::CanaryPlant => "the planted bug `canary`",
     })
 }
