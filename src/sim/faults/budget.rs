@@ -8,7 +8,7 @@
 //! Crashes, cuts and pauses have no limit, because they end. For the same reason every node keeps a live bootstrap server.
 
 use crate::check::Damage;
-use crate::ids::ReplicaKey;
+use crate::ids::{Epoch, ReplicaKey};
 use crate::raft::message::VoterChange;
 use crate::sim::HostId;
 use crate::sim::roster::Roster;
@@ -78,7 +78,12 @@ impl World<'_> {
 
     /// The committed voter set, and the sets in records that may still be committed.
     fn written_sets(&self) -> Vec<Vec<ReplicaKey>> {
-        vec![self.membership.committed.clone()]
+        let ledger = self.run_judge.judge().ledger();
+        let last_epoch = ledger.committed().last().map_or(Epoch::ZERO, |mark| mark.epoch);
+        let later = ledger.voter_records().iter().filter(|record| record.offset >= ledger.committed_end());
+        let open = later.filter(|record| record.epoch >= last_epoch).map(|record| &record.voters);
+        let sets = open.map(|set| set.iter().map(|voter| voter.key).collect());
+        sets.chain([self.membership.committed.clone()]).collect()
     }
 }
 

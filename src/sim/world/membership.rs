@@ -29,6 +29,8 @@ pub(crate) struct Membership {
     pub members: Vec<Member>,
     /// The keys of the last committed voter set. A static quorum has no directory ids.
     pub committed: Vec<ReplicaKey>,
+    /// The number of committed batches when these keys were read.
+    batches_seen: usize,
 }
 
 #[derive(Clone, Debug)]
@@ -76,6 +78,7 @@ impl Membership {
         Membership {
             may_change: later.may_change_voters(plan),
             committed: roster.voters().iter().map(key).collect(),
+            batches_seen: 0,
             members,
         }
     }
@@ -182,7 +185,15 @@ impl World<'_> {
 
     /// Whether the record of the upgrade is durable on every voter.
     fn all_voters_have_upgraded(&self) -> bool {
-        false
+        let ledger = self.run_judge.judge().ledger();
+        let Some(upgrade) = ledger.voter_records().iter().find(|record| ledger.is_committed(record)) else {
+            return false;
+        };
+        self.roster.voters().iter().all(|voter| {
+            let disk = self.hosts[voter.index()].marks.view();
+            let index = disk.log.partition_point(|mark| mark.base < upgrade.batch.base);
+            index < disk.durable && disk.log[index] == upgrade.batch
+        })
     }
 
     /// Notes the directory id with which a node starts. A crash may have undone its new key.
@@ -212,17 +223,19 @@ impl World<'_> {
                 VoterNote::NeedsNewKey | VoterNote::JoinRefused { .. } => {}
             }
             let place = self.place(host);
-            what.map(|what| self.recorder.record(self.now, place, || EventKind::State { what }));
+            if let Some(what) = what {
+                self.recorder.record(self.now, place, || EventKind::State { what });
+            }
         }
     }
 
     /// Lets the roster follow the committed voters.
     pub(super) fn follow_voters(&mut self) {
-        let leader = self.leader().and_then(|leader| self.hosts[leader.index()].view());
-        let Some(voters) = leader.filter(|view| view.high_watermark == Some(view.log_end)).map(|view| view.voters)
-        else {
+        let ledger = self.run_judge.judge().ledger();
+        if std::mem::replace(&mut self.membership.batches_seen, ledger.committed().len()) == ledger.committed().len() {
             return;
-        };
+        }
+        let Some(voters) = ledger.committed_voters() else { return };
         if voters.iter().map(|voter| &voter.key).eq(&self.membership.committed) {
             return;
         }
