@@ -6,12 +6,13 @@ use crate::check::{ChangeReport, Report};
 use crate::ids::Epoch;
 use crate::node::wire::names::Names;
 use crate::node::wire::voter_changes;
-use crate::protocol::ConnectionId;
+use crate::protocol::{ConnectionId, errors};
 use crate::protocol::codec::RequestStart;
 use crate::protocol::later::LaterApi;
 use crate::raft::RoleKind;
-use crate::raft::message::{ChangeOutcome, VoterChange};
+use crate::raft::message::VoterChange;
 use crate::sim::HostId;
+use crate::sim::observe::peer_requests::{PeerMessage, PeerRequests};
 use crate::sim::world::World;
 use crate::time::Instant;
 
@@ -67,20 +68,35 @@ impl World<'_> {
         self.run_judge.see_snapshot(&self.hosts, self.now, node, Report::Change(ChangeReport::Arrived));
     }
 
-    /// Shows the judge a frame that leaves a node, if it answers such a request.
-    pub(crate) fn change_is_answered(&mut self, node: HostId, connection: ConnectionId, frame: &Bytes) {
+    /// Shows the judge a frame that leaves a node, if it answers such a request. Returns its API and its error.
+    pub(crate) fn change_is_answered(&mut self, node: HostId, connection: ConnectionId, frame: &Bytes) -> Option<(LaterApi, i16)> {
         let is_answered = |arrived: &ArrivedChange| {
             (arrived.process, arrived.connection) == ((node, self.hosts[node.index()].starts), connection)
                 && frame.starts_with(&arrived.start.correlation.to_be_bytes())
         };
-        let Some(place) = self.arrived_changes.iter().position(is_answered) else { return };
+        let place = self.arrived_changes.iter().position(is_answered)?;
         let ArrivedChange { api, start, change, records, alone_in, .. } = self.arrived_changes.remove(place);
-        let Ok(ChangeOutcome { error, .. }) = voter_changes::read_response(api, start.version, frame.slice(4..)) else {
-            return;
-        };
+        let error = voter_changes::read_response(api, start.version, frame.slice(4..)).ok()?.error;
         let report = ChangeReport::Answered { change, error, records, alone_in };
         self.run_judge.see_snapshot(&self.hosts, self.now, node, Report::Change(report));
+        Some((api, error))
     }
+}
+
+impl PeerRequests {
+    /// For the trace: `AddRaftVoter n3`, or else as [`PeerMessage::describe`].
+    pub(crate) fn describe_request(&self, frame: &Bytes) -> String {
+        match read(frame, &self.names) {
+            Some((api, _, VoterChange::Add { key, .. } | VoterChange::Remove { key })) => format!("{api} n{}", key.id),
+            Some((api, _, VoterChange::Upgrade { level, .. })) => format!("{api} kraft.version={level}"),
+            _ => PeerMessage::Nothing.describe(frame),
+        }
+    }
+}
+
+/// For the trace: `AddRaftVoter done`, or `AddRaftVoter DuplicateVoter`.
+pub(crate) fn describe_outcome(api: LaterApi, error: i16) -> String {
+    format!("{api} {}", if error == errors::NONE { "done".to_owned() } else { errors::name(error) })
 }
 
 fn read(frame: &Bytes, names: &Names) -> Option<(LaterApi, RequestStart, VoterChange)> {

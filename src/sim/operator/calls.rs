@@ -127,7 +127,7 @@ impl World<'_> {
         let (Some(first), second) = (wishes.front().copied(), wishes.get(1).copied()) else { return };
         match self.need(first, quorum) {
             Need::Nothing => {
-                self.fault(None, || format!("the operator has no more need to {}", first.goal));
+                self.fault(None, || format!("the operator has reached its goal to {}", first.goal));
                 self.end_wish(0);
             }
             Need::Request(request) if self.may_ask(first, &request) => self.ask_for(leader, request, 0),

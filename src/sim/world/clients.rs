@@ -17,7 +17,6 @@ use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::host::{client_listener, host_at};
 use crate::sim::network::{Arrival, Packet};
-use crate::sim::observe::peer_requests::PeerMessage;
 use crate::sim::world::context::context;
 use crate::sim::world::{CLIENTS_MAX, ScheduledEvent, World};
 use crate::time::Instant;
@@ -247,7 +246,7 @@ impl World<'_> {
                 let place = self.place(host);
                 let sent = self
                     .recorder
-                    .record(self.now, place, || EventKind::Sent { to, what: PeerMessage::Nothing.describe(&bytes) });
+                    .record(self.now, place, || EventKind::Sent { to, what: self.peer_requests.describe_request(&bytes) });
                 self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded: None });
             }
             Output::Close { connection } => self.network.close(context!(self), host, connection),

@@ -16,6 +16,7 @@ use crate::raft::message::{ErrorCode, FetchRequest, Request};
 use crate::scenario::plan::Settings;
 use crate::sim::HostId;
 use crate::sim::network::{Arrival, Packet};
+use crate::sim::observe::change_frames::describe_outcome;
 use crate::sim::observe::client_frames::ToClient;
 use crate::sim::observe::peer_requests::{PeerMessage, describe_answer};
 use crate::sim::observe::snapshot_frames::{SnapshotFrame, as_fetch_response};
@@ -40,7 +41,7 @@ impl World<'_> {
                 (Some(DecodedFrame::Request(asked)), _) => phrase::request(&asked.request),
                 (_, Some(frame @ SnapshotFrame::Request(_))) => frame.describe(),
                 _ if arrival.connection.is_outbound() => describe_answer(bytes),
-                _ => PeerMessage::Nothing.describe(bytes),
+                _ => self.peer_requests.describe_request(bytes),
             };
             self.recorder.begin(self.now, to, || EventKind::Received { from, what: described() });
             if let Some(frame) = &of_snapshot {
@@ -107,7 +108,7 @@ impl World<'_> {
             None => self.peer_requests.hear(host, connection, &bytes),
         };
         self.show_message(host, connection, &heard);
-        self.change_is_answered(host, connection, &bytes);
+        let outcome = self.change_is_answered(host, connection, &bytes);
         if let (Some(SnapshotFrame::Request(asked)), Some(_)) = (&of_snapshot, self.hosts[host.index()].node()) {
             let mut files = self.hosts[host.index()].disk.listing().into_iter();
             let written_bytes =
@@ -122,9 +123,11 @@ impl World<'_> {
         }
         let to = peer.map_or(Place::World, |peer| self.place(peer));
         let place = self.place(host);
-        let described = || match (&of_snapshot, &heard) {
-            (Some(frame), _) => frame.describe(),
-            (_, PeerMessage::Nothing) if !connection.is_outbound() => describe_answer(&bytes),
+        let described = || match (&of_snapshot, outcome, &heard) {
+            (Some(frame), ..) => frame.describe(),
+            (_, Some((api, error)), _) => describe_outcome(api, error),
+            (.., PeerMessage::Nothing) if !connection.is_outbound() => describe_answer(&bytes),
+            (.., PeerMessage::Nothing) => self.peer_requests.describe_request(&bytes),
             _ => heard.describe(&bytes),
         };
         let sent = self.recorder.record(self.now, place, || EventKind::Sent { to, what: described() });
