@@ -63,7 +63,8 @@ pub fn key(node: u32) -> ReplicaKey {
     ReplicaKey::of(ReplicaId(node))
 }
 
-fn keyed(node: u32) -> ReplicaKey {
+/// The key of a node in a dynamic quorum.
+pub(crate) fn keyed(node: u32) -> ReplicaKey {
     ReplicaKey { directory: Some(crate::ids::DirectoryId([node as u8 + 1; 16])), ..key(node) }
 }
 

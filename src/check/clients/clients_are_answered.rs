@@ -34,6 +34,7 @@ use crate::check::{
 use crate::raft::message::Request;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
+use crate::raft::voters::VoterSet;
 use crate::record::RecordBatch;
 use crate::time::Instant;
 
@@ -52,6 +53,8 @@ struct Served {
     next_due: Instant,
     /// When each replica has fetched last, by dense number. The first fetch of a connection does not count: it may be very old.
     fetched: Vec<Instant>,
+    /// The voters since the last change of them or of the role.
+    voters: VoterSet,
     /// Whether the disk has failed to return records. A Fetch for them waits until its deadline.
     has_unreadable: bool,
 }
@@ -85,7 +88,12 @@ impl BuiltIn for ClientsAreAnswered {
     };
 
     fn interests(&self) -> Interests {
-        Interests::STEP | Interests::INBOUND | Interests::ELECTION | Interests::APPLIED | Interests::NOTED
+        Interests::STEP
+            | Interests::INBOUND
+            | Interests::ELECTION
+            | Interests::APPLIED
+            | Interests::NOTED
+            | Interests::VOTERS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -106,7 +114,12 @@ impl BuiltIn for ClientsAreAnswered {
             (ObservedEvent::Applied { batches, .. }, Some(state)) if state.role == RoleKind::Leader => {
                 served.on_committed(&mirror.time, state, batches);
             }
-            (ObservedEvent::Stepped { .. }, _) => served.on_role_changed(now),
+            (ObservedEvent::Stepped { .. }, Some(state)) => {
+                served.follow_voters(state, mirror.voters());
+                if seen.kinds.overlap(Interests::ELECTION) {
+                    served.on_role_changed(now);
+                }
+            }
             (ObservedEvent::Noted(Note::Unreadable { .. }), _) => served.has_unreadable = true,
             _ => {}
         }
@@ -233,6 +246,7 @@ impl Served {
             due,
             has_records_since,
             waits_for_turn,
+            is_confirmed: false,
             state,
         });
         self.next_due = self.next_due.min(due).min(has_records_since);
@@ -308,6 +322,14 @@ impl Served {
                 }
                 self.next_due = self.next_due.min(asked.due).min(asked.has_records_since);
             }
+        }
+    }
+
+    /// A response that waits behind another one may have been confirmed by the voters before these.
+    fn follow_voters(&mut self, own: &State, voters: &VoterSet) {
+        let before = std::mem::replace(&mut self.voters, voters.clone());
+        for asked in self.connections.iter_mut().flat_map(|(_, connection)| &mut connection.unanswered) {
+            asked.is_confirmed |= content::confirmations(&before, own, &self.fetched, asked) >= before.majority();
         }
     }
 

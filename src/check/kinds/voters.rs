@@ -17,6 +17,34 @@ kinds! { on node;
         ("node {node} is at kraft.version {own_version}, but its log has {log_version}")
         [rule: "A node's kraft.version is that of the last such record in its log, committed or not."]
 
+    // voter_changes_are_true
+    ChangeNotCommitted "change_not_committed" { change: String }
+        ("node {node} reports success for the request to {change}, but no voter record with that change is committed")
+        [rule: "A change of voters succeeds when a majority of the new voters has its record. Only a node that joins by itself is \
+                answered at the append."]
+        [remedy: "node {node} answers when its high watermark has passed the voter record"]
+    RefusedChangeMade "refused_change_made" { change: String, error: String, offset: Offset }
+        ("node {node} answers the request to {change} with error {error}, but has appended the change at offset {offset}")
+        [rule: "A leader that refuses a change of voters, or only checks it, appends nothing. Only a timeout and the end of its \
+                leadership leave the outcome open."]
+    ChangeRefusedWrongly "change_refused_wrongly" { change: String, error: String }
+        ("node {node} refuses to {change} with error {error}, which the voters in its log contradict")
+        [rule: "A leader calls a voter duplicate or unknown, and a quorum static, only if the last voter record in its log says so."]
+    MistakeNotRefused "mistake_not_refused" { change: String, error: String, expected: String }
+        ("node {node} answers the request to {change} with error {error}, the scenario expects {expected}")
+        [rule: "A change of voters that the scenario calls a mistake is refused with the error that the scenario names."]
+
+    // voter_changes_finish
+    GoalNotReached "goal_not_reached" { goal: String, last_answer: String }
+        ("node {node} leads, and the operator still cannot {goal}; its last answer is {last_answer}")
+        [rule: "When the faults are over, the leader makes each change of voters that the operator asks for."]
+    DeadKeyStays "dead_key_stays" {} ("the voters still name a directory that node {node} no longer has")
+        [rule: "When the faults are over, a voter that has a new directory id takes the place of its former one."]
+    NotJoined "not_joined" {} ("node {node} is still an observer, although auto join is on")
+        [rule: "When the faults are over, every node with auto join becomes a voter of a dynamic quorum."]
+    RemovedLeaderStays "removed_leader_stays" {} ("node {node} still leads, although it is no voter")
+        [rule: "A leader that has removed itself resigns when that change is committed."]
+
     // voters_change_one_by_one
     VotersJump "voters_jump" { voters_offset: Offset, from_nodes: Vec<usize>, to_nodes: Vec<usize> }
         ("node {node} changes the voters from {from_nodes:?} to {to_nodes:?} in one record, at offset {voters_offset}")

@@ -1,9 +1,11 @@
 //! A node's requests to its peers are complete, travel alone on their connection, and are not repeated without a pause.
 //!
-//! - A node has at most two connections to a peer: one for its replica, and one for calls about listeners.
+//! - A node has at most two connections to a peer: one for its replica, and one for calls about listeners. A third one carries a
+//!   change of voters to the leader. In a dynamic quorum it may also know that peer as a bootstrap server.
 //! - A connection carries one request at a time. Otherwise a vote waits behind a parked fetch, and the leader cannot tell which of its
 //!   answers a fetch follows (R10).
 //! - A request has the ids, endpoints and offsets that its version can carry. kraftbed's node works without them, and Kafka's does not.
+//!   A dynamic candidate names the voter's directory (R22). Only the pre-vote that tells a peer a later epoch may name no receiver (R23).
 //! - After a refusal or a vote, a node pauses or changes its role. A few quick requests in a row are therefore right, and many are a
 //!   busy loop. That loop is too slow for `no_busy_loop`, because each turn takes a round trip.
 //! - A follower asks for the next chunk of a snapshot when it has written the last one, and fetches nothing during an install (R17).
@@ -14,7 +16,8 @@ use litemap::LiteMap;
 
 use crate::check::kinds::replication::Kind;
 use crate::check::{
-    BuiltIn, Description, Detailed, Evidence, Interests, Observation, ObservedEvent, Outbound, Report, Seen,
+    BuiltIn, ChangeReport, Description, Detailed, Evidence, Interests, Observation, ObservedEvent, Outbound, Report,
+    Seen,
 };
 use crate::ids::ReplicaKey;
 use crate::raft::message::{ErrorCode, Request, ResponseBody, SaidHighWatermark};
@@ -29,6 +32,8 @@ pub struct RequestsKeepRules {
     series: LiteMap<(usize, usize), Series>,
     /// The nodes that install a snapshot.
     installing: Vec<usize>,
+    /// The nodes that have not answered a change of voters, once for each request.
+    forwarding: Vec<usize>,
     requests: u64,
 }
 
@@ -44,6 +49,8 @@ struct Series {
     asked_at: Instant,
     /// Whether the response to the last request gives no reason to ask again at once.
     needs_pause: bool,
+    /// Whether that response says that the peer does not know the node's epoch.
+    is_behind: bool,
     /// The requests in a row that followed such a response without a pause.
     hasty: u64,
 }
@@ -66,17 +73,24 @@ impl BuiltIn for RequestsKeepRules {
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        let Observation { at, node, what, .. } = *seen.observation;
+        let Observation { node, what, .. } = *seen.observation;
         match (what, seen.report()) {
             (ObservedEvent::Outbound { connection, what }, _) => {
-                return self.follow(at, (node, connection), what).or_else(|kind| self.violated(seen, kind));
+                return self.follow(seen, (node, connection), what).or_else(|kind| self.violated(seen, kind));
             }
             (_, Some(&Report::ChunkRequested { position, written_bytes })) if position > written_bytes => {
                 return self.violated(seen, Kind::ChunkUnwritten { position, written_bytes });
             }
             (_, Some(Report::Snapshot(SnapshotNote::Installing { .. }))) => self.installing.push(node),
             (_, Some(Report::Snapshot(SnapshotNote::Installed { .. }))) => self.installing.retain(|&of| of != node),
+            (_, Some(Report::Change(ChangeReport::Arrived))) => self.forwarding.push(node),
+            (_, Some(Report::Change(ChangeReport::Answered { .. }))) => {
+                if let Some(place) = self.forwarding.iter().position(|&of| of == node) {
+                    self.forwarding.remove(place);
+                }
+            }
             (ObservedEvent::Started { .. }, None) => {
+                self.forwarding.retain(|&of| of != node);
                 self.connections.retain(|&(of, _), _| of != node);
                 self.installing.retain(|&of| of != node);
             }
@@ -91,13 +105,16 @@ impl BuiltIn for RequestsKeepRules {
 }
 
 impl RequestsKeepRules {
-    fn follow(&mut self, at: Instant, key @ (node, _): (usize, u64), what: Outbound<'_>) -> Result<(), Kind> {
+    fn follow(&mut self, seen: &Seen<'_>, key @ (node, _): (usize, u64), what: Outbound<'_>) -> Result<(), Kind> {
+        let at = seen.observation.at;
         match (what, self.connections.get_mut(&key)) {
             (Outbound::Opened { peer }, _) => {
                 self.connections.insert(key, Connection { peer, awaits_response: false });
                 let connections =
                     self.connections.iter().filter(|((of, _), open)| (*of, open.peer) == (node, peer)).count();
-                if connections > CONNECTIONS_PER_PEER_MAX {
+                let is_dynamic = !seen.ledger.voter_records().is_empty();
+                let more = if is_dynamic { 2 } else { usize::from(self.forwarding.contains(&node)) };
+                if connections > CONNECTIONS_PER_PEER_MAX + more {
                     return Err(Kind::ConnectionsKept { asked_node: peer, connections });
                 }
             }
@@ -110,13 +127,16 @@ impl RequestsKeepRules {
                 if matches!(request, Request::Fetch(_)) && self.installing.contains(&node) {
                     return Err(Kind::FetchDuringInstall { asked_node });
                 }
-                if let Some(field) = missing_field(request, version, asked_node) {
+                let series = self.series.entry((node, asked_node)).or_default();
+                let is_notice = series.is_behind && matches!(request, Request::Vote(vote) if vote.pre_vote);
+                let missing =
+                    missing_field(request, version, asked_node).or_else(|| missing_directory(seen, request, version));
+                if let Some(field) = missing.filter(|field| !is_notice || !field.starts_with("the receiver's")) {
                     return Err(Kind::RequestIncomplete { asked_node, field });
                 }
-                let series = self.series.entry((node, asked_node)).or_default();
                 let is_hasty = series.needs_pause && at.since(series.asked_at) < pause;
                 *series =
-                    Series { asked_at: at, needs_pause: false, hasty: if is_hasty { series.hasty + 1 } else { 0 } };
+                    Series { asked_at: at, hasty: if is_hasty { series.hasty + 1 } else { 0 }, ..Series::default() };
                 if series.hasty > HASTY_MAX {
                     return Err(Kind::RequestsWithoutPause { asked_node, requests: series.hasty });
                 }
@@ -125,7 +145,8 @@ impl RequestsKeepRules {
                 connection.awaits_response = false;
                 let needs_pause =
                     response.error != ErrorCode::None || matches!(response.body, ResponseBody::Vote { .. });
-                self.series.entry((node, connection.peer)).or_default().needs_pause = needs_pause;
+                let series = self.series.entry((node, connection.peer)).or_default();
+                (series.needs_pause, series.is_behind) = (needs_pause, response.error == ErrorCode::UnknownLeaderEpoch);
             }
             (Outbound::Closed, _) => drop(self.connections.remove(&key)),
             (Outbound::Sent { .. } | Outbound::Received { .. }, None) => {}
@@ -153,6 +174,13 @@ fn missing_field(request: &Request, version: i16, receiver: usize) -> Option<&'s
     })
 }
 
+/// A voter takes a candidate that names no directory for a static one (R22).
+fn missing_directory(seen: &Seen<'_>, request: &Request, version: i16) -> Option<&'static str> {
+    let Request::Vote(vote) = request else { return None };
+    let is_dynamic = version > 0 && seen.ledger.node(seen.observation.node)?.kraft_version() > 0;
+    (is_dynamic && vote.voter?.directory.is_none()).then_some("the receiver's directory id")
+}
+
 const CONNECTIONS_PER_PEER_MAX: usize = 2;
 
 /// An election is a pre-vote, a vote and an announcement, and the node may meet several newer epochs before it.
@@ -164,10 +192,10 @@ mod tests {
 
     use super::*;
     use crate::check::Violation;
-    use crate::check::fixture::{Stage, answer, begin, fetch};
+    use crate::check::fixture::{Stage, answer, begin, fetch, keyed, vote};
     use crate::ids::{Epoch, Offset};
     use crate::log::SnapshotId;
-    use crate::raft::message::Response;
+    use crate::raft::message::{Response, VoteRequest};
 
     fn see(stage: &mut Stage, connection: u64, what: Outbound<'_>) -> Result<(), Violation> {
         stage.see(0, ObservedEvent::Outbound { connection, what })
@@ -204,6 +232,20 @@ mod tests {
     #[test]
     fn a_request_that_does_not_name_its_receiver() {
         assert!(send(&mut connected(), 1, Duration::ZERO).unwrap_err().message.contains("without the receiver's id"));
+    }
+
+    #[test]
+    fn only_a_peer_that_is_behind_gets_a_pre_vote_without_its_name() {
+        let asks_after = |error| {
+            let (mut stage, response) =
+                (connected(), Response { error, ..answer(1, None, ResponseBody::BeginQuorumEpoch) });
+            see(&mut stage, 7, Outbound::Received { response: &response })?;
+            let Request::Vote(vote) = vote(0, 2, (0, 0)) else { unreachable!() };
+            let request = &Request::Vote(VoteRequest { candidate: Some(keyed(0)), pre_vote: true, ..vote });
+            see(&mut stage, 7, Outbound::Sent { request, version: 2, pause: Duration::ZERO })
+        };
+        asks_after(ErrorCode::UnknownLeaderEpoch).unwrap();
+        assert!(asks_after(ErrorCode::FencedLeaderEpoch).is_err());
     }
 
     #[test]

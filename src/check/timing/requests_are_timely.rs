@@ -80,7 +80,7 @@ impl BuiltIn for RequestsAreTimely {
     };
 
     fn interests(&self) -> Interests {
-        Interests::STEP | Interests::NOTED | Interests::OUTBOUND
+        Interests::STEP | Interests::NOTED | Interests::OUTBOUND | Interests::VOTERS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -93,13 +93,16 @@ impl BuiltIn for RequestsAreTimely {
                 if let Some(kind) = requests.overdue(mirror, &state) {
                     return self.violated(seen, kind);
                 }
-                requests.on_input(&mirror.time, &state, step.input);
+                requests.on_input(mirror, &state, step.input);
             }
             (ObservedEvent::Noted(&Note::Became { role, .. }), _) => {
                 self.roles += 1;
                 requests.begin_role(mirror, node, role);
             }
             (ObservedEvent::Outbound { connection, what }, _) => requests.on_outbound(&mirror.time, connection, what),
+            (ObservedEvent::Stepped { .. }, Some(state)) if state.role == RoleKind::Leader => {
+                requests.follow_voters(mirror)
+            }
             _ => {}
         }
         Ok(())
@@ -115,8 +118,9 @@ impl Requests {
         let settings = &mirror.time.settings;
         let voters = || mirror.voters().iter().map(|voter| voter.key.id.0 as usize);
         let owed = Owed { pause_from: mirror.time.now.monotonic, ..Owed::default() };
-        self.is_fetching =
-            matches!(role, RoleKind::Follower | RoleKind::Unattached) && voters().any(|voter| voter != node);
+        // A node without voters asks its bootstrap servers.
+        let has_others = mirror.voters().is_empty() || voters().any(|voter| voter != node);
+        self.is_fetching = role == RoleKind::Follower || (role == RoleKind::Unattached && has_others);
         let to_voter = |voter| Owed {
             voter: Some(voter),
             needless_until: if voter == node { NEVER } else { Instant::ZERO },
@@ -127,14 +131,27 @@ impl Requests {
         self.pause = settings.retry_backoff + heartbeat;
     }
 
+    /// A leader calls no voter that it has removed. A new one has just fetched.
+    fn follow_voters(&mut self, mirror: &Mirror) {
+        let pause_from = mirror.time.now.monotonic;
+        let needless_until = pause_from + 2 * heartbeat_period(&mirror.time.settings);
+        let owed = |voter| self.owed.iter().find(|owed| owed.voter == voter).copied();
+        let voters = mirror.voters().iter().map(|voter| Some(voter.key.id.0 as usize));
+        self.owed = voters
+            .map(|voter| owed(voter).unwrap_or(Owed { voter, pause_from, needless_until, ..Owed::default() }))
+            .collect();
+    }
+
     /// The first request that the node should have sent by now.
     fn overdue(&self, mirror: &Mirror, state: &State) -> Option<Kind> {
         let time = &mirror.time;
         let due = |owed: &Owed| (owed.pause_from + self.pause).max(owed.needless_until);
         let owed = self.owed.iter().find(|owed| due(owed) < time.now.monotonic)?;
         let late = time.late_by(due(owed).max(mirror.may_send_since()?.max(time.running_since) + self.pause))?;
-        let refusals = self.owed.iter().filter(|owed| owed.has_refused_vote).count();
-        let is_lost = self.is_stopping || refusals > mirror.voters().len() - mirror.voters().majority();
+        // A former key of the candidate grants no vote.
+        let is_own_key_dead = mirror.voters().find(state.key.id).is_some() && !mirror.voters().contains(state.key);
+        let refusals = self.owed.iter().filter(|owed| owed.has_refused_vote).count() + usize::from(is_own_key_dead);
+        let is_lost = self.is_stopping || refusals + mirror.voters().majority() > mirror.voters().len();
         let request = match state.role {
             RoleKind::Unattached if state.withholds_vote && state.epoch.0 == 0 => return None,
             RoleKind::Follower | RoleKind::Unattached => "Fetch",
@@ -146,8 +163,8 @@ impl Requests {
         Some(Kind::RequestLate { role: state.role, epoch: state.epoch, request, asked_node: owed.voter, late })
     }
 
-    fn on_input(&mut self, time: &NodeTime, state: &State, input: StepInput<'_>) {
-        let now = time.now.monotonic;
+    fn on_input(&mut self, mirror: &Mirror, state: &State, input: StepInput<'_>) {
+        let (time, now) = (&mirror.time, mirror.time.now.monotonic);
         match input {
             StepInput::Shutdown { .. } => self.is_stopping = true,
             StepInput::Closed { connection } => self.end_wait(connection, now),
@@ -158,7 +175,8 @@ impl Requests {
             StepInput::PeerRequest { request: Request::Fetch(fetch), .. }
                 if state.role == RoleKind::Leader && fetch.epoch == state.epoch =>
             {
-                if let Some(owed) = fetch.replica.and_then(|key| self.owed_to(Some(key.id.0 as usize))) {
+                let voter = fetch.replica.filter(|key| mirror.voters().contains(*key));
+                if let Some(owed) = voter.and_then(|key| self.owed_to(Some(key.id.0 as usize))) {
                     owed.needless_until = now + 2 * heartbeat_period(&time.settings);
                 }
             }

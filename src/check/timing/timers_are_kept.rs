@@ -18,6 +18,9 @@
 //! FetchSnapshot counts as a fetch for both sides. While a voter installs a snapshot it does not campaign, and afterwards its timer
 //! begins anew (R17).
 //!
+//! A follower or an unattached node that may not campaign (R21) has no timer. A voter record restarts the leader's timer (R20), and a
+//! leader that has removed itself resigns in the step that commits its removal.
+//!
 //! Source: Kafka's `QuorumState`; KIP-595 (the waits of successors); KIP-996 (check-quorum and pre-votes).
 
 use std::time::Duration;
@@ -34,6 +37,7 @@ use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::message::{BeginQuorumEpochRequest, EndQuorumEpochRequest, ErrorCode, Request};
 use crate::raft::note::{Note, SnapshotNote};
 use crate::raft::view::RoleKind;
+use crate::raft::voters::VoterSet;
 use crate::time::Instant;
 
 #[derive(Debug, Default)]
@@ -95,15 +99,12 @@ impl BuiltIn for TimersAreKept {
     };
 
     fn interests(&self) -> Interests {
-        Interests::STEP | Interests::NOTED | Interests::OUTBOUND | Interests::SNAPSHOT
+        Interests::STEP | Interests::NOTED | Interests::OUTBOUND | Interests::SNAPSHOT | Interests::VOTERS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
-        let is_voter = |mirror: &Mirror| mirror.voters().find(ReplicaId(node as u32)).is_some();
-        let Some(mirror) = seen.ledger.node(node).filter(|mirror| mirror.time.is_known && is_voter(mirror)) else {
-            return Ok(());
-        };
+        let Some(mirror) = seen.ledger.node(node).filter(|mirror| mirror.time.is_known) else { return Ok(()) };
         let timers = of_node(&mut self.nodes, node);
         if let Some(Report::Snapshot(note)) = seen.report() {
             timers.on_snapshot(&mirror.time, note);
@@ -113,6 +114,9 @@ impl BuiltIn for TimersAreKept {
             ObservedEvent::Step(step) => timers.on_step(mirror, node, step.input),
             ObservedEvent::Noted(&Note::Became { role, epoch, .. }) => {
                 self.roles += 1;
+                if role == RoleKind::Resigned && is_removed(seen, mirror) {
+                    timers.step.earliest_before = mirror.time.now.monotonic;
+                }
                 timers.on_became(mirror, node, role, epoch)
             }
             ObservedEvent::Noted(note) => {
@@ -121,6 +125,10 @@ impl BuiltIn for TimersAreKept {
             }
             ObservedEvent::Outbound { connection, what } => {
                 timers.on_outbound(connection, what);
+                Ok(())
+            }
+            ObservedEvent::Stepped { .. } if matches!(timers.role, Some((RoleKind::Leader, _))) => {
+                timers.count_anew(mirror, node);
                 Ok(())
             }
             _ => Ok(()),
@@ -151,7 +159,13 @@ impl Timers {
             let late = time.disk_idle_since.and_then(|idle| time.late_by(stop_by.max(idle)));
             return late.map_or(Ok(()), |late| Err(Kind::ShutdownOverdue { late }));
         }
-        if let Some(late) = time.late_by(self.latest).filter(|_| !state.withholds_vote && !self.is_installing) {
+        if role == RoleKind::Leader && !mirror.may_campaign() {
+            self.latest = self.latest.min(self.step.at);
+        }
+        let has_timer = mirror.may_campaign() || !matches!(role, RoleKind::Follower | RoleKind::Unattached);
+        if let Some(late) =
+            time.late_by(self.latest).filter(|_| has_timer && !state.withholds_vote && !self.is_installing)
+        {
             return Err(Kind::RoleEndsLate { role, epoch, late });
         }
         self.step = CurrentStep { at: now, earliest_before: self.earliest, ..CurrentStep::default() };
@@ -165,7 +179,8 @@ impl Timers {
             (_, StepInput::Tick) => self.step.must_keep_pre_vote = true,
             (RoleKind::Leader, StepInput::Resign) => self.step.earliest_before = now,
             (_, StepInput::Shutdown { deadline }) => {
-                let has_successors = matches!(role, RoleKind::Leader | RoleKind::Resigned) && mirror.voters().len() > 1;
+                let has_successors = matches!(role, RoleKind::Leader | RoleKind::Resigned)
+                    && mirror.voters().iter().any(|voter| voter.key.id.0 as usize != node);
                 self.stop_by = Some(if has_successors { deadline } else { now });
             }
             // An answer of the leader postpones the campaign, unless the leader has resigned since.
@@ -187,7 +202,11 @@ impl Timers {
         match (role, request) {
             // Fetches of voters keep the leader in office.
             (RoleKind::Leader, Request::Fetch(fetch)) if fetch.epoch == epoch => {
-                if let Some(fetched) = fetch.replica.and_then(|key| self.fetched.get_mut(&key.id)) {
+                if let Some(fetched) = fetch
+                    .replica
+                    .filter(|key| mirror.voters().contains(*key))
+                    .and_then(|key| self.fetched.get_mut(&key.id))
+                {
                     *fetched = now;
                     self.follow_majority(mirror);
                 }
@@ -233,11 +252,7 @@ impl Timers {
             (_, RoleKind::Follower) => {
                 (self.earliest, self.latest) = (now + settings.fetch_timeout, now + settings.fetch_timeout)
             }
-            (_, RoleKind::Leader) => {
-                let voters = mirror.voters().iter().map(|voter| voter.key.id);
-                self.fetched = voters.map(|id| (id, if id.0 as usize == node { NEVER } else { now })).collect();
-                self.follow_majority(mirror);
-            }
+            (_, RoleKind::Leader) => self.count_anew(mirror, node),
             _ => {}
         }
         self.is_leader_gone &= role == RoleKind::Prospective;
@@ -338,6 +353,13 @@ impl Timers {
         (self.earliest, self.latest, self.is_leader_gone) = (due, due, true);
     }
 
+    /// The leader gives each of its voters a whole timeout.
+    fn count_anew(&mut self, mirror: &Mirror, node: usize) {
+        let (voters, now) = (mirror.voters().iter().map(|voter| voter.key.id), mirror.time.now.monotonic);
+        self.fetched = voters.map(|id| (id, if id.0 as usize == node { NEVER } else { now })).collect();
+        self.follow_majority(mirror);
+    }
+
     /// Sets the leader's check-quorum timer after a fetch. Kafka restarts this timer each time that a majority has fetched since the last
     /// restart. So the leader may stay for up to two timeouts after the oldest fetch of that majority.
     fn follow_majority(&mut self, mirror: &Mirror) {
@@ -348,6 +370,12 @@ impl Timers {
         self.earliest = heard + timeout;
         self.latest = if heard == NEVER { NEVER } else { (heard + 2 * timeout).min(now + timeout) };
     }
+}
+
+/// Whether neither the node's own voters nor the committed ones name it.
+fn is_removed(seen: &Seen<'_>, mirror: &Mirror) -> bool {
+    let lacks_it = |voters: &VoterSet| mirror.state.is_some_and(|state| !voters.contains(state.key));
+    lacks_it(mirror.voters()) && seen.ledger.committed_voters().is_some_and(lacks_it)
 }
 
 /// (Kafka: `LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR`.)
@@ -449,6 +477,38 @@ mod tests {
         resigns(3000, StepInput::Resign).unwrap();
         assert!(resigns(3000, StepInput::Tick).is_err());
         assert!(resigns(4001, StepInput::Tick).is_err());
+    }
+
+    /// Node 0 leads a dynamic quorum from time 0, and appends these voters at time 1000.
+    fn changed(voters: &[u32]) -> Stage {
+        let mut stage = Stage::dynamic(TimersAreKept::default());
+        stage.begins_as(0, RoleKind::Leader).unwrap();
+        stage.handle(0, 1000, StepInput::Other).unwrap();
+        stage.writes_voters(0, 3, voters).unwrap();
+        stage
+    }
+
+    #[test]
+    fn a_voter_record_restarts_the_timer_of_the_leader() {
+        let resigns = |mut stage: Stage, millis| {
+            stage.handle(0, millis, StepInput::Tick).and_then(|()| stage.becomes(0, RoleKind::Resigned, 2))
+        };
+        resigns(changed(&[0, 1]), 4000).unwrap();
+        assert!(resigns(changed(&[0, 1]), 3000).is_err());
+        assert!(resigns(changed(&[1, 2]), 2000).is_err(), "the removal is not committed");
+    }
+
+    #[test]
+    fn a_leader_resigns_when_its_removal_is_committed() {
+        let committed = || {
+            let mut stage = changed(&[1, 2]);
+            stage.handle(0, 1010, StepInput::Other).unwrap();
+            stage.node(0).high_watermark(4);
+            stage.step(0).unwrap();
+            stage
+        };
+        committed().becomes(0, RoleKind::Resigned, 2).unwrap();
+        assert!(committed().handle(0, 1020, StepInput::Tick).unwrap_err().message.ends_with("had to end 10ms ago"));
     }
 
     #[test]

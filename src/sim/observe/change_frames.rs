@@ -6,9 +6,9 @@ use crate::check::{ChangeReport, Report};
 use crate::ids::Epoch;
 use crate::node::wire::names::Names;
 use crate::node::wire::voter_changes;
-use crate::protocol::{ConnectionId, errors};
 use crate::protocol::codec::RequestStart;
 use crate::protocol::later::LaterApi;
+use crate::protocol::{ConnectionId, errors};
 use crate::raft::RoleKind;
 use crate::raft::message::VoterChange;
 use crate::sim::HostId;
@@ -62,14 +62,19 @@ impl World<'_> {
         for other in open.iter_mut().filter(|other| other.process.0 == node) {
             (other.alone_in, alone_in) = (None, None);
         }
-        let (process, records) = ((node, host.starts), 0);
+        let (process, records) = ((node, host.starts), self.run_judge.judge().ledger().voter_records().len());
         open.push(ArrivedChange { process, connection, api, start, change, at: self.now, records, alone_in });
         self.arrived_changes = open;
         self.run_judge.see_snapshot(&self.hosts, self.now, node, Report::Change(ChangeReport::Arrived));
     }
 
     /// Shows the judge a frame that leaves a node, if it answers such a request. Returns its API and its error.
-    pub(crate) fn change_is_answered(&mut self, node: HostId, connection: ConnectionId, frame: &Bytes) -> Option<(LaterApi, i16)> {
+    pub(crate) fn change_is_answered(
+        &mut self,
+        node: HostId,
+        connection: ConnectionId,
+        frame: &Bytes,
+    ) -> Option<(LaterApi, i16)> {
         let is_answered = |arrived: &ArrivedChange| {
             (arrived.process, arrived.connection) == ((node, self.hosts[node.index()].starts), connection)
                 && frame.starts_with(&arrived.start.correlation.to_be_bytes())

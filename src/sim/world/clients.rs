@@ -244,9 +244,10 @@ impl World<'_> {
                 let bytes = frame.into_payload();
                 let to = self.network.peer(host, connection).map_or(Place::World, |peer| self.place(peer));
                 let place = self.place(host);
-                let sent = self
-                    .recorder
-                    .record(self.now, place, || EventKind::Sent { to, what: self.peer_requests.describe_request(&bytes) });
+                let sent = self.recorder.record(self.now, place, || EventKind::Sent {
+                    to,
+                    what: self.peer_requests.describe_request(&bytes),
+                });
                 self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded: None });
             }
             Output::Close { connection } => self.network.close(context!(self), host, connection),

@@ -6,7 +6,8 @@
 //!   reports no timeout before the client's timeout, and no lower high watermark than it had at the request.
 //! - Such a node refuses a Fetch below the start that it had at the request, and names that start or a later one. It says of no
 //!   other offset within its log that it is out of range. `honest_clients_are_served` judges that the start is not too high.
-//! - A leader tells the end of its log only after a majority has fetched since the request (R10).
+//! - A leader tells the end of its log only after a majority has fetched since the request (R10). It counts itself only if it is a
+//!   voter (R20).
 
 use std::cmp::Ordering;
 
@@ -15,6 +16,7 @@ use crate::check::{ClientRequest, ClientResponse, Mirror, State};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::message::ErrorCode;
 use crate::raft::view::RoleKind;
+use crate::raft::voters::VoterSet;
 use crate::time::Instant;
 
 /// A request of a client that the node has not answered yet.
@@ -27,6 +29,8 @@ pub(super) struct Unanswered {
     pub has_records_since: Instant,
     /// Whether the node had more connections than it serves. Then nothing is due.
     pub waits_for_turn: bool,
+    /// Whether a majority of earlier voters has fetched since.
+    pub is_confirmed: bool,
     /// The node's state at the arrival, as long as its role and epoch stay the same.
     pub state: Option<State>,
 }
@@ -114,10 +118,17 @@ fn untrue_range(leader: &State, asked: &Unanswered, error: i16, start: Option<Of
 
 fn unconfirmed(node: &Mirror, fetched: &[Instant], asked: &Unanswered) -> Option<Broken> {
     let ClientRequest::ListOffsets { .. } = asked.request else { return None };
-    let of_voters = node.voters().iter().filter_map(|voter| fetched.get(voter.key.id.0 as usize));
-    let voters = of_voters.filter(|&&at| at >= asked.arrived).count();
+    let own = node.state.as_ref().filter(|_| !asked.is_confirmed)?;
+    let count = confirmations(node.voters(), own, fetched, asked);
+    let others = count - usize::from(node.voters().contains(own.key));
     let rule = "waits until a majority has confirmed its leadership";
-    (voters + 1 < node.voters().majority()).then(|| (rule, format!("an offset after fetches of {voters} voters")))
+    (count < node.voters().majority()).then(|| (rule, format!("an offset after fetches of {others} voters")))
+}
+
+/// The number of these voters that have fetched since the request, or are the node itself.
+pub(super) fn confirmations(voters: &VoterSet, own: &State, fetched: &[Instant], asked: &Unanswered) -> usize {
+    let has_fetched = |id: ReplicaId| fetched.get(id.0 as usize).is_some_and(|&at| at >= asked.arrived);
+    voters.iter().filter(|voter| voter.key.admits(own.key) || has_fetched(voter.key.id)).count()
 }
 
 /// Whether the error fits the leader epoch that the client names. (KIP-320.)

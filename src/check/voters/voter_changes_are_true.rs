@@ -1,0 +1,180 @@
+//! The answer to a change of voters is true, whether an operator or a node has asked, and whether or not it was forwarded.
+//!
+//! | answer | means |
+//! |---|---|
+//! | success | a voter record with the change, written since the request arrived, is committed |
+//! | success for a node that joins by itself | that record is appended |
+//! | NOT_LEADER_OR_FOLLOWER, NOT_CONTROLLER, REQUEST_TIMED_OUT | nothing: the outcome is unknown |
+//! | any other error, or a dry run | the leader has appended nothing for it |
+//! | DUPLICATE_VOTER, VOTER_NOT_FOUND, UNSUPPORTED_VERSION | the leader's voters give that reason |
+//!
+//! The last two rows are judged at a leader that has had no other such request meanwhile. Kafka answers an upgrade, and a node that
+//! joins by itself, before it writes the record. So these successes are not judged in a run with another core.
+//!
+//! A scenario may also name the error with which an operator's mistake must be refused.
+//!
+//! Source: KIP-853; Kafka's `AddVoterHandler` and `RemoveVoterHandler`.
+
+use crate::check::kinds::voters::Kind;
+use crate::check::{
+    BuiltIn, ChangeReport, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, Mirror, Report, Seen,
+};
+use crate::raft::message::{ChangeError, VoterChange};
+use crate::raft::view::RoleKind;
+use crate::raft::voters::VoterSet;
+
+#[derive(Debug, Default)]
+pub(crate) struct VoterChangesAreTrue {
+    answers: u64,
+}
+
+impl BuiltIn for VoterChangesAreTrue {
+    const DESCRIPTION: Description = Description {
+        name: "voter_changes_are_true",
+        statement: "A change of voters that succeeds is committed, and one that is refused has changed nothing (KIP-853).",
+        needs: &[Evidence::FILES, Evidence::WIRE, Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK],
+        exercised_by: ExercisedBy::VoterChanges,
+        ..Description::SAFETY
+    };
+
+    fn interests(&self) -> Interests {
+        Interests::SNAPSHOT
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        let (change, error, records, alone_in) = match seen.report() {
+            Some(&Report::Change(ChangeReport::Mistake { ref change, expected, error })) if error != expected => {
+                let (error, expected) = (error.to_string(), expected.to_string());
+                return self.violated(seen, Kind::MistakeNotRefused { change: in_words(change), error, expected });
+            }
+            Some(Report::Change(ChangeReport::Answered { change, error, records, alone_in })) => {
+                (change, *error, *records, *alone_in)
+            }
+            _ => return Ok(()),
+        };
+        if ChangeError::leaves_outcome_open(error) {
+            return Ok(());
+        }
+        self.answers += 1;
+        let led = seen.state().filter(|state| state.role == RoleKind::Leader).map(|state| state.epoch);
+        let leader = seen.ledger.node(seen.observation.node).filter(|_| led.is_some() && led == alone_in);
+        let mut written = seen.ledger.voter_records()[records..].iter();
+        let kind = match leader {
+            _ if error == 0 && !matches!(change, VoterChange::Upgrade { is_dry_run: true, .. }) => {
+                (!is_done(seen.ledger, change, records)).then(|| Kind::ChangeNotCommitted { change: in_words(change) })
+            }
+            Some(leader) => match written.find(|it| Some(it.epoch) == led && has_effect(change, &it.voters)) {
+                Some(record) => Some(Kind::RefusedChangeMade {
+                    change: in_words(change),
+                    error: error.to_string(),
+                    offset: record.offset,
+                }),
+                None => is_unfounded(leader, change, error)
+                    .then(|| Kind::ChangeRefusedWrongly { change: in_words(change), error: error.to_string() }),
+            },
+            None => None,
+        };
+        kind.map_or(Ok(()), |kind| self.violated(seen, kind))
+    }
+
+    fn exercised(&self) -> u64 {
+        self.answers
+    }
+}
+
+/// Whether the change has come as far as its success says. The judge knew so many voter records before the request.
+fn is_done(ledger: &Ledger, change: &VoterChange, records: usize) -> bool {
+    let has_foreign = ledger.nodes().iter().any(|node| node.is_foreign);
+    let mut written = ledger.voter_records()[records..].iter().filter(|record| has_effect(change, &record.voters));
+    match change {
+        VoterChange::Upgrade { level: 0, .. } | VoterChange::Update { .. } => true,
+        VoterChange::Upgrade { .. } => has_foreign || ledger.voter_records().iter().any(|it| ledger.is_committed(it)),
+        VoterChange::Add { waits_for_commit: false, .. } => has_foreign || written.next().is_some(),
+        VoterChange::Add { .. } | VoterChange::Remove { .. } => written.any(|record| ledger.is_committed(record)),
+    }
+}
+
+/// Whether these voters, written after the request arrived, may be its effect.
+fn has_effect(change: &VoterChange, voters: &VoterSet) -> bool {
+    match change {
+        VoterChange::Add { key, .. } => voters.contains(*key),
+        VoterChange::Remove { key } => !voters.contains(*key),
+        VoterChange::Update { .. } | VoterChange::Upgrade { .. } => true,
+    }
+}
+
+/// Whether the leader's voters contradict the reason of this error.
+fn is_unfounded(leader: &Mirror, change: &VoterChange, error: i16) -> bool {
+    let voters = leader.voters();
+    match change {
+        VoterChange::Add { key, .. } if error == ChangeError::DuplicateVoter as i16 => voters.find(key.id).is_none(),
+        VoterChange::Remove { key } if error == ChangeError::VoterNotFound as i16 => {
+            voters.contains(*key) && voters.len() > 1
+        }
+        VoterChange::Add { .. } | VoterChange::Remove { .. } => {
+            error == ChangeError::UnsupportedVersion as i16 && leader.kraft_version() > 0
+        }
+        VoterChange::Update { .. } | VoterChange::Upgrade { .. } => false,
+    }
+}
+
+fn in_words(change: &VoterChange) -> String {
+    match change {
+        VoterChange::Add { key, .. } => format!("add node {}", key.id),
+        VoterChange::Remove { key } => format!("remove node {}", key.id),
+        VoterChange::Update { key, .. } => format!("update node {}", key.id),
+        VoterChange::Upgrade { level, .. } => format!("set kraft.version to {level}"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::Violation;
+    use crate::check::fixture::{Stage, keyed};
+    use crate::ids::Epoch;
+
+    fn answers(stage: &mut Stage, change: VoterChange, error: i16) -> Result<(), Violation> {
+        stage.report(0, Report::Change(ChangeReport::Answered { change, error, records: 0, alone_in: Some(Epoch(2)) }))
+    }
+
+    fn add(node: u32, waits_for_commit: bool) -> VoterChange {
+        VoterChange::Add { key: keyed(node), listeners: Vec::new(), waits_for_commit }
+    }
+
+    #[test]
+    fn a_success_needs_the_commit_and_a_join_only_the_append() {
+        let mut stage = Stage::dynamic(VoterChangesAreTrue::default());
+        assert!(answers(&mut stage, add(3, false), 0).is_err());
+        stage.writes_voters(0, 3, &[0, 1, 2, 3]).unwrap();
+        answers(&mut stage, add(3, false), 0).unwrap();
+        assert!(answers(&mut stage, add(3, true), 0).unwrap_err().message.ends_with("that change is committed"));
+        stage.node(0).high_watermark(4);
+        stage.step(0).unwrap();
+        answers(&mut stage, add(3, true), 0).unwrap();
+        assert!(answers(&mut stage, VoterChange::Remove { key: keyed(1) }, 0).is_err());
+    }
+
+    #[test]
+    fn a_refusal_has_a_reason_and_no_effect() {
+        let (mut stage, remove) =
+            (Stage::dynamic(VoterChangesAreTrue::default()), VoterChange::Remove { key: keyed(2) });
+        answers(&mut stage, add(2, true), 126).unwrap();
+        for (change, error) in [(add(3, true), 126), (add(3, true), 35), (remove.clone(), 127)] {
+            assert!(answers(&mut stage, change, error).unwrap_err().message.ends_with("contradict"));
+        }
+        stage.writes_voters(0, 3, &[0, 1]).unwrap();
+        answers(&mut stage, remove.clone(), 7).unwrap();
+        assert!(answers(&mut stage, remove, 127).unwrap_err().message.ends_with("the change at offset 3"));
+    }
+
+    #[test]
+    fn a_mistake_gets_the_error_that_the_scenario_names() {
+        let gets = |error| {
+            let report = ChangeReport::Mistake { change: add(2, true), expected: 126, error };
+            Stage::dynamic(VoterChangesAreTrue::default()).report(0, Report::Change(report))
+        };
+        gets(126).unwrap();
+        assert!(gets(0).is_err());
+    }
+}

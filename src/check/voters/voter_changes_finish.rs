@@ -1,0 +1,95 @@
+//! When faults are over, the changes of voters come to an end.
+//!
+//! - The operator reaches its goals.
+//! - No voter is a dead key: a node that has given up its key replaces it (R24), and the operator replaces the others.
+//! - With auto join, every node of a dynamic quorum votes.
+//! - The leader is a voter: one that has removed itself has resigned.
+//!
+//! Source: KIP-853; `ReconfigurationNotStuck` in Vanlightly's TLA+ specification of KRaft.
+
+use crate::check::kinds::voters::Kind;
+use crate::check::{
+    BuiltIn, ChangeReport, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger, Report, Seen,
+    Unfinished,
+};
+
+#[derive(Debug, Default)]
+pub(crate) struct VoterChangesFinish {
+    /// `None` until the end, and in a run without an operator.
+    left: Option<Unfinished>,
+    judged: u64,
+}
+
+impl BuiltIn for VoterChangesFinish {
+    const DESCRIPTION: Description = Description {
+        name: "voter_changes_finish",
+        statement: "When faults are over, the operator reaches its goals, nodes that join by themselves vote, and a \
+                    removed leader resigns (KIP-853).",
+        needs: &[Evidence::FILES, Evidence::WIRE, Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK],
+        exercised_by: ExercisedBy::VoterChanges,
+        ..Description::LIVENESS
+    };
+
+    fn interests(&self) -> Interests {
+        Interests::SNAPSHOT
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        if let Some(Report::Change(ChangeReport::Ended(left))) = seen.report() {
+            self.left = Some(left.clone());
+        }
+        Ok(())
+    }
+
+    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Detailed> {
+        let (Some(_), Some(left), Some(leader)) = (end.settle, self.left.take(), end.leader()) else { return Ok(()) };
+        let leader = leader.key.id.0 as usize;
+        let Some(mirror) = ledger.node(leader) else { return Ok(()) };
+        self.judged += 1;
+        let voters = mirror.voters();
+        if let Some((goal, last_answer)) = left.goal {
+            return self.violated_in_the_end(end, Some(leader), Kind::GoalNotReached { goal, last_answer });
+        }
+        for (node, key) in left.keys.into_iter().enumerate().filter(|(_, key)| !voters.contains(*key)) {
+            let kind = match voters.find(key.id) {
+                _ if node == leader => Kind::RemovedLeaderStays {},
+                Some(_) => Kind::DeadKeyStays {},
+                None if left.auto_join && mirror.kraft_version() > 0 => Kind::NotJoined {},
+                None => continue,
+            };
+            return self.violated_in_the_end(end, Some(node), kind);
+        }
+        Ok(())
+    }
+
+    fn exercised(&self) -> u64 {
+        self.judged
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::fixture::{Stage, keyed, settled};
+    use crate::ids::{DirectoryId, ReplicaKey};
+
+    /// The message at the end of a run with three nodes, in which node 0 leads these voters.
+    fn ends(voters: &[u32], change: impl FnOnce(&mut Unfinished)) -> String {
+        let mut stage = Stage::dynamic(VoterChangesFinish::default());
+        stage.writes_voters(0, 3, voters).unwrap();
+        let mut left = Unfinished { goal: None, keys: [0, 1, 2].map(keyed).to_vec(), auto_join: false };
+        change(&mut left);
+        stage.report(0, Report::Change(ChangeReport::Ended(left))).unwrap();
+        stage.finish(settled()).err().map(|violation| violation.message).unwrap_or_default()
+    }
+
+    #[test]
+    fn no_change_is_left_at_the_end() {
+        assert_eq!(ends(&[0, 1], |_| {}), "");
+        assert!(ends(&[0, 1], |left| left.goal = Some(("add n2".into(), "none".into()))).contains("cannot add n2"));
+        assert!(ends(&[0, 1], |left| left.auto_join = true).starts_with("node 2 is still an observer"));
+        assert!(ends(&[1, 2], |_| {}).starts_with("node 0 still leads"));
+        let new_key = ReplicaKey { directory: Some(DirectoryId([9; 16])), ..keyed(1) };
+        assert!(ends(&[0, 1], |left| left.keys[1] = new_key).ends_with("that node 1 no longer has"));
+    }
+}
