@@ -283,7 +283,10 @@ impl Context {
 
     /// Takes over the voters and the `kraft.version` of these control records (R18).
     pub fn learn_voters(&mut self, controls: impl Iterator<Item = (Offset, ControlRecord)>) {
-        controls.for_each(|(offset, control)| self.voters.learn(offset, &control));
+        for (offset, control) in controls {
+            self.voters.learn(offset, &control);
+            self.keep_leader_endpoint();
+        }
         self.membership.has_news = true;
     }
 
@@ -454,6 +457,13 @@ impl Context {
     pub fn respond_fetch_error(&mut self, ticket: Ticket, error: ErrorCode) {
         let body = FetchResponse::without_result(self.log.start());
         self.respond(ticket, error, ResponseBody::Fetch(body));
+    }
+
+    /// A restarted follower has its leader's endpoint from the voters. It must go on fetching when that leader removes itself.
+    pub fn keep_leader_endpoint(&mut self) {
+        if self.voters.kraft_version() > 0 && self.election.leader != Some(self.key.id) {
+            self.election.leader_endpoint = self.leader_endpoint().cloned();
+        }
     }
 
     /// The known leader's endpoint: from the leader itself, from another node, or from the configuration.

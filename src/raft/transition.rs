@@ -122,8 +122,9 @@ fn resumes_candidacy(ctx: &Context, file: &Election) -> bool {
     file.vote.is_some_and(|vote| vote.admits(ctx.key)) && ctx.is_electable() && has_same_voters
 }
 
-fn follow(ctx: &Context, leader: ReplicaId) -> Role {
+fn follow(ctx: &mut Context, leader: ReplicaId) -> Role {
     assert!(leader != ctx.key.id, "a replica does not follow itself");
+    ctx.keep_leader_endpoint();
     Role::Follower(Follower {
         fetch_deadline: ctx.instant() + ctx.fetch_timeout(),
         has_fetched: false,
