@@ -121,6 +121,10 @@ impl Ledger {
     pub fn enter(&mut self, observation: &Observation<'_>) -> Interests {
         self.fresh = self.committed.len();
         let node = observation.node;
+        if let ObservedEvent::Noted(&Note::HighWatermark { to }) = observation.what {
+            let known = &mut self.mirror(node).known_committed;
+            *known = to.max(*known);
+        }
         match observation.what {
             ObservedEvent::Step(step) => {
                 self.mirror(node).time.enter(step);

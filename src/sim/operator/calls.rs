@@ -130,7 +130,7 @@ impl World<'_> {
                 self.fault(None, || format!("the operator has reached its goal to {}", first.goal));
                 self.end_wish(0);
             }
-            Need::Request(request) if self.may_ask(first, &request) => self.ask_for(leader, request, 0),
+            Need::Request(request) if self.may_ask(first, &request, quorum) => self.ask_for(leader, request, 0),
             Need::Request(_) if matches!(first.goal, Goal::Remove(_)) => {
                 self.fault(None, || format!("the operator does not {}: too few sound voters would remain", first.goal));
                 self.end_wish(0);
@@ -140,7 +140,7 @@ impl World<'_> {
                 let is_apart = |second: &Wish| second.goal.node() != first.goal.node() && second.refusal.is_none();
                 if let Some(second) = second.filter(is_apart)
                     && let Need::Request(request) = self.need(second, quorum)
-                    && self.may_ask(second, &request)
+                    && self.may_ask(second, &request, quorum)
                 {
                     self.ask_for(leader, request, 1);
                 }
@@ -173,8 +173,9 @@ impl World<'_> {
         }
     }
 
-    fn may_ask(&self, wish: Wish, request: &ChangeRequest) -> bool {
-        wish.refusal.is_some() || self.may_change_voters(&change_of(request))
+    fn may_ask(&self, wish: Wish, request: &ChangeRequest, quorum: &QuorumInfo) -> bool {
+        let is_last = quorum.voters.len() == 1 && matches!(request, ChangeRequest::Remove { .. });
+        wish.refusal.is_some() || (!is_last && self.may_change_voters(&change_of(request)))
     }
 
     /// A third of the requests go to any node of kraftbed's own, which forwards them.
