@@ -51,7 +51,11 @@ pub(crate) fn other_switches(name: &str) -> &'static [&'static str] {
 
 /// The settings of a shipped adapter that are numbers.
 pub(crate) fn numbers(name: &str) -> &'static [&'static str] {
-    if name == "kafka" { &["bootstrap_servers", "clean_every_ms", "segment_ms", "send_delay_ms"] } else { &[] }
+    if name == "kafka" {
+        &["bootstrap_servers", "clean_every_ms", "listeners", "segment_ms", "send_delay_ms"]
+    } else {
+        &[]
+    }
 }
 
 /// Remembers what a command has said of itself.

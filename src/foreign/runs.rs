@@ -108,7 +108,7 @@ pub fn fit_full(plan: FullPlan) -> FullPlan {
         return plan;
     }
     match Team::take(&plan, Choice::Any, &Rc::default()) {
-        Ok(team) => plan.with(team.cores.fit(&plan)),
+        Ok(team) => team.cores.fit_full(&plan),
         Err(_) => plan,
     }
 }
@@ -137,7 +137,7 @@ pub(crate) fn refusal_full(plan: &FullPlan) -> Option<String> {
     if plan.cores.is_empty() {
         return None;
     }
-    Team::take(plan, Choice::Any, &Rc::default()).ok()?.cores.refuse(plan)
+    Team::take(plan, Choice::Any, &Rc::default()).ok()?.cores.refuse_with(plan, plan.later())
 }
 
 /// The turn of the one run on this thread that has a process of its own. When a shared process ends, each of its runs

@@ -87,9 +87,9 @@ pub(crate) async fn take_turns_full(
     cores: &mut Cores,
     is_wanted: impl Fn() -> bool,
 ) -> Finished {
-    let plan = plan.with(cores.fit(plan));
+    let plan = cores.fit_full(plan);
     let of_upgrade = plan.later().upgrade.as_ref().and_then(|_| cores.refuse_upgrade());
-    if let Some(why) = of_upgrade.or_else(|| cores.refuse(&plan)) {
+    if let Some(why) = of_upgrade.or_else(|| cores.refuse_with(&plan, plan.later())) {
         return not_run(&plan, CoreError::Silent(why));
     }
     let foreign_nodes = ForeignNodes::new(cores, Roster::initial(&plan).node_count());

@@ -24,6 +24,8 @@ pub struct AckedWritesSurvive {
     values: ValueStatuses,
     read: Offset,
     acked: u64,
+    /// The end of the acknowledged offsets.
+    acked_end: u64,
 }
 
 /// The state of one value.
@@ -56,6 +58,15 @@ impl ValueStatuses {
                 ValueStatus { acked: (word & 1 == 1).then_some(at), is_refused: false, found: Some(at) }
             }
         }
+    }
+
+    /// Another value that was acknowledged at this offset. Those that were found are searched only below `read`.
+    fn rival(&self, value: u64, at: u64, read: Offset) -> Option<u64> {
+        let open = self.open.iter().filter(|(_, status)| status.acked == Some(at)).map(|(other, _)| *other);
+        let found = self.found.iter().filter(|_| at < read.0).filter_map(|(client, words)| {
+            Some(client << 32 | words.iter().position(|word| *word == (at + 1) << 1 | 1)? as u64)
+        });
+        open.chain(found).find(|other| *other != value)
     }
 
     /// Changes what is known of a value, which must not contradict itself.
@@ -102,8 +113,17 @@ impl AckedWritesSurvive {
                     return Err(Kind::ValuesUncommitted { end_offset, committed_offset });
                 }
                 for (value, at) in values.iter().zip(*offset..) {
+                    let may_be_taken = at < self.acked_end && self.values.of(*value).found.is_none();
+                    if may_be_taken && let Some(first) = self.values.rival(*value, at, self.read) {
+                        return Err(Kind::OffsetAcknowledgedTwice {
+                            offset: at,
+                            first_value: Value(first),
+                            value: Value(*value),
+                        });
+                    }
                     self.values.change(*value, |status| status.acked = Some(at))?;
                 }
+                self.acked_end = self.acked_end.max(end_offset);
                 Ok(())
             }
             Outcome::Ok(told) => Err(Kind::AppendMisanswered { answer: format!("{told:?}") }),

@@ -34,6 +34,10 @@ kinds! { on node;
         [rule: "The record that a consumer gets at an offset is the record that was committed at that offset."]
 
     // acked_writes_survive
+    OffsetAcknowledgedTwice "offset_acknowledged_twice" { offset: u64, first_value: Value, value: Value }
+        ("{} acknowledged for different records at offset {offset}: {first_value} and {value}",
+         if first_value.0 >> 32 == value.0 >> 32 { "a client was" } else { "two clients were" })
+        [rule: "An acknowledged record is committed, and an offset has only one committed record."]
     ValueMoved "acknowledged_value_moved" { value: Value, acknowledged_offset: u64, found_offset: u64 }
         ("value {value} was acknowledged at offset {acknowledged_offset} and is at {found_offset}")
         [rule: "An acknowledged value is in the log at the offset that its acknowledgement names."]

@@ -1,7 +1,7 @@
 //! A node's voters and its `kraft.version` are those of the last records in its log, committed or not (R18).
 //!
 //! After every step, the keys in the node's view equal the judge's own reading of its log, its snapshot and its bootstrap
-//! checkpoint. A node with other voters counts other majorities, so that two leaders can commit.
+//! checkpoint. Another core is compared only at the end of a step, when it reports its version. A node with other voters counts other majorities, so that two leaders can commit.
 //!
 //! Source: KIP-853; Raft thesis 4.1.
 
@@ -23,28 +23,25 @@ impl BuiltIn for VotersFollowLog {
     };
 
     fn interests(&self) -> Interests {
-        Interests::VOTERS | Interests::CURSORS | Interests::HIGH_WATERMARK | Interests::SNAPSHOT
+        Interests::VOTERS | Interests::CURSORS | Interests::HIGH_WATERMARK | Interests::SNAPSHOT | Interests::REPORTED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node).filter(|mirror| mirror.voters.are_read()) else { return Ok(()) };
-        let view = match (seen.observation.what, seen.report()) {
-            (_, Some(&Report::KraftVersion(level))) if level != mirror.kraft_version() => {
-                let [own_version, log_version] = [level, mirror.kraft_version()].map(|it| it.unsigned_abs().into());
-                return self.violated(seen, Kind::VersionDiffers { own_version, log_version });
-            }
-            (ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. }, _) => view,
-            _ => return Ok(()),
-        };
+        let level = if let Some(&Report::KraftVersion(level)) = seen.report() { Some(level) } else { None };
         self.changes += u64::from(seen.kinds.overlap(Interests::VOTERS) && mirror.kraft_version() > 0);
-        // Another core may show its new log before it says that the install is over.
-        if view.voters.keys().eq(mirror.voters().keys()) || seen.is_foreign() && seen.ledger.is_installing(node) {
-            return Ok(());
+        if let ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. } = seen.observation.what
+            && (level.is_some() || !seen.is_foreign())
+            && !view.voters.keys().eq(mirror.voters().keys())
+        {
+            let voters_offset = mirror.voters.records().last().map(|record| record.offset);
+            let (own_nodes, voter_nodes) = (nodes(view.voters), nodes(mirror.voters()));
+            return self.violated(seen, Kind::VotersDiffer { own_nodes, voter_nodes, voters_offset });
         }
-        let voters_offset = mirror.voters.records().last().map(|record| record.offset);
-        let (own_nodes, voter_nodes) = (nodes(view.voters), nodes(mirror.voters()));
-        self.violated(seen, Kind::VotersDiffer { own_nodes, voter_nodes, voters_offset })
+        let Some(level) = level.filter(|level| *level != mirror.kraft_version()) else { return Ok(()) };
+        let [own_version, log_version] = [level, mirror.kraft_version()].map(|it| it.unsigned_abs().into());
+        self.violated(seen, Kind::VersionDiffers { own_version, log_version })
     }
 
     fn exercised(&self) -> u64 {

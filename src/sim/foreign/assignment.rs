@@ -7,6 +7,7 @@ use crate::client::{Kind, Reads};
 use crate::log::FileName;
 use crate::scenario::FaultKind;
 use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
+use crate::scenario::full_plan::LaterKeys;
 use crate::scenario::log_start::Comparisons;
 use crate::scenario::plan::{Action, Plan, Target, Work};
 use crate::sim::HostId;
@@ -128,10 +129,20 @@ impl Cores {
     /// Why these cores cannot play the plan, for example because its script has a fault that one of them cannot take,
     /// or needs a fact that one does not tell.
     pub fn refuse(&self, plan: &Plan) -> Option<String> {
+        self.refuse_with(plan, &LaterKeys::default())
+    }
+
+    /// The same for a plan with these later keys.
+    pub(crate) fn refuse_with(&self, plan: &Plan, later: &LaterKeys) -> Option<String> {
+        if let Some(why) = self.refuse_changes(plan, later) {
+            return Some(why);
+        }
         let roster = Roster::initial(plan);
         for (index, hello) in self.players() {
             let name = &hello.name;
-            if let Some(why) = faults::refuse(hello, plan, &|node| self.may_play(index, node as usize)) {
+            if let Some(why) =
+                faults::refuse(&self.with_wipes(hello, later), plan, &|node| self.may_play(index, node as usize))
+            {
                 return Some(why);
             }
             if plan.workload.is_empty() && self.evidence().has(Evidence::CLIENTS) && !has_facts(evidence_of(hello)) {
@@ -157,7 +168,7 @@ impl Cores {
         let triggers = plan.steps.iter().filter_map(|step| step.trigger.when.as_ref());
         let mut conditions = triggers.chain(&plan.until);
         let is_about_start = |it: Comparisons<'_>| it.log_start_over.is_some() || it.log_start_ahead_of.is_some();
-        if let Some(Hello { name, .. }) = self.without_snapshots()
+        if let Some(Hello { name, .. }) = self.without(Feature::Snapshots)
             && conditions.clone().map(Comparisons::of).any(is_about_start)
         {
             return Some(format!("the scenario waits until a log is cleaned, and {name} has no snapshots"));
@@ -178,20 +189,13 @@ impl Cores {
         missing.map(|(_, _, what)| format!("the scenario {what}, which the core does not tell"))
     }
 
-    /// A core that plays a node, and lacks the feature `snapshots`.
-    fn without_snapshots(&self) -> Option<&Hello> {
-        self.players().find(|(core, _)| !self.cores[*core].has(Feature::Snapshots)).map(|(_, hello)| hello)
-    }
-
-    /// A core that plays a node, and whose voters cannot change. The judge needs Kafka's files and messages for that.
-    fn with_fixed_voters(&self) -> Option<&Hello> {
-        let is_kafka = |hello: &Hello| hello.wire == Format::Kafka && hello.files == Format::Kafka;
-        let mut players = self.players();
-        players.find(|(core, hello)| !self.cores[*core].has(Feature::Voters) || !is_kafka(hello)).map(|(_, it)| it)
+    /// A core that plays a node, and lacks this feature.
+    pub(super) fn without(&self, feature: Feature) -> Option<&Hello> {
+        self.players().find(|(core, _)| !self.cores[*core].has(feature)).map(|(_, hello)| hello)
     }
 
     /// The cores that play nodes.
-    fn hellos(&self) -> impl Iterator<Item = &Hello> {
+    pub(super) fn hellos(&self) -> impl Iterator<Item = &Hello> {
         self.players().map(|(_, hello)| hello)
     }
 
@@ -275,12 +279,12 @@ impl<'c> ForeignNodes<'c> {
 
     /// Whether every node can install snapshots, also after an upgrade. Otherwise no node may clean its log.
     pub(crate) fn all_have_snapshots(&self) -> bool {
-        self.cores.as_ref().is_none_or(|cores| cores.without_snapshots().is_none())
+        self.cores.as_ref().is_none_or(|cores| cores.without(Feature::Snapshots).is_none())
     }
 
-    /// Whether every node can follow a change of voters, also after an upgrade. Otherwise the quorum stays static.
-    pub(crate) fn all_change_voters(&self) -> bool {
-        self.cores.as_ref().is_none_or(|cores| cores.with_fixed_voters().is_none())
+    /// Switches off the changes of voters that one of the cores cannot follow.
+    pub(crate) fn fit_keys(&self, later: &mut LaterKeys) {
+        self.cores.iter().for_each(|cores| cores.fit_keys(later));
     }
 
     /// Whether a node tells the end of its log. Another core may not.

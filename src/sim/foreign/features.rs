@@ -25,11 +25,23 @@ pub(crate) enum Feature {
     Snapshots,
     /// The core's voters change as KIP-853 says, if the `settings` of `start` ask for it.
     Voters,
+    /// The core raises `kraft.version` from 0 to 1 when the operator asks for it.
+    KraftUpgrade,
+    /// An observer adds itself to the voters, if the `settings` of `start` ask for it.
+    AutoJoin,
 }
 
 impl Feature {
-    pub(crate) const ALL: &[Feature] =
-        &[Feature::Log, Feature::Recovery, Feature::Listener, Feature::Elections, Feature::Snapshots, Feature::Voters];
+    pub(crate) const ALL: &[Feature] = &[
+        Feature::Log,
+        Feature::Recovery,
+        Feature::Listener,
+        Feature::Elections,
+        Feature::Snapshots,
+        Feature::Voters,
+        Feature::KraftUpgrade,
+        Feature::AutoJoin,
+    ];
 
     /// Its name in `features`.
     pub(crate) fn name(self) -> &'static str {
@@ -40,6 +52,8 @@ impl Feature {
             Feature::Elections => "elections",
             Feature::Snapshots => "snapshots",
             Feature::Voters => "voters",
+            Feature::KraftUpgrade => "kraft_upgrade",
+            Feature::AutoJoin => "auto_join",
         }
     }
 
@@ -84,7 +98,19 @@ pub(crate) enum FeatureOutput {
         values: Vec<Blob>,
     },
     /// The log begins at this offset from now on.
-    Cleaned { start: u64 },
+    Cleaned {
+        start: u64,
+    },
+    Keys(ToldKeys),
+}
+
+/// The voters in force and the node's vote, with their directory ids.
+#[derive(Clone, Debug, Deserialize)]
+pub(crate) struct ToldKeys {
+    pub voters: Vec<(u32, Option<String>)>,
+    pub kraft_version: i16,
+    #[serde(default)]
+    pub vote: Option<String>,
 }
 
 /// The `event` of the output `snapshot`.
@@ -100,7 +126,7 @@ pub(crate) enum SnapshotEvent {
 
 impl FeatureOutput {
     /// The `type` of each variant.
-    pub(super) const TYPES: &[&str] = &["log", "leadership", "snapshot", "restored", "cleaned"];
+    pub(super) const TYPES: &[&str] = &["log", "leadership", "snapshot", "restored", "cleaned", "keys"];
 
     /// Whether it does something, or tells something new, for `no_busy_loop`.
     pub(super) fn is_effect(&self) -> bool {
@@ -129,6 +155,13 @@ impl FeatureOutput {
             FeatureOutput::Cleaned { start } => {
                 digest.bytes(b"cleaned");
                 digest.word(*start);
+            }
+            FeatureOutput::Keys(keys) => {
+                digest.bytes(b"keys");
+                digest.word(keys.kraft_version as u64);
+                keys.voters.iter().for_each(|(id, _)| digest.word(u64::from(*id)));
+                let directories = keys.voters.iter().map(|(_, directory)| directory).chain([&keys.vote]);
+                directories.for_each(|text| digest.bytes(text.as_deref().unwrap_or_default().as_bytes()));
             }
         }
     }

@@ -9,7 +9,7 @@
 //!
 //! A core with snapshots no longer has the records below its start. A Fetch there gets OFFSET_OUT_OF_RANGE.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
 use bytes::Bytes;
@@ -31,6 +31,7 @@ use crate::node::serve::errors;
 use crate::node::wire::translate;
 use crate::protocol::codec::RequestStart;
 use crate::protocol::connection::{Inbound, Slot};
+use crate::protocol::later::LaterApi;
 use crate::protocol::special::EARLIEST;
 use crate::protocol::{Api, ConnectionId, Frame, Software, codec, schema};
 use crate::record::{BatchBuilder, ControlRecord, RecordBatch};
@@ -51,6 +52,10 @@ pub struct Gateway {
     /// The number of the last request to the core.
     core_requests: u64,
     log_start: Offset,
+    /// Whether the core takes the operator's requests.
+    pub(crate) changes_voters: bool,
+    /// The connections that the core knows, each with the requests that the core must answer.
+    passed: BTreeMap<ConnectionId, VecDeque<Slot>>,
 }
 
 /// A request of the gateway to the core, on behalf of a client.
@@ -93,8 +98,44 @@ impl Gateway {
     /// The gateway of node `id`. `nodes` are the endpoints of all nodes, in the order of their ids.
     pub fn new(id: ReplicaId, nodes: Vec<Endpoint>, topic: &str) -> Gateway {
         let topic = TopicName(translate::text(topic));
-        let (inbound, waiting) = (BTreeMap::new(), BTreeMap::new());
-        Gateway { id, nodes, topic, inbound, waiting, core_requests: 0, log_start: Offset::ZERO }
+        let (inbound, waiting, passed) = (BTreeMap::new(), BTreeMap::new(), BTreeMap::new());
+        Gateway {
+            id,
+            nodes,
+            topic,
+            inbound,
+            waiting,
+            core_requests: 0,
+            log_start: Offset::ZERO,
+            changes_voters: false,
+            passed,
+        }
+    }
+
+    /// Whether the core answers this request of a client by itself.
+    pub(crate) fn is_for_core(&self, frame: &Bytes) -> bool {
+        self.changes_voters
+            && RequestStart::parse(frame).is_ok_and(|start| passed_versions().any(|it| it.api_key == start.key))
+    }
+
+    /// Registers such a request. Returns false instead if the core must first be told of the connection.
+    pub(crate) fn pass(&mut self, connection: ConnectionId) -> bool {
+        let is_known = self.has_passed(connection);
+        let slot = self.inbound.get_mut(&connection).filter(|_| is_known).map(Inbound::open_slot);
+        self.passed.entry(connection).or_default().extend(slot);
+        is_known
+    }
+
+    /// Whether the core knows this connection of a client.
+    pub(crate) fn has_passed(&self, connection: ConnectionId) -> bool {
+        self.passed.contains_key(&connection)
+    }
+
+    /// Takes the core's response to such a request. A frame without a request is dropped.
+    pub(crate) fn on_response(&mut self, connection: ConnectionId, frame: Frame, out: &mut Vec<Output>) {
+        if let Some(slot) = self.passed.get_mut(&connection).and_then(VecDeque::pop_front) {
+            self.answer(connection, slot, Some(frame), out);
+        }
     }
 
     /// The core can no longer tell the records below this offset.
@@ -115,6 +156,7 @@ impl Gateway {
     /// Forgets a lost connection. Its requests may still take effect.
     pub fn on_closed(&mut self, connection: ConnectionId) {
         self.inbound.remove(&connection);
+        self.passed.remove(&connection);
     }
 
     /// Whether this is an open connection of a client.
@@ -165,7 +207,7 @@ impl Gateway {
             Api::ApiVersions if start.version > Api::ApiVersions.offer().max => {
                 api::unknown_api_versions(start.correlation)
             }
-            Api::ApiVersions => respond(api, &start, &versions()),
+            Api::ApiVersions => respond(api, &start, &versions(passed_versions().filter(|_| self.changes_voters))),
             Api::Metadata => respond(api, &start, &self.metadata(leader)),
             Api::InitProducerId => {
                 let refused = InitProducerIdResponse::default().with_error_code(errors::INVALID_REQUEST);
@@ -273,13 +315,20 @@ fn serves(api: Api, version: i16) -> bool {
     api == Api::ApiVersions || VERSIONS.contains(&(api, version))
 }
 
-fn versions() -> ApiVersionsResponse {
+/// The requests of the operator, in the versions that Kafka has had since 3.9.
+fn passed_versions() -> impl Iterator<Item = ApiVersion> {
+    let later = [(LaterApi::UpdateFeatures, 1), (LaterApi::AddRaftVoter, 0), (LaterApi::RemoveRaftVoter, 0)];
+    let all = later.into_iter().map(|(api, most)| (api.key(), most)).chain([(Api::DescribeQuorum.key(), 2)]);
+    all.map(|(key, most)| ApiVersion::default().with_api_key(key).with_max_version(most))
+}
+
+fn versions(passed: impl Iterator<Item = ApiVersion>) -> ApiVersionsResponse {
     let range = |api: Api, least: i16, most: i16| {
         ApiVersion::default().with_api_key(api.key()).with_min_version(least).with_max_version(most)
     };
     let own = Api::ApiVersions.offer();
     let ranges = VERSIONS.iter().map(|&(api, version)| range(api, version, version));
-    let ranges = ranges.chain([range(own.api, own.min, own.max)]).collect();
+    let ranges = ranges.chain([range(own.api, own.min, own.max)]).chain(passed).collect();
     Software::sign(ApiVersionsResponse::default().with_api_keys(ranges))
 }
 

@@ -20,7 +20,7 @@ use crate::sim::foreign::judging::content;
 use crate::sim::foreign::messages::{Address, Fields, Format, Message, Output, Records, Setting, Start};
 use crate::sim::foreign::node::{Foreign, ToldRecords};
 use crate::sim::foreign::reply::{AnyOutput, Reply};
-use crate::sim::host::{Host, State, host_at, listener, node_config};
+use crate::sim::host::{Host, State, host_at, listener};
 use crate::sim::world::World;
 use crate::sim::world::context::context;
 use crate::time::Instant;
@@ -45,17 +45,22 @@ impl World<'_> {
     pub(crate) fn start_foreign(&mut self, host: HostId) {
         self.forget_activity(host);
         let (core_words, core) = (self.choose_core(host), self.core_text(host).to_owned());
-        let plan = self.plan;
+        let (plan, config, key) = (self.plan, self.config_of(host), self.key_of(host));
+        self.format_foreign(host);
         let state = &mut self.hosts[host.index()];
         state.begin_boot(plan);
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
-        let config = node_config(plan, host);
         let nodes: Vec<Endpoint> = self.roster.nodes().map(|node| listener(node).endpoint).collect();
-        let gateway = Gateway::new(config.raft.id, nodes, &config.topic);
+        let mut gateway = Gateway::new(config.raft.id, nodes, &config.topic);
+        gateway.changes_voters = self.voters_may_change();
         let mut node = Foreign::new(&config, gateway);
         node.application = self.new_application(host, &config);
         let mut settings = settings_for(plan, &core);
         self.add_snapshot_settings(&mut settings);
+        self.add_voter_settings(&mut settings);
+        node.directory = key.directory.filter(|_| self.voters_may_change());
+        let is_listed = |node: &u32| config.raft.voters.find(ReplicaId(*node)).is_some();
+        let (voters, observers): (Vec<u32>, Vec<u32>) = self.roster.nodes().map(|node| node.0).partition(is_listed);
         let state = &mut self.hosts[host.index()];
         let hello = self.foreign_nodes.hello(host);
         node.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
@@ -68,12 +73,12 @@ impl World<'_> {
         });
         let mut start = Start {
             seed: state.incarnation_prng(plan).word() >> 11,
-            voters: &self.roster.voters().iter().map(|voter| voter.0).collect::<Vec<u32>>(),
-            observers: &self.roster.observers().map(|observer| observer.0).collect::<Vec<u32>>(),
+            voters: &voters,
+            observers: &observers,
             settings,
             files: contents.collect(),
             cluster_id: config.cluster_id.to_string(),
-            directory_id: uuid_to_text(state.meta(plan).directory_id.0),
+            directory_id: uuid_to_text(self.membership.members[host.index()].directory.0),
         };
         if self.recorder.is_on() && self.foreign_nodes.has_feature(host, Feature::Log) {
             start.settings.insert(Feature::Log.name(), Setting::Switch(true));
@@ -128,6 +133,13 @@ impl World<'_> {
             Input::Tick => self.send_to_core(host, "tick", Fields::Nothing {}),
             Input::PeerFrame { .. } => unreachable!("only kraftbed's own node gets decoded frames"),
             Input::Opened { connection, .. } if is_client => node.gateway.on_opened(connection),
+            Input::Frame { connection, frame } if node.gateway.has(connection) && node.gateway.is_for_core(&frame) => {
+                self.pass_to_core(host, connection, frame);
+            }
+            Input::Closed { connection } if node.gateway.has_passed(connection) => {
+                node.gateway.on_closed(connection);
+                self.send_to_core(host, "closed", Fields::Connection { connection: number_of(connection) });
+            }
             Input::Frame { connection, frame } if node.gateway.has(connection) => {
                 self.client_asks(host, connection, &frame);
             }
@@ -243,6 +255,7 @@ impl World<'_> {
             node.is_recovering = false;
         }
         self.show_foreign(host);
+        self.report_voters(host);
         self.arm_timer(host);
     }
 
@@ -258,7 +271,7 @@ impl World<'_> {
                 self.hosts[host.index()].effort.connects();
                 self.network.connect(context!(self), host, connection, acceptor);
             }
-            Output::Frame { connection, bytes } => self.node_sends(host, connection_of(connection), framed(&bytes.0)),
+            Output::Frame { connection, bytes } => self.core_sends(host, connection_of(connection), framed(&bytes.0)),
             Output::Close { connection } => {
                 self.peer_requests.closed(host, connection_of(connection));
                 self.close_foreign(host, connection_of(connection));
@@ -309,6 +322,7 @@ impl World<'_> {
                 self.on_restored(host, self.checked_id(end, epoch)?, values);
             }
             FeatureOutput::Cleaned { start } => self.on_cleaned(host, self.checked_id(start, 0)?.end),
+            FeatureOutput::Keys(keys) => self.on_keys(host, &keys)?,
         }
         Ok(())
     }
@@ -401,7 +415,7 @@ impl Host {
 }
 
 /// A node's number for a connection: from 0 on for those that it accepted, from -1 down for those that it opened.
-fn number_of(connection: ConnectionId) -> i64 {
+pub(super) fn number_of(connection: ConnectionId) -> i64 {
     match connection.is_outbound() {
         true => -1 - (connection.0 - ConnectionId::FIRST_OUTBOUND.0) as i64,
         false => connection.0 as i64,

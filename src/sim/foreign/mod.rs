@@ -18,6 +18,7 @@
 //!   are carried out in order; those behind a sync wait until the disk is done, and so do all inputs.
 //! - Clients speak Kafka's protocol to every node. [`crate::sim::foreign::gateway::Gateway`] makes appends and reads of it.
 //! - If the scenario cleans the logs, a core with Kafka's files gets the content of its `snapshots` from the simulator.
+//! - If the `voters` may change, the operator's requests pass the gateway.
 //! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
 //!   not judged.
 
@@ -38,6 +39,7 @@ mod snapshots;
 mod traffic;
 pub mod turns;
 mod upgrade;
+pub(crate) mod voters;
 
 pub use assignment::{Cores, ForeignNodes};
 pub use core::{Core, CoreError, Pipe, Rule};

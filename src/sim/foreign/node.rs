@@ -5,16 +5,17 @@ use std::collections::{BTreeMap, VecDeque};
 
 use bytes::Bytes;
 
-use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
+use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::QuorumState;
 use crate::node::{Config, Input};
 use crate::protocol::ConnectionId;
-use crate::raft::{Note, RoleKind, View, VoterSet};
+use crate::raft::{Note, RoleKind, View};
 use crate::sim::HostId;
 use crate::sim::foreign::gateway::Gateway;
 use crate::sim::foreign::messages::{Fact, Facts, Output};
 use crate::sim::foreign::reply::AnyOutput;
 use crate::sim::foreign::snapshots::Application;
+use crate::sim::foreign::voters::Keys;
 use crate::time::Instant;
 
 /// A process of a foreign node.
@@ -27,7 +28,13 @@ use crate::time::Instant;
 #[derive(Debug)]
 pub struct Foreign {
     key: ReplicaKey,
-    voters: VoterSet,
+    /// Its own, if the voters may change.
+    pub(crate) directory: Option<DirectoryId>,
+    pub(crate) keys: Keys,
+    /// Whether its keys or its log have changed since the end of its last step.
+    pub(crate) has_unjudged_voters: bool,
+    /// The keys that count from the next view on.
+    pub(crate) next_keys: Option<Keys>,
     role: RoleKind,
     epoch: Epoch,
     leader: Option<ReplicaId>,
@@ -116,7 +123,10 @@ impl Foreign {
     pub fn new(config: &Config, gateway: Gateway) -> Foreign {
         Foreign {
             key: ReplicaKey::of(config.raft.id),
-            voters: config.raft.voters.clone(),
+            directory: None,
+            keys: Keys { voters: config.raft.voters.clone(), kraft_version: 0, vote: None },
+            has_unjudged_voters: false,
+            next_keys: None,
             role: RoleKind::Unattached,
             epoch: Epoch::ZERO,
             leader: None,
@@ -165,6 +175,10 @@ impl Foreign {
         self.high_watermark = facts.high_watermark.map_or(self.high_watermark, |to| to.map(Offset));
         self.log_end = facts.log_end.map_or(self.log_end, Offset);
         self.has_facts = true;
+        self.has_unjudged_voters |= self.next_keys.is_some() || facts.log_end.is_some();
+        if let Some(keys) = self.next_keys.take() {
+            self.keys = keys;
+        }
         let (state, vote, high_watermark) = parts(self.view());
         let (role, epoch, leader) = state;
         let changes = [
@@ -197,17 +211,17 @@ impl Foreign {
             (role, _) => role,
         };
         View {
-            key: self.key,
+            key: ReplicaKey { directory: self.directory, ..self.key },
             role,
             epoch: self.epoch,
             leader: self.leader,
-            vote: self.vote.map(ReplicaKey::of),
+            vote: self.vote.map(|id| ReplicaKey { id, directory: self.keys.vote }),
             high_watermark: self.high_watermark,
             log_start: self.gateway.log_start(),
             flushed: self.log_end,
             log_end: self.log_end,
             last_epoch: Epoch::ZERO,
-            voters: &self.voters,
+            voters: &self.keys.voters,
             is_recovering: false,
             is_unsure: false,
             epoch_start: None,

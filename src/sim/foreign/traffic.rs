@@ -3,7 +3,7 @@
 use bytes::Bytes;
 
 use crate::node::{self, Input};
-use crate::protocol::ConnectionId;
+use crate::protocol::{ConnectionId, Frame};
 use crate::sim::HostId;
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::Rule;
@@ -119,10 +119,21 @@ impl World<'_> {
         Ok(())
     }
 
+    /// A frame of the core goes to a peer, or through the gateway to the operator.
+    pub(super) fn core_sends(&mut self, host: HostId, connection: ConnectionId, frame: Frame) {
+        let Some(node) = self.foreign(host).filter(|node| node.gateway.has(connection)) else {
+            return self.node_sends(host, connection, frame);
+        };
+        let mut replies = Vec::new();
+        node.gateway.on_response(connection, frame, &mut replies);
+        self.reply(host, replies);
+    }
+
     /// Closes a connection, and drops its inputs that wait for the node's disk. The node no longer knows the connection, and
     /// would take a client's frame for a message of a peer.
     pub(super) fn close_foreign(&mut self, host: HostId, closed: ConnectionId) {
         if let Some(node) = self.foreign(host) {
+            node.gateway.on_closed(closed);
             node.inbox.retain(|(input, _)| match input {
                 Input::Opened { connection, .. } | Input::Frame { connection, .. } | Input::Closed { connection } => {
                     *connection != closed

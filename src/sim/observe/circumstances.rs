@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::{Details, Fact, ObservedEvent};
-use crate::ids::{Epoch, Offset};
+use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{Request, ResponseBody};
 use crate::raft::view::{RoleKind, View};
 use crate::sim::host::Host;
@@ -25,7 +25,8 @@ pub(crate) const UPGRADE_BEGUN: &str = "upgrade_begun";
 #[derive(Debug)]
 pub(crate) struct Circumstances {
     nodes: Vec<NodeHistory>,
-    voters: usize,
+    /// The voters of the last leader, or the initial ones.
+    voters: Vec<ReplicaKey>,
     /// The highest epoch that has had a leader.
     led: Option<Epoch>,
     elections: Elections,
@@ -36,6 +37,13 @@ pub(crate) struct Circumstances {
 #[derive(Debug, Default)]
 struct NodeHistory {
     is_voter: bool,
+    /// The node's key and its voters in its last view.
+    key: Option<ReplicaKey>,
+    voters: Vec<ReplicaKey>,
+    has_new_disk: bool,
+    log_end: Offset,
+    /// Whether the process has shortened its log, or replaced it by a snapshot.
+    has_truncated: bool,
     /// The last role and epoch that the node reported; `None` while it is down.
     state: Option<(RoleKind, Epoch)>,
     has_stopped: bool,
@@ -67,7 +75,7 @@ impl Circumstances {
         let node = |host| NodeHistory { is_voter: roster.is_voter(host), ..NodeHistory::default() };
         Circumstances {
             nodes: roster.nodes().map(node).collect(),
-            voters: roster.voters().len(),
+            voters: roster.voters().iter().map(|voter| ReplicaKey::of(ReplicaId(voter.0))).collect(),
             led: None,
             elections: Elections::default(),
             is_leader_challenged: false,
@@ -83,7 +91,7 @@ impl Circumstances {
         }
         match event {
             ObservedEvent::Started { view, .. } => {
-                node.end_at_start = view.log_end;
+                (node.end_at_start, node.log_end) = (view.log_end, view.log_end);
                 self.on_view(index, view);
             }
             ObservedEvent::Stepped { view } => self.on_view(index, view),
@@ -107,14 +115,27 @@ impl Circumstances {
             }
             _ => {}
         }
+        self.nodes[index].has_new_disk = host.wipes > 0;
     }
 
     pub(crate) fn on_upgrade(&mut self, index: usize) {
         self.nodes[index].is_upgraded = true;
     }
 
+    pub(crate) fn on_install(&mut self, index: usize) {
+        self.nodes[index].has_truncated = true;
+    }
+
     fn on_view(&mut self, index: usize, view: &View<'_>) {
         let node = &mut self.nodes[index];
+        node.has_truncated |= view.log_end < std::mem::replace(&mut node.log_end, view.log_end);
+        if !view.voters.keys().eq(node.voters.iter().copied()) {
+            node.voters = view.voters.keys().collect();
+        }
+        (node.key, node.is_voter) = (Some(view.key), view.voters.contains(view.key));
+        if view.role == RoleKind::Leader && self.led <= Some(view.epoch) {
+            self.voters.clone_from(&node.voters);
+        }
         node.has_log_grown |= view.log_end > node.end_at_start;
         let before = node.state.replace((view.role, view.epoch));
         if before == node.state {
@@ -142,6 +163,14 @@ impl Circumstances {
         }
     }
 
+    /// Whether a voter counts a node that no longer counts itself, and has another log than that node.
+    fn needs_removed_voter(&self) -> bool {
+        let needs = |voter: &NodeHistory, removed: &NodeHistory| {
+            voter.is_voter && !removed.is_voter && removed.is_among(&voter.voters) && voter.log_end != removed.log_end
+        };
+        self.nodes.iter().any(|voter| self.nodes.iter().any(|removed| needs(voter, removed)))
+    }
+
     /// The words that are true now, for a violation of this node or of none.
     pub(crate) fn fact(&self, accused: Option<usize>, details: &Details) -> Fact {
         let node = accused.and_then(|index| self.nodes.get(index));
@@ -154,6 +183,13 @@ impl Circumstances {
         let role = role.map(RoleKind::name);
         let words = role.into_iter().chain(of_node.map(|(word, _)| *word)).chain(of_quorum.map(|(word, _)| *word));
         Fact::List(words.map(|word| Fact::Text(word.to_owned())).collect())
+    }
+}
+
+impl NodeHistory {
+    /// Whether the node runs, and is one of these voters.
+    fn is_among(&self, voters: &[ReplicaKey]) -> bool {
+        self.key.is_some_and(|key| voters.iter().any(|voter| voter.admits(key)))
     }
 }
 
@@ -177,6 +213,8 @@ const OF_NODE: &[(&str, OfNode)] = &[
     (UPGRADED, |node, _| node.is_upgraded),
     ("restarted_after_kill", |node, _| node.was_killed),
     ("power_lost", |node, _| node.has_lost_power),
+    ("new_disk", |node, _| node.has_new_disk),
+    ("log_truncated", |node, _| node.has_truncated),
     ("log_not_grown", |node, _| node.state.is_some() && !node.has_log_grown),
     ("epoch_has_had_leader", |node, run| node.state.is_some_and(|(_, epoch)| run.led >= Some(epoch))),
 ];
@@ -184,8 +222,12 @@ const OF_NODE: &[(&str, OfNode)] = &[
 type OfQuorum = fn(&Circumstances) -> bool;
 
 const OF_QUORUM: &[(&str, OfQuorum)] = &[
-    ("one_voter", |run| run.voters == 1),
-    ("more_than_three_voters", |run| run.voters > 3),
+    ("one_voter", |run| run.voters.len() == 1),
+    ("more_than_three_voters", |run| run.voters.len() > 3),
+    ("removed_voter_needed", Circumstances::needs_removed_voter),
+    ("removed_voter_unaware", |run| {
+        run.nodes.iter().any(|node| node.is_voter && node.key.is_some() && !node.is_among(&run.voters))
+    }),
     (UPGRADE_BEGUN, |run| run.nodes.iter().any(|node| node.is_upgraded)),
     ("power_lost_after_kill", |run| run.is_power_lost_after_kill),
     ("leader_challenged", |run| run.is_leader_challenged),

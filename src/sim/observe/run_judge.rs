@@ -4,6 +4,7 @@ use crate::check::{
     Detailed, Details, DiskView, Disks, End, Judge, Observation, ObservedEvent, Options, Report, Violation,
 };
 use crate::outcome::Verdict;
+use crate::raft::SnapshotNote;
 use crate::sim::HostId;
 use crate::sim::host::Host;
 use crate::sim::observe::circumstances::{self, Circumstances};
@@ -69,6 +70,11 @@ impl RunJudge {
     pub(crate) fn see_snapshot(&mut self, hosts: &[Host], at: Instant, host: HostId, report: Report) {
         if self.found.is_some() {
             return;
+        }
+        if let (Some(circumstances), Report::Snapshot(SnapshotNote::Installed { .. })) =
+            (&mut self.circumstances, &report)
+        {
+            circumstances.on_install(host.index());
         }
         let (node, incarnation) = (host.index(), hosts[host.index()].starts.saturating_sub(1));
         let observation =

@@ -143,7 +143,7 @@ impl World<'_> {
             _ if self.network.peer(host, connection) == Some(host) => None,
             PeerMessage::Asked(asked) => match &asked.request {
                 // Kafka's brokers do not sync what they fetch, and no leader counts their copy: the offset promises nothing.
-                Request::Fetch(fetch) if self.foreign_nodes.hello(host).is_some() && !self.roster.is_voter(host) => {
+                Request::Fetch(fetch) if self.is_broker(host) => {
                     without_offset = Request::Fetch(FetchRequest { offset: None, ..*fetch });
                     Some(ObservedEvent::Asked { request: &without_offset })
                 }

@@ -124,9 +124,7 @@ impl<'p> World<'p> {
         foreign_nodes: ForeignNodes<'p>,
     ) -> World<'p> {
         let lacks_keys = later.are_missing_from(plan);
-        if !foreign_nodes.all_change_voters() {
-            later.keep_voters_fixed();
-        }
+        foreign_nodes.fit_keys(&mut later);
         let roster = Roster::initial(plan);
         let nodes = roster.node_count();
         assert!(nodes <= NODES_MAX, "a world holds at most {NODES_MAX} nodes");

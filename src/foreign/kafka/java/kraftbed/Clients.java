@@ -42,6 +42,15 @@ final class Clients implements RaftClient.Listener<byte[]> {
         this.outputs = outputs;
     }
 
+    int epoch() {
+        return epoch;
+    }
+
+    /** The end of the applied records. */
+    long end() {
+        return end;
+    }
+
     void append(int operation, byte[] value, KafkaRaftClient<byte[]> core) {
         try {
             long offset = core.prepareAppend(epoch, List.of(value));
@@ -104,6 +113,9 @@ final class Clients implements RaftClient.Listener<byte[]> {
             while (reader.hasNext())
                 values.addAll(reader.next().records());
         }
+        // The bootstrap checkpoint has only voters.
+        if (reader.lastContainedLogOffset() < 0)
+            return;
         end = reader.lastContainedLogOffset() + 1;
         untold.clear();
         outputs.tell("restored", "end", end, "epoch", reader.lastContainedLogEpoch(), "values", values);

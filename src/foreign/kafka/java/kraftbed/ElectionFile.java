@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import kraftbed.disk.Folder;
 
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.raft.ElectionState;
 import org.apache.kafka.raft.FileQuorumStateStore;
 import org.apache.kafka.raft.QuorumStateStore;
@@ -36,6 +37,11 @@ final class ElectionFile implements QuorumStateStore {
     /** The vote in the file's epoch, or null. */
     Integer vote() {
         return written == null ? null : written.optionalVotedKey().map(key -> key.id()).orElse(null);
+    }
+
+    /** The directory of that candidate, or null. */
+    String votedDirectory() {
+        return written == null ? null : written.optionalVotedKey().flatMap(key -> key.directoryId()).map(Uuid::toString).orElse(null);
     }
 
     @Override public Optional<ElectionState> readElectionState() {

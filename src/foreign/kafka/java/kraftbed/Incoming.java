@@ -15,7 +15,6 @@ import org.apache.kafka.common.protocol.SendBuilder;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftUtil;
 import org.slf4j.LoggerFactory;
@@ -29,6 +28,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 
 /**
@@ -42,6 +43,7 @@ final class Incoming {
     /** A response that the network thread sends at a later time. A connection has at most one. */
     private record Late(long at, int connection, Send response) { }
 
+    private final Function<RaftRequest.Inbound, CompletionStage<ApiMessage>> handler;
     private final Outputs outputs;
     private final Time clock;
     private final ListenerName listener;
@@ -53,7 +55,9 @@ final class Incoming {
     /** The most bytes of a snapshot in one response. Kafka has no setting for it before 4.3. */
     private final int chunkBytes;
 
-    Incoming(Outputs outputs, Time clock, ListenerName listener, IntSupplier sendDelay, int chunkBytes) {
+    Incoming(Function<RaftRequest.Inbound, CompletionStage<ApiMessage>> handler, Outputs outputs, Time clock, ListenerName listener,
+        IntSupplier sendDelay, int chunkBytes) {
+        this.handler = handler;
         this.chunkBytes = chunkBytes;
         this.sendDelay = sendDelay;
         this.outputs = outputs;
@@ -69,19 +73,19 @@ final class Incoming {
         connections.remove(connection);
     }
 
-    void onFrame(int connection, ByteBuffer request, KafkaRaftClient<?> core) {
+    void onFrame(int connection, ByteBuffer request) {
         Deque<ByteBuffer> requests = connections.get(connection);
         if (requests == null)
             return;
         requests.add(request);
         if (requests.size() == 1)
-            handle(connection, request, core);
+            handle(connection, request);
     }
 
-    void sendDue(KafkaRaftClient<?> core) {
+    void sendDue() {
         while (deadline() <= clock.milliseconds()) {
             Late due = late.poll();
-            send(due.connection, due.response, core);
+            send(due.connection, due.response);
         }
     }
 
@@ -89,12 +93,12 @@ final class Incoming {
         return late.isEmpty() ? Node.NEVER : late.peek().at;
     }
 
-    private void handle(int connection, ByteBuffer request, KafkaRaftClient<?> core) {
+    private void handle(int connection, ByteBuffer request) {
         try {
             RequestHeader header = RequestHeader.parse(request);
             ApiKeys api = header.apiKey();
             if (api == ApiKeys.API_VERSIONS) {
-                respond(connection, header, offer(api.isVersionSupported(header.apiVersion())), core);
+                respond(connection, header, offer(header.apiVersion()));
                 return;
             }
             if (!APIS.contains(api) || !api.isVersionSupported(header.apiVersion()))
@@ -104,16 +108,16 @@ final class Incoming {
                 chunk.setMaxBytes(Math.min(chunk.maxBytes(), chunkBytes));
             RaftRequest.Inbound inbound =
                 new RaftRequest.Inbound(listener, header.correlationId(), header.apiVersion(), data, clock.milliseconds());
-            Versions.handle(core, inbound).whenComplete((response, error) -> {
-                ApiMessage body = error == null ? response.data() : RaftUtil.errorResponse(api, Errors.forException(error));
-                respond(connection, header, body, core);
+            handler.apply(inbound).whenComplete((response, error) -> {
+                ApiMessage body = error == null ? response : RaftUtil.errorResponse(api, Errors.forException(error));
+                respond(connection, header, body);
             });
         } catch (InvalidRequestException | UnsupportedVersionException error) {
             close(connection, error);
         }
     }
 
-    private void respond(int connection, RequestHeader header, ApiMessage body, KafkaRaftClient<?> core) {
+    private void respond(int connection, RequestHeader header, ApiMessage body) {
         // A peer that asks in an unknown version of ApiVersions understands version 0.
         short version = header.apiKey().isVersionSupported(header.apiVersion()) ? header.apiVersion() : 0;
         ResponseHeader head = new ResponseHeader(header.correlationId(), header.apiKey().responseHeaderVersion(version));
@@ -122,10 +126,10 @@ final class Incoming {
         if (delayMs > 0)
             late.add(new Late(clock.milliseconds() + delayMs, connection, response));
         else
-            send(connection, response, core);
+            send(connection, response);
     }
 
-    private void send(int connection, Send response, KafkaRaftClient<?> core) {
+    private void send(int connection, Send response) {
         Deque<ByteBuffer> requests = connections.get(connection);
         if (requests == null)
             return;
@@ -137,7 +141,7 @@ final class Incoming {
         }
         requests.remove();
         if (!requests.isEmpty())
-            handle(connection, requests.peek(), core);
+            handle(connection, requests.peek());
     }
 
     private void close(int connection, Exception cause) {
@@ -151,16 +155,20 @@ final class Incoming {
             .anyMatch(partition -> partition.records() != null && partition.records().sizeInBytes() > 0);
     }
 
-    private static ApiVersionsResponseData offer(boolean isUnderstood) {
+    private static ApiVersionsResponseData offer(short version) {
+        boolean isUnderstood = ApiKeys.API_VERSIONS.isVersionSupported(version);
         ApiVersionsResponseData offer = new ApiVersionsResponseData();
         offer.setErrorCode(isUnderstood ? Errors.NONE.code() : Errors.UNSUPPORTED_VERSION.code());
         for (ApiKeys api : APIS)
             offer.apiKeys().add(api.toApiVersion(false).orElseThrow());
+        // A leader adds only a voter that names this feature. Before version 4, a range must not begin at 0.
+        if (isUnderstood && version >= 4)
+            offer.supportedFeatures().add(new ApiVersionsResponseData.SupportedFeatureKey().setName("kraft.version").setMaxVersion((short) 1));
         return offer;
     }
 
-    /** What the core handles. */
+    /** The core handles all but the last. */
     private static final List<ApiKeys> APIS = List.of(ApiKeys.FETCH, ApiKeys.API_VERSIONS, ApiKeys.VOTE, ApiKeys.BEGIN_QUORUM_EPOCH,
         ApiKeys.END_QUORUM_EPOCH, ApiKeys.DESCRIBE_QUORUM, ApiKeys.FETCH_SNAPSHOT, ApiKeys.ADD_RAFT_VOTER, ApiKeys.REMOVE_RAFT_VOTER,
-        ApiKeys.UPDATE_RAFT_VOTER);
+        ApiKeys.UPDATE_RAFT_VOTER, ApiKeys.UPDATE_FEATURES);
 }

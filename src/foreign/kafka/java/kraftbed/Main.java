@@ -8,6 +8,7 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ public final class Main {
     private void greet() {
         try {
             outputs.tell("hello_ok", "protocol", 1, "name", "kafka", "version", Versions.version(),
-                "runtime", Build.runtime(), "libraries", Build.libraries(), "features", FEATURES,
+                "runtime", Build.runtime(), "libraries", Build.libraries(), "features", features(),
                 "wire", "kafka", "files", "kafka", "disk", "blocking", "operations", List.of("append", "read"),
                 "reads", "committed", "records", "new", "view", View.FACTS, "faults", FAULTS);
         } catch (Misfit | LinkageError fault) {
@@ -68,6 +69,15 @@ public final class Main {
             Misfit misfit = Misfit.take();
             outputs.tell("error", "code", 10, "text", misfit == null ? fault.toString() : misfit.getMessage());
         }
+    }
+
+    private static List<String> features() {
+        List<String> features = new ArrayList<>(List.of("log", "recovery", "listener", "elections", "snapshots", "voters"));
+        if (Versions.HAS_UPGRADE)
+            features.add("kraft_upgrade");
+        if (Versions.HAS_AUTO_JOIN)
+            features.add("auto_join");
+        return features;
     }
 
     private void step(Message message, Map<Integer, Node> nodes) {
@@ -102,7 +112,6 @@ public final class Main {
         return "";
     }
 
-    private static final List<String> FEATURES = List.of("log", "recovery", "listener", "elections", "snapshots");
     private static final List<String> FAULTS = List.of("cut", "cut_one_way", "isolate", "reset", "stall", "jitter", "pause", "drift",
         "kill", "power", "torn", "lost_sectors", "lost_entries", "slow_sync", "failed_sync", "kill_in_recovery", "shutdown", "resign");
 }

@@ -19,6 +19,7 @@ final class Message {
     long now;
     long seed;
     final List<Integer> voters = new ArrayList<>(0);
+    final List<Integer> observers = new ArrayList<>(0);
     JsonNode settings = MissingNode.getInstance();
     final Map<String, byte[]> files = new HashMap<>(0);
     String cluster = "kraftbed";
@@ -43,6 +44,10 @@ final class Message {
         return message;
     }
 
+    boolean mayChangeVoters() {
+        return settings.path("voters").asBoolean();
+    }
+
     private void readField(String name, JsonParser json) throws IOException {
         switch (name) {
             case "type" -> type = json.getText();
@@ -50,9 +55,9 @@ final class Message {
             case "node" -> node = json.getIntValue();
             case "now" -> now = json.getLongValue();
             case "seed" -> seed = json.getLongValue();
-            case "voters" -> {
+            case "voters", "observers" -> {
                 while (json.nextToken() != JsonToken.END_ARRAY)
-                    voters.add(json.getIntValue());
+                    (name.equals("voters") ? voters : observers).add(json.getIntValue());
             }
             case "settings" -> settings = json.readValueAsTree();
             case "files" -> {

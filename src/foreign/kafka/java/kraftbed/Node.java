@@ -5,12 +5,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.feature.SupportedVersionRange;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.raft.Endpoints;
 import org.apache.kafka.raft.KafkaNetworkChannel;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.QuorumConfig;
+import org.apache.kafka.raft.QuorumState;
+import org.apache.kafka.raft.RaftRequest;
+import org.apache.kafka.raft.RaftResponse;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,11 +31,15 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 
 /** One KafkaRaftClient. Production runs it on a thread; here it runs while a message is answered, until it would wait. */
 final class Node {
     static final long NEVER = Long.MAX_VALUE;
+    static final ListenerName LISTENER = new ListenerName("PLAINTEXT");
+    static final String AUTO_JOIN = "controller.quorum.auto.join.enable";
 
     private final Outputs outputs;
     private final Random random;
@@ -43,8 +52,14 @@ final class Node {
     private final Storage storage;
     private final KafkaRaftClient<byte[]> core;
     private final View view;
-    /** The shortest time for which the node waits when the core has nothing to do. */
-    private final int restMs;
+    private final QuorumState quorum;
+    private final VoterCures cures;
+    /**
+     * Cures for a node that asks to be polled again and again while it has nothing to do. The cure of an observer must not hide a voter
+     * that does the same.
+     */
+    private final boolean restsAlways;
+    private final boolean restsAsObserver;
     private final int logLevel;
 
     Node(Message start, Outputs outputs) throws IOException {
@@ -60,25 +75,24 @@ final class Node {
         boolean isBackoffRandom = start.settings.path("random_backoff").asBoolean();
         random = isBackoffRandom ? new RandomBackoff(seed, config.electionBackoffMaxMs()) : new Random(seed);
         outgoing = new Outgoing(outputs, clock);
-        incoming = new Incoming(outputs, clock, LISTENER, sendDelay(start.settings, seeds.split()),
+        incoming = new Incoming(this::handle, outputs, clock, LISTENER, sendDelay(start.settings, seeds.split()),
             start.settings.path("snapshot_chunk_bytes").asInt(Integer.MAX_VALUE));
         channel = new KafkaNetworkChannel(clock, LISTENER,
             Versions.networkClient(outgoing, Node::resolve, name, config.requestTimeoutMs(), clock), config.requestTimeoutMs(), name);
         storage = new Storage(start, clock, new Random(seeds.nextLong()), outputs);
         clients = new Clients(id, outputs, storage.snapshots);
         boolean isVoter = start.voters.contains(id);
-        // Cures for a node that asks to be polled again and again while it has nothing to do. The cure of an observer must not hide a
-        // voter that does the same.
-        boolean isResting = start.settings.path("rest_when_idle").asBoolean()
-            || !isVoter && start.settings.path("rest_as_observer").asBoolean();
-        restMs = isResting ? REST_MS : 0;
-        // An observer is a broker: it cannot become a voter, has no listener for the quorum, and does not sync what it fetches.
-        boolean isController = isVoter || start.settings.path("controller_observers").asBoolean();
-        Endpoints listeners = isController ? Endpoints.fromInetSocketAddresses(Map.of(LISTENER, address(id))) : Endpoints.empty();
+        restsAlways = start.settings.path("rest_when_idle").asBoolean();
+        restsAsObserver = start.settings.path("rest_as_observer").asBoolean();
+        // An observer of fixed voters is a broker: it cannot become a voter, has no listener for the quorum, and does not sync what it fetches.
+        boolean isController = isVoter || start.mayChangeVoters() || start.settings.path("controller_observers").asBoolean();
+        Endpoints listeners = isController ? listeners(start) : Endpoints.empty();
+        List<InetSocketAddress> bootstrap = start.voters.isEmpty() ? start.observers.stream().map(Node::address).toList()
+            : isVoter || start.mayChangeVoters() ? List.of() : bootstrapServers(start, seeds.split());
         Uuid directory = start.directory == null ? new Uuid(1, id) : Uuid.fromString(start.directory);
         core = Versions.raftClient(storage.log, OptionalInt.of(id), directory, Clients.BYTES, channel, mailbox.asQueue(),
             new Buffers(), clock, clock, fetchWaitMs(start.settings, config), isController, start.cluster,
-            isVoter ? List.of() : bootstrapServers(start, seeds.split()), listeners,
+            bootstrap, listeners,
             new SupportedVersionRange((short) 0, (short) 1), random, config);
         if (storage.snapshots.isOn)
             Versions.cleanEvery(core, start.settings.path("clean_every_ms").asLong(seeds.nextLong(100, 2000)));
@@ -87,7 +101,10 @@ final class Node {
         for (int voter : start.voters)
             addresses.put(voter, address(voter));
         Versions.initialize(core, addresses, storage.elections, new Metrics(clock));
-        view = new View(core, storage.elections, start.voters, outputs);
+        quorum = Versions.quorum(core);
+        storage.voters = new Voters(core, clients);
+        cures = new VoterCures(start.settings, core, clock);
+        view = new View(core, storage.elections, storage.voters, start, outputs);
     }
 
     /** Returns the time at which the node wants to be asked again. */
@@ -107,9 +124,10 @@ final class Node {
             case "shutdown" -> core.shutdown(SHUTDOWN_MS);
             default -> { }
         }
-        incoming.sendDue(core);
+        incoming.sendDue();
         storage.tasks.runDue();
         run();
+        storage.voters.answerUpgrades();
         if (core.isRunning())
             return Clock.toSimulator(deadline());
         outputs.setView(Outputs.NO_VIEW);
@@ -140,15 +158,23 @@ final class Node {
                 if (isOutgoing)
                     outgoing.onFrame(connection, frame);
                 else
-                    incoming.onFrame(connection, frame, core);
+                    incoming.onFrame(connection, frame);
             }
         }
+    }
+
+    private CompletionStage<ApiMessage> handle(RaftRequest.Inbound request) {
+        if (request.data() instanceof UpdateFeaturesRequestData upgrade)
+            return storage.voters.upgrade(upgrade);
+        ApiMessage refusal = cures.onRequest(request.data());
+        return refusal != null ? CompletableFuture.completedFuture(refusal) : Versions.handle(core, request).thenApply(RaftResponse::data);
     }
 
     /** After a sync, the next poll is due at once: it has the time at which the disk is done. */
     private long deadline() {
         if (outputs.hasSynced())
             return clock.milliseconds() + 1;
+        int restMs = restsAlways || restsAsObserver && !quorum.isVoter() ? REST_MS : 0;
         long ofCore = Math.min(clock.milliseconds() + Math.max(restMs, mailbox.patience()), clock.nextExpiry());
         return Math.min(Math.min(ofCore, storage.tasks.deadline()), Math.min(outgoing.deadline(), incoming.deadline()));
     }
@@ -161,7 +187,13 @@ final class Node {
         int idlePolls = 0;
         do {
             outgoing.run(channel);
-            core.poll();
+            cures.beforePoll();
+            try {
+                core.poll();
+            } catch (RuntimeException fault) {
+                if (!cures.survives(fault))
+                    throw fault;
+            }
             idlePolls = mailbox.isWaiting() ? idlePolls + 1 : 0;
         } while (core.isRunning() && !outputs.hasSynced()
             && (!mailbox.isWaiting() || outgoing.isDue() || mailbox.patience() <= 0 && idlePolls < IDLE_POLLS_MAX));
@@ -175,6 +207,8 @@ final class Node {
             if (value.isNumber() && name.endsWith(".ms"))
                 values.put(name, value.asInt());
         }
+        if (settings.path("auto_join").asBoolean())
+            values.put(AUTO_JOIN, true);
         return new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, values, false));
     }
 
@@ -206,7 +240,16 @@ final class Node {
         return () -> longestMs > 0 && random.nextBoolean() ? 1 + random.nextInt(longestMs) : 0;
     }
 
-    private static InetSocketAddress address(int id) {
+    /** The operator names only the first listener of a voter, so a node with two must update its entry. */
+    private static Endpoints listeners(Message start) {
+        int drawn = start.mayChangeVoters() && start.directory.hashCode() % 4 == 0 ? 2 : 1;
+        Map<ListenerName, InetSocketAddress> all = new HashMap<>(Map.of(LISTENER, address(start.node)));
+        if (start.settings.path("listeners").asInt(drawn) > 1)
+            all.put(new ListenerName("CLIENTS"), InetSocketAddress.createUnresolved("n" + start.node, 9093));
+        return Endpoints.fromInetSocketAddresses(all);
+    }
+
+    static InetSocketAddress address(int id) {
         return InetSocketAddress.createUnresolved("n" + id, 9092);
     }
 
@@ -215,7 +258,6 @@ final class Node {
         return new InetAddress[] {InetAddress.getByAddress(host, new byte[] {10, 0, 0, 1})};
     }
 
-    private static final ListenerName LISTENER = new ListenerName("PLAINTEXT");
     /** KafkaRaftClient.MAX_FETCH_WAIT_MS. */
     private static final int REAL_FETCH_WAIT_MS = 500;
     /** How long Kafka's RaftManager lets a leader wait for its successor. */

@@ -21,6 +21,8 @@ final class Storage {
     final Snapshots snapshots;
     /** Kafka's RaftLog, which is called ReplicatedLog before 4.3. */
     final Object log;
+    /** Those of the core, from its initialization on. */
+    Voters voters;
     private final Folder folder;
 
     /** Recovers the log from the files of the message. */
@@ -39,10 +41,24 @@ final class Storage {
         if (settings.path("sync_on_start").asBoolean())
             Versions.flush(kafkas);
         // Another: a leader without followers counts a record as committed, and only then syncs it.
-        boolean isAppendSynced = settings.path("sync_on_append").asBoolean() && start.voters.size() == 1;
-        Object cured = isAppendSynced ? Versions.after(kafkas, "appendAsLeader", () -> Versions.flush(kafkas)) : kafkas;
+        // A leader of two can become that with its append.
+        int few = start.mayChangeVoters() ? 2 : 1;
+        Object synced = !settings.path("sync_on_append").asBoolean() ? kafkas : Versions.after(kafkas, "appendAsLeader", info -> {
+            if (voters.keys().size() <= few)
+                Versions.flush(kafkas);
+        });
+        Object cured = settings.path("reread_voters").asBoolean() ? rereading(synced) : synced;
         snapshots = new Snapshots(settings, tasks, outputs);
         log = snapshots.isOn ? Versions.asLog((method, values) -> snapshots.onCall(cured, method, values)) : cured;
+    }
+
+    /** Another cure: the core looks for voter records in all that replaces the truncated end of its log. */
+    private Object rereading(Object log) {
+        Object truncating = Versions.after(log, "truncateToEndOffset", end -> voters.rewind((long) end));
+        return Versions.after(truncating, "truncateToLatestSnapshot", isReplaced -> {
+            if ((boolean) isReplaced)
+                voters.rewind(-1);
+        });
     }
 
     /** Must be called before any code of Kafka's runs for this node. */

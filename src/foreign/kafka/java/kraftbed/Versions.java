@@ -22,6 +22,7 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.raft.ElectionState;
 import org.apache.kafka.raft.KafkaRaftClient;
+import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.QuorumState;
 import org.apache.kafka.raft.QuorumStateStore;
 import org.apache.kafka.raft.RaftRequest;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * All that differs between Kafka 3.9 and 4.4 in what this adapter touches. Here Kafka is called by name and not by type, so that one source
@@ -57,6 +59,12 @@ final class Versions {
     private static final Field COMPLETION = HANDLE.getReturnType() == void.class ? fieldOf(RaftRequest.Inbound.class, "completion") : null;
     private static final Method PARSE_REQUEST = methodOf(AbstractRequest.class, "parseRequest");
     private static final boolean PARSES_BUFFERS = PARSE_REQUEST.getParameterTypes()[2] == ByteBuffer.class;
+
+    /** Since 4.1. */
+    static final boolean HAS_UPGRADE =
+        Arrays.stream(KafkaRaftClient.class.getMethods()).anyMatch(method -> method.getName().equals("upgradeKRaftVersion"));
+    /** Since 4.2. */
+    static final boolean HAS_AUTO_JOIN = QuorumConfig.CONFIG_DEF.names().contains(Node.AUTO_JOIN);
 
     static String version() {
         Class<?> info = classNamed("org.apache.kafka.common.utils.internals.AppInfoParser", "org.apache.kafka.common.utils.AppInfoParser");
@@ -116,22 +124,33 @@ final class Versions {
 
     /** Kafka cleans its log once a minute, and has no setting for it. */
     static void cleanEvery(KafkaRaftClient<?> client, long ms) {
-        Object cleaner = read(fieldOf(KafkaRaftClient.class, "snapshotCleaner"), client);
-        try {
-            fieldOf(cleaner.getClass(), "delayMs").setLong(cleaner, ms);
-        } catch (IllegalAccessException error) {
-            throw new Misfit("the delay of " + cleaner.getClass().getName() + " cannot be set");
-        }
-        Object timer = read(fieldOf(cleaner.getClass(), "timer"), cleaner);
-        call(methodOf(timer.getClass(), "reset"), timer, ms);
+        Object cleaner = field(client, "snapshotCleaner");
+        setField(cleaner, "delayMs", ms);
+        invoke(field(cleaner, "timer"), "reset", ms);
     }
 
-    /** The same log, which does something more after each call of one method. */
-    static Object after(Object log, String name, Runnable more) {
+    static Object invoke(Object target, String method, Object... arguments) {
+        return call(methodOf(target.getClass(), method), target, arguments);
+    }
+
+    static Object field(Object target, String name) {
+        return read(fieldOf(target.getClass(), name), target);
+    }
+
+    static void setField(Object target, String name, long value) {
+        try {
+            fieldOf(target.getClass(), name).setLong(target, value);
+        } catch (IllegalAccessException error) {
+            throw new Misfit(target.getClass().getName() + "." + name + " cannot be set");
+        }
+    }
+
+    /** The same log, which does something more with the result of each call of one method. */
+    static Object after(Object log, String name, Consumer<Object> more) {
         return asLog((method, values) -> {
             Object result = method.invoke(log, values);
             if (method.getName().equals(name))
-                more.run();
+                more.accept(result);
             return result;
         });
     }

@@ -4,6 +4,7 @@ import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.QuorumState;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
@@ -14,30 +15,42 @@ final class View {
     private final KafkaRaftClient<?> core;
     private final QuorumState quorum;
     private final ElectionFile votes;
-    private final List<Integer> voters;
+    private final Voters voters;
+    private final boolean mayVotersChange;
     private final Outputs outputs;
     private Object[] told;
+    private List<Object> toldKeys;
 
-    View(KafkaRaftClient<?> core, ElectionFile votes, List<Integer> voters, Outputs outputs) {
+    View(KafkaRaftClient<?> core, ElectionFile votes, Voters voters, Message start, Outputs outputs) {
         this.core = core;
         this.quorum = Versions.quorum(core);
         this.votes = votes;
         this.voters = voters;
+        this.mayVotersChange = start.mayChangeVoters();
         this.outputs = outputs;
     }
 
     void tell() {
         Integer leader = quorum.leaderId().isPresent() ? quorum.leaderId().getAsInt() : null;
         // A follower removes its unfinished snapshot after it has written the next epoch, and before it enters that.
-        Object vote = told != null && votes.isAfter(quorum.epoch()) ? told[FACTS.indexOf("vote")] : votes.vote();
+        boolean isVoteAhead = told != null && votes.isAfter(quorum.epoch());
+        Object vote = isVoteAhead ? told[FACTS.indexOf("vote")] : votes.vote();
+        List<Object> keys = Arrays.asList(voters.keys(), voters.kraftVersion(), isVoteAhead ? toldKeys.get(2) : votes.votedDirectory());
+        boolean hasOtherKeys = !keys.equals(toldKeys);
+        toldKeys = keys;
+        if (hasOtherKeys && mayVotersChange) {
+            List<Object[]> pairs = voters.keys().stream().map(key -> new Object[] {key.id(), key.directory()}).toList();
+            outputs.writeObject("keys", "voters", pairs, "kraft_version", keys.get(1), "vote", keys.get(2));
+        }
+        Object ids = hasOtherKeys ? voters.keys().stream().map(Voters.Key::id).toList() : told[FACTS.indexOf("voters")];
         Long highWatermark = core.highWatermark().isPresent() ? core.highWatermark().getAsLong() : null;
-        Object[] facts = {role(), quorum.epoch(), leader, vote, highWatermark, core.logEndOffset(), voters};
+        Object[] facts = {role(), quorum.epoch(), leader, vote, highWatermark, core.logEndOffset(), ids};
         List<Object> changed = new ArrayList<>();
         for (int i = 0; i < facts.length; i++)
             if (told == null || !Objects.equals(told[i], facts[i]))
-                changed.addAll(java.util.Arrays.asList(FACTS.get(i), facts[i]));
+                changed.addAll(Arrays.asList(FACTS.get(i), facts[i]));
         told = facts;
-        if (!changed.isEmpty())
+        if (!changed.isEmpty() || hasOtherKeys && mayVotersChange)
             outputs.tell("view", changed.toArray());
     }
 

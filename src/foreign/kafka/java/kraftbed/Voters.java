@@ -1,0 +1,98 @@
+package kraftbed;
+
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData;
+import org.apache.kafka.common.message.UpdateFeaturesResponseData;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.raft.KafkaRaftClient;
+import org.apache.kafka.raft.errors.NotLeaderException;
+import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
+import org.apache.kafka.server.common.KRaftVersion;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The voters that the core has read from its log, and the controller's part in the upgrade of kraft.version. */
+final class Voters {
+    /** A voter of a static list has no directory. */
+    record Key(int id, String directory) { }
+
+    /** An UpdateFeatures that the leader of this epoch has accepted. */
+    private record Upgrade(int epoch, CompletableFuture<ApiMessage> response) { }
+
+    private final KafkaRaftClient<?> core;
+    private final Clients clients;
+    private final KRaftControlRecordStateMachine history;
+    private final List<Upgrade> upgrades = new ArrayList<>();
+    /** The set from which the keys were taken. */
+    private Object set;
+    private List<Key> keys;
+
+    Voters(KafkaRaftClient<?> core, Clients clients) {
+        this.core = core;
+        this.clients = clients;
+        history = (KRaftControlRecordStateMachine) Versions.field(core, "partitionState");
+    }
+
+    /** Ascending. */
+    List<Key> keys() {
+        var last = history.lastVoterSet();
+        if (last != set) {
+            set = last;
+            keys = last.voterKeys().stream().map(key -> new Key(key.id(), key.directoryId().map(Uuid::toString).orElse(null)))
+                .sorted(Comparator.comparingInt(Key::id)).toList();
+        }
+        return keys;
+    }
+
+    int kraftVersion() {
+        return history.lastKraftVersion().featureLevel();
+    }
+
+    /** Makes the core read its log again from this offset on, or its last snapshot if that is -1. */
+    void rewind(long offset) {
+        Versions.setField(history, "nextOffset", Math.min(offset, (long) Versions.field(history, "nextOffset")));
+    }
+
+    /** Like a controller, it passes kraft.version on to the core. Unlike a controller, it answers only after the commit. */
+    CompletableFuture<ApiMessage> upgrade(UpdateFeaturesRequestData request) {
+        var update = request.featureUpdates().find(KRaftVersion.FEATURE_NAME);
+        if (clients.epoch() < 0)
+            return answered(Errors.NOT_CONTROLLER, null);
+        if (update == null || update.maxVersionLevel() != 1 || !Versions.HAS_UPGRADE)
+            return answered(Errors.INVALID_UPDATE_VERSION, "only kraft.version 1 can be set, since Kafka 4.1");
+        try {
+            Versions.invoke(core, "upgradeKRaftVersion", clients.epoch(), KRaftVersion.KRAFT_VERSION_1, request.validateOnly());
+        } catch (NotLeaderException deposed) {
+            return answered(Errors.NOT_CONTROLLER, null);
+        } catch (ApiException refusal) {
+            return answered(Errors.forException(refusal), refusal.getMessage());
+        }
+        if (request.validateOnly())
+            return answered(Errors.NONE, null);
+        upgrades.add(new Upgrade(clients.epoch(), new CompletableFuture<>()));
+        return upgrades.get(upgrades.size() - 1).response;
+    }
+
+    /** Answers the upgrades that are committed, and those of an epoch that is over. */
+    void answerUpgrades() {
+        while (!upgrades.isEmpty()) {
+            boolean isDeposed = upgrades.get(0).epoch != clients.epoch();
+            if (!isDeposed && history.kraftVersionAtOffset(clients.end() - 1).featureLevel() == 0)
+                return;
+            upgrades.remove(0).response.complete(response(isDeposed ? Errors.NOT_CONTROLLER : Errors.NONE, null));
+        }
+    }
+
+    private static CompletableFuture<ApiMessage> answered(Errors error, String text) {
+        return CompletableFuture.completedFuture(response(error, text));
+    }
+
+    private static ApiMessage response(Errors error, String text) {
+        return new UpdateFeaturesResponseData().setErrorCode(error.code()).setErrorMessage(text);
+    }
+}

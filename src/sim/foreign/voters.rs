@@ -1,0 +1,174 @@
+//! The feature `voters`: the plans that its cores can play, the keys that they tell, and the operator's requests.
+//!
+//! The simulator formats the disks, so a core finds its first voters in the bootstrap checkpoint. The operator is a client, but its
+//! requests about voters pass the gateway, and reach the core as frames of a connection.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+
+use crate::check::Report;
+use crate::ids::{DirectoryId, ReplicaId, ReplicaKey};
+use crate::log::Layout;
+use crate::node::Input;
+use crate::protocol::ConnectionId;
+use crate::raft::{Voter, VoterSet};
+use crate::scenario::full_plan::LaterKeys;
+use crate::scenario::log_start::Comparisons;
+use crate::scenario::voter_step::Format::InitialControllers;
+use crate::scenario::voter_step::{Verb, VoterStep};
+use crate::scenario::{FaultKind, FullPlan, Plan};
+use crate::sim::HostId;
+use crate::sim::foreign::assignment::Cores;
+use crate::sim::foreign::blob::Blob;
+use crate::sim::foreign::core::Rule;
+use crate::sim::foreign::features::{Feature, ToldKeys};
+use crate::sim::foreign::host::{Breach, number_of};
+use crate::sim::foreign::messages::{Fields, Format, Hello, Setting};
+use crate::sim::host::listener;
+use crate::sim::world::World;
+
+/// The content of the output `keys`.
+#[derive(Debug)]
+pub(crate) struct Keys {
+    pub voters: VoterSet,
+    pub kraft_version: i16,
+    /// The directory of the candidate that has the node's vote.
+    pub vote: Option<DirectoryId>,
+}
+
+impl Cores {
+    /// As [`Cores::fit`], with the later keys.
+    pub(crate) fn fit_full(&self, plan: &FullPlan) -> FullPlan {
+        let mut fitted = self.fit(plan);
+        if self.replaces_disks(plan.later()) {
+            fitted.faults.extend(plan.faults.get_key_value(&FaultKind::Wipe));
+        }
+        plan.with(fitted)
+    }
+
+    pub(super) fn fit_keys(&self, later: &mut LaterKeys) {
+        let cannot_upgrade = !later.quorum.is_dynamic && self.without(Feature::KraftUpgrade).is_some();
+        if cannot_upgrade || self.with_fixed_voters().is_some() {
+            later.keep_voters_fixed();
+        }
+        later.quorum.auto_join &= self.without(Feature::AutoJoin).is_none();
+    }
+
+    /// Why the cores cannot play the steps and conditions about voters.
+    pub(super) fn refuse_changes(&self, plan: &Plan, later: &LaterKeys) -> Option<String> {
+        let actions = plan.steps.iter().flat_map(|step| &step.actions);
+        let verbs: Vec<Verb> = actions.flat_map(VoterStep::within).map(|step| step.verb).collect();
+        let mut conditions = plan.steps.iter().filter_map(|step| step.trigger.when.as_ref()).chain(&plan.until);
+        let counts = conditions.any(|condition| Comparisons::of(condition).voters.is_some());
+        let changes = counts || !verbs.is_empty();
+        let reuses_key = !plan.beyond_budget && verbs.contains(&Verb::Reformat(InitialControllers));
+        let forgetful = self.hellos().find(|hello| !hello.faults.contains(&FaultKind::Wipe));
+        let needs = [
+            (changes, self.with_fixed_voters(), "changes voters"),
+            (changes && !later.quorum.is_dynamic, self.without(Feature::KraftUpgrade), "upgrades kraft.version"),
+            (
+                counts && later.quorum.auto_join,
+                self.without(Feature::AutoJoin),
+                "waits for nodes that join by themselves",
+            ),
+            (reuses_key, forgetful, "gives an empty disk its former key"),
+        ];
+        let (hello, what) =
+            needs.into_iter().find_map(|(is_needed, core, what)| Some((core.filter(|_| is_needed)?, what)))?;
+        Some(format!("the scenario {what}, which {} {} does not support", hello.name, hello.version))
+    }
+
+    /// The description of a core, with the fault `wipe` if it takes that in this quorum.
+    pub(super) fn with_wipes(&self, hello: &Hello, later: &LaterKeys) -> Hello {
+        let mut hello = hello.clone();
+        hello.faults.extend(self.replaces_disks(later).then_some(FaultKind::Wipe));
+        hello
+    }
+
+    /// In a dynamic quorum an empty disk has a new key, which has promised nothing. So every core survives it.
+    fn replaces_disks(&self, later: &LaterKeys) -> bool {
+        later.quorum.is_dynamic && self.with_fixed_voters().is_none()
+    }
+
+    /// A core whose voters cannot change. The judge needs Kafka's files and messages to follow a change.
+    fn with_fixed_voters(&self) -> Option<&Hello> {
+        let is_opaque = |hello: &&Hello| hello.wire == Format::Opaque || hello.files == Format::Opaque;
+        self.without(Feature::Voters).or_else(|| self.hellos().find(is_opaque))
+    }
+}
+
+impl World<'_> {
+    /// Whether the node has another core, and can never become a voter.
+    pub(crate) fn is_broker(&self, host: HostId) -> bool {
+        self.foreign_nodes.hello(host).is_some() && !self.roster.is_voter(host) && !self.voters_may_change()
+    }
+
+    /// Gives the empty disk of an initial voter its bootstrap checkpoint.
+    pub(super) fn format_foreign(&mut self, host: HostId) {
+        let voters = self.initial_controllers(host);
+        let disk = &mut self.hosts[host.index()].disk;
+        if disk.names.is_empty() && !voters.is_empty() {
+            Layout::bootstrap(&voters).iter().for_each(|op| disk.carry_out(op));
+        }
+    }
+
+    /// Adds the settings of the features to those of a `start`.
+    pub(super) fn add_voter_settings(&self, all: &mut BTreeMap<&str, Setting>) {
+        let switches = [(Feature::Voters, self.voters_may_change()), (Feature::AutoJoin, self.later.quorum.auto_join)];
+        all.extend(switches.into_iter().filter(|(_, is_on)| *is_on).map(|(it, _)| (it.name(), Setting::Switch(true))));
+    }
+
+    /// Handles the output `keys`, which counts from the next view on.
+    pub(super) fn on_keys(&mut self, host: HostId, told: &ToldKeys) -> Result<(), Breach> {
+        if !self.voters_may_change() {
+            return Err((Rule::ValidJson, "the output `keys`, but `start` has no setting `voters`".to_owned()));
+        }
+        let keys = Keys::parse(told, self.hosts.len()).map_err(|what| (Rule::ValidJson, what))?;
+        if let Some(node) = self.foreign(host) {
+            node.next_keys = Some(keys);
+        }
+        Ok(())
+    }
+
+    /// Shows the judge the voters of a node at the end of a step. Within a step, a core may write records before it reads them.
+    pub(super) fn report_voters(&mut self, host: HostId) {
+        let Some(node) = self.foreign(host).filter(|node| node.directory.is_some() && node.is_announced) else {
+            return;
+        };
+        if std::mem::take(&mut node.has_unjudged_voters) {
+            let report = Report::KraftVersion(node.keys.kraft_version);
+            self.run_judge.see_report(&self.hosts, self.now, host, report);
+        }
+    }
+
+    /// Gives the core a request of the operator. The core hears of a connection only before its first such request.
+    pub(super) fn pass_to_core(&mut self, host: HostId, connection: ConnectionId, frame: Bytes) {
+        let Some(node) = self.foreign(host) else { return };
+        let number = number_of(connection);
+        if node.gateway.pass(connection) {
+            return self.send_to_core(host, "frame", Fields::Frame { connection: number, bytes: Blob(frame) });
+        }
+        node.inbox.push_front((Input::Frame { connection, frame }, None));
+        self.send_to_core(host, "opened", Fields::Connection { connection: number });
+    }
+}
+
+impl Keys {
+    fn parse(told: &ToldKeys, nodes: usize) -> Result<Keys, String> {
+        let directory = |text: &Option<String>| {
+            let parsed = |text: &String| DirectoryId::parse(text).ok_or_else(|| format!("{text:?} is no directory id"));
+            text.as_ref().map(parsed).transpose()
+        };
+        let is_ascending = told.voters.is_sorted_by(|(one, _), (other, _)| one < other);
+        if !is_ascending || told.voters.last().is_some_and(|(id, _)| *id as usize >= nodes) {
+            return Err(format!("the voters of `keys` must be ascending nodes below {nodes}"));
+        }
+        let voter = |(id, text): &(u32, Option<String>)| {
+            let key = ReplicaKey { id: ReplicaId(*id), directory: directory(text)? };
+            Ok(Voter { key, endpoints: vec![listener(HostId(*id))] })
+        };
+        let voters = VoterSet::new(told.voters.iter().map(voter).collect::<Result<_, String>>()?);
+        Ok(Keys { voters, kraft_version: told.kraft_version, vote: directory(&told.vote)? })
+    }
+}
