@@ -70,26 +70,26 @@ impl BuiltIn for VoterChangesFinish {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::Violation;
     use crate::check::fixture::{Stage, keyed, settled};
-    use crate::ids::{DirectoryId, ReplicaKey};
 
-    /// The message at the end of a run with three nodes, in which node 0 leads these voters.
-    fn ends(voters: &[u32], change: impl FnOnce(&mut Unfinished)) -> String {
+    /// The end of a run with three nodes, in which node 0 leads these voters.
+    fn ends(voters: &[u32], change: &dyn Fn(&mut Unfinished)) -> Result<(), Violation> {
         let mut stage = Stage::dynamic(VoterChangesFinish::default());
-        stage.writes_voters(0, 3, voters).unwrap();
+        stage.writes_voters(0, 3, voters)?;
         let mut left = Unfinished { goal: None, keys: [0, 1, 2].map(keyed).to_vec(), auto_join: false };
         change(&mut left);
-        stage.report(0, Report::Change(ChangeReport::Ended(left))).unwrap();
-        stage.finish(settled()).err().map(|violation| violation.message).unwrap_or_default()
+        stage.report(0, Report::Change(ChangeReport::Ended(left)))?;
+        stage.finish(settled())
     }
 
     #[test]
     fn no_change_is_left_at_the_end() {
-        assert_eq!(ends(&[0, 1], |_| {}), "");
-        assert!(ends(&[0, 1], |left| left.goal = Some(("add n2".into(), "none".into()))).contains("cannot add n2"));
-        assert!(ends(&[0, 1], |left| left.auto_join = true).starts_with("node 2 is still an observer"));
-        assert!(ends(&[1, 2], |_| {}).starts_with("node 0 still leads"));
-        let new_key = ReplicaKey { directory: Some(DirectoryId([9; 16])), ..keyed(1) };
-        assert!(ends(&[0, 1], |left| left.keys[1] = new_key).ends_with("that node 1 no longer has"));
+        ends(&[0, 1], &|_| {}).unwrap();
+        let message = |change: &dyn Fn(&mut Unfinished)| ends(&[0, 1], change).unwrap_err().message;
+        assert!(message(&|left| left.goal = Some(("add n2".into(), "none".into()))).contains("cannot add n2"));
+        assert!(message(&|left| left.auto_join = true).starts_with("node 2 is still an observer"));
+        assert!(message(&|left| left.keys[1].directory = keyed(9).directory).ends_with("that node 1 no longer has"));
+        assert!(ends(&[1, 2], &|_| {}).unwrap_err().message.starts_with("node 0 still leads"));
     }
 }

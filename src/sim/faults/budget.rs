@@ -31,9 +31,15 @@ impl World<'_> {
         })
     }
 
-    /// Whether the operator may send this request.
+    /// Whether the operator may send this request. A sound voter more, or a dead one less, costs no majority.
     pub(crate) fn may_change_voters(&self, change: &VoterChange) -> bool {
-        self.plan.beyond_budget || self.keeps_majorities(None, Some(change))
+        let is_present = |key: ReplicaKey| key == self.key_of(HostId(key.id.0));
+        let is_repair = match *change {
+            VoterChange::Add { key, .. } => is_present(key) && self.can_vote(HostId(key.id.0)),
+            VoterChange::Remove { key } => !is_present(key),
+            VoterChange::Update { .. } | VoterChange::Upgrade { .. } => false,
+        };
+        self.plan.beyond_budget || is_repair || self.keeps_majorities(None, Some(change))
     }
 
     fn may_harm(&self, victim: HostId, list_survives: impl Fn(&Roster) -> bool) -> bool {
