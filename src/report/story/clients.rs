@@ -1,12 +1,14 @@
 //! The moments of clients: their requests, and the answers with the role of the node that gave them.
 
+use crate::check::Details;
 use crate::history::{Completion, Invocation, Outcome};
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::story::past::Past;
-use crate::report::story::records::record;
-use crate::report::story::{Moment, Weight};
+use crate::report::story::records::{cut, record};
+use crate::report::story::{Moment, Weight, voters};
 use crate::report::tracks::{Field, ROLES};
+use crate::scenario::FaultKind;
 use crate::trace::{Event, EventKind, Place, phrase, words};
 
 /// The question whose answer is wrong or late, the answer, and the notes that the asked node took in between.
@@ -69,6 +71,31 @@ pub fn answer(past: &Past<'_>, operation: u64) -> Vec<Moment> {
         let is_essential = |moment: &Moment| moment.weight == Weight::Essential;
         told.extend(record(past, *offset, epoch).into_iter().filter(is_essential));
     }
+    told
+}
+
+/// The appends that were acknowledged at one offset, the last partitions, and the voters and the last truncation of each node that
+/// answered.
+pub(super) fn acknowledged_twice(past: &Past<'_>, details: &Details) -> Vec<Moment> {
+    let Some(&offset) = details.facts.numbers("offset").first().filter(|_| details.kind == "offset_acknowledged_twice")
+    else {
+        return Vec::new();
+    };
+    let mut told = Vec::new();
+    for (row, event) in past.events.iter().enumerate() {
+        if let EventKind::Operation { index, operation } = &event.kind
+            && operation.outcome == Outcome::Ok(Completion::Appended { offset })
+            && let Some((node, sent)) = sender(past, row)
+        {
+            told.extend(
+                answer(past, *index as u64).into_iter().map(|moment| Moment { weight: Weight::Essential, ..moment }),
+            );
+            told.extend(cut(past, node.into()).into_iter().chain(voters::in_force(past, node, sent)));
+        }
+    }
+    let is_cut = |row: &usize| matches!(past.events[*row].kind, EventKind::Fault { kind: Some(FaultKind::Cut), .. });
+    let cuts = (0..past.last()).rev().filter(is_cut).take(2);
+    told.extend(cuts.map(|row| Moment::new(Weight::Helpful, row, words::what(&past.events[row]))));
     told
 }
 

@@ -27,6 +27,7 @@ impl Story {
         let past = Past::before_violation(events)?;
         let subjects = subjects::of(details);
         let mut moments: Vec<Moment> = subjects.iter().flat_map(|subject| chapters::of(&past, subject)).collect();
+        moments.extend(clients::acknowledged_twice(&past, details));
         let background = [snapshots::of_accused(&past, details), voters::of(&past, details)].concat();
         let has_subjects = !moments.is_empty() || background.iter().any(|moment| moment.weight == Weight::Essential);
         moments.extend(background.into_iter().filter(|_| has_subjects));

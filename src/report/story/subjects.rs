@@ -70,6 +70,7 @@ pub fn of(details: &Details) -> Vec<Subject> {
         }
         kind if OF_DRILLS.contains(&kind) => vec![Some(Subject::Drill)],
         "answer_wrong" | "answer_late" => vec![Some(Subject::Question)],
+        "voters_differ_from_log" => vec![on_node(|node| Subject::Cut { node })],
         "idle_ticks" => vec![on_node(|node| Subject::Idle { node })],
         "successor_behind" => {
             // The last Fetch of a node may not have reached the leader.

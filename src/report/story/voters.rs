@@ -30,6 +30,13 @@ pub(super) fn of(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     rows.map(|row| Moment::new(weight, row, words::event(&past.events[row]))).collect()
 }
 
+/// The event from which on a node has the voters that it has at the event `row`.
+pub(super) fn in_force(past: &Past<'_>, node: u32, row: usize) -> Option<Moment> {
+    let is_meant = |event: &Event| event.place == Place::Node(node) && voter_phrase::voters_of(&event.kind).is_some();
+    let row = past.events[..row].iter().rposition(is_meant)?;
+    Some(Moment::essential(row, words::event(&past.events[row])))
+}
+
 /// The voters that a node has after these events; `None` if its process has told none.
 pub(super) fn on_node(events: &[Event], node: u32) -> Option<Vec<u32>> {
     let own = events.iter().rev().filter(|event| event.place == Place::Node(node));

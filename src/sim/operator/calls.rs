@@ -112,9 +112,11 @@ impl World<'_> {
             }
             (None, Some(frame)) => match quorum_info::read_quorum(Versions::WITH_DIRECTORIES, frame) {
                 Ok(quorum) => self.on_described(to, &quorum),
-                // A leader that has resigned may still name itself.
+                // A leader that has resigned may still name itself. Kafka's error always names node 0.
                 Err(_) => {
-                    let stuck = self.operator.iter_mut().filter(|operator| operator.next_node == Some(to));
+                    let is_foreign = self.foreign_nodes.hello(to).is_some();
+                    let stuck =
+                        self.operator.iter_mut().filter(|operator| is_foreign || operator.next_node == Some(to));
                     stuck.for_each(|operator| operator.next_node = Some(other));
                 }
             },
