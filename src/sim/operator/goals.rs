@@ -159,3 +159,70 @@ impl World<'_> {
         self.run_judge.see_snapshot(&self.hosts, self.now, HostId(0), Report::Change(report));
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::outcome::Verdict;
+    use crate::scenario::Scenario;
+    use crate::sim::Finished;
+    use crate::sim::observe::recorder::Trace;
+    use crate::trace::EventKind;
+
+    /// A run of a dynamic quorum with these further keys, which must pass, and the lines about its operator.
+    fn run(keys: &str) -> (Finished, Vec<String>) {
+        let text = format!(r#"{{ "about": "Changes.", "version": 1, "quorum": "dynamic", "duration": "8s", {keys} }}"#);
+        let plan =
+            Scenario::parse("changes.json", &text, &[]).unwrap_or_else(|error| panic!("{error}")).draw_full(1, "");
+        let mut world = World::with_full_plan(&plan, Trace::Recorded);
+        world.begin();
+        while world.step(None) {}
+        let finished = world.finish();
+        assert_eq!(finished.outcome.verdict, Verdict::Passed);
+        let lines = finished.outcome.trace.iter().filter_map(|event| match &event.kind {
+            EventKind::Fault { what, .. } => what.strip_prefix("the operator").map(str::to_owned),
+            _ => None,
+        });
+        let lines = lines.collect();
+        (finished, lines)
+    }
+
+    #[test]
+    fn random_goals_are_recorded_as_steps() {
+        let (finished, lines) =
+            run(r#""voters": 3, "observers": 1, "workload": [{ "clients": 1, "kind": "operator", "rate": "1/s" }]"#);
+        let steps = finished.actions.iter().filter_map(|(_, action)| VoterStep::of(action)).count();
+        assert!(steps > 2, "{lines:?}");
+        assert_eq!(steps, lines.iter().filter(|line| line.starts_with(" wants to")).count());
+    }
+
+    #[test]
+    fn a_dead_key_is_replaced_after_the_faults() {
+        let (_, lines) = run(r#""voters": 3, "steps": [{ "at": "4s", "do": { "wipe": 1 } }]"#);
+        let succeeded: Vec<_> = lines.iter().filter_map(|line| Some(line.split_once(" succeeds")?.0)).collect();
+        assert_eq!(succeeded, ["'s request to remove the dead key of n1", "'s request to add n1"]);
+    }
+
+    #[test]
+    fn a_change_with_an_unknown_outcome_is_repeated_at_the_next_leader() {
+        let (_, lines) = run(
+            r#""voters": 3, "steps": [{ "at": "3s", "let": { "old": "leader" }, "do": [{ "isolate": "old" }, { "remove_voter": "old" }] }]"#,
+        );
+        assert!(lines.iter().filter(|line| line.starts_with(" asks")).count() > 1, "{lines:?}");
+        assert!(lines.last().is_some_and(|line| line.contains("succeeds")), "{lines:?}");
+    }
+
+    #[test]
+    fn the_last_voter_stays() {
+        let (_, lines) = run(r#""voters": 1, "observers": 1, "steps": [{ "at": "3s", "do": { "remove_voter": 0 } }]"#);
+        assert_eq!(lines[1..], [" does not remove n0: too few sound voters would remain"]);
+    }
+
+    /// That follower has the leader's endpoint only from the voters.
+    #[test]
+    fn a_restarted_follower_acknowledges_the_removal_of_its_leader() {
+        let (_, lines) = run(r#""voters": 2, "steps": [
+            { "at": "4s", "do": { "kill": "followers", "lasting": "10ms" } }, { "after": "1s", "do": { "remove_voter": "leader" } }]"#);
+        assert!(lines[2].contains("succeeds"), "{lines:?}");
+    }
+}
