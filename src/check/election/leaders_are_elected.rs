@@ -41,9 +41,13 @@ impl BuiltIn for LeadersAreElected {
         if self.led_before.len() <= node {
             self.led_before.resize(node + 1, None);
         }
-        if seen.kinds.overlap(Interests::STARTED) {
-            let on_disk = &mirror.election;
-            self.led_before[node] = (on_disk.leader == Some(view.key.id)).then_some(on_disk.epoch);
+        if let ObservedEvent::Started { recovered, .. } = seen.observation.what {
+            // A single voter of another core has elected itself before it first shows its view.
+            let on_disk = match seen.is_foreign() && view.voters.len() == 1 {
+                true => recovered.quorum.as_ref().map(|found| (found.leader, found.epoch)),
+                false => Some((mirror.election.leader, mirror.election.epoch)),
+            };
+            self.led_before[node] = on_disk.filter(|(leader, _)| *leader == Some(view.key.id)).map(|(_, epoch)| epoch);
         }
         if view.role != RoleKind::Leader {
             return Ok(());

@@ -11,6 +11,7 @@ use crate::check::kinds::snapshots::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Report, Seen};
 use crate::log::snapshot::Snapshot;
 use crate::log::{FileName, SnapshotId};
+use crate::record::ControlRecord;
 
 #[derive(Debug, Default)]
 pub(crate) struct SnapshotsEqualReplay {
@@ -66,10 +67,21 @@ fn misplaced(seen: &Seen<'_>, id: SnapshotId) -> Option<Kind> {
     }
 }
 
+/// Kafka writes voters and listeners in the order of its hash maps.
+fn sorted_controls(snapshot: &Snapshot) -> Vec<ControlRecord> {
+    let mut controls = snapshot.controls.clone();
+    for control in &mut controls {
+        let ControlRecord::Voters(voters) = control else { continue };
+        voters.sort_by_key(|voter| voter.id);
+        voters.iter_mut().for_each(|voter| voter.endpoints.sort_by(|one, other| one.name.cmp(&other.name)));
+    }
+    controls
+}
+
 /// The data records of another application than kraftbed's are not read.
 fn difference(snapshot: &Snapshot, replayed: &Snapshot) -> Option<Kind> {
     let part = match snapshot.state.as_ref().zip(replayed.state.as_ref()) {
-        _ if snapshot.controls != replayed.controls => "voters",
+        _ if sorted_controls(snapshot) != sorted_controls(replayed) => "voters",
         Some((found, owed)) if (&found.machine_name, &found.machine) != (&owed.machine_name, &owed.machine) => {
             "state machine"
         }

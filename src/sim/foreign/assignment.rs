@@ -115,10 +115,7 @@ impl Cores {
             true => plan.workload.iter_mut().for_each(|work| simplify(work, evidence)),
             false => plan.workload.clear(),
         }
-        // A single voter has elected itself before it first shows its view. By then its disk says that it leads, as
-        // after a restart.
-        let unclear = (roster.voters().len() == 1 && !hellos.is_empty()).then_some("leaders_are_elected");
-        for name in check::unjudged(evidence).chain(unclear).map(str::to_owned) {
+        for name in check::unjudged(evidence).map(str::to_owned) {
             if !plan.waive.contains(&name) {
                 plan.waive.push(name);
             }

@@ -56,8 +56,9 @@ struct NodeHistory {
     has_log_grown: bool,
     /// The last epoch in which the node sent a Vote request that was no pre-vote.
     asked_in: Option<Epoch>,
-    /// The number of ticks without effect, and the role at the last one. A few such ticks are reported only at the end of the run.
-    idle: (u64, Option<RoleKind>),
+    /// The number of ticks without effect, and at the last one the role and whether it was a voter. A few such ticks are reported
+    /// only at the end of the run.
+    idle: (u64, Option<RoleKind>, bool),
 }
 
 /// The attempts to elect a leader since the last one was elected.
@@ -87,7 +88,7 @@ impl Circumstances {
         let (index, idle_ticks) = (host.id.index(), host.effort.effort.idle_ticks);
         let node = &mut self.nodes[index];
         if node.idle.0 != idle_ticks {
-            node.idle = (idle_ticks, node.state.map(|(role, _)| role));
+            node.idle = (idle_ticks, node.state.map(|(role, _)| role), node.is_voter);
         }
         match event {
             ObservedEvent::Started { view, .. } => {
@@ -176,12 +177,15 @@ impl Circumstances {
         let node = accused.and_then(|index| self.nodes.get(index));
         let of_node = OF_NODE.iter().filter(|(_, holds)| node.is_some_and(|node| holds(node, self)));
         let of_quorum = OF_QUORUM.iter().filter(|(_, holds)| holds(self));
-        let role = node.and_then(|node| match details.facts.get("ticks") {
-            Some(Fact::Number(ticks)) if *ticks == node.idle.0 => node.idle.1,
-            _ => node.state.map(|(role, _)| role),
-        });
-        let role = role.map(RoleKind::name);
-        let words = role.into_iter().chain(of_node.map(|(word, _)| *word)).chain(of_quorum.map(|(word, _)| *word));
+        let role_and_part = |node: &NodeHistory| {
+            let (role, is_voter) = match details.facts.get("ticks") {
+                Some(Fact::Number(ticks)) if *ticks == node.idle.0 => (node.idle.1, node.idle.2),
+                _ => (node.state.map(|(role, _)| role), node.is_voter),
+            };
+            role.map(RoleKind::name).into_iter().chain([PARTS[usize::from(is_voter)]])
+        };
+        let first = node.into_iter().flat_map(role_and_part);
+        let words = first.chain(of_node.map(|(word, _)| *word)).chain(of_quorum.map(|(word, _)| *word));
         Fact::List(words.map(|word| Fact::Text(word.to_owned())).collect())
     }
 }
@@ -201,14 +205,18 @@ pub(crate) fn holds(details: &Details, word: &str) -> bool {
 /// The words of all circumstances.
 pub(crate) fn words() -> Vec<&'static str> {
     let roles = RoleKind::ALL.into_iter().map(RoleKind::name);
-    roles.chain(OF_NODE.iter().map(|(word, _)| *word)).chain(OF_QUORUM.iter().map(|(word, _)| *word)).collect()
+    roles
+        .chain(PARTS)
+        .chain(OF_NODE.iter().map(|(word, _)| *word))
+        .chain(OF_QUORUM.iter().map(|(word, _)| *word))
+        .collect()
 }
+
+const PARTS: [&str; 2] = ["observer", "voter"];
 
 type OfNode = fn(&NodeHistory, &Circumstances) -> bool;
 
 const OF_NODE: &[(&str, OfNode)] = &[
-    ("voter", |node, _| node.is_voter),
-    ("observer", |node, _| !node.is_voter),
     ("restarted", |node, _| node.has_stopped),
     (UPGRADED, |node, _| node.is_upgraded),
     ("restarted_after_kill", |node, _| node.was_killed),
