@@ -34,6 +34,7 @@
 //! | `replication/` | logs, high watermarks and committed records |
 //! | `storage/` | a node's files, and the part of them that survives a power loss |
 //! | `snapshots/` | snapshots, and the cleaning of the log below them |
+//! | `voters/` | the voters in the logs, their changes, and the keys of replicas |
 //! | `clients/` | the answers to clients |
 //! | `timing/` | timers, and the reaction of a quiet cluster to a single fault |
 //! | `liveness/` | the progress after the faults have ended |
