@@ -111,20 +111,35 @@ impl World<'_> {
                 self.on_outcome(to, (&request, place), response.and_then(|frame| request.read(&frame).ok()));
             }
             (None, Some(frame)) => match quorum_info::read_quorum(Versions::WITH_DIRECTORIES, frame) {
-                Ok(quorum) => self.on_described(to, &quorum),
-                // A leader that has resigned may still name itself. Kafka's error always names node 0.
-                Err(_) => {
-                    let is_foreign = self.foreign_nodes.hello(to).is_some();
-                    let stuck =
-                        self.operator.iter_mut().filter(|operator| is_foreign || operator.next_node == Some(to));
-                    stuck.for_each(|operator| operator.next_node = Some(other));
-                }
+                Ok(quorum) => self.on_described(to, quorum),
+                Err(_) => self.on_not_described(to, other),
             },
             _ => {}
         }
     }
 
-    fn on_described(&mut self, leader: HostId, quorum: &QuorumInfo) {
+    fn on_described(&mut self, leader: HostId, quorum: QuorumInfo) {
+        self.act_by(leader, &quorum);
+        let Some(operator) = &mut self.operator else { return };
+        operator.described = Some(quorum);
+    }
+
+    /// A new leader describes nothing before its first commit. So that changes reach it then, the operator sometimes goes by the
+    /// last description.
+    fn on_not_described(&mut self, from: HostId, other: HostId) {
+        let (leader, is_ours) = (self.leader(), self.foreign_nodes.hello(from).is_none());
+        let Some(operator) = &mut self.operator else { return };
+        // A leader that has resigned may still name itself. Kafka's error always names node 0.
+        operator.next_node = operator.next_node.filter(|next| is_ours && *next != from).or(Some(other));
+        let is_mistake = operator.wishes.front().is_some_and(|wish| wish.refusal.is_some());
+        if let Some(leader) = leader.filter(|_| !is_mistake && operator.receivers.chance(1, 3))
+            && let Some(quorum) = operator.described.take()
+        {
+            self.act_by(leader, &quorum);
+        }
+    }
+
+    fn act_by(&mut self, leader: HostId, quorum: &QuorumInfo) {
         let Some(wishes) = self.operator.as_ref().map(|operator| &operator.wishes) else { return };
         let (Some(first), second) = (wishes.front().copied(), wishes.get(1).copied()) else { return };
         match self.need(first, quorum) {

@@ -26,6 +26,7 @@ impl Operator {
             call: None,
             calls: 0,
             next_node: None,
+            described: None,
             due: None,
             next_goal_at: None,
             goals: decider.stream("goals"),

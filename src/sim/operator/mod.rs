@@ -17,6 +17,7 @@ mod goals;
 
 use std::collections::VecDeque;
 
+use crate::client::quorum_info::QuorumInfo;
 use crate::client::voter_changes::ChangeRequest;
 use crate::protocol::ConnectionId;
 use crate::sim::HostId;
@@ -42,6 +43,8 @@ pub(crate) struct Operator {
     calls: u64,
     /// The node to describe next. `None` for the leader.
     next_node: Option<HostId>,
+    /// The last description of the quorum.
+    described: Option<QuorumInfo>,
     /// The end of the call under way, or the beginning of the next one.
     due: Option<Instant>,
     next_goal_at: Option<Instant>,
