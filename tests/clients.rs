@@ -16,6 +16,7 @@
 //! | `programs.rs`, `kcat.rs` | the clients |
 //! | `java.rs` | Kafka's own tools |
 //! | `snapshots.rs` | Kafka's tools on our snapshots, and our node behind Kafka's controller |
+//! | `voters.rs` | Kafka's tools change our voters, and our tool Kafka's |
 //! | `namespaces.rs` | a network of packets, which are lost |
 //! | `browser.rs` | the page of a run, in a browser |
 #![expect(clippy::disallowed_methods, clippy::disallowed_types, reason = "real processes, files, ports and clocks")]
@@ -52,6 +53,8 @@ mod snapshots;
 mod stage;
 #[path = "clients/tools.rs"]
 mod tools;
+#[path = "clients/voters.rs"]
+mod voters;
 
 use std::collections::BTreeMap;
 use std::thread;
@@ -127,6 +130,11 @@ fn cases() -> Vec<Case> {
     for (kafka, (name, test)) in java::VERSIONS.iter().flat_map(|kafka| java::TESTS.map(|test| (kafka, test))) {
         let name = format!("{}_{name}", kafka.name);
         cases.push(case(name, Some(kafka.tool()), true, Box::new(move || test(kafka))));
+    }
+    // Kafka's controllers are slow to start, so one version is enough.
+    let kafka = &java::VERSIONS[0];
+    for (name, test) in voters::TESTS {
+        cases.push(case(format!("{}_{name}", kafka.name), Some(kafka.tool()), true, Box::new(move || test(kafka))));
     }
     for (name, test) in browser::tests() {
         cases.push(case(name.into(), Some(Tool::Browser), false, Box::new(test)));

@@ -7,6 +7,8 @@ mod commands;
 mod directories;
 #[path = "support/folder.rs"]
 mod folder;
+#[path = "server/founding.rs"]
+mod founding;
 #[path = "server/kafka_files.rs"]
 mod kafka_files;
 #[path = "support/quorum.rs"]
@@ -20,6 +22,8 @@ mod load;
 mod snapshots;
 #[path = "server/tools.rs"]
 mod tools;
+#[path = "server/voters.rs"]
+mod voters;
 #[path = "server/votes.rs"]
 mod votes;
 

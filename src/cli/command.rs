@@ -10,6 +10,7 @@ use crate::campaign::store::build;
 use crate::cli::histories::check;
 use crate::cli::servers::bench;
 use crate::cli::servers::dump_log;
+use crate::cli::servers::features;
 use crate::cli::servers::names;
 use crate::cli::servers::producer_perf_test;
 use crate::cli::servers::quorum;
@@ -84,9 +85,12 @@ enum Command {
     /// Formats or describes a data directory, like kafka-storage.sh.
     #[command(after_help = examples::STORAGE)]
     Storage(storage::Arguments),
-    /// Starts a local quorum, or describes one like kafka-metadata-quorum.sh.
+    /// Starts a local quorum; describes or changes one like kafka-metadata-quorum.sh.
     #[command(after_help = examples::QUORUM)]
     Quorum(quorum::Arguments),
+    /// Makes a static quorum dynamic, like kafka-features.sh.
+    #[command(after_help = examples::FEATURES)]
+    Features(features::Arguments),
     /// Checks a core's adapter, looks for its findings, or fetches a source of Kafka.
     Core(core::Arguments),
     /// Runs a quorum under load and faults, and checks it after every round.
@@ -147,6 +151,7 @@ fn run(command: Command) -> ExitCode {
         Command::DumpLog(arguments) => dump_log::run(&arguments),
         Command::Storage(arguments) => storage::run(&arguments),
         Command::Quorum(arguments) => quorum::run(&arguments),
+        Command::Features(arguments) => features::run(&arguments),
         Command::Core(arguments) => ended(core::run(&arguments)),
         Command::Torture(arguments) => ended(torture::run(&arguments)),
         Command::Bench(arguments) => ended(bench::run(&arguments)),
@@ -177,5 +182,5 @@ Examples:
 
 Exit codes: 0 passed, 1 safety violated, 2 usage or scenario error, 3 undecided, 4 nothing run or judged,
 5 no progress, 6 nondeterminism, 7 threshold or coverage missed, 101 panic of the testbed, 130/143 interrupted.
-`quorum`, `serve`, `storage`, `dump-log` and the two producers have Kafka's exit codes: 1 is any failure.
+`quorum`, `serve`, `storage`, `features`, `dump-log` and the two producers have Kafka's exit codes: 1 is any failure.
 `quorum` and `serve` end with 2 if an argument is wrong.";

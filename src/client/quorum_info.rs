@@ -113,6 +113,31 @@ pub fn read_versions(frame: Bytes) -> Result<Versions, AdminError> {
     Ok(Versions { cluster: newest(Api::DescribeCluster)?, quorum: newest(Api::DescribeQuorum)?, offsets })
 }
 
+/// The ApiVersions request for the features. Versions below 4 leave out those whose lowest level is 0.
+pub(crate) fn ask_features() -> Bytes {
+    let body = kafka::ApiVersionsRequest::default()
+        .with_client_software_name(StrBytes::from_static_str("kraftbed"))
+        .with_client_software_version(StrBytes::from_static_str(env!("CARGO_PKG_VERSION")));
+    request(Api::ApiVersions, 4, &body)
+}
+
+/// Decodes a feature, as its line of `kafka-features.sh describe`; `None` if the node lacks it.
+pub(crate) fn read_feature(name: &str, frame: &Bytes) -> Result<Option<String>, AdminError> {
+    // A node that lacks the version answers in version 0, with the error after the correlation id.
+    refused(frame.get(4..6).map_or(0, |error| i16::from_be_bytes([error[0], error[1]])))?;
+    let body: kafka::ApiVersionsResponse = response(Api::ApiVersions, frame, &schema::API_VERSIONS_RESPONSE, 4)?;
+    let finalized = body.finalized_features.iter().find(|feature| &*feature.name == name);
+    let level = finalized.map_or(0, |feature| feature.max_version_level);
+    let epoch = if body.finalized_features_epoch < 0 { "-".into() } else { body.finalized_features_epoch.to_string() };
+    Ok(body.supported_features.iter().find(|feature| &*feature.name == name).map(|feature| {
+        format!(
+            "Feature: {name:40}  SupportedMinVersion: {:<15}  SupportedMaxVersion: {:<15}  FinalizedVersionLevel: {level:<15}  \
+             Epoch: {epoch}",
+            feature.min_version, feature.max_version
+        )
+    }))
+}
+
 /// The DescribeCluster request.
 pub fn ask_cluster(versions: Versions, bootstrap: Bootstrap) -> Bytes {
     let mut body = kafka::DescribeClusterRequest::default();

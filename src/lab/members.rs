@@ -57,6 +57,13 @@ pub struct Plan {
     pub overrides: Vec<(String, String)>,
 }
 
+/// Whether the properties of a quorum list its voters, or its log does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum QuorumKind {
+    Static,
+    Dynamic,
+}
+
 /// Something that the operating system refused.
 #[derive(Debug)]
 pub struct SystemError {
@@ -130,17 +137,20 @@ impl Plan {
         1..=self.nodes
     }
 
-    fn properties(&self, node: u16) -> String {
+    fn properties(&self, node: u16, kind: QuorumKind) -> String {
         // Nodes tell clients of each other what stands here.
         let voters: Vec<String> =
             self.ids().zip(self.clients_endpoints()).map(|(node, at)| format!("{node}@{at}")).collect();
+        let quorum = match kind {
+            QuorumKind::Static => format!("voters={}", voters.join(",")),
+            QuorumKind::Dynamic => format!("bootstrap.servers={}", self.bootstrap()),
+        };
         let directory = self.log_directory(node).display().to_string();
         // A comma splits log.dirs, but not metadata.log.dir. That one takes precedence over a log.dirs among the overrides.
         let key = if directory.contains(',') { "metadata.log.dir" } else { "log.dirs" };
         let mut text = format!(
-            "# Written by kraftbed.\nnode.id={node}\nlisteners=PLAINTEXT://{}\ncontroller.quorum.voters={}\n{key}={}\n",
+            "# Written by kraftbed.\nnode.id={node}\nlisteners=PLAINTEXT://{}\ncontroller.quorum.{quorum}\n{key}={}\n",
             self.endpoint(node),
-            voters.join(","),
             escape(&directory)
         );
         if let Some(advertised) = self.advertised.get(usize::from(node) - 1) {
@@ -157,6 +167,11 @@ impl Plan {
 impl Members {
     /// Directories and properties of a quorum, none of whose nodes runs yet.
     pub fn prepare(plan: Plan) -> Result<Members, SystemError> {
+        Members::prepare_as(plan, QuorumKind::Static)
+    }
+
+    /// As [`Members::prepare`], for a quorum of this kind.
+    pub(crate) fn prepare_as(plan: Plan, kind: QuorumKind) -> Result<Members, SystemError> {
         let program = std::env::current_exe().map_err(|source| system("find this program", source))?;
         // The properties file would name another directory, because it can hold only UTF-8.
         if plan.directory.to_str().is_none() {
@@ -166,7 +181,7 @@ impl Members {
         fs::create_dir_all(&plan.directory).map_err(|source| system(shown(&plan.directory), source))?;
         for node in plan.ids() {
             let file = plan.properties_file(node);
-            fs::write(&file, plan.properties(node)).map_err(|source| system(shown(&file), source))?;
+            fs::write(&file, plan.properties(node, kind)).map_err(|source| system(shown(&file), source))?;
         }
         // The node itself reports errors in its properties or its directory.
         let _ = vouch(&plan);
@@ -329,7 +344,7 @@ fn is_child_of(parent: u32) -> bool {
 
 /// The voters of a quorum whose directories are made here are new.
 fn vouch(plan: &Plan) -> Result<(), ServeError> {
-    let configs = plan.ids().map(|node| read_properties(&plan.properties_file(node), &[]).map(|read| read.config));
+    let configs = plan.ids().map(|node| read_properties(&plan.properties_file(node), &[]));
     Ok(begin_quorum(&configs.collect::<Result<Vec<_>, _>>()?)?)
 }
 
@@ -378,7 +393,7 @@ mod tests {
         let overrides = vec![("cluster.id".to_owned(), hostile.to_owned()), (format!("a b{hostile}"), String::new())];
         let directory = PathBuf::from(format!("/tmp/{hostile}"));
         let plan = Plan { nodes: 1, base_port: 9, advertised: vec![], metrics_base_port: None, directory, overrides };
-        let read = Properties::parse(plan.properties(1).as_bytes()).expect("well-formed");
+        let read = Properties::parse(plan.properties(1, QuorumKind::Static).as_bytes()).expect("well-formed");
         let value = |key: &str| read.find(key).map(|property| property.value.clone());
         assert_eq!(value("cluster.id").as_deref(), Some(hostile));
         assert_eq!(value(&format!("a b{hostile}")).as_deref(), Some(""));
@@ -406,7 +421,7 @@ mod tests {
         let overrides = vec![("log.dirs".to_owned(), "/data".to_owned())];
         let directory = PathBuf::from("/tmp/q");
         let plan = Plan { nodes: 1, base_port: 9, advertised: vec![], metrics_base_port: None, directory, overrides };
-        let read = Properties::parse(plan.properties(1).as_bytes()).expect("well-formed");
+        let read = Properties::parse(plan.properties(1, QuorumKind::Static).as_bytes()).expect("well-formed");
         assert_eq!(ServerConfig::of(&read).expect("a configuration").log_dir, "/data");
     }
 }

@@ -12,8 +12,10 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use crate::ids::Endpoint;
-use crate::lab::members::{ExitedNode, Members, Plan, Signal, SystemError, system};
+use crate::lab::members::{ExitedNode, Members, Plan, QuorumKind, Signal, SystemError, system};
+use crate::node::settings::VoterSource;
 use crate::server::data::files::{DataDirectory, FileError};
+use crate::server::data::recover::recorded_voters;
 use crate::server::data::start::trace_of_use;
 use crate::server::run::read_properties;
 use crate::server::signals::Signals;
@@ -86,9 +88,14 @@ impl From<SystemError> for QuorumError {
 }
 
 /// Starts a quorum and watches it until a signal arrives. `tell` gets each event as it happens.
-pub fn watch(plan: &Plan, mut tell: impl FnMut(Event)) -> Result<(), QuorumError> {
+pub fn watch(plan: &Plan, tell: impl FnMut(Event)) -> Result<(), QuorumError> {
+    watch_as(plan, QuorumKind::Static, tell)
+}
+
+/// As [`watch`], with the kind of a new quorum.
+pub(crate) fn watch_as(plan: &Plan, kind: QuorumKind, mut tell: impl FnMut(Event)) -> Result<(), QuorumError> {
     let mut signals = Signals::catch().map_err(|source| system("catch signals", source))?;
-    let mut members = start(plan, &mut tell)?;
+    let mut members = start(plan, kind, &mut tell)?;
     let patience = Instant::now() + LEADER_WITHIN;
     let mut leader = None;
     while signals.take() == 0 {
@@ -112,12 +119,11 @@ pub fn watch(plan: &Plan, mut tell: impl FnMut(Event)) -> Result<(), QuorumError
     stop(&mut members, &mut tell)
 }
 
-fn start(plan: &Plan, tell: &mut impl FnMut(Event)) -> Result<Members, QuorumError> {
+fn start(plan: &Plan, kind: QuorumKind, tell: &mut impl FnMut(Event)) -> Result<Members, QuorumError> {
     if plan.base_port.checked_add(plan.nodes - 1).is_none() {
         return Err(QuorumError::Ports);
     }
-    check_folder(plan)?;
-    let mut members = Members::prepare(plan.clone())?;
+    let mut members = Members::prepare_as(plan.clone(), check_folder(plan, kind)?)?;
     for node in plan.ids() {
         let process = members.launch(node)?;
         let (endpoint, properties) = (plan.endpoint(node), plan.properties_file(node));
@@ -127,20 +133,30 @@ fn start(plan: &Plan, tell: &mut impl FnMut(Event)) -> Result<Members, QuorumErr
 }
 
 /// Refuses a folder whose quorum runs, because its properties files would be replaced. Also refuses another number of nodes
-/// than before: nodes that lack the newest records could be a majority, elect a leader, and remove these records.
-fn check_folder(plan: &Plan) -> Result<(), QuorumError> {
+/// than before: nodes that lack the newest records could be a majority, elect a leader, and remove these records. Returns the kind
+/// of the quorum: a dynamic one stays dynamic, with any number of nodes.
+fn check_folder(plan: &Plan, kind: QuorumKind) -> Result<QuorumKind, QuorumError> {
     // Where this file is missing or cannot be understood, there is no quorum to continue.
-    let Ok(before) = read_properties(&plan.properties_file(1), &[]) else { return Ok(()) };
+    let Ok(before) = read_properties(&plan.properties_file(1), &[]) else { return Ok(kind) };
     let log_dir = Path::new(&before.config.log_dir);
     if !log_dir.is_dir() {
-        return Ok(());
+        return Ok(kind);
     }
     let directory = DataDirectory::open(log_dir).map_err(QuorumError::File)?;
-    let is_used = trace_of_use(&directory).map_err(QuorumError::File)?.is_some();
-    let nodes = nodes_in(&plan.properties_file(1));
-    match is_used && nodes != usize::from(plan.nodes) {
-        true => Err(QuorumError::OtherSize { directory: plan.directory.clone(), nodes }),
-        false => Ok(()),
+    if trace_of_use(&directory).map_err(QuorumError::File)?.is_none() {
+        return Ok(kind);
+    }
+    if before.membership.source == VoterSource::Log || recorded_voters(&before).is_some() {
+        return Ok(QuorumKind::Dynamic);
+    }
+    if kind == QuorumKind::Dynamic {
+        let why =
+            "this quorum is static. Start it without --dynamic, and run `features upgrade --feature kraft.version=1`";
+        return Err(system(plan.directory.display().to_string(), std::io::Error::other(why)).into());
+    }
+    match nodes_in(&plan.properties_file(1)) {
+        nodes if nodes == usize::from(plan.nodes) => Ok(kind),
+        nodes => Err(QuorumError::OtherSize { directory: plan.directory.clone(), nodes }),
     }
 }
 

@@ -10,12 +10,14 @@
 //! The defaults are today's for every generation. If two keys for the same setting have different values, the file is
 //! refused with both places. Unknown keys only cause warnings, because Kafka's own files contain hundreds of keys.
 
+mod controller;
 mod keys;
 mod listeners;
 mod misread;
 pub(crate) mod properties;
 mod quorum;
 mod roles;
+mod server;
 mod snapshots;
 
 use std::fmt;
@@ -28,8 +30,9 @@ use crate::node::config::MachineKind;
 use crate::node::settings::properties::{Origin, Properties, Property};
 use crate::raft::{self, VoterSet};
 
+pub(crate) use controller::Controller;
 pub(crate) use keys::{has_effect, is_provider_key};
-pub(crate) use snapshots::ServerSettings;
+pub(crate) use server::{Membership, ServerSettings, VoterSource};
 
 /// The configuration of a server and its node.
 #[derive(Clone, Debug)]
@@ -78,6 +81,10 @@ impl std::error::Error for SettingsError {}
 impl ServerConfig {
     /// Converts properties to a configuration.
     pub fn of(properties: &Properties) -> Result<ServerConfig, SettingsError> {
+        ServerConfig::with_membership(properties).map(|(config, _)| config)
+    }
+
+    fn with_membership(properties: &Properties) -> Result<(ServerConfig, Membership), SettingsError> {
         let settings = Settings { properties };
         let mut warnings = settings.unknown_keys();
         warnings.extend(settings.misread_texts());
@@ -86,14 +93,16 @@ impl ServerConfig {
         settings.check_broker_traffic(roles, &own.bound)?;
         let quorum = settings.quorum(id, roles, &own, &mut warnings)?;
         own.set_address(id, roles, &quorum, &mut warnings);
+        let membership = settings.membership(roles, quorum.source, &own, &mut warnings)?;
         let mut raft = raft::Config::new(id, quorum::voter_set(id, quorum.members, &own));
         raft.bootstrap = quorum.bootstrap;
         raft.listeners = own.advertised;
         settings.timeouts(&mut raft)?;
         let mut node = Config::new(raft);
         settings.names_and_limits(&mut node)?;
+        settings.limit_connections(&mut node, &membership)?;
         let (log_dir, other_log_dirs) = settings.log_dirs()?;
-        Ok(ServerConfig {
+        let config = ServerConfig {
             node,
             log_dir,
             other_log_dirs,
@@ -103,7 +112,8 @@ impl ServerConfig {
             connection_idle_max: settings.idle_max()?,
             warnings,
             ignored: settings.ignored_keys(),
-        })
+        };
+        Ok((config, membership))
     }
 
     /// Whether a listener must be advertised under the host name of this machine.
@@ -168,6 +178,18 @@ impl Settings<'_> {
         self.bytes(&["internal.metadata.max.batch.size.in.bytes"], &mut raft.batch_bytes_max)
     }
 
+    /// Voters that connect early take places, too. With fewer places than that, the node would serve no client.
+    fn limit_connections(&self, node: &mut Config, membership: &Membership) -> Result<(), SettingsError> {
+        let Some(count) = self.number::<usize>("max.connections")? else { return Ok(()) };
+        let may_grow = membership.source != VoterSource::List && membership.voters.can_vote;
+        let voters = match may_grow && self.given(quorum::BOOTSTRAP_SERVERS).is_some() {
+            true => node.raft.bootstrap.len().max(VOTERS_EXPECTED),
+            false => node.raft.voters.len(),
+        };
+        node.connections_max = count.max(3 * voters.saturating_sub(1) + 1);
+        Ok(())
+    }
+
     fn names_and_limits(&self, node: &mut Config) -> Result<(), SettingsError> {
         if let Some(cluster) = self.given("cluster.id") {
             node.cluster_id = cluster.value.trim().into();
@@ -187,18 +209,7 @@ impl Settings<'_> {
                 other => return Err(wrong(machine, format!("expected log, kv or monotonic, found {other:?}"))),
             };
         }
-        if let Some(verbose) = self.given("verbose") {
-            node.verbose = match verbose.value.trim().to_ascii_lowercase().as_str() {
-                "true" => true,
-                "false" => false,
-                other => return Err(wrong(verbose, format!("expected true or false, found {other:?}"))),
-            };
-        }
-        if let Some(count) = self.number::<usize>("max.connections")? {
-            // Voters that connect early take places, too. With fewer places than that, the node would serve no client.
-            let others = node.raft.voters.len().saturating_sub(1);
-            node.connections_max = count.max(3 * others + 1);
-        }
+        node.verbose = self.is_on("verbose")?;
         if let Some(count) = self.number("kraftbed.producers.max")? {
             node.raft.producers_max = count;
         }
@@ -256,6 +267,13 @@ impl Settings<'_> {
         self.properties.find(key).filter(|property| !property.value.trim().is_empty())
     }
 
+    /// A property that is false unless it is set.
+    fn is_on(&self, key: &str) -> Result<bool, SettingsError> {
+        let Some(property) = self.given(key) else { return Ok(false) };
+        let value = property.value.trim().to_ascii_lowercase();
+        value.parse().map_err(|_| wrong(property, format!("expected true or false, found {value:?}")))
+    }
+
     fn number<T: FromStr>(&self, key: &str) -> Result<Option<T>, SettingsError> {
         self.given(key).map(number).transpose()
     }
@@ -310,6 +328,9 @@ fn missing(key: &str) -> SettingsError {
 /// The most bytes of records in a response, whatever the file says, 64 MiB. Replicas refuse responses of more than 100 MiB, and
 /// would ask for the same again and again.
 const RECORDS_BYTES_MAX: usize = 64 << 20;
+
+/// The voters for which a node of a dynamic quorum leaves room.
+const VOTERS_EXPECTED: usize = 9;
 
 #[cfg(test)]
 #[path = "settings_tests.rs"]

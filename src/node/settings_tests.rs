@@ -322,7 +322,7 @@ fn traffic_between_brokers_is_plain() {
 
 /// Bootstrap servers name no voters. (KIP-853.)
 #[test]
-fn bootstrap_servers_serve_a_lone_controller_and_brokers() {
+fn bootstrap_servers_serve_controllers_and_brokers() {
     let bootstrapped = |text: &str, servers: &str| {
         read(&with(&with(text, "controller.quorum.voters", ""), "controller.quorum.bootstrap.servers", servers))
     };
@@ -330,12 +330,12 @@ fn bootstrap_servers_serve_a_lone_controller_and_brokers() {
         let mut config = bootstrapped(file, at).expect("a quorum of its own");
         config.name_host("machine");
         assert_eq!(voters(&config), [format!("1@{}", config.node.advertised[0].endpoint)]);
-        assert_eq!(config.warnings, ["controller.quorum.bootstrap.servers names only node 1, so it is the only voter"]);
+        assert_eq!(config.warnings, [""; 0]);
     }
     // Another machine has that port, too.
     for at in ["localhost:9093,localhost:9094", "h:9093", "localhost:9094"] {
-        let told = bootstrapped(CONTROLLER, at).expect_err(at);
-        assert!(told.contains("list them in controller.quorum.voters, as id@host:port"), "{told}");
+        let config = bootstrapped(CONTROLLER, at).expect(at);
+        assert!(config.node.raft.voters.is_empty() && config.warnings.is_empty(), "{config:?}");
     }
     let config = bootstrapped(BROKER, "a:1,b:2").expect("an observer");
     assert_eq!(config.node.raft.bootstrap, [Endpoint::new("a", 1), Endpoint::new("b", 2)]);

@@ -12,8 +12,9 @@ pub fn why_no_vote(replica: &Replica) -> Option<String> {
     let why = match replica.vote_right() {
         VoteRight::Voter | VoteRight::Observer => return None,
         VoteRight::OtherDirectory { recorded } => format!(
-            "its log comes from a dynamic quorum of Kafka, which knows this voter by directory.id {recorded}. Start it with \
-             an empty log directory and --replica-directory-id {recorded}"
+            "the voters know node {0} by its former directory.id. `quorum remove-controller -i {0} -d {recorded}` and \
+             `quorum add-controller` replace that one",
+            replica.view().key.id
         ),
         VoteRight::Unsure { unheard } => format!(
             "it has no quorum-state, so it is new or has lost its disk, and only the other voters can tell. It \

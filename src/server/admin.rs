@@ -4,6 +4,8 @@
 
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "real sockets, and time to wait for them")]
 
+pub(crate) mod changes;
+
 use std::fmt;
 use std::io::{self, Read, Write};
 use std::net::{TcpStream, ToSocketAddrs};

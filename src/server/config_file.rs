@@ -6,7 +6,7 @@ use std::path::Path;
 
 use crate::log::FileName;
 use crate::node::settings::properties::{Properties, Property};
-use crate::node::settings::{ServerSettings, has_effect};
+use crate::node::settings::{Controller, ServerSettings, has_effect};
 use crate::server::providers::{Providers, Variable};
 
 /// The configuration in a file, which is read only once, because it may be a pipe. An error does not name the file.
@@ -16,19 +16,31 @@ pub(in crate::server) fn read(file: &Path, overrides: &[(String, String)]) -> Re
     for (key, value) in overrides {
         properties.set_override(key, value);
     }
-    let mut providers = Providers::new(properties.iter().map(|property| (&property.key, &property.value)));
     let literal = literal_directory(&properties);
-    for property in properties.iter_mut().filter(|property| has_effect(&property.key)) {
-        if literal.is_none() || !DIRECTORY_KEYS.contains(&&property.key[..]) {
-            property.value = replaced(property, &mut providers).map_err(|why| format!("{}: {why}", property.origin))?;
-        }
-    }
+    let providers = replace_variables(&mut properties)?;
     let mut settings = ServerSettings::of(&properties).map_err(|error| providers.hide(&error.to_string()))?;
     let config = &mut settings.config;
     config.warnings.iter_mut().for_each(|warning| *warning = providers.hide(warning));
     config.warnings.extend(providers.unsupported());
     config.warnings.extend(literal);
     Ok(settings)
+}
+
+/// The controller that these properties describe.
+pub(in crate::server) fn controller(mut properties: Properties) -> Result<Controller, String> {
+    let providers = replace_variables(&mut properties)?;
+    Controller::of(&properties).map_err(|error| providers.hide(&error.to_string()))
+}
+
+fn replace_variables(properties: &mut Properties) -> Result<Providers, String> {
+    let mut providers = Providers::new(properties.iter().map(|property| (&property.key, &property.value)));
+    let is_literal = literal_directory(properties).is_some();
+    for property in properties.iter_mut().filter(|property| has_effect(&property.key)) {
+        if !is_literal || !DIRECTORY_KEYS.contains(&&property.key[..]) {
+            property.value = replaced(property, &mut providers).map_err(|why| format!("{}: {why}", property.origin))?;
+        }
+    }
+    Ok(providers)
 }
 
 fn replaced(Property { key, value, .. }: &Property, providers: &mut Providers) -> Result<String, String> {

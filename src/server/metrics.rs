@@ -215,6 +215,8 @@ impl Watched<'_> {
         for (name, help, value) in [
             ("kraftbed_epoch", "Epoch", i64::from(view.epoch.as_i32())),
             ("kraftbed_leader_id", "Leader of the epoch, -1 while unknown", leader),
+            ("kraftbed_voters", "Number of voters, 0 while unknown", view.voters.len() as i64),
+            ("kraftbed_kraft_version", "1 in a dynamic quorum, 0 in a static one", replica.kraft_version().into()),
             ("kraftbed_high_watermark", "High watermark, -1 while unknown", offset(view.high_watermark)),
             ("kraftbed_log_start_offset", "Start of the log", view.log_start.as_i64()),
             ("kraftbed_log_end_offset", "End of the log", view.log_end.as_i64()),
@@ -230,12 +232,13 @@ impl Watched<'_> {
         let replica = self.node.replica();
         let (view, progress) = (replica.view(), replica.progress());
         let own = view.key.id;
-        // After an observer's disk was replaced, the leader remembers its old directory for five minutes.
-        let is_newest = |row: &Progress| {
-            let same = progress.iter().filter(|other| other.key.id == row.key.id);
-            same.map(|other| other.last_fetch).max() == Some(row.last_fetch)
+        // A node whose disk was replaced has two rows: the leader remembers an observer for five minutes, and a voter until its
+        // removal. The voter counts, so that an alert shows that it is gone.
+        let rank = |row: &Progress| (row.is_voter, row.last_fetch);
+        let counts = |row: &Progress| {
+            progress.iter().filter(|other| other.key.id == row.key.id).map(rank).max() == Some(rank(row))
         };
-        let others: Vec<&Progress> = progress.iter().filter(|row| row.key.id != own && is_newest(row)).collect();
+        let others: Vec<&Progress> = progress.iter().filter(|row| row.key.id != own && counts(row)).collect();
         page.family("kraftbed_follower_lag", "gauge", "Records that a replica lacks, as its leader knows");
         for row in &others {
             // A voter that has not fetched since the election may lack the whole log.

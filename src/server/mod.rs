@@ -19,8 +19,8 @@
 //! | `net/` | sockets, host names, and the limits of connections |
 //! | `data/` | the data directory: formatting it, starting from it, file operations, and `storage allow-vote` |
 //! | [`clock`], [`entropy`], [`signals`] | clocks, random numbers, SIGTERM and Ctrl-C |
-//! | [`console`], [`metrics`], [`vote_right_monitor`], `snapshot_monitor` | the log, the metrics, the reason why a node does not vote, and the news of snapshots |
-//! | [`admin`], [`client_config`] | questions to a running quorum; the properties of clients |
+//! | [`console`], [`metrics`], [`vote_right_monitor`], `snapshot_monitor`, `voter_monitor` | the log, the metrics, the reason why a node does not vote, and the news of snapshots and voters |
+//! | [`admin`], [`client_config`] | questions to a running quorum, and changes of its voters; the properties of clients |
 //! | [`client`], [`load`] | clients on sockets: one that waits for each answer, and the load tools |
 //!
 //! `lab/` starts local quorums of these servers, for benchmarks and fault tests.
@@ -41,5 +41,6 @@ pub mod run;
 pub mod signals;
 pub(crate) mod snapshot_monitor;
 pub mod vote_right_monitor;
+mod voter_monitor;
 
 pub use crate::compat::server::root::*;

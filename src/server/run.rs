@@ -7,7 +7,6 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::fmt;
 use std::io;
-use std::net::{IpAddr, SocketAddr};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -19,6 +18,7 @@ use crate::node::settings::{ServerConfig, ServerSettings};
 use crate::node::{Config, Input, Node, Output};
 use crate::protocol::ConnectionId;
 use crate::raft::note::Note;
+use crate::raft::{Voter, VoterSet};
 use crate::server::clock::Clock;
 use crate::server::config_file;
 use crate::server::console::{Console, Level, Log};
@@ -29,12 +29,13 @@ use crate::server::data::start::{StartError, start_with};
 use crate::server::entropy;
 use crate::server::load::myself::{Plan, SelfLoad};
 use crate::server::metrics::{Watched, Watchers};
-use crate::server::net::addresses::Policy;
+use crate::server::net::addresses::{Policy, misleading_name};
 use crate::server::net::binding::{BindError, check_free, raise_descriptor_limit};
 use crate::server::net::network::{Event, Limits, Network};
 use crate::server::signals::Signals;
 use crate::server::snapshot_monitor::SnapshotMonitor;
 use crate::server::vote_right_monitor::VoteRightMonitor;
+use crate::server::voter_monitor::VoterMonitor;
 use crate::time::Instant;
 
 /// The settings of a server.
@@ -67,6 +68,9 @@ pub struct Server {
     self_load: Option<SelfLoad>,
     standing: VoteRightMonitor,
     snapshots: SnapshotMonitor,
+    voters: VoterMonitor,
+    /// The reason why the node has stopped by itself.
+    failure: Option<String>,
     /// The data directory of a node that was allowed to vote, until it has a leader's records.
     allowed: Option<PathBuf>,
     /// Reused by every step.
@@ -147,7 +151,7 @@ impl Server {
         let limits = Limits {
             frame_bytes_max: node.frame_bytes_max.max(REQUEST_BYTES_LEAST),
             idle_max: config.connection_idle_max.max(IDLE_LEAST),
-            names: Policy::Trusted,
+            names: if node.raft.voters.is_empty() { Policy::All } else { Policy::Trusted },
         };
         let mut network = Network::new(limits)?;
         let mut signals = Signals::catch()?;
@@ -155,8 +159,7 @@ impl Server {
         // A start may take minutes, because it looks up names and may read the whole log. It can be interrupted anywhere.
         let is_starting = Arc::new(AtomicBool::new(true));
         signals.end_at_once_while(&is_starting)?;
-        let voters = node.raft.voters.iter().filter_map(|voter| node.raft.voters.endpoint(voter.key.id));
-        for endpoint in node.raft.bootstrap.iter().chain(voters) {
+        for endpoint in node.raft.bootstrap.iter().chain(endpoints(&node.raft.voters)) {
             network.trust(endpoint, clock.monotonic());
         }
         let prng = entropy::prng().map_err(ServeError::System)?;
@@ -171,7 +174,7 @@ impl Server {
         let watchers = watchers.transpose()?;
         // Before recovery, because a second server on the same ports must not touch the files. After the metrics, because these may
         // have taken one of the ports.
-        let listeners = config.listeners.clone();
+        let (listeners, source) = (config.listeners.clone(), settings.membership.source);
         listeners.iter().try_for_each(check_free)?;
         let node = start_with(settings, options.directory_id, &mut directory, &console, &clock, &mut outputs)?;
         is_starting.store(false, Ordering::SeqCst);
@@ -187,6 +190,8 @@ impl Server {
             self_load,
             standing: VoteRightMonitor::new(remedy),
             snapshots: SnapshotMonitor::default(),
+            voters: VoterMonitor::new(source),
+            failure: None,
             allowed,
             outputs,
             loads: VecDeque::new(),
@@ -221,6 +226,9 @@ impl Server {
             self.turn()?;
         }
         self.console.flush();
+        if let Some(why) = self.failure.take() {
+            return Err(ServeError::Configuration(why));
+        }
         self.console.log(Level::Info, "KafkaRaftServer", "shut down completed");
         Ok(())
     }
@@ -390,7 +398,8 @@ impl Server {
     /// also commit records before its own disk has them.
     fn has_followers(&self) -> bool {
         let replica = self.node.replica();
-        replica.has_adopted() && replica.published().is_leader && replica.voters().len() > 1
+        let is_other = |voter: &Voter| voter.key.id != replica.view().key.id;
+        replica.has_adopted() && replica.published().is_leader && replica.voters().iter().any(is_other)
     }
 
     fn tell_durable(&mut self) {
@@ -420,6 +429,7 @@ impl Server {
         for note in self.node.take_snapshot_notes() {
             self.snapshots.log(&note, self.node.replica().view().log_end, self.clock.monotonic(), &self.console);
         }
+        self.on_voter_notes();
         let mut outputs = std::mem::take(&mut self.outputs);
         for output in outputs.drain(..) {
             self.execute(output);
@@ -453,8 +463,21 @@ impl Server {
     }
 }
 
-/// The node's right to vote.
+/// The voters, and the node's right to vote.
 impl Server {
+    fn on_voter_notes(&mut self) {
+        for note in self.node.take_voter_notes() {
+            let replica = self.node.replica();
+            if let Err(why) = self.voters.log(&note, replica, &self.console) {
+                (self.failure, self.life) = (Some(why), ServerPhase::Stopped);
+            }
+            if replica.kraft_version() > 0 {
+                self.network.look_up_all_names();
+                endpoints(replica.voters()).for_each(|endpoint| self.network.trust(endpoint, self.clock.monotonic()));
+            }
+        }
+    }
+
     fn on_note(&mut self, note: Note) {
         if let Some(root) = &self.allowed {
             match allow_vote::on_note(root, &note, &self.node) {
@@ -480,17 +503,8 @@ impl Server {
     }
 }
 
-/// The warning if a host name means only this machine. Debian gives the machine's own name the address 127.0.1.1.
-fn misleading_name(endpoint: &Endpoint, addresses: &[SocketAddr]) -> Option<String> {
-    let host = &*endpoint.host;
-    let is_name = !host.eq_ignore_ascii_case("localhost") && host.parse::<IpAddr>().is_err();
-    let local = addresses.first().filter(|_| is_name && addresses.iter().all(|address| address.ip().is_loopback()))?;
-    Some(format!(
-        "{host} is {} here, perhaps in /etc/hosts, so other machines cannot connect. Leave the host out of listeners, as in \
-         PLAINTEXT://:{}, or change that address",
-        local.ip(),
-        endpoint.port
-    ))
+fn endpoints(voters: &VoterSet) -> impl Iterator<Item = &Endpoint> {
+    voters.iter().filter_map(|voter| voters.endpoint(voter.key.id))
 }
 
 /// Lowers the node's limits for connections if the system allows it few open files.
@@ -559,21 +573,3 @@ const UNREACHABLE_MAX: usize = 64;
 
 /// How long a stopping node may take to hand leadership over and sync, 5 s.
 const SHUTDOWN_WITHIN: Duration = Duration::from_secs(5);
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_name_that_other_machines_cannot_use_is_told() {
-        let told = |host: &str, address: &str| {
-            misleading_name(&Endpoint::new(host, 1), &[SocketAddr::new(address.parse().expect("an address"), 1)])
-        };
-        assert!(told("kafka-1", "127.0.1.1").expect("a warning").starts_with("kafka-1 is 127.0.1.1 here"));
-        for (host, address) in
-            [("kafka-1", "10.0.0.1"), ("localhost", "127.0.0.1"), ("127.0.0.1", "127.0.0.1"), ("", "::")]
-        {
-            assert_eq!(told(host, address), None, "{host}");
-        }
-    }
-}

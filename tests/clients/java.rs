@@ -332,4 +332,4 @@ pub fn expect<T: PartialEq + std::fmt::Debug>(found: T, expected: T) -> Result<(
 const VERIFIABLE_PRODUCER: &str = "org.apache.kafka.tools.VerifiableProducer";
 const PRODUCER_PERFORMANCE: &str = "org.apache.kafka.tools.ProducerPerformance";
 pub const CONSOLE_CONSUMER: &str = "org.apache.kafka.tools.consumer.ConsoleConsumer";
-const METADATA_QUORUM: &str = "org.apache.kafka.tools.MetadataQuorumCommand";
+pub const METADATA_QUORUM: &str = "org.apache.kafka.tools.MetadataQuorumCommand";

@@ -111,7 +111,7 @@ pub fn observer_follows_a_controller(kafka: &Kafka) -> Result<(), Failed> {
 }
 
 /// A process that ends with its test.
-struct Process(Child);
+pub struct Process(pub Child);
 
 impl Drop for Process {
     fn drop(&mut self) {
@@ -128,7 +128,7 @@ fn files(log_directory: &Path, extension: &str) -> Vec<PathBuf> {
     files
 }
 
-fn kraftbed(arguments: &[&str]) -> Command {
+pub fn kraftbed(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
     command.args(arguments);
     command
@@ -136,4 +136,4 @@ fn kraftbed(arguments: &[&str]) -> Command {
 
 const SMALL_SNAPSHOTS: &str = "metadata.log.max.record.bytes.between.snapshots=2000";
 
-const CLUSTER: &str = "4L6g3nShT-eMCtK--X86sw";
+pub const CLUSTER: &str = "4L6g3nShT-eMCtK--X86sw";

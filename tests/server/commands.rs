@@ -120,8 +120,8 @@ fn storage_takes_the_flags_of_kafkas_tool_or_says_why_not() {
     let (out, ..) = run(&["storage", "info", "-c", &file]);
     assert!(out.contains("{cluster.id=my-cluster, directory.id="), "{out}");
     for (flags, why) in [
-        (&["--standalone"][..], "are for dynamic quorums"),
-        (&["-I", "1@localhost:9092:JEXY6aqzQY-32P5TStzaFg"], "are for dynamic quorums"),
+        (&["--standalone"][..], "You cannot specify controller.quorum.voters and format the node"),
+        (&["-I", "1@localhost:9092:JEXY6aqzQY-32P5TStzaFg"], "You cannot specify controller.quorum.voters"),
         (&["-S", "SCRAM-SHA-256=[name=alice,password=alice-secret]"], "there is no authentication"),
         (&["-r", "9.9"], "Unknown metadata.version '9.9'. Supported metadata.version are: 3.3-IV3, "),
         (&["-f", "kraft.version=1"], "Cannot set kraft.version to 1"),
@@ -376,13 +376,24 @@ fn a_lone_voter_that_was_just_formatted_needs_no_permission() {
 
 #[test]
 fn one_command_starts_a_quorum_and_stops_it() {
-    let directory = folder::of_this_run().join("quorum-start");
+    start_and_stop("quorum-start", &[]);
+}
+
+#[test]
+fn one_command_starts_a_dynamic_quorum() {
+    let log = start_and_stop("quorum-dynamic", &["--dynamic"]);
+    assert!(log.contains("(kraft.version 1). This node is a voter"), "{log}");
+}
+
+/// Runs `quorum start` until a node leads. Returns the log of node 3.
+fn start_and_stop(name: &str, flags: &[&str]) -> String {
+    let directory = folder::of_this_run().join(name);
     let _ = std::fs::remove_dir_all(&directory);
     // A span of ports below those that the system gives out by itself; taken ones make nodes die, and the next is tried.
     let mut told = String::new();
-    for base in (21_000..31_000).step_by(1_117) {
+    for base in (21_000 + 10 * flags.len()..31_000).step_by(1_117) {
         let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
-        command.args(["quorum", "start", "--base-port", &base.to_string(), "--dir"]).arg(&directory);
+        command.args(["quorum", "start", "--base-port", &base.to_string(), "--dir"]).arg(&directory).args(flags);
         let mut process = command.stdout(std::process::Stdio::piped()).spawn().expect("the binary can be run");
         let mut lines = std::io::BufRead::lines(std::io::BufReader::new(process.stdout.take().expect("piped")));
         let last = lines.by_ref().map(|line| line.expect("text")).find(|line| {
@@ -395,7 +406,7 @@ fn one_command_starts_a_quorum_and_stops_it() {
         let (stopped, status) = (stopped.count(), process.wait().expect("the process is ours"));
         if is_up {
             assert_eq!((stopped, status.code()), (3, Some(0)), "{told}");
-            return;
+            return std::fs::read_to_string(directory.join("node-3.log")).expect("the node has run");
         }
     }
     panic!("no quorum came up:\n{told}");

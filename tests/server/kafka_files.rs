@@ -13,6 +13,7 @@ use kraftbed::prng::Prng;
 use kraftbed::server::client::Client;
 
 use crate::quorum::{Quorum, Start, free_ports};
+use crate::voters::{STANDALONE, await_voters, done};
 use crate::{numbers, produce, read_all};
 
 /// `config/kraft/controller.properties` of Kafka 3.9, without comments and what means nothing here.
@@ -87,6 +88,27 @@ fn kafka_s_sample_files_start_a_quorum() {
         }
     }
     assert_eq!(read_all(&mut client_of_combined(&mut quorum, controllers)), [numbers(0..3), numbers(0..3)].concat());
+}
+
+/// Kafka 4's `server.properties` has a bootstrap server in place of the voter.
+#[test]
+fn kafka_s_sample_files_start_as_its_quickstart_says() {
+    let combined = SERVER.replace("voters=1@", "bootstrap.servers=");
+    for (name, first) in [("quickstart", &*combined), ("quickstart-apart", CONTROLLER)] {
+        let mut quorum = Quorum::prepare(name, 2, Start::default());
+        let (controllers, clients) = (quorum.port(1), quorum.port(2));
+        give(&quorum, 1, first, clients, controllers);
+        done(&quorum, 1, STANDALONE);
+        quorum.launch(1);
+        if first == CONTROLLER {
+            give(&quorum, 2, BROKER, clients, controllers);
+            done(&quorum, 2, "storage format -t c -c FILE");
+            quorum.launch(2);
+        }
+        produce(&mut client_of(clients), &numbers(0..3));
+        await_voters(&quorum, &[1]);
+        assert!(!quorum.said(1, "stderr").contains("WARN"), "{}", quorum.said(1, "stderr"));
+    }
 }
 
 /// The same data under the file for combined mode.

@@ -94,7 +94,7 @@ impl Command {
     fn has_flags(&self, desk: &Desk) {
         let verb = self.words[0].as_str();
         let mut help = desk.call(&[verb, "--help"]).stdout;
-        for action in self.words.iter().filter(|word| ["start", "describe", "allow-vote"].contains(&word.as_str())) {
+        for action in self.words.iter().filter(|word| ACTIONS.contains(&word.as_str())) {
             help += &desk.call(&[verb, action, "--help"]).stdout;
         }
         for flag in self.words.iter().filter(|word| word.starts_with("--")) {
@@ -256,6 +256,10 @@ fn steady(line: &str) -> String {
         false => line.to_owned(),
     }
 }
+
+/// The subcommands that have flags of their own.
+const ACTIONS: [&str; 7] =
+    ["start", "describe", "allow-vote", "format", "add-controller", "remove-controller", "upgrade"];
 
 /// Lines with one of these parts have times, so their numbers differ from run to run.
 const TIMES: [&str; 3] = [" per CPU-second", " ms; ", " operations in "];

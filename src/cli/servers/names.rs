@@ -15,6 +15,7 @@ use crate::plain;
 /// Kafka's scripts, and what they are here.
 const SCRIPTS: &[(&str, &[&str])] = &[
     ("kafka-dump-log", &["dump-log"]),
+    ("kafka-features", &["features"]),
     ("kafka-metadata-quorum", &["quorum"]),
     ("kafka-producer-perf-test", &["producer-perf-test"]),
     ("kafka-storage", &["storage"]),
@@ -31,6 +32,7 @@ const CLASSES: &[(&str, &[&str])] = &[
     ("kafka.tools.DumpLogSegments", &["dump-log"]),
     ("kafka.tools.StorageTool", &["storage"]),
     ("kafka.tools.TestRaftServer", &["serve"]),
+    ("org.apache.kafka.tools.FeatureCommand", &["features"]),
     ("org.apache.kafka.tools.MetadataQuorumCommand", &["quorum"]),
     ("org.apache.kafka.tools.ProducerPerformance", &["producer-perf-test"]),
     ("org.apache.kafka.tools.VerifiableProducer", &["verifiable-producer"]),
@@ -40,7 +42,7 @@ const CLASSES: &[(&str, &[&str])] = &[
 const RUN_CLASS: &str = "kafka-run-class";
 
 /// Commands that are Kafka's tools under whatever name.
-const TOOLS: &[&str] = &["dump-log", "producer-perf-test", "storage", "verifiable-producer"];
+const TOOLS: &[&str] = &["dump-log", "features", "producer-perf-test", "storage", "verifiable-producer"];
 
 /// A command line, in this program's words.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -81,7 +83,7 @@ impl Words {
             let _ = command.print_long_help();
         }
         match name {
-            "dump-log" | "quorum" | "storage" => ExitCode::FAILURE,
+            "dump-log" | "features" | "quorum" | "storage" => ExitCode::FAILURE,
             _ => ExitCode::SUCCESS,
         }
     }

@@ -1,21 +1,20 @@
-//! `kraftbed quorum start|describe`: a local quorum in one command, and what `kafka-metadata-quorum.sh` says of any.
+//! `kraftbed quorum`: a local quorum in one command, and `kafka-metadata-quorum.sh` for any quorum.
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 
-use crate::cli::servers::producer_properties::read_properties;
+use crate::cli::servers::admin_options::{Servers, ended, waiting};
+use crate::cli::servers::controllers::{Add, Remove};
 use crate::cli::servers::serve::key_and_value;
 use crate::cli::shared::signals;
 use crate::cli::shared::stdout::{complain, say, say_lines};
-use crate::client::quorum_info::Bootstrap;
-use crate::ids::{Endpoint, Offset};
-use crate::lab::members::{ExitedNode, Plan};
-use crate::lab::quorum::{Event, watch};
+use crate::ids::Offset;
+use crate::lab::members::{ExitedNode, Plan, QuorumKind};
+use crate::lab::quorum::{Event, watch_as};
 use crate::server::admin;
-use crate::server::client_config::Patience;
 use crate::server::clock::wall;
 
-/// The arguments. Kafka's tool has the servers before the verb; they may also stand after it.
+/// The arguments.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
     #[command(flatten)]
@@ -24,27 +23,16 @@ pub struct Arguments {
     action: Action,
 }
 
-/// The servers to ask.
-#[derive(Debug, clap::Args)]
-struct Servers {
-    /// A comma-separated list of host:port pairs to use for establishing the connection to the Kafka cluster.
-    #[arg(long, value_name = "HOST:PORT,…", value_delimiter = ',', value_parser = endpoint, conflicts_with = "bootstrap_controller")]
-    bootstrap_server: Vec<Endpoint>,
-    /// A comma-separated list of host:port pairs to use for establishing the connection to the Kafka controllers.
-    #[arg(long, value_name = "HOST:PORT,…", value_delimiter = ',', value_parser = endpoint)]
-    bootstrap_controller: Vec<Endpoint>,
-    /// Property file containing configs to be passed to Admin Client: security.protocol (PLAINTEXT only), request.timeout.ms
-    /// and default.api.timeout.ms are used.
-    #[arg(long, value_name = "COMMAND-CONFIG")]
-    command_config: Option<PathBuf>,
-}
-
 #[derive(Debug, clap::Subcommand)]
 enum Action {
     /// Starts a local quorum of separate processes and watches it until Ctrl-C.
     Start(Start),
     /// Describe the metadata quorum info
     Describe(Describe),
+    /// Makes a running observer a voter. --command-config names its properties, and its log directory must be on this machine.
+    AddController(Add),
+    /// Removes a voter. If its node runs, it goes on as an observer.
+    RemoveController(Remove),
 }
 
 #[derive(Debug, clap::Args)]
@@ -52,6 +40,10 @@ struct Start {
     /// How many nodes.
     #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u16).range(1..=99))]
     nodes: u16,
+    /// The log names the voters, so that add-controller and remove-controller can change them. If such a quorum goes on with more
+    /// nodes, the further ones are observers.
+    #[arg(long)]
+    dynamic: bool,
     /// Port of the first node; the others follow it.
     #[arg(long, default_value_t = 9092)]
     base_port: u16,
@@ -81,29 +73,18 @@ struct Describe {
 
 /// Runs the action. Failure is 1, as of Kafka's tool.
 pub fn run(arguments: &Arguments) -> ExitCode {
-    let done = match &arguments.action {
+    if !matches!(arguments.action, Action::Start(_)) {
+        signals::end_process_1();
+    }
+    ended(match &arguments.action {
         Action::Start(_) if !arguments.servers.are_none() => {
-            Err("--bootstrap-server, --bootstrap-controller and --command-config are for describe".into())
+            Err("--bootstrap-server, --bootstrap-controller and --command-config are not for start".into())
         }
         Action::Start(start) => start.run(),
-        Action::Describe(describe) => {
-            signals::end_process_1();
-            describe.run(&arguments.servers)
-        }
-    };
-    match done {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(why) => {
-            complain(why);
-            ExitCode::FAILURE
-        }
-    }
-}
-
-impl Servers {
-    fn are_none(&self) -> bool {
-        self.bootstrap_server.is_empty() && self.bootstrap_controller.is_empty() && self.command_config.is_none()
-    }
+        Action::Describe(describe) => describe.run(&arguments.servers),
+        Action::AddController(add) => add.run(&arguments.servers),
+        Action::RemoveController(remove) => remove.run(&arguments.servers),
+    })
 }
 
 impl Start {
@@ -114,7 +95,8 @@ impl Start {
         let (nodes, base_port, advertised) = (self.nodes, self.base_port, Vec::new());
         let plan = Plan { nodes, base_port, advertised, metrics_base_port: None, directory, overrides };
         let mut has_led = false;
-        let watched = watch(&plan, |event| {
+        let kind = if self.dynamic { QuorumKind::Dynamic } else { QuorumKind::Static };
+        let watched = watch_as(&plan, kind, |event| {
             // The quorum goes on when its output is closed.
             let _ = say(describe_event(&event));
             if matches!(event, Event::Leads { .. }) && !has_led {
@@ -156,23 +138,9 @@ impl Describe {
             }
             _ => {}
         }
-        let named = [before, &self.servers].map(|servers| {
-            let controllers = (&servers.bootstrap_controller, Bootstrap::Controllers);
-            [(&servers.bootstrap_server, Bootstrap::Servers), controllers]
-        });
-        let mut named = named.into_iter().flatten().filter(|(servers, _)| !servers.is_empty());
-        let Some((servers, bootstrap)) = named.next() else {
-            return Err("one of the arguments --bootstrap-server --bootstrap-controller is required".into());
-        };
-        if named.next().is_some() {
-            return Err("--bootstrap-server and --bootstrap-controller are one argument, to be given once".into());
-        }
-        let file = self.servers.command_config.as_ref().or(before.command_config.as_ref());
-        let patience = file.map_or(Ok(Patience::default()), |file| patience(file))?;
-        let described = admin::describe_with_leader(servers, bootstrap, patience, |why| {
-            let seconds = patience.whole.as_secs_f64();
-            complain(format_args!("waiting up to {seconds} s for a leader that answers: {why}"));
-        });
+        let (admin, _) = self.servers.admin(before)?;
+        let on_wait = waiting(&admin, "a leader that answers");
+        let described = admin::describe_with_leader(&admin.servers, admin.bootstrap, admin.patience, on_wait);
         let (cluster_id, quorum, leader) = described.map_err(|error| error.to_string())?;
         let start = admin::log_start(&leader).unwrap_or_default();
         let text = match self.status {
@@ -188,13 +156,4 @@ impl Describe {
         }
         Ok(())
     }
-}
-
-fn patience(file: &Path) -> Result<Patience, String> {
-    let properties = read_properties(file).map_err(|error| error.to_string())?;
-    Patience::read(&properties).map_err(|error| format!("{}: {error}", file.display()))
-}
-
-fn endpoint(text: &str) -> Result<Endpoint, String> {
-    Endpoint::parse_url(text.trim()).ok_or_else(|| "expected HOST:PORT or LISTENER://HOST:PORT".into())
 }

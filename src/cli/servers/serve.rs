@@ -20,7 +20,8 @@ pub struct Arguments {
     /// The same file, under the option that today's Kafka has for it.
     #[arg(long, value_name = "FILE", conflicts_with = "file")]
     config: Option<PathBuf>,
-    /// The id of the data directory. An empty directory gets it; any other must have it already. [default: a random id]
+    /// The id of the data directory. An empty directory gets it; any other must have it already. The node then never takes a new
+    /// one after a lost disk. [default: a random id]
     #[arg(long, value_name = "ID", value_parser = directory_id)]
     replica_directory_id: Option<DirectoryId>,
     /// Replaces a property of the file; may be given several times.
@@ -73,7 +74,8 @@ fn self_load(arguments: &Arguments) -> Option<Plan> {
     arguments.self_load.then_some(Plan { throughput, record_bytes })
 }
 
-fn directory_id(text: &str) -> Result<DirectoryId, String> {
+/// Parses a directory id.
+pub(crate) fn directory_id(text: &str) -> Result<DirectoryId, String> {
     DirectoryId::parse(text).ok_or_else(|| "expected a UUID in 22 characters of base64".into())
 }
 

@@ -5,6 +5,7 @@ use std::process::ExitCode;
 
 use crate::cli::servers::allow_vote;
 use crate::cli::shared::stdout::{complain, say_lines};
+use crate::server::data::initial_voters::InitialVoters;
 use crate::server::data::release::Bootstrap;
 use crate::server::data::storage::{self, FormatOptions, Formatted, StorageError, Voter};
 
@@ -56,14 +57,15 @@ struct Format {
     /// The setting to use for a specific feature, in feature=level format. It is printed, and changes nothing here.
     #[arg(long, short = 'f', value_name = "FEATURE")]
     feature: Vec<String>,
-    /// Refused, because there are no dynamic quorums here.
+    /// Begin a dynamic quorum with this node as its only voter. controller.quorum.voters must not be set.
     #[arg(long, short = 's')]
     standalone: bool,
-    /// Accepted and not needed: the voters are named in controller.quorum.voters.
+    /// Format a node that joins a running quorum, through controller.quorum.bootstrap.servers.
     #[arg(long, short = 'N')]
     no_initial_controllers: bool,
-    /// Refused, because there are no dynamic quorums here.
-    #[arg(long, short = 'I', value_name = "INITIAL_CONTROLLERS")]
+    /// Begin a dynamic quorum with these voters, the same list on all of them. controller.quorum.voters must not be set. Without
+    /// --new-voter, the first election waits until all of them run.
+    #[arg(long, short = 'I', value_name = "ID@HOST:PORT:DIRECTORY,…")]
     initial_controllers: Option<String>,
     /// Vouch that this node's ID has never voted in the cluster. Without that, a voter with an empty directory first asks all
     /// other voters, because it may have lost its disk and its vote. Also for a directory that is formatted and was never
@@ -87,18 +89,17 @@ impl Format {
             voter: if self.new_voter { Voter::New } else { Voter::Unknown },
             bootstrap: self.bootstrap().map_err(StorageError::Unsupported)?,
         };
-        storage::format(&self.config.config, &wishes, &|warning| self.config.warn(warning))
+        let initial = match &self.initial_controllers {
+            Some(list) => InitialVoters::Listed(list.clone()),
+            None if self.standalone => InitialVoters::Standalone,
+            None if self.no_initial_controllers => InitialVoters::None,
+            None => InitialVoters::Unsaid,
+        };
+        storage::format_with(&self.config.config, &wishes, &initial, &|warning| self.config.warn(warning))
     }
 
     /// Refuses options for features that do not exist here. Returns the versions to print.
     fn bootstrap(&self) -> Result<Bootstrap, String> {
-        if self.standalone || self.initial_controllers.is_some() {
-            return Err(
-                "--standalone and --initial-controllers are for dynamic quorums, which are not supported: name the \
-                        voters in controller.quorum.voters."
-                    .into(),
-            );
-        }
         if !self.add_scram.is_empty() {
             return Err("--add-scram is not supported: there is no authentication, so the credentials would protect \
                         nothing."
@@ -114,8 +115,12 @@ pub fn run(arguments: &Arguments) -> ExitCode {
         Action::AllowVote(arguments) => return allow_vote::run(arguments),
         Action::Format(format) => format.run().map(|text| (text + "\n", true)),
         Action::Info(config) => {
-            let info = storage::info(&config.config, &|warning| config.warn(warning));
-            info.map(|info| (info.to_string(), info.problems.is_empty()))
+            let info = storage::info_with_voters(&config.config, &|warning| config.warn(warning));
+            info.map(|(info, voters)| {
+                // Kafka's output has no place for it.
+                voters.inspect(|voters| complain(format_args!("The log names these voters: {voters}")));
+                (info.to_string(), info.problems.is_empty())
+            })
         }
         Action::RandomUuid => storage::random_uuid().map(|uuid| (uuid + "\n", true)),
     };

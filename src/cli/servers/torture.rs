@@ -11,7 +11,10 @@ use crate::cli::servers::serve::key_and_value;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
-use crate::lab::torture::{Fault, Options, Round, RoundError, Torture};
+use crate::lab::members::QuorumKind;
+use crate::lab::torture::fault::AnyFault;
+use crate::lab::torture::round::AnyRound;
+use crate::lab::torture::{Fault, Options, RoundError, Torture};
 use crate::outcome::Exit;
 use crate::plain;
 use crate::plain::counted;
@@ -40,7 +43,11 @@ pub struct Arguments {
     base_port: u16,
     /// A kind of fault; may be given several times. Without it, all kinds.
     #[arg(long = "fault", value_name = "NAME", value_parser = parse_fault)]
-    faults: Vec<Fault>,
+    faults: Vec<AnyFault>,
+    /// The quorum is dynamic, and the faults include remove_leader, replace_disk, shrink_and_grow and kill_during_change. Each of
+    /// these implies this option.
+    #[arg(long)]
+    dynamic: bool,
     /// The nodes clean their logs, and retain 1 MiB. A node that is away falls behind the leader's log, and needs a snapshot.
     #[arg(long)]
     clean: bool,
@@ -64,6 +71,32 @@ pub struct Arguments {
 }
 
 impl Arguments {
+    fn kind(&self) -> QuorumKind {
+        let changes_voters = self.faults.iter().any(|fault| matches!(fault, AnyFault::Voters(_)));
+        if self.dynamic || changes_voters { QuorumKind::Dynamic } else { QuorumKind::Static }
+    }
+
+    /// The faults to draw from.
+    fn faults(&self) -> Result<Vec<AnyFault>, String> {
+        let may = |fault: &AnyFault| self.nodes > 2 || !fault.basic().needs_followers();
+        if let Some(refused) = self.faults.iter().find(|fault| !may(fault)) {
+            return Err(format!("--fault: {} takes three nodes or more, --nodes is {}", refused.name(), self.nodes));
+        }
+        // In a dynamic quorum, wipe is replace_disk.
+        let suits = |fault: &AnyFault| match fault {
+            AnyFault::Basic(fault) => !self.dynamic || *fault != Fault::Wipe,
+            AnyFault::Voters(_) => self.dynamic,
+        };
+        let all = || AnyFault::all().filter(suits).filter(may).collect();
+        let faults = if self.faults.is_empty() { all() } else { self.faults.clone() };
+        if self.has_limit() && !faults.contains(&KILL_LEADER) {
+            return Err(
+                "--next-ack-median and --next-ack-max are limits for kill_leader, which --fault leaves out".into()
+            );
+        }
+        Ok(faults)
+    }
+
     fn has_limit(&self) -> bool {
         self.next_ack_median.is_some() || self.next_ack_max.is_some()
     }
@@ -73,8 +106,8 @@ impl Arguments {
 #[derive(Debug)]
 struct TortureResult<'a> {
     arguments: &'a Arguments,
-    rounds: Vec<Round>,
-    failed: Option<(Round, RoundError)>,
+    rounds: Vec<AnyRound>,
+    failed: Option<(AnyRound, RoundError)>,
     took: Duration,
     /// The snapshots that nodes have installed, if they clean their logs.
     installed: Option<usize>,
@@ -82,19 +115,20 @@ struct TortureResult<'a> {
 
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    let faults = arguments.faults()?;
     let (options, _claimed) = options(arguments)?;
     let directory = options.directory.clone();
     let interrupted = Interrupted::catch()?;
     let began = Instant::now();
     let mut tally =
         TortureResult { arguments, rounds: Vec::new(), failed: None, took: Duration::ZERO, installed: None };
-    let mut torture = Torture::start(options)?;
+    let mut torture = Torture::start_as(options, arguments.kind(), faults)?;
     let mut has_failed = false;
     let mut early_end = None;
     let mut unsaid = None;
     for number in (arguments.first..).take(arguments.rounds.try_into().unwrap_or(usize::MAX)) {
         let mut drawn = None;
-        match torture.round(number, |round| drawn = Some(round.clone())) {
+        match torture.any_round(number, |round| drawn = Some(round.clone())) {
             Ok(round) => {
                 // The rounds go on if the file for these lines is on a full disk, and their result is kept.
                 unsaid = unsaid.or(tally.tell(&round).err());
@@ -150,19 +184,11 @@ fn exit_of(trouble: &RoundError) -> Exit {
 
 /// The options, and the folder, which is this command's own until the file is dropped.
 fn options(arguments: &Arguments) -> Result<(Options, File), Box<dyn Error>> {
-    if let Some((key, _)) = arguments.overrides.iter().find(|(key, _)| OWNED.contains(&key.as_str())) {
+    let is_owned =
+        |key: &str| OWNED.contains(&key) || arguments.kind() == QuorumKind::Dynamic && JOINING.contains(&key);
+    if let Some((key, _)) = arguments.overrides.iter().find(|(key, _)| is_owned(key)) {
         return Err(format!("--override {key}: torture sets this property itself, for each node").into());
     }
-    let may = |fault: &Fault| arguments.nodes > 2 || !fault.needs_followers();
-    if let Some(refused) = arguments.faults.iter().copied().find(|fault| !may(fault)) {
-        let (fault, nodes) = (refused.name(), arguments.nodes);
-        return Err(format!("--fault: {fault} takes three nodes or more, --nodes is {nodes}").into());
-    }
-    let wanted = if arguments.faults.is_empty() { &Fault::ALL[..] } else { &arguments.faults[..] };
-    if arguments.has_limit() && !wanted.contains(&Fault::KillLeader) {
-        return Err("--next-ack-median and --next-ack-max are limits for kill_leader, which --fault leaves out".into());
-    }
-    let faults = wanted.iter().copied().filter(may).collect();
     // Last, because it removes the result of an earlier run.
     let own = || own_folder(&show::results_root().join("torture"), arguments.seed);
     let directory = arguments.dir.clone().unwrap_or_else(own);
@@ -184,7 +210,7 @@ fn options(arguments: &Arguments) -> Result<(Options, File), Box<dyn Error>> {
         seed: arguments.seed,
         nodes: arguments.nodes,
         base_port: arguments.base_port,
-        faults,
+        faults: Vec::new(),
         overrides: cleaning.chain(arguments.overrides.clone()).collect(),
         directory,
     };
@@ -212,6 +238,11 @@ const OWNED: [&str; 9] = [
     "quorum.voters",
     "controller.quorum.voters",
 ];
+
+/// Further such properties of a dynamic quorum.
+const JOINING: [&str; 2] = ["controller.quorum.bootstrap.servers", "controller.quorum.auto.join.enable"];
+
+const KILL_LEADER: AnyFault = AnyFault::Basic(Fault::KillLeader);
 
 /// The folder of a seed: the first of `7`, `7-2`, `7-3`, … in which no round has failed. The next run must not remove the logs of a
 /// failure: real processes do not repeat a run exactly, so it may not fail again.
@@ -258,7 +289,7 @@ fn remove_data(directory: &Path) -> Result<(), Box<dyn Error>> {
 }
 
 impl TortureResult<'_> {
-    fn tell(&self, round: &Round) -> Result<(), Unwritten> {
+    fn tell(&self, round: &AnyRound) -> Result<(), Unwritten> {
         if self.arguments.output == "text" { say(line(round)) } else { Ok(()) }
     }
 
@@ -271,7 +302,7 @@ impl TortureResult<'_> {
     }
 
     /// The times that the load had to wait in rounds of this fault, ascending.
-    fn next_acks(&self, fault: Fault) -> Vec<Duration> {
+    fn next_acks(&self, fault: AnyFault) -> Vec<Duration> {
         let mut times: Vec<Duration> =
             self.rounds.iter().filter(|round| round.fault == fault).map(|round| round.next_ack).collect();
         times.sort();
@@ -279,7 +310,7 @@ impl TortureResult<'_> {
     }
 
     fn is_slow(&self) -> bool {
-        let times = self.next_acks(Fault::KillLeader);
+        let times = self.next_acks(KILL_LEADER);
         // Without a measured time, the limit counts as exceeded.
         let exceeds = |time: Option<&Duration>, limit: Option<Duration>| {
             limit.is_some_and(|limit| time.is_none_or(|&time| time > limit))
@@ -290,17 +321,17 @@ impl TortureResult<'_> {
 
     fn print(&self, directory: &Path, exit: Exit) -> Result<(), Unwritten> {
         say("")?;
-        for fault in Fault::ALL {
+        for fault in AnyFault::all() {
             let times = self.next_acks(fault);
             let Some(most) = times.last() else { continue };
             let median = times[times.len() / 2];
             say(format_args!(
-                "{:<16} {:>4} rounds, next ack after {median:.2?}, at most {most:.2?}",
+                "{:<18} {:>4} rounds, next ack after {median:.2?}, at most {most:.2?}",
                 fault.name(),
                 times.len()
             ))?;
         }
-        if self.arguments.has_limit() && self.next_acks(Fault::KillLeader).is_empty() {
+        if self.arguments.has_limit() && self.next_acks(KILL_LEADER).is_empty() {
             say("no round of kill_leader has passed, so the limits for the next ack were not checked")?;
         }
         if let Some((round, trouble)) = &self.failed {
@@ -327,13 +358,14 @@ impl TortureResult<'_> {
     }
 
     /// The command that repeats a round. Its draws depend on the number of nodes and on the kinds of fault, too.
-    fn replay(&self, round: &Round) -> String {
-        let Arguments { seed, nodes, base_port, faults, clean, overrides, .. } = self.arguments;
+    fn replay(&self, round: &AnyRound) -> String {
+        let Arguments { seed, nodes, base_port, faults, dynamic, clean, overrides, .. } = self.arguments;
         let (program, first) = (show::program(), round.number);
         let mut line = format!(
             "{program} torture --seed {seed} --first {first} --rounds 1 --nodes {nodes} --base-port {base_port}"
         );
         line.extend(faults.iter().map(|fault| format!(" --fault {}", fault.name())));
+        line.extend(dynamic.then_some(" --dynamic"));
         line.extend(clean.then_some(" --clean"));
         let pairs = overrides.iter().map(|(key, value)| plain::word(format!("{key}={value}")));
         line.extend(pairs.map(|pair| format!(" --override {pair}")));
@@ -341,7 +373,7 @@ impl TortureResult<'_> {
     }
 
     fn output(&self, exit: Exit) -> TortureOutput {
-        let waits = |fault: Fault| {
+        let waits = |fault: AnyFault| {
             let times = self.next_acks(fault);
             let wait = WaitAfterFault {
                 next_ack_max_ms: millis(*times.last()?),
@@ -350,13 +382,14 @@ impl TortureResult<'_> {
             };
             Some((fault.name().to_owned(), wait))
         };
-        let failure = |(round, why): &(Round, RoundError)| FailedRound { round: written(round), why: why.to_string() };
+        let failure =
+            |(round, why): &(AnyRound, RoundError)| FailedRound { round: written(round), why: why.to_string() };
         let failed = usize::from(self.failed.is_some());
         TortureOutput {
             each: self.rounds.iter().map(written).collect(),
             failed,
             failure: self.failed.as_ref().map(failure),
-            faults: Fault::ALL.into_iter().filter_map(waits).collect(),
+            faults: AnyFault::all().filter_map(waits).collect(),
             nodes: self.arguments.nodes,
             passed: self.rounds.len(),
             records_acked: self.rounds.iter().map(|round| round.records[0]).sum(),
@@ -368,11 +401,11 @@ impl TortureResult<'_> {
     }
 }
 
-fn line(round: &Round) -> String {
+fn line(round: &AnyRound) -> String {
     let [acked, failed, open] = round.records;
     let unsure = if failed + open > 0 { format!(", {failed} refused, {open} unknown") } else { String::new() };
     format!(
-        "round {:>3}  {:<16} n{} after {:>4} ms  {} clients, {:>5}/s of {:>4} B, {:<13}  next ack {:>8.2?}  {acked} acked{unsure}, log ends at {}",
+        "round {:>3}  {:<18} n{} after {:>4} ms  {} clients, {:>5}/s of {:>4} B, {:<13}  next ack {:>8.2?}  {acked} acked{unsure}, log ends at {}",
         round.number,
         round.fault.name(),
         round.victim,
@@ -386,7 +419,7 @@ fn line(round: &Round) -> String {
     )
 }
 
-fn written(round: &Round) -> TortureRound {
+fn written(round: &AnyRound) -> TortureRound {
     let [acked, refused, unknown] = round.records;
     TortureRound {
         acked,
@@ -416,9 +449,9 @@ fn promise(promise: DeliveryGuarantee) -> &'static str {
     }
 }
 
-fn parse_fault(text: &str) -> Result<Fault, String> {
-    let names = || Fault::ALL.map(Fault::name).join(", ");
-    Fault::parse(text).ok_or_else(|| format!("expected one of {}", names()))
+fn parse_fault(text: &str) -> Result<AnyFault, String> {
+    let names = || AnyFault::all().map(AnyFault::name).collect::<Vec<_>>().join(", ");
+    AnyFault::parse(text).ok_or_else(|| format!("expected one of {}", names()))
 }
 
 fn parse_time(text: &str) -> Result<Duration, String> {

@@ -59,12 +59,19 @@ pub const STORAGE: &str = "\
 Examples:
   kraftbed storage random-uuid
   kraftbed storage format -t CLUSTER-ID -c node1.properties
+  kraftbed storage format -t CLUSTER-ID -c controller1.properties --standalone
   kraftbed storage info -c node1.properties";
 
 pub const QUORUM: &str = "\
 Examples:
   kraftbed quorum start                    three nodes on this machine, until Ctrl-C
-  kraftbed quorum --bootstrap-server localhost:9092 describe --status";
+  kraftbed quorum --bootstrap-server localhost:9092 describe --status
+  kraftbed quorum --bootstrap-server localhost:9092 --command-config controller2.properties add-controller
+  kraftbed quorum --bootstrap-server localhost:9092 remove-controller --controller-id 2";
+
+pub(crate) const FEATURES: &str = "\
+Example:
+  kraftbed features --bootstrap-server localhost:9092 upgrade --feature kraft.version=1";
 
 pub const DUMP_LOG: &str = "\
 Example:
@@ -79,6 +86,7 @@ Examples:
   kraftbed torture --rounds 20 --seed 1    every kind of fault in turn
   kraftbed torture --fault wipe --rounds 100
   kraftbed torture --clean --rounds 50     with snapshots that replace old records
+  kraftbed torture --dynamic --nodes 5     with voters that are removed, replaced and added
 
 Exit codes: 0 passed; 1 safety violated; 5 no progress; 7 too slow, or too much memory.";
 

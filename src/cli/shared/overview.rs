@@ -32,6 +32,6 @@ const GROUPS: &[(&str, &[&str])] = &[
     ("Read results", &["report", "shrink", "export", "merge"]),
     ("Test another Raft core", &["core"]),
     ("Check recorded histories", &["check"]),
-    ("Run a real quorum", &["quorum", "serve", "storage", "dump-log"]),
+    ("Run a real quorum", &["quorum", "serve", "storage", "features", "dump-log"]),
     ("Load and test a real quorum", &["producer-perf-test", "verifiable-producer", "bench", "torture"]),
 ];

@@ -79,3 +79,64 @@ impl Fault {
         }
     }
 }
+
+/// A fault of a dynamic quorum. After it all nodes are voters again.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum VoterFault {
+    /// The leader is removed from the voters, and added again.
+    RemoveLeader,
+    /// A node is killed, and starts with an empty disk. Its old key is removed, and its new one added.
+    ReplaceDisk,
+    /// All voters but one are removed, some lose their disks, and all are added again.
+    ShrinkAndGrow,
+    /// The leader is killed while it removes a voter, and again while it adds that voter.
+    KillDuringChange,
+}
+
+/// Any fault. [`Fault`] is released, and gets no further variant.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum AnyFault {
+    Basic(Fault),
+    Voters(VoterFault),
+}
+
+impl AnyFault {
+    /// The basic faults come first.
+    pub fn all() -> impl Iterator<Item = AnyFault> {
+        use VoterFault::{KillDuringChange, RemoveLeader, ReplaceDisk, ShrinkAndGrow};
+        let voters = [RemoveLeader, ReplaceDisk, ShrinkAndGrow, KillDuringChange];
+        Fault::ALL.map(AnyFault::Basic).into_iter().chain(voters.map(AnyFault::Voters))
+    }
+
+    /// As [`Fault::parse`].
+    pub fn parse(name: &str) -> Option<AnyFault> {
+        Fault::parse(name).map(AnyFault::Basic).or_else(|| AnyFault::all().find(|fault| fault.name() == name))
+    }
+
+    /// As [`Fault::name`].
+    pub fn name(self) -> &'static str {
+        match self {
+            AnyFault::Basic(fault) => fault.name(),
+            AnyFault::Voters(VoterFault::RemoveLeader) => "remove_leader",
+            AnyFault::Voters(VoterFault::ReplaceDisk) => "replace_disk",
+            AnyFault::Voters(VoterFault::ShrinkAndGrow) => "shrink_and_grow",
+            AnyFault::Voters(VoterFault::KillDuringChange) => "kill_during_change",
+        }
+    }
+
+    /// As [`Fault::weight`]. Half of the rounds of a dynamic quorum change its voters.
+    pub fn weight(self) -> u64 {
+        match self {
+            AnyFault::Basic(fault) => fault.weight(),
+            AnyFault::Voters(_) => 6,
+        }
+    }
+
+    /// The fault that stands in for this one in a `Round`. It needs as many nodes.
+    pub fn basic(self) -> Fault {
+        match self {
+            AnyFault::Basic(fault) => fault,
+            AnyFault::Voters(_) => Fault::Wipe,
+        }
+    }
+}

@@ -1,22 +1,26 @@
 //! One round: load, fault, recovery, quiet, comparison.
 //!
 //! **Invariants**
-//! - a round begins and ends with all nodes running and caught up;
+//! - a round begins and ends with all nodes running, caught up, and voters;
 //! - a node is wiped only with three nodes or more, and the next one only when it has all records again and votes.
 
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "a real quorum takes real time")]
 
+mod voters;
+
 use std::fs;
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
+use std::ops::Deref;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use crate::client::producer::{Idempotence, Settings};
 use crate::client::quorum_info::QuorumInfo;
 use crate::ids::Offset;
-use crate::lab::members::{ExitedNode, Members, Plan, Signal, system};
+use crate::lab::members::{ExitedNode, Members, Plan, QuorumKind, Signal, system};
 use crate::lab::relay::Relay;
+use crate::lab::torture::fault::{AnyFault, VoterFault};
 use crate::lab::torture::load::{self, Load, LoadResult, Window};
 use crate::lab::torture::strangers::Strangers;
 use crate::lab::torture::witness::{Replay, Witness};
@@ -35,6 +39,9 @@ use crate::server::snapshot_monitor::INSTALLED;
 #[derive(Debug)]
 pub struct Torture {
     options: Options,
+    kind: QuorumKind,
+    /// The faults to draw from, in place of those in `options`.
+    faults: Vec<AnyFault>,
     members: Members,
     /// One in front of each node, in their order. Clients connect only to these.
     relays: Vec<Relay>,
@@ -77,10 +84,31 @@ pub struct Round {
     pub end: Offset,
 }
 
+/// A round with any fault.
+#[derive(Clone, Debug)]
+pub(crate) struct AnyRound {
+    pub fault: AnyFault,
+    round: Round,
+}
+
+impl Deref for AnyRound {
+    type Target = Round;
+
+    fn deref(&self) -> &Round {
+        &self.round
+    }
+}
+
 impl Torture {
     /// Starts the quorum.
     pub fn start(options: Options) -> Result<Torture, RoundError> {
-        assert!(!options.faults.is_empty(), "nothing would be done");
+        let faults = options.faults.iter().copied().map(AnyFault::Basic).collect();
+        Torture::start_as(options, QuorumKind::Static, faults)
+    }
+
+    /// Starts a quorum of this kind, for these faults.
+    pub(crate) fn start_as(options: Options, kind: QuorumKind, faults: Vec<AnyFault>) -> Result<Torture, RoundError> {
+        assert!(!faults.is_empty(), "nothing would be done");
         let refused = |source: io::Error| system("make a relay", source);
         let mut relays = Vec::new();
         for node in 0..options.nodes {
@@ -95,7 +123,7 @@ impl Torture {
             directory: options.directory.clone(),
             overrides: options.overrides.clone(),
         };
-        let mut members = Members::prepare(plan)?;
+        let mut members = Members::prepare_as(plan, kind)?;
         for node in members.plan().ids() {
             members.launch(node)?;
         }
@@ -106,7 +134,7 @@ impl Torture {
             node: read.config.node,
             retention_bytes: read.snapshots.retention_bytes.unwrap_or(u64::MAX),
         });
-        Ok(Torture { options, members, relays, cleaning })
+        Ok(Torture { options, kind, faults, members, relays, cleaning })
     }
 
     /// How many snapshots the nodes have installed so far, according to their logs; `None` if they do not clean.
@@ -122,18 +150,24 @@ impl Torture {
     }
 
     /// Runs round `number`. `tell` gets its draws before the load begins.
-    pub fn round(&mut self, number: u64, tell: impl FnMut(&Round)) -> Result<Round, RoundError> {
+    pub fn round(&mut self, number: u64, mut tell: impl FnMut(&Round)) -> Result<Round, RoundError> {
+        self.any_round(number, |drawn| tell(drawn)).map(|done| done.round)
+    }
+
+    /// As [`Torture::round`], with any fault.
+    pub(crate) fn any_round(&mut self, number: u64, tell: impl FnMut(&AnyRound)) -> Result<AnyRound, RoundError> {
         self.make_round(number, tell).map_err(|error| match error {
             // Without the nodes that have ended, there may be no progress.
-            RoundError::NoAck { .. } => self.dead_node().unwrap_or(error),
+            RoundError::NoAck { .. } | RoundError::NoQuiet { .. } => self.dead_node().unwrap_or(error),
             error => error,
         })
     }
 
-    fn make_round(&mut self, number: u64, mut tell: impl FnMut(&Round)) -> Result<Round, RoundError> {
+    fn make_round(&mut self, number: u64, mut tell: impl FnMut(&AnyRound)) -> Result<AnyRound, RoundError> {
         let quiet = self.await_quiet()?;
-        let mut round = self.draw(number, quiet.leader);
-        tell(&round);
+        let drawn = self.draw(number, quiet.leader);
+        tell(&drawn);
+        let AnyRound { fault, mut round } = drawn;
         let settings = self.settings(&round);
         let from = Offset(quiet.high_watermark as u64);
         let mut prng = Prng::new(self.options.seed, number << 1 | 1);
@@ -148,7 +182,13 @@ impl Torture {
         let load = Load::start_within(plan, window).map_err(|source| system("start the load", source))?;
         load.next_ack(load.now(), ACK_WITHIN).ok_or(RoundError::NoAck { within: ACK_WITHIN })?;
         sleep(round.after);
-        round.next_ack = self.inject(&round, &load, &mut prng)?;
+        round.next_ack = match (fault, self.kind) {
+            (AnyFault::Voters(fault), _) => self.change_voters(fault, round.victim, &load, &mut prng)?,
+            (AnyFault::Basic(Fault::Wipe), QuorumKind::Dynamic) => {
+                self.change_voters(VoterFault::ReplaceDisk, round.victim, &load, &mut prng)?
+            }
+            (AnyFault::Basic(_), _) => self.inject(&round, &load, &mut prng)?,
+        };
         sleep(Duration::from_millis(prng.range(100..600)));
         let told = load.finish().map_err(|source| system("run the load", source))?;
         round.records = [told.acked, told.failed, told.open];
@@ -159,7 +199,7 @@ impl Torture {
             Some(witness) => self.compare_cleaned(&round, told, witness)?,
             None => self.compare(&round, &settings, told, from)?,
         }
-        Ok(round)
+        Ok(AnyRound { fault, round })
     }
 
     /// If the nodes clean their logs, starts a consumer where the last one has ended. The load may be a quarter of the retention
@@ -174,9 +214,9 @@ impl Torture {
         Ok(Some((witness, window)))
     }
 
-    fn draw(&self, number: u64, leader: i32) -> Round {
+    fn draw(&self, number: u64, leader: i32) -> AnyRound {
         let mut prng = Prng::new(self.options.seed, number << 1);
-        let faults = &self.options.faults;
+        let faults = &self.faults;
         let mut ticket = prng.below(faults.iter().map(|fault| fault.weight()).sum());
         let drawn = faults.iter().find(|fault| match ticket.checked_sub(fault.weight()) {
             Some(rest) => {
@@ -189,13 +229,15 @@ impl Torture {
         let leads = |node: u16| i32::from(node) == leader;
         let followers: Vec<u16> = self.members.plan().ids().filter(|&node| !leads(node)).collect();
         let victim = match fault {
-            Fault::KillFollower => *prng.pick(&followers),
-            Fault::Wipe => prng.range(1..u64::from(self.options.nodes) + 1) as u16,
+            AnyFault::Basic(Fault::KillFollower) => *prng.pick(&followers),
+            _ if fault.basic() == Fault::Wipe && fault != AnyFault::Voters(VoterFault::RemoveLeader) => {
+                prng.range(1..u64::from(self.options.nodes) + 1) as u16
+            }
             _ => u16::try_from(leader).expect("invariant: ids of nodes are small"),
         };
         let mut round = Round {
             number,
-            fault,
+            fault: fault.basic(),
             victim,
             after: Duration::from_millis(prng.range(50..1500)),
             promise: if prng.chance(2, 3) { DeliveryGuarantee::ExactlyOnce } else { DeliveryGuarantee::AtLeastOnce },
@@ -209,7 +251,7 @@ impl Torture {
         if self.cleaning.is_some() {
             round.rate = round.rate.max((CLEANED_BYTES_PER_SECOND / round.value_bytes as u64).min(20_000));
         }
-        round
+        AnyRound { fault, round }
     }
 
     fn settings(&self, round: &Round) -> Settings {

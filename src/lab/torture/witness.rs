@@ -135,7 +135,7 @@ impl Replay {
         if start > Offset::ZERO && snapshots.iter().all(|(id, _)| id.end < start) {
             return Ok(Err(format!("the log begins at {start}, and no snapshot covers the records before it")));
         }
-        for (id, bytes) in snapshots.iter().filter(|(id, _)| (start..=end).contains(&id.end)) {
+        for (id, bytes) in snapshots.iter().filter(|(id, _)| id.end > Offset::ZERO && (start..=end).contains(&id.end)) {
             let mut state = AppliedState::new(node.machine, node.raft.producers_max, node.raft.quirks);
             let what = match Snapshot::parse(*id, bytes) {
                 Ok(snapshot) => {

@@ -62,6 +62,7 @@ const KEYS: &[&str] = &[
     "connections.max.idle.ms",
     "control.plane.listener.name",
     "controller.listener.names",
+    "controller.quorum.auto.join.enable",
     "controller.quorum.bootstrap.servers",
     "controller.quorum.election.backoff.max.ms",
     "controller.quorum.election.timeout.ms",

@@ -81,7 +81,7 @@ impl Settings<'_> {
     }
 
     /// The names in `controller.listener.names`, in upper case like the names of listeners.
-    fn controller_listener_names(&self) -> Vec<String> {
+    pub(super) fn controller_listener_names(&self) -> Vec<String> {
         let names = self.given("controller.listener.names").map_or("", |names| &names.value);
         items(names).map(str::to_ascii_uppercase).collect()
     }
@@ -198,7 +198,7 @@ fn protocols(property: &Property) -> Result<Vec<(String, String)>, SettingsError
 }
 
 /// Parses `NAME://host:port,…`.
-fn listeners(property: &Property) -> Result<Vec<Listener>, SettingsError> {
+pub(super) fn listeners(property: &Property) -> Result<Vec<Listener>, SettingsError> {
     let listener = |item: &str| {
         let expected = || wrong(property, format!("expected NAME://host:port, found {item:?}"));
         let (name, at) = item.split_once("://").ok_or_else(expected)?;

@@ -1,17 +1,18 @@
-//! The quorum of a properties file: the voters, and the bootstrap servers of a node that does not vote.
+//! The quorum of a properties file: a static list of voters, or the bootstrap servers.
 
 use crate::ids::{Endpoint, Listener, ReplicaId, ReplicaKey};
 use crate::node::settings::listeners::{Listening, is_everywhere};
 use crate::node::settings::properties::Property;
 use crate::node::settings::roles::Roles;
-use crate::node::settings::{Settings, SettingsError, endpoint, items, missing, replica_id, wrong};
+use crate::node::settings::{Settings, SettingsError, VoterSource, endpoint, items, missing, replica_id, wrong};
 use crate::raft::{Voter, VoterSet};
 
 /// The voters, and the servers to ask for the leader.
 pub(super) struct Quorum {
     pub(super) members: Vec<(ReplicaId, Endpoint)>,
-    /// `controller.quorum.bootstrap.servers` of a node that does not vote.
+    /// Empty if there are members.
     pub(super) bootstrap: Vec<Endpoint>,
+    pub(super) source: VoterSource,
 }
 
 impl Settings<'_> {
@@ -23,10 +24,9 @@ impl Settings<'_> {
         own: &Listening,
         warnings: &mut Vec<String>,
     ) -> Result<Quorum, SettingsError> {
-        let servers = self.given("controller.quorum.bootstrap.servers");
+        let servers = self.given(BOOTSTRAP_SERVERS);
         let named = self.one_of(&["controller.quorum.voters", "quorum.voters"])?;
         let named = named.filter(|named| !named.value.trim().is_empty());
-        let alone = || vec![(id, own.advertised[0].endpoint.clone())];
         let members = match (named, servers) {
             (Some(named), servers) => {
                 // Kafka accepts a file with both keys. It is common in clusters that will move to dynamic voters.
@@ -38,47 +38,17 @@ impl Settings<'_> {
                 check_role(named, id, roles, &members)?;
                 members
             }
-            (None, Some(servers)) => return self.bootstrapped(servers, roles, own, alone(), warnings),
+            (None, Some(servers)) => return Quorum::bootstrapped(servers, id, roles, own),
             (None, None) => match self.paired_voters()? {
                 Some(members) => members,
                 None if roles == Roles::Unsaid => {
                     warnings.push(format!("no voters are named, so node {id} is the only one"));
-                    alone()
+                    return Ok(Quorum::alone(id, own));
                 }
                 None => return Err(missing("controller.quorum.voters (or controller.quorum.bootstrap.servers)")),
             },
         };
-        Ok(Quorum { members, bootstrap: Vec::new() })
-    }
-
-    /// `controller.quorum.bootstrap.servers` contains the addresses of controllers, but not the voters' ids. That is
-    /// enough for a node that does not vote. It is also enough for a controller that is the only server in the list: it
-    /// becomes the only voter, as after Kafka's `kafka-storage format --standalone`.
-    fn bootstrapped(
-        &self,
-        property: &Property,
-        roles: Roles,
-        own: &Listening,
-        alone: Vec<(ReplicaId, Endpoint)>,
-        warnings: &mut Vec<String>,
-    ) -> Result<Quorum, SettingsError> {
-        let servers = items(&property.value).map(|item| endpoint(property, item)).collect::<Result<Vec<_>, _>>()?;
-        if roles == Roles::Broker {
-            return Ok(Quorum { members: Vec::new(), bootstrap: servers });
-        }
-        match &servers[..] {
-            [only] if own.is_at(only) => {
-                let id = alone[0].0;
-                warnings
-                    .push(format!("controller.quorum.bootstrap.servers names only node {id}, so it is the only voter"));
-                Ok(Quorum { members: alone, bootstrap: Vec::new() })
-            }
-            _ => {
-                let reason = "a controller cannot find the other voters by address: list them in \
-                              controller.quorum.voters, as id@host:port";
-                Err(wrong(property, reason.into()))
-            }
-        }
+        Ok(Quorum { members, bootstrap: Vec::new(), source: VoterSource::List })
     }
 
     /// `quorum.bootstrap.voters=1,2,3` contains ids and `quorum.bootstrap.servers` endpoints. They are paired by
@@ -104,6 +74,29 @@ impl Settings<'_> {
     }
 }
 
+impl Quorum {
+    /// Bootstrap servers have no ids, so the voters are those of the log. A controller that is the only server in the list, as in
+    /// Kafka's sample files, needs no `storage format --standalone`.
+    fn bootstrapped(
+        property: &Property,
+        id: ReplicaId,
+        roles: Roles,
+        own: &Listening,
+    ) -> Result<Quorum, SettingsError> {
+        let servers = items(&property.value).map(|item| endpoint(property, item)).collect::<Result<Vec<_>, _>>()?;
+        match &servers[..] {
+            [] if roles != Roles::Broker => Err(wrong(property, "expected host:port, found nothing".into())),
+            [only] if roles != Roles::Broker && own.is_at(only) => Ok(Quorum::alone(id, own)),
+            _ => Ok(Quorum { members: Vec::new(), bootstrap: servers, source: VoterSource::Log }),
+        }
+    }
+
+    fn alone(id: ReplicaId, own: &Listening) -> Quorum {
+        let members = vec![(id, own.advertised[0].endpoint.clone())];
+        Quorum { members, bootstrap: Vec::new(), source: VoterSource::Alone }
+    }
+}
+
 impl Listening {
     /// Whether this address certainly belongs to the first listener: it is the advertised or the bound address, or a
     /// loopback address with the port that the listener has bound on all interfaces.
@@ -118,7 +111,7 @@ impl Listening {
     /// Warns if the other nodes would look for this node at an address that it does not advertise.
     pub(super) fn set_address(&mut self, id: ReplicaId, roles: Roles, quorum: &Quorum, warnings: &mut Vec<String>) {
         let Some((_, listed)) = quorum.members.iter().find(|(member, _)| *member == id) else {
-            if roles != Roles::Broker {
+            if roles != Roles::Broker && quorum.source == VoterSource::List {
                 warnings.push(format!("node {id} is not a voter, so it is an observer"));
             }
             return;
@@ -203,3 +196,5 @@ fn distinct(property: &Property, members: &[(ReplicaId, Endpoint)]) -> Result<()
         Some(((one, _), (other, at))) => Err(wrong(property, format!("voters {one} and {other} are both at {at}"))),
     }
 }
+
+pub(super) const BOOTSTRAP_SERVERS: &str = "controller.quorum.bootstrap.servers";

@@ -3,41 +3,10 @@
 use std::time::Duration;
 
 use crate::log::{Cleanup, SnapshotSettings};
-use crate::node::settings::properties::Properties;
-use crate::node::settings::{RECORDS_BYTES_MAX, ServerConfig, Settings, SettingsError, wrong};
-
-/// A [`ServerConfig`], and the settings for which that released type has no fields.
-#[derive(Clone, Debug)]
-pub(crate) struct ServerSettings {
-    pub config: ServerConfig,
-    pub snapshots: SnapshotSettings,
-}
-
-impl ServerSettings {
-    /// Converts properties.
-    pub fn of(properties: &Properties) -> Result<ServerSettings, SettingsError> {
-        let (mut config, settings) = (ServerConfig::of(properties)?, Settings { properties });
-        let snapshots = settings.snapshots()?;
-        if snapshots.cleanup == Cleanup::Keep {
-            // Files from Kafka may have these keys, and must not cost their users any records.
-            for property in [RETENTION_BYTES, RETENTION_MS].into_iter().filter_map(|key| settings.given(key)) {
-                let (origin, key) = (property.origin, &property.key);
-                config.warnings.push(format!("{origin}: {key} has no effect without {CLEANUP}=delete"));
-            }
-        }
-        Ok(ServerSettings { config, snapshots })
-    }
-}
-
-impl From<ServerConfig> for ServerSettings {
-    /// With the defaults, which keep every record.
-    fn from(config: ServerConfig) -> ServerSettings {
-        ServerSettings { config, snapshots: SnapshotSettings::default() }
-    }
-}
+use crate::node::settings::{RECORDS_BYTES_MAX, Settings, SettingsError, wrong};
 
 impl Settings<'_> {
-    fn snapshots(&self) -> Result<SnapshotSettings, SettingsError> {
+    pub(super) fn snapshots(&self, warnings: &mut Vec<String>) -> Result<SnapshotSettings, SettingsError> {
         let mut settings = SnapshotSettings::default();
         if let Some(cleanup) = self.given(CLEANUP) {
             settings.cleanup = match cleanup.value.trim() {
@@ -60,6 +29,13 @@ impl Settings<'_> {
         }
         if let Some(millis) = self.limit(RETENTION_MS)? {
             settings.retention = millis.map(Duration::from_millis);
+        }
+        if settings.cleanup == Cleanup::Keep {
+            // Files from Kafka may have these keys, and must not cost their users any records.
+            for property in [RETENTION_BYTES, RETENTION_MS].into_iter().filter_map(|key| self.given(key)) {
+                let (origin, key) = (property.origin, &property.key);
+                warnings.push(format!("{origin}: {key} has no effect without {CLEANUP}=delete"));
+            }
         }
         Ok(settings)
     }

@@ -4,6 +4,9 @@
 //! it. If those nodes can never start again, the wait never ends. Then the operator may decide that the quorum goes on
 //! with the records that are left. The command changes the directory of a stopped node.
 //!
+//! **In a dynamic quorum, the node takes its recorded key back.** A node with a new disk has a new key, and only a leader can add
+//! that one to the voters. Without a majority of the recorded keys there is no leader.
+//!
 //! **Such a node waits longer before it campaigns.** Otherwise records can be lost needlessly: (1) The disks of nodes 1
 //! and 2 are lost, node 3 has every record; (2) the operator lets both vote, as their logs suggest; (3) node 1
 //! campaigns first, with an empty log, and node 2 votes for it; (4) node 3 follows, and truncates the only copy. So the
@@ -25,9 +28,9 @@ use std::io;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
-use crate::ids::{Epoch, ReplicaId};
+use crate::ids::{DirectoryId, Epoch, ReplicaId};
 use crate::log::file::Directory;
-use crate::log::{DiskOp, DiskSeq, FileName, FileOp, QuorumState};
+use crate::log::{DiskOp, DiskSeq, FileName, FileOp, Layout, MetaProperties, QuorumState};
 use crate::node::Node;
 use crate::node::settings::ServerSettings;
 use crate::plain;
@@ -35,7 +38,7 @@ use crate::raft::note::Note;
 use crate::server::clock::wall;
 use crate::server::console::{Console, Level, Log};
 use crate::server::data::files::DataDirectory;
-use crate::server::data::recover::recover;
+use crate::server::data::recover::{recorded_voters, recover};
 use crate::server::data::start::{StartError, check_owner, owner};
 use crate::server::data::storage::proof_of_use;
 use crate::server::run::{ServeError, read_properties};
@@ -65,55 +68,88 @@ pub enum Allowed {
 
 /// Lets the node of a properties file vote, if the user accepts that records may be lost.
 pub fn allow(file: &Path, overrides: &[(String, String)], consent: DataLossConsent) -> Result<Allowed, ServeError> {
-    let ServerSettings { mut config, snapshots } = read_properties(file, overrides)?;
-    let node = config.node.raft.id;
-    let root = Path::new(&config.log_dir);
+    allow_as(file, overrides, None, consent).map(|(allowed, _)| allowed)
+}
+
+/// As [`allow`]. `named` is the directory id by which the voters know the node; without it, that in the node's own files counts.
+/// Also returns that id if the directory has another one.
+pub(crate) fn allow_as(
+    file: &Path,
+    overrides: &[(String, String)],
+    named: Option<DirectoryId>,
+    consent: DataLossConsent,
+) -> Result<(Allowed, Option<DirectoryId>), ServeError> {
+    let mut read = read_properties(file, overrides)?;
+    let (node, root) = (read.config.node.raft.id, PathBuf::from(&read.config.log_dir));
     // A directory that this user may not read is reported when it is opened.
     if !root.join(FileName::MetaProperties.to_string()).try_exists().unwrap_or(true) {
         let why =
             format!("{} has no meta.properties: there is nothing to allow before the first start", root.display());
         return Err(ServeError::Configuration(why));
     }
-    let mut directory = DataDirectory::open(root).map_err(StartError::File)?;
-    let has = |files: &[(FileName, u64)], wanted| files.iter().any(|(file, _)| *file == wanted);
-    let files = directory.list().map_err(StartError::File)?;
-    let voters = &config.node.raft.voters;
-    let is_voter = voters.find(node).is_some();
-    // An observer in a later epoch than the voters would get no records.
-    if !is_voter || has(&files, FileName::QuorumState) && !has(&files, FileName::Recovering) {
-        return Ok(Allowed::Needless { node });
+    let mut directory = DataDirectory::open(&root).map_err(StartError::File)?;
+    let (files, meta) = (directory.list().map_err(StartError::File)?, owner(&directory).map_err(StartError::File)?);
+    let voters = recorded_voters(&read).unwrap_or_else(|| read.config.node.raft.voters.clone());
+    let (entry, can_vote) = (voters.find(node), read.membership.voters.can_vote);
+    if voters.is_empty() && named.is_none() && can_vote {
+        return Err(ServeError::Configuration(UNKNOWN_KEY.into()));
     }
-    let is_alone = voters.len() == 1;
-    if is_alone && proof_of_use(&files).is_none() {
-        return Ok(Allowed::New { node });
+    let recorded = named.or(entry.and_then(|voter| voter.key.directory));
+    let taken = recorded.filter(|id| meta.as_ref().is_some_and(|meta| meta.directory_id != *id));
+    let votes = taken.is_none() && has(&files, FileName::QuorumState) && !has(&files, FileName::Recovering);
+    // An observer in a later epoch than the voters would get no records.
+    if !can_vote || entry.is_none() && named.is_none() || votes {
+        return Ok((Allowed::Needless { node }, None));
+    }
+    if voters.len() == 1 && taken.is_none() && proof_of_use(&files).is_none() {
+        return Ok((Allowed::New { node }, None));
     }
     if consent == DataLossConsent::Missing {
-        return Ok(Allowed::Asked { node, command: format!("{} {ACCEPT}", command(file, overrides)) });
+        let named = named.map(|id| format!(" --replica-directory-id={id}")).unwrap_or_default();
+        return Ok((Allowed::Asked { node, command: format!("{}{named} {ACCEPT}", command(file, overrides)) }, taken));
     }
-    if let Some(meta) = owner(&directory).map_err(StartError::File)? {
-        if !config.names_cluster {
-            config.node.cluster_id = meta.cluster_id.clone();
+    if let Some(meta) = meta {
+        if !read.config.names_cluster {
+            read.config.node.cluster_id = meta.cluster_id.clone();
         }
-        check_owner(&config.node, None, &meta)?;
+        check_owner(&read.config.node, None, &meta)?;
     }
-    let console = Console::new(node, Log(Level::Warn));
-    let (recovered, _, mut layout) = recover(&config.node, config.segment_bytes, snapshots, &mut directory, &console)?;
+    rewrite(&read, &files, taken, &mut directory).map(|()| (Allowed::Done { node }, taken))
+}
+
+/// Makes the directory that of a voter, with the directory id `taken`.
+fn rewrite(
+    ServerSettings { config, snapshots, .. }: &ServerSettings,
+    files: &[(FileName, u64)],
+    taken: Option<DirectoryId>,
+    directory: &mut DataDirectory,
+) -> Result<(), ServeError> {
+    let console = Console::new(config.node.raft.id, Log(Level::Warn));
+    let (recovered, found, mut layout) = recover(&config.node, config.segment_bytes, *snapshots, directory, &console)?;
     // This file is durable first: a crash must not leave a node that may vote and campaigns without the longer wait.
-    fs::write(root.join(FILE), TEXT).map_err(ServeError::System)?;
+    fs::write(directory.root().join(FILE), TEXT).map_err(ServeError::System)?;
     directory.perform(&FileOp::SyncDirectory(Directory::Root)).map_err(StartError::File)?;
     let in_log = recovered.epochs.last().map(|entry| entry.epoch);
     // Without the file, recovery may have made a state, which has such an epoch already.
-    let in_file = recovered.quorum.filter(|_| has(&files, FileName::QuorumState)).map(|state| state.epoch);
+    let in_file = recovered.quorum.filter(|_| has(files, FileName::QuorumState)).map(|state| state.epoch);
     let known = in_log.max(recovered.recovering).max(in_file);
     // The node must also forget its leader. Otherwise it would campaign after the fetch timeout, which is as short as for others.
     let state = after_unknown_epochs(known.unwrap_or_default());
     let mut operations = Vec::new();
     layout.plan(DiskSeq(1), DiskOp::QuorumState(state), &mut operations);
     layout.plan(DiskSeq(2), DiskOp::Recovering(None), &mut operations);
-    for operation in &operations {
-        directory.perform(operation).map_err(StartError::File)?;
+    // The key comes last, so that it never has the earlier epoch.
+    if let Some(directory_id) = taken {
+        let mut formers = found.former_directories;
+        formers.retain(|former| *former != directory_id);
+        formers.insert(0, recovered.meta.directory_id);
+        operations.extend(Layout::replace_key(&MetaProperties { directory_id, ..recovered.meta }, &formers));
     }
-    Ok(Allowed::Done { node })
+    Ok(directory.perform_all(&operations).map_err(StartError::File)?)
+}
+
+fn has(files: &[(FileName, u64)], wanted: FileName) -> bool {
+    files.iter().any(|(file, _)| *file == wanted)
 }
 
 impl fmt::Display for Allowed {
@@ -195,6 +231,9 @@ pub(in crate::server) fn on_note(root: &Path, note: &Note, node: &Node) -> io::R
 
 const STAKES: &str = "If it votes now, the quorum goes on without the nodes that are down: acknowledged records that only they hold are \
     lost, even if those nodes come back later.";
+
+const UNKNOWN_KEY: &str = "The log directory names no voters, so give the directory id by which they know this node, with \
+    --replica-directory-id. `storage info` shows it on a voter that still has its disk. Nothing was changed.";
 
 /// Explains the large epoch of [`after_unknown_epochs`] to the operator.
 pub(in crate::server) const SKIPPED_EPOCHS: &str = "The node cannot know which epochs the quorum has used, and no epoch may be used twice. So it takes \

@@ -115,21 +115,7 @@ impl DataDirectory {
 
     /// Kafka's files in it and their lengths, in the order of their names; files that are not ours are passed over.
     pub fn list(&self) -> Result<Vec<(FileName, u64)>, FileError> {
-        let mut listing = Vec::new();
-        for below in ["", PARTITION_DIRECTORY] {
-            let directory = self.root.join(below);
-            let entries = fs::read_dir(&directory).map_err(|source| failed("list", &directory, source))?;
-            for entry in entries {
-                let entry = entry.map_err(|source| failed("list", &directory, source))?;
-                let relative = Path::new(below).join(entry.file_name());
-                let Some(name) = relative.to_str().and_then(FileName::parse) else { continue };
-                // The length of the file itself, also behind a symbolic link.
-                let length = fs::metadata(entry.path()).map_err(|source| failed("stat", &entry.path(), source))?.len();
-                listing.push((name, length));
-            }
-        }
-        listing.sort();
-        Ok(listing)
+        list_files(&self.root)
     }
 
     /// Reads a range; fewer bytes come back at the end of the file, `None` when there is no such file.
@@ -170,6 +156,11 @@ impl DataDirectory {
             }
             FileOp::Remove { file } => self.remove(*file),
         }
+    }
+
+    /// Carries out these operations in order.
+    pub(in crate::server) fn perform_all(&mut self, operations: &[FileOp]) -> Result<(), FileError> {
+        operations.iter().try_for_each(|operation| self.perform(operation))
     }
 
     /// How long each sync took since the last call.
@@ -298,6 +289,25 @@ pub fn read_range(root: &Path, range: FileRange) -> Result<Option<Bytes>, FileEr
         .map_err(|source| failed("read", &path, source))?;
     bytes.truncate(filled);
     Ok(Some(bytes.freeze()))
+}
+
+/// As [`DataDirectory::list`], without the lock.
+pub(in crate::server) fn list_files(root: &Path) -> Result<Vec<(FileName, u64)>, FileError> {
+    let mut listing = Vec::new();
+    for below in ["", PARTITION_DIRECTORY] {
+        let directory = root.join(below);
+        let entries = fs::read_dir(&directory).map_err(|source| failed("list", &directory, source))?;
+        for entry in entries {
+            let entry = entry.map_err(|source| failed("list", &directory, source))?;
+            let relative = Path::new(below).join(entry.file_name());
+            let Some(name) = relative.to_str().and_then(FileName::parse) else { continue };
+            // The length of the file itself, also behind a symbolic link.
+            let length = fs::metadata(entry.path()).map_err(|source| failed("stat", &entry.path(), source))?.len();
+            listing.push((name, length));
+        }
+    }
+    listing.sort();
+    Ok(listing)
 }
 
 /// Reads until the buffer is full or the file ends, and says how much came.

@@ -5,16 +5,20 @@
 //! | [`files`] | locks, lists and reads the directory, and carries out one file operation |
 //! | [`disk`] | carries out the operations of a running node in order, on its thread or on the disk thread |
 //! | [`start`] | formats an empty directory, checks that it belongs to the configuration, and recovers the node |
+//! | `voters` | compares the voters in the directory with the configured ones |
 //! | `recover` | carries out the reads and repairs of recovery |
 //! | `snapshots` | sets aside the files that recovery removes, and keeps our snapshots out of Kafka's directories |
 //! | [`storage`], [`release`] | `storage format` and `storage info`; the metadata versions and features that they accept |
+//! | `initial_voters` | the flags of `storage format` for dynamic quorums |
 //! | [`allow_vote`] | `storage allow-vote`: lets a node vote although the nodes that it waits for are lost |
 
 pub mod allow_vote;
 pub mod disk;
 pub mod files;
-mod recover;
+pub(crate) mod initial_voters;
+pub(crate) mod recover;
 pub mod release;
 mod snapshots;
 pub mod start;
 pub mod storage;
+pub(crate) mod voters;

@@ -1,6 +1,8 @@
 //! Drives the recovery of a real directory, for `serve` and `storage allow-vote`.
 
-use crate::ids::Offset;
+use std::path::Path;
+
+use crate::ids::{Offset, ReplicaKey};
 use crate::log::file::Directory;
 use crate::log::recovery::RecoveryOptions;
 use crate::log::{
@@ -8,9 +10,11 @@ use crate::log::{
 };
 use crate::node::Config;
 use crate::node::applied::AppliedState;
+use crate::node::settings::ServerSettings;
+use crate::raft::{VoterSet, voters_found};
 use crate::server::console::Console;
 use crate::server::data::allow_vote;
-use crate::server::data::files::DataDirectory;
+use crate::server::data::files::{DataDirectory, list_files, read_range};
 use crate::server::data::snapshots::{self, Keeps};
 use crate::server::data::start::StartError;
 
@@ -54,21 +58,12 @@ fn recover_once(
     directory: &mut DataDirectory,
     console: &Console,
 ) -> Result<(Recovered, FoundSnapshots, Layout), StartError> {
-    let is_only_voter = config.raft.voters.len() == 1 && config.raft.voters.find(config.raft.id).is_some();
-    let options = RecoveryOptions {
-        topic_id: config.topic_id,
-        tail_bytes_max: config.raft.log_tail_bytes_max,
-        producers_max: config.raft.producers_max,
-        segment_bytes,
-        preallocate_bytes: PREALLOCATE_BYTES,
-        is_only_voter,
-    };
     let files = directory.list()?;
     // Without a recovery point, the files are Kafka's.
     let has_cleaned =
         settings.cleanup == Cleanup::Delete && files.iter().any(|(file, _)| *file == FileName::RecoveryPoint);
     let keeps = if has_cleaned { Keeps::Damaged } else { Keeps::All };
-    let mut recovery = Recovery::with_snapshots(&files, options, settings);
+    let mut recovery = Recovery::with_snapshots(&files, options(config, segment_bytes), settings);
     let mut is_first = true;
     loop {
         match recovery.demand()? {
@@ -89,6 +84,9 @@ fn recover_once(
     }
     let has_lost_segments = recovery.discarded().iter().any(|gone| matches!(gone.file, FileName::Segment(_)));
     let (mut recovered, found, layout) = recovery.finish_with_snapshots();
+    let own = ReplicaKey { id: config.raft.id, directory: Some(recovered.meta.directory_id) };
+    let history = voters_found(&config.raft, &recovered, &found);
+    let is_only_voter = history.last().len() == 1 && history.last().contains(own);
     if is_only_voter && has_lost_segments && recovered.start == recovered.end {
         snapshots::warn_of_reuse(recovered.end, console);
     }
@@ -97,6 +95,34 @@ fn recover_once(
         recovered.quorum = recovered.epochs.last().map(|last| allow_vote::after_unknown_epochs(last.epoch));
     }
     Ok((recovered, found, layout))
+}
+
+/// The voters that the files of a directory name; `None` for a static quorum, and if the files cannot be read. Changes nothing.
+pub(crate) fn recorded_voters(ServerSettings { config, snapshots, .. }: &ServerSettings) -> Option<VoterSet> {
+    let root = Path::new(&config.log_dir);
+    let options = RecoveryOptions { is_only_voter: false, ..options(&config.node, config.segment_bytes) };
+    let mut recovery = Recovery::with_snapshots(&list_files(root).ok()?, options, *snapshots);
+    loop {
+        match recovery.demand().ok()? {
+            Demand::Read(range) => recovery.supply(read_range(root, range).ok()?.unwrap_or_default()),
+            Demand::File(_) => {}
+            Demand::Finished => break,
+        }
+    }
+    let (recovered, found, _) = recovery.finish_with_snapshots();
+    let history = voters_found(&config.node.raft, &recovered, &found);
+    (history.kraft_version() > 0).then(|| history.last().clone())
+}
+
+fn options(config: &Config, segment_bytes: u64) -> RecoveryOptions {
+    RecoveryOptions {
+        topic_id: config.topic_id,
+        tail_bytes_max: config.raft.log_tail_bytes_max,
+        producers_max: config.raft.producers_max,
+        segment_bytes,
+        preallocate_bytes: PREALLOCATE_BYTES,
+        is_only_voter: config.raft.voters.len() == 1 && config.raft.voters.find(config.raft.id).is_some(),
+    }
 }
 
 /// Space reserved ahead of the log's end, 16 MiB.

@@ -12,6 +12,8 @@ use std::fmt;
 pub struct Bootstrap {
     release: Release,
     levels: BTreeMap<&'static str, i16>,
+    /// The level of `kraft.version`, if one was asked for. It has no feature record.
+    kraft_version: Option<i16>,
 }
 
 impl Bootstrap {
@@ -42,12 +44,18 @@ impl Bootstrap {
             };
             levels.insert(name, level);
         }
-        Ok(Bootstrap { release, levels })
+        let kraft_version = levels.remove(KRAFT_VERSION).filter(|_| wanted.contains_key(KRAFT_VERSION));
+        Ok(Bootstrap { release, levels, kraft_version })
     }
 
     /// The full name of the metadata version, such as `4.0-IV3`.
     pub fn release(&self) -> &'static str {
         self.release.name()
+    }
+
+    /// The level of `kraft.version`, if one was asked for.
+    pub(crate) fn kraft_version(&self) -> Option<i16> {
+        self.kraft_version
     }
 }
 
@@ -63,7 +71,8 @@ impl fmt::Display for Bootstrap {
     }
 }
 
-fn name_and_level(feature: &str) -> Result<(&str, i16), String> {
+/// Parses the value of `--feature`.
+pub(crate) fn name_and_level(feature: &str) -> Result<(&str, i16), String> {
     let wrong = |why: &str| format!("Can't parse feature=level string {feature}: {why}");
     let (name, level) = feature.split_once('=').ok_or_else(|| wrong("equals sign not found."))?;
     let level = level.trim();
@@ -78,13 +87,8 @@ fn default_level(since: &[i16], release: Release) -> i16 {
 
 /// Refuses a level that the feature does not have, or that the metadata version does not allow.
 fn checked(name: &str, level: i16, since: &[i16], release: Release) -> Result<i16, String> {
-    if name == KRAFT_VERSION && level != 0 {
-        return Err(format!(
-            "Cannot set {name} to {level}: higher levels mean dynamic quorums, which are not supported. The voters \
-             are those of controller.quorum.voters."
-        ));
-    }
-    if !(0..=since.len() as i16).contains(&level) {
+    let level_max = if name == KRAFT_VERSION { 1 } else { since.len() as i16 };
+    if !(0..=level_max).contains(&level) {
         return Err(format!("No feature:{name} with feature level {level}"));
     }
     if name == ELIGIBLE_LEADERS && level > 0 && release.level < ELIGIBLE_LEADERS_NEED {
@@ -134,13 +138,13 @@ impl Release {
 }
 
 const METADATA_VERSION: &str = "metadata.version";
-const KRAFT_VERSION: &str = "kraft.version";
+pub(crate) const KRAFT_VERSION: &str = "kraft.version";
 const ELIGIBLE_LEADERS: &str = "eligible.leader.replicas.version";
 /// The metadata version that eligible leader replicas depend on: 4.0-IV1.
 const ELIGIBLE_LEADERS_NEED: i16 = 23;
 
 /// The features of Kafka 4.3, by name. For each level above 0, the metadata version from which it is the default:
-/// `kraft.version` has none, because it stays 0 in clusters whose configuration names the voters.
+/// `kraft.version` has none, because the other flags decide it.
 const FEATURES: [(&str, &[i16]); 6] = [
     (ELIGIBLE_LEADERS, &[26]),
     ("group.version", &[22]),
@@ -211,7 +215,7 @@ mod tests {
             ),
             (Some("4"), "group.version=1", "Unknown metadata.version '4'. "),
             (Some(""), "group.version=1", "Unknown metadata.version ''. "),
-            (None, "kraft.version=1", "Cannot set kraft.version to 1: "),
+            (None, "kraft.version=2", "No feature:kraft.version with feature level 2"),
             (
                 None,
                 "nonsense=1",

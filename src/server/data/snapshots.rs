@@ -4,13 +4,14 @@
 
 use std::fs;
 
-use crate::ids::{Epoch, Offset};
+use crate::ids::Offset;
 use crate::log::file::PARTITION_DIRECTORY;
-use crate::log::{Cleanup, Discarded, FileName, FileRange, FoundSnapshots, SnapshotId};
+use crate::log::{Cleanup, Discarded, FileRange, FoundSnapshots};
 use crate::record::Batches;
 use crate::server::clock::wall;
 use crate::server::console::{Console, Level};
 use crate::server::data::files::{DataDirectory, FileError, create_directory, failed, sync_directory};
+use crate::server::data::storage::BOOTSTRAP;
 
 /// Makes a node take no snapshot of Kafka's log. Kafka would load it in place of the records, and lose its metadata.
 pub(super) fn spare_kafkas(
@@ -29,8 +30,7 @@ pub(super) fn spare_kafkas(
 
 /// Kafka's tool writes the first metadata records to one of two files.
 fn was_formatted_by_kafka(directory: &DataDirectory) -> Result<bool, FileError> {
-    let file = FileName::Snapshot(SnapshotId { end: Offset::ZERO, epoch: Epoch::ZERO });
-    let bootstrap = directory.read(FileRange { file, at: 0, length: u64::MAX })?.unwrap_or_default();
+    let bootstrap = directory.read(FileRange { file: BOOTSTRAP, at: 0, length: u64::MAX })?.unwrap_or_default();
     let has_records = Batches::of(&bootstrap).map_while(Result::ok).any(|batch| !batch.is_control());
     Ok(has_records || directory.root().join("bootstrap.checkpoint").exists())
 }

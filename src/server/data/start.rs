@@ -1,6 +1,5 @@
 //! From a configuration and a data directory to a node: format when empty, check that the two belong together, and recover.
 
-use std::collections::BTreeSet;
 use std::fmt;
 use std::io;
 use std::net::IpAddr;
@@ -10,18 +9,19 @@ use std::time::Duration;
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId};
 use crate::log::checkpoint::{read_meta, read_recovery_point};
 use crate::log::{FileName, FileRange, Layout, MetaProperties, QuorumState, Recovered, RecoveryError};
-use crate::node::settings::{ServerConfig, ServerSettings};
+use crate::node::settings::{ServerConfig, ServerSettings, VoterSource};
 use crate::node::{Config, Node, Output};
 use crate::plant::Quirk;
 use crate::prng::Prng;
 use crate::raft::{Features, VoterSettings};
-use crate::record::{ControlRecord, VoterRecord};
+use crate::record::VoterRecord;
 use crate::server::clock::Clock;
 use crate::server::console::{Console, Level};
 use crate::server::data::allow_vote;
 use crate::server::data::files::{DataDirectory, FileError, has_log_besides};
+use crate::server::data::initial_voters::voter_record;
 use crate::server::data::recover::recover;
-use crate::server::data::snapshots;
+use crate::server::data::{snapshots, voters};
 use crate::server::entropy;
 use crate::server::net::addresses::host_name;
 
@@ -64,9 +64,9 @@ pub fn start(
     start_with(config.into(), directory_id, directory, console, clock, out)
 }
 
-/// As [`start`], with the settings of snapshots.
+/// As [`start`], with all settings.
 pub(in crate::server) fn start_with(
-    ServerSettings { mut config, snapshots }: ServerSettings,
+    ServerSettings { mut config, snapshots, membership }: ServerSettings,
     directory_id: Option<DirectoryId>,
     directory: &mut DataDirectory,
     console: &Console,
@@ -85,7 +85,10 @@ pub(in crate::server) fn start_with(
     }
     let id = directory_id.map_or_else(random_directory_id, Ok)?;
     if trace_of_use(directory)?.is_none() {
-        let meta = format(&config, id, directory)?;
+        // Kafka's test server formats by itself, too. A random id is a key that has never voted, but a static list has no keys.
+        let is_new = directory_id.is_none() && config.raft.voters.is_empty();
+        let (meta, format) = (meta_of(&config, id), if is_new { Layout::format_new_voter } else { Layout::format });
+        directory.perform_all(&format(&meta, config.topic_id))?;
         let (root, id) = (directory.root().display(), &meta.directory_id);
         console.log(
             Level::Info,
@@ -109,21 +112,8 @@ pub(in crate::server) fn start_with(
     let (recovered, mut found, mut layout) = recover(&config, segment_bytes, snapshots, directory, console)?;
     snapshots::spare_kafkas(&mut found, directory, console)?;
     record_loss(&recovered, &mut layout, directory)?;
-    let before = recovered.quorum.as_ref().map_or(&[][..], |file| &file.voters);
-    let now_voters: Vec<ReplicaId> = config.raft.voters.iter().map(|voter| voter.key.id).collect();
-    // An observer elects no leader, so it may start after any number of changes.
-    if config.raft.voters.find(config.raft.id).is_some() && changes(before, &now_voters) > 1 {
-        let (found, configured) = (named(before), named(&now_voters));
-        let file = directory.root().join(FileName::QuorumState.to_string());
-        return Err(StartError::OtherVoters { found, configured, file, is_alone: now_voters.len() == 1 });
-    }
-    if let Some(what) = other_voters(before, &now_voters) {
-        console.log(Level::Warn, "RaftManager", what);
-    }
+    voters::check(&mut config.raft, &membership, (&recovered, &found), directory.root(), console)?;
     report(&recovered, &files, directory, console);
-    if let Some(what) = voters_in_log(&recovered, &config) {
-        console.log(Level::Warn, "RaftManager", what);
-    }
     let mut prng = entropy::prng().map_err(StartError::Randomness)?;
     config.raft.fetch_timeout = staggered(config.raft.fetch_timeout, &mut prng);
     // The node's thread itself reads the files. If it read for several clients in a row, followers would wait too long, and
@@ -133,8 +123,9 @@ pub(in crate::server) fn start_with(
     if allow_vote::was_allowed(directory.root()) {
         config.raft.election_timeout = config.raft.election_timeout.saturating_mul(allow_vote::TIMEOUT_FACTOR);
     }
+    let features =
+        Features { found, voters: VoterSettings { is_key_pinned: directory_id.is_some(), ..membership.voters } };
     // Reading the log may take minutes. They must not count for the timers: the node would campaign at once.
-    let features = Features { found, voters: VoterSettings::default() };
     Ok(Node::start(config, recovered, features, layout, prng, clock.now(), out))
 }
 
@@ -152,11 +143,11 @@ fn explain_epoch(files: &[(FileName, u64)], recovered: &Recovered, console: &Con
 /// at each start.
 fn record_loss(recovered: &Recovered, layout: &mut Layout, directory: &mut DataDirectory) -> Result<(), FileError> {
     let operations = recovered.recovering.map_or_else(Vec::new, |above| layout.record_loss(above));
-    operations.iter().try_for_each(|operation| directory.perform(operation))
+    directory.perform_all(&operations)
 }
 
 /// Listeners without a host are advertised under the name of this machine, as Kafka does.
-fn name_host(config: &mut ServerConfig, console: &Console) {
+pub(super) fn name_host(config: &mut ServerConfig, console: &Console) {
     if !config.needs_host_name() {
         return;
     }
@@ -198,19 +189,6 @@ fn staggered(timeout: Duration, prng: &mut Prng) -> Duration {
     timeout.saturating_add(Duration::from_nanos(prng.below(tenth.max(1))))
 }
 
-/// Makes an empty directory that of this node. (Kafka's test server formats by itself; so does this one.)
-pub(in crate::server) fn format(
-    config: &Config,
-    id: DirectoryId,
-    directory: &mut DataDirectory,
-) -> Result<MetaProperties, StartError> {
-    let meta = meta_of(config, id);
-    for operation in Layout::format(&meta, config.topic_id) {
-        directory.perform(&operation)?;
-    }
-    Ok(meta)
-}
-
 /// The hosts of the quorum.
 fn hosts(config: &Config) -> impl Iterator<Item = &str> {
     let voters = &config.raft.voters;
@@ -230,32 +208,6 @@ fn announce_reading(files: &[(FileName, u64)], console: &Console) {
     if bytes > 0 {
         console.log(Level::Info, "LogRecovery", format_args!("Recovering the log: {bytes} bytes"));
     }
-}
-
-/// How many voters were added or removed since the last start. After one change, each majority of the new voters shares a node with
-/// each majority of the old ones. After more, the new voters may elect a leader that lacks acknowledged records. (Kafka accepts no
-/// change at all: `QuorumState.initialize`.)
-fn changes(before: &[ReplicaId], now: &[ReplicaId]) -> usize {
-    let before: BTreeSet<ReplicaId> = before.iter().copied().collect();
-    let now: BTreeSet<ReplicaId> = now.iter().copied().collect();
-    if before.is_empty() || now.is_empty() { 0 } else { before.symmetric_difference(&now).count() }
-}
-
-/// The warning if the quorum has other voters than at the last start.
-fn other_voters(before: &[ReplicaId], now: &[ReplicaId]) -> Option<String> {
-    (changes(before, now) > 0).then(|| {
-        format!(
-            "The voters were {} when this node last wrote its quorum-state, and are {} now. Records can be lost unless all \
-             nodes start with the same voters, and one is added or removed at a time",
-            named(before),
-            named(now)
-        )
-    })
-}
-
-fn named(voters: &[ReplicaId]) -> String {
-    let voters: BTreeSet<ReplicaId> = voters.iter().copied().collect();
-    voters.iter().map(ReplicaId::to_string).collect::<Vec<_>>().join(", ")
 }
 
 /// The content of `meta.properties`; `None` if it cannot be read, which recovery reports.
@@ -283,30 +235,6 @@ pub(in crate::server) fn check_owner(
         return Err(StartError::OtherDirectory { found: meta.directory_id, configured });
     }
     Ok(())
-}
-
-/// The warning if the log names other voters than the configuration, or other addresses. Kafka's dynamic quorums write both into the
-/// log, and those count. A broker with bootstrap servers has no configured voters.
-fn voters_in_log(recovered: &Recovered, config: &Config) -> Option<String> {
-    let configured = &config.raft.voters;
-    if configured.is_empty() {
-        return None;
-    }
-    let voters = recovered.controls.iter().rev().find_map(|(_, control)| match control {
-        ControlRecord::Voters(voters) => Some(voters),
-        _ => None,
-    })?;
-    let at = |voter: &VoterRecord| voter.endpoints.first().map(|listener| listener.endpoint.clone());
-    let is_same = voters.len() == configured.len()
-        && voters.iter().all(|voter| configured.endpoint(voter.id) == at(voter).as_ref());
-    let named = voters.iter().filter_map(|voter| Some(format!("{}@{}", voter.id, at(voter)?)));
-    (!is_same).then(|| {
-        format!(
-            "The log comes from a dynamic quorum of Kafka, and names the voters itself: {}. This list counts instead of the \
-             configured one, so the nodes must listen at these addresses",
-            named.collect::<Vec<_>>().join(",")
-        )
-    })
 }
 
 fn report(recovered: &Recovered, files: &[(FileName, u64)], directory: &DataDirectory, console: &Console) {
@@ -338,7 +266,15 @@ fn report(recovered: &Recovered, files: &[(FileName, u64)], directory: &DataDire
 /// A file which shows that a node has run on a directory, or that the directory was formatted. Leftovers without data do not
 /// count: those of an interrupted formatting, and files that say that they hold nothing.
 pub(crate) fn trace_of_use(directory: &DataDirectory) -> Result<Option<FileName>, FileError> {
-    for (file, length) in directory.list()? {
+    trace_among(directory.list()?, directory)
+}
+
+/// As [`trace_of_use`], among these files of the directory.
+pub(super) fn trace_among(
+    files: Vec<(FileName, u64)>,
+    directory: &DataDirectory,
+) -> Result<Option<FileName>, FileError> {
+    for (file, length) in files {
         let text = || directory.read(FileRange { file, at: 0, length: META_BYTES_MAX }).map(Option::unwrap_or_default);
         let is_leftover = match file {
             FileName::Temporary(_) | FileName::PartitionMetadata | FileName::Index(_) | FileName::TimeIndex(_) => true,
@@ -359,20 +295,23 @@ pub(crate) fn trace_of_use(directory: &DataDirectory) -> Result<Option<FileName>
 }
 
 /// Formats the directories of a quorum that begins. If none of them was ever used, its voters are new, and need not hear
-/// all others before they vote; otherwise nothing is touched.
-pub(crate) fn begin_quorum(configs: &[ServerConfig]) -> Result<(), StartError> {
-    let directories = configs.iter().map(|config| DataDirectory::open(Path::new(&config.log_dir)));
+/// all others before they vote; otherwise nothing is touched. Nodes without a static list begin a dynamic quorum.
+pub(crate) fn begin_quorum(configs: &[ServerSettings]) -> Result<(), StartError> {
+    let directories = configs.iter().map(|read| DataDirectory::open(Path::new(&read.config.log_dir)));
     let mut directories = directories.collect::<Result<Vec<_>, _>>()?;
     for directory in &directories {
         if trace_of_use(directory)?.is_some() {
             return Ok(());
         }
     }
-    for (directory, config) in directories.iter_mut().zip(configs) {
-        let meta = meta_of(&config.node, random_directory_id()?);
-        for operation in Layout::format_new_voter(&meta, config.node.topic_id) {
-            directory.perform(&operation)?;
+    let voter = |read: &ServerSettings| Ok(voter_record(&read.config.node, random_directory_id()?));
+    let voters = configs.iter().map(voter).collect::<Result<Vec<VoterRecord>, StartError>>()?;
+    for ((directory, read), voter) in directories.iter_mut().zip(configs).zip(&voters) {
+        if read.membership.source != VoterSource::List {
+            directory.perform_all(&Layout::bootstrap(&voters))?;
         }
+        let node = &read.config.node;
+        directory.perform_all(&Layout::format_new_voter(&meta_of(node, voter.directory), node.topic_id))?;
     }
     Ok(())
 }
@@ -484,17 +423,6 @@ mod tests {
         drawn.dedup();
         assert_eq!(drawn.len(), 50);
         assert_eq!(staggered(Duration::ZERO, &mut Prng::new(1, 0)), Duration::ZERO);
-    }
-
-    #[test]
-    fn other_voters_than_before_are_named() {
-        let ids = |ids: &[u32]| ids.iter().copied().map(ReplicaId).collect::<Vec<_>>();
-        let told = other_voters(&ids(&[1, 2, 3]), &ids(&[1])).expect("a warning");
-        assert!(told.starts_with("The voters were 1, 2, 3 when this node"), "{told}");
-        assert_eq!(other_voters(&ids(&[3, 1, 2]), &ids(&[1, 2, 3])), None);
-        assert_eq!(other_voters(&[], &ids(&[1])), None, "a new voter's file names none");
-        assert_eq!(changes(&ids(&[1, 2, 3]), &ids(&[1, 2, 3, 4])), 1);
-        assert_eq!(changes(&ids(&[1, 2, 3]), &ids(&[1, 2, 4])), 2, "one is removed, and another one added");
     }
 
     #[test]

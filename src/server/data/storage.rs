@@ -13,14 +13,19 @@ use std::path::{Path, PathBuf};
 
 use crate::ids::ReplicaId;
 use crate::log::checkpoint::write_meta;
-use crate::log::{FileName, FileOp, Layout, MetaProperties};
+use crate::log::file::Directory;
+use crate::log::{FileName, FileOp, Layout, SnapshotId};
 use crate::node::Config;
-use crate::node::settings::ServerConfig;
 use crate::node::settings::properties::Properties;
+use crate::node::settings::{ServerConfig, ServerSettings, VoterSource};
 use crate::plain;
+use crate::server::console::{Console, Level, Log};
 use crate::server::data::files::{DataDirectory, FileError, format_without_log, has_log_besides};
+use crate::server::data::initial_voters::{Founding, InitialVoters};
+use crate::server::data::recover::recorded_voters;
 use crate::server::data::release::Bootstrap;
 use crate::server::data::start::{self, StartError};
+use crate::server::data::voters;
 use crate::server::run::{ServeError, read_properties};
 
 /// Why a directory is not formatted.
@@ -30,7 +35,7 @@ pub enum StorageError {
     Configuration(ServeError),
     /// The cluster id is blank, as from a shell variable that is not set.
     BlankClusterId,
-    /// The requested feature or version does not exist.
+    /// The requested feature or version does not exist, or the flags contradict the properties.
     Unsupported(String),
     /// The directory is formatted already, and that was not to be ignored.
     Formatted { directory: PathBuf },
@@ -67,7 +72,7 @@ impl fmt::Display for StorageError {
             StorageError::Used { directory, file } => write!(
                 f,
                 "The voter of {} is not new: {file} is there. If the directory is formatted, start the node; if not, format it \
-                 without --new-voter.",
+                 without --new-voter, --standalone and --initial-controllers.",
                 directory.display()
             ),
             StorageError::Read { file, why } => write!(f, "{}: {why}", file.display()),
@@ -120,24 +125,36 @@ fn configuration(
     file: &Path,
     overrides: &[(String, String)],
     warn: &dyn Fn(&str),
-) -> Result<ServerConfig, StorageError> {
-    let config = read_properties(file, overrides).map_err(StorageError::Configuration)?.config;
-    config.warnings.iter().for_each(|warning| warn(warning));
-    Ok(config)
+) -> Result<ServerSettings, StorageError> {
+    let read = read_properties(file, overrides).map_err(StorageError::Configuration)?;
+    read.config.warnings.iter().for_each(|warning| warn(warning));
+    Ok(read)
 }
 
 /// Formats the directories that a properties file names. The text is for stdout.
 pub fn format(file: &Path, wishes: &FormatOptions, warn: &dyn Fn(&str)) -> Result<String, StorageError> {
+    format_with(file, wishes, &InitialVoters::Unsaid, warn)
+}
+
+/// As [`format()`], with a flag for dynamic quorums.
+pub(crate) fn format_with(
+    file: &Path,
+    wishes: &FormatOptions,
+    initial: &InitialVoters,
+    warn: &dyn Fn(&str),
+) -> Result<String, StorageError> {
     let cluster_id = wishes.cluster_id.trim();
     if cluster_id.is_empty() {
         return Err(StorageError::BlankClusterId);
     }
     let overrides = [("cluster.id".to_owned(), cluster_id.to_owned())];
-    let config = configuration(file, &overrides, warn)?;
-    let (root, node) = (Path::new(&config.log_dir), &config.node);
-    if wishes.voter == Voter::New && node.raft.voters.find(node.raft.id).is_none() {
-        return Err(StorageError::NoVoter { node: node.raft.id });
+    let mut read = configuration(file, &overrides, warn)?;
+    if *initial == InitialVoters::Standalone {
+        let console = Console::new(read.config.node.raft.id, Log(Level::Warn));
+        start::name_host(&mut read.config, &console);
     }
+    let (founding, config) = (initial.founding(&read, wishes)?, read.config);
+    let (root, node) = (Path::new(&config.log_dir), &config.node);
     // Every directory is checked before the first one is written.
     let (mut lines, mut empty, mut formatted) = (Vec::new(), Vec::new(), Vec::new());
     for directory in directories(&config) {
@@ -164,7 +181,7 @@ pub fn format(file: &Path, wishes: &FormatOptions, warn: &dyn Fn(&str)) -> Resul
     }
     if !empty.is_empty() {
         lines.push(format!("Bootstrap metadata: {}", wishes.bootstrap));
-        lines.extend(format_empty(empty, &config, wishes)?);
+        lines.extend(format_empty(empty, &config, &founding, wishes)?);
     }
     Ok(lines.iter().map(plain::line).collect::<Vec<_>>().join("\n"))
 }
@@ -178,6 +195,7 @@ fn directories(config: &ServerConfig) -> BTreeSet<&Path> {
 fn format_empty(
     mut empty: Vec<&Path>,
     config: &ServerConfig,
+    founding: &Founding,
     wishes: &FormatOptions,
 ) -> Result<Vec<String>, StorageError> {
     let (root, release) = (Path::new(&config.log_dir), wishes.bootstrap.release());
@@ -185,11 +203,11 @@ fn format_empty(
     empty.sort_by_key(|directory| *directory != root);
     let mut lines = Vec::new();
     for directory in empty {
-        let meta = start::meta_of(&config.node, start::random_directory_id().map_err(StorageError::Start)?);
         let kind = if directory == root {
-            format_metadata_directory(config, &meta, wishes.voter)?;
-            "metadata"
+            format_metadata_directory(config, founding, wishes.voter)?;
+            founding.kind
         } else if read_meta(directory)?.is_none() {
+            let meta = start::meta_of(&config.node, start::random_directory_id().map_err(StorageError::Start)?);
             format_without_log(directory, &write_meta(&meta))?;
             "data"
         } else {
@@ -201,7 +219,7 @@ fn format_empty(
     Ok(lines)
 }
 
-fn format_metadata_directory(config: &ServerConfig, meta: &MetaProperties, voter: Voter) -> Result<(), StorageError> {
+fn format_metadata_directory(config: &ServerConfig, founding: &Founding, voter: Voter) -> Result<(), StorageError> {
     let mut directory = DataDirectory::open(Path::new(&config.log_dir))?;
     // With a log in two directories, the node would refuse to start with either.
     if let Some(found) = config.other_log_dirs.iter().find(|other| has_log_besides(&directory, Path::new(other))) {
@@ -210,19 +228,28 @@ fn format_metadata_directory(config: &ServerConfig, meta: &MetaProperties, voter
             configured: config.log_dir.clone(),
         }));
     }
-    let operations = match voter {
-        Voter::Unknown => Layout::format(meta, config.node.topic_id),
-        // Without its meta.properties, a directory may still hold votes, and those of a new voter would replace them.
-        Voter::New => match start::trace_of_use(&directory)? {
-            Some(file) => return Err(StorageError::Used { directory: directory.root().into(), file }),
-            None => Layout::format_new_voter(meta, config.node.topic_id),
-        },
-    };
-    Ok(perform(&mut directory, &operations)?)
-}
-
-fn perform(directory: &mut DataDirectory, operations: &[FileOp]) -> Result<(), FileError> {
-    operations.iter().try_for_each(|operation| directory.perform(operation))
+    let mut files = directory.list()?;
+    files.retain(|(file, _)| *file != BOOTSTRAP);
+    let (meta, topic) = (start::meta_of(&config.node, founding.directory), config.node.topic_id);
+    // Without its meta.properties, a directory may still hold votes, and those of a new voter would replace them.
+    if let Some(file) = start::trace_among(files, &directory)? {
+        if voter == Voter::New || !founding.voters.is_empty() {
+            return Err(StorageError::Used { directory: directory.root().into(), file });
+        }
+        return Ok(directory.perform_all(&Layout::format(&meta, topic))?);
+    }
+    // An interrupted formatting with other flags may have left these.
+    let mut operations = [BOOTSTRAP, FileName::QuorumState].map(|file| FileOp::Remove { file }).to_vec();
+    operations.push(FileOp::SyncDirectory(Directory::Partition));
+    if !founding.voters.is_empty() {
+        operations.extend(Layout::bootstrap(&founding.voters));
+    }
+    operations.extend(if founding.is_new {
+        Layout::format_new_voter(&meta, topic)
+    } else {
+        Layout::format(&meta, topic)
+    });
+    Ok(directory.perform_all(&operations)?)
 }
 
 fn check_owner(root: &Path, meta: &Properties, node: &Config) -> Result<(), StorageError> {
@@ -242,14 +269,14 @@ fn vouch(root: &Path) -> Result<String, StorageError> {
     if let Some(file) = proof_of_use(&directory.list()?) {
         return Err(StorageError::Used { directory: root.into(), file });
     }
-    perform(&mut directory, &Layout::vouch_for_new_voter())?;
+    directory.perform_all(&Layout::vouch_for_new_voter())?;
     Ok(format!("The voter of {} is declared new.", root.display()))
 }
 
 /// A file which shows that a node has run on the directory with these files and sizes.
 pub(in crate::server) fn proof_of_use(files: &[(FileName, u64)]) -> Option<FileName> {
     let is_proof = |(file, bytes): &&(FileName, u64)| match file {
-        FileName::QuorumState | FileName::Recovering | FileName::Snapshot(_) => true,
+        FileName::QuorumState | FileName::Recovering | FileName::Snapshot(_) => *file != BOOTSTRAP,
         FileName::Segment(_) => *bytes > 0,
         _ => false,
     };
@@ -269,9 +296,14 @@ pub struct Info {
 
 /// Looks at the directories that a properties file names. (Kafka: `StorageTool.infoCommand`.)
 pub fn info(file: &Path, warn: &dyn Fn(&str)) -> Result<Info, StorageError> {
-    let config = configuration(file, &[], warn)?;
+    info_with_voters(file, warn).map(|(info, _)| info)
+}
+
+/// The same, and the voters that the files name, if the properties have no static list.
+pub(crate) fn info_with_voters(file: &Path, warn: &dyn Fn(&str)) -> Result<(Info, Option<String>), StorageError> {
+    let read = configuration(file, &[], warn)?;
     let (mut info, mut first) = (Info::default(), None);
-    for root in directories(&config) {
+    for root in directories(&read.config) {
         if root.is_dir() {
             info.found.push(root.display().to_string());
         }
@@ -288,7 +320,8 @@ pub fn info(file: &Path, warn: &dyn Fn(&str)) -> Result<Info, StorageError> {
         let pairs = META_KEYS.iter().filter_map(|key| Some(format!("{key}={}", value(&meta, key)?)));
         info.metadata = Some(format!("{{{}}}", pairs.collect::<Vec<_>>().join(", ")));
     }
-    Ok(info)
+    let recorded = (read.membership.source != VoterSource::List).then(|| recorded_voters(&read)).flatten();
+    Ok((info, recorded.as_ref().map(voters::listed)))
 }
 
 /// The `meta.properties` of a directory, or the problem with it in Kafka's words.
@@ -364,6 +397,8 @@ fn read_meta(root: &Path) -> Result<Option<Properties>, StorageError> {
     parsed.map(Some).map_err(|why| StorageError::Read { file, why })
 }
 
+/// The checkpoint with the initial voters.
+pub(super) const BOOTSTRAP: FileName = FileName::Snapshot(SnapshotId::BOOTSTRAP);
 /// The file that makes a directory a formatted one.
 const META: &str = "meta.properties";
 /// The possible keys, in the order in which they are printed.

@@ -5,10 +5,11 @@
 //! is looked up by a thread of its own, because a lookup may take half a minute and the node has one thread.
 //!
 //! Peers tell where the leader listens, and a peer may tell anything. So only names that the node's own configuration
-//! mentions are looked up ([`Addresses::trust`]).
+//! mentions are looked up ([`Addresses::trust`]). In a dynamic quorum the leader may have any name, so all are looked up; the
+//! names of the voters are trusted, and others never take their place.
 //!
 //! **Invariants**
-//! - one question per name is under way, and at most `NAMES_MAX` names are known, asked for or trusted;
+//! - one question per name is under way, and at most `NAMES_MAX` names beside the trusted ones are known or asked for;
 //! - what was found is used for `FRESH_FOR`, that nothing was found for `NOTHING_FOR`;
 //! - after a lookup without an answer, the last addresses are used until one has an answer again. A quorum must be able to
 //!   elect a leader while the name server is down.
@@ -75,6 +76,11 @@ impl Addresses {
         Addresses { policy, names: BTreeMap::new(), answers, for_threads: (answer, waker) }
     }
 
+    /// From this call on, names need no trust.
+    pub(crate) fn look_up_all(&mut self) {
+        self.policy = Policy::All;
+    }
+
     /// The configuration mentions this host: it may be looked up.
     pub fn trust(&mut self, endpoint: &Endpoint) {
         if at_once(endpoint).is_none() {
@@ -130,7 +136,7 @@ impl Addresses {
 
     /// Makes room for one more name by dropping one that no connection waits for.
     fn has_room(&mut self) -> bool {
-        if self.names.len() >= NAMES_MAX {
+        if self.names.values().filter(|name| !name.is_trusted).count() >= NAMES_MAX {
             let idle = self.names.iter().find(|(_, name)| !name.is_asked && !name.is_trusted);
             let Some(host) = idle.map(|(host, _)| host.clone()) else { return false };
             self.names.remove(&host);
@@ -175,6 +181,19 @@ pub fn host_name() -> Option<String> {
     let address = addresses.iter().find(|address| address.is_ipv4()).or_else(|| addresses.first())?;
     let is_right = |name: &String| look_up(name).is_ok_and(|found| found.contains(address));
     Some(dns_lookup::lookup_addr(address).ok().filter(is_right).unwrap_or_else(|| address.to_string()))
+}
+
+/// The warning if a host name means only this machine. Debian gives the machine's own name the address 127.0.1.1.
+pub(in crate::server) fn misleading_name(endpoint: &Endpoint, addresses: &[SocketAddr]) -> Option<String> {
+    let host = &*endpoint.host;
+    let is_name = !host.eq_ignore_ascii_case("localhost") && host.parse::<IpAddr>().is_err();
+    let local = addresses.first().filter(|_| is_name && addresses.iter().all(|address| address.ip().is_loopback()))?;
+    Some(format!(
+        "{host} is {} here, perhaps in /etc/hosts, so other machines cannot connect. Leave the host out of listeners, as in \
+         PLAINTEXT://:{}, or change that address",
+        local.ip(),
+        endpoint.port
+    ))
 }
 
 /// The addresses of an endpoint that needs no lookup: an address, `localhost`, or no host, which means every interface.
@@ -279,6 +298,19 @@ mod tests {
         assert!(addresses.collect(Instant::ZERO));
         assert_eq!(addresses.of(&name, Instant::ZERO), known);
         assert_eq!(addresses.of(&name, Instant::ZERO + NOTHING_FOR), known, "also while it is looked up again");
+    }
+
+    #[test]
+    fn a_name_that_other_machines_cannot_use_is_told() {
+        let told = |host: &str, address: &str| {
+            misleading_name(&Endpoint::new(host, 1), &[SocketAddr::new(address.parse().expect("an address"), 1)])
+        };
+        assert!(told("kafka-1", "127.0.1.1").expect("a warning").starts_with("kafka-1 is 127.0.1.1 here"));
+        for (host, address) in
+            [("kafka-1", "10.0.0.1"), ("localhost", "127.0.0.1"), ("127.0.0.1", "127.0.0.1"), ("", "::")]
+        {
+            assert_eq!(told(host, address), None, "{host}");
+        }
     }
 
     #[test]

@@ -153,6 +153,11 @@ impl Network {
         self.addresses.of(endpoint, now);
     }
 
+    /// From this call on, names need no trust.
+    pub(crate) fn look_up_all_names(&mut self) {
+        self.addresses.look_up_all();
+    }
+
     /// Listens; connections are reported with `index`. A name with several addresses listens on each that this machine has.
     /// Returns these addresses.
     pub fn listen(&mut self, index: usize, listener: &Listener) -> Result<Vec<SocketAddr>, BindError> {

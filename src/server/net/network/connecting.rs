@@ -29,8 +29,8 @@ impl Network {
             Found::Later => self.unresolved.push((id, endpoint.clone())),
             Found::Refused => {
                 let what = format_args!(
-                    "the host of {endpoint} is not looked up, because neither controller.quorum.voters nor \
-                     controller.quorum.bootstrap.servers has that name"
+                    "the host of {endpoint} is not looked up, because controller.quorum.voters does not have that \
+                     name, or too many lookups are under way"
                 );
                 self.hits.add("trusted names", now, what);
                 self.news.push_back(Event::Closed { connection: id });

@@ -1,0 +1,78 @@
+//! All settings of a server: a [`ServerConfig`], and those for which that released type has no fields.
+
+use std::sync::Arc;
+
+use crate::log::SnapshotSettings;
+use crate::node::settings::listeners::Listening;
+use crate::node::settings::properties::Properties;
+use crate::node::settings::roles::Roles;
+use crate::node::settings::{ServerConfig, Settings, SettingsError};
+use crate::raft::VoterSettings;
+
+#[derive(Clone, Debug)]
+pub(crate) struct ServerSettings {
+    pub config: ServerConfig,
+    pub snapshots: SnapshotSettings,
+    pub membership: Membership,
+}
+
+/// The settings for the node's place in the quorum.
+#[derive(Clone, Debug)]
+pub(crate) struct Membership {
+    pub voters: VoterSettings,
+    pub source: VoterSource,
+    /// The name of the listener at which voters connect to each other.
+    pub name_for_peers: Arc<str>,
+}
+
+/// The voters of a node whose log directory names none.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum VoterSource {
+    /// The properties have a static list.
+    List,
+    /// The properties name no other node, so this one is the only voter.
+    Alone,
+    /// The node asks its bootstrap servers for the leader, and reads the voters in the log that it fetches.
+    Log,
+}
+
+impl ServerSettings {
+    /// Converts properties.
+    pub fn of(properties: &Properties) -> Result<ServerSettings, SettingsError> {
+        let (mut config, membership) = ServerConfig::with_membership(properties)?;
+        let snapshots = Settings { properties }.snapshots(&mut config.warnings)?;
+        Ok(ServerSettings { config, snapshots, membership })
+    }
+}
+
+impl From<ServerConfig> for ServerSettings {
+    /// With the defaults, which keep every record. A node without a list of voters is a broker.
+    fn from(config: ServerConfig) -> ServerSettings {
+        let is_listed = !config.node.raft.voters.is_empty();
+        let membership = Membership {
+            voters: VoterSettings { can_vote: is_listed, ..VoterSettings::default() },
+            source: if is_listed { VoterSource::List } else { VoterSource::Log },
+            name_for_peers: config.listeners.first().map(|at| at.name.clone()).unwrap_or_default(),
+        };
+        ServerSettings { config, snapshots: SnapshotSettings::default(), membership }
+    }
+}
+
+impl Settings<'_> {
+    pub(super) fn membership(
+        &self,
+        roles: Roles,
+        source: VoterSource,
+        own: &Listening,
+        warnings: &mut Vec<String>,
+    ) -> Result<Membership, SettingsError> {
+        let (can_vote, joins) = (roles != Roles::Broker, self.is_on(AUTO_JOIN)?);
+        if joins && !can_vote {
+            warnings.push(format!("{AUTO_JOIN} has no effect, because process.roles makes the node only a broker"));
+        }
+        let voters = VoterSettings { can_vote, auto_join: joins && can_vote, is_key_pinned: false };
+        Ok(Membership { voters, source, name_for_peers: own.name_for_peers.clone() })
+    }
+}
+
+const AUTO_JOIN: &str = "controller.quorum.auto.join.enable";
