@@ -37,9 +37,7 @@ impl World<'_> {
         let is_repair = match *change {
             VoterChange::Add { key, .. } => is_present(key) && self.can_vote(HostId(key.id.0)),
             VoterChange::Remove { key } => !is_present(key),
-            // A node recovers under a later leader, which has no report of its former key.
-            VoterChange::Upgrade { .. } => self.roster.nodes().all(|host| self.can_vote(host)),
-            VoterChange::Update { .. } => false,
+            VoterChange::Update { .. } | VoterChange::Upgrade { .. } => false,
         };
         self.plan.beyond_budget || is_repair || self.keeps_majorities(None, Some(change))
     }
