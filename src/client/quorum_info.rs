@@ -113,6 +113,12 @@ pub fn read_versions(frame: Bytes) -> Result<Versions, AdminError> {
     Ok(Versions { cluster: newest(Api::DescribeCluster)?, quorum: newest(Api::DescribeQuorum)?, offsets })
 }
 
+/// Whether a response to [`ask_versions`] has the API with this key.
+pub(crate) fn read_support(key: i16, frame: &Bytes) -> Result<bool, AdminError> {
+    let body: kafka::ApiVersionsResponse = response(Api::ApiVersions, frame, &schema::API_VERSIONS_RESPONSE, 0)?;
+    refused(body.error_code).map(|()| body.api_keys.iter().any(|api| api.api_key == key))
+}
+
 /// The ApiVersions request for the features. Versions below 4 leave out those whose lowest level is 0.
 pub(crate) fn ask_features() -> Bytes {
     let body = kafka::ApiVersionsRequest::default()

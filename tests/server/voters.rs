@@ -110,14 +110,13 @@ fn a_quorum_grows_to_five_replaces_a_disk_and_shrinks_to_three_under_load() {
             quorum.kill(id);
         }
         await_voters(&quorum, &[3, 4, 5]);
-        // The last records need the new disk.
         quorum.kill(3);
-        quorum.wait_for("a record in the last quorum", || call(&quorum, 4, DESCRIBE).ok());
         is_over.store(true, Ordering::Relaxed);
         load.join().expect("every record is acknowledged")
     });
-    assert!(count > 0);
-    assert_eq!(read_all(&mut client(&quorum, 5)), numbers(0..count));
+    // This record needs the new disk.
+    produce(&mut speaker, &numbers(count..count + 1));
+    assert_eq!(read_all(&mut client(&quorum, 5)), numbers(0..count + 1));
 }
 
 /// With the shipped files, on free ports. A node that is started again has lost its disk.
