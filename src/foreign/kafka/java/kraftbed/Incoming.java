@@ -54,11 +54,15 @@ final class Incoming {
     private final IntSupplier sendDelay;
     /** The most bytes of a snapshot in one response. Kafka has no setting for it before 4.3. */
     private final int chunkBytes;
+    /** By connection: the Fetch requests in a row that were refused. */
+    private final Map<Integer, Integer> refusals = new HashMap<>();
+    private final boolean slowsSearches;
 
     Incoming(Function<RaftRequest.Inbound, CompletionStage<ApiMessage>> handler, Outputs outputs, Time clock, ListenerName listener,
-        IntSupplier sendDelay, int chunkBytes) {
+        IntSupplier sendDelay, Message start) {
         this.handler = handler;
-        this.chunkBytes = chunkBytes;
+        this.chunkBytes = start.settings.path("snapshot_chunk_bytes").asInt(Integer.MAX_VALUE);
+        this.slowsSearches = start.mayChangeVoters();
         this.sendDelay = sendDelay;
         this.outputs = outputs;
         this.clock = clock;
@@ -123,6 +127,10 @@ final class Incoming {
         ResponseHeader head = new ResponseHeader(header.correlationId(), header.apiKey().responseHeaderVersion(version));
         Send response = SendBuilder.buildResponseSend(head, body, version);
         int delayMs = hasRecords(body) ? sendDelay.getAsInt() : 0;
+        // Kafka looks for a leader without a backoff. A quorum that stays without one would cost millions of messages.
+        if (slowsSearches && body instanceof FetchResponseData fetched
+            && refusals.compute(connection, (key, count) -> !isRefusal(fetched) ? 0 : count == null ? 1 : count + 1) > QUICK_REFUSALS)
+            delayMs = REFUSAL_DELAY_MS;
         if (delayMs > 0)
             late.add(new Late(clock.milliseconds() + delayMs, connection, response));
         else
@@ -155,6 +163,10 @@ final class Incoming {
             .anyMatch(partition -> partition.records() != null && partition.records().sizeInBytes() > 0);
     }
 
+    private static boolean isRefusal(FetchResponseData fetched) {
+        return fetched.responses().stream().flatMap(topic -> topic.partitions().stream()).anyMatch(partition -> partition.errorCode() != 0);
+    }
+
     private static ApiVersionsResponseData offer(short version) {
         boolean isUnderstood = ApiKeys.API_VERSIONS.isVersionSupported(version);
         ApiVersionsResponseData offer = new ApiVersionsResponseData();
@@ -167,6 +179,8 @@ final class Incoming {
         return offer;
     }
 
+    private static final int QUICK_REFUSALS = 5;
+    private static final int REFUSAL_DELAY_MS = 50;
     /** The core handles all but the last. */
     private static final List<ApiKeys> APIS = List.of(ApiKeys.FETCH, ApiKeys.API_VERSIONS, ApiKeys.VOTE, ApiKeys.BEGIN_QUORUM_EPOCH,
         ApiKeys.END_QUORUM_EPOCH, ApiKeys.DESCRIBE_QUORUM, ApiKeys.FETCH_SNAPSHOT, ApiKeys.ADD_RAFT_VOTER, ApiKeys.REMOVE_RAFT_VOTER,

@@ -75,8 +75,7 @@ final class Node {
         boolean isBackoffRandom = start.settings.path("random_backoff").asBoolean();
         random = isBackoffRandom ? new RandomBackoff(seed, config.electionBackoffMaxMs()) : new Random(seed);
         outgoing = new Outgoing(outputs, clock);
-        incoming = new Incoming(this::handle, outputs, clock, LISTENER, sendDelay(start.settings, seeds.split()),
-            start.settings.path("snapshot_chunk_bytes").asInt(Integer.MAX_VALUE));
+        incoming = new Incoming(this::handle, outputs, clock, LISTENER, sendDelay(start.settings, seeds.split()), start);
         channel = new KafkaNetworkChannel(clock, LISTENER,
             Versions.networkClient(outgoing, Node::resolve, name, config.requestTimeoutMs(), clock), config.requestTimeoutMs(), name);
         storage = new Storage(start, clock, new Random(seeds.nextLong()), outputs);
