@@ -19,6 +19,8 @@
 //! | [`metrics`], [`vote_right`] | counters, and the reason why a voter does not vote |
 
 pub(crate) mod applied;
+#[cfg(test)]
+mod cluster_tests;
 pub mod config;
 pub mod connection_limiter;
 mod inbound;
@@ -27,8 +29,6 @@ pub mod node;
 pub(crate) mod peer;
 pub(crate) mod serve;
 pub mod settings;
-#[cfg(test)]
-mod snapshot_tests;
 pub mod vote_right;
 pub(crate) mod wire;
 

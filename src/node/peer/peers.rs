@@ -328,15 +328,14 @@ impl Peers {
         self.peers.iter().position(|peer| peer.link.as_ref().is_some_and(|(link, _)| *link == connection))
     }
 
-    /// Replicas are identified by their id, whatever their address; bootstrap servers by their address. The other lanes
+    /// Replicas are identified by their id, whatever their address; bootstrap servers by their address, which may be a replica's. The other lanes
     /// have one connection each.
     fn find_or_add(&mut self, to: &Destination, lane: Lane) -> usize {
         self.peers.retain(|peer| peer.link.is_some());
         let known = self.peers.iter().position(|peer| match (peer.to.replica, to.replica) {
             _ if peer.lane != Lane::Replica || lane != Lane::Replica => peer.lane == lane,
             (Some(known), Some(wanted)) => known.id == wanted.id,
-            (None, None) => peer.to.endpoint == to.endpoint,
-            _ => false,
+            _ => peer.to.endpoint == to.endpoint,
         });
         known.unwrap_or_else(|| {
             self.peers.push(Peer { to: to.clone(), lane, link: None, call: None });

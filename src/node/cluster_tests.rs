@@ -1,12 +1,17 @@
-//! Runs the scripts in `tests/golden/snapshots`: whole nodes on simulated disks, with a network that takes no time. It is part of
-//! the crate, because the public entry points start a node without snapshots.
+//! Runs the scripts in `tests/golden/snapshots` and `tests/golden/voters`: whole nodes on simulated disks, with a network that takes no
+//! time. It is part of the crate, because the public entry points start a node without snapshots and changes of voters.
 //!
 //! | command | what it does |
 //! |---|---|
 //! | `cluster voters=3 cleanup=keep snapshot_bytes=… retention_bytes=… chunk_bytes=… plant=…` | starts new nodes, and waits until node 1 leads |
-//! | `cleanup 3 keep` | changes the setting for the next start of a node |
+//! | `cluster … observers=2 quorum=dynamic` | the same with a bootstrap checkpoint; with `quorum=asking` the voters have no quorum-state |
+//! | `cleanup 3 keep`, `set 3 auto_join` | changes a setting for the next start of a node; also `broker`, `pinned`, `listener` |
+//! | `add_voter 1 4`, `remove_voter 1 3`, `upgrade 1` | sends the request to the first node; `3.1` is the first key of node 3 |
+//! | `reformat 3` | kills the node, and formats its disk with its first key and the first voters |
 //! | `start 3`, `kill 3`, `wipe 3` | a kill keeps the page cache; a wipe formats the disk anew |
-//! | `isolate 3`, `heal` | closes and refuses the node's connections |
+//! | `isolate 3 4`, `heal` | closes and refuses the connections between these nodes and the others |
+//! | `stop 3`, `stall 3` | a clean stop; the node gets no responses to its requests, until the same command |
+//! | `vote 3` | the quorum-state of a node that is down says that it has voted for itself in epoch 1, and knows no leader |
 //! | `append 1 batches=3 records=1` | a client appends through this node; a record has 100 bytes |
 //! | `wait 500` | this many milliseconds pass |
 //! | `files 3`, `view` | the segments and snapshots of a node; the log of each node |
@@ -16,6 +21,7 @@
 
 mod disk;
 mod network;
+mod voters;
 
 use std::collections::BTreeMap;
 use std::error::Error;
@@ -27,17 +33,18 @@ use goldenscript::{ArgumentConsumer, Command, Context, Runner};
 
 use crate::ids::{Endpoint, Listener, ReplicaId, ReplicaKey};
 use crate::log::{Cleanup, FileName, SnapshotSettings};
-use crate::node::snapshot_tests::disk::Directory;
-use crate::node::snapshot_tests::network::Network;
+use crate::node::cluster_tests::disk::{Directory, directory_id};
+use crate::node::cluster_tests::network::Network;
 use crate::node::{Config, Node};
 use crate::plant::{Plant, Plants};
 use crate::prng::Prng;
-use crate::raft::{self, Voter, VoterSet};
+use crate::raft::{self, KRAFT_VERSIONS, Voter, VoterSet, VoterSettings};
+use crate::record::VoterRecord;
 
 #[test]
 fn scripts() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden/snapshots");
-    for entry in folder.read_dir().expect("the folder can be listed") {
+    let folder = |name| Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/golden").join(name);
+    for entry in ["snapshots", "voters"].into_iter().flat_map(|name| folder(name).read_dir().expect("a folder")) {
         let script = entry.expect("an entry").path();
         goldenscript::run(&mut Stage::default(), &script)
             .unwrap_or_else(|error| panic!("{}: {error}", script.display()));
@@ -55,6 +62,9 @@ struct Host {
     config: Config,
     directory: Directory,
     node: Option<Node>,
+    voters: VoterSettings,
+    /// All keys that it has had, the first one first.
+    keys: Vec<ReplicaKey>,
 }
 
 type Outcome<T = ()> = Result<T, Box<dyn Error>>;
@@ -82,16 +92,34 @@ impl Runner for Stage {
 
 impl Stage {
     fn run_on(&mut self, id: u32, name: &str, args: &mut ArgumentConsumer<'_>) -> Outcome {
-        let directory = &mut self.hosts.get_mut(&id).ok_or("no such node")?.directory;
+        let Host { config, directory, voters, keys, .. } = self.hosts.get_mut(&id).ok_or("no such node")?;
         match name {
             "cleanup" => directory.settings.cleanup = cleanup(args.next_pos()),
             "start" => self.start(id)?,
             "kill" => self.kill(id),
             "wipe" => {
-                directory.wipe();
+                keys.push(directory.wipe(keys.len(), &config.raft.voters));
                 self.kill(id);
             }
-            "isolate" => self.network.isolate(id),
+            "reformat" => {
+                directory.format(None);
+                self.kill(id);
+            }
+            "stop" => self.network.stop(id),
+            "stall" => self.network.stall(id),
+            "vote" => directory.vote_for_itself(),
+            "isolate" => {
+                let others = std::iter::from_fn(|| args.next_pos().map(str::parse));
+                self.network.isolate([Ok(id)].into_iter().chain(others).collect::<Result<_, _>>()?);
+            }
+            "add_voter" | "remove_voter" | "upgrade" => self.change(id, name, args.next_pos())?,
+            "set" => match args.next_pos() {
+                Some("auto_join") => voters.auto_join = true,
+                Some("broker") => voters.can_vote = false,
+                Some("pinned") => voters.is_key_pinned = true,
+                Some("listener") => config.advertised.push(Listener { name: "CLIENTS".into(), ..listener(id) }),
+                _ => return Err("no such setting".into()),
+            },
             "append" => {
                 let records = args.take_key("records").unwrap_or("1").parse()?;
                 for _ in 0..args.take_key("batches").unwrap_or("1").parse()? {
@@ -111,28 +139,41 @@ impl Stage {
 
     fn cluster(&mut self, args: &mut ArgumentConsumer<'_>) -> Outcome {
         let voters: u32 = args.take_key("voters").unwrap_or("3").parse()?;
+        let nodes = voters + args.take_key("observers").unwrap_or("0").parse::<u32>()?;
+        let quorum = args.take_key("quorum").unwrap_or("static");
         let plant = args.take_key("plant").map(|name| Plant::parse(name).ok_or("no such plant")).transpose()?;
         let settings = SnapshotSettings {
             cleanup: cleanup(args.take_key("cleanup")),
-            snapshot_bytes: args.take_key("snapshot_bytes").unwrap_or("500").parse()?,
+            snapshot_bytes: args
+                .take_key("snapshot_bytes")
+                .unwrap_or(if quorum == "static" { "500" } else { "9999" })
+                .parse()?,
             retention_bytes: Some(args.take_key("retention_bytes").unwrap_or("0").parse()?),
             chunk_bytes: args.take_key("chunk_bytes").unwrap_or("1000").parse()?,
             plants: plant.map_or(Plants::NONE, |plant| Plants::NONE.and(plant)),
             ..SnapshotSettings::default()
         };
-        let listener = |id: u32| Listener { name: "PLAINTEXT".into(), endpoint: Endpoint::new("localhost", id as u16) };
         let voter = |id| Voter { key: ReplicaKey::of(ReplicaId(id)), endpoints: vec![listener(id)] };
+        let record = |id| {
+            let (id, endpoints) = (ReplicaId(id), vec![listener(id)]);
+            VoterRecord { id, directory: directory_id(id, 0), endpoints, kraft_versions: KRAFT_VERSIONS }
+        };
         *self = Stage::default();
-        for id in 1..=voters {
-            let mut raft = raft::Config::new(ReplicaId(id), VoterSet::new((1..=voters).map(voter).collect()));
+        for id in 1..=nodes {
+            let listed = (1..=voters).map(voter).filter(|_| quorum == "static");
+            let mut raft = raft::Config::new(ReplicaId(id), VoterSet::new(listed.collect()));
+            raft.bootstrap.extend((1..=nodes).map(|id| listener(id).endpoint).filter(|_| quorum != "static"));
             (raft.listeners, raft.quirks) = (vec![listener(id)], settings.plants);
             // The node with the lowest id campaigns first.
             raft.election_timeout = Duration::from_millis(100 * 3u64.pow(id));
             raft.fetch_timeout += raft.election_timeout;
-            let directory = Directory::new(ReplicaId(id), voters == 1, settings);
-            self.hosts.insert(id, Host { config: Config::new(raft), directory, node: None });
-            self.start(id)?;
+            let mut directory = Directory::new(ReplicaId(id), nodes == 1, settings);
+            directory.first_voters.extend((1..=voters).map(record).filter(|_| quorum != "static" && id <= voters));
+            directory.format((quorum != "asking").then_some(0));
+            let (config, keys) = (Config::new(raft), vec![record(id).key()]);
+            self.hosts.insert(id, Host { config, directory, node: None, voters: VoterSettings::default(), keys });
         }
+        (1..=nodes).try_for_each(|id| self.start(id))?;
         self.wait(Duration::from_secs(1));
         self.shown.clear();
         Ok(())
@@ -145,7 +186,8 @@ impl Stage {
         lines.lines().try_for_each(|line| writeln!(self.shown, "n{id} {line}"))?;
         if let Some((recovered, found, layout)) = started {
             let (prng, mut out) = (Prng::new(id.into(), 1), Vec::new());
-            let features = raft::Features { found, voters: raft::VoterSettings::default() };
+            let features = raft::Features { found, voters: host.voters };
+            host.config.raft.listeners.clone_from(&host.config.advertised);
             host.node = Some(Node::start(host.config.clone(), recovered, features, layout, prng, now, &mut out));
             self.carry_out(id, out);
         }
@@ -162,19 +204,31 @@ impl Stage {
             let view = node.replica().view();
             let (start, end, epoch) = (view.log_start, view.log_end, view.last_epoch);
             let recovering = if view.is_recovering { ", recovering" } else { "" };
-            writeln!(self.shown, "n{id} {:?} @{}, log {start}..{end}@{epoch}{recovering}", view.role, view.epoch)?;
+            let is_dynamic = node.replica().kraft_version() > 0;
+            let voters = if is_dynamic { format!(", voters {}", self.names(view.voters)) } else { String::new() };
+            writeln!(
+                self.shown,
+                "n{id} {:?} @{}, log {start}..{end}@{epoch}{voters}{recovering}",
+                view.role, view.epoch
+            )?;
         }
         Ok(())
     }
+}
+
+fn listener(id: u32) -> Listener {
+    Listener { name: "PLAINTEXT".into(), endpoint: Endpoint::new("localhost", id as u16) }
 }
 
 fn cleanup(name: Option<&str>) -> Cleanup {
     if name == Some("keep") { Cleanup::Keep } else { Cleanup::Delete }
 }
 
-/// A file of the partition, whose name may lack its leading zeros: `4.log`, `7-1.checkpoint`.
+/// A file of the partition, whose name may lack its leading zeros: `4.log`, `7-1.checkpoint`, `quorum-state`.
 fn file(args: &mut ArgumentConsumer<'_>) -> Outcome<FileName> {
-    let (stem, suffix) = args.next_pos().and_then(|name| name.split_once('.')).ok_or("which file?")?;
+    let Some((stem, suffix)) = args.next_pos().ok_or("which file?")?.split_once('.') else {
+        return Ok(FileName::QuorumState);
+    };
     let stem = stem.split_once('-').map_or(format!("{stem:0>20}"), |(end, epoch)| format!("{end:0>20}-{epoch:0>10}"));
     Ok(FileName::parse(&format!("__cluster_metadata-0/{stem}.{suffix}")).ok_or("no such file")?)
 }

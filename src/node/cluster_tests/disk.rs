@@ -2,17 +2,21 @@
 
 use std::fmt::Write;
 
-use crate::ids::{DirectoryId, ReplicaId, uuid_to_text};
+use crate::ids::{DirectoryId, Epoch, ReplicaId, ReplicaKey, uuid_to_text};
 use crate::log::recovery::RecoveryOptions;
 use crate::log::{
-    CLUSTER_METADATA_ID, Demand, FileName, FileOp, FoundSnapshots, Layout, MetaProperties, Recovered, Recovery,
-    SnapshotSettings,
+    CLUSTER_METADATA_ID, Demand, FileName, FileOp, FoundSnapshots, Layout, MetaProperties, QuorumState, Recovered,
+    Recovery, SnapshotSettings, file,
 };
+use crate::raft::VoterSet;
+use crate::record::VoterRecord;
 use crate::sim::disk::Disk;
 
 pub(super) struct Directory {
     pub disk: Disk,
     pub settings: SnapshotSettings,
+    /// The voters in its bootstrap checkpoint.
+    pub first_voters: Vec<VoterRecord>,
     meta: MetaProperties,
     is_only_voter: bool,
     /// All operations so far.
@@ -23,18 +27,36 @@ pub(super) struct Directory {
 
 impl Directory {
     pub(super) fn new(node_id: ReplicaId, is_only_voter: bool, settings: SnapshotSettings) -> Directory {
-        let directory_id = DirectoryId([node_id.0 as u8 + 6; 16]);
-        let meta = MetaProperties { cluster_id: uuid_to_text([0; 16]).into(), node_id, directory_id };
-        let format = Layout::format_new_voter(&meta, CLUSTER_METADATA_ID);
+        let meta = MetaProperties {
+            cluster_id: uuid_to_text([0; 16]).into(),
+            node_id,
+            directory_id: directory_id(node_id, 0),
+        };
         let (disk, history) = (Disk::default(), Vec::new());
-        let mut directory = Directory { disk, settings, meta, is_only_voter, history, traced: None };
-        format.into_iter().for_each(|op| drop(directory.carry_out(op)));
-        directory
+        Directory { disk, settings, first_voters: Vec::new(), meta, is_only_voter, history, traced: None }
     }
 
-    pub(super) fn wipe(&mut self) {
+    /// Formats an empty disk with the first key of the node, or as that of a new voter with the key of this number.
+    pub(super) fn format(&mut self, new_voter: Option<usize>) {
+        let meta = MetaProperties {
+            directory_id: directory_id(self.meta.node_id, new_voter.unwrap_or(0)),
+            ..self.meta.clone()
+        };
+        let is_first = meta == self.meta && !self.first_voters.is_empty();
+        let checkpoint = if is_first { Layout::bootstrap(&self.first_voters) } else { Vec::new() };
+        let format = if new_voter.is_some() { Layout::format_new_voter } else { Layout::format };
         (self.disk, self.history) = (Disk::default(), Vec::new());
-        Layout::format(&self.meta, CLUSTER_METADATA_ID).into_iter().for_each(|op| drop(self.carry_out(op)));
+        checkpoint.into_iter().chain(format(&meta, CLUSTER_METADATA_ID)).for_each(|op| drop(self.carry_out(op)));
+    }
+
+    /// Replaces the disk by one with the key of this number. A node with a static list gets no quorum-state.
+    pub(super) fn wipe(&mut self, number: usize, listed: &VoterSet) -> ReplicaKey {
+        self.format(Some(number));
+        if !listed.is_empty() {
+            self.remove(FileName::QuorumState);
+            self.carry_out(FileOp::SyncDirectory(file::Directory::Partition));
+        }
+        ReplicaKey { id: self.meta.node_id, directory: Some(directory_id(self.meta.node_id, number)) }
     }
 
     /// Returns the line that shows the operation, during a trace. Indexes and temporary copies of text files are left out.
@@ -102,6 +124,13 @@ impl Directory {
         self.carry_out(FileOp::Remove { file });
     }
 
+    pub(super) fn vote_for_itself(&mut self) {
+        let vote = Some(ReplicaKey { id: self.meta.node_id, directory: Some(self.meta.directory_id) });
+        let text = QuorumState { epoch: Epoch(1), vote, version: 1, ..QuorumState::NEW_VOTER }.to_text();
+        self.remove(FileName::QuorumState);
+        self.carry_out(FileOp::Write { file: FileName::QuorumState, at: 0, bytes: vec![text.into()] });
+    }
+
     pub(super) fn begin_trace(&mut self) {
         self.traced = Some(self.history.len());
     }
@@ -120,7 +149,6 @@ impl Directory {
                 let kept = changes.iter().enumerate().filter(|(bit, _)| choice >> (bit + 1) & 1 == 1);
                 kept.for_each(|(_, change)| change.apply(&mut names));
                 let mut left = Directory::new(self.meta.node_id, self.is_only_voter, self.settings);
-                left.disk = Disk::default();
                 for (&file, &number) in names.iter() {
                     let content = &disk.files[number];
                     let bytes = if choice & 1 == 1 { content.cache.clone() } else { content.durable().into_owned() };
@@ -134,6 +162,11 @@ impl Directory {
         }
         results.concat()
     }
+}
+
+/// The id of a node's disk with this number.
+pub(super) fn directory_id(node: ReplicaId, number: usize) -> DirectoryId {
+    DirectoryId([node.0 as u8 + 6 + 32 * number as u8; 16])
 }
 
 /// The name of a file, without its folder and its leading zeros.

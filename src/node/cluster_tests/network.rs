@@ -8,9 +8,12 @@ use bytes::Bytes;
 use kafka_protocol::messages::produce_request::{PartitionProduceData, TopicProduceData};
 use kafka_protocol::messages::{ProduceRequest, TopicName};
 
-use crate::node::snapshot_tests::Stage;
-use crate::node::{Input, Output};
+use crate::ids::ReplicaId;
+use crate::node::cluster_tests::Stage;
+use crate::node::cluster_tests::voters::outcome_words;
+use crate::node::{Input, Node, Output};
 use crate::protocol::codec::encode_request;
+use crate::protocol::later::LaterApi;
 use crate::protocol::{Api, ConnectionId};
 use crate::raft::{Note, SnapshotNote};
 use crate::record::BatchBuilder;
@@ -19,10 +22,15 @@ use crate::time::{Instant, Now, Timestamp};
 #[derive(Default)]
 pub(super) struct Network {
     now: Instant,
-    pub isolated: BTreeSet<u32>,
+    /// Groups of nodes that reach no other node.
+    pub isolated: Vec<BTreeSet<u32>>,
+    /// The connections with a request to change the voters.
+    pub changes: BTreeMap<ConnectionId, LaterApi>,
     /// The other end of each open connection.
     ends: BTreeMap<End, End>,
     accepted: u64,
+    /// One bit for each node that gets no responses.
+    stalled: u32,
     inputs: VecDeque<(u32, Input)>,
 }
 
@@ -33,9 +41,17 @@ impl Network {
         Now { monotonic: self.now, wall: Timestamp((self.now.0 / 1_000_000) as i64) }
     }
 
-    pub(super) fn isolate(&mut self, id: u32) {
-        self.isolated.insert(id);
-        self.disconnect(id);
+    pub(super) fn isolate(&mut self, group: BTreeSet<u32>) {
+        group.iter().for_each(|&id| self.disconnect(id));
+        self.isolated.push(group);
+    }
+
+    pub(super) fn stop(&mut self, id: u32) {
+        self.inputs.push_back((id, Input::Shutdown { deadline: self.now }));
+    }
+
+    pub(super) fn stall(&mut self, id: u32) {
+        self.stalled ^= 1 << id;
     }
 
     pub(super) fn disconnect(&mut self, id: u32) {
@@ -55,8 +71,14 @@ impl Network {
         let topics = vec![topic.with_partition_data(vec![partition])];
         let request = ProduceRequest::default().with_acks(-1).with_timeout_ms(1000).with_topic_data(topics);
         let frame = encode_request(Api::Produce, 9, 1, &"script".into(), &request).into_payload();
+        self.request(id, frame);
+    }
+
+    /// Sends a request on a new connection.
+    pub(super) fn request(&mut self, id: u32, frame: Bytes) -> ConnectionId {
         let connection = self.accept(id);
         self.inputs.push_back((id, Input::Frame { connection, frame }));
+        connection
     }
 
     fn accept(&mut self, id: u32) -> ConnectionId {
@@ -100,13 +122,17 @@ impl Stage {
 
     pub(super) fn carry_out(&mut self, id: u32, out: Vec<Output>) {
         let running = Vec::from_iter(self.hosts.iter().filter(|(_, host)| host.node.is_some()).map(|(&id, _)| id));
+        let notes = self.hosts.get_mut(&id).and_then(|host| host.node.as_mut()).map(Node::take_voter_notes);
+        let mut lines =
+            Vec::from_iter(notes.into_iter().flatten().filter_map(|note| self.voter_words(ReplicaId(id), note)));
         let (host, network) = (self.hosts.get_mut(&id).expect("a node"), &mut self.network);
-        let mut lines = Vec::from_iter(host.node.iter_mut().flat_map(|node| node.take_snapshot_notes()).map(words));
+        lines.extend(host.node.iter_mut().flat_map(|node| node.take_snapshot_notes()).map(words));
         for output in out {
             match output {
                 Output::Connect { connection, endpoint } => {
                     let to = u32::from(endpoint.port);
-                    if !running.contains(&to) || network.isolated.contains(&to) || network.isolated.contains(&id) {
+                    if !running.contains(&to) || network.isolated.iter().any(|it| it.contains(&to) != it.contains(&id))
+                    {
                         network.inputs.push_back((id, Input::Closed { connection }));
                         continue;
                     }
@@ -116,7 +142,12 @@ impl Stage {
                 }
                 Output::Frame { connection, frame } => {
                     if let Some(&(to, connection)) = network.ends.get(&(id, connection)) {
-                        network.inputs.push_back((to, Input::Frame { connection, frame: frame.into_payload() }));
+                        let is_lost = connection.is_outbound() && network.stalled >> to & 1 == 1;
+                        network
+                            .inputs
+                            .extend((!is_lost).then(|| (to, Input::Frame { connection, frame: frame.into_payload() })));
+                    } else if let Some(api) = network.changes.remove(&connection) {
+                        lines.push(outcome_words(api, &frame.into_payload()));
                     }
                 }
                 Output::Close { connection } => network.close((id, connection)),
