@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::{Details, Fact, ObservedEvent};
-use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
+use crate::ids::{Epoch, Offset, ReplicaKey};
 use crate::raft::message::{Request, ResponseBody};
 use crate::raft::view::{RoleKind, View};
 use crate::sim::host::Host;
@@ -25,8 +25,8 @@ pub(crate) const UPGRADE_BEGUN: &str = "upgrade_begun";
 #[derive(Debug)]
 pub(crate) struct Circumstances {
     nodes: Vec<NodeHistory>,
-    /// The voters of the last leader, or the initial ones.
-    voters: Vec<ReplicaKey>,
+    /// The number of the last leader's voters, or of the initial ones.
+    voters: usize,
     /// The highest epoch that has had a leader.
     led: Option<Epoch>,
     elections: Elections,
@@ -76,7 +76,7 @@ impl Circumstances {
         let node = |host| NodeHistory { is_voter: roster.is_voter(host), ..NodeHistory::default() };
         Circumstances {
             nodes: roster.nodes().map(node).collect(),
-            voters: roster.voters().iter().map(|voter| ReplicaKey::of(ReplicaId(voter.0))).collect(),
+            voters: roster.voters().len(),
             led: None,
             elections: Elections::default(),
             is_leader_challenged: false,
@@ -135,7 +135,7 @@ impl Circumstances {
         }
         (node.key, node.is_voter) = (Some(view.key), view.voters.contains(view.key));
         if view.role == RoleKind::Leader && self.led <= Some(view.epoch) {
-            self.voters.clone_from(&node.voters);
+            self.voters = node.voters.len();
         }
         node.has_log_grown |= view.log_end > node.end_at_start;
         let before = node.state.replace((view.role, view.epoch));
@@ -230,12 +230,9 @@ const OF_NODE: &[(&str, OfNode)] = &[
 type OfQuorum = fn(&Circumstances) -> bool;
 
 const OF_QUORUM: &[(&str, OfQuorum)] = &[
-    ("one_voter", |run| run.voters.len() == 1),
-    ("more_than_three_voters", |run| run.voters.len() > 3),
+    ("one_voter", |run| run.voters == 1),
+    ("more_than_three_voters", |run| run.voters > 3),
     ("removed_voter_needed", Circumstances::needs_removed_voter),
-    ("removed_voter_unaware", |run| {
-        run.nodes.iter().any(|node| node.is_voter && node.key.is_some() && !node.is_among(&run.voters))
-    }),
     (UPGRADE_BEGUN, |run| run.nodes.iter().any(|node| node.is_upgraded)),
     ("power_lost_after_kill", |run| run.is_power_lost_after_kill),
     ("leader_challenged", |run| run.is_leader_challenged),
