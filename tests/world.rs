@@ -88,3 +88,5 @@ mod sweep_page;
 mod texts;
 #[path = "world/upgrades.rs"]
 mod upgrades;
+#[path = "world/voter_scenarios.rs"]
+mod voter_scenarios;

@@ -59,7 +59,9 @@ fn assert_within_ranges(raw: &serde_json::Value, plan: &Plan) {
 
 #[test]
 fn a_resolved_scenario_is_a_scenario_and_draws_the_same_plan() {
-    for (name, scenario) in shipped() {
+    // A `Plan` has no place for the key `quorum`. `tests/world/voter_scenarios.rs` resolves full plans.
+    let is_dynamic = |name: &str| read(&format!("scenarios/{name}.json")).contains(r#""quorum": "dynamic""#);
+    for (name, scenario) in shipped().into_iter().filter(|(name, _)| !is_dynamic(name)) {
         for seed in 0..50 {
             let plan = scenario.draw(seed, &name);
             let text = plan.to_scenario_text();

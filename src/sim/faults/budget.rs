@@ -56,20 +56,22 @@ impl World<'_> {
     /// Whether every possible set keeps its majority, with this further victim or this further request.
     fn keeps_majorities(&self, victim: Option<HostId>, request: Option<&VoterChange>) -> bool {
         let requests: Vec<VoterChange> = self.open_changes().into_iter().chain(request.cloned()).collect();
-        let may_upgrade = requests.iter().any(|request| matches!(request, VoterChange::Upgrade { .. }));
+        // An upgrade records the key that each node has last reported. Until some time after the faults, that may be a former one.
+        let timeouts = self.plan.settings.fetch_timeout + self.plan.settings.request_timeout;
+        let all_have_reported =
+            self.settle.for_judge().is_some_and(|settle| self.now.since(settle.began) > timeouts * 3);
+        let may_record_former =
+            !all_have_reported && requests.iter().any(|it| matches!(it, VoterChange::Upgrade { .. }));
         let member = |host: HostId| &self.membership.members[host.index()];
         let is_sound = |host: HostId| Some(host) != victim && self.can_vote(host);
         let is_whole = |key: &&ReplicaKey| {
             let host = HostId(key.id.0);
-            // An upgrade records the key that the node has last reported, which may be its former one.
-            let may_be_former = key.directory.is_none() && may_upgrade && member(host).has_former_key;
+            let may_be_former = key.directory.is_none() && may_record_former && member(host).has_former_key;
             is_sound(host) && key.admits(self.key_of(host)) && !may_be_former
         };
-        // A node may join by itself while it is harmed, or by a late request with a former key.
-        let may_join_harmed = |host: &HostId| {
-            (self.later.quorum.auto_join || member(*host).replaces_key)
-                && (!is_sound(*host) || member(*host).has_former_key)
-        };
+        // A node that joins by itself does not ask the budget.
+        let may_join_harmed =
+            |host: &HostId| (self.later.quorum.auto_join || member(*host).replaces_key) && !is_sound(*host);
         with_results(self.written_sets(), &requests).iter().all(|set| {
             let others = self.roster.nodes().filter(|host| set.iter().all(|key| key.id.0 != host.0));
             2 * set.iter().filter(is_whole).count() > set.len() + others.filter(may_join_harmed).count()

@@ -1,0 +1,102 @@
+//! Changes of voters in scenarios: their keys and steps, the fault budget, the mistakes of operators, and `shrink`.
+#![expect(clippy::disallowed_methods, reason = "`shrink` reads a file")]
+
+use kraftbed::campaign::Library;
+use kraftbed::check;
+use kraftbed::foreign::run_full;
+use kraftbed::outcome::{Outcome, Verdict};
+use kraftbed::scenario::{FaultKind, Plan, Scenario};
+use kraftbed::sim::run;
+
+use crate::program::{Desk, ROOT};
+
+const OPERATOR: &str = r#""workload": [{"clients": 1, "kind": "operator", "rate": "2/s"}]"#;
+
+fn scenario(keys: &str) -> Scenario {
+    reread(&format!(r#"{{"about": "x", "version": 1, "voters": 3, "duration": "8s", {keys}}}"#))
+}
+
+fn reread(text: &str) -> Scenario {
+    let properties: Vec<&str> = check::all().iter().map(|(name, _)| *name).collect();
+    Scenario::parse("x.json", text, &properties).unwrap_or_else(|error| panic!("{error}"))
+}
+
+fn passed(keys: &str) -> Outcome {
+    let outcome = run_full(&scenario(keys).draw_full(1, "x"), Default::default()).outcome;
+    assert_eq!(outcome.verdict, Verdict::Passed, "{keys}");
+    outcome
+}
+
+fn count(outcome: &Outcome, mark: &str) -> u64 {
+    outcome.exercised.get(&format!("voters:{mark}")).copied().unwrap_or(0)
+}
+
+#[test]
+fn a_resolved_scenario_keeps_the_keys_and_steps_about_voters() {
+    let library = Library::new(format!("{ROOT}/scenarios"));
+    for named in ["voters", "mistakes", "elections"].iter().flat_map(|folder| library.find(folder).expect("they ship"))
+    {
+        for plan in (1..=8).map(|seed| named.scenario.draw_full(seed, "x")) {
+            for text in [plan.to_scenario_text(), plan.to_short_text()] {
+                let again = reread(&text).draw_full(plan.seed, "x");
+                assert_eq!(again.with(Plan { hash: plan.hash, ..Plan::clone(&again) }), plan, "{text}");
+            }
+        }
+    }
+    let plan = scenario(&format!(r#""settings": {{"auto_join": true}}, {OPERATOR}"#)).draw_full(1, "x");
+    assert!(plan.to_string().contains("\nquorum    static at first, auto join, an operator who acts every 500ms\n"));
+}
+
+#[test]
+fn a_plain_plan_is_judged_unless_the_scenario_demands_a_dynamic_quorum() {
+    let verdict = |keys| run(&scenario(keys).draw(1, "x"), Default::default()).outcome.verdict;
+    assert_eq!(verdict(r#""quorum": ["static", "dynamic"]"#), Verdict::Passed);
+    assert!(matches!(verdict(r#""quorum": "dynamic""#), Verdict::Undecided(_)));
+}
+
+/// The second removal hits the three voters that the first two changes have left, and no other node.
+#[test]
+fn targets_follow_the_voters() {
+    let outcome = passed(
+        r#""observers": 2, "until": {"voters": 1, "leader": [1, 2, 3, 4], "at_most": "60s"}, "steps": [
+            {"do": ["upgrade", {"add_voter": "observers"}]},
+            {"when": {"voters": 5}, "do": {"remove_voter": 0}},
+            {"when": {"voters": 4, "leader": "voters"}, "do": {"remove_voter": "followers"}}]"#,
+    );
+    assert_eq!(["upgraded", "added", "removed"].map(|mark| count(&outcome, mark)), [1, 2, 4]);
+}
+
+#[test]
+fn the_budget_counts_dead_keys_and_open_requests() {
+    let wipes = |steps: &str| {
+        let steps = format!(r#""steps": [{{"when": {{"leader": "agreed", "high_watermark_over": 0}}, {steps}}}]"#);
+        passed(&format!(r#""quorum": "dynamic", {steps}"#)).doses.get(&FaultKind::Wipe).copied().unwrap_or(0)
+    };
+    assert_eq!(wipes(r#""do": {"wipe": 0}}, {"after": "5s", "do": {"wipe": 1}"#), 1);
+    assert_eq!(wipes(r#""do": [{"wipe": 0}, {"add_voter": 0}]}, {"after": "20s", "do": {"wipe": 1}"#), 2);
+    assert_eq!(wipes(r#""do": [{"isolate": "all"}, {"remove_voter": 0}]}, {"after": "1s", "do": {"wipe": 1}"#), 0);
+}
+
+#[test]
+fn every_mistake_has_the_result_that_its_scenario_names() {
+    for named in Library::new(format!("{ROOT}/scenarios")).find("mistakes").expect("they ship") {
+        let violated = match run_full(&named.scenario.draw_full(1, "x"), Default::default()).outcome.verdict {
+            Verdict::Violated(violation) => Some(violation.property),
+            Verdict::Passed => None,
+            verdict => panic!("{}: {verdict:?}", named.name),
+        };
+        assert_eq!(violated, named.scenario.expect().violates.as_deref(), "{}", named.name);
+    }
+}
+
+#[test]
+fn shrink_turns_the_operator_into_steps() {
+    let desk = Desk::new("fewer_changes");
+    let text = format!(r#"{{"about": "x", "version": 1, "voters": 3, "quorum": "dynamic", {OPERATOR}}}"#);
+    std::fs::write(desk.folder.join("x.json"), text).expect("a file");
+    for (plant, needs_change) in [("vote_not_written", false), ("change_acked_at_append", true)] {
+        let said = desk.call(&["shrink", "x.json", "--plant", plant, "--events-max", "100000"]).stdout;
+        let found = ["\"plant\"", "\"operator\"", "\"dynamic\"", "_voter\""].map(|word| said.contains(word));
+        assert_eq!(found, [true, false, needs_change, needs_change], "{said}");
+    }
+}
