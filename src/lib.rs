@@ -52,6 +52,9 @@
 //! records that were never committed, such as record 4. If the new leader has other records there, the follower
 //! truncates its log and copies them.
 //!
+//! **The voters change.** The set of voters is itself a record in the log. The leader adds or removes one voter at a
+//! time, so that a majority of the old set and one of the new set always share a voter.
+//!
 //! **What Kafka does differently.** In the Raft paper, the leader sends records to the followers. In KRaft, the
 //! followers fetch them, as consumers do. A fetch from offset 4 also says that all records below 4 are on the
 //! follower's disk ([KIP-595]). The leader answers it at once if the follower does not know the high watermark yet

@@ -167,7 +167,7 @@ fn holds(page: &str) {
 fn readme_shows_what_its_commands_print() {
     let commands = commands("README.md");
     let codes: Vec<i32> = commands.iter().filter(|command| !command.output.is_empty()).map(Command::code).collect();
-    assert_eq!(codes, [0, 1, 1], "README.md shows a sweep that passes, a planted bug, and a finding in Kafka");
+    assert_eq!(codes, [0, 1], "README.md shows a sweep that passes, and a finding in Kafka");
     holds("README.md");
 }
 
