@@ -144,8 +144,10 @@ impl World<'_> {
     pub(crate) fn voters_are_settled(&self) -> bool {
         let Some(operator) = &self.operator else { return true };
         let joins = self.later.quorum.auto_join && self.membership.is_dynamic();
-        let all_joined = !joins || self.roster.observers().next().is_none();
-        operator.wishes.is_empty() && all_joined && self.dead_keys().next().is_none() && self.open_changes().is_empty()
+        // A removed leader must resign first.
+        let is_led_by_voter = self.leader().is_none_or(|leader| self.roster.is_voter(leader));
+        let all_vote = is_led_by_voter && (!joins || self.roster.observers().next().is_none());
+        operator.wishes.is_empty() && all_vote && self.dead_keys().next().is_none() && self.open_changes().is_empty()
     }
 
     /// Shows the judge the changes that are still missing at the end of the run.

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A message of the simulator. Each type has some of the fields. */
 final class Message {
@@ -42,6 +43,10 @@ final class Message {
             message.readField(name, json);
         }
         return message;
+    }
+
+    Stream<Integer> nodes() {
+        return Stream.concat(voters.stream(), observers.stream());
     }
 
     boolean mayChangeVoters() {

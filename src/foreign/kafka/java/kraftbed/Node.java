@@ -86,8 +86,9 @@ final class Node {
         // An observer of fixed voters is a broker: it cannot become a voter, has no listener for the quorum, and does not sync what it fetches.
         boolean isController = isVoter || start.mayChangeVoters() || start.settings.path("controller_observers").asBoolean();
         Endpoints listeners = isController ? listeners(start) : Endpoints.empty();
-        List<InetSocketAddress> bootstrap = start.voters.isEmpty() ? start.observers.stream().map(Node::address).toList()
-            : isVoter || start.mayChangeVoters() ? List.of() : bootstrapServers(start, seeds.split());
+        // Kafka asks only its bootstrap servers for the leader, and every node of a static list may have been removed.
+        List<InetSocketAddress> bootstrap = start.mayChangeVoters() ? start.nodes().map(Node::address).toList()
+            : isVoter ? List.of() : bootstrapServers(start, seeds.split());
         Uuid directory = start.directory == null ? new Uuid(1, id) : Uuid.fromString(start.directory);
         core = Versions.raftClient(storage.log, OptionalInt.of(id), directory, Clients.BYTES, channel, mailbox.asQueue(),
             new Buffers(), clock, clock, fetchWaitMs(start.settings, config), isController, start.cluster,
@@ -102,7 +103,7 @@ final class Node {
         Versions.initialize(core, addresses, storage.elections, new Metrics(clock));
         quorum = Versions.quorum(core);
         storage.voters = new Voters(core, clients);
-        cures = new VoterCures(start.settings, core, clock);
+        cures = new VoterCures(start.settings, core, storage.voters, clock);
         view = new View(core, storage.elections, storage.voters, start, outputs);
     }
 

@@ -25,17 +25,21 @@ final class VoterCures {
     private final JsonNode settings;
     private final KafkaRaftClient<?> core;
     private final QuorumState quorum;
+    private final Voters voters;
     private final Clock clock;
 
-    VoterCures(JsonNode settings, KafkaRaftClient<?> core, Clock clock) {
+    VoterCures(JsonNode settings, KafkaRaftClient<?> core, Voters voters, Clock clock) {
         this.settings = settings;
         this.core = core;
         this.quorum = Versions.quorum(core);
+        this.voters = voters;
         this.clock = clock;
     }
 
-    /** Kafka 3.9.0 cannot send UpdateRaftVoter (KAFKA-18001), and its voters do not look for a leader (KAFKA-17030). */
     void beforePoll() {
+        if (quorum.isLeader() && !quorum.isVoter() && isOn("resign_when_removed") && voters.areCommitted())
+            core.resign(quorum.epoch());
+        // Kafka 3.9.0 cannot send UpdateRaftVoter (KAFKA-18001), and its voters do not look for a leader (KAFKA-17030).
         if (!IS_3_9_0)
             return;
         if (quorum.isFollower() && isOn("skip_voter_updates"))

@@ -53,6 +53,10 @@ final class Voters {
         return history.lastKraftVersion().featureLevel();
     }
 
+    boolean areCommitted() {
+        return core.highWatermark().orElse(-1) > history.lastVoterSetOffset().orElse(-1);
+    }
+
     /** Makes the core read its log again from this offset on, or its last snapshot if that is -1. */
     void rewind(long offset) {
         Versions.setField(history, "nextOffset", Math.min(offset, (long) Versions.field(history, "nextOffset")));
