@@ -2,7 +2,8 @@
 //!
 //! ∀ epoch e, ∀ claims (e, l₁), (e, l₂) ever made by any node: l₁ = l₂. A *claim* is a replica that leads, a replica that
 //! follows a leader, a leader named in a quorum-state file that survives power loss, and a leader named on the
-//! wire by a request or an answer.
+//! wire by a request or an answer. A lone voter wins without a message, so its lead is no claim until its disk has that epoch: after a
+//! crash it may lead an earlier epoch, and a voter that it adds may win this one.
 //!
 //! Source: Raft, Election Safety; TLA+ `ElectionSafety` and `NeverTwoLeadersInSameEpoch`;
 //! Kafka's `SingleLeader`, which forgets an epoch as soon as a larger one appears: this one never forgets.
@@ -73,6 +74,9 @@ impl BuiltIn for OneLeaderPerEpoch {
         self.claim(seen, mirror.election.epoch, mirror.election.leader)?;
         let Some(state) = mirror.state else { return Ok(()) };
         let leads = state.role == RoleKind::Leader;
+        if leads && !mirror.is_foreign && mirror.voters().len() == 1 && mirror.election.epoch < state.epoch {
+            return Ok(());
+        }
         self.claim(seen, state.epoch, if leads { Some(state.key.id) } else { state.leader })
     }
 
@@ -119,5 +123,15 @@ mod tests {
         stage.leads(0, 3).unwrap();
         stage.node(1).persist(3, Some(1), None);
         assert!(stage.step(1).is_err());
+    }
+
+    #[test]
+    fn a_lone_voter_claims_an_epoch_when_its_disk_has_it() {
+        let mut stage = Stage::of(OneLeaderPerEpoch::default(), 1);
+        let other = stage.observer();
+        stage.leads(0, 2).unwrap();
+        stage.follows(other, 5, 2).unwrap();
+        stage.node(0).persist(2, Some(0), None);
+        assert!(stage.step(0).is_err());
     }
 }
