@@ -316,20 +316,21 @@ impl Ledger {
     }
 
     /// Adds the batches below `to` to the committed ones, from the disk of the node with this high watermark. If it has not
-    /// written a batch yet, the batch that most of the other nodes have counts: a single node may have the tail of a leader
-    /// that was cut off.
+    /// written a batch yet, the batch that most of its voters have counts: the others, and all observers, may have the tail of a
+    /// leader that was cut off.
     fn commit(&mut self, observation: &Observation<'_>, to: Offset, epoch: Epoch) {
         let own = observation.disks.of(observation.node);
         while self.committed_end() < to {
             let next = self.committed_end();
             let fits = |mark: &BatchMark| mark.end <= to;
             let elsewhere = || {
-                let held: Vec<BatchMark> = (0..)
-                    .map_while(|node| observation.disks.of(node))
-                    .filter_map(|disk| disk.durable_at(next).filter(fits))
+                let votes = |node| self.voters(observation.node).is_some_and(|it| it.find(ReplicaId(node)).is_some());
+                let held: Vec<(BatchMark, bool)> = (0..)
+                    .map_while(|node| Some((observation.disks.of(node as usize)?, votes(node))))
+                    .filter_map(|(disk, votes)| Some((disk.durable_at(next).filter(fits)?, votes)))
                     .collect();
-                let holders = |mark: &BatchMark| held.iter().filter(|other| *other == mark).count();
-                held.iter().copied().max_by_key(|mark| (holders(mark), mark.epoch))
+                let voters = |mark: &BatchMark| held.iter().filter(|other| **other == (*mark, true)).count();
+                held.iter().map(|(mark, _)| *mark).max_by_key(|mark| (voters(mark), mark.epoch))
             };
             let found = own.and_then(|disk| disk.log.at(next).filter(fits)).or_else(elsewhere);
             let Some(mark) = found else { break };

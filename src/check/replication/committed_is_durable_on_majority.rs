@@ -91,6 +91,17 @@ mod tests {
     }
 
     #[test]
+    fn observers_do_not_say_what_a_leader_commits_before_its_own_write() {
+        let mut stage = Stage::of(CommittedIsDurableOnMajority::default(), 3);
+        (0..3).for_each(|_| _ = stage.observer());
+        for node in 1..6 {
+            stage.node(node).write(&[mark(0, 1, if node < 3 { 2 } else { 1 })]).sync();
+        }
+        stage.node(0).high_watermark(1);
+        stage.step(0).unwrap();
+    }
+
+    #[test]
     fn written_is_not_durable() {
         let mut stage = three_voters();
         stage.node(0).sync();
