@@ -14,6 +14,8 @@ mod snapshots;
 mod swarm;
 #[path = "cores/upgrade.rs"]
 mod upgrade;
+#[path = "cores/voters.rs"]
+mod voters;
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;

@@ -303,6 +303,17 @@ mod tests {
     }
 
     #[test]
+    fn an_offset_is_acknowledged_once_whether_or_not_it_was_read() {
+        for batches_read in [0, 2] {
+            let (mut stage, batches) = committed();
+            told(&mut stage, &[10], at(0)).unwrap();
+            read(&mut stage, &batches[..batches_read]).unwrap();
+            let violation = told(&mut stage, &[1 << 32], at(0)).unwrap_err();
+            assert!(violation.message.starts_with("two clients were acknowledged for different records at offset 0"));
+        }
+    }
+
+    #[test]
     fn an_acknowledged_value_is_at_its_offset() {
         let (mut stage, batches) = committed();
         told(&mut stage, &[11], at(0)).unwrap();
