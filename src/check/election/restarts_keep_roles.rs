@@ -78,11 +78,13 @@ fn role_is_kept(view: &View<'_>, mirror: &Mirror, recovered: &Recovered) -> Resu
     is_kept.then_some(()).ok_or_else(differs)
 }
 
-/// Whether the node follows the leader of its file, in that epoch and with that vote.
-fn follows_winner(view: &View<'_>, recovered: &Recovered) -> bool {
+/// Whether the node follows the leader of its file, in that epoch and with that vote. It cannot follow one that its voters lack.
+fn follows_winner(view: &View<'_>, mirror: &Mirror, recovered: &Recovered) -> bool {
     let told = (view.epoch, view.leader, view.vote.map(|key| key.id));
     let file = recovered.quorum.as_ref().map(|file| (file.epoch, file.leader, file.vote.map(|key| key.id)));
-    view.role == RoleKind::Follower && file == Some(told)
+    let is_unknown = view.leader.is_some_and(|leader| mirror.voters().find(leader).is_none());
+    let role = if is_unknown { RoleKind::Unattached } else { RoleKind::Follower };
+    view.role == role && file == Some(told)
 }
 
 impl BuiltIn for RestartsKeepRoles {
@@ -117,7 +119,7 @@ impl BuiltIn for RestartsKeepRoles {
             return if is_free && !has_begun { self.violated(seen, kind) } else { Ok(()) };
         }
         self.starts += 1;
-        if mirror.is_foreign && follows_winner(&view, recovered) {
+        if mirror.is_foreign && follows_winner(&view, mirror, recovered) {
             return Ok(());
         }
         role_is_kept(&view, mirror, recovered).or_else(|kind| self.violated(seen, kind))

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::{Details, Fact, ObservedEvent};
 use crate::ids::{Epoch, Offset, ReplicaKey};
-use crate::raft::message::{Request, ResponseBody};
+use crate::raft::message::{ErrorCode, Request, ResponseBody};
 use crate::raft::view::{RoleKind, View};
 use crate::sim::host::Host;
 use crate::sim::roster::Roster;
@@ -67,6 +67,7 @@ struct Elections {
     candidates: BTreeMap<Epoch, BTreeSet<usize>>,
     has_leader_resigned: bool,
     is_pre_vote_refused: bool,
+    is_dead_key_asked: bool,
     /// How often a candidate timed out before it had sent a Vote request.
     silent_candidacies: usize,
 }
@@ -97,8 +98,10 @@ impl Circumstances {
             }
             ObservedEvent::Stepped { view } => self.on_view(index, view),
             ObservedEvent::Asked { request: Request::Vote(vote) } if !vote.pre_vote => node.asked_in = Some(vote.epoch),
-            ObservedEvent::Answered { request: Request::Vote(vote), response } if vote.pre_vote => {
-                self.elections.is_pre_vote_refused |= matches!(response.body, ResponseBody::Vote { granted: false });
+            ObservedEvent::Answered { request: Request::Vote(vote), response } => {
+                let is_refused = matches!(response.body, ResponseBody::Vote { granted: false });
+                self.elections.is_pre_vote_refused |= vote.pre_vote && is_refused;
+                self.elections.is_dead_key_asked |= response.error == ErrorCode::InvalidVoterKey;
             }
             ObservedEvent::Closed => node.is_shutting_down = true,
             ObservedEvent::Down { power } => {
@@ -238,6 +241,7 @@ const OF_QUORUM: &[(&str, OfQuorum)] = &[
     ("leader_challenged", |run| run.is_leader_challenged),
     ("leader_resigned", |run| run.elections.has_leader_resigned),
     ("pre_vote_refused", |run| run.elections.is_pre_vote_refused),
+    ("dead_key_asked", |run| run.elections.is_dead_key_asked),
     ("votes_split", |run| run.elections.candidates.values().filter(|nodes| nodes.len() > 1).count() >= REPEATED),
     ("candidates_gave_up_unheard", |run| run.elections.silent_candidacies >= REPEATED),
 ];

@@ -6,6 +6,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchSnapshotRequestData;
+import org.apache.kafka.common.message.VoteResponseData;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.network.Send;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -57,12 +58,15 @@ final class Incoming {
     /** By connection: the Fetch requests in a row that were refused. */
     private final Map<Integer, Integer> refusals = new HashMap<>();
     private final boolean slowsSearches;
+    /** A cure: a candidate asks again at once after INVALID_VOTER_KEY. */
+    private final boolean delaysWrongKey;
 
     Incoming(Function<RaftRequest.Inbound, CompletionStage<ApiMessage>> handler, Outputs outputs, Time clock, ListenerName listener,
         IntSupplier sendDelay, Message start) {
         this.handler = handler;
         this.chunkBytes = start.settings.path("snapshot_chunk_bytes").asInt(Integer.MAX_VALUE);
         this.slowsSearches = start.mayChangeVoters();
+        this.delaysWrongKey = start.settings.path("delay_wrong_key").asBoolean();
         this.sendDelay = sendDelay;
         this.outputs = outputs;
         this.clock = clock;
@@ -130,6 +134,9 @@ final class Incoming {
         // Kafka looks for a leader without a backoff. A quorum that stays without one would cost millions of messages.
         if (slowsSearches && body instanceof FetchResponseData fetched
             && refusals.compute(connection, (key, count) -> !isRefusal(fetched) ? 0 : count == null ? 1 : count + 1) > QUICK_REFUSALS)
+            delayMs = REFUSAL_DELAY_MS;
+        if (delaysWrongKey && body instanceof VoteResponseData vote && vote.topics().stream().flatMap(topic -> topic.partitions().stream())
+            .anyMatch(partition -> partition.errorCode() == Errors.INVALID_VOTER_KEY.code()))
             delayMs = REFUSAL_DELAY_MS;
         if (delayMs > 0)
             late.add(new Late(clock.milliseconds() + delayMs, connection, response));
