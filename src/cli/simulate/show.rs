@@ -204,9 +204,9 @@ pub fn run_output(outcome: &Outcome, expect: &Expect, replay: &str) -> RunOutput
     }
 }
 
-/// Runs that caught a planted bug as their scenario says, for a line of counts.
+/// Runs that violated a property as their scenario says, for a line of counts.
 pub fn caught(runs: u64) -> String {
-    if runs == 0 { String::new() } else { format!(", {runs} caught a planted bug as expected") }
+    if runs == 0 { String::new() } else { format!(", {runs} violated a property as expected") }
 }
 
 /// The line about a run without a verdict. It begins with the word that the last line of its sweep has.

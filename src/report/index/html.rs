@@ -69,7 +69,7 @@ fn sentence(index: &Index) -> String {
     }
     write!(text, ", {} undecided", digits(index.undecided())).expect(WRITES);
     if index.caught() > 0 {
-        write!(text, ", {} caught a planted bug as expected", digits(index.caught())).expect(WRITES);
+        write!(text, ", {} violated a property as expected", digits(index.caught())).expect(WRITES);
     }
     if index.is_partial() {
         text.push_str("; cut short");

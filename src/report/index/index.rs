@@ -43,7 +43,7 @@ impl Index {
         if self.is_as_expected(run) { Exit::Passed } else { run.exit }
     }
 
-    /// How many runs caught a planted bug as expected.
+    /// How many runs violated a property as expected.
     pub fn caught(&self) -> u64 {
         self.runs.iter().filter(|run| self.is_as_expected(run)).count() as u64
     }

@@ -45,7 +45,7 @@ pub struct SweepFile {
     pub passed: u64,
     /// Runs with a violation that no scenario expects of its planted bug.
     pub failed: u64,
-    /// Runs that caught a planted bug as their scenario says.
+    /// Runs that violated a property as their scenario says.
     #[serde(default)]
     pub as_expected: u64,
     /// Runs that were given up.
@@ -249,7 +249,7 @@ fn even_null<'de, D: Deserializer<'de>>(field: D) -> Result<Option<Option<String
 /// `sweep --output json`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SweepOutput {
-    /// Runs that caught a planted bug as their scenario says.
+    /// Runs that violated a property as their scenario says.
     pub as_expected: u64,
     /// CPU time of all threads.
     pub cpu_seconds: f64,
