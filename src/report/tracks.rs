@@ -123,6 +123,9 @@ impl Tracks {
                 if let Some(end) = phrase::log_end_in_state(what).or(installed.map(|(_, end)| end)) {
                     set(Field::End, end.0 as i64);
                 }
+                if let Some((_, Some(offset))) = voter_phrase::voters_of(kind) {
+                    self.reaches(row, node, offset.0 as i64 + 1);
+                }
             }
             EventKind::Sent { what, .. } => self.on_fetch(row, node, what),
             EventKind::Note(note) => self.on_note(row, node, note),
@@ -244,9 +247,10 @@ mod tests {
             (node, EventKind::Note(Note::HighWatermark { to: Offset(119) })),
             (node, EventKind::Note(Note::HighWatermark { to: Offset(121) })),
             (node, EventKind::Note(Note::Diverged { keep: Offset(90) })),
+            (node, EventKind::State { what: "has the voters n1, n2, from offset 95".into() }),
         ]);
         let tracks = &tracks(&events)[&1];
-        assert_eq!(tracks[&Field::End], [(0, 98), (3, 120), (5, 121), (6, 90)]);
+        assert_eq!(tracks[&Field::End], [(0, 98), (3, 120), (5, 121), (6, 90), (7, 96)]);
         assert_eq!(tracks[&Field::HighWatermark], [(4, 119), (5, 121)]);
     }
 
