@@ -13,6 +13,7 @@ use std::collections::VecDeque;
 use bytes::Bytes;
 use litemap::LiteMap;
 
+use crate::ids::Epoch;
 use crate::log::checkpoint;
 use crate::log::file::{Directory, Replaced};
 use crate::log::layout::snapshots::{SYNC_NAMES, create_segment};
@@ -78,6 +79,7 @@ impl Recovery {
         let is_unreadable =
             self.texts.checkpoint.is_none() && self.files.contains_key(&FileName::LeaderEpochCheckpoint);
         if holds != self.scan.epochs.entries() || is_unreadable {
+            self.plan_durable_end(holds.last().map(|entry| entry.epoch), &mut out);
             let text = checkpoint::write_epochs(&self.scan.epochs);
             Replaced::LeaderEpochCheckpoint.replace(text, &mut out);
         }
@@ -121,6 +123,16 @@ impl Recovery {
                 out.push(FileOp::Truncate { file, length: segment.bytes() });
                 out.push(FileOp::Sync { file });
             }
+        }
+    }
+
+    /// Syncs the end of the log before the checkpoint loses its last epoch `named`. A killed process may have shortened
+    /// the log without a sync, and a power loss would then bring back records that contradict the new checkpoint.
+    fn plan_durable_end(&self, named: Option<Epoch>, out: &mut Vec<FileOp>) {
+        if named > self.scan.epochs.last().map(|entry| entry.epoch) {
+            let last = self.scan.segments.last().map(|segment| FileName::Segment(segment.base()));
+            let sync = last.filter(|file| self.files.contains_key(file)).map(|file| FileOp::Sync { file });
+            out.extend(sync.filter(|sync| !out.contains(sync)).into_iter().chain([SYNC_NAMES]));
         }
     }
 
