@@ -15,6 +15,7 @@ use crate::scenario::describe::write_line;
 use crate::scenario::error::ScenarioError;
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
+use crate::scenario::log_start::Comparisons;
 use crate::scenario::plan::{Decisions, Plan};
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
@@ -153,6 +154,16 @@ impl LaterKeys {
         plan.covers_within == INCOMPLETE && *self == LaterKeys::default()
     }
 
+    /// The keys without which an incomplete plan is no valid scenario: steps and conditions about voters need a dynamic quorum.
+    pub(super) fn needed_by(plan: &Plan) -> LaterKeys {
+        let mut later = LaterKeys::default();
+        let mut conditions = plan.steps.iter().filter_map(|step| step.trigger.when.as_ref()).chain(&plan.until);
+        later.quorum.is_dynamic = later.are_missing_from(plan)
+            && plan.settings.old_voters == 0
+            && (VoterStep::is_in(plan) || conditions.any(|condition| Comparisons::of(condition).voters.is_some()));
+        later
+    }
+
     /// The keys that differ from their defaults. The others are not written, so that earlier versions read the file.
     fn members(&self) -> Vec<(&'static str, Value)> {
         let mut members = Vec::new();
@@ -164,7 +175,7 @@ impl LaterKeys {
     }
 
     /// A scenario with these keys after those of its plan, but before the long list of decisions.
-    fn after(&self, mut members: Vec<(&'static str, Value)>) -> Value {
+    pub(super) fn after(&self, mut members: Vec<(&'static str, Value)>) -> Value {
         if let Some((key, value)) = self.quorum.member() {
             let (place, value) = take(&mut members, key, value);
             members.insert(place, (key, value));

@@ -8,6 +8,7 @@ use std::time::Duration;
 use crate::scenario::decisions::write_decisions;
 use crate::scenario::fault::STRENGTHS;
 use crate::scenario::file_moment::FileMoment;
+use crate::scenario::full_plan::LaterKeys;
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
 use crate::scenario::log_start::Comparisons;
@@ -20,12 +21,12 @@ use crate::scenario::voter_step::VoterStep;
 impl Plan {
     /// The resolved scenario.
     pub fn to_scenario_text(&self) -> String {
-        Value::object(self.members()).to_pretty()
+        LaterKeys::needed_by(self).after(self.members()).to_pretty()
     }
 
     /// The scenario without what a reader need not know: defaults are left out.
     pub fn to_short_text(&self) -> String {
-        Value::object(self.short_members()).to_pretty()
+        LaterKeys::needed_by(self).after(self.short_members()).to_pretty()
     }
 
     pub(super) fn short_members(&self) -> Vec<(&'static str, Value)> {
