@@ -61,7 +61,7 @@ pub const CAUGHT: [(&str, u64); 120] = [
     ("leader_not_searched", 1),
     ("leader_restores_snapshot", 1),
     ("leader_speaks_before_durable", 1),
-    ("log_vouches_for_votes", 50),
+    ("log_vouches_for_votes", 1),
     ("observer_fetches_unflushed", 1),
     ("observers_keep_leader", 5),
     ("old_snapshots_stay", 1),
