@@ -41,7 +41,8 @@ final class ElectionFile implements QuorumStateStore {
 
     /** The directory of that candidate, or null. */
     String votedDirectory() {
-        return written == null ? null : written.optionalVotedKey().flatMap(key -> key.directoryId()).map(Uuid::toString).orElse(null);
+        return written == null ? null
+                : written.optionalVotedKey().flatMap(key -> key.directoryId()).map(Uuid::toString).orElse(null);
     }
 
     @Override public Optional<ElectionState> readElectionState() {

@@ -43,7 +43,8 @@ final class Storage {
         // Another: a leader without followers counts a record as committed, and only then syncs it.
         // A leader of two can become that with its append.
         int few = start.mayChangeVoters() ? 2 : 1;
-        Object synced = !settings.path("sync_on_append").asBoolean() ? kafkas : Versions.after(kafkas, "appendAsLeader", info -> {
+        boolean syncs = settings.path("sync_on_append").asBoolean();
+        Object synced = !syncs ? kafkas : Versions.after(kafkas, "appendAsLeader", info -> {
             if (voters.keys().size() <= few)
                 Versions.flush(kafkas);
         });

@@ -13,9 +13,9 @@ import org.apache.kafka.raft.QuorumState;
 
 import java.util.Map;
 
-/** The cures for findings about changes of voters. They stand between the core and its peers, so Kafka's code stays as it is. */
+/** The cures for findings about voters. They stand between the core and its peers, and change no code of Kafka. */
 final class VoterCures {
-    /** By the name of a cure: the text of an exception that the core throws for a message before it has changed anything. */
+    /** By the name of a cure: the text of an exception that the core throws for a message, before any change. */
     private static final Map<String, String> DROPPED = Map.of(
         "drop_late_acknowledgement", "Unexpected acknowledgement from non-voter",
         "drop_own_leadership", "which is inconsistent with current leader",
@@ -48,9 +48,10 @@ final class VoterCures {
             Versions.invoke(core, "maybeSendAnyVoterFetch", clock.milliseconds());
     }
 
-    /** Sees a request before the core does, and may change it. Returns a response if the core must not get it, or null. */
+    /** Sees a request before the core, and may change it. Returns a response if the core must not get it, or null. */
     ApiMessage onRequest(ApiMessage request) {
-        if (request instanceof EndQuorumEpochRequestData end && end.leaderEndpoints().isEmpty() && isOn("name_leader_endpoints")) {
+        if (request instanceof EndQuorumEpochRequestData end && end.leaderEndpoints().isEmpty()
+                && isOn("name_leader_endpoints")) {
             var address = Node.address(end.topics().get(0).partitions().get(0).leaderId());
             end.leaderEndpoints().add(new EndQuorumEpochRequestData.LeaderEndpoint()
                 .setName(Node.LISTENER.value()).setHost(address.getHostString()).setPort(address.getPort()));
@@ -66,7 +67,8 @@ final class VoterCures {
     /** Whether the node goes on after this exception of a poll, without the message. */
     boolean survives(RuntimeException fault) {
         String text = String.valueOf(fault.getMessage());
-        if (text.startsWith("Expected to be Follower") && quorum.isUnattached() && quorum.hasLeader() && isOn("follow_known_leader")) {
+        if (text.startsWith("Expected to be Follower") && quorum.isUnattached() && quorum.hasLeader()
+                && isOn("follow_known_leader")) {
             int leader = quorum.leaderIdOrSentinel();
             Endpoints endpoints = Endpoints.fromInetSocketAddresses(Map.of(Node.LISTENER, Node.address(leader)));
             Versions.invoke(core, "transitionToFollower", quorum.epoch(), leader, endpoints, clock.milliseconds());

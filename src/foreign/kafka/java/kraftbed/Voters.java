@@ -43,7 +43,8 @@ final class Voters {
         var last = history.lastVoterSet();
         if (last != set) {
             set = last;
-            keys = last.voterKeys().stream().map(key -> new Key(key.id(), key.directoryId().map(Uuid::toString).orElse(null)))
+            keys = last.voterKeys().stream()
+                    .map(key -> new Key(key.id(), key.directoryId().map(Uuid::toString).orElse(null)))
                 .sorted(Comparator.comparingInt(Key::id)).toList();
         }
         return keys;
@@ -62,7 +63,7 @@ final class Voters {
         Versions.setField(history, "nextOffset", Math.min(offset, (long) Versions.field(history, "nextOffset")));
     }
 
-    /** Like a controller, it passes kraft.version on to the core. Unlike a controller, it answers only after the commit. */
+    /** Passes kraft.version on to the core, as a controller does, but answers only after the commit. */
     CompletableFuture<ApiMessage> upgrade(UpdateFeaturesRequestData request) {
         var update = request.featureUpdates().find(KRaftVersion.FEATURE_NAME);
         if (clients.epoch() < 0)
@@ -70,7 +71,8 @@ final class Voters {
         if (update == null || update.maxVersionLevel() != 1 || !Versions.HAS_UPGRADE)
             return answered(Errors.INVALID_UPDATE_VERSION, "only kraft.version 1 can be set, since Kafka 4.1");
         try {
-            Versions.invoke(core, "upgradeKRaftVersion", clients.epoch(), KRaftVersion.KRAFT_VERSION_1, request.validateOnly());
+            Versions.invoke(core, "upgradeKRaftVersion", clients.epoch(), KRaftVersion.KRAFT_VERSION_1,
+                    request.validateOnly());
         } catch (NotLeaderException deposed) {
             return answered(Errors.NOT_CONTROLLER, null);
         } catch (ApiException refusal) {
