@@ -101,7 +101,8 @@ impl CommittedStays {
         if !became {
             return Ok(());
         }
-        if self.leader.is_none_or(|(_, epoch)| epoch < state.epoch) {
+        // A lone voter that crashes before its disk has its epoch leads an earlier one afterwards.
+        if self.leader.is_none_or(|(leader, epoch)| leader == node || epoch < state.epoch) {
             self.leader = Some((node, state.epoch));
         }
         self.compared += 1;
@@ -250,6 +251,17 @@ mod tests {
         stage.step(0).unwrap();
         stage.leads(1, 2).unwrap();
         assert!(stage.leads(2, 4).is_err());
+    }
+
+    #[test]
+    fn a_lead_that_a_crash_has_undone_owes_nothing() {
+        let mut stage = Stage::of(CommittedStays::default(), 2);
+        stage.leads(0, 3).unwrap();
+        stage.down(0).unwrap();
+        stage.leads(0, 2).unwrap();
+        stage.node(1).write(&[mark(0, 1, 2)]).sync();
+        stage.node(0).high_watermark(1);
+        stage.step(0).unwrap();
     }
 
     #[test]
