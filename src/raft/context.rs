@@ -378,7 +378,7 @@ impl Context {
         match peer {
             Peer::Replica(id) => self.voters().find(id)?.destination(),
             Peer::Bootstrap(index) => {
-                Some(Destination { replica: None, endpoint: self.config.bootstrap[index].clone() })
+                Some(Destination { replica: None, endpoint: self.configured_servers().nth(index)?.clone() })
             }
         }
     }
@@ -390,8 +390,14 @@ impl Context {
                 self.config.listeners.iter().chain(self.remote_voters().flat_map(|it| it.endpoints.first()));
             known.any(|listener| listener.endpoint == *endpoint)
         };
-        let servers = self.config.bootstrap.iter().enumerate();
+        let servers = self.configured_servers().enumerate();
         servers.filter(move |(_, endpoint)| !is_known(endpoint)).map(|(index, _)| Peer::Bootstrap(index))
+    }
+
+    /// The bootstrap servers, and then the other nodes of the static list: after an upgrade, the log may name none of them.
+    fn configured_servers(&self) -> impl Iterator<Item = &Endpoint> {
+        let listed = self.config.voters.iter().filter(|voter| voter.key.id != self.key.id);
+        self.config.bootstrap.iter().chain(listed.filter_map(|voter| Some(&voter.endpoints.first()?.endpoint)))
     }
 
     /// A pre-vote of this replica, for any receiver.
