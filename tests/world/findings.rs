@@ -181,14 +181,11 @@ fn a_command_gets_the_list_of_the_version_that_it_reports() {
 }
 
 #[test]
-fn every_shipped_finding_is_narrower_than_its_kind() {
+fn every_shipped_finding_names_its_circumstances() {
     for (path, text) in kraftbed::foreign::built_in::known_of_all("kafka") {
         let list: Known = serde_json::from_str(text).expect(path);
         for violation in list.findings.iter().flat_map(|finding| &finding.violations) {
-            // One scenario, or the text of one exception, narrows an entry as circumstances do.
-            let has = |fact| violation.facts.contains_key(fact);
-            let is_narrow = has("circumstances") || has("assertion") || violation.scenario.is_some();
-            assert!(is_narrow, "{path}: {}", violation.kind);
+            assert!(violation.facts.contains_key("circumstances"), "{path}: {}", violation.kind);
         }
         Known::choose(Some(&Path::new(ROOT).join("src/foreign").join(path)), []).expect("its words exist");
     }

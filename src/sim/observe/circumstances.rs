@@ -175,6 +175,11 @@ impl Circumstances {
         self.nodes.iter().any(|voter| self.nodes.iter().any(|removed| needs(voter, removed)))
     }
 
+    fn have_different_voters(&self) -> bool {
+        let mut sets = self.nodes.iter().map(|node| &node.voters).filter(|voters| !voters.is_empty());
+        sets.next().is_some_and(|first| sets.any(|other| other != first))
+    }
+
     /// The words that are true now, for a violation of this node or of none.
     pub(crate) fn fact(&self, accused: Option<usize>, details: &Details) -> Fact {
         let node = accused.and_then(|index| self.nodes.get(index));
@@ -235,6 +240,7 @@ type OfQuorum = fn(&Circumstances) -> bool;
 const OF_QUORUM: &[(&str, OfQuorum)] = &[
     ("one_voter", |run| run.voters == 1),
     ("more_than_three_voters", |run| run.voters > 3),
+    ("voters_differ", Circumstances::have_different_voters),
     ("removed_voter_needed", Circumstances::needs_removed_voter),
     (UPGRADE_BEGUN, |run| run.nodes.iter().any(|node| node.is_upgraded)),
     ("power_lost_after_kill", |run| run.is_power_lost_after_kill),
