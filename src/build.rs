@@ -25,7 +25,7 @@ fn main() {
         .expect("the folder can be written");
     // Beside the module's own files there is a folder for each core.
     let foreign = root.join("src/foreign");
-    let is_of_core = |path: &Path| path.parent() != Some(&foreign) && path.extension().is_none_or(|end| end != "rs");
+    let is_of_core = |path: &Path| path.parent() != Some(&foreign) && !path.starts_with(foreign.join("kafka_build"));
     fs::write(out.join("cores.rs"), included(&foreign, is_of_core)).expect("the folder can be written");
     // A change of any of these decides whether the commit gets a `+`, so it must run this script again.
     for path in ["Cargo.toml", "Cargo.lock", "scenarios", "src"] {

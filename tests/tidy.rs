@@ -26,10 +26,14 @@ const MANIFEST: &str = include_str!("../Cargo.toml");
 const IGNORED: &str = include_str!("../.gitignore");
 
 /// The crate, read once.
-static CRATE: LazyLock<Vec<Source>> = LazyLock::new(|| sources("src"));
+static CRATE: LazyLock<Vec<Source>> =
+    LazyLock::new(|| sources("src").into_iter().filter(|source| !source.path.starts_with(ADAPTER)).collect());
 
-/// Its tests, these ones included.
-static TESTS: LazyLock<Vec<Source>> = LazyLock::new(|| sources("tests"));
+/// Its tests, these ones included, and the adapter of raft-rs.
+static TESTS: LazyLock<Vec<Source>> = LazyLock::new(|| sources("tests").into_iter().chain(sources(ADAPTER)).collect());
+
+/// A crate of its own.
+const ADAPTER: &str = "src/foreign/raft-rs";
 
 fn source(path: &str) -> &'static Source {
     let found = CRATE.iter().find(|source| source.path == path);

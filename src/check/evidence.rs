@@ -23,9 +23,9 @@ impl Evidence {
     /// The view that a node has of the leader and the log. Its vote is not needed to see whether the nodes agree.
     pub const VIEW: Evidence = Evidence(((1 << 6) - 1) & !Evidence::VOTE.0);
     /// Its log and its votes, read from its files.
-    pub const FILES: Evidence = Evidence(1 << 6);
-    /// The messages between nodes.
-    pub const WIRE: Evidence = Evidence(1 << 7);
+    pub const FILES: Evidence = Evidence(1 << 6 | Evidence::LOG.0 | Evidence::SNAPSHOTS.0 | Evidence::MEMBERS.0);
+    /// The messages between nodes, read from the wire.
+    pub const WIRE: Evidence = Evidence(1 << 7 | Evidence::MESSAGES.0);
     /// The operations of clients and their answers.
     pub const CLIENTS: Evidence = Evidence(1 << 8);
     /// The same, where reads are linearizable.
@@ -38,18 +38,39 @@ impl Evidence {
     pub(crate) const LISTENER: Evidence = Evidence(1 << 12);
     /// The promise to vote, resign and hand over as KIP-595 says.
     pub(crate) const ELECTIONS: Evidence = Evidence(1 << 13);
-    pub const ALL: Evidence = Evidence((1 << 14) - 1);
+    /// The entries and the vote on its disk, and which of them are durable. Files in Kafka's format show them too.
+    pub(crate) const LOG: Evidence = Evidence(1 << 14);
+    /// The snapshots on its disk.
+    pub(crate) const SNAPSHOTS: Evidence = Evidence(1 << 15);
+    /// The entries that change the voters.
+    pub(crate) const MEMBERS: Evidence = Evidence(1 << 16);
+    /// The votes and acknowledgements among its messages. Messages in Kafka's format show them too.
+    pub(crate) const MESSAGES: Evidence = Evidence(1 << 17);
+    /// The promise that a leader that resigns or stops is followed at once.
+    pub(crate) const HANDOVER: Evidence = Evidence(1 << 18);
+    /// The promise that a follower that is cut off disturbs no leader.
+    pub(crate) const ISOLATION: Evidence = Evidence(1 << 19);
+    /// The promise that a leader that is cut off steps down.
+    pub(crate) const STEP_DOWN: Evidence = Evidence(1 << 20);
+    pub const ALL: Evidence = Evidence((1 << 21) - 1);
 
-    /// The evidence without which a run has no drill.
-    pub(crate) const OF_DRILLS: [Evidence; 7] = [
-        Evidence::ELECTIONS,
-        Evidence::WIRE,
-        Evidence::ROLE,
-        Evidence::EPOCH,
-        Evidence::LEADER,
-        Evidence::HIGH_WATERMARK,
-        Evidence::LOG_END,
-    ];
+    /// The evidence for a drill that tests this promise.
+    pub(super) const fn of_drill(promise: Evidence) -> [Evidence; 6] {
+        [promise, Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::HIGH_WATERMARK, Evidence::LOG_END]
+    }
+
+    /// All kinds of evidence but those with such a name.
+    pub(crate) fn without(is_missing: impl Fn(&str) -> bool) -> Evidence {
+        // The lowest bit is the kind's own, and the others are those that it implies.
+        let own_bits =
+            WORDS.iter().filter(|(_, words)| is_missing(words)).map(|(kind, _)| 1 << kind.0.trailing_zeros());
+        Evidence(own_bits.fold(Evidence::ALL.0, |all, bit: u32| all & !bit))
+    }
+
+    /// Whether a core shows its log by the feature `entries`, because the judge cannot read its files.
+    pub(crate) fn has_entries(self) -> bool {
+        self.has(Evidence::LOG) && !self.has(Evidence::FILES)
+    }
 
     /// Whether all of these are in the set.
     pub fn has(self, these: Evidence) -> bool {
@@ -63,7 +84,12 @@ impl Evidence {
 
     /// The names of the needed kinds of evidence that are not in the set.
     pub(super) fn lacks(self, needs: &[Evidence]) -> Vec<&'static str> {
-        let is_missing = |(evidence, _): &&(Evidence, _)| needs.contains(evidence) && !self.has(*evidence);
+        // The feature `entries` brings these two along.
+        let shown = match needs.contains(&Evidence::LOG) && !self.has(Evidence::LOG) {
+            true => self | Evidence::RECOVERY | Evidence::LISTENER,
+            false => self,
+        };
+        let is_missing = |(evidence, _): &&(Evidence, _)| needs.contains(evidence) && !shown.has(*evidence);
         WORDS.iter().filter(is_missing).map(|(_, words)| *words).collect()
     }
 }
@@ -98,4 +124,11 @@ const WORDS: &[(Evidence, &str)] = &[
     (Evidence::RECOVERY, "the feature `recovery`"),
     (Evidence::LISTENER, "the feature `listener`"),
     (Evidence::ELECTIONS, "the feature `elections`"),
+    (Evidence::LOG, "the feature `entries`"),
+    (Evidence::SNAPSHOTS, "the feature `snapshots`"),
+    (Evidence::MEMBERS, "the feature `members`"),
+    (Evidence::MESSAGES, "the feature `labels`"),
+    (Evidence::HANDOVER, "the promise `prompt_handover`"),
+    (Evidence::ISOLATION, "the promise `harmless_isolation`"),
+    (Evidence::STEP_DOWN, "the promise `leader_steps_down`"),
 ];

@@ -220,6 +220,7 @@ impl Stage {
             epoch: batch.epoch,
             batch,
             voters,
+            joint: None,
             kraft_version: 1,
             begins_epoch: false,
         };

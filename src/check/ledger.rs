@@ -16,7 +16,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::check::node_voters::{NodeVoters, WrittenVoters};
-use crate::check::{BatchMark, Damage, DiskView, Interests, MarkLog, NodeTime, Observation, ObservedEvent, Report};
+use crate::check::{
+    BatchMark, Damage, DiskView, Evidence, Interests, MarkLog, NodeTime, Observation, ObservedEvent, Report,
+};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{Request, ResponseBody};
 use crate::raft::note::{Note, SnapshotNote};
@@ -38,6 +40,8 @@ pub struct Ledger {
     epoch_max_before: Epoch,
     /// The report that comes with the current observation.
     pub(super) report: Option<Report>,
+    /// The evidence that the cores of the run provide; `None` for all of it.
+    pub(crate) evidence: Option<Evidence>,
 }
 
 /// The key of a voter, if it was seen, and that of its candidate.
@@ -71,6 +75,8 @@ pub struct Mirror {
     /// The batches that were durable here before a durable fault took them, until the node has earned its vote back, or has learned
     /// that it is new: fetches that reported them may still be under way or remembered, and rightly.
     lost: MarkLog,
+    /// The first entry that another core has replaced since the last look. It may have kept those behind it.
+    replaced: Option<Offset>,
     damage: Damage,
     pub(super) voters: NodeVoters,
     /// The key of its disk; `None` for a disk that no process has shown yet.
@@ -190,7 +196,7 @@ impl Ledger {
         {
             let (mirror, committed) = (of_node(&mut self.nodes, node), &self.committed);
             mirror.known_committed = mirror.known_committed.max(id.end);
-            if matches!(note, SnapshotNote::Installed { .. }) {
+            if matches!(note, SnapshotNote::Installed { .. }) && !self.evidence.is_some_and(Evidence::has_entries) {
                 let is_covered =
                     |it: &WrittenVoters| it.offset < id.end && committed.at(it.batch.base) == Some(it.batch);
                 mirror.voters.reread(&self.voter_records, is_covered);
@@ -202,6 +208,11 @@ impl Ledger {
     /// Whether a node is replacing its log by a snapshot. Its files may then be ahead of the log that it votes by (R17).
     pub(crate) fn is_installing(&self, node: usize) -> bool {
         self.node(node).is_some_and(|mirror| mirror.is_installing)
+    }
+
+    /// Whether the cores of the run provide this evidence.
+    pub(crate) fn is_shown(&self, these: Evidence) -> bool {
+        self.evidence.is_none_or(|evidence| evidence.has(these))
     }
 
     /// The last look at a node; `None` if it was never seen.
@@ -273,6 +284,12 @@ impl Ledger {
         self.epoch_max_before
     }
 
+    /// A node of another core has replaced or removed the entry at this offset.
+    pub(crate) fn enter_replaced(&mut self, node: usize, offset: Offset) {
+        let replaced = &mut self.mirror(node).replaced;
+        *replaced = Some(replaced.map_or(offset, |earlier| earlier.min(offset)));
+    }
+
     pub(super) fn mirror(&mut self, node: usize) -> &mut Mirror {
         of_node(&mut self.nodes, node)
     }
@@ -293,7 +310,8 @@ impl Ledger {
             mirror.voters.add_found(&self.voter_records, &mirror.log);
         }
         // The voters change only with the log. The first look at a process counts as a change.
-        if kinds.overlap(Interests::CURSORS) && mirror.voters.look(view.voters, view.log_end) {
+        let may_change = kinds.overlap(Interests::CURSORS) || self.evidence.is_some_and(Evidence::has_entries);
+        if may_change && mirror.voters.look(view.voters, view.log_end) {
             kinds = kinds | Interests::VOTERS;
         }
         mirror.key = Some(state.key);
@@ -399,7 +417,7 @@ impl Mirror {
         self.damage = disk.damage;
         let mut kinds = Interests::NONE;
         let is_same = self.log.len() == disk.log.len() && self.log.last() == disk.log.last();
-        if !is_same || self.durable != disk.durable {
+        if !is_same || self.replaced.is_some() || self.durable != disk.durable {
             self.take_in_log(disk);
             kinds = kinds | Interests::LOG;
         }
@@ -420,6 +438,9 @@ impl Mirror {
     fn take_in_log(&mut self, disk: &DiskView<'_>) {
         // Batches name their epoch, so logs that agree in one batch agree below it, and the search goes from the end.
         let mut kept = self.log.len().min(disk.log.len());
+        if let Some(first) = self.replaced.take() {
+            kept = kept.min(self.log.partition_point(|mark| mark.base < first));
+        }
         while kept > 0 && self.log[kept - 1] != disk.log[kept - 1] {
             kept -= 1;
         }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::check::{BatchMark, DiskView, Ledger, Mirror, WrittenVoters};
+use crate::check::{BatchMark, DiskView, Ledger, MarkLog, Mirror, WrittenVoters};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::voters::VoterSet;
 
@@ -23,6 +23,19 @@ impl Ledger {
             Arc::clone(&all[known])
         }));
         self.mirror(node).voters.write(from, shared.into_iter());
+    }
+
+    /// A node with the feature `entries` has this log, and has just written these voter records into it.
+    pub(crate) fn enter_entries(&mut self, node: usize, log: &MarkLog, records: Vec<WrittenVoters>) {
+        self.enter_write(node, Offset::ZERO, records);
+        let all = std::mem::take(&mut self.voter_records);
+        self.mirror(node).voters.reread(&all, |record| log.at(record.offset) == Some(record.batch));
+        self.voter_records = all;
+    }
+
+    /// A node that uses a set only when it has applied its record has applied all records below this offset.
+    pub(crate) fn enter_applied(&mut self, node: usize, end: Offset) {
+        self.mirror(node).voters.applied = Some(end);
     }
 
     /// Every voter record that any node has queued, in the order in which they first were.
@@ -68,6 +81,11 @@ impl Mirror {
     /// The voters in force on the node; empty before the first look at it.
     pub(crate) fn voters(&self) -> &VoterSet {
         self.voters.latest()
+    }
+
+    /// The sets of which the node needs a majority: one, or two during a joint change.
+    pub(crate) fn majorities(&self) -> &[VoterSet] {
+        self.voters.majorities(|_| true)
     }
 
     /// The voters that the node had when it campaigned in this epoch, which it leads.

@@ -90,8 +90,8 @@ pub use process::canary::Canary;
 pub use process::no_busy_loop::NO_BUSY_LOOP;
 pub(crate) use process::no_busy_loop::steps_max;
 pub use property::{Detailed, Property, Seen, Violation};
-pub(crate) use registry::judged_words;
 pub use registry::{all, is_liveness, missing, unjudged};
+pub(crate) use registry::{by_missing, cannot_apply, inapplicable, judged_words};
 pub use step::{
     ClientRequest, ClientResponse, Inbound, NodeSettings, NodeTime, Outbound, ResponseFrame, Step, StepInput,
 };

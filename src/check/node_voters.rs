@@ -1,8 +1,9 @@
 //! The voters of one node, by the judge's own reading of that node's log. The ledger keeps them, and all properties ask the ledger.
 //!
 //! A record counts from the moment when its write is queued, because a leader uses a set before its disk has it (R18). If the
-//! driver does not read a node's files, the voters are those of its view.
+//! driver does not read a node's files, the voters are those of its view. Some other cores use a set only when they have applied it.
 
+use std::slice;
 use std::sync::Arc;
 
 use crate::check::{BatchMark, MarkLog};
@@ -15,11 +16,21 @@ pub(crate) struct WrittenVoters {
     pub offset: Offset,
     pub epoch: Epoch,
     pub batch: BatchMark,
+    /// For a joint change, the voters of both sets.
     pub voters: VoterSet,
+    /// For a joint change, the new set and the former one. A decision needs a majority of each.
+    pub joint: Option<[VoterSet; 2]>,
     /// The level in its batch; 1 if that has none.
     pub kraft_version: i16,
     /// Whether its batch is the first of the epoch.
     pub begins_epoch: bool,
+}
+
+impl WrittenVoters {
+    /// The sets of which a decision needs a majority, the new one first.
+    pub(crate) fn majorities(&self) -> &[VoterSet] {
+        self.joint.as_ref().map_or(slice::from_ref(&self.voters), |sets| sets)
+    }
 }
 
 #[derive(Debug, Default)]
@@ -33,6 +44,8 @@ pub(super) struct NodeVoters {
     /// The number of them below the end of the log, at the last look.
     in_force: usize,
     has_changed: bool,
+    /// The end of the state machine, if the core uses a set only when it has applied its record.
+    pub applied: Option<Offset>,
 }
 
 impl NodeVoters {
@@ -69,13 +82,24 @@ impl NodeVoters {
         if self.initial_level.is_none() && !self.initial.keys().eq(shown.keys()) {
             self.initial = shown.clone();
         }
-        let in_force = self.records.partition_point(|record| record.offset < end);
+        let in_force = self.records.partition_point(|record| record.offset < self.applied.unwrap_or(end));
         (std::mem::replace(&mut self.in_force, in_force) != in_force) | std::mem::take(&mut self.has_changed)
     }
 
     /// Whether the judge reads the node's files.
     pub fn are_read(&self) -> bool {
         self.initial_level.is_some()
+    }
+
+    /// The records that the process has found or queued, in force or not.
+    pub fn queued(&self) -> &[Arc<WrittenVoters>] {
+        &self.records
+    }
+
+    /// The sets that decide by the last record in force that `is_earlier` accepts.
+    pub fn majorities(&self, is_earlier: impl Fn(&WrittenVoters) -> bool) -> &[VoterSet] {
+        let record = self.records().iter().rfind(|record| is_earlier(record));
+        record.map_or(slice::from_ref(&self.initial), |record| record.majorities())
     }
 
     /// The records in the log, ascending.

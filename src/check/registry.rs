@@ -109,13 +109,42 @@ pub fn unjudged(shown: Evidence) -> impl Iterator<Item = &'static str> {
     unjudged.map(|property| property.name)
 }
 
+/// Whether a property is about Kafka's formats or kraftbed's own node, and a core with this evidence has neither. No further
+/// fact of its adapter would let the property judge it.
+pub(crate) fn cannot_apply(property: &str, shown: Evidence) -> bool {
+    let is_lacked =
+        |needed: &Evidence| [Evidence::OURS, Evidence::FILES, Evidence::WIRE].contains(needed) && !shown.has(*needed);
+    descriptions().any(|known| known.name == property && known.needs.iter().any(is_lacked))
+}
+
+/// Those of these properties that cannot apply.
+pub(crate) fn inapplicable(properties: &[String], shown: Evidence) -> Vec<String> {
+    properties.iter().filter(|property| cannot_apply(property, shown)).cloned().collect()
+}
+
+/// Those of these properties that could judge a core, by the evidence that it would have to add.
+pub(crate) fn by_missing<'p>(
+    properties: impl Iterator<Item = &'p str>,
+    shown: Evidence,
+) -> BTreeMap<Vec<&'static str>, Vec<&'p str>> {
+    let mut groups = BTreeMap::<_, Vec<_>>::new();
+    for property in properties.filter(|property| !cannot_apply(property, shown)) {
+        groups.entry(missing(property, shown)).or_default().push(property);
+    }
+    groups
+}
+
 /// How many properties have judged something, in a sentence. `exercised` are the marks of a run or a sweep.
-pub(crate) fn judged_words(exercised: &BTreeMap<String, u64>, left_out: &[String]) -> String {
+pub(crate) fn judged_words(exercised: &BTreeMap<String, u64>, left_out: &[String], shown: Evidence) -> String {
     let names = || descriptions().map(|property| property.name);
     let on: Vec<&str> = names().filter(|name| !left_out.iter().any(|left_out| left_out == name)).collect();
     let judged = on.iter().filter(|name| exercised.get(&format!("property:{name}")) > Some(&0)).count();
     let (all, idle) = (names().count(), on.len() - judged);
-    format!("{judged} of {all} properties were judged ({} left out, {idle} with nothing to judge)", all - on.len())
+    let foreign = names().filter(|name| !on.contains(name) && cannot_apply(name, shown)).count();
+    let others = all - on.len() - foreign;
+    format!(
+        "{judged} of {all} properties were judged ({foreign} cannot apply, {others} left out, {idle} with nothing to judge)"
+    )
 }
 
 /// The missing evidence that a property needs, in words.

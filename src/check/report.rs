@@ -12,6 +12,7 @@ use crate::log::snapshot::Snapshot;
 use crate::log::{Discarded, SnapshotId};
 use crate::raft::message::VoterChange;
 use crate::raft::note::SnapshotNote;
+use crate::raft::voters::VoterSet;
 use crate::record::{DecodeError, RecordBatch};
 use crate::time::Instant;
 
@@ -38,6 +39,25 @@ pub(crate) enum Report {
         leader: Option<ReplicaId>,
     },
     Snapshot(SnapshotNote),
+    /// A message with a label leaves, as from a node in this epoch. It may tell a leader that the logs are equal below an offset.
+    Labelled {
+        epoch: Epoch,
+        acknowledged: Option<(usize, Offset)>,
+    },
+    /// A core with the feature `entries` has applied the log up to `end`. These are the digests of its machine, and of the replay.
+    Digest {
+        end: Offset,
+        machine: u64,
+        replayed: u64,
+    },
+    /// Such a core writes a snapshot, with the same digests.
+    SnapshotStored {
+        id: SnapshotId,
+        machine: u64,
+        replayed: Option<u64>,
+    },
+    /// The sets that a core with the feature `members` counts at the end of a step, the new one first.
+    Members(Vec<VoterSet>),
     /// The node's voters have changed, and it is at this level of `kraft.version`.
     KraftVersion(i16),
     /// kraftbed's own node asks for a snapshot from this byte on, and its temporary file has so many bytes.
@@ -92,6 +112,12 @@ pub(crate) enum ChangeReport {
         error: i16,
         records: usize,
         alone_in: Option<Epoch>,
+    },
+    /// A core with the feature `members` has made these nodes the voters, or refuses it with this code.
+    Set {
+        voters: Vec<usize>,
+        records: usize,
+        refusal: Option<u32>,
     },
     /// The operator has its answer to a request that the scenario expects to be refused.
     Mistake {

@@ -141,6 +141,11 @@ impl Client {
         self.workload.finish();
     }
 
+    /// Lets a client that reads what is committed read the end of the log too.
+    pub(crate) fn read_tails(&mut self) {
+        self.workload.read_tails();
+    }
+
     /// Whether all its operations have ended.
     pub fn is_done(&self) -> bool {
         self.workload.is_done()

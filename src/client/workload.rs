@@ -216,6 +216,13 @@ impl Workload {
         question.into_iter().chain(append).min()
     }
 
+    /// Adds reads of the end of the log, unless the work has no reads.
+    pub(super) fn read_tails(&mut self) {
+        if self.brief.reads == Reads::Committed {
+            self.brief.reads = Reads::Tail;
+        }
+    }
+
     /// Ends the pace: no new work, then the audit, then the end.
     pub fn finish(&mut self) {
         if self.stage == Phase::Paced {

@@ -11,6 +11,7 @@ use crate::foreign::kafka_build::name::{Kafka, with_patch};
 use crate::outcome::core_build::CoreBuild;
 use crate::plain;
 use crate::sim::foreign::core::split_settings;
+use crate::sim::foreign::declared::Declared;
 
 /// Keeps a core's answer to `hello`.
 pub(super) fn remember(core: &str, greeting: &[u8]) {
@@ -30,6 +31,12 @@ pub(crate) fn of<Core: AsRef<str>>(cores: impl IntoIterator<Item = Core>) -> Vec
         Some(CoreBuild { core, libraries, name, runtime, version })
     };
     without_switches(cores).into_iter().filter_map(build).collect()
+}
+
+/// The features and declarations of a core that has answered `hello`.
+pub(crate) fn declared(core: &str) -> Declared {
+    let greetings = GREETINGS.lock().unwrap_or_else(PoisonError::into_inner);
+    greetings.get(split_settings(core).0).and_then(|greeting| Declared::parse(greeting).ok()).unwrap_or_default()
 }
 
 /// The shell commands among these cores, each once.

@@ -4,10 +4,12 @@
 //! |---|---|---|
 //! | `toy` | the example of the protocol | Python 3 |
 //! | `etcd` | etcd's, `go.etcd.io/raft/v3` | Go |
+//! | `etcd:3.6.0`, `etcd:PATH` | the same, of that version or from that folder | Go |
+//! | `raft-rs` | TiKV's, the crate `raft` | cargo |
 //! | `kafka:4.3.1`, or `kafka` | Apache Kafka's, of that version | a JDK and Maven |
 //! | `kafka:PATH` | Apache Kafka's, from that folder | a JDK, and Maven for ASM |
 //!
-//! `kafka_build` builds Kafka, and `cache.rs` keeps the builds. A process checks a build once, before it first starts the core.
+//! `kafka_build` builds Kafka, `etcd_build` other versions of etcd's, and `cache.rs` keeps the builds. A process checks a build once, before it first starts the core.
 #![expect(
     clippy::disallowed_methods,
     clippy::disallowed_types,
@@ -21,8 +23,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 
+use crate::foreign::etcd_build::{self, Library, MODULE};
 use crate::foreign::kafka_build::adapter;
-use crate::foreign::kafka_build::name::{DEFAULT_VERSION, Kafka, with_patch};
+use crate::foreign::kafka_build::name::{DEFAULT_VERSION, Kafka, Origin, with_patch};
 use crate::foreign::{cache, tool};
 use crate::plain;
 use crate::sim::foreign::CoreError;
@@ -31,7 +34,7 @@ use crate::sim::foreign::core::split_settings;
 pub use crate::compat::foreign::built_in::*;
 
 /// Their names.
-pub const BUILT_IN: &str = "toy, etcd, kafka:VERSION and kafka:PATH";
+pub const BUILT_IN: &str = "toy, etcd, raft-rs, kafka:VERSION and kafka:PATH";
 
 /// One of these cores that one command builds from its sources alone.
 struct BuiltIn {
@@ -45,6 +48,8 @@ struct BuiltIn {
     needs: &'static str,
     /// The command that runs it, in its folder.
     run: &'static str,
+    /// The programming language of its adapter, as `core new` names it.
+    language: &'static str,
 }
 
 /// The command of a core that comes with kraftbed, which is built if necessary. Any other text is a command already.
@@ -57,7 +62,10 @@ pub fn command(core: &str, tell: &dyn Fn(&str)) -> Result<String, CoreError> {
     };
     let built = match (Kafka::parse(core), BuiltIn::find(core)) {
         (Some(kafka), _) => adapter::command(kafka, tell),
-        (None, Some(built_in)) => built_in.command(tell),
+        (None, Some(built_in)) => {
+            let library = etcd_build::origin(core).map(Library::find).transpose();
+            library.and_then(|library| built_in.command(library.as_ref(), tell))
+        }
         (None, None) => return Ok(core.to_owned()),
     };
     let name = plain::line(with_patch(core, None));
@@ -65,9 +73,11 @@ pub fn command(core: &str, tell: &dyn Fn(&str)) -> Result<String, CoreError> {
     Ok(new.insert(built.map_err(cannot)?).clone())
 }
 
-/// Whether this core can be any program: a shell command, or a Kafka with code from a folder.
+/// Whether this core can be any program: a shell command, or a library with code from a folder.
 pub(crate) fn is_command(core: &str) -> bool {
-    Kafka::parse(core).map_or_else(|| BuiltIn::find(split_settings(core).0).is_none(), |kafka| kafka.is_local())
+    let name = split_settings(core).0;
+    let is_local = || BuiltIn::find(name).is_none() || matches!(etcd_build::origin(name), Some(Origin::Folder(_)));
+    Kafka::parse(core).map_or_else(is_local, |kafka| kafka.is_local())
 }
 
 /// The programs that a core needs, in words; `None` unless it comes with kraftbed.
@@ -77,7 +87,6 @@ pub(crate) fn needs(core: &str) -> Option<&'static str> {
 
 /// The Go module that the core `etcd` is built with, and its version.
 pub(crate) fn etcd_library() -> &'static str {
-    const MODULE: &str = "go.etcd.io/raft/v3";
     let lines = SOURCES.iter().filter(|(path, _)| *path == "etcd/go.mod").flat_map(|(_, text)| text.lines());
     lines.map(str::trim).find(|line| line.starts_with(MODULE)).unwrap_or(MODULE)
 }
@@ -91,52 +100,85 @@ pub fn with_version(core: &str) -> String {
 pub(super) fn sources(folder: &str) -> Vec<(&'static str, &'static str)> {
     let own = SOURCES.iter().filter_map(|(path, text)| Some((path.strip_prefix(folder)?.strip_prefix('/')?, *text)));
     // Pages and lists of findings change more often than the program.
-    own.filter(|(path, _)| !path.ends_with(".md") && !path.ends_with(".json")).collect()
+    let own = own.filter(|(path, _)| !path.ends_with(".md") && !path.ends_with(".json"));
+    // `cargo package` leaves out a folder that has a `Cargo.toml`, so that file has another name here.
+    own.map(|(path, text)| (path.trim_end_matches(".in"), text)).collect()
+}
+
+/// The files of the adapter in this language.
+pub(crate) fn template(language: &str) -> Vec<(&'static str, &'static str)> {
+    CORES.iter().filter(|core| core.language == language).flat_map(|core| sources(core.name)).collect()
 }
 
 impl BuiltIn {
-    fn find(core: &str) -> Option<BuiltIn> {
-        let toy = BuiltIn { name: "toy", build: &[], settings: &[], needs: "Python 3", run: "python3 toy.py" };
-        let build = &["go", "build", "-o", "core", "."];
-        let etcd = BuiltIn { name: "etcd", build, settings: &["GOFLAGS"], needs: "Go", run: "./core" };
-        [toy, etcd].into_iter().find(|built_in| built_in.name == core)
+    fn find(core: &str) -> Option<&'static BuiltIn> {
+        let name = if etcd_build::origin(core).is_some() { "etcd" } else { core };
+        CORES.iter().find(|built_in| built_in.name == name)
     }
 
-    fn command(&self, tell: &dyn Fn(&str)) -> Result<String, String> {
-        let folder = self.find_or_build(tell)?;
+    fn command(&self, library: Option<&Library>, tell: &dyn Fn(&str)) -> Result<String, String> {
+        let folder = self.find_or_build(library, tell)?;
         Ok(format!("cd {} && exec {}", plain::word(folder.as_os_str().as_bytes()), self.run))
     }
 
-    fn find_or_build(&self, tell: &dyn Fn(&str)) -> Result<PathBuf, String> {
+    fn find_or_build(&self, library: Option<&Library>, tell: &dyn Fn(&str)) -> Result<PathBuf, String> {
         let sources = sources(self.name);
         if sources.is_empty() {
             return Err("its sources are not part of this program".to_owned());
         }
-        let (root, recipe) = (cache::root(tell)?, self.recipe(&sources));
+        let (root, recipe) = (cache::root(tell)?, self.recipe(&sources, library));
         if let Some(folder) = cache::whole_folders(&root, &recipe).next() {
             return Ok(folder);
         }
         if !self.build.is_empty() {
             tell(&format!("building {} in {}, once; this needs {}", self.name, root.display(), self.needs));
         }
-        cache::add(&root, &recipe, |place| self.build_in(&sources, place))
+        cache::add(&root, &recipe, |place| {
+            sources.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;
+            library.map_or_else(|| self.build_in(place), |library| library.build(place))
+        })
     }
 
     /// The name, with a hash of the sources and of the settings that choose the libraries.
-    fn recipe(&self, sources: &[(&str, &str)]) -> String {
+    fn recipe(&self, sources: &[(&str, &str)], library: Option<&Library>) -> String {
         let variable = |name: &&str| std::env::var_os(name).unwrap_or_default().into_encoded_bytes();
         let settings: Vec<Vec<u8>> = self.settings.iter().map(variable).collect();
         let texts = sources.iter().flat_map(|&(path, text)| [path, text]).chain(self.build.iter().copied());
+        let texts = texts.chain(library.map(Library::id));
         format!("{}-{}", self.name, cache::hash(texts.map(str::as_bytes).chain(settings.iter().map(Vec::as_slice))))
     }
 
-    fn build_in(&self, sources: &[(&str, &str)], place: &Path) -> Result<(), String> {
-        sources.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;
+    fn build_in(&self, place: &Path) -> Result<(), String> {
         let Some((program, arguments)) = self.build.split_first() else { return Ok(()) };
         let failure = || format!("`{}` failed", self.build.join(" "));
-        tool::run(Command::new(program).args(arguments).current_dir(place), self.needs, failure)
+        let mut command = Command::new(program);
+        command.args(arguments).current_dir(place).env("CARGO_TARGET_DIR", place.join("target"));
+        tool::run(&mut command, self.needs, failure)?;
+        // The cache keeps only the program of cargo's build.
+        let _ = std::fs::remove_dir_all(place.join("target"));
+        Ok(())
     }
 }
+
+const CORES: [BuiltIn; 3] = [
+    BuiltIn { name: "toy", build: &[], settings: &[], needs: "Python 3", run: "python3 toy.py", language: "python" },
+    BuiltIn {
+        name: "etcd",
+        build: &["go", "build", "-trimpath", "-buildvcs=false", "-o", "core", "."],
+        settings: &["GOFLAGS"],
+        needs: "Go",
+        run: "./core",
+        language: "go",
+    },
+    BuiltIn {
+        name: "raft-rs",
+        build: &["cargo", "install", "--locked", "--no-track", "--path", ".", "--root", "."],
+        settings: &["RUSTFLAGS"],
+        needs: "cargo",
+        run: "bin/adapter",
+        language: "rust",
+    },
+];
 
 /// The command of each core that this process has used. All its runs have the same build, and one thread builds at a time.
 static COMMANDS: Mutex<BTreeMap<String, String>> = Mutex::new(BTreeMap::new());

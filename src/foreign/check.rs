@@ -13,7 +13,7 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use crate::check::CORE;
+use crate::check::{CORE, Evidence};
 use crate::foreign::process::PATIENCE;
 use crate::foreign::tape::{Tape, compare};
 use crate::foreign::{Process, built_in, runs};
@@ -119,6 +119,17 @@ pub fn check(core: &str, play_cured: PlayCured<'_>, report: &mut dyn FnMut(&Rule
     Ok(())
 }
 
+/// The evidence that a core provides if it plays all nodes; `None` if it cannot be started.
+pub(crate) fn evidence(core: &str) -> Option<Evidence> {
+    runs::evidence(&scenario_for(core, RUNS[0]).draw(SEED, RUNS[0].0))
+}
+
+fn scenario_for(core: &str, (name, text): (&str, &str)) -> Scenario {
+    let mut scenario = Scenario::parse(name, text, &[]).expect("invariant: these scenarios are tested");
+    scenario.set_core(core);
+    scenario
+}
+
 type Trial = fn(&str, &Tape) -> Result<(), CoreError>;
 
 /// Trials that compare what a core answers with what it answered before.
@@ -147,8 +158,7 @@ fn play(
     play_cured: PlayCured<'_>,
     report: &mut dyn FnMut(&RuleResult),
 ) -> (Tape, Option<RuleResult>) {
-    let mut scenario = Scenario::parse(name, text, &[]).expect("invariant: these scenarios are tested");
-    scenario.set_core(core);
+    let scenario = scenario_for(core, (name, text));
     let run = |scenario: &Scenario| {
         let (plan, tape) = (scenario.draw(SEED, name), Rc::new(RefCell::new(Tape::recording())));
         let outcome = wait(runs::take_turns(&plan, RunOptions::default(), &|| true, &tape)).outcome;

@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
 use crate::foreign::built_in::{KNOWN, SOURCES};
+use crate::foreign::etcd_build;
 use crate::foreign::kafka_build::name::{Kafka, Origin};
 use crate::sim::foreign::core::split_settings;
 use crate::sim::foreign::messages::Hello;
@@ -45,16 +46,19 @@ pub(crate) fn note(core: &str) -> Option<String> {
 pub(crate) fn other_switches(name: &str) -> &'static [&'static str] {
     match name {
         "kafka" => &["controller_observers", "log_debug", "log_trace", "real_fetch_wait", "snapshots_inside_batches"],
+        "etcd" => &["check_quorum", "joint_always", "pre_vote"],
+        "raft-rs" => &["check_quorum", "pre_vote"],
         _ => &[],
     }
 }
 
 /// The settings of a shipped adapter that are numbers.
 pub(crate) fn numbers(name: &str) -> &'static [&'static str] {
-    if name == "kafka" {
-        &["bootstrap_servers", "clean_every_ms", "listeners", "segment_ms", "send_delay_ms"]
-    } else {
-        &[]
+    match name {
+        "kafka" => &["bootstrap_servers", "clean_every_ms", "listeners", "segment_ms", "send_delay_ms"],
+        "etcd" => &["entries_kept", "inflight_bytes", "inflight_messages", "message_bytes"],
+        "raft-rs" => &["inflight_messages", "message_bytes"],
+        _ => &[],
     }
 }
 
@@ -72,7 +76,10 @@ pub(crate) fn name_and_version(core: &str) -> (String, String) {
     match Kafka::parse(core).map(|kafka| kafka.origin) {
         Some(Origin::Version(version)) => ("kafka".to_owned(), version.to_owned()),
         Some(Origin::Folder(_)) => said().unwrap_or_else(|| ("kafka".to_owned(), String::new())),
-        None => said().unwrap_or_else(|| (core.split(':').next().unwrap_or(core).to_owned(), String::new())),
+        None => said().unwrap_or_else(|| match etcd_build::origin(core) {
+            Some(Origin::Version(version)) => ("etcd".to_owned(), version.to_owned()),
+            _ => (core.split(':').next().unwrap_or(core).to_owned(), String::new()),
+        }),
     }
 }
 

@@ -15,6 +15,7 @@ pub mod built_in;
 pub(crate) mod cache;
 pub mod check;
 pub(crate) mod debug;
+mod etcd_build;
 pub mod hub;
 pub(crate) mod kafka_build;
 pub(crate) mod lists;

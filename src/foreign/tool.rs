@@ -1,4 +1,4 @@
-//! Runs a program that builds a core: Go, Maven or javac.
+//! Runs a program that builds a core: Go, cargo, Maven or javac.
 #![expect(clippy::disallowed_methods, reason = "cores are built from files, by other programs")]
 
 use std::io::{self, ErrorKind};
@@ -10,6 +10,11 @@ use crate::plain;
 /// Runs it to its end. `needs` names what the user must install if the program is missing. If it fails, the error is the
 /// line `failure`, and below it all that the program has printed.
 pub(super) fn run(command: &mut Command, needs: &str, failure: impl FnOnce() -> String) -> Result<(), String> {
+    output(command, needs, failure).map(drop)
+}
+
+/// The same, and returns its standard output.
+pub(super) fn output(command: &mut Command, needs: &str, failure: impl FnOnce() -> String) -> Result<String, String> {
     let program = command.get_program().display().to_string();
     let output = command.output().map_err(|error| match error.kind() {
         // A missing folder gives the same error.
@@ -19,7 +24,7 @@ pub(super) fn run(command: &mut Command, needs: &str, failure: impl FnOnce() -> 
         _ => format!("{program}: {error}"),
     })?;
     if output.status.success() {
-        return Ok(());
+        return Ok(String::from_utf8_lossy(&output.stdout).into_owned());
     }
     let printed = without_colors(&String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));
     let printed = if printed.trim().is_empty() { format!("{program}: {}", output.status) } else { printed };

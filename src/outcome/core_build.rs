@@ -28,6 +28,9 @@ pub(crate) struct WithBuilds<'a, File> {
     pub file: File,
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     pub core_builds: &'a [CoreBuild],
+    /// The unjudged properties that are about Kafka's formats or kraftbed's own node. The others lack facts that the cores could show.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub cannot_apply: Vec<String>,
 }
 
 /// The part of a result file that [`WithBuilds`] adds. Results of the released commits lack it.
@@ -35,6 +38,7 @@ pub(crate) struct WithBuilds<'a, File> {
 #[serde(default)]
 pub(crate) struct StoredBuilds {
     pub core_builds: Vec<CoreBuild>,
+    pub cannot_apply: Vec<String>,
 }
 
 impl CoreBuild {

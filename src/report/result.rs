@@ -205,12 +205,14 @@ fn facts(verdict: &RunVerdict, builds: &StoredBuilds, disks: &Disks) -> Vec<(Str
     let number = |number: Option<u64>| number.map_or(String::new(), |number| number.to_string());
     let text = |text: &Option<String>| text.clone().unwrap_or_default();
     let faults: Vec<String> = verdict.faults.iter().map(|(name, count)| format!("{name} ×{count}")).collect();
+    let left_out = verdict.unjudged.iter().flatten().filter(|property| !builds.cannot_apply.contains(property));
     let facts = [
         ("scenario", verdict.scenario.clone()),
         ("seed", verdict.seed.to_string()),
         ("core", text(&verdict.core)),
         ("known findings", verdict.known.as_ref().map_or(String::new(), known)),
-        ("not judged", verdict.unjudged.as_deref().unwrap_or_default().join(", ")),
+        ("not judged", Vec::from_iter(left_out.map(String::as_str)).join(", ")),
+        ("cannot apply", builds.cannot_apply.join(", ")),
         ("planted", verdict.plants.join(", ")),
         ("digest", verdict.digest.map_or(String::new(), |digest| digest.to_string())),
         ("messages", number(verdict.messages)),

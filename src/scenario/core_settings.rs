@@ -3,6 +3,8 @@
 //! A plan has the settings in the text of each core, so that they reach its results and its resolved scenario. Of two
 //! words with one name, the later one counts.
 
+use std::fmt;
+
 use crate::scenario::error::ScenarioError;
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::reader::{Node, Reader};
@@ -27,6 +29,15 @@ impl CoreSetting {
     /// The value that the text of a core gives this name.
     pub(crate) fn of(core: &str, name: &str) -> Option<CoreSetting> {
         settings_of(core).filter(|(found, _)| *found == name).last().map(|(_, value)| value)
+    }
+}
+
+impl fmt::Display for CoreSetting {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            CoreSetting::Switch(is_on) => is_on.fmt(f),
+            CoreSetting::Number(number) => number.fmt(f),
+        }
     }
 }
 
@@ -112,4 +123,4 @@ pub(crate) const TIMES: [&str; 6] = [
 ];
 
 /// The largest integer of the protocol.
-const NUMBER_MAX: u64 = (1 << 53) - 1;
+pub(crate) const NUMBER_MAX: u64 = (1 << 53) - 1;

@@ -60,7 +60,7 @@ fn read_work(reader: &Reader<'_>, node: &Node<'_>, datagram: bool) -> Result<Wor
     }
     if datagram && work.reads == Reads::Tail {
         let node = object.get("reads").unwrap_or_else(|| node.clone());
-        let expected = r#""reads": "committed" or "none": without connections nothing confirms a leader"#;
+        let expected = r#""reads": "committed" or "none": without connections nothing confirms a leader; a core with the promise `datagram_reads` gets such reads anyway"#;
         return Err(reader.refuse(&node, "linearizable reads in datagram mode", expected));
     }
     Ok(work)

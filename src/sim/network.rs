@@ -6,6 +6,8 @@
 //!
 //! *Datagram mode* (only between replicas): single frames are lost, duplicated or reordered.
 
+mod datagrams;
+
 use std::time::Duration;
 
 use litemap::LiteMap;
@@ -69,6 +71,12 @@ pub struct Network {
     /// Places in `datagrams` that are free again.
     free_slots: Vec<u32>,
     is_datagram: bool,
+    /// The longest time for which the network holds back the second copy of a datagram; zero if it holds back none.
+    copies_held_for: Duration,
+    /// The places in `datagrams` of those copies. They are past the place where a link is cut.
+    held: Vec<u32>,
+    /// When each link next releases them.
+    releases: LiteMap<(HostId, HostId), Instant>,
     latency: (Duration, Duration),
     faults: FaultStrengths,
     /// Links that steps have impaired.
@@ -112,6 +120,9 @@ impl Network {
             datagrams: Vec::new(),
             free_slots: Vec::new(),
             is_datagram: plan.datagram,
+            copies_held_for: Duration::ZERO,
+            held: Vec::new(),
+            releases: LiteMap::new(),
             latency: plan.settings.latency,
             faults: FaultStrengths {
                 reset: strength(FaultKind::Reset),
@@ -259,11 +270,6 @@ impl Network {
         self.hosts_of(number, lane).1
     }
 
-    /// The receiver of this datagram.
-    pub fn datagram_receiver(&self, slot: u32) -> Option<HostId> {
-        self.datagrams[slot as usize].as_ref().map(|&(number, lane, _)| self.receiver(number, lane))
-    }
-
     /// Delivers the first packet of a lane, unless the link is cut or the receiver does not read.
     pub fn arrive(
         &mut self,
@@ -299,17 +305,6 @@ impl Network {
         }
         let parcel = self.connections[number].lanes[lane].in_flight.pop_front()?;
         self.take(world, number, lane, parcel, receiver)
-    }
-
-    /// Delivers a datagram, unless the link is cut or the receiver is not up.
-    pub fn datagram(&mut self, world: &mut WorldContext<'_>, slot: u32, receiver: HostState) -> Option<Arrival> {
-        let (number, lane, parcel) = self.datagrams[slot as usize].take()?;
-        self.free_slots.push(slot);
-        let (from, to) = self.hosts_of(number, lane);
-        let is_lost = self.is_cut(from, to) || receiver != HostState::Up;
-        let arrival = if is_lost { None } else { self.take(world, number, lane, parcel, receiver) };
-        self.connections.served(number);
-        arrival
     }
 
     /// Resets a connection if a cut still blocks this lane.
@@ -423,43 +418,6 @@ impl Network {
     fn schedule(&mut self, world: &mut WorldContext<'_>, at: Instant, number: u32, what: ScheduledEvent) {
         self.connections[number].awaited += 1;
         world.queue.push(at, what);
-    }
-
-    fn send_datagram(&mut self, world: &mut WorldContext<'_>, number: u32, lane: usize, parcel: Packet) {
-        let (from, to) = self.hosts_of(number, lane);
-        let faults = self.faults;
-        let is_lost = faults.drop > 0 && self.stream(from, to).chance(faults.drop * 3, 100);
-        if is_lost || self.impairment_hits(FaultKind::Drop, from, to) {
-            world
-                .fault_counts
-                .count_and_tell(FaultKind::Drop, || format!("a frame of {} is lost", link_name(self.nodes, from, to)));
-            return;
-        }
-        let mut copies = 1;
-        let is_doubled = faults.duplicate > 0 && self.stream(from, to).chance(faults.duplicate * 3, 100);
-        if is_doubled || self.impairment_hits(FaultKind::Duplicate, from, to) {
-            world.fault_counts.count_and_tell(FaultKind::Duplicate, || {
-                format!("a frame of {} comes twice", link_name(self.nodes, from, to))
-            });
-            copies = 2;
-        }
-        for _ in 0..copies {
-            let mut delay = self.delay(world, from, to);
-            let is_overtaken = faults.reorder > 0 && self.stream(from, to).chance(faults.reorder * 5, 100);
-            if is_overtaken || self.impairment_hits(FaultKind::Reorder, from, to) {
-                delay += delay * 20;
-                let what = || {
-                    format!("a frame of {} takes {delay:?}, and others overtake it", link_name(self.nodes, from, to))
-                };
-                world.fault_counts.count_and_tell(FaultKind::Reorder, what);
-            }
-            let slot = self.free_slots.pop().unwrap_or(self.datagrams.len() as u32);
-            if slot as usize == self.datagrams.len() {
-                self.datagrams.push(None);
-            }
-            self.datagrams[slot as usize] = Some((number, lane, parcel.clone()));
-            self.schedule(world, world.now + delay, number, ScheduledEvent::Datagram { slot });
-        }
     }
 
     /// The time until a packet arrives, with stalls and jitter.

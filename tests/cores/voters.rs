@@ -53,9 +53,11 @@ fn kafka_and_our_nodes_add_and_remove_each_other() {
 
 #[test]
 fn a_core_plays_no_change_that_it_lacks() {
-    for (core, tools, lacks) in
-        [("kafka:4.0.0", &["javac", "mvn"][..], "upgrades"), ("etcd", &["go"], "changes voters")]
-    {
+    for (core, tools, lacks) in [
+        ("kafka:4.0.0", &["javac", "mvn"][..], "upgrades"),
+        ("etcd", &["go"], "upgrades"),
+        ("toy", &[], "changes voters"),
+    ] {
         if is_there(core, tools) {
             let why = refusal(&changes("static", core, &[0, 1, 2, 3])).expect("a refusal");
             assert!(why.contains(lacks), "{why}");

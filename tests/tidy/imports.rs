@@ -70,7 +70,7 @@ pub const CRATES: &[(&str, &str)] = &[
     // Batches are checksummed; the simulator folds payloads into its digest by the same sum, which processors have built in.
     ("crc32c", "record sim"),
     // The codecs of compressed batches; histories may be gzipped too, and jars are deflated.
-    ("flate2", "record recorded/reading foreign/kafka_build/jar"),
+    ("flate2", "record recorded/reading foreign/kafka_build/jar sim/foreign/entries"),
     ("miniz_oxide", "record"),
     ("snap", "record"),
     ("lz4_flex", "record"),

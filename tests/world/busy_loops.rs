@@ -81,8 +81,8 @@ fn long_exchanges_that_end_are_no_loop() {
 fn a_follower_that_copies_record_by_record_makes_progress() {
     let desk = Desk::new("loop_that_copies");
     let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
-    let slow = toy.replace("at + 100]", "at + 1]");
-    assert_ne!(slow, toy, "the toy sends a hundred entries at a time");
+    let slow = toy.replace("at + self.entries_max]", "at + 1]");
+    assert_ne!(slow, toy, "the toy sends several entries at a time");
     let scenario = r#"{
         "about": "A follower is down while the log grows.", "version": 1, "voters": 3, "duration": "12s",
         "workload": [{ "clients": 1, "kind": "append", "rate": "100/s", "reads": "none" }],

@@ -37,7 +37,7 @@ fn run(desk: &Desk, keys: &str, flags: &[&str]) -> Answer {
     desk.call(&[&["run", "test.json"], flags].concat())
 }
 
-/// The numbers in the line before the last: properties that were judged, all, left out, and with nothing to judge.
+/// The numbers in the line before the last: properties that were judged, all, those that cannot apply, left out, and with nothing to judge.
 fn counts(told: &Answer) -> Vec<usize> {
     let line = told.stdout.lines().rev().nth(1).filter(|line| line.contains(" properties were judged"));
     let line = line.unwrap_or_else(|| panic!("no count in {}{}", told.stdout, told.stderr));
@@ -104,9 +104,11 @@ fn the_last_lines_count_the_properties() {
     let desk = desk("judged_count");
     let told = desk.call(&["run", "check_calm", "--core", "toy"]);
     let stored: Value = serde_json::from_str(&read(&desk, "sim-results/check_calm/1/verdict.json")).expect("JSON");
-    let [judged, all, left_out, idle] = counts(&told)[..] else { panic!("{}", told.stdout) };
-    assert_eq!((all, Some(left_out)), (kraftbed::check::all().len(), stored["unjudged"].as_array().map(Vec::len)));
-    assert!(told.code == 0 && judged > 10 && judged + left_out + idle == all, "{}", told.stdout);
+    let [judged, all, cannot_apply, left_out, idle] = counts(&told)[..] else { panic!("{}", told.stdout) };
+    let listed = |key: &str| stored[key].as_array().map_or(0, Vec::len);
+    assert_eq!((all, cannot_apply, left_out), (kraftbed::check::all().len(), 20, 11));
+    assert_eq!((listed("cannot_apply"), listed("unjudged")), (cannot_apply, cannot_apply + left_out));
+    assert!(told.code == 0 && judged > 20 && judged + cannot_apply + left_out + idle == all, "{}", told.stdout);
     assert_eq!(counts(&desk.call(&["sweep", "check_calm", "--seeds", "1", "--core", "toy"])), counts(&told));
     assert!(!desk.call(&["run", "check_calm"]).stdout.contains("were judged"), "kraftbed's own core shows everything");
 }
@@ -171,4 +173,24 @@ fn random_faults_that_are_left_out_are_named() {
 fn frames_of_a_closed_connection_do_not_reach_the_core() {
     let told = desk("closed_connection").call(&["run", "flooded_disk", "--core", "toy", "--events-max", "20000"]);
     assert_eq!(told.code, 0, "{}{}", told.stdout, told.stderr);
+}
+
+#[test]
+fn mistakes_in_showing_the_log_are_blamed_on_the_adapter() {
+    let desk = desk("shown_wrongly");
+    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let stored = r#"self.output("stored", file="journal""#;
+    for (right, wrong, told) in [
+        (stored, r#"self.output("stored", file="wal""#, r#"`stored` names the file "wal", but"#),
+        (stored, &format!("self.flush(); {stored}"), "has not changed it since its last `sync`"),
+        (r#"self.output("recovered", **self.content(0))"#, "pass", "writes `recovered` before its first view"),
+        ("if label:", "if False:", "has no `label` before it"),
+        (r#"self.say("label", **label)"#, r#"[self.say("label", **label) for _ in "12"]"#, "has no `send` directly"),
+        (r#"base64.b64decode(value or ""))]"#, r#"(value or "").encode())]"#, "expected the CRC-32 of a value"),
+    ] {
+        assert!(toy.contains(right), "{right}");
+        std::fs::write(desk.folder.join("wrong.py"), toy.replace(right, wrong)).expect("a file");
+        let run = desk.call(&["run", "check_calm", "--core", "python3 wrong.py"]);
+        assert!(run.code != 0 && run.stdout.contains(told), "{wrong}: {}{}", run.stdout, run.stderr);
+    }
 }

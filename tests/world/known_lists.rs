@@ -17,7 +17,7 @@ const KNOWN: &str = r#"{
         "cure": "vote_once",
         "shown_by": { "scenario": "foreign", "seeds": 10 },
         "violations": [
-            { "property": "epochs_and_votes_move_forward", "kind": "vote_changed" }
+            { "property": "epochs_and_votes_move_forward", "kind": "durable_vote_changed" }
         ]
     }]
 }"#;
@@ -98,6 +98,8 @@ fn known_findings_are_counted_apart_and_cured() {
     assert!(run.stdout.contains("\nKNOWN ") && run.stdout.ends_with("repeated with the cure\n"), "{}", run.stdout);
     assert!(told["known"]["replay"].to_string().contains("+vote_once'"), "that replay line carries the cure: {told}");
 
+    // With this setting, two candidates meet in the one faulty run of the check.
+    let core = toy("--vote-twice +entries_max=100");
     let check = |known: &str| desk.call(&["core", "check", &core, "--known", known]);
     assert_eq!(check("none").code, 1);
     let checked = check("known.json");

@@ -154,7 +154,7 @@ fn holds(page: &str) {
             }
             "check" if command.words[1].starts_with("--") => command.has_flags(&desk),
             "sweep" | "run" | "shrink" | "list" | "report" | "export" | "merge" | "check" => command.holds(&desk),
-            "core" if command.words[1] == "check" => command.holds(&desk),
+            "core" if ["check", "new"].contains(&command.words[1].as_str()) => command.holds(&desk),
             "hunt" if command.words.len() > 1 => command.holds(&desk),
             "serve" => assert!(desk.folder.join(&command.words[1]).is_file(), "{}", command.text()),
             // Real ports are for tests/server.rs and tests/clients.rs.

@@ -74,7 +74,8 @@ fn merged_shards_have_the_properties_of_the_whole_sweep() {
     assert!(told.code == 0 && told.stdout.contains("\npage: both/index.html\n"), "{}{}", told.stdout, told.stderr);
     let (whole, both) = (read(&desk, "whole/index.html"), read(&desk, "both/index.html"));
     assert_eq!(properties(&whole), properties(&both));
-    assert!(row(&both, "log_is_contiguous").contains("Needs files in Kafka"), "{}", properties(&both));
+    assert!(row(&both, "files_are_in_order").contains("Cannot apply"), "{}", properties(&both));
+    assert!(row(&both, "voters_follow_log").contains("Needs the feature `members`"), "{}", properties(&both));
 }
 
 #[test]

@@ -14,6 +14,7 @@
 //! report.html      of a failure: all of it as one page
 //! ```
 
+use std::collections::BTreeSet;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
@@ -22,8 +23,8 @@ use crate::campaign::store::files::{CORE_LOG, LINEARIZABILITY, PAGE, SCENARIO, V
 use crate::campaign::store::history::{linearizability, text_of_run};
 use crate::campaign::store::place::{self, Source};
 use crate::campaign::store::{build, evidence};
-use crate::check::{self, kinds};
-use crate::foreign::builds;
+use crate::check::{self, Evidence, kinds};
+use crate::foreign::{self, builds};
 use crate::outcome::core_build::{CoreBuild, WithBuilds};
 use crate::outcome::{Outcome, Verdict};
 use crate::plain;
@@ -83,7 +84,8 @@ pub(crate) fn fill(
     let replay = replay.map_or_else(|| replay_of(&folder) + &cores + &build::argument(), str::to_owned);
     let verdict = RunVerdict { known, ..verdict(plan, finished, (scenario_file, &replay)) };
     let verdict = WithDisks { file: verdict, disks: Disks::of(plan, ordered) };
-    let verdict = schema::pretty(&WithBuilds { file: verdict, core_builds }) + "\n";
+    let cannot_apply = check::inapplicable(&plan.waive, evidence_of(plan));
+    let verdict = schema::pretty(&WithBuilds { file: verdict, core_builds, cannot_apply }) + "\n";
     put_at_once(&folder.join(VERDICT), verdict.as_bytes())?;
     put(&folder.join(SCENARIO), resolved(plan, finished).to_scenario_text().as_bytes())?;
     put(&folder.join("trace.kbed"), &trace::codec::encode(&outcome.trace))?;
@@ -200,7 +202,17 @@ fn verdict(plan: &FullPlan, finished: &Finished, (scenario_file, replay): (Optio
 /// The drawn parameters of a run, and the builds of its cores.
 pub(crate) fn parameters(plan: &FullPlan) -> String {
     let line = |build: CoreBuild| format!("{:<10}{}\n", "build", plain::line(build));
-    plan.to_string() + &builds::of(plan.all_cores()).into_iter().map(line).collect::<String>()
+    let drawn = |core: &str| {
+        let words =
+            builds::declared(core).draw(plan, core).into_iter().map(|(name, value)| format!(" +{name}={value}"));
+        Some(words.collect::<String>()).filter(|words| !words.is_empty()).map(|words| format!("{:<9}{words}\n", "with"))
+    };
+    let settings: BTreeSet<String> = plan.all_cores().filter_map(drawn).collect();
+    // The last lines of a run count the properties that cannot apply, and its verdict names them.
+    let (mut shown, evidence) = (plan.clone(), evidence_of(plan));
+    shown.waive.retain(|property| !check::cannot_apply(property, evidence));
+    let builds = builds::of(plan.all_cores()).into_iter().map(line);
+    shown.to_string() + &builds.chain(settings).collect::<String>()
 }
 
 fn summary(plan: &FullPlan, finished: &Finished) -> String {
@@ -219,7 +231,11 @@ fn summary(plan: &FullPlan, finished: &Finished) -> String {
 
 /// How many properties a run has judged, in a sentence; `None` if kraftbed's own core played all nodes.
 pub(crate) fn judged_words(plan: &Plan, outcome: &Outcome) -> Option<String> {
-    (!plan.cores.is_empty()).then(|| check::judged_words(&outcome.exercised, &plan.waive))
+    (!plan.cores.is_empty()).then(|| check::judged_words(&outcome.exercised, &plan.waive, evidence_of(plan)))
+}
+
+fn evidence_of(plan: &Plan) -> Evidence {
+    Some(plan).filter(|plan| !plan.cores.is_empty()).and_then(foreign::evidence).unwrap_or(Evidence::ALL)
 }
 
 /// The longest name that a replay takes from a result. The name of a folder has at most 255 bytes.

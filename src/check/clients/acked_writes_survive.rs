@@ -181,6 +181,10 @@ impl AckedWritesSurvive {
         if let Some((&value, &ValueStatus { acked: Some(offset), .. })) = lost {
             return Err(Kind::ValueLost { value: Value(value), offset, read_offset: self.read });
         }
+        // Another kind of core may commit a change with its former voters alone.
+        if !ledger.is_shown(Evidence::FILES) && ledger.committed_voters().is_some() {
+            return Ok(());
+        }
         let Some(voters) = ledger.committed_voters().or_else(|| end.up().find_map(|(node, _)| ledger.voters(node)))
         else {
             return Ok(());
@@ -214,7 +218,7 @@ impl BuiltIn for AckedWritesSurvive {
         statement: "An acknowledged append is committed, and is in the log once, at its acknowledged offset; a \
                     refused append is never in the log; the offset of every other acknowledged write is committed \
                     (KIP-98).",
-        needs: &[Evidence::HIGH_WATERMARK, Evidence::FILES, Evidence::CLIENTS],
+        needs: &[Evidence::HIGH_WATERMARK, Evidence::LOG, Evidence::CLIENTS],
         exercised_by: ExercisedBy::AcknowledgedWrites,
         ..Description::SAFETY
     };

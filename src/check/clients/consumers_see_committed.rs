@@ -97,7 +97,7 @@ impl BuiltIn for ConsumersSeeCommitted {
         name: "consumers_see_committed",
         statement: "Consumers see committed records only, without gaps, and never see one change (Kafka's consumer \
                     contract, KIP-392).",
-        needs: &[Evidence::LISTENER, Evidence::FILES, Evidence::HIGH_WATERMARK, Evidence::CLIENTS],
+        needs: &[Evidence::LISTENER, Evidence::LOG, Evidence::HIGH_WATERMARK, Evidence::CLIENTS],
         exercised_by: ExercisedBy::LogReads,
         ..Description::SAFETY
     };

@@ -5,6 +5,8 @@
 //! or above it; and no tail read returns more than is committed. Because an append returns its offset, this linear check
 //! is complete for tails: an order exists exactly when every answer respects what was returned before it was asked.
 //!
+//! Another core also gets reads of the simulator itself (`sim/foreign/aimed_reads.rs`).
+//!
 //! Source: rule R10 of [`crate::raft`]; Herlihy and Wing, locality of real-time order.
 
 use litemap::LiteMap;
@@ -73,7 +75,7 @@ impl BuiltIn for TailReadsLinearizable {
         statement: "A read of the log's end includes every append that was acknowledged before the read began \
                     (linearizability of a log with offsets).",
         // Without high watermarks, the judge does not know what is committed.
-        needs: &[Evidence::READS, Evidence::HIGH_WATERMARK, Evidence::FILES],
+        needs: &[Evidence::READS, Evidence::HIGH_WATERMARK, Evidence::LOG],
         not_for_kafka: Some("Kafka's core reads committed records, and does not confirm that they are the newest"),
         exercised_by: ExercisedBy::TailReads,
         ..Description::SAFETY

@@ -24,7 +24,7 @@ impl BuiltIn for LeadersAreElected {
         name: "leaders_are_elected",
         statement: "A leader has the votes of a majority for its epoch, sent on the wire, and never leads the same \
                     epoch again after a restart if its disk names it as the leader (Raft 5.2, KAFKA-10527).",
-        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::WIRE, Evidence::FILES],
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::MESSAGES, Evidence::LOG],
         ..Description::SAFETY
     };
 
@@ -58,18 +58,21 @@ impl BuiltIn for LeadersAreElected {
         }
         self.elections += 1;
         let (own, epoch) = (view.key.id, view.epoch);
-        if self.led_before[node] == Some(epoch) {
+        // Only Kafka's files name the leader. Another process that leads several voters from its start has asked none of them.
+        let leads_from_start = !seen.ledger.is_shown(Evidence::FILES) && mirror.before.is_none();
+        if self.led_before[node] == Some(epoch) || leads_from_start && mirror.voters_before(epoch).len() > 1 {
             return self.violated(seen, Kind::LeadsAgain { epoch });
         }
-        let voters = mirror.voters_before(epoch);
-        let grants =
-            voters.keys().filter(|voter| voter.admits(view.key) || seen.ledger.has_granted(epoch, *voter, own));
-        let grants: Vec<usize> = grants.map(|voter| voter.id.0 as usize).collect();
-        if grants.len() >= voters.majority() {
-            return Ok(());
+        for voters in mirror.voters.majorities(|record| record.epoch < epoch) {
+            let grants =
+                voters.keys().filter(|voter| voter.admits(view.key) || seen.ledger.has_granted(epoch, *voter, own));
+            let grants: Vec<usize> = grants.map(|voter| voter.id.0 as usize).collect();
+            if grants.len() < voters.majority() {
+                let (votes_needed, voters) = (voters.majority(), voters.len());
+                return self.violated(seen, Kind::NoMajority { epoch, granting_nodes: grants, votes_needed, voters });
+            }
         }
-        let (votes_needed, voters) = (voters.majority(), voters.len());
-        self.violated(seen, Kind::NoMajority { epoch, granting_nodes: grants, votes_needed, voters })
+        Ok(())
     }
 
     fn exercised(&self) -> u64 {

@@ -44,7 +44,7 @@ impl BuiltIn for VoteUniqueness {
         name: "vote_uniqueness",
         statement: "In an epoch a voter votes for at most one candidate, itself included, restarts or not (Raft 5.2, \
                     KIP-595).",
-        needs: &[Evidence::WIRE],
+        needs: &[Evidence::MESSAGES],
         ..Description::SAFETY
     };
 

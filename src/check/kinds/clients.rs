@@ -80,6 +80,11 @@ kinds! { on node;
         ("client {client} appended at offset {offset}, after a client was told that the log ends at {known_offset}")
         [rule: "A write gets an offset at or above every end of the log that a client had learned before the write \
                 began."]
+    AimedReadStale "aimed_read_stale" { end_offset: Offset, offset: Offset }
+        ("node {node} answers a read with the end {end_offset}, but an append at offset {offset} was acknowledged before that read began")
+        [rule: "A linearizable read includes every append that was acknowledged before the read began."]
+        [remedy: "node {node} answers only after it has committed in its epoch, and a majority has confirmed it as leader since the \
+                  read began"]
     TailStale "stale_tail" { client: u32, operation: usize, end_offset: u64, known_offset: u64 }
         ("client {client} was told that the log ends at {end_offset}, but {known_offset} was known before it asked")
         [rule: "A read of the log's end returns at least every end that a client had learned before the read began, \

@@ -35,6 +35,13 @@ kinds! { on node;
         ("{unfinished} operations have not ended {after:?} after the end of the faults")
         [rule: "When the faults are over, every operation of a client ends."]
 
+    CalmRequestUnanswered "calm_request_unanswered" { request: &'static str, owed: Duration }
+        ("in a quiet cluster, node {node} has not answered {request} after {owed:?}")
+        [rule: "A core with the promise `calm_answers` serves every read and append in a quiet cluster, through any node."]
+    CalmRequestRefused "calm_request_refused" { request: &'static str, code: u32 }
+        ("in a quiet cluster, node {node} answers {request} with error {code}, although its core promises `calm_answers`")
+        [rule: "A core with the promise `calm_answers` serves every read and append in a quiet cluster, through any node."]
+
     // leader_is_stable
     ChangedInCalm "changed_in_calm" { role: Option<RoleKind>, epoch: Option<Epoch> }
         ("in a quiet cluster, node {node} changed: it is {}", state(role, epoch))

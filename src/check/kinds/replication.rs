@@ -114,6 +114,11 @@ kinds! { on node;
         [rule: "When the faults are over, each node applies all records below its high watermark to its state \
                 machine."]
         [remedy: "node {node} applies every record below its high watermark"]
+    MachineDiffersFromLog "machine_differs_from_log" { offset: Offset, digests: [Checksum; 2] }
+        ("the machine of node {node} at offset {offset} has digest {:08x}, but the values of the committed entries give {:08x}",
+         digests[0].0, digests[1].0)
+        [rule: "A state machine applies the value of each committed entry once, in order. The judge knows a value by the \
+                checksum of its entry, which is the CRC-32 of that value."]
     MachinesDiffer "machines_differ" { offset: Offset, digests: [Checksum; 2], other_node: usize }
         ("the machine of node {node} at offset {offset} has digest {:016x}, that of node {other_node} is {:016x}", digests[0].0, digests[1].0)
         [rule: "State machines that have applied the log up to the same offset have the same state."]

@@ -39,6 +39,17 @@ kinds! { on node;
                   earlier records are synced"]
         [stake: "by this Fetch, {place} says that it has all records below offset {offset}; a power loss now would \
                  leave only those below {durable_offset}"]
+    AcknowledgementNotDurable "acknowledgement_not_durable" { offset: Offset, durable_offset: Offset }
+        ("node {node} acknowledges the entries below offset {offset}, but its durable log ends at {durable_offset}")
+        [rule: "A follower acknowledges entries only after it has synced them, because the leader counts them as stored."]
+        [remedy: "node {node} syncs its log, and only then answers"]
+        [stake: "by this message, {place} says that it has all entries below offset {offset}; a power loss now would \
+                 leave only those below {durable_offset}"]
+    AcknowledgedOtherEntry "acknowledged_other_entry" { offset: Offset, epoch: Epoch, leader_node: usize, disk_epoch: Epoch }
+        ("node {node} acknowledges offset {offset} to node {leader_node}, which has an entry of epoch {epoch} there, but has \
+          another one of epoch {disk_epoch}")
+        [rule: "A follower acknowledges an offset only if its log equals the leader's up to there."]
+        [remedy: "node {node} compares the epoch of the entry before the new ones, and removes entries that conflict"]
     FetchOfOtherEpoch "fetch_of_another_epoch" { offset: Offset, epoch: Epoch, disk_epoch: Epoch }
         ("node {node} fetches from {offset} after a record of epoch {epoch}, but has one of epoch {disk_epoch} there")
         [rule: "The last fetched epoch in a Fetch is the epoch of the record that the sender has on disk just below \

@@ -13,6 +13,10 @@ kinds! { on node;
         [rule: "A node's voters are those of the last voter record in its log, committed or not. Without one, they are those of \
                 its snapshot, its bootstrap checkpoint or its configuration."]
         [remedy: "node {node} reads every voter record that it appends, and forgets every one that it truncates"]
+    OutgoingDiffer "outgoing_voters_differ_from_log" { own_nodes: Vec<usize>, voter_nodes: Vec<usize>, voters_offset: Option<Offset> }
+        ("node {node} has the outgoing voters {own_nodes:?}, but its log has {voter_nodes:?}{}",
+         voters_offset.map_or(String::new(), |offset| format!(" at offset {offset}")))
+        [rule: "During a joint change a node counts both the new and the former voters, also after a restart or a snapshot."]
     VersionDiffers "kraft_version_differs_from_log" { own_version: u32, log_version: u32 }
         ("node {node} is at kraft.version {own_version}, but its log has {log_version}")
         [rule: "A node's kraft.version is that of the last such record in its log, committed or not."]
@@ -42,6 +46,8 @@ kinds! { on node;
         [rule: "When the faults are over, a voter that has a new directory id takes the place of its former one."]
     NotJoined "not_joined" {} ("node {node} is still an observer, although auto join is on")
         [rule: "When the faults are over, every node with auto join becomes a voter of a dynamic quorum."]
+    JointChangeStays "joint_change_stays" {} ("node {node} leads, and still counts the former voters of a joint change")
+        [rule: "When the faults are over, the leader completes a joint change with an entry that has only the new voters."]
     RemovedLeaderStays "removed_leader_stays" {} ("node {node} still leads, although it is no voter")
         [rule: "A leader that has removed itself resigns when that change is committed."]
 
@@ -49,7 +55,7 @@ kinds! { on node;
     VotersJump "voters_jump" { voters_offset: Offset, from_nodes: Vec<usize>, to_nodes: Vec<usize> }
         ("node {node} changes the voters from {from_nodes:?} to {to_nodes:?} in one record, at offset {voters_offset}")
         [rule: "A voter record adds or removes one voter at most, and none in the first batch of an epoch. A voter with another \
-                directory id is another voter."]
+                directory id is another voter. A larger change must be joint: first both sets count, then only the new one."]
     VersionFell "kraft_version_fell" { voters_offset: Offset }
         ("node {node} lowers kraft.version at offset {voters_offset}")
         [rule: "The kraft.version of a log never falls."]

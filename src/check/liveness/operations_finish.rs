@@ -1,5 +1,8 @@
 //! When faults are over, every client finishes its operations.
 //!
+//! A core with the promise `calm_answers` must also serve the simulator's own requests to a quiet cluster
+//! (`sim/ending/calm_requests.rs`).
+//!
 //! Source: TLA+ `ValuesEventuallyAcked`.
 
 use crate::check::kinds::liveness::Kind;

@@ -4,7 +4,7 @@
 //! below x on v's disk survive every power loss}| ≥ n/2 + 1. The evidence is the content of the disks, not
 //! a node's cursor. A disk that a durable fault took away counts until its node has earned its vote back, or has learned that it is
 //! new: leaders may still count the fetches that it sent before. A dynamic voter is a directory id, and no later disk of its node counts
-//! for it.
+//! for it. During a joint change, this holds for each of the two sets.
 //!
 //! Source: Kafka's `MajorityReachedHighWatermark`, which counts unflushed and diverged logs;
 //! TLA+ `CommittedEntriesReachMajority`.
@@ -23,7 +23,7 @@ impl BuiltIn for CommittedIsDurableOnMajority {
         name: "committed_is_durable_on_majority",
         statement: "When a high watermark passes a record, a majority of the current voters has it durably on disk \
                     (Kafka's MajorityReachedHighWatermark).",
-        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK, Evidence::FILES],
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK, Evidence::LOG],
         ..Description::SAFETY
     };
 
@@ -36,8 +36,9 @@ impl BuiltIn for CommittedIsDurableOnMajority {
             let next_offset = seen.ledger.committed_end();
             return self.violated(seen, Kind::CommittedWithoutRecords { high_watermark_offset: to, next_offset });
         }
-        let Some(voters) = seen.ledger.voters(seen.observation.node) else { return Ok(()) };
-        for mark in seen.ledger.freshly_committed() {
+        let Some(mirror) = seen.ledger.node(seen.observation.node) else { return Ok(()) };
+        let sets = mirror.majorities().iter().filter(|voters| !voters.is_empty());
+        for (voters, mark) in sets.flat_map(|voters| seen.ledger.freshly_committed().map(move |mark| (voters, mark))) {
             self.judged += 1;
             let holders =
                 Vec::from_iter(voters.keys().filter(|&key| holds(seen, key, mark)).map(|key| key.id.0 as usize));

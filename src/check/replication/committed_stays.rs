@@ -138,7 +138,7 @@ impl BuiltIn for CommittedStays {
         name: "committed_stays",
         statement: "A committed record never changes, is in the log of every later leader, and is truncated only by \
                     a node that is still in an earlier epoch (Raft's State Machine Safety and Leader Completeness).",
-        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK, Evidence::FILES],
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK, Evidence::LOG],
         ..Description::SAFETY
     };
 

@@ -19,7 +19,7 @@ impl BuiltIn for LeaderCommitsOwnEpoch {
     const DESCRIPTION: Description = Description {
         name: "leader_commits_own_epoch",
         statement: "A leader's high watermark moves only onto a record of its own epoch (Raft 5.4.2, KAFKA-12619).",
-        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK, Evidence::FILES],
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK, Evidence::LOG],
         ..Description::SAFETY
     };
 

@@ -52,7 +52,7 @@ impl BuiltIn for LogIsContiguous {
     const DESCRIPTION: Description = Description {
         name: "log_is_contiguous",
         statement: "In every node's files offsets have no gaps and epochs never fall (Kafka's MockLog).",
-        needs: &[Evidence::FILES],
+        needs: &[Evidence::LOG],
         ..Description::SAFETY
     };
 

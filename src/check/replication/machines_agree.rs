@@ -124,6 +124,10 @@ impl BuiltIn for MachinesAgree {
             let kind = Kind::MachineMisplaced { offset: id.end, given_offset };
             return if id.end < given_offset { self.violated(seen, kind) } else { Ok(()) };
         }
+        if let Some(&Report::Digest { end, machine, replayed }) = seen.report() {
+            let kind = Kind::MachineDiffersFromLog { offset: end, digests: [machine, replayed].map(Checksum) };
+            return if machine == replayed { Ok(()) } else { self.violated(seen, kind) };
+        }
         let (batches, end, machine) = match seen.observation.what {
             ObservedEvent::Started { view, .. } => {
                 self.next[node] = view.log_start;

@@ -101,7 +101,7 @@ impl BuiltIn for OffsetAndEpochIdentifyContent {
         name: "offset_and_epoch_identify_content",
         statement: "Batches of equal offset and epoch are equal, and so is all that precedes them (Raft's Log \
                     Matching).",
-        needs: &[Evidence::FILES],
+        needs: &[Evidence::LOG],
         ..Description::SAFETY
     };
 

@@ -17,7 +17,7 @@ impl BuiltIn for SnapshotCoversStart {
     const DESCRIPTION: Description = Description {
         name: "snapshot_covers_start",
         statement: "A node removes only records that a durable snapshot has, and only if cleaning is on (Kafka's SnapshotAtLogStart).",
-        needs: &[Evidence::FILES],
+        needs: &[Evidence::LOG, Evidence::SNAPSHOTS],
         exercised_by: ExercisedBy::Cleaning,
         ..Description::SAFETY
     };

@@ -22,7 +22,7 @@ impl BuiltIn for SnapshotsEqualReplay {
     const DESCRIPTION: Description = Description {
         name: "snapshots_equal_replay",
         statement: "Every snapshot ends with a committed batch, and has the state of a replay of the log up to there (KIP-630).",
-        needs: &[Evidence::FILES, Evidence::HIGH_WATERMARK],
+        needs: &[Evidence::LOG, Evidence::SNAPSHOTS, Evidence::HIGH_WATERMARK],
         exercised_by: ExercisedBy::Snapshots,
         ..Description::SAFETY
     };
@@ -43,6 +43,10 @@ impl BuiltIn for SnapshotsEqualReplay {
             Some(&Report::Restored { id, machine, replayed }) => misplaced(seen, id).or_else(|| {
                 let digests = [machine?, replayed?].map(Checksum);
                 (digests[0] != digests[1]).then_some(Kind::RestoredDiffers { end_offset: id.end, digests })
+            }),
+            Some(&Report::SnapshotStored { id, machine, replayed }) => misplaced(seen, id).or_else(|| {
+                (replayed != Some(machine))
+                    .then_some(Kind::SnapshotDiffers { end_offset: id.end, part: "state machine" })
             }),
             _ => return Ok(()),
         };

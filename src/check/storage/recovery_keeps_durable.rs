@@ -14,7 +14,8 @@
 //! Another core reads its files itself, and is judged by its files and its first view after each start:
 //! - its repairs cut no durable batch, and keep none that was never written;
 //! - the log end that it tells is at least the durable end, and at most the end of the batches in its files;
-//! - below that end, its `leader-epoch-checkpoint` lists exactly the epochs of the batches. Kafka takes the last epoch of a
+//! - with the feature `entries`, the epoch and the vote in its view are at least the durable ones;
+//! - with Kafka's files, below that end, its `leader-epoch-checkpoint` lists exactly the epochs of the batches. Kafka takes the last epoch of a
 //!   Fetch, and the place where two logs diverge, from that file. Later entries may wait for a task that removes them.
 //!
 //! Source: rules R11 and R12 of [`crate::raft`]; `UnifiedLog`'s recovery, where Java's recovery can lose committed
@@ -88,6 +89,7 @@ impl RecoveryKeepsDurable {
         };
         match mirror.and_then(|mirror| mirror.added().find(|mark| !is_known(mark))) {
             Some(mark) => Err(Kind::RecordsInvented { offset: mark.base, epoch: mark.epoch }),
+            None if !seen.ledger.is_shown(Evidence::FILES) => election_is_kept(disk, recovered),
             None => epochs_fit_batches(disk, recovered, self.with_snapshot.contains(&seen.observation.node)),
         }
     }
@@ -205,7 +207,7 @@ impl BuiltIn for RecoveryKeepsDurable {
     const DESCRIPTION: Description = Description {
         name: "recovery_keeps_durable",
         statement: "Recovery after a power loss keeps every durable record and adds none (Raft, figure 2).",
-        needs: &[Evidence::RECOVERY, Evidence::FILES, Evidence::LOG_END],
+        needs: &[Evidence::RECOVERY, Evidence::LOG, Evidence::LOG_END],
         ..Description::SAFETY
     };
 

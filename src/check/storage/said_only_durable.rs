@@ -7,6 +7,7 @@
 //! - a granted vote: the durable quorum-state holds exactly that vote, or a later epoch; and the candidate's log was at
 //!   least as long as what the voter had on disk when it voted (Raft's election restriction). The same vote may be granted
 //!   again later, when the voter has more;
+//! - an acknowledgement of a core whose leader sends the entries: the durable log reaches that offset, and equals the leader's there;
 //! - a message that names an epoch: that epoch, or a later one, is durable; if it names the leader: that leader is durable.
 //!
 //! Kafka's core makes a request before the connection is ready, and Raft permits late messages. So a Fetch may also claim a log that
@@ -21,10 +22,11 @@
 
 use crate::check::kinds::storage::Kind;
 use crate::check::{
-    BuiltIn, Description, Detailed, DiskView, Evidence, Interests, Mirror, Observation, ObservedEvent, Seen,
+    BuiltIn, Description, Detailed, DiskView, Evidence, Interests, Mirror, Observation, ObservedEvent, Report, Seen,
 };
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::message::{FetchRequest, Request, Response, ResponseBody, VoteRequest};
+use crate::raft::view::RoleKind;
 
 #[derive(Debug, Default)]
 pub struct SaidOnlyDurable {
@@ -175,6 +177,32 @@ fn fetch_is_durable(disk: &DiskView<'_>, mirror: Option<&Mirror>, fetch: &FetchR
     })
 }
 
+fn acknowledgement_is_true(
+    disk: &DiskView<'_>,
+    seen: &Seen<'_>,
+    epoch: Epoch,
+    (leader_node, end): (usize, Offset),
+) -> Result<(), Kind> {
+    // A later leader may have cut the log since the core made the message.
+    if disk.quorum.is_some_and(|quorum| quorum.epoch > epoch) {
+        return Ok(());
+    }
+    if end > disk.durable_end() {
+        return Err(Kind::AcknowledgementNotDurable { offset: end, durable_offset: disk.durable_end() });
+    }
+    let leads = |leader: &&Mirror| leader.state.is_some_and(|it| (it.role, it.epoch) == (RoleKind::Leader, epoch));
+    let leader = seen.ledger.node(leader_node).filter(leads);
+    match disk.durable_before(end).and_then(|own| Some((own, leader?.log.at(own.base)?))) {
+        Some((own, owed)) if own != owed => Err(Kind::AcknowledgedOtherEntry {
+            offset: own.base,
+            epoch: owed.epoch,
+            leader_node,
+            disk_epoch: own.epoch,
+        }),
+        _ => Ok(()),
+    }
+}
+
 fn candidacy_is_durable(
     disk: &DiskView<'_>,
     mirror: Option<&Mirror>,
@@ -229,12 +257,12 @@ impl BuiltIn for SaidOnlyDurable {
         name: "said_only_durable",
         statement: "No message claims an epoch, a vote, a leadership or a log that the sender would lose in a power \
                     loss, and no vote goes to a log that is behind the voter's (Raft 5.4.1 and figure 2).",
-        needs: &[Evidence::WIRE, Evidence::FILES],
+        needs: &[Evidence::MESSAGES, Evidence::LOG],
         ..Description::SAFETY
     };
 
     fn interests(&self) -> Interests {
-        Interests::ASKED | Interests::ANSWERED | Interests::ELECTION
+        Interests::ASKED | Interests::ANSWERED | Interests::ELECTION | Interests::SNAPSHOT
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -253,7 +281,11 @@ impl BuiltIn for SaidOnlyDurable {
                 }
                 return Ok(());
             }
-            _ => Ok(()),
+            _ => {
+                let Some(&Report::Labelled { epoch, acknowledged }) = seen.report() else { return Ok(()) };
+                let is_true = |acknowledged| acknowledgement_is_true(&disk, seen, epoch, acknowledged);
+                epoch_is_durable(&disk, epoch, None).and_then(|()| acknowledged.map_or(Ok(()), is_true))
+            }
         };
         self.judged += 1;
         judged.or_else(|kind| self.violated(seen, kind))

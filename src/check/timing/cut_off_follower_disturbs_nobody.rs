@@ -23,7 +23,7 @@ impl BuiltIn for CutOffFollowerDisturbsNobody {
         name: "cut_off_follower_disturbs_nobody",
         statement: "A follower that is cut off from a quiet cluster, and later reconnected, asks for votes, but no \
                     other node changes its role, and no epoch changes (KIP-996).",
-        needs: &Evidence::OF_DRILLS,
+        needs: &Evidence::of_drill(Evidence::ISOLATION),
         ..Description::LIVENESS
     };
 
@@ -39,7 +39,9 @@ impl BuiltIn for CutOffFollowerDisturbsNobody {
                 return Ok(());
             }
             ObservedEvent::Drilled(_) => {
-                let Some(away) = self.away.filter(|_| !self.has_noticed) else { return Ok(()) };
+                // A core with its own protocol has its own timers.
+                let is_late = !self.has_noticed && seen.ledger.is_shown(Evidence::WIRE);
+                let Some(away) = self.away.filter(|_| is_late) else { return Ok(()) };
                 return self.violated(seen, Kind::CutOffUnnoticed { cut_off_node: away });
             }
             _ => {}

@@ -36,7 +36,7 @@ impl BuiltIn for CutOffLeaderStepsDown {
         name: "cut_off_leader_steps_down",
         statement: "A leader that is cut off from a quiet cluster resigns within one and a half fetch timeouts, and \
                     the others elect another (KIP-595).",
-        needs: &Evidence::OF_DRILLS,
+        needs: &Evidence::of_drill(Evidence::STEP_DOWN),
         ..Description::LIVENESS
     };
 

@@ -63,7 +63,7 @@ impl BuiltIn for HandoverIsPrompt {
         name: "handover_is_prompt",
         statement: "A leader that resigns or stops in a quiet cluster is followed at once, in the next epoch, by the \
                     successor that it names first (KIP-595, EndQuorumEpoch).",
-        needs: &Evidence::OF_DRILLS,
+        needs: &Evidence::of_drill(Evidence::HANDOVER),
         ..Description::LIVENESS
     };
 

@@ -20,7 +20,7 @@ impl BuiltIn for ElectableNodesAreComplete {
         name: "electable_nodes_are_complete",
         statement: "No node that lacks a committed record could win an election among the voters in its log (TLA+ \
                     LeaderCompleteness).",
-        needs: &[Evidence::FILES, Evidence::LOG_END, Evidence::HIGH_WATERMARK],
+        needs: &[Evidence::LOG, Evidence::MEMBERS, Evidence::LOG_END, Evidence::HIGH_WATERMARK],
         exercised_by: ExercisedBy::VoterChanges,
         ..Description::SAFETY
     };
@@ -61,15 +61,21 @@ fn majority_without(seen: &Seen<'_>, candidate: &Mirror, batch: &BatchMark) -> O
     if log.1 != state.log_end || candidate.holds(batch) {
         return None;
     }
+    // A core that uses a set when it has applied it does so before it campaigns.
+    let unapplied = candidate.voters.queued().get(candidate.voters.records().len());
+    if unapplied.is_some_and(|record| record.offset < candidate.known_committed) {
+        return None;
+    }
     let grants = |voter: &ReplicaKey| {
         let node = voter.id.0 as usize;
         let Some((mirror, disk)) = seen.ledger.node(node).zip(seen.observation.disks.of(node)) else { return false };
         let last = disk.durable.checked_sub(1).map(|last| (disk.log[last].epoch, disk.log[last].end));
-        let is_asked = if voter.directory.is_some() { mirror.key == Some(*voter) } else { mirror.is_listed() };
+        let votes_by_id = || mirror.is_listed() || !seen.ledger.is_shown(Evidence::FILES);
+        let is_asked = if voter.directory.is_some() { mirror.key == Some(*voter) } else { votes_by_id() };
         is_asked && disk.damage == Damage::None && last.unwrap_or_default() <= log
     };
-    let granting = Vec::from_iter(candidate.voters().keys().filter(grants).map(|key| key.id.0 as usize));
-    (granting.len() >= candidate.voters().majority()).then_some(granting)
+    let wins = candidate.majorities().iter().all(|voters| voters.keys().filter(grants).count() >= voters.majority());
+    wins.then(|| candidate.voters().keys().filter(grants).map(|key| key.id.0 as usize).collect())
 }
 
 #[cfg(test)]

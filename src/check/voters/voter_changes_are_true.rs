@@ -15,7 +15,7 @@
 //!
 //! Source: KIP-853; Kafka's `AddVoterHandler` and `RemoveVoterHandler`.
 
-use crate::check::kinds::voters::Kind;
+use crate::check::kinds::voters::{Kind, nodes};
 use crate::check::{
     BuiltIn, ChangeReport, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, Mirror, Report, Seen,
 };
@@ -32,7 +32,7 @@ impl BuiltIn for VoterChangesAreTrue {
     const DESCRIPTION: Description = Description {
         name: "voter_changes_are_true",
         statement: "A change of voters that succeeds is committed, and one that is refused has changed nothing (KIP-853).",
-        needs: &[Evidence::FILES, Evidence::WIRE, Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK],
+        needs: &[Evidence::LOG, Evidence::MEMBERS, Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK],
         exercised_by: ExercisedBy::VoterChanges,
         ..Description::SAFETY
     };
@@ -49,6 +49,11 @@ impl BuiltIn for VoterChangesAreTrue {
             }
             Some(Report::Change(ChangeReport::Answered { change, error, records, alone_in })) => {
                 (change, *error, *records, *alone_in)
+            }
+            Some(Report::Change(ChangeReport::Set { voters, records, refusal })) => {
+                self.answers += 1;
+                return untrue(seen.ledger, voters, *records, *refusal)
+                    .map_or(Ok(()), |kind| self.violated(seen, kind));
             }
             _ => return Ok(()),
         };
@@ -79,6 +84,20 @@ impl BuiltIn for VoterChangesAreTrue {
 
     fn exercised(&self) -> u64 {
         self.answers
+    }
+}
+
+/// Judges the answer of a core with the feature `members`.
+fn untrue(ledger: &Ledger, voters: &[usize], records: usize, refusal: Option<u32>) -> Option<Kind> {
+    let mut written =
+        ledger.voter_records()[records..].iter().filter(|record| nodes(&record.majorities()[0]) == voters);
+    let change = format!("make {voters:?} the voters");
+    match refusal {
+        None => (!written.any(|record| ledger.is_committed(record))).then_some(Kind::ChangeNotCommitted { change }),
+        Some(code) => {
+            let made = written.find(|record| ledger.is_committed(record))?;
+            Some(Kind::RefusedChangeMade { change, error: code.to_string(), offset: made.offset })
+        }
     }
 }
 

@@ -3,6 +3,7 @@
 //! - The operator reaches its goals.
 //! - No voter is a dead key: a node that has given up its key replaces it (R24), and the operator replaces the others.
 //! - With auto join, every node of a dynamic quorum votes.
+//! - No joint change is left half done.
 //! - The leader is a voter: one that has removed itself has resigned.
 //!
 //! Source: KIP-853; `ReconfigurationNotStuck` in Vanlightly's TLA+ specification of KRaft.
@@ -25,7 +26,7 @@ impl BuiltIn for VoterChangesFinish {
         name: "voter_changes_finish",
         statement: "When faults are over, the operator reaches its goals, nodes that join by themselves vote, and a \
                     removed leader resigns (KIP-853).",
-        needs: &[Evidence::FILES, Evidence::WIRE, Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK],
+        needs: &[Evidence::LOG, Evidence::MEMBERS, Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK],
         exercised_by: ExercisedBy::VoterChanges,
         ..Description::LIVENESS
     };
@@ -49,6 +50,9 @@ impl BuiltIn for VoterChangesFinish {
         let voters = mirror.voters();
         if let Some((goal, last_answer)) = left.goal {
             return self.violated_in_the_end(end, Some(leader), Kind::GoalNotReached { goal, last_answer });
+        }
+        if mirror.majorities().len() > 1 {
+            return self.violated_in_the_end(end, Some(leader), Kind::JointChangeStays {});
         }
         for (node, key) in left.keys.into_iter().enumerate().filter(|(_, key)| !voters.contains(*key)) {
             let kind = match voters.find(key.id) {

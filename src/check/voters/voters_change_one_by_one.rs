@@ -4,7 +4,12 @@
 //! Otherwise a record of that epoch is committed, the previous voter record is committed, and at most one key is added or removed.
 //! `kraft.version` never falls.
 //!
+//! Another core may make a joint change instead: one record has the former set and any new one, and the next only the new one. A
+//! change that is joint, or that counts only when it is applied, need not wait for a commit in the leader's epoch.
+//!
 //! Source: Raft thesis 4.1, with Ongaro's correction of 2015; KIP-853.
+
+use std::sync::Arc;
 
 use crate::check::kinds::voters::{Kind, nodes};
 use crate::check::{
@@ -22,7 +27,7 @@ impl BuiltIn for VotersChangeOneByOne {
         name: "voters_change_one_by_one",
         statement: "A leader adds or removes one voter at a time, after it has committed the last change and a record of its \
                     epoch (Raft thesis 4.1).",
-        needs: &[Evidence::FILES, Evidence::LOG_END, Evidence::HIGH_WATERMARK],
+        needs: &[Evidence::LOG, Evidence::MEMBERS, Evidence::LOG_END, Evidence::HIGH_WATERMARK],
         exercised_by: ExercisedBy::VoterChanges,
         ..Description::SAFETY
     };
@@ -36,7 +41,7 @@ impl BuiltIn for VotersChangeOneByOne {
         let all = seen.ledger.voter_records();
         self.judged.resize(all.len(), false);
         for (index, record) in all.iter().enumerate() {
-            if !self.judged[index] && mirror.voters.records().contains(record) {
+            if !self.judged[index] && written(mirror).contains(record) {
                 self.judged[index] = true;
                 judge(seen.ledger, mirror, record).or_else(|kind| self.violated(seen, kind))?;
             }
@@ -49,12 +54,22 @@ impl BuiltIn for VotersChangeOneByOne {
     }
 }
 
+/// A record is judged when it comes into force. If that is only after its commit, it is judged when it is written.
+fn written(writer: &Mirror) -> &[Arc<WrittenVoters>] {
+    if writer.voters.applied.is_some() { writer.voters.queued() } else { writer.voters.records() }
+}
+
 fn judge(ledger: &Ledger, writer: &Mirror, record: &WrittenVoters) -> Result<(), Kind> {
     let WrittenVoters { offset: voters_offset, epoch, .. } = *record;
-    let previous = writer.voters.records().iter().rfind(|earlier| earlier.offset < voters_offset);
-    let before = writer.voters.before(|earlier| earlier.offset < voters_offset);
-    let is_step =
-        if record.begins_epoch { record.voters.keys().eq(before.keys()) } else { record.voters.is_near(before) };
+    let previous = written(writer).iter().rfind(|earlier| earlier.offset < voters_offset);
+    let before = previous.map_or(writer.voters.before(|_| false), |previous| &previous.voters);
+    let is_step = match (previous.and_then(|previous| previous.joint.as_ref()), &record.joint) {
+        (None, None) if record.begins_epoch => record.voters.keys().eq(before.keys()),
+        (None, None) => record.voters.is_near(before),
+        (None, Some([_, former])) => former.keys().eq(before.keys()),
+        (Some([new, _]), None) => record.voters.keys().eq(new.keys()),
+        (Some(_), Some(_)) => false,
+    };
     if !is_step {
         return Err(Kind::VotersJump { voters_offset, from_nodes: nodes(before), to_nodes: nodes(&record.voters) });
     }
@@ -65,7 +80,9 @@ fn judge(ledger: &Ledger, writer: &Mirror, record: &WrittenVoters) -> Result<(),
         return Ok(());
     }
     let committed = ledger.committed();
-    if committed.get(committed.partition_point(|mark| mark.epoch < epoch)).is_none_or(|first| first.epoch != epoch) {
+    let is_joint = record.joint.is_some() || previous.is_some_and(|previous| previous.joint.is_some());
+    let first = committed.get(committed.partition_point(|mark| mark.epoch < epoch));
+    if first.is_none_or(|first| first.epoch != epoch) && !is_joint && writer.voters.applied.is_none() {
         return Err(Kind::ChangeBeforeOwnCommit { voters_offset, epoch });
     }
     match previous.filter(|previous| !ledger.is_committed(previous)) {

@@ -7,6 +7,7 @@
 
 use crate::check::kinds::voters::{Kind, nodes};
 use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, ObservedEvent, Report, Seen};
+use crate::raft::voters::VoterSet;
 
 #[derive(Debug, Default)]
 pub(crate) struct VotersFollowLog {
@@ -17,7 +18,7 @@ impl BuiltIn for VotersFollowLog {
     const DESCRIPTION: Description = Description {
         name: "voters_follow_log",
         statement: "A node's voters and kraft.version are those of the last records in its log, committed or not (KIP-853).",
-        needs: &[Evidence::FILES, Evidence::LOG_END],
+        needs: &[Evidence::LOG, Evidence::MEMBERS, Evidence::LOG_END],
         exercised_by: ExercisedBy::VoterChanges,
         ..Description::SAFETY
     };
@@ -29,6 +30,19 @@ impl BuiltIn for VotersFollowLog {
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node).filter(|mirror| mirror.voters.are_read()) else { return Ok(()) };
+        if let Some(Report::Members(told)) = seen.report() {
+            self.changes += 1;
+            let owed = mirror.majorities();
+            let set = |sets: &[VoterSet], index: usize| sets.get(index).map(nodes).unwrap_or_default();
+            let Some(index) = (0..2).find(|&index| set(told, index) != set(owed, index)) else { return Ok(()) };
+            let voters_offset = mirror.voters.records().last().map(|record| record.offset);
+            let (own_nodes, voter_nodes) = (set(told, index), set(owed, index));
+            let kind = match index {
+                0 => Kind::VotersDiffer { own_nodes, voter_nodes, voters_offset },
+                _ => Kind::OutgoingDiffer { own_nodes, voter_nodes, voters_offset },
+            };
+            return self.violated(seen, kind);
+        }
         let level = if let Some(&Report::KraftVersion(level)) = seen.report() { Some(level) } else { None };
         self.changes += u64::from(seen.kinds.overlap(Interests::VOTERS) && mirror.kraft_version() > 0);
         if let ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. } = seen.observation.what

@@ -20,7 +20,7 @@ use crate::plain;
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub(crate) struct Arguments {
-    /// Whether to start a command, a kafka:PATH or a patch that a scenario or a list of findings names as its core. Use no
+    /// Whether to start a command, a kafka:PATH, an etcd:PATH or a patch that a scenario or a list of findings names as its core. Use no
     /// for untrusted files.
     /// [default: ask at a terminal, yes elsewhere] [env: KRAFTBED_RUN_COMMANDS]
     #[arg(long, value_name = "yes|no", value_parser = parse)]

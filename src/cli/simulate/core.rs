@@ -1,4 +1,5 @@
 //! `kraftbed core check COMMAND`: tries an adapter for another core.
+//! `kraftbed core new FOLDER`: copies an adapter to begin with.
 //! `kraftbed core source`: fetches a file of Kafka for a patch.
 
 use std::collections::BTreeSet;
@@ -9,8 +10,9 @@ use std::path::Path;
 
 use crate::campaign::Named;
 use crate::campaign::known::Cured;
+use crate::check::{self, Evidence};
 use crate::cli::shared::stdout::{complain, say, say_lines};
-use crate::cli::simulate::{core_name, findings, known, show};
+use crate::cli::simulate::{core_name, core_new, findings, known, show};
 use crate::foreign;
 use crate::foreign::builds;
 use crate::foreign::check::{Played, RuleResult, SEED, check, rule_of};
@@ -22,6 +24,7 @@ use crate::plain::counted;
 use crate::scenario::Scenario;
 use crate::sim::foreign::CoreError;
 use crate::sim::foreign::core::is_misfit;
+use crate::sim::foreign::declared::Promise;
 
 /// The arguments.
 #[derive(Debug, clap::Args)]
@@ -37,7 +40,7 @@ enum Action {
 Exit codes: 0 all rules were kept, as far as they were tried; 1 a rule was broken, or a run failed; 2 the core does not start, or does
 not answer `hello`; 3 it does not answer later.")]
     Check {
-        /// A command that speaks the protocol of src/foreign/README.md; or toy, etcd, kafka:VERSION, kafka:PATH.
+        /// A command that speaks the protocol of src/foreign/README.md; or one of `kraftbed list cores`.
         #[arg(value_name = "COMMAND", value_parser = core_name::parse)]
         core: String,
         #[command(flatten)]
@@ -45,6 +48,8 @@ not answer `hello`; 3 it does not answer later.")]
         #[command(flatten)]
         known: known::Arguments,
     },
+    /// Copies an adapter that comes with kraftbed into a folder, as a start for your own.
+    New(core_new::Arguments),
     /// Writes the source of one of Kafka's classes into a folder, so that you can change it and test it with --core-patch.
     Source {
         /// The version, such as kafka:4.3.1.
@@ -70,6 +75,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             patch.check([core.as_str()])?;
             run_check(&patch.on(core), known)
         }
+        Action::New(arguments) => core_new::run(arguments),
         Action::Source { core, class, folder } => run_source(core, class, &name::folder(folder)),
         Action::Findings(arguments) => findings::run(arguments),
     }
@@ -120,6 +126,9 @@ fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error
             unwritten = unwritten.take().or(say(line).err());
         }
     })?;
+    if exit == Exit::Passed || failed > 0 {
+        gains(core).into_iter().for_each(|line| unwritten = unwritten.take().or(say(line).err()));
+    }
     let end = match exit {
         Exit::Passed => "PASSED: the core keeps the rules as far as they were tried".to_owned(),
         Exit::Usage => "UNDECIDED the adapter cannot run this build".to_owned(),
@@ -127,6 +136,29 @@ fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error
         _ => failure_line(broken.len(), failed),
     };
     unwritten.or(say(end).err()).map_or(Ok(exit), |error| Err(error.into()))
+}
+
+/// The properties that judge a core, and a line for each fact, feature or promise with which more would.
+fn gains(core: &str) -> Vec<String> {
+    let Some(shown) = foreign::check::evidence(core) else { return Vec::new() };
+    let unjudged = Vec::from_iter(check::unjudged(shown));
+    let others = unjudged.iter().filter(|property| check::cannot_apply(property, shown)).count();
+    let (all, declared) = (check::all().len(), builds::declared(core));
+    let mut lines = vec![format!(
+        "judged  by {} of {all} properties; {others} are about Kafka's formats or kraftbed's own node, and cannot apply",
+        all - unjudged.len()
+    )];
+    let gained = check::by_missing(unjudged.into_iter(), shown).into_iter();
+    lines.extend(
+        gained.map(|(missing, properties)| format!("add     {} for {}", missing.join(" and "), properties.join(", "))),
+    );
+    let checks = [
+        (Promise::CalmAnswers, Evidence::CLIENTS, "requests through every node of a quiet cluster"),
+        (Promise::DatagramReads, Evidence::READS, "linearizable reads while messages are doubled and late"),
+    ];
+    let open = checks.into_iter().filter(|(promise, needs, _)| shown.has(*needs) && !declared.may_promise(*promise));
+    lines.extend(open.map(|(promise, _, gain)| format!("add     the promise `{}` for {gain}", promise.name())));
+    lines
 }
 
 /// The last line of a check that has failed: `FAILED: 3 rules are broken, and 1 run failed`.

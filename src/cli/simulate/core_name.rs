@@ -16,7 +16,7 @@ use crate::sim::foreign::core::{split_settings, with_setting};
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Arguments {
-    /// Let another core play the nodes: one of `kraftbed list cores`, such as toy, etcd, kafka:VERSION or kafka:PATH,
+    /// Let another core play the nodes: one of `kraftbed list cores`, such as toy, etcd, raft-rs or kafka:VERSION,
     /// or a command that speaks the protocol of src/foreign/README.md. It also replaces a core that
     /// a scenario gives to all nodes.
     #[arg(long, value_parser = parse, allow_hyphen_values = true)]
@@ -90,7 +90,7 @@ fn warn_of_settings(named: &Named) {
 pub fn parse(text: &str) -> Result<String, String> {
     let (command, switches) = split_settings(text);
     if command.is_empty() {
-        return Err("expected toy, etcd, kafka:VERSION, kafka:PATH or a command".to_owned());
+        return Err("expected toy, etcd, raft-rs, kafka:VERSION, kafka:PATH or a command".to_owned());
     }
     if command.starts_with('+') {
         return Err(format!("{command:?} is a switch; expected the core before it"));

@@ -92,6 +92,9 @@ fn cores() -> Result<Vec<ListEntry>, String> {
         core("(default)", "kraftbed's own Kafka Raft. It plays the nodes unless --core names another core."),
         core("toy", "A small Raft in Python, the example for an adapter of your own."),
         core("etcd", &format!("etcd's Raft library, {}.", built_in::etcd_library())),
+        core("etcd:3.6.0", "The same library in another version, from 3.6.0 on."),
+        core("etcd:PATH", "The same library from a checkout."),
+        core("raft-rs", "TiKV's Raft library, the crate raft 0.7.0. Its adapter is the example in Rust."),
     ];
     for list in FindingList::lists(None, "kafka")? {
         let Some(name) = &list.core else { continue };

@@ -4,6 +4,7 @@ mod baseline;
 mod consent;
 pub mod core;
 pub(crate) mod core_name;
+mod core_new;
 mod debug;
 pub mod environment;
 pub mod export;

@@ -9,6 +9,7 @@ use std::time::Duration;
 use crate::campaign::store::{build, files};
 use crate::campaign::{FindingList, Named};
 use crate::check::kinds;
+use crate::check::{self, Evidence};
 use crate::cli::shared::stdout::complain;
 use crate::foreign::builds;
 use crate::outcome::{Exit, Outcome, Verdict};
@@ -22,6 +23,18 @@ use crate::sim::observe::coverage::{
 };
 use crate::trace::phrase::SnapshotEvent;
 use crate::usage::{cpu_time, peak_rss_bytes};
+
+/// The properties that a core leaves unjudged: a line for all that lack the same, and one for those that cannot apply.
+pub(super) fn unjudged(properties: &[String], shown: Evidence) -> Vec<String> {
+    let line = |(missing, properties): (Vec<&str>, Vec<&str>)| match missing.is_empty() {
+        true => format!("not judged: {}", properties.join(", ")),
+        false => format!("not judged without {}: {}", missing.join(" and "), properties.join(", ")),
+    };
+    let others = Some(check::inapplicable(properties, shown).join(", ")).filter(|names| !names.is_empty());
+    let others = others
+        .map(|names| format!("cannot apply, because they are about Kafka's formats or kraftbed's own node: {names}"));
+    check::by_missing(properties.iter().map(String::as_str), shown).into_iter().map(line).chain(others).collect()
+}
 
 /// Reads a seed: decimal, `0x…`, or a git hash, of which the first 64 bits count.
 pub fn parse_seed(text: &str) -> Result<u64, String> {

@@ -1,6 +1,5 @@
 //! `kraftbed sweep SCENARIO… --seeds N`: many seeds over many scenarios, and a verdict.
 
-use std::collections::BTreeMap;
 use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
@@ -17,7 +16,6 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, say, say_lines};
 use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::{baseline, core_name, environment, known, power_loss, show, shrink};
-use crate::foreign;
 use crate::foreign::builds;
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
@@ -323,7 +321,7 @@ fn notes(arguments: &Arguments, options: &SweepSettings, index: &Index) -> Vec<S
         notes.extend(index.escapes());
         // If no run has judged anything, one line has already said why.
         if index.count(Exit::NothingSelected) < index.runs.len() as u64 {
-            notes.extend(unjudged(options, &index.maker.unjudged));
+            notes.extend(show::unjudged(&index.maker.unjudged, index.evidence()));
         }
         notes.extend(hints(arguments, options));
     }
@@ -343,29 +341,6 @@ fn hints(arguments: &Arguments, options: &SweepSettings) -> Vec<String> {
     let is_new = |(path, _): &(String, Plant)| options.scenarios.iter().all(|named| named.path != *path);
     let found = arguments.plant.iter().filter_map(made_for).filter(is_new);
     found.map(|(path, plant)| format!("nothing failed; {path} is made for {plant}")).collect()
-}
-
-/// The properties that the core of a sweep leaves unjudged: a line for all that lack the same, and one for each that
-/// judges only kraftbed's own core.
-fn unjudged(options: &SweepSettings, properties: &[String]) -> Vec<String> {
-    let foreign = options.scenarios.iter().find(|named| named.scenario.cores().next().is_some());
-    let shown =
-        foreign.and_then(|named| foreign::runs::evidence_full(&full_plan_of(named, options.seed_base, options.plants)));
-    let mut by_reason = BTreeMap::<Vec<&str>, Vec<&str>>::new();
-    let mut of_ours = Vec::new();
-    for property in properties {
-        if let Some(reason) = check::only_for_ours(property) {
-            of_ours.push(format!("not judged: {property}: {reason}"));
-            continue;
-        }
-        let missing = shown.map_or(Vec::new(), |shown| check::missing(property, shown));
-        by_reason.entry(missing).or_default().push(property);
-    }
-    let line = |(missing, properties): (Vec<&str>, Vec<&str>)| match missing.is_empty() {
-        true => format!("not judged: {}", properties.join(", ")),
-        false => format!("not judged without {}: {}", missing.join(" and "), properties.join(", ")),
-    };
-    by_reason.into_iter().map(line).chain(of_ours).collect()
 }
 
 fn print_sweep(

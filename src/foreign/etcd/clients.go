@@ -1,9 +1,10 @@
 package main
 
 import (
-	"bytes"
 	"encoding/binary"
 	"hash/crc32"
+	"maps"
+	"slices"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -13,115 +14,154 @@ import (
 type clients struct {
 	core *raft.RawNode
 	out  *output
-	// The seed of this start.
-	seed uint64
-	// By offset. Entries that leaders add for themselves are nil.
+	// process differs from node to node and from start to start.
+	process uint64
+	// The values from the offset start on. Entries of the core's own are nil.
+	start  uint64
 	values [][]byte
 	// The end of the values that reads have told: each is told once.
-	told    int
+	told    uint64
 	digest  uint32
-	appends []openAppend
+	appends []uint64
 	reads   []openRead
-	leads   bool
-	leader  uint64
+	// The open changes of voters, by the index of their entry.
+	changes map[uint64]uint64
+	// The forwarded operations that this leader has taken.
+	admitted     map[tag]bool
+	term, leader uint64
 }
 
-type openAppend struct {
-	id    int64
-	index uint64
-}
+// tag stands before the value in an entry, and is the context of a read. The id alone is not enough, because each start numbers
+// operations from 1 again: a late answer to a read of the previous process would confirm a new read, which could then be stale.
+type tag struct{ process, id, term uint64 }
+
+const tagBytes = 24
 
 // openRead is answered when the state machine has reached the index that the leader has confirmed, which makes it linearizable.
 type openRead struct {
-	id          int64
+	id          uint64
 	limit       int
 	index       uint64
 	isConfirmed bool
 }
 
-// append proposes an entry, which will have this index. Its first byte tells it from the empty entries of the core.
-func (c *clients) append(m *message, index uint64) {
-	if c.core.BasicStatus().RaftState != raft.StateLeader {
-		c.fail(m.ID, 11, "this node does not lead")
-		return
+func newClients(core *raft.RawNode, out *output, start *message) *clients {
+	process := start.Seed<<8 | uint64(start.Node)
+	return &clients{core: core, out: out, process: process, changes: map[uint64]uint64{}, admitted: map[tag]bool{}}
+}
+
+func (c *clients) tag(id uint64) []byte {
+	order := binary.BigEndian
+	return order.AppendUint64(order.AppendUint64(order.AppendUint64(nil, c.process), id), c.term)
+}
+
+func tagOf(bytes []byte) tag {
+	order := binary.BigEndian
+	return tag{order.Uint64(bytes), order.Uint64(bytes[8:]), order.Uint64(bytes[16:])}
+}
+
+// valueOf returns nil for an entry of the core's own.
+func valueOf(e entry) []byte {
+	if get(e.Type) != pb.EntryNormal || len(e.Data) == 0 {
+		return nil
 	}
-	if err := c.core.Propose(append([]byte{0}, m.Value...)); err != nil {
+	return e.Data[tagBytes:]
+}
+
+// append proposes an entry. A follower forwards it to its leader.
+func (c *clients) append(m *message) {
+	if err := c.core.Propose(append(c.tag(m.ID), m.Value...)); err != nil {
 		c.fail(m.ID, 11, err.Error())
 		return
 	}
-	c.appends = append(c.appends, openAppend{m.ID, index})
+	c.appends = append(c.appends, m.ID)
+}
+
+// admit says whether the core may get a forwarded operation. The network can double it, and the library would then take it twice.
+func (c *clients) admit(data []byte) bool {
+	asked := tagOf(data)
+	if c.core.BasicStatus().RaftState != raft.StateLeader || asked.term != c.term || c.admitted[asked] {
+		return false
+	}
+	c.admitted[asked] = true
+	return true
 }
 
 func (c *clients) read(m *message) {
-	if c.core.BasicStatus().Lead == raft.None {
+	if c.leader == raft.None {
 		c.fail(m.ID, 11, "this node knows no leader")
 		return
 	}
 	c.reads = append(c.reads, openRead{id: m.ID, limit: m.Limit})
-	c.core.ReadIndex(c.context(m.ID))
+	c.core.ReadIndex(c.tag(m.ID))
 }
 
-// context identifies a read in the messages between nodes. The id alone is not enough, because each start numbers operations from 1 again:
-// a late answer to a read of the previous process would confirm a new read, which could then be stale.
-func (c *clients) context(id int64) []byte {
-	return binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(nil, c.seed), uint64(id))
-}
-
-// onLeader fails the operations whose leader is gone.
-func (c *clients) onLeader(state *raft.SoftState) {
-	if leads := state.RaftState == raft.StateLeader; c.leads && !leads {
-		for _, open := range c.appends {
-			c.fail(open.id, 13, "the node no longer leads, the record may survive")
-		}
-		c.appends = nil
-	}
-	if state.Lead != c.leader {
-		for _, open := range c.reads {
-			c.fail(open.id, 11, "the leader has changed")
-		}
-		c.reads = nil
-	}
-	c.leads, c.leader = state.RaftState == raft.StateLeader, state.Lead
-}
-
-// apply takes committed entries into the state machine.
-func (c *clients) apply(entries []*pb.Entry) {
-	if len(entries) == 0 {
+// follow fails the operations whose leader is gone.
+func (c *clients) follow(status raft.BasicStatus) {
+	if status.Lead == c.leader && get(status.Term) == c.term {
 		return
 	}
-	for _, entry := range entries {
-		var value []byte
-		if len(entry.Data) > 0 {
-			value = entry.Data[1:]
-			c.digest = crc32.Update(c.digest, crc32.IEEETable, value)
-		}
-		c.values = append(c.values, value)
-		if len(c.appends) > 0 && c.appends[0].index == entry.GetIndex() {
-			c.out.tell("append_ok").number("in_reply_to", c.appends[0].id).number("offset", int64(entry.GetIndex())-1).end()
-			c.appends = c.appends[1:]
-		}
+	c.leader, c.term = status.Lead, get(status.Term)
+	c.failAppends("the leader has changed, the record may survive")
+	for _, open := range c.reads {
+		c.fail(open.id, 11, "the leader has changed")
 	}
-	c.out.tell("applied").number("end", int64(len(c.values))).number("digest", int64(c.digest)).end()
-	c.answerReads()
+	c.reads = nil
+	clear(c.admitted)
 }
 
+func (c *clients) failAppends(why string) {
+	for _, id := range append(c.appends, slices.Sorted(maps.Values(c.changes))...) {
+		c.fail(id, 13, why)
+	}
+	c.appends = nil
+	clear(c.changes)
+}
+
+// apply takes a committed entry into the state machine, and answers its operation.
+func (c *clients) apply(e entry) {
+	value, index := valueOf(e), get(e.Index)
+	c.digest = crc32.Update(c.digest, crc32.IEEETable, value)
+	c.values = append(c.values, value)
+	if value != nil && tagOf(e.Data).process == c.process {
+		if at := slices.Index(c.appends, tagOf(e.Data).id); at >= 0 {
+			c.out.tell("append_ok").number("in_reply_to", c.appends[at]).number("offset", index-1).end()
+			c.appends = slices.Delete(c.appends, at, at+1)
+		}
+	}
+	if id, isOpen := c.changes[index]; isOpen && get(e.Term) == c.term {
+		delete(c.changes, index)
+		if get(e.Type) == pb.EntryConfChangeV2 {
+			c.out.tell("change_ok").number("in_reply_to", id).end()
+		} else {
+			c.fail(id, 14, "the leader has put an empty entry in its place, because another change was under way")
+		}
+	}
+}
+
+func (c *clients) tellApplied() {
+	c.out.tell("applied").number("end", c.end()).number("digest", uint64(c.digest)).end()
+}
+
+func (c *clients) restore(end uint64, digest uint32) {
+	c.start, c.told, c.values, c.digest = end, end, nil, digest
+}
+
+func (c *clients) end() uint64 { return c.start + uint64(len(c.values)) }
+
+// confirm takes the leader's answers to reads, and answers those reads that the state machine has reached.
 func (c *clients) confirm(states []raft.ReadState) {
 	for _, state := range states {
-		for i := range c.reads {
-			if bytes.Equal(c.context(c.reads[i].id), state.RequestCtx) {
+		asked := tagOf(state.RequestCtx)
+		for i, open := range c.reads {
+			if asked.process == c.process && asked.id == open.id {
 				c.reads[i].index, c.reads[i].isConfirmed = state.Index, true
 			}
 		}
 	}
-	if len(states) > 0 {
-		c.answerReads()
-	}
-}
-
-func (c *clients) answerReads() {
-	var waiting []openRead
+	waiting := c.reads[:0]
 	for _, open := range c.reads {
-		if open.isConfirmed && open.index <= uint64(len(c.values)) {
+		if open.isConfirmed && open.index <= c.end() {
 			c.answerRead(open)
 		} else {
 			waiting = append(waiting, open)
@@ -131,17 +171,17 @@ func (c *clients) answerReads() {
 }
 
 func (c *clients) answerRead(open openRead) {
-	c.out.tell("read_ok").number("in_reply_to", open.id).number("end", int64(len(c.values)))
+	c.out.tell("read_ok").number("in_reply_to", open.id).number("end", c.end())
 	c.out.beginArray("records")
-	for ; open.limit > 0 && c.told < len(c.values); c.told++ {
-		if c.values[c.told] != nil {
-			c.out.record(c.told, c.values[c.told])
+	for ; open.limit > 0 && c.told < c.end(); c.told++ {
+		if value := c.values[c.told-c.start]; value != nil {
+			c.out.record(c.told, value)
 		}
 	}
 	c.out.endArray()
 	c.out.end()
 }
 
-func (c *clients) fail(id int64, code int64, text string) {
-	c.out.tell("error").number("in_reply_to", id).number("code", code).text("text", text).end()
+func (c *clients) fail(id uint64, code uint64, text string) {
+	c.out.tell("error").number("in_reply_to", id).number("code", code).json("text", text).end()
 }

@@ -43,7 +43,7 @@ func (in *input) message(m *message) {
 		case "src":
 			m.Source = int(in.number())
 		case "msg_id":
-			m.ID = in.number()
+			m.ID = uint64(in.number())
 		case "offset":
 			m.Offset = uint64(in.number())
 		case "limit":
@@ -59,13 +59,8 @@ func (in *input) message(m *message) {
 		case "observers":
 			in.nodes(&m.Observers)
 		case "settings":
-			in.object(func(name []byte) {
-				if string(name) == "election_timeout_ms" {
-					m.Settings.ElectionTimeout = in.number()
-				} else {
-					in.scalar()
-				}
-			})
+			m.Settings = settings{}
+			in.object(func(name []byte) { m.Settings[string(name)] = in.setting() })
 		case "files":
 			m.Files = map[string][]byte{}
 			in.object(func(name []byte) { m.Files[string(name)] = in.base64() })
@@ -111,13 +106,13 @@ func (in *input) nodes(nodes *[]int) {
 	in.array(func() { *nodes = append(*nodes, int(in.number())) })
 }
 
-// scalar passes a number, true or false.
-func (in *input) scalar() {
-	end := bytes.IndexAny(in.rest, ",}")
-	in.ok = in.ok && end > 0 && bytes.IndexAny(in.rest[:end], `"{[`) < 0
-	if in.ok {
-		in.rest = in.rest[end:]
+// setting reads a number, or true.
+func (in *input) setting() any {
+	if rest, isOn := bytes.CutPrefix(in.rest, []byte("true")); isOn {
+		in.rest = rest
+		return true
 	}
+	return float64(in.number())
 }
 
 func (in *input) skip(byte byte) bool {

@@ -3,38 +3,43 @@ package main
 import (
 	"encoding/binary"
 	"hash/crc32"
+	"math"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
-	"google.golang.org/protobuf/proto"
 )
 
-// journal is the node's write-ahead log: one file of records, each of them what the core wants to be durable at one time.
+// journal is the node's write-ahead log: one file of records, each of them what the core wants to be durable at one time. A
+// snapshot begins a new file, which takes the place of the old one.
 //
-//	| length, 4 bytes | CRC-32C of the rest, 4 bytes | MsgStorageAppend with the hard state and the entries |
+//	| length, 4 bytes | CRC-32C of the rest, 4 bytes | MsgStorageAppend with the hard state, a snapshot and entries |
 //
 // Etcd's own write-ahead log works on real files.
 type journal struct {
 	*raft.MemoryStorage
-	nodes  *pb.ConfState
-	length int64
+	// The members before the first entry.
+	first  confState
+	hard   struct{ term, vote, commit uint64 }
+	length uint64
 	out    *output
 }
 
 const (
 	journalFile = "journal"
+	nextFile    = "journal.next"
 	headerBytes = 8
 )
 
 // openJournal reads the records up to the first damaged one, which a power loss has torn, and cuts the file there.
-func openJournal(file []byte, nodes *pb.ConfState, out *output) *journal {
-	j := &journal{MemoryStorage: raft.NewMemoryStorage(), nodes: nodes, out: out}
+func openJournal(file []byte, first confState, out *output) *journal {
+	j := &journal{MemoryStorage: raft.NewMemoryStorage(), first: first, out: out}
 	for record := next(file); record != nil; record = next(file[j.length:]) {
-		var saved pb.Message
-		check(proto.Unmarshal(record, &saved))
-		j.remember(&saved)
-		j.length += headerBytes + int64(len(record))
+		saved := &pb.Message{}
+		check(unmarshal(record, saved))
+		j.remember(saved)
+		j.length += headerBytes + uint64(len(record))
 	}
+	j.describe(out.tell("recovered"), j.everything())
 	out.tell("write").word("file", journalFile).number("at", 0).bytes("bytes", nil).end()
 	out.tell("truncate").word("file", journalFile).number("length", j.length).end()
 	// The records may be in the file only because the process, and not the machine, has stopped.
@@ -59,38 +64,143 @@ func next(bytes []byte) []byte {
 	return record
 }
 
-// save writes what the core wants to be durable, and waits for the disk if the core asks for that.
+// save writes what the core wants to be durable.
 func (j *journal) save(ready *raft.Ready) {
-	if raft.IsEmptyHardState(ready.HardState) && len(ready.Entries) == 0 {
+	before := j.hard
+	if !raft.IsEmptyHardState(ready.HardState) {
+		j.hard.term, j.hard.vote, j.hard.commit = get(ready.Term), get(ready.Vote), get(ready.Commit)
+	}
+	saved := j.record(ready.Entries)
+	if !raft.IsEmptySnap(ready.Snapshot) {
+		saved.Snapshot = pointer(ready.Snapshot)
+		j.remember(saved)
+		j.rewrite()
 		return
 	}
-	saved := &pb.Message{Type: pb.MsgStorageAppend.Enum(), Entries: ready.Entries}
-	if !raft.IsEmptyHardState(ready.HardState) {
-		saved.Term, saved.Vote, saved.Commit = ready.HardState.Term, ready.HardState.Vote, ready.HardState.Commit
-	}
-	record, err := proto.MarshalOptions{Deterministic: true}.MarshalAppend(make([]byte, headerBytes), saved)
-	check(err)
-	binary.BigEndian.PutUint32(record, uint32(len(record)-headerBytes))
-	binary.BigEndian.PutUint32(record[4:], crc32.Checksum(record[headerBytes:], castagnoli))
-	j.out.tell("write").word("file", journalFile).number("at", j.length).bytes("bytes", record).end()
-	j.length += int64(len(record))
-	if ready.MustSync {
-		j.out.tell("sync").word("file", journalFile).end()
+	if j.hard == before && len(ready.Entries) == 0 {
+		return
 	}
 	j.remember(saved)
+	j.length += j.write(journalFile, j.length, saved)
+	if len(ready.Entries) > 0 || j.hard.term != before.term || j.hard.vote != before.vote {
+		j.describe(j.out.tell("stored").word("file", journalFile), saved)
+	}
+}
+
+// sync waits for the disk if the core asks for that.
+func (j *journal) sync(ready *raft.Ready) {
+	if !raft.IsEmptySnap(ready.Snapshot) {
+		j.out.tell("sync_names").end()
+	} else if ready.MustSync {
+		j.out.tell("sync").word("file", journalFile).end()
+	}
+}
+
+// rewrite replaces the file by one that begins with the snapshot. The caller syncs its name.
+func (j *journal) rewrite() {
+	all := j.everything()
+	j.length = j.write(nextFile, 0, all)
+	j.out.tell("truncate").word("file", nextFile).number("length", j.length).end()
+	j.out.tell("sync").word("file", nextFile).end()
+	j.out.tell("rename").word("file", nextFile).word("to", journalFile).end()
+	j.describe(j.out.tell("stored").word("file", journalFile).number("start", get(all.Snapshot.Metadata.Index)), all)
+}
+
+// write returns the length of the record.
+func (j *journal) write(file string, at uint64, saved *pb.Message) uint64 {
+	body, err := marshal(saved)
+	check(err)
+	record := binary.BigEndian.AppendUint32(make([]byte, 0, headerBytes+len(body)), uint32(len(body)))
+	record = append(binary.BigEndian.AppendUint32(record, crc32.Checksum(body, castagnoli)), body...)
+	j.out.tell("write").word("file", file).number("at", at).bytes("bytes", record).end()
+	return uint64(len(record))
+}
+
+func (j *journal) record(entries []entry) *pb.Message {
+	return &pb.Message{
+		Type: set(pb.MsgStorageAppend), Term: set(j.hard.term), Vote: set(j.hard.vote), Commit: set(j.hard.commit),
+		Entries: entries,
+	}
+}
+
+// everything is one record with the snapshot and the entries after it.
+func (j *journal) everything() *pb.Message {
+	last, _ := j.LastIndex()
+	all := j.record(j.afterSnapshot(last))
+	if newest := j.snapshot(); !raft.IsEmptySnap(newest) {
+		all.Snapshot = pointer(newest)
+	}
+	return all
+}
+
+// afterSnapshot returns the entries from there up to this index.
+func (j *journal) afterSnapshot(last uint64) []entry {
+	first := get(j.snapshot().Metadata.Index) + 1
+	if first > last {
+		return nil
+	}
+	entries, err := j.Entries(first, last+1, math.MaxUint64)
+	check(err)
+	return entries
+}
+
+// describe completes the output `stored` or `recovered` with the content of a record.
+func (j *journal) describe(out *output, saved *pb.Message) {
+	out.number("epoch", get(saved.Term)).node("vote", fromZero(get(saved.Vote)))
+	if saved.Snapshot != nil {
+		end, digest := get(saved.Snapshot.Metadata.Index), binary.BigEndian.Uint32(saved.Snapshot.Data)
+		out.json("snapshot", map[string]any{"end": end, "epoch": get(saved.Snapshot.Metadata.Term), "digest": digest})
+		out.number("from", end)
+	} else if len(saved.Entries) > 0 {
+		out.number("from", get(saved.Entries[0].Index)-1)
+	}
+	if len(saved.Entries) > 0 {
+		out.beginArray("entries")
+		for _, e := range saved.Entries {
+			var changed any
+			if get(e.Type) == pb.EntryConfChangeV2 {
+				changed = j.membersAfter(get(e.Index))
+			}
+			out.entry(get(e.Term), crc32.ChecksumIEEE(valueOf(e)), changed)
+		}
+		out.endArray()
+	}
+	out.end()
+}
+
+func (j *journal) membersAfter(index uint64) members {
+	_, state, _ := j.InitialState()
+	all := membersOf(state)
+	for _, e := range j.afterSnapshot(index) {
+		if changes := changesOf(e); changes != nil {
+			all = all.after(changes)
+		}
+	}
+	return all
 }
 
 func (j *journal) remember(saved *pb.Message) {
-	if saved.Term != nil {
-		check(j.SetHardState(&pb.HardState{Term: saved.Term, Vote: saved.Vote, Commit: saved.Commit}))
+	j.hard.term, j.hard.vote, j.hard.commit = get(saved.Term), get(saved.Vote), get(saved.Commit)
+	check(j.SetHardState(pass(&pb.HardState{Term: saved.Term, Vote: saved.Vote, Commit: saved.Commit})))
+	if saved.Snapshot != nil {
+		check(j.ApplySnapshot(pass(saved.Snapshot)))
 	}
 	check(j.Append(saved.Entries))
 }
 
-// InitialState adds the nodes, which the simulator tells with every start, so that the log does not have to begin with them.
-func (j *journal) InitialState() (*pb.HardState, *pb.ConfState, error) {
-	hard, _, err := j.MemoryStorage.InitialState()
-	return hard, j.nodes, err
+func (j *journal) snapshot() snapshot {
+	newest, err := j.Snapshot()
+	check(err)
+	return newest
+}
+
+// InitialState adds the first members, which the simulator tells with every start, so that the log does not have to begin with them.
+func (j *journal) InitialState() (hardState, confState, error) {
+	hard, state, err := j.MemoryStorage.InitialState()
+	if raft.IsEmptySnap(j.snapshot()) {
+		state = j.first
+	}
+	return hard, state, err
 }
 
 // check ends the node: its core and its journal do not agree.

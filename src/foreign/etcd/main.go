@@ -1,17 +1,18 @@
 // Command etcd runs nodes of etcd's Raft core (go.etcd.io/raft) for kraftbed's simulator: each line of standard input is an array of
-// messages, each line of standard output the array of their answers. src/foreign/README.md describes the protocol.
+// messages, each line of standard output the array of their answers. kraftbed's src/foreign/README.md describes the protocol.
+//
+// main.go, input.go and output.go are the conversation, and know no Raft library. To test another core, replace the three
+// functions that they call: hello in hello.go, and newNode and step in node.go. All other files serve those three.
 package main
 
 import (
 	"bufio"
-	"encoding/json"
 	"fmt"
 	"io"
 	"log"
+	"math"
 	"os"
-	"runtime"
 	"runtime/debug"
-	"strings"
 )
 
 // A message of the simulator. Each type has some of the fields.
@@ -23,17 +24,30 @@ type message struct {
 	Seed      uint64
 	Voters    []int
 	Observers []int
-	Settings  struct {
-		ElectionTimeout int64 `json:"election_timeout_ms"`
-	}
-	Files  map[string][]byte
-	Source int `json:"src"`
-	Bytes  []byte
-	ID     int64 `json:"msg_id"`
-	Value  []byte
-	Offset uint64
-	Limit  int
+	Settings  settings
+	Files     map[string][]byte
+	Source    int `json:"src"`
+	Bytes     []byte
+	ID        uint64 `json:"msg_id"`
+	Value     []byte
+	Offset    uint64
+	Limit     int
 }
+
+// settings has a float64 for each number, and true for each switch that is on.
+type settings map[string]any
+
+func (s settings) number(name string, otherwise uint64) uint64 {
+	if number, isThere := s[name].(float64); isThere {
+		return uint64(number)
+	}
+	return otherwise
+}
+
+func (s settings) isOn(name string) bool { return s[name] == true }
+
+// never is the time of the next tick for a node without a timer.
+const never = math.MaxInt64
 
 type place struct{ world, node int }
 
@@ -82,12 +96,12 @@ func answer(m *message, nodes map[place]*node, out *output) {
 	at := place{m.World, m.Node}
 	switch m.Type {
 	case "hello":
-		out.raw(fmt.Sprintf(hello, version(), runtime.Version(), libraries()))
+		out.raw(hello())
 	case "start":
 		step(m, nodes, out)
-	case "message", "tick", "append", "read", "resign", "shutdown":
+	case "message", "tick", "append", "read", "resign", "shutdown", "change_voters":
 		if nodes[at] == nil {
-			out.tell("error").number("code", 10).text("text", fmt.Sprintf("a %s for node %d, which has not started", m.Type, m.Node)).end()
+			out.tell("error").number("code", 10).json("text", fmt.Sprintf("a %s for node %d, which has not started", m.Type, m.Node)).end()
 			return
 		}
 		step(m, nodes, out)
@@ -102,7 +116,7 @@ func answer(m *message, nodes map[place]*node, out *output) {
 		}
 		out.raw("{}")
 	default:
-		out.tell("error").number("code", 10).text("text", "this core knows no message of type "+m.Type).end()
+		out.tell("error").number("code", 10).json("text", "this core knows no message of type "+m.Type).end()
 	}
 }
 
@@ -113,7 +127,7 @@ func step(m *message, nodes map[place]*node, out *output) {
 		if fault := recover(); fault != nil {
 			log.Printf("node %d panics: %v\n%s", m.Node, fault, debug.Stack())
 			delete(nodes, at)
-			out.tell("crashed").text("text", fmt.Sprint(fault)).end()
+			out.tell("crashed").json("text", fmt.Sprint(fault)).end()
 			out.endStep(never)
 		}
 	}()
@@ -122,37 +136,3 @@ func step(m *message, nodes map[place]*node, out *output) {
 	}
 	out.endStep(nodes[at].step(m))
 }
-
-// version is that of the core, as the build knows it.
-func version() string {
-	if info, isKnown := debug.ReadBuildInfo(); isKnown {
-		for _, module := range info.Deps {
-			if module.Path == "go.etcd.io/raft/v3" {
-				return strings.TrimPrefix(module.Version, "v")
-			}
-		}
-	}
-	return "unknown"
-}
-
-// libraries is a JSON object with the checksum of each module. A module that is replaced by a folder has none.
-func libraries() []byte {
-	sums := map[string]string{}
-	if info, isKnown := debug.ReadBuildInfo(); isKnown {
-		for _, module := range info.Deps {
-			if module.Replace != nil {
-				module = module.Replace
-			}
-			sums[module.Path+"@"+module.Version] = module.Sum
-		}
-	}
-	object, _ := json.Marshal(sums) // A map of texts has no value that JSON lacks.
-	return object
-}
-
-const hello = `{"type":"hello_ok","protocol":1,"name":"etcd","version":"%s","wire":"opaque","files":"opaque","disk":"blocking",` +
-	`"runtime":%q,"libraries":%s,` +
-	`"operations":["append","read"],"reads":"linearizable","records":"new",` +
-	`"view":["role","epoch","leader","vote","high_watermark","log_end","voters"],` +
-	`"faults":["cut","cut_one_way","isolate","reset","stall","jitter","drop","duplicate","reorder","pause","drift","kill","power",` +
-	`"torn","lost_sectors","lost_entries","slow_sync","failed_sync","kill_in_recovery","shutdown","resign"]}`

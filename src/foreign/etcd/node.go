@@ -5,27 +5,33 @@ import (
 	"encoding/binary"
 	"io"
 	"log"
-	"math"
 	"math/rand/v2"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
-	"google.golang.org/protobuf/proto"
 )
 
-// node is one RawNode with its journal, its clients, and its time and chance from the simulator. Etcd numbers nodes and entries from 1,
-// the protocol numbers both from 0.
+// node is one RawNode with its journal and its clients. Its time and its random numbers come from the simulator. Etcd numbers nodes
+// and entries from 1, the protocol numbers both from 0.
 type node struct {
-	core    *raft.RawNode
-	journal *journal
-	clients *clients
-	out     *output
-	chance  *rand.ChaCha8
-	tickMs  int64
-	tickAt  int64
-	logEnd  uint64
-	told    *view
+	core     *raft.RawNode
+	journal  *journal
+	clients  *clients
+	out      *output
+	settings settings
+	random   *rand.ChaCha8
+	tickMs   int64
+	tickAt   int64
+	// The time at which a leader that was asked to stop does so without a successor.
+	stopAt int64
+	told   *view
+	// The members after the last applied entry.
+	members confState
+	// The bytes of the entries that were applied since the last snapshot.
+	unsavedBytes uint64
+	// The nodes that were sent a snapshot since the last tick.
+	snapshotsSent []uint64
 }
 
 // view is what the core believes.
@@ -36,68 +42,69 @@ type view struct {
 }
 
 const (
-	never = math.MaxInt64
-	// ticksOfElection is etcd's usual ratio: ten heartbeats fit into the shortest election time-out.
+	// ticksOfElection is etcd's usual ratio: ten heartbeats fit into the shortest election timeout.
 	ticksOfElection = 10
 	// uncommittedBytesMax makes a flooded leader refuse appends. Each append costs this adapter a sync, and the messages of the
 	// followers wait behind them.
 	uncommittedBytesMax = 64 << 10
 )
 
+// newNode recovers a node from its files. step gets the same message next.
 func newNode(start *message, out *output) *node {
 	var seed [32]byte
 	binary.BigEndian.PutUint64(seed[:], start.Seed)
 	binary.BigEndian.PutUint64(seed[8:], uint64(start.Node))
+	n := &node{out: out, settings: start.Settings, random: rand.NewChaCha8(seed), stopAt: never}
 	// Etcd calls an observer a learner.
-	nodes := &pb.ConfState{Voters: fromOne(start.Voters), Learners: fromOne(start.Observers)}
-	n := &node{out: out, chance: rand.NewChaCha8(seed), journal: openJournal(start.Files[journalFile], nodes, out), tickMs: 100}
-	if start.Settings.ElectionTimeout > 0 {
-		n.tickMs = max(1, start.Settings.ElectionTimeout/ticksOfElection)
-	}
+	first := pass(&pb.ConfState{Voters: fromOne(start.Voters), Learners: fromOne(start.Observers)})
+	n.journal = openJournal(start.Files[journalFile], first, out)
+	n.tickMs = int64(max(1, n.settings.number("election_timeout_ms", 1000)/ticksOfElection))
 	n.tickAt = start.Now + n.tickMs
-	n.logEnd, _ = n.journal.LastIndex()
-	cryptorand.Reader = n.chance
-	core, err := raft.NewRawNode(&raft.Config{
-		ID: uint64(start.Node) + 1, Storage: n.journal, ElectionTick: ticksOfElection, HeartbeatTick: 1,
-		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 256, CheckQuorum: true, PreVote: true, DisableProposalForwarding: true,
-		MaxUncommittedEntriesSize: uncommittedBytesMax, Logger: &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)},
-	})
+	cryptorand.Reader = n.random
+	core, err := raft.NewRawNode(n.config(uint64(start.Node) + 1))
 	check(err)
-	n.core = core
-	n.clients = &clients{core: core, out: out, seed: start.Seed}
+	n.core, n.clients = core, newClients(core, out, start)
 	n.tellView()
+	n.restore(n.journal.snapshot())
 	return n
 }
 
-// fromOne turns nodes of the protocol into etcd's.
-func fromOne(nodes []int) []uint64 {
-	ids := make([]uint64, len(nodes))
-	for i, node := range nodes {
-		ids[i] = uint64(node) + 1
+func (n *node) config(id uint64) *raft.Config {
+	lines := io.Discard
+	if n.settings.isOn("log") {
+		lines = n.out
 	}
-	return ids
+	messageBytes := max(1, n.settings.number("message_bytes", 1<<20))
+	return &raft.Config{
+		ID: id, Storage: n.journal, ElectionTick: ticksOfElection, HeartbeatTick: 1,
+		PreVote: n.settings.isOn("pre_vote"), CheckQuorum: n.settings.isOn("check_quorum"), StepDownOnRemoval: true,
+		MaxSizePerMsg: messageBytes, MaxInflightBytes: max(messageBytes, n.settings.number("inflight_bytes", 1<<24)),
+		MaxInflightMsgs: int(max(1, n.settings.number("inflight_messages", 256))), MaxUncommittedEntriesSize: uncommittedBytesMax,
+		Logger: &raft.DefaultLogger{Logger: log.New(lines, "", 0)},
+	}
 }
 
-// step returns the time of the next tick.
+// step handles a message, and returns the time of the next tick.
 func (n *node) step(m *message) int64 {
-	cryptorand.Reader = n.chance // From it the core draws its election time-outs.
+	cryptorand.Reader = n.random // From it the core draws its election timeouts.
 	switch m.Type {
 	case "tick":
-		// Like a ticker of Go, the node does not make up for the ticks that it missed.
-		if m.Now >= n.tickAt {
-			n.core.Tick()
-			n.tickAt = m.Now + n.tickMs
-		}
+		n.tick(m.Now)
 	case "message":
-		received := &pb.Message{}
-		check(proto.Unmarshal(m.Bytes, received))
-		_ = n.core.Step(received) // An error says that the message is of no use here.
+		n.receive(m.Bytes)
 	case "append":
-		n.clients.append(m, n.logEnd+1)
+		n.clients.append(m)
 	case "read":
 		n.clients.read(m)
+	case "change_voters":
+		n.changeVoters(m)
 	case "resign":
 		n.resign()
+	case "shutdown":
+		n.stopAt = m.Now
+		if n.resign() {
+			n.stopAt += 2 * ticksOfElection * n.tickMs
+		}
 	}
 	for n.core.HasReady() {
 		ready := n.core.Ready()
@@ -105,67 +112,113 @@ func (n *node) step(m *message) int64 {
 		n.core.Advance(ready)
 	}
 	n.tellView()
-	if m.Type == "shutdown" {
+	n.maybeSnapshot()
+	isSucceeded := n.told.role == "follower"
+	if m.Now >= n.stopAt || n.stopAt != never && isSucceeded {
 		n.out.tell("stopped").end()
 		return never
 	}
 	return n.tickAt
 }
 
-// act does what the core asks for, in the order that etcd prescribes: messages leave when the disk holds what they say.
-func (n *node) act(ready *raft.Ready) {
-	if count := len(ready.Entries); count > 0 {
-		n.logEnd = ready.Entries[count-1].GetIndex()
+func (n *node) receive(bytes []byte) {
+	received := &pb.Message{}
+	check(unmarshal(bytes, received))
+	kind := get(received.Type)
+	isTakenOnce := kind == pb.MsgProp || kind == pb.MsgReadIndex && n.settings.isOn("drop_repeated_reads")
+	if !isTakenOnce || n.clients.admit(received.Entries[0].Data) {
+		_ = n.core.Step(pass(received)) // An error says that the message is of no use here.
 	}
-	n.tellView()
-	n.journal.save(ready)
-	for _, message := range ready.Messages {
-		bytes, err := proto.MarshalOptions{Deterministic: true}.Marshal(message)
-		check(err)
-		n.out.tell("send").node("dest", message.GetTo()).bytes("bytes", bytes).end()
-	}
-	if ready.SoftState != nil {
-		n.clients.onLeader(ready.SoftState)
-	}
-	n.clients.apply(ready.CommittedEntries)
-	n.clients.confirm(ready.ReadStates)
 }
 
-// resign hands leadership to the voter that has most of the log. An observer cannot take it.
-func (n *node) resign() {
-	var successor, match uint64
-	if n.core.BasicStatus().RaftState != raft.StateLeader {
+// tick does not make up for the ticks that the node has missed, like a ticker of Go.
+func (n *node) tick(now int64) {
+	if now < n.tickAt {
 		return
 	}
+	// No transport reports whether a snapshot has arrived. If it has not, the follower refuses the next entries.
+	for _, id := range n.snapshotsSent {
+		n.core.ReportSnapshot(id, raft.SnapshotFinish)
+	}
+	n.snapshotsSent = nil
+	n.core.Tick()
+	n.tickAt = now + n.tickMs
+}
+
+// act does what the core asks for, in the order that etcd prescribes: messages leave when the disk holds what they say.
+func (n *node) act(ready *raft.Ready) {
+	n.journal.save(ready)
+	n.tellView()
+	n.journal.sync(ready)
+	for _, sent := range ready.Messages {
+		n.send(pointer(sent))
+	}
+	if !raft.IsEmptySnap(ready.Snapshot) {
+		n.install(ready.Snapshot)
+	}
+	n.apply(ready.CommittedEntries)
+	n.clients.confirm(ready.ReadStates)
+	n.clients.follow(n.core.BasicStatus())
+}
+
+func (n *node) send(sent *pb.Message) {
+	bytes, err := marshal(sent)
+	check(err)
+	if get(sent.Type) == pb.MsgSnap {
+		n.snapshotsSent = append(n.snapshotsSent, get(sent.To))
+	}
+	label(sent, n.out)
+	n.out.tell("send").node("dest", fromZero(get(sent.To))).bytes("bytes", bytes).end()
+}
+
+// apply takes committed entries into the state machine.
+func (n *node) apply(entries []entry) {
+	for _, committed := range entries {
+		n.unsavedBytes += uint64(len(committed.Data))
+		n.clients.apply(committed)
+		if changes := changesOf(committed); changes != nil {
+			n.members = pass(n.core.ApplyConfChange(pass(changes)))
+			n.tellMembers()
+		}
+	}
+	if len(entries) > 0 {
+		n.clients.tellApplied()
+	}
+}
+
+// resign hands leadership to the voter that has most of the log. It returns false if there is none, or this node does not lead.
+func (n *node) resign() bool {
+	var successor, match uint64
+	status := n.core.BasicStatus()
+	if status.RaftState != raft.StateLeader {
+		return false
+	}
 	n.core.WithProgress(func(id uint64, kind raft.ProgressType, progress tracker.Progress) {
-		if kind == raft.ProgressTypePeer && id != n.core.BasicStatus().ID && progress.Match >= match {
+		if kind == raft.ProgressTypePeer && id != status.ID && progress.Match >= match {
 			successor, match = id, progress.Match
 		}
 	})
-	if successor != 0 {
+	if successor != raft.None {
 		n.core.TransferLeader(successor)
 	}
+	return successor != raft.None
 }
 
 func (n *node) tellView() {
 	status := n.core.BasicStatus()
-	leader := status.Lead
-	isFirst := n.told == nil
+	leader, term := status.Lead, get(status.Term)
 	// Before an election the core forgets the leader. It is still the one of this epoch.
-	if !isFirst && leader == raft.None && status.GetTerm() == n.told.term {
+	if n.told != nil && leader == raft.None && term == n.told.term {
 		leader = n.told.leader
 	}
-	seen := view{role(status, leader), status.GetTerm(), leader, status.GetVote(), status.GetCommit(), n.logEnd}
-	if !isFirst && seen == *n.told {
+	logEnd, _ := n.journal.LastIndex()
+	seen := view{role(status, leader), term, leader, get(status.Vote), get(status.Commit), logEnd}
+	if n.told != nil && seen == *n.told {
 		return
 	}
 	n.told = &seen
-	n.out.tell("view").word("role", seen.role).number("epoch", int64(seen.term)).node("leader", seen.leader).
-		node("vote", seen.vote).number("high_watermark", int64(seen.commit)).number("log_end", int64(seen.logEnd))
-	if isFirst {
-		n.out.nodes("voters", n.journal.nodes.Voters)
-	}
-	n.out.end()
+	n.out.tell("view").word("role", seen.role).number("epoch", term).node("leader", fromZero(leader)).
+		node("vote", fromZero(seen.vote)).number("high_watermark", seen.commit).number("log_end", logEnd).end()
 }
 
 // role tells two kinds of etcd's followers from those that follow a leader.
@@ -185,3 +238,15 @@ func role(status raft.BasicStatus, leader uint64) string {
 		return "follower"
 	}
 }
+
+// fromOne turns nodes of the protocol into etcd's.
+func fromOne(nodes []int) []uint64 {
+	ids := make([]uint64, len(nodes))
+	for i, node := range nodes {
+		ids[i] = uint64(node) + 1
+	}
+	return ids
+}
+
+// fromZero turns a node of etcd into the protocol's, and raft.None into -1.
+func fromZero(id uint64) int { return int(id) - 1 }

@@ -4,6 +4,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"strconv"
+	"strings"
 )
 
 // output writes the answers to one line of messages, without spaces. An object is begun by tell and ended by end; each of its fields
@@ -28,7 +29,7 @@ func (o *output) beginStep() {
 func (o *output) endStep(next int64) {
 	o.line = append(o.line, ']')
 	if next != never {
-		o.number("next", next)
+		o.number("next", uint64(next))
 	}
 	o.line = append(o.line, '}')
 }
@@ -55,26 +56,33 @@ func (o *output) name(name string) {
 	o.line = append(o.line, `":`...)
 }
 
-func (o *output) number(name string, value int64) *output {
+func (o *output) number(name string, value uint64) *output {
 	o.name(name)
-	o.line = strconv.AppendInt(o.line, value, 10)
+	o.line = strconv.AppendUint(o.line, value, 10)
 	return o
 }
 
-// node writes a node by its number in etcd's core, where they begin at 1 and 0 is none.
-func (o *output) node(name string, id uint64) *output {
-	if id == 0 {
+// node writes the number of a node, or null for a negative one.
+func (o *output) node(name string, node int) *output {
+	if node < 0 {
 		o.name(name)
 		o.line = append(o.line, "null"...)
 		return o
 	}
-	return o.number(name, int64(id)-1)
+	return o.number(name, uint64(node))
 }
 
-func (o *output) text(name, value string) *output {
+func (o *output) truth(name string, value bool) *output {
 	o.name(name)
-	quoted, _ := json.Marshal(value) // Text always has a form in JSON.
-	o.line = append(o.line, quoted...)
+	o.line = strconv.AppendBool(o.line, value)
+	return o
+}
+
+// json writes any value. It is slow, and meant for rare ones.
+func (o *output) json(name string, value any) *output {
+	o.name(name)
+	text, _ := json.Marshal(value) // Texts, numbers and lists of them always have a form in JSON.
+	o.line = append(o.line, text...)
 	return o
 }
 
@@ -93,15 +101,6 @@ func (o *output) bytes(name string, value []byte) *output {
 	return o
 }
 
-// nodes is like node, for a list.
-func (o *output) nodes(name string, ids []uint64) {
-	o.beginArray(name)
-	for _, id := range ids {
-		o.raw(strconv.FormatUint(id-1, 10))
-	}
-	o.endArray()
-}
-
 func (o *output) beginArray(name string) {
 	o.name(name)
 	o.line = append(o.line, '[')
@@ -110,13 +109,31 @@ func (o *output) beginArray(name string) {
 func (o *output) endArray() { o.line = append(o.line, ']') }
 
 // record writes an offset and a value as an element of an array.
-func (o *output) record(offset int, value []byte) {
+func (o *output) record(offset uint64, value []byte) {
 	o.comma()
 	o.line = append(o.line, '[')
-	o.line = strconv.AppendInt(o.line, int64(offset), 10)
+	o.line = strconv.AppendUint(o.line, offset, 10)
 	o.line = append(o.line, ',')
 	o.base64(value)
 	o.line = append(o.line, ']')
+}
+
+// entry writes an epoch, a checksum and, unless they are nil, the new members as an element of an array.
+func (o *output) entry(epoch uint64, checksum uint32, members any) {
+	o.comma()
+	o.line = append(strconv.AppendUint(append(o.line, '['), epoch, 10), ',')
+	o.line = strconv.AppendUint(o.line, uint64(checksum), 10)
+	if members != nil {
+		text, _ := json.Marshal(members)
+		o.line = append(append(o.line, ','), text...)
+	}
+	o.line = append(o.line, ']')
+}
+
+// Write makes a log line of these bytes, so that a logger can write to the output.
+func (o *output) Write(line []byte) (int, error) {
+	o.tell("log").json("text", strings.TrimSpace(string(line))).end()
+	return len(line), nil
 }
 
 func (o *output) base64(value []byte) {

@@ -23,15 +23,22 @@ pub(crate) enum Origin<'a> {
     Folder(&'a str),
 }
 
+impl Origin<'_> {
+    /// The meaning of the text behind the colon of a core's name.
+    pub fn of(text: &str) -> Origin<'_> {
+        let is_version = text.starts_with(|first: char| first.is_ascii_digit())
+            && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-".contains(&byte));
+        if is_version { Origin::Version(text) } else { Origin::Folder(text) }
+    }
+}
+
 impl<'a> Kafka<'a> {
     /// `None` for another core. Switches are ignored.
     pub fn parse(core: &'a str) -> Option<Kafka<'a>> {
         let core = split_settings(core).0;
         let (build, patch) = core.split_once(PATCH).map_or((core, None), |(build, patch)| (build, Some(patch)));
         let text = if build == "kafka" { DEFAULT_VERSION } else { build.strip_prefix("kafka:")? };
-        let is_version = text.starts_with(|first: char| first.is_ascii_digit())
-            && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || b".-".contains(&byte));
-        Some(Kafka { origin: if is_version { Origin::Version(text) } else { Origin::Folder(text) }, patch })
+        Some(Kafka { origin: Origin::of(text), patch })
     }
 
     /// Whether it has code from a folder, which can be any program.

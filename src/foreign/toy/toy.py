@@ -1,43 +1,82 @@
 #!/usr/bin/env python3
-"""A small Raft behind kraftbed's protocol (see ../README.md). `--vote-twice` plants a mistake; its cure is `+vote_once`."""
+"""A small Raft behind kraftbed's protocol (src/foreign/README.md). `--vote-twice` plants a mistake; its cure is `+vote_once`.
+
+To test your own core, replace HELLO and the class Node. The class Conversation and the lines below Node stay as they are.
+"""
 import base64, json, random, sys, zlib
 
 VOTE_TWICE = "--vote-twice" in sys.argv
 HELLO = {
     "type": "hello_ok", "protocol": 1, "name": "toy", "version": "1", "wire": "opaque", "files": "opaque",
     "disk": "blocking", "operations": ["append", "read"], "reads": "committed", "observers": False,
-    "runtime": "Python " + sys.version.split()[0], "features": ["log"],
+    "runtime": "Python " + sys.version.split()[0], "features": ["log", "entries", "labels", "settings"],
+    "settings": {"entries_max": [4, 100]},
     "view": ["role", "epoch", "leader", "vote", "high_watermark", "log_end"],
     "faults": ["cut", "cut_one_way", "isolate", "reset", "stall", "jitter", "drop", "duplicate", "reorder", "pause", "drift",
                "kill", "power", "torn", "lost_sectors", "lost_entries", "slow_sync", "failed_sync", "kill_in_recovery"],
 }
 
 
-class Node:
+class Conversation:
+    """The outputs of one node. A subclass has `view`, `next`, and a method `on_TYPE` for each type of message."""
+
     def __init__(self, start):
-        self.id, self.others = start["node"], [voter for voter in start["voters"] if voter != start["node"]]
-        self.random, self.patience = random.Random(start["seed"]), start["settings"].get("election_timeout_ms", 1000)
-        self.votes_twice = VOTE_TWICE and not start["settings"].get("vote_once")
         self.is_logging = start["settings"].get("log")
-        self.term, self.vote, self.log = 0, None, []  # Durable. Entries of the log are [term, value].
-        self.role, self.leader, self.commit = "follower", None, 0  # What lies below offset `commit` is committed.
-        self.votes, self.copied, self.clients = set(), {}, {}  # Of a candidate; of a leader, by node and by offset.
-        self.digest = 0  # Of all that is committed, which is the state of this machine.
-        self.outputs, self.length, self.is_synced, self.shown = [], 0, False, None
+        self.outputs, self.unsynced, self.shown = [], [], None
 
     def step(self, message):
         self.now = message["now"]
         getattr(self, "on_" + message["type"])(message)
-        self.sync()
-        view = {"role": self.role, "epoch": self.term, "leader": self.leader, "vote": self.vote,
-                "high_watermark": self.commit, "log_end": len(self.log)}
-        outputs, self.outputs = self.outputs + [{"type": "view", **view}] * (view != self.shown), []
-        self.shown = view
+        self.flush()
+        outputs, self.outputs = self.outputs, []
         return {"next": self.next, "outputs": outputs}
+
+    def output(self, type, **fields):
+        self.outputs.append({"type": type, **fields})
 
     def note(self, text):
         if self.is_logging:
-            self.outputs.append({"type": "log", "level": "INFO", "text": text})
+            self.output("log", level="INFO", text=text)
+
+    def write(self, file, at, data):
+        self.output("write", file=file, at=at, bytes=base64.b64encode(data).decode())
+        self.unsynced += [file] * (file not in self.unsynced)
+
+    def flush(self):
+        """Syncs the written files, and brings the view up to date."""
+        for file in self.unsynced:
+            self.output("sync", file=file)
+        view = self.view()
+        self.outputs += [{"type": "view", **view}] * (view != self.shown)
+        self.unsynced, self.shown = [], view
+
+    def say(self, type, **fields):
+        """An output for a client or a peer. It waits until the disk holds what it rests on."""
+        self.flush()
+        self.output(type, **fields)
+
+    def post(self, dest, data, label):
+        if label:
+            self.say("label", **label)
+        self.say("send", dest=dest, bytes=base64.b64encode(data).decode())
+
+
+class Node(Conversation):
+    def __init__(self, start):
+        super().__init__(start)
+        self.id, self.others = start["node"], [voter for voter in start["voters"] if voter != start["node"]]
+        self.random, self.patience = random.Random(start["seed"]), start["settings"].get("election_timeout_ms", 1000)
+        self.entries_max = start["settings"].get("entries_max", 100)
+        self.votes_twice = VOTE_TWICE and not start["settings"].get("vote_once")
+        self.term, self.vote, self.log = 0, None, []  # Durable. Entries of the log are [term, value].
+        self.role, self.leader, self.commit = "follower", None, 0  # What lies below offset `commit` is committed.
+        self.votes, self.copied, self.clients = set(), {}, {}  # Of a candidate; of a leader, by node and by offset.
+        self.digest = 0  # Of all that is committed, which is the state of this machine.
+        self.length = 0  # Of the journal.
+
+    def view(self):
+        return {"role": self.role, "epoch": self.term, "leader": self.leader, "vote": self.vote,
+                "high_watermark": self.commit, "log_end": len(self.log)}
 
     # The disk holds a journal: a line for each change, with a checksum. A line that a power loss has torn ends it.
     def on_start(self, start):
@@ -47,9 +86,10 @@ class Node:
             self.length += len(line)
             self.change(*json.loads(line[9:]))
         self.note(f"recovered term {self.term} and {len(self.log)} entries")
-        self.outputs.append({"type": "write", "file": "journal", "at": 0, "bytes": ""})
-        self.outputs.append({"type": "truncate", "file": "journal", "length": self.length})
-        self.outputs.append({"type": "sync_names"})
+        self.output("recovered", **self.content(0))
+        self.write("journal", 0, b"")
+        self.output("truncate", file="journal", length=self.length)
+        self.output("sync_names")
         self.rest()
 
     def change(self, term, vote, at, entries):
@@ -58,22 +98,16 @@ class Node:
     def save(self, term, vote, at, entries):
         self.change(term, vote, at, entries)
         text = json.dumps([term, vote, at, entries]).encode() + b"\n"
-        line = base64.b64encode(b"%08x " % zlib.crc32(text) + text).decode()
-        self.outputs.append({"type": "write", "file": "journal", "at": self.length, "bytes": line})
-        self.length, self.is_synced = self.length + 9 + len(text), False
+        self.write("journal", self.length, b"%08x " % zlib.crc32(text) + text)
+        self.output("stored", file="journal", **self.content(at))
+        self.length += 9 + len(text)
 
-    def sync(self):
-        if not self.is_synced:
-            self.outputs.append({"type": "sync", "file": "journal"})
-        self.is_synced = True
+    def content(self, at):
+        entries = [[term, zlib.crc32(base64.b64decode(value or ""))] for term, value in self.log[at:]]
+        return {"from": at, "entries": entries, "vote": self.vote, "epoch": self.term}
 
-    # Nothing is said before the disk holds what it rests on.
-    def say(self, kind, **fields):
-        self.sync()
-        self.outputs.append({"type": kind, **fields})
-
-    def send(self, dest, *body):
-        self.say("send", dest=dest, bytes=base64.b64encode(json.dumps([self.term, *body]).encode()).decode())
+    def send(self, dest, *body, **label):
+        self.post(dest, json.dumps([self.term, *body]).encode(), label and {**label, "epoch": self.term})
 
     def on_message(self, message):
         term, kind, *body = json.loads(base64.b64decode(message["bytes"]))
@@ -102,8 +136,9 @@ class Node:
         self.role, self.leader, self.votes = "candidate", None, set()
         self.save(self.term + 1, self.id, len(self.log), [])
         self.rest()
+        last_epoch, end = self.up_to_date()
         for other in self.others:
-            self.send(other, "ask", self.up_to_date())
+            self.send(other, "ask", [last_epoch, end], kind="vote_request", end=end, last_epoch=last_epoch)
         self.on_vote(self.id)
 
     def up_to_date(self):
@@ -114,7 +149,7 @@ class Node:
             self.note(f"votes for node {candidate}: its log ends at {up_to_date}, mine at {self.up_to_date()}")
             self.save(self.term, candidate, len(self.log), [])
             self.rest()
-            self.send(candidate, "vote")
+            self.send(candidate, "vote", kind="vote_response", ok=True)
 
     def on_vote(self, voter):
         self.votes.add(voter)
@@ -122,7 +157,7 @@ class Node:
             self.role, self.leader, self.copied = "leader", self.id, dict.fromkeys(self.others, 0)
             self.append(None)  # A leader commits older records together with one of its own term.
 
-    # Replication: a follower gets all that it has not confirmed in this term, a hundred entries at a time.
+    # Replication: a follower gets all that it has not confirmed in this term, `entries_max` at a time.
     def append(self, value):
         self.save(self.term, self.vote, len(self.log), [[self.term, value]])
         self.replicate()
@@ -135,7 +170,9 @@ class Node:
 
     def send_entries(self, other):
         at = self.copied[other]
-        self.send(other, "entries", at, self.log[at : at + 100], self.commit)
+        entries = self.log[at : at + self.entries_max]
+        label = {"kind": "append_request", "from": at, "end": at + len(entries), "high_watermark": self.commit}
+        self.send(other, "entries", at, entries, self.commit, **label)
 
     def on_entries(self, leader, at, entries, commit):
         self.follow(leader)
@@ -143,7 +180,7 @@ class Node:
         if self.log[at:end] != entries:  # An old message does not cut off what came after it.
             self.save(self.term, self.vote, at, entries)
         self.apply(min(commit, end))
-        self.send(leader, "copied", end)
+        self.send(leader, "copied", end, kind="append_response", ok=True, end=end)
 
     def on_copied(self, follower, end):
         if end > self.copied.get(follower, end):

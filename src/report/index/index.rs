@@ -2,10 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::check;
+use crate::check::{self, Evidence};
 use crate::digest::Digest;
 use crate::outcome::Exit;
 use crate::plain::counted;
+use crate::report::index::properties::CORE_LACKS;
 use crate::report::index::{FailureGroup, Index, Run, Swept, run_text};
 use crate::report::schema::sweep::{KnownFinding, KnownViolation};
 
@@ -28,7 +29,13 @@ impl Index {
 
     /// How many properties were judged, in a sentence; `None` if kraftbed's own core played all nodes.
     pub(crate) fn judged_words(&self) -> Option<String> {
-        (!self.maker.unjudged.is_empty()).then(|| check::judged_words(&self.exercised, &self.maker.unjudged))
+        (!self.maker.unjudged.is_empty())
+            .then(|| check::judged_words(&self.exercised, &self.maker.unjudged, self.evidence()))
+    }
+
+    /// The evidence that the cores of all runs have provided.
+    pub(crate) fn evidence(&self) -> Evidence {
+        Evidence::without(|words| self.exercised.contains_key(&format!("{CORE_LACKS}{words}")))
     }
 
     /// Whether a run caught its scenario's planted bug as the scenario says.

@@ -12,7 +12,7 @@ use serde::Serialize;
 use serde_json::Value;
 use serde_json::ser::{Formatter, Serializer};
 
-use crate::check::is_liveness;
+use crate::check::{self, is_liveness};
 use crate::compat::outcome::older::signature_of;
 use crate::outcome::Exit;
 use crate::outcome::core_build::{CoreBuild, WithBuilds};
@@ -37,7 +37,8 @@ pub fn write(index: &Index) -> String {
 pub(crate) fn write_with(index: &Index, core_builds: &[CoreBuild], comparison: Option<&Comparison>) -> String {
     let mut out = Vec::new();
     let mut serializer = Serializer::with_formatter(&mut out, Lines::default());
-    let file = WithBuilds { file: file_of(index), core_builds };
+    let cannot_apply = check::inapplicable(&index.maker.unjudged, index.evidence());
+    let file = WithBuilds { file: file_of(index), core_builds, cannot_apply };
     let file = WithBaseline { file, baseline: comparison.map(|comparison| &comparison.report) };
     file.serialize(&mut serializer).expect("invariant: names are keys, and a vector takes all bytes");
     out.push(b'\n');

@@ -2,7 +2,7 @@
 //!
 //! Violations are counted from the runs. Everything else is read from the marks in [`Index::exercised`].
 
-use crate::check::{self, Evidence, ExercisedBy};
+use crate::check::{self, ExercisedBy};
 use crate::outcome::Exit;
 use crate::report::index::{FailureGroup, Index};
 
@@ -78,15 +78,17 @@ fn status<'a>(index: &'a Index, ways: &[FailureGroup<'_>], name: &str) -> Status
 
 /// Why a property has no check.
 fn reason(index: &Index, name: &str) -> String {
-    let mut missing = check::missing(name, Evidence::NONE);
-    missing.retain(|words| mark(index, CORE_LACKS, words).is_some());
+    let missing = check::missing(name, index.evidence());
     let is_left_out = index.maker.unjudged.iter().any(|unjudged| unjudged == name);
     let needs = check::descriptions().find(|property| property.name == name).and_then(|it| needs(it.exercised_by));
     match (mark(index, CHECKS, name), needs) {
         (Some(_), Some(needs)) => format!("Nothing to check in these runs. Needs {needs}."),
         (Some(_), None) => "Nothing to check in these runs.".to_owned(),
         (None, _) if !missing.is_empty() => match check::only_for_ours(name) {
-            Some(reason) => format!("Not for another core: {reason}."),
+            Some(reason) => format!("Cannot apply to another core: {reason}."),
+            None if check::cannot_apply(name, index.evidence()) => {
+                "Cannot apply: it is about Kafka's protocol or files.".to_owned()
+            }
             None => format!("Needs {}.", missing.join(" and ")),
         },
         (None, _) if is_left_out => "Left out with this core, or waived by the scenarios.".to_owned(),

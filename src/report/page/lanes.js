@@ -143,7 +143,7 @@ const Lanes = (() => {
   }
 
   // What a message is about decides its colour; told once for each text.
-  const ABOUT = [[/^(Pre)?Vote@/, 'vote'], [/^Fetch(Snapshot|@)/, 'fetch'], [/^(Begin|End)QuorumEpoch/, 'epoch']]
+  const ABOUT = [[/^(Pre)?Vote@/, 'vote'], [/^(Fetch(Snapshot|@)|Append@)/, 'fetch'], [/^(Begin|End)QuorumEpoch/, 'epoch']]
   const about = Run.texts.map(text => ABOUT.find(([pattern]) => pattern.test(text))?.[1] ?? '')
   function messageColour(row) {
     const found = about[Run.text[row]]

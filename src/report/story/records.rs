@@ -5,6 +5,7 @@ use crate::raft::note::Note;
 use crate::report::story::past::{Past, is_node, loses_data};
 use crate::report::story::{Moment, Weight};
 use crate::report::tracks::Field;
+use crate::trace::entry_phrase::EntryEvent;
 use crate::trace::phrase::{DownCause, Fetch, SegmentOp, SnapshotEvent};
 use crate::trace::{Event, EventKind, words};
 
@@ -73,11 +74,13 @@ pub fn unsynced(past: &Past<'_>, of: u64) -> Vec<Moment> {
     let is_settled = |kind: &EventKind| match kind {
         EventKind::Disk { what } => SegmentOp::parse(what) == Some(SegmentOp::Sync),
         EventKind::Down { what } => DownCause::parse(what) == Some(DownCause::PowerLost),
-        _ => false,
+        other => EntryEvent::of(other) == Some(EntryEvent::Synced),
     };
     let synced = rows().rfind(|(_, event)| is_settled(&event.kind)).map_or(0, |(row, _)| row);
-    let is_write =
-        |kind: &EventKind| matches!(kind, EventKind::Disk { what } if SegmentOp::parse(what) == Some(SegmentOp::Write));
+    let is_write = |kind: &EventKind| match kind {
+        EventKind::Disk { what } => SegmentOp::parse(what) == Some(SegmentOp::Write),
+        other => EntryEvent::of(other) == Some(EntryEvent::Written),
+    };
     let written = rows().find(|(row, event)| *row > synced && is_write(&event.kind));
     let what = "writes to its log, and has not synced it since";
     written.into_iter().map(|(row, _)| Moment::essential(row, what.into())).collect()
@@ -85,11 +88,11 @@ pub fn unsynced(past: &Past<'_>, of: u64) -> Vec<Moment> {
 
 /// The last time that a node shortened its log.
 pub fn cut(past: &Past<'_>, of: u64) -> Vec<Moment> {
-    let is_cut = |what: &str| matches!(SegmentOp::parse(what), Some(SegmentOp::Truncate | SegmentOp::Remove));
-    let row = past
-        .events
-        .iter()
-        .rposition(|event| is_node(event.place, of) && matches!(&event.kind, EventKind::Disk { what } if is_cut(what)));
+    let is_cut = |kind: &EventKind| match kind {
+        EventKind::Disk { what } => matches!(SegmentOp::parse(what), Some(SegmentOp::Truncate | SegmentOp::Remove)),
+        other => EntryEvent::of(other) == Some(EntryEvent::Cut),
+    };
+    let row = past.events.iter().rposition(|event| is_node(event.place, of) && is_cut(&event.kind));
     row.into_iter()
         .map(|row| Moment::essential(row, format!("shortens its log: {}", words::what(&past.events[row]))))
         .collect()

@@ -60,7 +60,9 @@ pub fn of(details: &Details) -> Vec<Subject> {
         }
         "voted_after_losing_records" => vec![record(number("offset"), number("record_epoch")), on_node(loss)],
         "votes_without_its_votes" | "campaigns_without_its_votes" | "answered_epoch_ignored" => vec![on_node(loss)],
-        "flushed_not_durable" | "fetch_not_durable" | "candidate_log_not_durable" => vec![on_node(unsynced)],
+        "flushed_not_durable" | "fetch_not_durable" | "candidate_log_not_durable" | "acknowledgement_not_durable" => {
+            vec![on_node(unsynced)]
+        }
         "committed_on_minority" => vec![record(number("offset"), number("epoch")), on_node(unsynced)],
         "acknowledged_values_uncommitted" | "uncommitted_tail" | "consumer_told_uncommitted" => {
             vec![record(number("committed_offset"), None)]
@@ -78,12 +80,9 @@ pub fn of(details: &Details) -> Vec<Subject> {
             let (successor, ahead) = (told("successor_node", "successor_offset"), told("ahead_node", "ahead_offset"));
             vec![leader(number("epoch")), successor, ahead]
         }
-        "no_leader" | "leader_not_followed" | "operations_unfinished" | "until_not_true" | "step_stuck" => {
-            vec![Some(Subject::Roles)]
-        }
+        kind if OF_ROLES.contains(&kind) => vec![Some(Subject::Roles)],
         // A vote restarts the election timer.
         "role_ends_early" | "role_ends_late" => vec![election(number("epoch")), Some(Subject::Roles)],
-        "request_late" | "shutdown_overdue" | "response_late" | "response_wrong" => vec![Some(Subject::Roles)],
         "marker_too_low" => vec![election(number("lost_epoch")), on_node(loss)],
         "progress_wrong" => vec![number("voter_node").map(fetch)],
         "requests_without_pause" => vec![on_node(fetch), Some(Subject::Roles)],
@@ -138,6 +137,21 @@ fn numbers(facts: &Facts, name: &str) -> Vec<u64> {
         fact => fact.and_then(number).into_iter().collect(),
     }
 }
+
+/// The kinds that the last changes of roles explain.
+const OF_ROLES: &[&str] = &[
+    "no_leader",
+    "leader_not_followed",
+    "operations_unfinished",
+    "until_not_true",
+    "step_stuck",
+    "request_late",
+    "shutdown_overdue",
+    "response_late",
+    "response_wrong",
+    "calm_request_unanswered",
+    "calm_request_refused",
+];
 
 /// The kinds of violation that the last drill explains.
 const OF_DRILLS: [&str; 13] = [

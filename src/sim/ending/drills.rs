@@ -2,7 +2,8 @@
 //!
 //! Every run that reaches its calm period ends with a drill, drawn from its seed:
 //! - the leader is asked to *resign*, or to *stop*: its successor must take over at once;
-//! - one follower is *cut off* from all other nodes for two fetch timeouts: no other node may change;
+//! - one follower is *cut off* from all other nodes for two fetch timeouts: no other node may change. With a core that has its
+//!   own timers it may be cut off from the leader alone, so that the others get its requests for votes;
 //! - the leader is *cut off* from all other voters: it must resign, and the others must elect another.
 //!
 //! Clients can reach every node during a drill. Meanwhile the examiner sends requests that must succeed, and requests
@@ -10,7 +11,8 @@
 //! again. Then the examiner asks the leader, which may be another one, about the time before the drill. If the scenario
 //! has slow reads, one more request then searches a log whose disk is slow again.
 //!
-//! Another core is drilled if it has the feature `elections`, and only with faults that it can take. It has no examiner.
+//! Another core is drilled if it has the feature `elections` or makes the drill's promise, and only with faults that it can take. It
+//! has no examiner.
 
 use std::time::Duration;
 
@@ -24,6 +26,7 @@ use crate::scenario::plan::Plan;
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::ending::limits::{Clocks, SLOW_READ, by_any_clock, prompt};
+use crate::sim::foreign::declared::Promise;
 use crate::sim::world::World;
 use crate::time::Instant;
 use crate::trace::phrase::NodeFault;
@@ -37,6 +40,8 @@ pub struct Drills {
     is_examined: bool,
     /// Whether reads take [`SLOW_READ`], for the examiner's very last request.
     pub(crate) reads_slowly: bool,
+    /// The leader, if a follower is cut off from it alone.
+    cut_only_from: Option<HostId>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -61,7 +66,13 @@ enum Kind {
 impl Drills {
     /// No drill has begun.
     pub fn new(decider: &Decider) -> Drills {
-        Drills { stream: decider.stream("drills"), stage: Stage::Before, is_examined: false, reads_slowly: false }
+        Drills {
+            stream: decider.stream("drills"),
+            stage: Stage::Before,
+            is_examined: false,
+            reads_slowly: false,
+            cut_only_from: None,
+        }
     }
 
     /// Whether the drill has begun, so that later changes are its effects.
@@ -92,7 +103,7 @@ impl World<'_> {
     pub(crate) fn begin_drill(&mut self, leader: HostId) {
         self.drills.stage = Stage::Over { since: self.now };
         let Some(epoch) = self.hosts[leader.index()].view().map(|view| view.epoch) else { return };
-        if !Evidence::OF_DRILLS.iter().all(|&needed| self.foreign_nodes.evidence.has(needed)) {
+        if !self.foreign_nodes.evidence.has(Evidence::VIEW) {
             return;
         }
         let kinds: &[Kind] = match self.roster.voters().len() {
@@ -116,16 +127,28 @@ impl World<'_> {
 
     /// Whether the cores of all nodes can take this drill.
     fn can_drill(&self, kind: Kind) -> bool {
-        let fault = match kind {
-            Kind::Resign => FaultKind::Resign,
-            Kind::Stop => FaultKind::Shutdown,
-            Kind::CutFollower | Kind::CutLeader => FaultKind::Isolate,
+        let (fault, promise) = match kind {
+            Kind::Resign => (FaultKind::Resign, Promise::PromptHandover),
+            Kind::Stop => (FaultKind::Shutdown, Promise::PromptHandover),
+            Kind::CutFollower => (FaultKind::Isolate, Promise::HarmlessIsolation),
+            Kind::CutLeader => (FaultKind::Isolate, Promise::LeaderStepsDown),
         };
         let core = |host| self.foreign_nodes.hello(host).map(|hello| (&hello.name, &hello.version));
-        let takes = |host| core(host).is_none() || self.foreign_nodes.can_take(host, fault);
+        let is_promised = |host| self.keeps_kafkas_timers() || self.promises(host, promise);
+        let takes = |host| core(host).is_none() || self.foreign_nodes.can_take(host, fault) && is_promised(host);
         // KIP-996 lets a follower campaign without a pre-vote when it meets a voter of an older version.
         let is_uniform = self.roster.nodes().all(|host| core(host) == core(HostId(0)));
         self.roster.nodes().all(takes) && (is_uniform || kind != Kind::CutFollower)
+    }
+
+    /// Whether all nodes hold their elections as KIP-595 says. Other cores count only with the election timeout.
+    fn keeps_kafkas_timers(&self) -> bool {
+        self.foreign_nodes.evidence.has(Evidence::ELECTIONS | Evidence::WIRE)
+    }
+
+    /// The time within which a node with its own timers notices that it is cut off.
+    fn notices_within(&self) -> Duration {
+        by_any_clock(self.plan.settings.election_timeout * 3, Clocks::Slow, self.plan) + prompt(self.plan)
     }
 
     /// The time that another core may need on top of each limit, or be early by: its clock counts milliseconds.
@@ -176,7 +199,10 @@ impl World<'_> {
     /// Begins the examiner's next set of requests after the drill: first `Recovered`, then `SlowReads` if the scenario has slow reads.
     /// Returns false if no set is left.
     pub(crate) fn begin_last_examination(&mut self) -> bool {
-        if self.foreign_nodes.has_any() || self.drills.reads_slowly {
+        if self.foreign_nodes.has_any() {
+            return !std::mem::replace(&mut self.drills.is_examined, true) && self.ask_calm_cluster();
+        }
+        if self.drills.reads_slowly {
             return false;
         }
         if std::mem::replace(&mut self.drills.is_examined, true) {
@@ -194,7 +220,12 @@ impl World<'_> {
     fn cut_off_follower(&mut self, leader: HostId) {
         let others: Vec<HostId> = self.roster.voters().iter().copied().filter(|&voter| voter != leader).collect();
         let node = others[self.drills.stream.index(others.len())];
-        self.cut_off(node, self.plan.settings.fetch_timeout * 2, None);
+        let lasts = if self.keeps_kafkas_timers() { self.plan.settings.fetch_timeout } else { self.notices_within() };
+        if !self.keeps_kafkas_timers() && self.drills.stream.index(2) == 1 {
+            self.drills.cut_only_from = Some(leader);
+            self.fault(None, || format!("the next cut is only between n{} and the leader n{}", node.0, leader.0));
+        }
+        self.cut_off(node, lasts * 2, None);
         self.run_judge.see(
             &self.hosts,
             self.now,
@@ -205,7 +236,8 @@ impl World<'_> {
     }
 
     fn cut_off_leader(&mut self, leader: HostId, epoch: Epoch) {
-        let (resigns_within, elected_within) = (resigns_within(self.plan) + self.rounding(), self.elected_within());
+        let notices_within = if self.keeps_kafkas_timers() { resigns_within(self.plan) } else { self.notices_within() };
+        let (resigns_within, elected_within) = (notices_within + self.rounding(), self.elected_within());
         let drill = Drill::LeaderCut { node: leader.index(), epoch, resigns_within, elected_within };
         self.cut_off(leader, resigns_within.max(elected_within) + prompt(self.plan), Some(epoch));
         self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Drilled(drill));
@@ -247,7 +279,8 @@ impl World<'_> {
     /// office.
     fn cut_links(&self, node: HostId, led: Option<Epoch>) -> Vec<(HostId, HostId)> {
         let is_cut = |other: &HostId| *other != node && (led.is_none() || self.roster.is_voter(*other));
-        let others = self.roster.nodes().filter(is_cut);
+        let others =
+            self.roster.nodes().filter(is_cut).filter(|other| self.drills.cut_only_from.is_none_or(|it| it == *other));
         others.flat_map(|other| [(node, other), (other, node)]).collect()
     }
 }

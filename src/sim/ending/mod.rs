@@ -6,10 +6,12 @@
 //! |---|---|
 //! | [`settle`] | the end of the faults, the way to a quiet cluster, and the calm period |
 //! | [`examination`] | requests to a quiet cluster, and whether the answers are right |
+//! | `calm_requests` | requests to the quiet cluster of another core, which has promised to serve them |
 //! | [`drills`] | one fault or request in a quiet cluster |
 //! | [`files_at_rest`] | the files of idle nodes, shown to the judge |
 //! | [`limits`] | how fast links and disks are, and how soon a node must answer |
 
+mod calm_requests;
 pub mod drills;
 pub mod examination;
 pub mod files_at_rest;

@@ -53,6 +53,8 @@ pub struct Settle {
     calm: Option<(Instant, Instant)>,
     /// The time of the last answer to the examiner, or of the beginning of its last examination if that is later.
     pub(crate) examined_at: Instant,
+    /// The requests to a quiet cluster of another core that have no answer yet.
+    pub(super) calm_requests: Vec<(HostId, &'static str)>,
     /// The duration of quiet after which the calm period begins.
     quiet_for: Duration,
     ended: Option<Instant>,
@@ -107,6 +109,7 @@ impl Settle {
             quiet_since: None,
             calm: None,
             examined_at: Instant::default(),
+            calm_requests: Vec::new(),
             quiet_for,
             ended: None,
             round,
@@ -274,6 +277,7 @@ impl World<'_> {
         for host in self.roster.nodes() {
             self.hosts[host.index()].dies_in_boot_after = None;
             self.go_on(host);
+            self.reconnect_peers(host);
             if !self.hosts[host.index()].is_started() {
                 self.start(host);
             }
@@ -311,6 +315,7 @@ impl World<'_> {
         if !lasts.is_zero() {
             self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Calm);
             self.begin_examination(ProbeSet::Calm);
+            self.ask_calm_cluster();
         }
     }
 

@@ -31,6 +31,7 @@ impl World<'_> {
         let state = &mut self.hosts[host.index()];
         state.state = State::Dark;
         let loss = lose_power(&mut state.disk, crash_model, &mut state.stream);
+        state.marks.shown.iter_mut().for_each(|shown| shown.lose_power());
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
         for kind in loss.kinds {
             self.fault_counts.count_and_tell(kind, || NodeFault::UnorderedLoss.on(host.0));
@@ -53,6 +54,7 @@ impl World<'_> {
         assert!(!state.is_started(), "a disk was replaced under a running process");
         state.disk = Disk::new(self.later.power_loss);
         state.wipes += 1;
+        state.marks.shown = None;
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
         state.marks.damage = Damage::Wiped;
         self.choose_format(host, Format::NoInitialControllers, None);

@@ -12,8 +12,9 @@ use crate::scenario::log_start::Comparisons;
 use crate::scenario::plan::{Action, Plan, Target, Work};
 use crate::sim::HostId;
 use crate::sim::foreign::core::{Core, CoreError, Rule};
+use crate::sim::foreign::evidence::{all_evidence_of, evidence_of, has_facts};
 use crate::sim::foreign::features::Feature;
-use crate::sim::foreign::messages::{self, Address, Answer, Fact, Fields, Format, Hello, Message, Operation, Setting};
+use crate::sim::foreign::messages::{Address, Answer, Fact, Fields, Format, Hello, Message, Setting};
 use crate::sim::foreign::reply::Reply;
 use crate::sim::foreign::{faults, upgrade};
 use crate::sim::roster::Roster;
@@ -94,7 +95,7 @@ impl Cores {
     /// The evidence that all nodes provide to the judge.
     pub fn evidence(&self) -> Evidence {
         let ours = if self.hellos().next().is_some() { Evidence::NONE } else { Evidence::OURS };
-        let of = |(index, hello): (usize, &Hello)| evidence_of(hello) | promises_of(&self.cores[index]) | ours;
+        let of = |(index, _)| all_evidence_of(&self.cores[index]) | ours;
         self.players().map(of).fold(Evidence::ALL, |all, one| all & one)
     }
 
@@ -244,8 +245,16 @@ impl<'c> ForeignNodes<'c> {
         self.core(host).map(Core::hello)
     }
 
+    /// The first core of a foreign node, and that of the upgrade.
+    pub(super) fn cores_of(&self, host: HostId) -> impl Iterator<Item = &Core> {
+        self.cores.iter().flat_map(move |cores| {
+            let first = cores.of[host.index()];
+            first.into_iter().chain(first.and(cores.upgrade)).map(|core| &cores.cores[core])
+        })
+    }
+
     /// The core that a node has at present.
-    fn core(&self, host: HostId) -> Option<&Core> {
+    pub(super) fn core(&self, host: HostId) -> Option<&Core> {
         Some(&self.cores.as_ref()?.cores[self.index_of_core(host)?])
     }
 
@@ -412,53 +421,19 @@ impl<'c> ForeignNodes<'c> {
     }
 }
 
-/// The evidence that a core provides, from its description of itself.
-fn evidence_of(hello: &Hello) -> Evidence {
-    let facts = [
-        (Fact::Role, Evidence::ROLE),
-        (Fact::Epoch, Evidence::EPOCH),
-        (Fact::Leader, Evidence::LEADER),
-        (Fact::Vote, Evidence::VOTE),
-        (Fact::HighWatermark, Evidence::HIGH_WATERMARK),
-        (Fact::LogEnd, Evidence::LOG_END),
-    ];
-    let has = |operation| hello.operations.contains(&operation);
-    let has_clients = has(Operation::Append) && has(Operation::Read);
-    let rest = [
-        (hello.files == Format::Kafka, Evidence::FILES),
-        (hello.wire == Format::Kafka, Evidence::WIRE),
-        (has_clients, Evidence::CLIENTS),
-        (has_clients && hello.reads == messages::Reads::Linearizable, Evidence::READS),
-    ];
-    let facts = facts.into_iter().map(|(fact, evidence)| (hello.view.contains(&fact), evidence));
-    let shown = facts.chain(rest).filter(|(is_shown, _)| *is_shown);
-    shown.fold(Evidence::NONE, |all, (_, evidence)| all | evidence)
-}
-
-/// The evidence that comes with the features of a core.
-fn promises_of(core: &Core) -> Evidence {
-    let features = [
-        (Feature::Recovery, Evidence::RECOVERY),
-        (Feature::Listener, Evidence::LISTENER),
-        (Feature::Elections, Evidence::ELECTIONS),
-    ];
-    let listed = features.into_iter().filter(|(feature, _)| core.has(*feature));
-    listed.fold(Evidence::NONE, |all, (_, evidence)| all | evidence)
-}
-
-/// Whether the evidence has a fact of a view that some property uses.
-fn has_facts(shown: Evidence) -> bool {
-    shown & (Evidence::VIEW | Evidence::VOTE) != Evidence::NONE
-}
-
 /// The times of a scenario by the names of the protocol, and the settings behind the command of the node's core.
 pub fn settings(plan: &Plan, host: HostId) -> BTreeMap<&str, Setting> {
-    settings_for(plan, plan.cores.get(&host.0).map_or("", String::as_str))
+    settings_for(plan, plan.cores.get(&host.0).map_or("", String::as_str), &[])
 }
 
-/// The same for the core with this text.
-pub(super) fn settings_for<'c>(plan: &Plan, core: &'c str) -> BTreeMap<&'c str, Setting> {
-    let of_core = settings_of(core).map(|(name, value)| match value {
+/// The same for the core with this text, and with the settings that the seed has drawn for it.
+pub(super) fn settings_for<'c>(
+    plan: &Plan,
+    core: &'c str,
+    drawn: &'c [(String, CoreSetting)],
+) -> BTreeMap<&'c str, Setting> {
+    let drawn = drawn.iter().map(|(name, value)| (name.as_str(), *value));
+    let of_core = drawn.chain(settings_of(core)).map(|(name, value)| match value {
         CoreSetting::Switch(is_on) => (name, Setting::Switch(is_on)),
         CoreSetting::Number(number) => (name, Setting::Time(number)),
     });

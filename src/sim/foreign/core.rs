@@ -6,6 +6,7 @@ use std::task::Poll;
 
 use serde::de::DeserializeOwned;
 
+use crate::sim::foreign::declared::Declared;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Answer, Fields, Hello, Message, PROTOCOL};
 use crate::sim::foreign::reader;
@@ -98,7 +99,7 @@ impl std::error::Error for CoreError {}
 pub struct Core {
     pipe: Pipe,
     hello: Hello,
-    features: Vec<Feature>,
+    pub(super) declared: Declared,
     line: Vec<u8>,
 }
 
@@ -122,7 +123,10 @@ impl Core {
         if hello.protocol != PROTOCOL {
             return broken(format!("the core speaks protocol {}, expected {PROTOCOL}", hello.protocol));
         }
-        Ok(Core { pipe, hello, features: Feature::listed_in(&answer), line })
+        match Declared::parse(&answer) {
+            Ok(declared) => Ok(Core { pipe, hello, declared, line }),
+            Err(what) => broken(what),
+        }
     }
 
     /// The core's description of itself.
@@ -132,7 +136,7 @@ impl Core {
 
     /// Whether its `hello_ok` lists this feature.
     pub(crate) fn has(&self, feature: Feature) -> bool {
-        self.features.contains(&feature)
+        self.declared.features.contains(&feature)
     }
 
     /// Asks, and returns the answer with its checksum. Outputs that belong to a feature, such as `log`, are left out.
@@ -144,7 +148,7 @@ impl Core {
     pub(crate) async fn reply(&mut self, line: Vec<u8>) -> Result<Reply, CoreError> {
         self.line = line;
         let line = poll_fn(|_| (self.pipe)(&self.line)).await?;
-        let answer = reader::answer(&line).map(Reply::from).map_or_else(|| read(&self.line, &line), Ok)?;
+        let answer = reader::reply(&line).map_or_else(|| read(&self.line, &line), Ok)?;
         if let Some(kind) = &answer.kind {
             misfit(&line).map_or(Ok(()), Err)?;
             let text = answer.text.as_deref().unwrap_or("no reason");

@@ -9,6 +9,9 @@ use serde_json::Value;
 
 use crate::digest::Digest;
 use crate::sim::foreign::blob::Blob;
+use crate::sim::foreign::entries::Stored;
+use crate::sim::foreign::labels::Label;
+use crate::sim::foreign::members::Members;
 
 /// An optional part of the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,6 +32,19 @@ pub(crate) enum Feature {
     KraftUpgrade,
     /// An observer adds itself to the voters, if the `settings` of `start` ask for it.
     AutoJoin,
+    /// A core with its own files and messages tells what each write stores.
+    Entries,
+    /// It tells what each message promises.
+    Labels,
+    /// Its voters change by entries, if the `settings` of `start` ask for it.
+    Members,
+    /// A change of its members counts when a node applies it, and not when the node appends it.
+    MembersWhenApplied,
+    /// It can change several voters at once.
+    JointChanges,
+    /// `hello_ok` has the field of this name.
+    Settings,
+    Promises,
 }
 
 impl Feature {
@@ -41,6 +57,13 @@ impl Feature {
         Feature::Voters,
         Feature::KraftUpgrade,
         Feature::AutoJoin,
+        Feature::Entries,
+        Feature::Labels,
+        Feature::Members,
+        Feature::MembersWhenApplied,
+        Feature::JointChanges,
+        Feature::Settings,
+        Feature::Promises,
     ];
 
     /// Its name in `features`.
@@ -54,6 +77,13 @@ impl Feature {
             Feature::Voters => "voters",
             Feature::KraftUpgrade => "kraft_upgrade",
             Feature::AutoJoin => "auto_join",
+            Feature::Entries => "entries",
+            Feature::Labels => "labels",
+            Feature::Members => "members",
+            Feature::MembersWhenApplied => "members_when_applied",
+            Feature::JointChanges => "joint_changes",
+            Feature::Settings => "settings",
+            Feature::Promises => "promises",
         }
     }
 
@@ -102,6 +132,17 @@ pub(crate) enum FeatureOutput {
         start: u64,
     },
     Keys(ToldKeys),
+    /// The last operation on a file has stored this.
+    Stored(Box<Stored>),
+    /// A process has found this in its files.
+    Recovered(Box<Stored>),
+    /// The meaning of the next `send`.
+    Label(Box<Label>),
+    /// The members in force.
+    Members(Members),
+    ChangeOk {
+        in_reply_to: u64,
+    },
 }
 
 /// The voters in force and the node's vote, with their directory ids.
@@ -126,7 +167,19 @@ pub(crate) enum SnapshotEvent {
 
 impl FeatureOutput {
     /// The `type` of each variant.
-    pub(super) const TYPES: &[&str] = &["log", "leadership", "snapshot", "restored", "cleaned", "keys"];
+    pub(super) const TYPES: &[&str] = &[
+        "log",
+        "leadership",
+        "snapshot",
+        "restored",
+        "cleaned",
+        "keys",
+        "stored",
+        "recovered",
+        "label",
+        "members",
+        "change_ok",
+    ];
 
     /// Whether it does something, or tells something new, for `no_busy_loop`.
     pub(super) fn is_effect(&self) -> bool {
@@ -156,6 +209,10 @@ impl FeatureOutput {
                 digest.bytes(b"cleaned");
                 digest.word(*start);
             }
+            FeatureOutput::Stored(stored) | FeatureOutput::Recovered(stored) => stored.fold(digest),
+            FeatureOutput::Label(label) => label.fold(digest),
+            FeatureOutput::Members(members) => members.fold(digest),
+            FeatureOutput::ChangeOk { in_reply_to } => digest.word(*in_reply_to),
             FeatureOutput::Keys(keys) => {
                 digest.bytes(b"keys");
                 digest.word(keys.kraft_version as u64);

@@ -138,6 +138,12 @@ impl Gateway {
         }
     }
 
+    /// The `msg_id` of the next request to the core.
+    pub(crate) fn next_number(&mut self) -> u64 {
+        self.core_requests += 1;
+        self.core_requests
+    }
+
     /// The core can no longer tell the records below this offset.
     pub(crate) fn raise_start(&mut self, to: Offset) {
         self.log_start = self.log_start.max(to);
@@ -193,11 +199,11 @@ impl Gateway {
             _ => None,
         };
         if let Some((from, core_request)) = core_request {
-            self.core_requests += 1;
+            let number = self.next_number();
             let is_earliest = api == Api::ListOffsets && timestamp_of(&start, frame) == Some(EARLIEST);
             let waiting = Waiting { connection, slot, start, api, from, is_silent, is_earliest };
-            self.waiting.insert(self.core_requests, waiting);
-            return Some((self.core_requests, core_request));
+            self.waiting.insert(number, waiting);
+            return Some((number, core_request));
         }
         if is_silent {
             self.refuse_silently(connection, out);

@@ -19,7 +19,9 @@ use crate::sim::foreign::gateway::{Done, Gateway};
 use crate::sim::foreign::judging::content;
 use crate::sim::foreign::messages::{Address, Fields, Format, Message, Output, Records, Setting, Start};
 use crate::sim::foreign::node::{Foreign, ToldRecords};
+use crate::sim::foreign::order;
 use crate::sim::foreign::reply::{AnyOutput, Reply};
+use crate::sim::foreign::traffic::not_open;
 use crate::sim::host::{Host, State, host_at, listener};
 use crate::sim::world::World;
 use crate::sim::world::context::context;
@@ -55,10 +57,12 @@ impl World<'_> {
         gateway.changes_voters = self.voters_may_change();
         let mut node = Foreign::new(&config, gateway);
         node.application = self.new_application(host, &config);
-        let mut settings = settings_for(plan, &core);
+        let drawn = self.foreign_nodes.core(host).map(|it| it.declared.draw(plan, &core)).unwrap_or_default();
+        let mut settings = settings_for(plan, &core, &drawn);
         self.add_snapshot_settings(&mut settings);
         self.add_voter_settings(&mut settings);
-        node.directory = key.directory.filter(|_| self.voters_may_change());
+        node.directory = key.directory.filter(|_| self.voters_may_change() && !self.members_may_change());
+        self.members_follow(host, Offset::ZERO);
         let is_listed = |node: &u32| config.raft.voters.find(ReplicaId(*node)).is_some();
         let (voters, observers): (Vec<u32>, Vec<u32>) = self.roster.nodes().map(|node| node.0).partition(is_listed);
         let state = &mut self.hosts[host.index()];
@@ -117,6 +121,7 @@ impl World<'_> {
 
     fn drain_inbox(&mut self, host: HostId) {
         self.ask_for_snapshot(host);
+        self.send_own_request(host);
         while let Some(node) = self.foreign(host).filter(|node| !node.is_busy())
             && let Some((input, from)) = node.inbox.pop_front()
         {
@@ -207,6 +212,10 @@ impl World<'_> {
         }
         if self.hosts[host.index()].incarnation != incarnation {
             return;
+        }
+        if let Err((rule, what)) = order::check(&answer.outputs, self.foreign_nodes.has_feature(host, Feature::Labels))
+        {
+            return self.breaks_rule(host, rule, &what);
         }
         let Some(node) = self.foreign(host) else { return };
         let is_effect = |output: &&AnyOutput| match output {
@@ -323,6 +332,21 @@ impl World<'_> {
             }
             FeatureOutput::Cleaned { start } => self.on_cleaned(host, self.checked_id(start, 0)?.end),
             FeatureOutput::Keys(keys) => self.on_keys(host, &keys)?,
+            FeatureOutput::Stored(stored) => {
+                let name = stored.file.as_ref().ok_or((Rule::ValidJson, "`stored` lacks its `file`".to_owned()))?;
+                let file = self.file_named(host, name)?;
+                self.on_stored(host, Some(file), &stored)?;
+            }
+            FeatureOutput::Recovered(found) => self.on_stored(host, None, &found)?,
+            FeatureOutput::Label(label) => {
+                self.foreign(host).expect("invariant: only a process has outputs").label = Some(label);
+            }
+            FeatureOutput::Members(members) => self.on_members(host, &members)?,
+            FeatureOutput::ChangeOk { in_reply_to } => {
+                if !self.own_request_is_done(host, in_reply_to, None) {
+                    return Err(not_open(in_reply_to));
+                }
+            }
         }
         Ok(())
     }
@@ -396,7 +420,7 @@ impl World<'_> {
         }
     }
 
-    pub(super) fn foreign(&mut self, host: HostId) -> Option<&mut Foreign> {
+    pub(crate) fn foreign(&mut self, host: HostId) -> Option<&mut Foreign> {
         match &mut self.hosts[host.index()].state {
             State::Foreign(node) => Some(node),
             _ => None,

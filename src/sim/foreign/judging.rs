@@ -4,15 +4,17 @@ use bytes::Bytes;
 
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::driver::Kind;
-use crate::check::{CORE, ObservedEvent};
+use crate::check::{CORE, Evidence, ObservedEvent};
 use crate::ids::Offset;
 use crate::log::checkpoint::read_epochs;
 use crate::log::epochs::EpochIndex;
 use crate::log::producers::ProducerTable;
 use crate::log::{FileName, FileRange, MetaProperties, Recovered};
+use crate::raft::RoleKind;
 use crate::sim::HostId;
 use crate::sim::disk::Disk;
 use crate::sim::foreign::core::{CoreError, Rule};
+use crate::sim::foreign::entries::election;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::Facts;
@@ -31,9 +33,17 @@ impl World<'_> {
                 format!("the first view lacks `{}`, which `hello_ok` lists", missing.name()),
             ));
         }
+        let has_entries = self.foreign_nodes.evidence.has_entries();
         let node = self.foreign(host).expect("invariant: only a process has outputs");
-        let end_before = node.view().log_end;
+        if has_entries && !node.has_recovered {
+            return Err((
+                Rule::ValidJson,
+                "a core with the feature `entries` writes `recovered` before its first view".to_owned(),
+            ));
+        }
+        let (end_before, role_before) = (node.view().log_end, node.view().role);
         let notes = node.learn(facts).map_err(|what| (Rule::ValidJson, what))?;
+        let has_won = node.view().role == RoleKind::Leader && role_before != RoleKind::Leader;
         // A story says where the log of a candidate ends, so this comes before the note about its role.
         if node.view().log_end != end_before {
             self.record_state(host);
@@ -45,6 +55,9 @@ impl World<'_> {
             self.recorder.record(self.now, place, || EventKind::Note(note));
         }
         self.show_foreign(host);
+        if has_won {
+            self.aim_at_new_leader(host);
+        }
         Ok(())
     }
 
@@ -75,6 +88,20 @@ impl World<'_> {
     /// node has. Without the feature `recovery`, the node may not have made its repairs yet.
     fn recovered_by(&mut self, host: HostId) -> Recovered {
         let nothing = nothing_recovered(self.hosts[host.index()].meta(self.plan));
+        let evidence = self.foreign_nodes.evidence;
+        if evidence.has_entries() {
+            let state = &self.hosts[host.index()];
+            let Some(view) = state.view() else { return nothing };
+            // The core itself may drop a vote that its files have, so the view counts.
+            let told = evidence
+                .has(Evidence::EPOCH | Evidence::VOTE)
+                .then(|| election(view.epoch, view.vote.map(|key| key.id)));
+            return Recovered {
+                quorum: told.or_else(|| state.marks.view().quorum.cloned()),
+                end: view.log_end,
+                ..nothing
+            };
+        }
         let is_complete = self.foreign_nodes.has_feature(host, Feature::Recovery);
         let Some(node) = self.foreign(host).filter(|_| is_complete) else { return nothing };
         let (quorum, end) = (node.quorum_at_start.take(), node.view().log_end);

@@ -19,19 +19,30 @@
 //! - Clients speak Kafka's protocol to every node. [`crate::sim::foreign::gateway::Gateway`] makes appends and reads of it.
 //! - If the scenario cleans the logs, a core with Kafka's files gets the content of its `snapshots` from the simulator.
 //! - If the `voters` may change, the operator's requests pass the gateway.
+//! - A core with its own files and messages can show its `entries`, give its messages `labels`, and change its `members`. It has
+//!   `declared` its settings and promises, and all that together is its `evidence`.
+//! - The simulator has `own_requests` to such a core, among them `aimed_reads`.
 //! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
 //!   not judged.
 
+pub(crate) mod aimed_reads;
 pub mod assignment;
 pub mod blob;
 pub mod core;
+pub(crate) mod declared;
+pub(crate) mod entries;
+mod evidence;
 pub(crate) mod faults;
 pub(crate) mod features;
 pub(crate) mod gateway;
 pub mod host;
 mod judging;
+pub(crate) mod labels;
+mod members;
 pub mod messages;
 pub mod node;
+mod order;
+pub(crate) mod own_requests;
 pub mod reader;
 pub(crate) mod reply;
 mod reports;

@@ -9,10 +9,13 @@ use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::QuorumState;
 use crate::node::{Config, Input};
 use crate::protocol::ConnectionId;
-use crate::raft::{Note, RoleKind, View};
+use crate::raft::{Note, RoleKind, View, VoterSet};
 use crate::sim::HostId;
+use crate::sim::foreign::entries::checked_epoch;
 use crate::sim::foreign::gateway::Gateway;
+use crate::sim::foreign::labels::Label;
 use crate::sim::foreign::messages::{Fact, Facts, Output};
+use crate::sim::foreign::own_requests::OwnRequest;
 use crate::sim::foreign::reply::AnyOutput;
 use crate::sim::foreign::snapshots::Application;
 use crate::sim::foreign::voters::Keys;
@@ -65,6 +68,15 @@ pub struct Foreign {
     pub(crate) application: Option<Box<Application>>,
     /// The quorum-state in its files when it started.
     pub(crate) quorum_at_start: Option<QuorumState>,
+    /// Whether it has written the output `recovered`.
+    pub(crate) has_recovered: bool,
+    /// The label of its next `send`.
+    pub(crate) label: Option<Box<Label>>,
+    /// The sets that it counts by the feature `members`, the new one first.
+    pub(crate) members: Vec<VoterSet>,
+    /// The simulator's own requests: those that wait until the node is idle, and those that it has, by their numbers.
+    pub(crate) unsent: VecDeque<OwnRequest>,
+    pub(crate) unanswered: BTreeMap<u64, OwnRequest>,
     /// Inputs that arrived meanwhile, with their senders.
     pub inbox: VecDeque<(Input, Option<HostId>)>,
     /// How many syncs it has begun.
@@ -145,6 +157,11 @@ impl Foreign {
             leads_in: None,
             application: None,
             quorum_at_start: None,
+            has_recovered: false,
+            label: None,
+            members: vec![config.raft.voters.clone()],
+            unsent: VecDeque::new(),
+            unanswered: BTreeMap::new(),
             inbox: VecDeque::new(),
             syncs: 0,
             gateway,
@@ -161,11 +178,7 @@ impl Foreign {
         let parts = |view: View<'_>| ((view.role, view.epoch, view.leader), view.vote, view.high_watermark);
         let (state_before, vote_before, high_watermark_before) = parts(self.view());
         let (epoch_before, leader_before) = (self.epoch, self.leader);
-        let valid_epoch = |epoch: u32| match i32::try_from(epoch) {
-            Ok(_) => Ok(Epoch(epoch)),
-            Err(_) => Err(format!("epoch {epoch}, where the largest is {}", i32::MAX)),
-        };
-        self.epoch = facts.epoch.map_or(Ok(self.epoch), valid_epoch)?;
+        self.epoch = facts.epoch.map_or(Ok(self.epoch), checked_epoch).map_err(|(_, what)| what)?;
         self.role = facts.role.unwrap_or(self.role);
         self.leader = facts.leader.map_or(self.leader, |leader| leader.map(ReplicaId));
         if self.epoch == epoch_before {

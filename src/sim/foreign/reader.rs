@@ -7,10 +7,20 @@ use memchr::memchr;
 
 use crate::raft::RoleKind;
 use crate::sim::foreign::blob::Blob;
+use crate::sim::foreign::entries::{Entry, Stored};
+use crate::sim::foreign::features::FeatureOutput;
+use crate::sim::foreign::labels::Label;
 use crate::sim::foreign::messages::{Answer, Facts, Output};
+use crate::sim::foreign::reply::{AnyOutput, Reply};
 
 /// Reads a line that holds one answer.
 pub fn answer(line: &[u8]) -> Option<Answer> {
+    let is_basic = |reply: &Reply| reply.outputs.iter().all(|output| matches!(output, AnyOutput::Basic(_)));
+    reply(line).filter(is_basic).map(|reply| reply.into_basic().0)
+}
+
+/// The same, with the frequent outputs of features.
+pub(super) fn reply(line: &[u8]) -> Option<Reply> {
     let mut text = Text(line);
     text.take(b'[')?;
     let answer = text.answer()?;
@@ -39,11 +49,16 @@ struct Given<'l> {
     end: Option<u64>,
     digest: Option<u64>,
     facts: Facts,
+    label: Option<&'l [u8]>,
+    ok: Option<bool>,
+    from: Option<u64>,
+    last_epoch: Option<u32>,
+    entries: Vec<Entry>,
 }
 
 impl<'l> Text<'l> {
-    fn answer(&mut self) -> Option<Answer> {
-        let mut answer = Answer::default();
+    fn answer(&mut self) -> Option<Reply> {
+        let mut answer = Reply::default();
         self.object(|text, name| {
             match name {
                 b"next" => answer.next = Some(text.number()?),
@@ -55,9 +70,25 @@ impl<'l> Text<'l> {
         Some(answer)
     }
 
-    fn output(&mut self) -> Option<Output> {
+    fn output(&mut self) -> Option<AnyOutput> {
         let mut given = Given::default();
         self.object(|text, name| text.field(name, &mut given))?;
+        let Given { from, end, ok, last_epoch, facts: Facts { epoch, vote, high_watermark, .. }, .. } = given;
+        let feature = match given.kind {
+            b"label" => {
+                let (kind, high_watermark) = (text(given.label)?, high_watermark.flatten());
+                FeatureOutput::Label(Box::new(Label { kind, epoch, ok, from, end, last_epoch, high_watermark }))
+            }
+            b"stored" => {
+                let (file, vote, entries) = (Some(text(given.file)?), vote.flatten(), given.entries);
+                FeatureOutput::Stored(Box::new(Stored { file, epoch, vote, from, entries, ..Stored::default() }))
+            }
+            _ => return Text::basic_output(given).map(AnyOutput::Basic),
+        };
+        Some(AnyOutput::Feature(feature))
+    }
+
+    fn basic_output(given: Given<'_>) -> Option<Output> {
         Some(match given.kind {
             b"send" => Output::Send { dest: given.dest?.try_into().ok()?, bytes: given.bytes? },
             b"connect" => Output::Connect { connection: given.connection?, address: text(given.address)? },
@@ -93,6 +124,11 @@ impl<'l> Text<'l> {
             b"records" => given.records = Some(self.list(Text::record)?),
             b"end" => given.end = Some(self.number()?),
             b"digest" => given.digest = Some(self.number()?),
+            b"kind" => given.label = Some(self.name()?),
+            b"ok" => given.ok = Some(self.truth()?),
+            b"from" => given.from = Some(self.number()?),
+            b"last_epoch" => given.last_epoch = Some(self.node()?),
+            b"entries" => given.entries = self.list(Text::entry)?,
             b"role" => {
                 let name = self.name()?;
                 given.facts.role = Some(RoleKind::ALL.into_iter().find(|role| role.name().as_bytes() == name)?);
@@ -115,6 +151,21 @@ impl<'l> Text<'l> {
         let value = self.blob()?;
         self.take(b']')?;
         Some((offset, value))
+    }
+
+    fn entry(&mut self) -> Option<Entry> {
+        self.take(b'[')?;
+        let epoch = self.node()?;
+        self.take(b',')?;
+        let checksum = self.node()?;
+        self.take(b']')?;
+        Some(Entry(epoch, checksum, None))
+    }
+
+    fn truth(&mut self) -> Option<bool> {
+        let is_true = self.0.starts_with(b"true");
+        self.0 = self.0.strip_prefix(if is_true { &b"true"[..] } else { b"false" })?;
+        Some(is_true)
     }
 
     /// Calls `field` for each field, behind its colon.
@@ -244,6 +295,19 @@ mod tests {
         ];
         for answer in unusual {
             assert!(!read(answer).expect("an answer").1, "{answer}");
+        }
+    }
+
+    #[test]
+    fn entries_and_labels_mean_the_same_to_both_readers() {
+        for output in [
+            r#"{"type":"stored","file":"log","epoch":3,"vote":null,"from":7,"entries":[[3,4294967295],[3,0]]}"#,
+            r#"{"type":"label","kind":"append_response","epoch":3,"ok":true,"end":9}"#,
+            r#"{"type":"label","kind":"any","ok":false,"from":1,"last_epoch":2,"high_watermark":null}"#,
+        ] {
+            let line = format!(r#"[{{"outputs":[{output}]}}]"#);
+            let slow: Vec<Reply> = serde_json::from_str(&line).expect("an answer");
+            assert_eq!(format!("{:?}", reply(line.as_bytes())), format!("{:?}", slow.first()));
         }
     }
 

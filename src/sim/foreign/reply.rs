@@ -12,7 +12,7 @@ use crate::sim::foreign::features::FeatureOutput;
 use crate::sim::foreign::messages::{Answer, Facts, Output};
 
 /// The answer to one message. Its fields are those of [`Answer`].
-#[derive(Clone, Debug, Deserialize)]
+#[derive(Clone, Debug, Default, Deserialize)]
 #[serde(expecting = "an answer")]
 pub(crate) struct Reply {
     #[serde(rename = "type", default)]
@@ -58,12 +58,6 @@ impl Reply {
         let basic = |output| if let AnyOutput::Basic(output) = output { Some(output) } else { None };
         let outputs = self.outputs.into_iter().filter_map(basic).collect();
         (Answer { kind: self.kind, text: self.text, next: self.next, outputs }, checksum)
-    }
-}
-
-impl From<Answer> for Reply {
-    fn from(Answer { kind, text, next, outputs }: Answer) -> Reply {
-        Reply { kind, text, next, outputs: outputs.into_iter().map(AnyOutput::Basic).collect() }
     }
 }
 

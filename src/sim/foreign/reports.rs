@@ -1,4 +1,4 @@
-//! Shows the judge what a core with the feature `listener` tells its application, and the batches of its files that belong to it.
+//! Shows the judge what a core with the feature `listener` or `entries` tells its application, and the batches of its files that belong to it.
 
 use std::ops::Range;
 
@@ -29,10 +29,8 @@ impl World<'_> {
         let Some(range) = self.reporting(host).and_then(|node| node.gateway.fetched(number, records, end)) else {
             return;
         };
-        let state = &self.hosts[host.index()];
-        let stored = state.marks.indexes(range.clone()).filter_map(|index| state.marks.batch(&state.disk, index));
-        let report =
-            Report::Read { from: range.start, end: range.end, records: records.to_vec(), stored: stored.collect() };
+        let stored = self.stored_batches(host, range.clone());
+        let report = Report::Read { from: range.start, end: range.end, records: records.to_vec(), stored };
         self.run_judge.see_report(&self.hosts, self.now, host, report);
     }
 
@@ -47,7 +45,7 @@ impl World<'_> {
 
     /// The node, if the judge can use its reports.
     fn reporting(&mut self, host: HostId) -> Option<&mut Foreign> {
-        let is_judged = self.foreign_nodes.evidence.has(Evidence::LISTENER | Evidence::FILES);
+        let is_judged = self.foreign_nodes.evidence.has(Evidence::LISTENER | Evidence::LOG);
         self.foreign(host).filter(|node| is_judged && node.is_announced)
     }
 }

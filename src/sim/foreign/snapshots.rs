@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 
-use crate::check::{Evidence, ObservedEvent};
+use crate::check::{Evidence, ObservedEvent, Report};
 use crate::ids::{Epoch, Offset};
 use crate::log::snapshot::{Snapshot, SnapshotState};
 use crate::log::{Cleanup, SnapshotId, SnapshotSettings};
@@ -94,16 +94,18 @@ impl World<'_> {
         let Some(node) = self.foreign(host) else { return };
         let (from, has_application) = (std::mem::replace(&mut node.applied, end), node.application.is_some());
         self.report_applied(host, from..end);
-        let state = &self.hosts[host.index()];
-        let indexes = if has_application { state.marks.indexes(from..end) } else { 0..0 };
-        let batches: Vec<RecordBatch> = indexes.filter_map(|index| state.marks.batch(&state.disk, index)).collect();
+        self.members_follow(host, end);
+        let has_entries = self.foreign_nodes.evidence.has_entries();
+        let batches = if has_application || has_entries { self.stored_batches(host, from..end) } else { Vec::new() };
         let now = self.now;
         let machine = self.application(host).map_or(digest, |application| application.apply(&batches, now));
         // The judge can hold the batches against the committed ones only if the node's view is up to date.
-        let is_judged =
-            self.foreign_nodes.evidence.has(Evidence::LISTENER | Evidence::FILES | Evidence::HIGH_WATERMARK);
+        let is_judged = self.foreign_nodes.evidence.has(Evidence::LISTENER | Evidence::LOG | Evidence::HIGH_WATERMARK);
         let what = ObservedEvent::Applied { batches: if is_judged { &batches } else { &[] }, end, machine };
         self.run_judge.see(&self.hosts, self.now, Some(host), what);
+        if let Some(replayed) = Some(end).filter(|_| has_entries).and_then(|end| self.replayed_digest(end)) {
+            self.run_judge.see_snapshot(&self.hosts, self.now, host, Report::Digest { end, machine, replayed });
+        }
     }
 
     /// Gives the core a snapshot that is due.
@@ -121,6 +123,7 @@ impl World<'_> {
         if let Some(node) = self.foreign(host) {
             node.applied = id.end;
         }
+        self.members_follow(host, id.end);
         self.raise_start(host, id.end);
         self.snapshot_noted(host, SnapshotNote::Restored { id, machine });
         self.report_applied(host, id.end..id.end);

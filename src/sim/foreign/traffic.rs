@@ -28,6 +28,9 @@ impl World<'_> {
             ));
         }
         self.continue_exchange(host, to, &bytes);
+        if let Some(label) = self.foreign(host).and_then(|node| node.label.take()) {
+            self.on_label((host, to), &label, &bytes)?;
+        }
         let node = self.foreign(host).expect("invariant: only a process has outputs");
         if let Some(peer) = node.peers.get_mut(&to) {
             match peer.is_open {
@@ -48,6 +51,13 @@ impl World<'_> {
         Ok(())
     }
 
+    /// Closes the connections that carry such messages, at the end of the faults. A core cannot see that one is stalled, or that
+    /// its peer has lost power, and would lose a message long after the fault.
+    pub(crate) fn reconnect_peers(&mut self, host: HostId) {
+        let peers = self.foreign(host).map(|node| std::mem::take(&mut node.peers)).unwrap_or_default();
+        peers.into_values().for_each(|peer| self.close_foreign(host, peer.connection));
+    }
+
     /// A connection to another node is open: messages that waited for it leave.
     pub(super) fn peer_opened(&mut self, host: HostId, connection: ConnectionId) {
         let Some(node) = self.foreign(host) else { return };
@@ -60,7 +70,7 @@ impl World<'_> {
 
     fn post(&mut self, host: HostId, connection: ConnectionId, to: HostId, bytes: Bytes) {
         let (from, to) = (self.place(host), self.place(to));
-        let what = || PeerMessage::Nothing.describe(&bytes);
+        let what = || self.labels.text(&bytes).unwrap_or_else(|| PeerMessage::Nothing.describe(&bytes));
         let sent = self.recorder.record(self.now, from, || EventKind::Sent { to, what: what() });
         self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded: None });
     }
@@ -82,6 +92,9 @@ impl World<'_> {
         self.reply(host, replies);
         match request {
             Some((msg_id, CoreRequest::Append { value })) => {
+                if self.foreign_nodes.evidence.has_entries() {
+                    self.contents.offer(&value);
+                }
                 self.send_to_core(host, "append", Fields::Append { msg_id, value: Blob(value) });
             }
             // The end of the log counts as linearizable. Of this core, only the leader of a calm cluster knows it.
@@ -97,19 +110,21 @@ impl World<'_> {
     }
 
     pub(super) fn client_told(&mut self, host: HostId, number: u64, done: Done) -> Result<(), Breach> {
+        if self.own_request_is_done(host, number, Some(&done)) {
+            return Ok(());
+        }
         let node = self.foreign(host).expect("invariant: only a process has outputs");
         node.gateway.check(number, &done).map_err(|what| (Rule::ValidJson, what))?;
-        if let Done::Read { records, end } = &done {
-            self.report_read(host, number, records, *end);
+        match &done {
+            Done::Read { records, end } => self.report_read(host, number, records, *end),
+            Done::Appended { at } => self.aim_at_former_epochs(host, *at),
+            Done::Failed { .. } => {}
         }
         let node = self.foreign(host).expect("invariant: only a process has outputs");
         let is_served = !matches!(done, Done::Failed { .. });
         let mut replies = Vec::new();
         if !node.gateway.on_done(number, done, &mut replies) {
-            return Err((
-                Rule::ReferencesExist,
-                format!("`in_reply_to` is {number}, which names no open operation of this kind"),
-            ));
+            return Err(not_open(number));
         }
         if is_served {
             self.foreign_nodes.note_judged(host);
@@ -153,6 +168,11 @@ impl World<'_> {
             }
         }
     }
+}
+
+/// The error of an answer to no request.
+pub(super) fn not_open(number: u64) -> Breach {
+    (Rule::ReferencesExist, format!("`in_reply_to` is {number}, which names no open operation of this kind"))
 }
 
 /// The protocol's error `temporarily-unavailable`. The client then asks the leader.

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 
-use crate::check::Report;
+use crate::check::{Evidence, Report};
 use crate::ids::{DirectoryId, ReplicaId, ReplicaKey};
 use crate::log::Layout;
 use crate::node::Input;
@@ -48,6 +48,11 @@ impl Cores {
     }
 
     pub(super) fn fit_keys(&self, later: &mut LaterKeys) {
+        // Its nodes always start with the initial voters, and have no keys.
+        if self.changes_members() {
+            later.quorum = Default::default();
+            return;
+        }
         let cannot_upgrade = !later.quorum.is_dynamic && self.without(Feature::KraftUpgrade).is_some();
         if cannot_upgrade || self.with_fixed_voters().is_some() {
             later.keep_voters_fixed();
@@ -64,8 +69,11 @@ impl Cores {
         let changes = counts || !verbs.is_empty();
         let reuses_key = !plan.beyond_budget && verbs.contains(&Verb::Reformat(InitialControllers));
         let forgetful = self.hellos().find(|hello| !hello.faults.contains(&FaultKind::Wipe));
+        let is_of_kafka = |step: VoterStep| step.refused.is_some() || matches!(step.verb, Verb::Reformat(_));
+        let of_kafka = plan.steps.iter().flat_map(|step| &step.actions).flat_map(VoterStep::within).any(is_of_kafka);
         let needs = [
-            (changes, self.with_fixed_voters(), "changes voters"),
+            (changes && !self.changes_members(), self.with_fixed_voters(), "changes voters"),
+            (of_kafka, self.with_fixed_voters(), "formats disks or expects errors as Kafka does"),
             (changes && !later.quorum.is_dynamic, self.without(Feature::KraftUpgrade), "upgrades kraft.version"),
             (
                 counts && later.quorum.auto_join,
@@ -91,7 +99,12 @@ impl Cores {
         later.quorum.is_dynamic && self.with_fixed_voters().is_none()
     }
 
-    /// A core whose voters cannot change. The judge needs Kafka's files and messages to follow a change.
+    /// Whether all nodes change their voters by the feature `members`. The operator must find their leader.
+    fn changes_members(&self) -> bool {
+        self.evidence().has_entries() && self.evidence().has(Evidence::MEMBERS | Evidence::VIEW)
+    }
+
+    /// A core whose voters cannot change as Kafka's do. The judge needs Kafka's files and messages to follow such a change.
     fn with_fixed_voters(&self) -> Option<&Hello> {
         let is_opaque = |hello: &&Hello| hello.wire == Format::Opaque || hello.files == Format::Opaque;
         self.without(Feature::Voters).or_else(|| self.hellos().find(is_opaque))
@@ -115,7 +128,8 @@ impl World<'_> {
 
     /// Adds the settings of the features to those of a `start`.
     pub(super) fn add_voter_settings(&self, all: &mut BTreeMap<&str, Setting>) {
-        let switches = [(Feature::Voters, self.voters_may_change()), (Feature::AutoJoin, self.later.quorum.auto_join)];
+        let changes = if self.members_may_change() { Feature::Members } else { Feature::Voters };
+        let switches = [(changes, self.voters_may_change()), (Feature::AutoJoin, self.later.quorum.auto_join)];
         all.extend(switches.into_iter().filter(|(_, is_on)| *is_on).map(|(it, _)| (it.name(), Setting::Switch(true))));
     }
 
@@ -133,11 +147,11 @@ impl World<'_> {
 
     /// Shows the judge the voters of a node at the end of a step. Within a step, a core may write records before it reads them.
     pub(super) fn report_voters(&mut self, host: HostId) {
-        let Some(node) = self.foreign(host).filter(|node| node.directory.is_some() && node.is_announced) else {
-            return;
-        };
+        let may_change = self.voters_may_change();
+        let Some(node) = self.foreign(host).filter(|node| may_change && node.is_announced) else { return };
         if std::mem::take(&mut node.has_unjudged_voters) {
-            let report = Report::KraftVersion(node.keys.kraft_version);
+            let level = node.keys.kraft_version;
+            let report = self.members_report(host).unwrap_or(Report::KraftVersion(level));
             self.run_judge.see_report(&self.hosts, self.now, host, report);
         }
     }

@@ -7,7 +7,9 @@
 //! need not. So after its recovery all segments are read as they are (`Marks::read_all`).
 //!
 //! The marks begin at offset 0 also if the log was cleaned: `snapshots` has the batches that a snapshot stands for.
+//! If the judge cannot read a core's files, `shown` has what that core says of them.
 
+mod shown;
 mod snapshots;
 
 use std::ops::Range;
@@ -20,9 +22,11 @@ use crate::log::file::Directory;
 use crate::log::{FileName, FileOp, FileRange, QuorumState};
 use crate::record::{Batches, HEADER_BYTES, RecordBatch};
 use crate::sim::disk::{Disk, EntryChange};
+use crate::sim::observe::marks::shown::ShownLog;
 use crate::sim::observe::marks::snapshots::SnapshotFiles;
 
 pub use crate::compat::sim::marks::*;
+pub(crate) use shown::Holder;
 pub(crate) use snapshots::Finding;
 
 /// The batches of one node's log, where they lie, and how many are durable.
@@ -47,6 +51,8 @@ pub struct Marks {
     pub(crate) keeps_log: bool,
     /// Whether a fault has damaged files since the last complete recovery. A snapshot may have made up for it.
     pub(crate) has_rot: bool,
+    /// The log of a core that shows its entries, which takes the place of all the above but the damage.
+    pub(crate) shown: Option<Box<ShownLog>>,
 }
 
 /// The place in a segment where the damage begins.
@@ -293,6 +299,9 @@ impl Marks {
 
     /// The judge's view of this disk.
     pub fn view(&self) -> DiskView<'_> {
+        if let Some(shown) = &self.shown {
+            return shown.view(self.damage);
+        }
         DiskView {
             log: &self.marks,
             durable: self.durable,

@@ -88,6 +88,7 @@ fn written(batch: &RecordBatch) -> Option<WrittenVoters> {
         epoch: batch.leader_epoch(),
         batch: BatchMark::of(batch),
         voters,
+        joint: None,
         kraft_version,
         begins_epoch,
     })

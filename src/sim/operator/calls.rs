@@ -38,10 +38,12 @@ impl World<'_> {
     /// Draws a goal, gives up the call under way, or begins the next one, whichever is due.
     pub(crate) fn operator_timer(&mut self) {
         self.draw_goal();
-        let (now, leader) = (self.now, self.leader());
+        let (now, leader, changes_members) = (self.now, self.leader(), self.members_may_change());
         let Some(operator) = self.operator.as_mut().filter(|operator| operator.due == Some(now)) else { return };
         operator.due = None;
-        if operator.call.is_some() {
+        if changes_members {
+            self.change_members();
+        } else if operator.call.is_some() {
             self.end_call(None);
         } else if !operator.wishes.is_empty() {
             let to = operator.next_node.or(leader).unwrap_or(HostId(0));
@@ -72,6 +74,10 @@ impl World<'_> {
     pub(super) fn wake_operator(&mut self, at: Instant) {
         self.operator.iter_mut().for_each(|operator| operator.due = Some(at));
         self.schedule_operator(at);
+    }
+
+    pub(super) fn pause_between_calls(&self) -> Duration {
+        (self.plan.settings.fetch_timeout / 16).max(PAUSE_MIN)
     }
 
     pub(super) fn schedule_operator(&mut self, at: Instant) {
@@ -105,7 +111,7 @@ impl World<'_> {
             (_, None) => operator.next_node = Some(other),
         }
         self.client_output(host, Output::Close { connection });
-        self.wake_operator(self.now + (self.plan.settings.fetch_timeout / 16).max(PAUSE_MIN));
+        self.wake_operator(self.now + self.pause_between_calls());
         match (change, response) {
             (Some((request, place)), response) if is_sent => {
                 self.on_outcome(to, (&request, place), response.and_then(|frame| request.read(&frame).ok()));
@@ -244,7 +250,7 @@ impl World<'_> {
         }
     }
 
-    fn end_wish(&mut self, place: usize) {
+    pub(super) fn end_wish(&mut self, place: usize) {
         let Some(operator) = &mut self.operator else { return };
         operator.wishes.remove(place);
         operator.next_node = None;

@@ -88,9 +88,14 @@ impl World<'_> {
         if is_over || is_first || waiting > 1 || first == Some(None) {
             return self.wake_for_goal();
         }
-        if let Some(goal) = self.random_goal().filter(|goal| first != Some(goal.node())) {
-            self.enact(|| goal.step().pack());
-            self.operator_wants(goal, None);
+        let mut last = first;
+        // Two goals at once make a joint change, or tempt a leader to make two changes at a time.
+        for _ in 0..if self.members_may_change() && waiting == 0 { 2 } else { 1 } {
+            if let Some(goal) = self.random_goal().filter(|goal| last != Some(goal.node())) {
+                self.enact(|| goal.step().pack());
+                self.operator_wants(goal, None);
+                last = Some(goal.node());
+            }
         }
         self.wake_for_goal();
     }
@@ -102,7 +107,7 @@ impl World<'_> {
 
     /// Small quorums grow more often than they shrink, and a third of the removals hit the leader.
     fn random_goal(&mut self) -> Option<Goal> {
-        let (leader, is_dynamic) = (self.leader(), self.membership.is_dynamic());
+        let (leader, is_dynamic) = (self.leader(), self.membership.is_dynamic() || self.members_may_change());
         let dead: Vec<HostId> = self.dead_keys().map(|key| HostId(key.id.0)).collect();
         let (voters, observers) = (self.roster.voters(), self.roster.observers().collect::<Vec<_>>());
         let draws = &mut self.operator.as_mut()?.goals;
@@ -147,7 +152,12 @@ impl World<'_> {
         // A removed leader must resign first.
         let is_led_by_voter = self.leader().is_none_or(|leader| self.roster.is_voter(leader));
         let all_vote = is_led_by_voter && (!joins || self.roster.observers().next().is_none());
-        operator.wishes.is_empty() && all_vote && self.dead_keys().next().is_none() && self.open_changes().is_empty()
+        let is_joint = self.run_judge.judge().ledger().committed_voter_record().is_some_and(|it| it.joint.is_some());
+        operator.wishes.is_empty()
+            && all_vote
+            && !is_joint
+            && self.dead_keys().next().is_none()
+            && self.open_changes().is_empty()
     }
 
     /// Shows the judge the changes that are still missing at the end of the run.

@@ -9,11 +9,13 @@
 //! |---|---|
 //! | `goals` | the goals: those of steps, random ones, and the dead keys that are left after the faults |
 //! | `calls` | the requests for a goal, each on a connection of its own |
+//! | `members` | the requests to a core that does not speak Kafka's protocol |
 //!
 //! The operator is the last client of a world whose voters may change. Other worlds have none.
 
 mod calls;
 mod goals;
+mod members;
 
 use std::collections::VecDeque;
 

@@ -71,6 +71,11 @@ impl Clients {
         }
     }
 
+    /// Lets the clients that read what is committed read the end of the log too.
+    pub(crate) fn read_tails(&mut self) {
+        self.clients.iter_mut().for_each(Client::read_tails);
+    }
+
     /// Counts the operator as the last client, and returns its host.
     pub(super) fn add_operator(&mut self, nodes: usize) -> HostId {
         self.has_operator = true;

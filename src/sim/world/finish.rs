@@ -93,7 +93,7 @@ impl World<'_> {
         let end = End {
             at: self.now,
             views: &views,
-            disks: if self.foreign_nodes.evidence.has(check::Evidence::FILES) { &disks } else { &[] },
+            disks: if self.foreign_nodes.evidence.has(check::Evidence::LOG) { &disks } else { &[] },
             history: self.clients.history(),
             settle: self.settle.for_judge(),
             unfinished: self.clients.unfinished(),

@@ -41,7 +41,7 @@ impl World<'_> {
                 (Some(DecodedFrame::Request(asked)), _) => phrase::request(&asked.request),
                 (_, Some(frame @ SnapshotFrame::Request(_))) => frame.describe(),
                 _ if arrival.connection.is_outbound() => describe_answer(bytes),
-                _ => self.peer_requests.describe_request(bytes),
+                _ => self.labels.text(bytes).unwrap_or_else(|| self.peer_requests.describe_request(bytes)),
             };
             self.recorder.begin(self.now, to, || EventKind::Received { from, what: described() });
             if let Some(frame) = &of_snapshot {

@@ -243,7 +243,7 @@ impl World<'_> {
         let before = &self.membership.committed;
         let is_gone = |host: HostId| self.roster.is_voter(host) && keys.iter().all(|key| key.id.0 != host.0);
         let marks = [
-            (!self.membership.is_dynamic(), VoterMark::Upgraded),
+            (!self.membership.is_dynamic() && !self.members_may_change(), VoterMark::Upgraded),
             (keys.len() > before.len(), VoterMark::Added),
             (keys.len() < before.len(), VoterMark::Removed),
             (self.leaders.last().is_some_and(|&(_, leader)| is_gone(HostId(leader))), VoterMark::LeaderRemoved),

@@ -31,7 +31,7 @@ impl World<'_> {
                 // Healing.
                 self.heal_cluster();
             }
-        } else if !self.drill_lasts() {
+        } else if !self.drill_lasts() && !self.waits_for_calm_answers() {
             // Settling, after the faults and again after the drill: all nodes must get one leader and one log.
             if self.stays_quiet() {
                 match self.settle.calm(self.now, self.examiner.as_ref()) {

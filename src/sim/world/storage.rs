@@ -131,6 +131,7 @@ impl World<'_> {
         let (foreign_nodes, recorder) = (&self.foreign_nodes, &mut self.recorder);
         let what = || phrase::file_op(op, |file| foreign_nodes.path(host, file));
         recorder.begin(self.now, place, || EventKind::Disk { what: what() + remark });
+        self.follow_entries(host, op);
         self.show_snapshot_files(host);
         self.follow_segment_syncs(host, op);
         if matches!(op, FileOp::Remove { file: FileName::Segment(_) })

@@ -29,6 +29,9 @@ use crate::sim::faults::nemesis::Nemesis;
 use crate::sim::faults::script::Script;
 use crate::sim::faults::stops::Stops;
 use crate::sim::foreign::ForeignNodes;
+use crate::sim::foreign::aimed_reads::Acknowledged;
+use crate::sim::foreign::entries::Contents;
+use crate::sim::foreign::labels::Labels;
 use crate::sim::host::{Host, State, host_at, node_config};
 use crate::sim::network::{FlowControl, HostState, Network};
 use crate::sim::observe::audit::COMMITS_BETWEEN_AUDITS;
@@ -99,6 +102,9 @@ pub struct World<'p> {
     /// The epoch and the node of each leader that was elected before the drill.
     pub(crate) leaders: Vec<(u32, u32)>,
     pub(crate) foreign_nodes: ForeignNodes<'p>,
+    pub(crate) contents: Contents,
+    pub(crate) labels: Labels,
+    pub(crate) acknowledged: Acknowledged,
 }
 
 impl<'p> World<'p> {
@@ -174,7 +180,11 @@ impl<'p> World<'p> {
             shown_voters: vec![None; nodes],
             leaders: Vec::new(),
             foreign_nodes,
+            contents: Contents::default(),
+            labels: Labels::default(),
+            acknowledged: Acknowledged::default(),
         };
+        world.fit_to_cores();
         if lacks_keys {
             world.run_judge.give_up(LATER_KEYS_MISSING.to_owned());
         }

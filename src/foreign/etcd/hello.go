@@ -1,0 +1,60 @@
+package main
+
+import (
+	"encoding/json"
+	"runtime"
+	"runtime/debug"
+	"strings"
+)
+
+const library = "go.etcd.io/raft/v3"
+
+// folderHash identifies the library's sources if they come from a folder. kraftbed's build sets it.
+var folderHash string
+
+// hello is the answer to the first message.
+func hello() string {
+	version, libraries := build()
+	greeting, err := json.Marshal(map[string]any{
+		"type": "hello_ok", "protocol": 1, "name": "etcd", "version": version,
+		"runtime": runtime.Version(), "libraries": libraries,
+		"wire": "opaque", "files": "opaque", "disk": "blocking",
+		"operations": []string{"append", "read"}, "reads": "linearizable", "records": "new",
+		"view": strings.Fields("role epoch leader vote high_watermark log_end"),
+		"faults": strings.Fields(`cut cut_one_way isolate reset stall jitter drop duplicate reorder pause drift kill power
+			torn lost_sectors lost_entries slow_sync failed_sync kill_in_recovery shutdown resign`),
+		"features": strings.Fields("log entries labels snapshots members members_when_applied joint_changes settings promises"),
+		"settings": map[string]any{
+			"pre_vote": []bool{false, true}, "check_quorum": []bool{false, true}, "joint_always": []bool{false, true},
+			"message_bytes": []int{16, 1 << 20}, "inflight_messages": []int{1, 32}, "inflight_bytes": []int{256, 1 << 24},
+			"entries_kept": []int{0, 255},
+		},
+		"promises": map[string][]string{
+			"calm_answers": {}, "prompt_handover": {}, "datagram_reads": {},
+			"harmless_isolation": {"pre_vote", "check_quorum"}, "leader_steps_down": {"check_quorum"},
+		},
+	})
+	check(err)
+	return string(greeting)
+}
+
+// build returns the library's version, and the checksum of each module.
+func build() (version string, sums map[string]string) {
+	version, sums = "unknown", map[string]string{}
+	info, isKnown := debug.ReadBuildInfo()
+	if !isKnown {
+		return version, sums
+	}
+	for _, module := range info.Deps {
+		switch {
+		case module.Replace != nil:
+			version, sums[module.Path] = folderVersion, module.Replace.Sum+folderHash
+		case module.Path == library:
+			version = strings.TrimPrefix(module.Version, "v")
+			fallthrough
+		default:
+			sums[module.Path+"@"+module.Version] = module.Sum
+		}
+	}
+	return version, sums
+}

@@ -1,0 +1,48 @@
+package main
+
+import (
+	"encoding/binary"
+
+	"go.etcd.io/raft/v3"
+)
+
+// maybeSnapshot saves the state machine if that is due, and compacts the log. The state is the digest of all values.
+func (n *node) maybeSnapshot() {
+	if !n.settings.isOn("snapshots") || n.unsavedBytes < max(1, n.settings.number("snapshot_bytes", 0)) {
+		return
+	}
+	n.unsavedBytes = 0
+	end := n.clients.end()
+	saved, err := n.journal.CreateSnapshot(end, pointer(n.members), binary.BigEndian.AppendUint32(nil, n.clients.digest))
+	check(err)
+	n.journal.rewrite()
+	n.out.tell("sync_names").end()
+	n.tellSnapshot("snapshot", saved).word("event", "saved").end()
+	n.out.tell("cleaned").number("start", end).end()
+	// As in etcd, some entries stay in memory for followers that are a little behind.
+	if first, _ := n.journal.FirstIndex(); end >= first+n.settings.number("entries_kept", 0) {
+		check(n.journal.Compact(end - n.settings.number("entries_kept", 0)))
+	}
+}
+
+// install replaces the state machine by a snapshot of the leader, which the journal has stored.
+func (n *node) install(received snapshot) {
+	n.tellSnapshot("snapshot", received).word("event", "installed").end()
+	n.clients.failAppends("a snapshot hides whether the record is committed")
+	n.restore(received)
+}
+
+// restore gives the state machine the state of a snapshot, which may be empty.
+func (n *node) restore(from snapshot) {
+	_, n.members, _ = n.journal.InitialState()
+	if !raft.IsEmptySnap(from) {
+		n.clients.restore(get(from.Metadata.Index), binary.BigEndian.Uint32(from.Data))
+		n.unsavedBytes = 0
+		n.tellSnapshot("restored", from).end()
+	}
+	n.tellMembers()
+}
+
+func (n *node) tellSnapshot(kind string, of snapshot) *output {
+	return n.out.tell(kind).number("end", get(of.Metadata.Index)).number("epoch", get(of.Metadata.Term))
+}

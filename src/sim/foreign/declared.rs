@@ -1,0 +1,201 @@
+//! The parts of `hello_ok` that belong to features: the settings that seeds draw for a core, and its promises.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use crate::check::Evidence;
+use crate::digest::Digest;
+use crate::prng::Prng;
+use crate::scenario::Plan;
+use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, is_switch};
+use crate::sim::foreign::features::Feature;
+
+/// The features of a core, with their declarations.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Declared {
+    pub features: Vec<Feature>,
+    /// The least and the largest value of each setting.
+    settings: BTreeMap<String, [CoreSetting; 2]>,
+    /// Each promise, with the switches that it needs.
+    promises: Vec<(Promise, Vec<String>)>,
+}
+
+/// A behaviour that Raft does not demand, and that the judge demands of a core that promises it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Promise {
+    CalmAnswers,
+    PromptHandover,
+    HarmlessIsolation,
+    LeaderStepsDown,
+    DatagramReads,
+}
+
+impl Promise {
+    pub(crate) const ALL: [Promise; 5] = [
+        Promise::CalmAnswers,
+        Promise::PromptHandover,
+        Promise::HarmlessIsolation,
+        Promise::LeaderStepsDown,
+        Promise::DatagramReads,
+    ];
+
+    /// Its name in `promises`.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Promise::CalmAnswers => "calm_answers",
+            Promise::PromptHandover => "prompt_handover",
+            Promise::HarmlessIsolation => "harmless_isolation",
+            Promise::LeaderStepsDown => "leader_steps_down",
+            Promise::DatagramReads => "datagram_reads",
+        }
+    }
+
+    /// The evidence that lets a property of its own judge a core. The other promises add checks to properties that judge it anyway.
+    pub(crate) fn evidence(self) -> Evidence {
+        match self {
+            Promise::PromptHandover => Evidence::HANDOVER,
+            Promise::HarmlessIsolation => Evidence::ISOLATION,
+            Promise::LeaderStepsDown => Evidence::STEP_DOWN,
+            Promise::CalmAnswers | Promise::DatagramReads => Evidence::NONE,
+        }
+    }
+}
+
+impl Declared {
+    /// Reads an answer to `hello`. Further fields have always been allowed there, so a field counts only beside its feature.
+    pub(crate) fn parse(greeting: &[u8]) -> Result<Declared, String> {
+        let features = Feature::listed_in(greeting);
+        let greeting: Value = serde_json::from_slice(greeting).unwrap_or_default();
+        let fields = |feature: Feature| match &greeting[0][feature.name()] {
+            _ if !features.contains(&feature) => Ok(serde_json::Map::new()),
+            Value::Object(fields) => Ok(fields.clone()),
+            found => {
+                Err(format!("`{0}` is {found}, expected an object, because `features` lists `{0}`", feature.name()))
+            }
+        };
+        let settings =
+            fields(Feature::Settings)?.into_iter().map(|(name, ends)| Ok((name.clone(), range(&name, &ends)?)));
+        let settings: BTreeMap<_, _> = settings.collect::<Result<_, String>>()?;
+        let mut promises = Vec::new();
+        for (name, switches) in fields(Feature::Promises)? {
+            let switches: Vec<String> = serde_json::from_value(switches.clone()).map_err(|_| {
+                format!("the promise `{name}` has {switches}, expected a list of the switches that it needs")
+            })?;
+            // A later version may know more promises.
+            promises.extend(Promise::ALL.into_iter().find(|it| it.name() == name).map(|promise| (promise, switches)));
+        }
+        Ok(Declared { features, settings, promises })
+    }
+
+    /// The value of each declared setting in a run, unless the text of the core gives it one. A scenario that expects a certain
+    /// leader relies on pre-vote and the like, so there the switches are on that the promises need.
+    pub(crate) fn draw(&self, plan: &Plan, core: &str) -> Vec<(String, CoreSetting)> {
+        let has_expectation = plan.until.is_some() || plan.expect.leader_changes.is_some();
+        let is_needed = |name| has_expectation && self.promises.iter().any(|(_, switches)| switches.contains(name));
+        let value = |name, ends: [CoreSetting; 2]| {
+            let prng = &mut Prng::new(plan.seed, Digest::of(format!("setting {name}").as_bytes()));
+            match ends {
+                [CoreSetting::Number(least), CoreSetting::Number(most)] => {
+                    CoreSetting::Number(spread(prng, least, most))
+                }
+                _ if is_needed(name) => CoreSetting::Switch(true),
+                switches => switches[usize::from(prng.chance(1, 2))],
+            }
+        };
+        let chosen =
+            self.settings.iter().map(|(name, ends)| (name, CoreSetting::of(core, name).unwrap_or(value(name, *ends))));
+        chosen.map(|(name, value)| (name.clone(), value)).collect()
+    }
+
+    /// Whether the core makes this promise with some of its settings.
+    pub(crate) fn may_promise(&self, promise: Promise) -> bool {
+        self.promises.iter().any(|(made, _)| *made == promise)
+    }
+
+    /// Whether it makes this promise in this run.
+    pub(crate) fn promises(&self, promise: Promise, plan: &Plan, core: &str) -> bool {
+        let drawn = self.draw(plan, core);
+        let value = |switch: &String| drawn.iter().find(|(name, _)| name == switch).map(|(_, value)| *value);
+        let is_on = |switch| value(switch).or_else(|| CoreSetting::of(core, switch)) == Some(CoreSetting::Switch(true));
+        self.promises.iter().any(|(made, switches)| *made == promise && switches.iter().all(is_on))
+    }
+}
+
+fn range(name: &str, ends: &Value) -> Result<[CoreSetting; 2], String> {
+    if !is_switch(name) || TIMES.contains(&name) || Feature::ALL.iter().any(|feature| feature.name() == name) {
+        return Err(format!(
+            "a setting is called {name:?}, expected small letters, digits and _, and no name of the protocol"
+        ));
+    }
+    let switches = serde_json::from_value(ends.clone()).ok().map(|ends: [bool; 2]| ends.map(CoreSetting::Switch));
+    let numbers = serde_json::from_value(ends.clone()).ok();
+    let numbers = numbers.filter(|[least, most]: &[u64; 2]| least <= most && *most <= NUMBER_MAX);
+    switches.or(numbers.map(|ends| ends.map(CoreSetting::Number))).ok_or_else(|| {
+        format!("the setting `{name}` is {ends}, expected [false,true] or [LEAST,MOST] with whole numbers")
+    })
+}
+
+/// A number of the range, with each order of magnitude as likely as the others: small limits reach the rarest code.
+fn spread(prng: &mut Prng, least: u64, most: u64) -> u64 {
+    let bits = |number: u64| u64::from(u64::BITS - number.leading_zeros());
+    let drawn = prng.range(bits(least)..bits(most) + 1);
+    prng.range(((1 << drawn) / 2).max(least)..(1 << drawn).min(most + 1))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::Scenario;
+
+    fn plan(keys: &str, seed: u64) -> Plan {
+        let text = format!(r#"{{ {keys} "about": "A test.", "version": 1, "voters": 3, "duration": "1s" }}"#);
+        Scenario::parse("test.json", &text, &[]).expect("a scenario").draw(seed, "test")
+    }
+
+    fn parse(fields: &str) -> Result<Declared, String> {
+        Declared::parse(format!(r#"[{{"features":["settings","promises"],{fields}}}]"#).as_bytes())
+    }
+
+    #[test]
+    fn seeds_reach_both_ends_of_a_wide_range() {
+        let declared = parse(r#""settings":{"bytes":[0,1048576]},"promises":{}"#).expect("a declaration");
+        let drawn = |seed| {
+            if let CoreSetting::Number(bytes) = declared.draw(&plan("", seed), "")[0].1 { bytes } else { u64::MAX }
+        };
+        let all: Vec<u64> = (0..200).map(drawn).collect();
+        assert_eq!((all.iter().min(), all.iter().max()), (Some(&0), Some(&1048576)));
+        assert!(all.iter().filter(|bytes| **bytes < 128).count() > 50);
+    }
+
+    #[test]
+    fn a_promise_holds_only_with_its_switches() {
+        let fields = r#""settings":{"pre_vote":[false,true]},"promises":{"harmless_isolation":["pre_vote"]}"#;
+        let declared = parse(fields).expect("a declaration");
+        let runs = |keys, core| {
+            (0..40).filter(|seed| declared.promises(Promise::HarmlessIsolation, &plan(keys, *seed), core)).count()
+        };
+        assert!((10..30).contains(&runs("", "mine")));
+        assert_eq!((runs("", "mine +pre_vote"), runs("", "mine +pre_vote=false")), (40, 0));
+        let expects = r#""expect": {"leader_changes": 0},"#;
+        assert_eq!((runs(expects, "mine"), runs(expects, "mine +pre_vote=false")), (40, 0));
+    }
+
+    #[test]
+    fn a_wrong_declaration_is_named() {
+        for (fields, expected) in [
+            (r#""promises":{}"#, "`settings` is null, expected an object"),
+            (r#""settings":{"bytes":[9,1]},"promises":{}"#, "the setting `bytes` is [9,1]"),
+            (r#""settings":{"fetch_timeout_ms":[1,2]},"promises":{}"#, "no name of the protocol"),
+            (r#""settings":{},"promises":{"calm_answers":true}"#, "the promise `calm_answers` has true"),
+        ] {
+            let error = parse(fields).expect_err(fields);
+            assert!(error.contains(expected), "{error}");
+        }
+    }
+
+    #[test]
+    fn fields_without_their_feature_are_ignored() {
+        assert!(Declared::parse(br#"[{"settings":7,"promises":"none"}]"#).expect("a greeting").settings.is_empty());
+    }
+}

@@ -1,0 +1,85 @@
+//! The evidence that another core provides to the judge, and the parts of a world that depend on it.
+
+use crate::check::Evidence;
+use crate::sim::HostId;
+use crate::sim::foreign::core::Core;
+use crate::sim::foreign::declared::Promise;
+use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::messages::{Fact, Format, Hello, Operation, Reads};
+use crate::sim::world::World;
+
+impl World<'_> {
+    /// Prepares the judge, the clients and the network of a new world for its cores.
+    pub(crate) fn fit_to_cores(&mut self) {
+        let evidence = self.foreign_nodes.evidence;
+        self.run_judge.judge.ledger_mut().evidence = Some(evidence);
+        if !self.plan.datagram || evidence.has(Evidence::WIRE) {
+            return;
+        }
+        self.network.hold_copies(self.plan.settings.election_timeout * ELECTIONS_HELD);
+        if evidence.has(Evidence::READS) && self.roster.nodes().all(|host| self.promises(host, Promise::DatagramReads))
+        {
+            self.clients.read_tails();
+        }
+    }
+
+    /// Whether the node has another core, which makes this promise with the settings of this run. An upgrade must keep it.
+    pub(crate) fn promises(&self, host: HostId, promise: Promise) -> bool {
+        let first = self.plan.cores.get(&host.0).map_or("", String::as_str);
+        let texts = [first, self.later.upgrade.as_ref().map_or("", |upgrade| &upgrade.to)];
+        let mut cores = self.foreign_nodes.cores_of(host).zip(texts).peekable();
+        cores.peek().is_some() && cores.all(|(core, text)| core.declared.promises(promise, self.plan, text))
+    }
+}
+
+/// The evidence that a core provides, from its description of itself.
+pub(super) fn evidence_of(hello: &Hello) -> Evidence {
+    let facts = [
+        (Fact::Role, Evidence::ROLE),
+        (Fact::Epoch, Evidence::EPOCH),
+        (Fact::Leader, Evidence::LEADER),
+        (Fact::Vote, Evidence::VOTE),
+        (Fact::HighWatermark, Evidence::HIGH_WATERMARK),
+        (Fact::LogEnd, Evidence::LOG_END),
+    ];
+    let has = |operation| hello.operations.contains(&operation);
+    let has_clients = has(Operation::Append) && has(Operation::Read);
+    let rest = [
+        (hello.files == Format::Kafka, Evidence::FILES),
+        (hello.wire == Format::Kafka, Evidence::WIRE),
+        (has_clients, Evidence::CLIENTS),
+        (has_clients && hello.reads == Reads::Linearizable, Evidence::READS),
+    ];
+    let facts = facts.into_iter().map(|(fact, evidence)| (hello.view.contains(&fact), evidence));
+    let shown = facts.chain(rest).filter(|(is_shown, _)| *is_shown);
+    shown.fold(Evidence::NONE, |all, (_, evidence)| all | evidence)
+}
+
+/// The same, with the evidence that comes with its features and promises.
+pub(super) fn all_evidence_of(core: &Core) -> Evidence {
+    let Hello { wire, files, observers, .. } = *core.hello();
+    // The judge could not compare such entries with the batches of another core in the same quorum.
+    let has_entries = core.has(Feature::Entries) && (wire, files) == (Format::Opaque, Format::Opaque);
+    let of_drills = Evidence::HANDOVER | Evidence::ISOLATION | Evidence::STEP_DOWN;
+    let features = [
+        (core.has(Feature::Recovery), Evidence::RECOVERY),
+        (core.has(Feature::Listener), Evidence::LISTENER),
+        (core.has(Feature::Elections), Evidence::ELECTIONS),
+        (core.has(Feature::Elections) && wire == Format::Kafka, of_drills),
+        (has_entries, Evidence::LOG | Evidence::RECOVERY | Evidence::LISTENER),
+        (core.has(Feature::Snapshots), Evidence::SNAPSHOTS),
+        (core.has(Feature::Members) && observers, Evidence::MEMBERS),
+        (core.has(Feature::Labels), Evidence::MESSAGES),
+    ];
+    let promises = Promise::ALL.map(|promise| (core.declared.may_promise(promise), promise.evidence()));
+    let shown = features.into_iter().chain(promises).filter(|(is_shown, _)| *is_shown);
+    shown.fold(evidence_of(core.hello()), |all, (_, evidence)| all | evidence)
+}
+
+/// Whether the evidence has a fact of a view that some property uses.
+pub(super) fn has_facts(shown: Evidence) -> bool {
+    shown & (Evidence::VIEW | Evidence::VOTE) != Evidence::NONE
+}
+
+/// The longest delay of a message's second copy, in election timeouts.
+const ELECTIONS_HELD: u32 = 8;

@@ -1,0 +1,139 @@
+//! The feature `labels`: a core with its own messages tells the kind of each, and the numbers by which it promises something.
+//!
+//! The judge gets votes as if they were Kafka's, and traces get a text in place of the bytes.
+
+use std::collections::BTreeMap;
+
+use bytes::Bytes;
+use serde::Deserialize;
+
+use crate::check::{Evidence, ObservedEvent, Report};
+use crate::digest::Digest;
+use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
+use crate::raft::message::{ErrorCode, Request, Response, ResponseBody, VoteRequest};
+use crate::sim::HostId;
+use crate::sim::foreign::core::Rule;
+use crate::sim::foreign::entries::checked_epoch;
+use crate::sim::foreign::host::Breach;
+use crate::sim::world::World;
+
+/// The fields of the output `label`.
+#[derive(Clone, Debug, Deserialize)]
+pub(crate) struct Label {
+    pub kind: String,
+    pub epoch: Option<u32>,
+    pub ok: Option<bool>,
+    pub from: Option<u64>,
+    pub end: Option<u64>,
+    pub last_epoch: Option<u32>,
+    pub high_watermark: Option<u64>,
+}
+
+/// The labels of a world that later events need.
+#[derive(Debug, Default)]
+pub(crate) struct Labels {
+    /// The last epoch and the end of the log that each candidate has claimed in each epoch.
+    claims: BTreeMap<(HostId, Epoch), (Epoch, Offset)>,
+    /// The text of each message, if the run is recorded.
+    texts: BTreeMap<Bytes, String>,
+}
+
+impl Label {
+    /// Adds its content to the checksum of an answer.
+    pub(super) fn fold(&self, digest: &mut Digest) {
+        digest.bytes(self.kind.as_bytes());
+        let small = [self.epoch, self.last_epoch, self.ok.map(u32::from)].map(|number| number.map(u64::from));
+        let numbers = small.into_iter().chain([self.from, self.end, self.high_watermark]);
+        numbers.for_each(|number| digest.word(number.unwrap_or(u64::MAX)));
+    }
+
+    /// For the trace: `Vote@4 7@3`, `Vote@4 granted`, `Append@4 7..9 hw=7`, `Append@4 accepted below 9`.
+    fn text(&self) -> String {
+        let name = match self.kind.as_str() {
+            "vote_request" | "vote_response" => "Vote",
+            "pre_vote_request" | "pre_vote_response" => "PreVote",
+            "append_request" | "append_response" => "Append",
+            other => other,
+        };
+        let offsets = match (self.from, self.end, self.last_epoch, self.ok) {
+            (.., Some(false)) => " refused".to_owned(),
+            (_, None, _, Some(true)) => " granted".to_owned(),
+            (_, Some(end), _, Some(true)) => format!(" accepted below {end}"),
+            (Some(from), Some(end), ..) => format!(" {from}..{end}"),
+            (_, Some(end), Some(last_epoch), _) => format!(" {end}@{last_epoch}"),
+            (_, end, ..) => end.map_or(String::new(), |end| format!(" {end}")),
+        };
+        let name: String = name.chars().filter(|letter| !letter.is_control()).take(KIND_CHARS_MAX).collect();
+        let epoch = self.epoch.map_or(String::new(), |epoch| format!("@{epoch}"));
+        format!("{name}{epoch}{offsets}{}", self.high_watermark.map_or(String::new(), |to| format!(" hw={to}")))
+    }
+
+    fn require<T>(&self, name: &str, field: Option<T>) -> Result<T, Breach> {
+        field.ok_or_else(|| (Rule::ValidJson, format!("a `label` of the kind `{}` lacks `{name}`", self.kind)))
+    }
+}
+
+impl Labels {
+    /// The text of a message that had a label.
+    pub(crate) fn text(&self, message: &Bytes) -> Option<String> {
+        self.texts.get(message).cloned()
+    }
+}
+
+impl World<'_> {
+    /// Shows the judge a message that leaves with a label.
+    pub(super) fn on_label(
+        &mut self,
+        (host, to): (HostId, HostId),
+        label: &Label,
+        bytes: &Bytes,
+    ) -> Result<(), Breach> {
+        if self.recorder.is_on() {
+            self.labels.texts.insert(bytes.clone(), label.text());
+        }
+        let is_judged = ["vote_request", "vote_response", "append_request", "append_response"].contains(&&*label.kind);
+        if !is_judged || !self.foreign_nodes.evidence.has(Evidence::MESSAGES) {
+            return Ok(());
+        }
+        let epoch = checked_epoch(label.require("epoch", label.epoch)?)?;
+        let acknowledged = match label.kind.as_str() {
+            "vote_request" => {
+                let last_epoch = checked_epoch(label.require("last_epoch", label.last_epoch)?)?;
+                let log = (last_epoch, Offset(label.require("end", label.end)?));
+                self.labels.claims.insert((host, epoch), log);
+                let what = ObservedEvent::Asked { request: &vote_request(host, epoch, log) };
+                self.run_judge.see(&self.hosts, self.now, Some(host), what);
+                return Ok(());
+            }
+            "vote_response" => {
+                // Without a label on the request, the candidate's log is not known, and counts as long enough.
+                let log = self.labels.claims.get(&(to, epoch)).copied().unwrap_or((epoch, Offset(u64::MAX)));
+                let body = ResponseBody::Vote { granted: label.require("ok", label.ok)? };
+                let response = &Response { error: ErrorCode::None, epoch, leader: None, endpoint: None, body };
+                let what = ObservedEvent::Answered { request: &vote_request(to, epoch, log), response };
+                self.run_judge.see(&self.hosts, self.now, Some(host), what);
+                return Ok(());
+            }
+            "append_response" if label.require("ok", label.ok)? => {
+                Some((to.index(), Offset(label.require("end", label.end)?)))
+            }
+            _ => None,
+        };
+        self.run_judge.see_snapshot(&self.hosts, self.now, host, Report::Labelled { epoch, acknowledged });
+        Ok(())
+    }
+}
+
+fn vote_request(candidate: HostId, epoch: Epoch, (last_epoch, end): (Epoch, Offset)) -> Request {
+    Request::Vote(VoteRequest {
+        epoch,
+        candidate: Some(ReplicaKey::of(ReplicaId(candidate.0))),
+        voter: None,
+        last_epoch: Some(last_epoch),
+        last_offset: Some(end),
+        pre_vote: false,
+    })
+}
+
+/// The most characters of a kind that a trace keeps.
+const KIND_CHARS_MAX: usize = 40;

@@ -1,0 +1,90 @@
+//! The feature `members`: a core with its own messages and files changes its voters by entries of its log.
+//!
+//! All nodes of the run stay members, and those that do not vote are observers. The operator names the new voters in a message of the
+//! protocol. There are no directory ids, so no disk is replaced.
+
+use serde::Deserialize;
+
+use crate::check::{BatchMark, Report, WrittenVoters};
+use crate::digest::Digest;
+use crate::ids::{Offset, ReplicaId, ReplicaKey};
+use crate::raft::{Voter, VoterSet};
+use crate::sim::HostId;
+use crate::sim::foreign::core::Rule;
+use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::host::Breach;
+use crate::sim::host::listener;
+use crate::sim::world::World;
+
+/// The voters, and during a joint change the former ones.
+#[derive(Clone, Debug, Deserialize)]
+pub(crate) struct Members {
+    voters: Vec<u32>,
+    #[serde(default)]
+    outgoing: Vec<u32>,
+}
+
+impl Members {
+    /// Adds its content to the checksum of an answer.
+    pub(super) fn fold(&self, digest: &mut Digest) {
+        let all = self.voters.iter().chain(&[u32::MAX]).chain(&self.outgoing);
+        all.for_each(|node| digest.word(u64::from(*node)));
+    }
+}
+
+impl World<'_> {
+    /// Whether the voters may change, by the feature `members`.
+    pub(crate) fn members_may_change(&self) -> bool {
+        self.voters_may_change() && self.foreign_nodes.evidence.has_entries()
+    }
+
+    /// Handles the output `members`.
+    pub(super) fn on_members(&mut self, host: HostId, members: &Members) -> Result<(), Breach> {
+        let (all, joint) = self.checked_members(members)?;
+        if let Some(node) = self.foreign(host) {
+            node.members = joint.map_or_else(|| vec![all.clone()], Vec::from);
+            (node.keys.voters, node.has_unjudged_voters) = (all, true);
+        }
+        Ok(())
+    }
+
+    /// The record of an entry that changes the members.
+    pub(super) fn written_members(&self, members: &Members, batch: BatchMark) -> Result<WrittenVoters, Breach> {
+        let (voters, joint) = self.checked_members(members)?;
+        let (offset, epoch) = (batch.base, batch.epoch);
+        Ok(WrittenVoters { offset, epoch, batch, voters, joint, kraft_version: 0, begins_epoch: false })
+    }
+
+    /// Tells the judge how far a node has applied its log, if its voters follow that.
+    pub(super) fn members_follow(&mut self, host: HostId, applied: Offset) {
+        if !self.members_may_change() || !self.foreign_nodes.has_feature(host, Feature::MembersWhenApplied) {
+            return;
+        }
+        self.run_judge.judge.ledger_mut().enter_applied(host.index(), applied);
+        if let Some(node) = self.foreign(host) {
+            node.has_unjudged_voters = true;
+        }
+    }
+
+    /// The report on a node's members at the end of a step.
+    pub(super) fn members_report(&mut self, host: HostId) -> Option<Report> {
+        self.members_may_change().then(|| self.foreign(host).map(|node| Report::Members(node.members.clone())))?
+    }
+
+    /// All voters, and the two sets of a joint change.
+    fn checked_members(&self, members: &Members) -> Result<(VoterSet, Option<[VoterSet; 2]>), Breach> {
+        if !self.members_may_change() {
+            return Err((Rule::ValidJson, "an output names members, but `start` has no setting `members`".to_owned()));
+        }
+        let (Members { voters, outgoing }, nodes) = (members, self.hosts.len());
+        if voters.is_empty() || voters.iter().chain(outgoing).any(|node| *node as usize >= nodes) {
+            return Err((Rule::ReferencesExist, format!("the voters must be one or more of the nodes below {nodes}")));
+        }
+        let set = |is_voter: &dyn Fn(&u32) -> bool| {
+            let voter = |id| Voter { key: ReplicaKey::of(ReplicaId(id)), endpoints: vec![listener(HostId(id))] };
+            VoterSet::new((0..nodes as u32).filter(is_voter).map(voter).collect())
+        };
+        let joint = (!outgoing.is_empty()).then(|| [voters, outgoing].map(|half| set(&|node| half.contains(node))));
+        Ok((set(&|node| voters.contains(node) || outgoing.contains(node)), joint))
+    }
+}

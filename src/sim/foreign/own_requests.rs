@@ -1,0 +1,93 @@
+//! The requests that the simulator itself gives to a core, without a client and a network: those to a quiet cluster, aimed reads,
+//! and changes of its members. Each waits until the node is idle.
+
+use bytes::Bytes;
+
+use crate::check::{ChangeReport, Report};
+use crate::history::value;
+use crate::ids::Offset;
+use crate::sim::HostId;
+use crate::sim::foreign::blob::Blob;
+use crate::sim::foreign::gateway::Done;
+use crate::sim::foreign::messages::Fields;
+use crate::sim::world::World;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum OwnRequest {
+    Read,
+    Append,
+    /// A read that must find the log up to this offset.
+    AimedRead {
+        known: Offset,
+    },
+    /// The voters shall be these nodes. When the operator made its call of this number, the judge knew so many voter records.
+    Change {
+        voters: Vec<usize>,
+        records: usize,
+        call: u64,
+    },
+}
+
+impl World<'_> {
+    /// Gives a node a request, now or when it is idle. A node that is down gets none.
+    pub(crate) fn request_of_core(&mut self, host: HostId, request: OwnRequest) {
+        if let Some(node) = self.foreign(host) {
+            node.unsent.push_back(request);
+        }
+        self.send_own_request(host);
+    }
+
+    /// Sends the next request that waits, if the node is idle.
+    pub(super) fn send_own_request(&mut self, host: HostId) {
+        let is_paused = self.hosts[host.index()].is_paused;
+        let Some(node) = self.foreign(host).filter(|node| !node.is_busy() && !is_paused) else { return };
+        let Some(request) = node.unsent.pop_front() else { return };
+        let msg_id = node.gateway.next_number();
+        node.unanswered.insert(msg_id, request.clone());
+        match request {
+            OwnRequest::Read | OwnRequest::AimedRead { .. } => {
+                self.send_to_core(host, "read", Fields::Read { msg_id, offset: 0, limit: 0 })
+            }
+            OwnRequest::Append => {
+                let value = Bytes::copy_from_slice(&value::foreign(self.events << 8 | u64::from(host.0)).to_be_bytes());
+                self.contents.offer(&value);
+                self.send_to_core(host, "append", Fields::Append { msg_id, value: Blob(value) });
+            }
+            OwnRequest::Change { voters, .. } => {
+                self.send_to_core(host, "change_voters", Fields::Nothing {});
+                let voters = serde_json::Value::from(voters);
+                self.foreign_nodes.extend_question(format!(r#","msg_id":{msg_id},"voters":{voters}"#).as_bytes());
+            }
+        }
+    }
+
+    /// Handles the result of a request; `None` stands for `change_ok`. Returns false unless it fits one of the simulator's own.
+    pub(super) fn own_request_is_done(&mut self, host: HostId, number: u64, done: Option<&Done>) -> bool {
+        let Some(request) = self.foreign(host).and_then(|node| node.unanswered.remove(&number)) else { return false };
+        let error = if let Some(&Done::Failed { code }) = done { Some(code) } else { None };
+        match (request, done) {
+            (OwnRequest::Change { voters, records, call }, None | Some(Done::Failed { .. })) => {
+                let is_last = self.change_is_answered_by_core(host, &voters, error) == call;
+                // A later request may ask for the same voters.
+                if error.is_none_or(|code| is_last && DEFINITE.contains(&code)) {
+                    let report = Report::Change(ChangeReport::Set { voters, records, refusal: error });
+                    self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+                }
+            }
+            (request @ OwnRequest::Read, Some(Done::Read { .. } | Done::Failed { .. }))
+            | (request @ OwnRequest::Append, Some(Done::Appended { .. } | Done::Failed { .. })) => {
+                self.calm_request_is_done(host, &request, error);
+            }
+            (OwnRequest::AimedRead { known }, Some(&Done::Read { end, .. })) => {
+                self.first_answer_is_given(host);
+                self.aimed_read_is_done(host, known, end);
+            }
+            (OwnRequest::AimedRead { .. }, Some(Done::Failed { .. })) => self.first_answer_is_given(host),
+            _ => return false,
+        }
+        true
+    }
+}
+
+/// The errors of an operation that did not happen.
+const DEFINITE: [u32; 3] = [10, 11, 14];
