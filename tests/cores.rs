@@ -4,6 +4,10 @@
 //! run; with `KRAFTBED_REQUIRE_CLIENTS=1` they fail.
 #![expect(clippy::disallowed_methods, reason = "cores are built with other programs")]
 
+#[path = "cores/libraries.rs"]
+mod libraries;
+#[path = "support/mistakes.rs"]
+mod library_mistakes;
 #[path = "cores/mistakes.rs"]
 mod mistakes;
 #[path = "cores/patches.rs"]
