@@ -330,7 +330,8 @@ fn advice(rule: Rule) -> &'static str {
         Rule::TicksWork => "In a `tick`, do all work that is due at `now`, and ask for the next tick at a later time.",
         Rule::ReferencesExist => {
             "Answer an operation once, by the `msg_id` that it came with, and name only nodes and files that exist: a file \
-             exists from its first `write` on. Open each connection with a new number."
+             exists from its first `write` on. Open each connection with a new number. Put a `label` directly before its \
+             `send`, and `stored` between its `write` and the `sync`."
         }
         Rule::CompleteView => {
             "Report all facts that `hello_ok` lists in the first `view` after each `start`, `null` where one is unknown."

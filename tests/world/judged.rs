@@ -184,7 +184,7 @@ fn mistakes_in_showing_the_log_are_blamed_on_the_adapter() {
         (stored, r#"self.output("stored", file="wal""#, r#"`stored` names the file "wal", but"#),
         (stored, &format!("self.flush(); {stored}"), "has not changed it since its last `sync`"),
         (r#"self.output("recovered", **self.content(0))"#, "pass", "writes `recovered` before its first view"),
-        ("if label:", "if False:", "has no `label` before it"),
+        (r#"self.say("label", **label)"#, "self.flush()", "has no `label` before it"),
         (r#"self.say("label", **label)"#, r#"[self.say("label", **label) for _ in "12"]"#, "has no `send` directly"),
         (r#"base64.b64decode(value or ""))]"#, r#"(value or "").encode())]"#, "expected the CRC-32 of a value"),
     ] {
@@ -193,4 +193,11 @@ fn mistakes_in_showing_the_log_are_blamed_on_the_adapter() {
         let run = desk.call(&["run", "check_calm", "--core", "python3 wrong.py"]);
         assert!(run.code != 0 && run.stdout.contains(told), "{wrong}: {}{}", run.stdout, run.stderr);
     }
+}
+
+/// A client without reads asks for the end of the log once, when the faults are over. Here a leader has just won at that time.
+#[test]
+fn a_core_without_linearizable_reads_is_not_held_to_them() {
+    let told = desk("last_read").call(&["run", "cleaned_diverging_tails", "--seed", "1", "--core", "toy"]);
+    assert_eq!(told.code, 0, "{}{}", told.stdout, told.stderr);
 }

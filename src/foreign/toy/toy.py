@@ -56,9 +56,8 @@ class Conversation:
         self.output(type, **fields)
 
     def post(self, dest, data, label):
-        if label:
-            self.say("label", **label)
-        self.say("send", dest=dest, bytes=base64.b64encode(data).decode())
+        self.say("label", **label)
+        self.output("send", dest=dest, bytes=base64.b64encode(data).decode())
 
 
 class Node(Conversation):
@@ -107,7 +106,7 @@ class Node(Conversation):
         return {"from": at, "entries": entries, "vote": self.vote, "epoch": self.term}
 
     def send(self, dest, *body, **label):
-        self.post(dest, json.dumps([self.term, *body]).encode(), label and {**label, "epoch": self.term})
+        self.post(dest, json.dumps([self.term, *body]).encode(), {"kind": body[0], **label, "epoch": self.term})
 
     def on_message(self, message):
         term, kind, *body = json.loads(base64.b64decode(message["bytes"]))

@@ -20,7 +20,7 @@
 //! - If the scenario cleans the logs, a core with Kafka's files gets the content of its `snapshots` from the simulator.
 //! - If the `voters` may change, the operator's requests pass the gateway.
 //! - A core with its own files and messages can show its `entries`, give its messages `labels`, and change its `members`. It has
-//!   `declared` its settings and promises, and all that together is its `evidence`.
+//!   `declared` its settings and promises, and all that together is its `evidence`. `order` checks the places of such outputs.
 //! - The simulator has `own_requests` to such a core, among them `aimed_reads`.
 //! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
 //!   not judged.

@@ -79,10 +79,14 @@ impl World<'_> {
         let Some(hello) = self.foreign_nodes.hello(host) else { return };
         let (told, reads) = (hello.view.clone(), hello.reads);
         let has_listener = self.foreign_nodes.has_feature(host, Feature::Listener);
+        let committed = self.run_judge.judge().ledger().committed_end();
         let Some(node) = self.foreign(host) else { return };
         let leader = node.leader(&told);
-        // A new leader tells its application when that has all records of earlier epochs.
-        let is_behind = |epoch| has_listener && told.contains(&Fact::Leader) && node.leads_in != Some(epoch);
+        // A new leader tells its application when that has all records of earlier epochs. Without a listener, its view shows it.
+        let is_behind = |epoch| match has_listener {
+            true => told.contains(&Fact::Leader) && node.leads_in != Some(epoch),
+            false => node.view().high_watermark.is_some_and(|known| known < committed),
+        };
         let is_follower = leader.is_none_or(|(leader, epoch)| leader.0 != host.0 || is_behind(epoch));
         let mut replies = Vec::new();
         let request = node.gateway.on_frame(connection, frame, leader, &mut replies);
