@@ -176,7 +176,9 @@ impl Circumstances {
     }
 
     fn have_different_voters(&self) -> bool {
-        let mut sets = self.nodes.iter().map(|node| &node.voters).filter(|voters| !voters.is_empty());
+        // A running node with a new disk knows no voters yet, and so has other ones.
+        let known = self.nodes.iter().filter(|node| node.key.is_some() || !node.voters.is_empty());
+        let mut sets = known.map(|node| &node.voters);
         sets.next().is_some_and(|first| sets.any(|other| other != first))
     }
 
