@@ -7,6 +7,7 @@
 //! | `cluster … observers=2 quorum=dynamic` | the same with a bootstrap checkpoint; with `quorum=asking` the voters have no quorum-state |
 //! | `cleanup 3 keep`, `set 3 auto_join` | changes a setting for the next start of a node; also `broker`, `pinned`, `listener` |
 //! | `add_voter 1 4`, `remove_voter 1 3`, `upgrade 1` | sends the request to the first node; `3.1` is the first key of node 3 |
+//! | `connect 1`, `late_report 1 3` | opens a connection to node 1; sends on it that node 3 supports only `kraft.version` 0 |
 //! | `reformat 3` | kills the node, and formats its disk with its first key and the first voters |
 //! | `start 3`, `kill 3`, `wipe 3` | a kill keeps the page cache; a wipe formats the disk anew |
 //! | `isolate 3 4`, `heal` | closes and refuses the connections between these nodes and the others |
@@ -113,6 +114,8 @@ impl Stage {
                 self.network.isolate([Ok(id)].into_iter().chain(others).collect::<Result<_, _>>()?);
             }
             "add_voter" | "remove_voter" | "upgrade" => self.change(id, name, args.next_pos())?,
+            "connect" => self.network.kept = Some(self.network.accept(id)),
+            "late_report" => self.late_report(id, args.next_pos().ok_or("whose report?")?.parse()?)?,
             "set" => match args.next_pos() {
                 Some("auto_join") => voters.auto_join = true,
                 Some("broker") => voters.can_vote = false,

@@ -299,6 +299,10 @@ impl Node {
         }
         match served {
             Ok(Handled::Reply(reply)) => self.reply(caller, reply, out),
+            // The voter has given that request up. If not, it sends it again on a new connection.
+            Ok(Handled::Learned(_, voter, _)) if !self.listeners.takes_report(voter, connection) => {
+                self.inbound.close(connection, out);
+            }
             Ok(Handled::Learned(reply, voter, listeners)) => {
                 self.listeners.learn(voter, listeners);
                 match self.on_voter_update(now, caller, frame) {

@@ -26,12 +26,14 @@ pub(super) struct Network {
     pub isolated: Vec<BTreeSet<u32>>,
     /// The connections with a request to change the voters.
     pub changes: BTreeMap<ConnectionId, LaterApi>,
+    /// A connection on which a request arrives later.
+    pub kept: Option<ConnectionId>,
     /// The other end of each open connection.
     ends: BTreeMap<End, End>,
     accepted: u64,
     /// One bit for each node that gets no responses.
     stalled: u32,
-    inputs: VecDeque<(u32, Input)>,
+    pub inputs: VecDeque<(u32, Input)>,
 }
 
 type End = (u32, ConnectionId);
@@ -81,7 +83,8 @@ impl Network {
         connection
     }
 
-    fn accept(&mut self, id: u32) -> ConnectionId {
+    /// Opens a connection to a node.
+    pub(super) fn accept(&mut self, id: u32) -> ConnectionId {
         self.accepted += 1;
         let connection = ConnectionId(self.accepted);
         self.inputs.push_back((id, Input::Opened { connection, listener: 0 }));

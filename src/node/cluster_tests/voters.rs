@@ -3,7 +3,9 @@
 use bytes::Bytes;
 
 use crate::ids::{ReplicaId, ReplicaKey};
+use crate::node::Input;
 use crate::node::cluster_tests::{Outcome, Stage, listener};
+use crate::node::peer::listener_calls::ListenerRequest;
 use crate::node::wire::names::Names;
 use crate::node::wire::voter_changes::{api_of, read_response, write_request};
 use crate::protocol::later::LaterApi;
@@ -29,6 +31,17 @@ impl Stage {
         let frame = write_request(&change, 0, 1, &Names::of(&self.hosts[&to].config)).ok_or("no request")?;
         let connection = self.network.request(to, frame.into_payload());
         self.network.changes.insert(connection, api_of(&change).ok_or("no request")?);
+        Ok(())
+    }
+
+    /// Sends node `to` the report of a voter that offers only `kraft.version` 0, on the connection that was kept for it.
+    pub(super) fn late_report(&mut self, to: u32, voter: u32) -> Outcome {
+        let (host, connection) = (&self.hosts[&to], self.network.kept.ok_or("no connection is kept")?);
+        let epoch = host.node.as_ref().ok_or("the node is down")?.replica().view().epoch;
+        let report =
+            ListenerRequest::Tell { epoch, voter: self.hosts[&voter].keys[0], listeners: vec![listener(voter)] };
+        let frame = report.encode_for(0, 1, (0, 0), &Names::of(&host.config)).into_payload();
+        self.network.inputs.push_back((to, Input::Frame { connection, frame }));
         Ok(())
     }
 

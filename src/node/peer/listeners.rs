@@ -32,6 +32,7 @@ use crate::ids::{Epoch, Listener, ReplicaId, ReplicaKey};
 use crate::node::Config;
 use crate::node::peer::listener_calls::{ListenerRequest, ListenerResponse};
 use crate::node::serve::errors;
+use crate::protocol::ConnectionId;
 use crate::raft::{CallError, Destination, Published};
 use crate::time::Instant;
 
@@ -43,6 +44,8 @@ pub struct Listeners {
     owes_report: Option<bool>,
     is_dynamic: bool,
     known: BTreeMap<ReplicaId, Vec<Listener>>,
+    /// The connection of each voter's last report.
+    reported_on: BTreeMap<ReplicaId, ConnectionId>,
     /// The leader for these calls, with its epoch.
     leader: Option<(Epoch, ReplicaId)>,
     /// Whether the leader knows this node's listeners, or does not need them.
@@ -63,6 +66,7 @@ impl Listeners {
             owes_report: None,
             is_dynamic: false,
             known,
+            reported_on: BTreeMap::new(),
             leader: None,
             is_told: false,
             is_mute: false,
@@ -91,6 +95,14 @@ impl Listeners {
     /// Whether this node is the leader, and its version does not support calls about listeners.
     pub fn is_mute(&self, id: ReplicaId) -> bool {
         self.is_mute && self.leader.is_some_and(|(_, leader)| leader == id)
+    }
+
+    /// Whether a voter's report counts: none has come on a newer connection. A voter reports once to each leader, so a late report
+    /// of its earlier process would stay in force. The script `a_late_report_does_not_block_an_upgrade` replays it.
+    pub(crate) fn takes_report(&mut self, id: ReplicaId, connection: ConnectionId) -> bool {
+        let newest = self.reported_on.entry(id).or_insert(connection);
+        *newest = connection.max(*newest);
+        *newest == connection
     }
 
     /// Stores the listeners that a voter has reported.
