@@ -189,8 +189,9 @@ impl Recovery {
         if let Some((next, why)) = self.scan.next_after_damage().filter(|(next, _)| *next <= id.end)
             && (!is_kept || point.is_none())
         {
-            let below = segments_in(&self.files).filter(|base| (self.scan.start()..next).contains(base));
-            search.discard(below.map(FileName::Segment), &format!("snapshot {id} replaces it ({why})"), true);
+            let is_below = |base: &Offset| (self.scan.start()..next).contains(base);
+            let why = format!("snapshot {id} replaces it ({why})");
+            search.discard(segments_in(&self.files).filter(is_below).map(FileName::Segment), &why, true);
             self.begin_scan(next);
             return true;
         }
