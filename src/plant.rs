@@ -189,6 +189,13 @@ later {
     RemovedVoterNeverCampaigns "removed_voter_never_campaigns": "a voter stops campaigning as soon as its log has its removal",
     VotesOnlyForKnownVoters "votes_only_for_known_voters": "a node votes only if its own log has both itself and the candidate as voters",
     ChangeAckedAtAppend "change_acked_at_append": "a leader reports a change of voters as done before it is committed",
+    // Mistakes that a healed, quiet cluster hides.
+    ObserverAsksOnlyLeader "observer_asks_only_leader": "an observer asks no other node when its leader does not answer",
+    DescribesEndAsCommitted "describes_end_as_committed": "DescribeQuorum has the leader's log end as the high watermark",
+    AnswersVotesOfOthers "answers_votes_of_others": "a voter without a leader does not check that a Vote request is meant for it",
+    ProducerIdsBeginAnew "producer_ids_begin_anew": "after a restart, a node gives out the same producer ids again",
+    WholeLogInMemory "whole_log_in_memory": "a node never removes records from its memory",
+    ClosedConnectionsKept "closed_connections_kept": "a node keeps the state of a connection that its client has closed",
 }
 }
 

@@ -20,6 +20,8 @@ mod core_snapshots;
 mod cores;
 #[path = "world/decisions.rs"]
 mod decisions;
+#[path = "world/dense.rs"]
+mod dense;
 #[path = "world/determinism.rs"]
 mod determinism;
 #[path = "world/dialects.rs"]

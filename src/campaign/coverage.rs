@@ -142,6 +142,7 @@ fn exercises(plan: &FullPlan, needed: ExercisedBy) -> bool {
         ExercisedBy::Snapshots => plan.later().snapshots.are_set() && plan.cores.is_empty(),
         ExercisedBy::Cleaning => plan.later().snapshots.cleans && plan.cores.is_empty(),
         ExercisedBy::VoterChanges => plan.later().quorum.is_dynamic && plan.cores.is_empty(),
+        ExercisedBy::Outage => plan.later().dense.outage,
         ExercisedBy::CanaryPlant => plan.quirks.contains(Plant::Canary),
     }
 }

@@ -12,6 +12,7 @@ pub mod known;
 pub mod library;
 pub mod marks;
 pub(crate) mod ordered;
+pub(crate) mod schedule;
 pub mod shrink;
 pub(crate) mod store;
 pub mod sweep;

@@ -1,6 +1,6 @@
 //! Runs many seeds of many scenarios on several threads.
 //!
-//! The scenarios take turns, so an interrupted sweep has made nearly as many runs of one as of another. Runs are not
+//! The scenarios take turns by their weights, so an interrupted sweep has made its share of each. Runs are not
 //! recorded, unless all results are kept. The smallest seed of each kind of failure is run again with a recording. That
 //! changes nothing in a run, so the second run must have the same digest. A thread makes one run at a time, or several in
 //! turn if another core than kraftbed's plays nodes.
@@ -20,6 +20,7 @@ use std::time::{Duration, Instant};
 use crate::campaign::judged;
 use crate::campaign::known::{Cured, FindingList, Tally};
 use crate::campaign::library::Named;
+use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::{self, Remarks};
 use crate::check::{CORE, Details, Violation};
@@ -191,7 +192,7 @@ pub(crate) fn run_sweep(
     report: &(dyn Fn(&Progress) + Sync),
 ) -> Sweep {
     let began = Instant::now();
-    let deal = RunSchedule::new(options);
+    let deal = Schedule::new(&options.scenarios, options.seeds, options.seed_base, options.partition);
     let total = deal.runs();
     let (next, failed_anew, has_misfit) = (AtomicU64::new(0), AtomicU64::new(0), AtomicBool::new(false));
     let shared = Shared::default();
@@ -270,62 +271,6 @@ pub(crate) fn full_plan_of(named: &Named, seed: u64, quirks: Plants) -> FullPlan
     let mut plan = named.scenario.draw_full(seed, &named.name);
     plan.quirks = quirks.each().fold(plan.quirks, Plants::and);
     foreign::fit_full(plan)
-}
-
-/// The order of runs: the scenarios take turns, except that one with a pinned seed is run once, in the first round. The order
-/// is calculated and not stored, so the length of a sweep costs no memory.
-struct RunSchedule<'a> {
-    options: &'a SweepSettings,
-    /// Those that are dealt in every round.
-    unpinned: Vec<usize>,
-}
-
-impl RunSchedule<'_> {
-    fn new(options: &SweepSettings) -> RunSchedule<'_> {
-        let is_unpinned = |&index: &usize| options.scenarios[index].scenario.seed().is_none();
-        RunSchedule { options, unpinned: (0..options.scenarios.len()).filter(is_unpinned).collect() }
-    }
-
-    /// Runs of all shares.
-    fn all(&self) -> u64 {
-        let first_round = self.options.scenarios.len() as u64;
-        if self.unpinned.is_empty() { self.options.seeds.min(first_round) } else { self.options.seeds }
-    }
-
-    /// Runs of this share.
-    fn runs(&self) -> u64 {
-        let whole = self.all() / self.options.partition.1;
-        whole + u64::from(self.index(whole).is_some())
-    }
-
-    /// The place of this share's run among the runs of all shares. Each share has one of every n runs, and not always the same one:
-    /// otherwise, each of four shares would have only one of four scenarios.
-    fn index(&self, turn: u64) -> Option<u64> {
-        let (share, of) = self.options.partition;
-        let each = self.unpinned.len().max(1) as u64;
-        let divisor = greatest_common_divisor(each, of);
-        let shift = if divisor == 1 { 0 } else { turn / (each / divisor) % of };
-        turn.checked_mul(of)?.checked_add((share - 1 + shift) % of).filter(|&index| index < self.all())
-    }
-
-    /// The scenario and the seed of this share's run, by number from 0.
-    fn run(&self, turn: u64) -> Option<(usize, u64)> {
-        let index = self.index(turn)?;
-        let first_round = self.options.scenarios.len() as u64;
-        let (scenario, round) = match index.checked_sub(first_round) {
-            None => (index as usize, 0),
-            Some(later) => {
-                let each = self.unpinned.len() as u64;
-                (self.unpinned[(later % each) as usize], 1 + later / each)
-            }
-        };
-        let pinned = self.options.scenarios[scenario].scenario.seed();
-        Some((scenario, pinned.unwrap_or(self.options.seed_base.wrapping_add(round))))
-    }
-}
-
-fn greatest_common_divisor(one: u64, other: u64) -> u64 {
-    if other == 0 { one } else { greatest_common_divisor(other, one % other) }
 }
 
 /// A sweep so far, and its failures by signature.
@@ -553,27 +498,6 @@ mod tests {
         };
         let checked = (0..200).filter(is_checked).count();
         assert!((3..=20).contains(&checked), "{checked} of 200");
-    }
-
-    /// Otherwise, the job with the slowest scenario would take the longest, and have fewer runs within a time limit.
-    #[test]
-    fn every_share_has_runs_of_every_scenario() {
-        let text = r#"{"about": "Calm.", "version": 1, "voters": 1}"#;
-        let scenario = Scenario::parse("calm.json", text, &[]).expect("a scenario");
-        let named = |name: &str| Named { name: name.to_owned(), path: name.to_owned(), scenario: scenario.clone() };
-        let mut all = Vec::new();
-        for share in 1..=4 {
-            let scenarios = ["a", "b", "c", "d"].map(named).to_vec();
-            let options = SweepSettings { partition: (share, 4), ..SweepSettings::new(scenarios, 42) };
-            let deal = RunSchedule::new(&options);
-            let runs: Vec<(usize, u64)> = (0..deal.runs()).map(|turn| deal.run(turn).expect("a run")).collect();
-            assert_eq!(deal.run(deal.runs()), None);
-            assert!((0..4).all(|scenario| runs.iter().any(|run| run.0 == scenario)), "{runs:?}");
-            all.extend(runs);
-        }
-        all.sort();
-        all.dedup();
-        assert_eq!(all.len(), 42);
     }
 
     /// The other threads may have made runs for hours, whose results must not be lost.

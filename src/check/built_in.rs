@@ -119,6 +119,8 @@ pub(crate) enum ExercisedBy {
     Cleaning,
     /// A dynamic quorum of our own nodes.
     VoterChanges,
+    /// A fault that stays when the others end.
+    Outage,
     /// The planted bug `canary`.
     CanaryPlant,
 }

@@ -27,7 +27,7 @@ pub struct Stage {
     name: &'static str,
     nodes: Vec<Actor>,
     voters: VoterSet,
-    at: Instant,
+    pub at: Instant,
 }
 
 /// A node as a test wants it to look.

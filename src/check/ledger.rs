@@ -89,8 +89,8 @@ pub struct Mirror {
     pub(super) is_foreign: bool,
     /// Whether it is between steps 2 and 6 of an install (R16).
     is_installing: bool,
-    /// For another core, the last epoch that it won, and its last batch at that moment.
-    won: Option<(Epoch, Option<BatchMark>)>,
+    /// For another core, the last epochs that it won, each with its last batch at that moment. All have the same batch.
+    won: Vec<(Epoch, Option<BatchMark>)>,
 }
 
 /// The part of a quorum-state that elections are about.
@@ -316,8 +316,10 @@ impl Ledger {
         }
         mirror.key = Some(state.key);
         mirror.known_committed = mirror.known_committed.max(state.high_watermark.unwrap_or_default());
-        if mirror.is_foreign && state.role == RoleKind::Leader && mirror.won.is_none_or(|(won, _)| won < state.epoch) {
-            mirror.won = Some((state.epoch, mirror.log.last().copied()));
+        if mirror.is_foreign && state.role == RoleKind::Leader && mirror.won.iter().all(|&(won, _)| won < state.epoch) {
+            let last = mirror.log.last().copied();
+            mirror.won.retain(|&(_, earlier)| earlier == last);
+            mirror.won.push((state.epoch, last));
         }
         if mirror.damage == Damage::None && !mirror.lost.is_empty() {
             mirror.lost.truncate(0);
@@ -362,13 +364,13 @@ impl Ledger {
 }
 
 impl Mirror {
-    /// The epoch that this node has won with a log that ended at `end` as it does now. Kafka enters an epoch into its
+    /// The epochs that this node has won with a log that ended at `end` as it does now. Kafka enters an epoch into its
     /// `leader-epoch-checkpoint` when it wins, and names it as its last one even if it resigns before its first record. That
     /// is as safe as an empty record of the epoch: the voters have judged this very log.
-    pub(super) fn empty_epoch_at(&self, end: Offset) -> Option<Epoch> {
-        let (epoch, last) = self.won?;
-        let is_same = last.map_or(end == Offset::ZERO, |last| last.end == end && self.holds(&last));
-        is_same.then_some(epoch)
+    pub(super) fn empty_epochs_at(&self, end: Offset) -> impl Iterator<Item = Epoch> {
+        let is_same =
+            move |last: Option<BatchMark>| last.map_or(end == Offset::ZERO, |it| it.end == end && self.holds(&it));
+        self.won.iter().filter(move |&&(_, last)| is_same(last)).map(|&(epoch, _)| epoch)
     }
 
     /// Whether this batch lies in the files.
@@ -506,7 +508,7 @@ fn about_elections(request: &Request) -> Interests {
     if matches!(request, Request::Fetch(_)) { Interests::NONE } else { Interests::ELECTION_MESSAGE }
 }
 
-/// Whether a durable fault has come since the last look.
+/// Whether a durable fault has come since the last look. A node that recovers from rot acknowledges records, and may lose its disk.
 fn is_fresh(damage: Damage, before: Damage) -> bool {
-    damage != Damage::None && before == Damage::None
+    damage != before && (before == Damage::None || damage == Damage::Wiped)
 }

@@ -99,7 +99,7 @@ pub use step::{
 pub(crate) use built_in::{Description, ExercisedBy, Subject};
 pub(crate) use node_voters::WrittenVoters;
 pub(crate) use registry::{descriptions, judging, not_for_kafka, only_for_ours};
-pub(crate) use report::{ChangeReport, Report, StoredBytes, Unfinished};
+pub(crate) use report::{ChangeReport, OutageReport, Report, StoredBytes, Unfinished};
 
 use built_in::BuiltIn;
 use ledger::of_node;

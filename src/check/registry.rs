@@ -53,6 +53,7 @@ const PROPERTIES: &[Entry] = &[
     entry::<replication::leaders_count_fetches::LeadersCountFetches>(),
     entry::<timing::timers_are_kept::TimersAreKept>(),
     entry::<timing::requests_are_timely::RequestsAreTimely>(),
+    entry::<liveness::majority_goes_on::MajorityGoesOn>(),
     entry::<liveness::leader_emerges::LeaderEmerges>(),
     entry::<liveness::leader_is_stable::LeaderIsStable>(),
     entry::<timing::cut_off_follower_disturbs_nobody::CutOffFollowerDisturbsNobody>(),

@@ -95,10 +95,38 @@ pub(crate) enum Report {
     Discarded(Discarded),
     Stored(StoredBytes),
     Change(ChangeReport),
+    Outage(OutageReport),
+    /// The node answers a spot check while faults go on. `wrong` says how the answer differs from the right one.
+    SpotCheck {
+        question: &'static str,
+        wrong: Option<String>,
+    },
+    /// The node gives out this producer id.
+    ProducerId(i64),
+    /// A structure in the node's memory, which holds so many entries or bytes.
+    Memory {
+        structure: &'static str,
+        size: u64,
+        allowed: u64,
+    },
     /// After the faults, a snapshot or a cleaning needs one more sync for a segment, which takes this long at most.
     SegmentSync {
         within: Duration,
     },
+}
+
+/// The end of an outage: of a fault that has stayed when the others ended.
+#[derive(Clone, Debug)]
+pub(crate) struct OutageReport {
+    /// The fault in words.
+    pub fault: String,
+    pub waited: Duration,
+    /// The leader among the nodes that must go on.
+    pub leader: Option<ReplicaId>,
+    /// The offset up to which they must know that its log is committed.
+    pub goal: Option<Offset>,
+    /// Whether the node of this report has not come so far.
+    pub is_behind: bool,
 }
 
 /// An event of the requests that change the voters.

@@ -16,6 +16,7 @@ pub mod examiner;
 pub(crate) mod finding;
 pub(crate) mod flood;
 pub(crate) mod probe;
+pub(crate) mod spot_check;
 pub(crate) mod tasks;
 pub(crate) mod truth;
 

@@ -36,7 +36,7 @@ use crate::log::checkpoint;
 use crate::log::segment::Segment;
 use crate::log::snapshot::Snapshot;
 use crate::log::{
-    DiskOp, DiskSeq, EpochIndex, EpochStart, MetaProperties, QuorumState, SnapshotFile, SnapshotId, Stored,
+    DiskOp, DiskSeq, EpochIndex, EpochStart, Measure, MetaProperties, QuorumState, SnapshotFile, SnapshotId, Stored,
 };
 use crate::record::{RecordBatch, VoterRecord};
 
@@ -214,6 +214,11 @@ impl Layout {
     pub(crate) fn keep_index(&mut self, file: FileName, bytes: Bytes) {
         self.indexes.truncate(INDEXES_MAX - 1);
         self.indexes.push_front((file, bytes));
+    }
+
+    /// Tells the sizes of its structures.
+    pub(crate) fn measure(&self, tell: Measure<'_>) {
+        tell("index files", self.indexes.len(), INDEXES_MAX);
     }
 
     fn index(&self, file: FileName) -> Option<&Bytes> {

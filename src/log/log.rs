@@ -23,9 +23,9 @@
 use std::collections::VecDeque;
 
 use crate::ids::{Epoch, Offset};
-use crate::log::{DiskSeq, EpochIndex, EpochStart, ProducerTable, Recovered, SnapshotId};
+use crate::log::{DiskSeq, EpochIndex, EpochStart, Measure, ProducerTable, Recovered, SnapshotId};
 use crate::plant::{Plant, Plants};
-use crate::record::RecordBatch;
+use crate::record::{HEADER_BYTES, RecordBatch};
 
 /// The replicated log, during one incarnation of the node.
 #[derive(Debug)]
@@ -337,9 +337,20 @@ impl Log {
         Some(bytes)
     }
 
+    /// Tells the sizes of its structures. `stable` is the last offset that [`Log::stable`] got.
+    pub(crate) fn measure(&self, stable: Offset, tell: Measure<'_>) {
+        let bytes = self.tail.iter().map(RecordBatch::size_bytes).sum();
+        tell("bytes of the log", bytes, self.tail_bytes_max.max(self.bytes_between(self.flushed, self.end)));
+        // Since that call, at most the batches that were in memory then can have left it.
+        let places = self.cold.partition_point(|base| *base < stable);
+        tell("places of committed batches", places, self.tail_bytes_max / HEADER_BYTES + 2);
+        let epochs = self.epochs.entries().partition_point(|epoch| epoch.start < self.start);
+        tell("epochs that begin below the start of the log", epochs, 1);
+    }
+
     /// Removes the oldest batches from memory until the limit is met, but only durable ones.
     fn evict(&mut self) {
-        while self.tail_bytes > self.tail_bytes_max {
+        while self.tail_bytes > self.tail_bytes_max && !self.quirks.contains(Plant::WholeLogInMemory) {
             let Some(oldest) = self.tail.front().filter(|oldest| oldest.end() <= self.flushed) else { return };
             self.tail_bytes -= oldest.size_bytes();
             self.cold.push_back(oldest.base_offset());

@@ -128,3 +128,6 @@ pub struct MetaProperties {
     pub node_id: ReplicaId,
     pub directory_id: DirectoryId,
 }
+
+/// Takes the size of a structure in memory: the words for its entries, their number, and the most that it may have at this time.
+pub(crate) type Measure<'a> = &'a mut dyn FnMut(&'static str, usize, usize);

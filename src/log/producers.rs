@@ -29,6 +29,7 @@ use std::collections::VecDeque;
 use bytes::{Buf, BufMut};
 
 use crate::ids::Offset;
+use crate::log::Measure;
 use crate::record::{RecordBatch, sequence_after};
 
 /// The known producers at the end of the log, including uncommitted batches.
@@ -255,6 +256,17 @@ impl ProducerTable {
     /// Whether no producer is in memory.
     pub fn is_empty(&self) -> bool {
         self.written.is_empty()
+    }
+
+    /// Tells the sizes of its structures. No truncation may have come after the last call of [`ProducerTable::stable`].
+    pub(crate) fn measure(&self, tell: Measure<'_>) {
+        let is_stable = |batches: &&VecDeque<Written>| batches.back().is_some_and(|last| last.end <= self.stable);
+        tell(
+            "producers without uncommitted batches",
+            self.written.values().filter(is_stable).count(),
+            self.producers_max,
+        );
+        tell("entries of the index of producers", self.newest.len(), self.written.len());
     }
 
     /// Whether any producer is forgotten.

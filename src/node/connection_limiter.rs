@@ -121,6 +121,11 @@ impl ConnectionLimiter {
         self.waiting.remove(&connection);
     }
 
+    /// The number of slots that are taken.
+    pub(super) fn len(&self) -> usize {
+        self.taken.len()
+    }
+
     fn has_room(&self) -> bool {
         self.regular < self.regular_max
     }

@@ -16,6 +16,7 @@ use std::collections::VecDeque;
 
 use bytes::Bytes;
 
+use crate::log::Measure;
 use crate::node::connection_limiter::{ConnectionLimiter, RequestSource};
 use crate::node::metrics::Metrics;
 use crate::node::{Config, Output};
@@ -223,6 +224,13 @@ impl InboundConnections {
     pub fn client_of(&self, connection: ConnectionId) -> &str {
         let index = self.find(connection).ok();
         index.and_then(|index| self.connections[index].1.client.as_deref()).unwrap_or_default()
+    }
+
+    /// Tells the sizes of its structures. The driver has so many open connections.
+    pub fn measure(&self, open: usize, tell: Measure<'_>) {
+        tell("connections", self.connections.len(), open);
+        tell("slots of connections", self.limiter.len(), self.connections.len());
+        tell("batches that wait for room in the log", self.postponed.len(), self.postponed_max);
     }
 
     fn opened(&mut self, connection: ConnectionId) -> &mut Inbound {

@@ -9,6 +9,7 @@
 
 mod later;
 mod loads;
+mod memory;
 mod plants;
 mod snapshots;
 mod voters;
@@ -126,6 +127,9 @@ impl Node {
     ) -> Node {
         let correlation = (prng.word() >> 33) as i32;
         let replica_prng = Prng::new(prng.word(), 0);
+        if config.raft.quirks.contains(Plant::ProducerIdsBeginAnew) {
+            prng = Prng::new(config.raft.id.0.into(), 0);
+        }
         let mut effects = Vec::new();
         let directory = Some(durable.meta.directory_id);
         let features = features.into();
@@ -180,6 +184,7 @@ impl Node {
                 let outcome = self.peers.on_any_closed(connection);
                 self.receive(now, outcome);
             }
+            Input::Closed { .. } if self.config.raft.quirks.contains(Plant::ClosedConnectionsKept) => {}
             Input::Closed { connection } => self.inbound.forget(connection),
             Input::DiskDone { seq } => self.inbox.push_back(raft::Input::DiskDone { seq }.into()),
             Input::Loaded { load, bytes } => self.on_loaded(load, bytes, out),

@@ -11,6 +11,7 @@
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 
+use crate::log::Measure;
 use crate::raft::Ticket;
 use crate::time::Instant;
 
@@ -103,6 +104,12 @@ impl<T> Parked<T> {
     /// Whether no request waits.
     pub fn is_empty(&self) -> bool {
         self.waiting.is_empty()
+    }
+
+    /// Tells its size, with these words for its requests.
+    pub fn measure(&self, requests: &'static str, most: usize, tell: Measure<'_>) {
+        tell(requests, self.waiting.len(), most);
+        tell("deadlines of waiting requests", self.deadlines.len(), 2 * self.waiting.len() + STALE_MAX);
     }
 
     fn find(&self, ticket: Ticket) -> Result<usize, usize> {

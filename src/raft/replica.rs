@@ -5,7 +5,7 @@
 //! which frame must wait for which disk operation.
 
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
-use crate::log::{DiskOp, DiskSeq, LoadId, Log, Recovered, SnapshotId, SnapshotSettings};
+use crate::log::{DiskOp, DiskSeq, LoadId, Log, Measure, Recovered, SnapshotId, SnapshotSettings};
 use crate::plant::Plant;
 use crate::prng::Prng;
 use crate::raft::apply::Applier;
@@ -342,6 +342,14 @@ impl Replica {
     /// The frames that the gate holds back, and the disk operation that they wait for. For scripts and reports.
     pub fn held(&self) -> (Option<DiskSeq>, &[Effect]) {
         self.ctx.gate.held()
+    }
+
+    /// Tells the sizes of the structures that have a limit, or must shrink.
+    pub(crate) fn measure(&self, tell: Measure<'_>) {
+        self.ctx.log.measure(self.ctx.high_watermark.unwrap_or_default(), tell);
+        if let Role::Leader(leader) = &self.role {
+            leader.measure(&self.ctx, tell);
+        }
     }
 
     fn on_input(&mut self, input: Input) {

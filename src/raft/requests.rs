@@ -67,7 +67,8 @@ impl Replica {
         }
         // This check comes after the epoch: a message for an earlier replica at this address still contains a valid
         // epoch.
-        if !is_for(request.voter, &self.ctx) {
+        let is_careless = self.ctx.plants().contains(Plant::AnswersVotesOfOthers) && self.ctx.election.leader.is_none();
+        if !is_for(request.voter, &self.ctx) && !is_careless {
             return (ErrorCode::InvalidVoterKey, false);
         }
         let epoch = self.ctx.election.epoch;

@@ -5,17 +5,19 @@
 //!
 //! | stream | its draws | the neutral choice |
 //! |---|---|---|
-//! | `link 1>2` | for each message: latency, then, where the fault is on, jitter, stall, reset (datagrams: drop, duplicate, for each copy latency and reorder) | least latency, nothing else |
+//! | `link 1>2` | for each message: latency, then, where the fault is on, jitter, stall, hold, reset (datagrams: drop, duplicate, for each copy latency and reorder) | least latency, nothing else |
 //! | `disk 2` | for each operation its duration, for a sync also slowness and failure; after a power loss, which unsynced data survives | the shortest; only synced data |
 //! | `clock 1` | drift | none |
 //! | `nemesis` | when faults begin: the mean pause, the offsets of the wall clocks, then for each turn the kind of fault (0 is none) and the pause | no fault, the longest pause |
 //! | `fault 0` | the details of the fault that turn 0 of `nemesis` chose: which nodes, how long | the first, the shortest |
-//! | `role 0` | the role for which the fault of turn 0 waits (0 is none), then how long after it the fault hits | the fault hits at once |
+//! | `role 0` | with `aimed`, the critical moment for which the fault of turn 0 waits; otherwise the role (0 is none for both); then how long after it the fault hits | the fault hits at once |
 //! | `restart 1` | the time until the node comes back | at once |
 //! | `stops` | whether random kills and power losses wait for file operations in this run; then for each, whether it does, and for which | they do not |
 //! | `script` | `any` and `one_of` | the first |
 //! | `answers`, `compression 0` | answers that clients lose, the compression that a client uses | none |
 //! | `goals`, `operator` | the time and the kind of the operator's random goals; the nodes that get its requests | the longest pause; the leader |
+//! | `spot checks` | for each critical moment and fault, whether a node gets one, and which; its questions | none |
+//! | `outage` | the victim of the outage, and its fault | the leader stays down |
 //! | `ties` | for each event: its place among the events of the same instant | order of scheduling |
 //! | `drills`, `audit` | the test of a healthy cluster after the faults; the moments at which the checker tries a recovery from the disks | resign; none |
 

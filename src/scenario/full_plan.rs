@@ -11,6 +11,7 @@ use std::fmt;
 use std::ops::{Deref, DerefMut};
 
 use crate::plain;
+use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::describe::write_line;
 use crate::scenario::error::ScenarioError;
 use crate::scenario::json::{Shape, Value};
@@ -52,6 +53,7 @@ pub(crate) struct LaterKeys {
     pub snapshots: SnapshotKeys,
     pub quorum: QuorumKeys,
     pub operator: Option<OperatorKeys>,
+    pub dense: DenseKeys,
 }
 
 impl FullPlan {
@@ -122,7 +124,9 @@ impl LaterKeys {
         let settings = scenario.get("settings").map(|node| reader.open_object(&node)).transpose()?;
         let snapshots = settings.map(|settings| SnapshotKeys::read(reader, &settings)).transpose()?.unwrap_or_default();
         let (quorum, operator) = (QuorumKeys::read(reader, scenario)?, OperatorKeys::read(reader, scenario)?);
-        Ok(LaterKeys { power_loss: power_loss.unwrap_or_default(), upgrade: None, snapshots, quorum, operator })
+        let faults = scenario.get("faults").map(|node| reader.open_object(&node)).transpose()?;
+        let dense = faults.map(|faults| DenseKeys::read(reader, &faults)).transpose()?.unwrap_or_default();
+        Ok(LaterKeys { power_loss: power_loss.unwrap_or_default(), upgrade: None, snapshots, quorum, operator, dense })
     }
 
     /// Whether the quorum is dynamic, or the operator or a step may ask for a change.
@@ -130,7 +134,7 @@ impl LaterKeys {
         self.quorum.is_dynamic || self.operator.is_some() || VoterStep::is_in(plan)
     }
 
-    /// Keys about snapshots and voters that are nearer to their defaults, the nearest first.
+    /// Keys about snapshots, voters and dense faults that are nearer to their defaults, the nearest first.
     pub(crate) fn simpler(&self) -> Vec<LaterKeys> {
         let with = |quorum, operator| LaterKeys { quorum, operator, ..self.clone() };
         let of_voters = [
@@ -141,7 +145,8 @@ impl LaterKeys {
         ];
         let of_snapshots =
             self.snapshots.simpler().into_iter().map(|snapshots| LaterKeys { snapshots, ..self.clone() });
-        of_snapshots.chain(of_voters).filter(|other| other != self).collect()
+        let of_faults = self.dense.simpler().map(|dense| LaterKeys { dense, ..self.clone() });
+        of_snapshots.chain(of_voters).chain(of_faults).filter(|other| other != self).collect()
     }
 
     /// Makes the quorum static, without an operator.
@@ -181,9 +186,11 @@ impl LaterKeys {
             members.insert(place, (key, value));
         }
         let added: Vec<_> = self.snapshots.members().into_iter().chain(self.quorum.settings()).collect();
-        if !added.is_empty() {
-            let (place, settings) = take(&mut members, "settings", Value::object([]));
-            members.insert(place, ("settings", settings.with_members(added)));
+        for (key, added) in [("settings", added), ("faults", self.dense.members())] {
+            if !added.is_empty() {
+                let (place, object) = take(&mut members, key, Value::object([]));
+                members.insert(place, (key, object.with_members(added)));
+            }
         }
         if let Some(operator) = self.operator {
             let (place, mut workload) = take(&mut members, "workload", Value::list([]));
@@ -227,10 +234,12 @@ impl fmt::Display for FullPlan {
             let (to, after) = (plain::line(to), show_duration(*after));
             writeln!(f, "{:<10}to {to}, with each node's first restart from {after} on", "upgrade")?;
         }
-        if self.later.snapshots.are_set() {
+        for (label, members) in [("dense", self.later.dense.members()), ("snapshots", self.later.snapshots.members())] {
             let words = |(name, value): (&str, Value)| format!("{name} {}", value.to_line().trim_matches('"'));
-            let keys: Vec<String> = self.later.snapshots.members().into_iter().map(words).collect();
-            write_line(f, "snapshots", &keys.join(", "))?;
+            let keys: Vec<String> = members.into_iter().map(words).collect();
+            if !keys.is_empty() {
+                write_line(f, label, &keys.join(", "))?;
+            }
         }
         let QuorumKeys { is_dynamic, auto_join, founders_ask } = self.later.quorum;
         if self.later.may_change_voters(self) {

@@ -17,7 +17,7 @@ pub struct Impairment {
     pub kind: FaultKind,
     /// The range of its size, in the unit of [`Size`]; 0 if it has none.
     pub by: (i64, i64),
-    /// The share of the frames that it hits.
+    /// The share of the frames or file operations that it hits.
     pub odds: (u64, u64),
     /// Its duration. Without one, it lasts until it is healed.
     pub lasting: Option<Duration>,
@@ -34,7 +34,7 @@ pub struct Entry {
     pub size: Size,
     /// The default of `by`.
     pub by: (i64, i64),
-    /// The default of `odds`; `None` if the fault has no odds.
+    /// The default of `odds`; `None` if the fault hits no single frames or file operations.
     pub odds: Option<(u64, u64)>,
 }
 
@@ -61,18 +61,20 @@ pub enum Size {
 
 /// Every impairment, in the order in which the language lists them.
 pub const IMPAIRMENTS: &[Entry] = &[
-    Entry { size: Size::Longer, by: (100_000_000, 100_000_000), ..node(FaultKind::SlowSync) },
-    node(FaultKind::FailedSync),
-    node(FaultKind::DiskFull),
+    Entry { size: Size::Longer, by: (100_000_000, 100_000_000), odds: ALL, ..node(FaultKind::SlowSync) },
+    Entry { odds: ALL, ..node(FaultKind::FailedSync) },
+    Entry { odds: ALL, ..node(FaultKind::DiskFull) },
     Entry { size: Size::Drift, by: (10_000, 10_000), ..node(FaultKind::Drift) },
     Entry { size: Size::Shift, by: (60_000, 60_000), ..node(FaultKind::Jump) },
-    Entry { size: Size::Longer, by: (0, 50_000_000), odds: None, ..link(FaultKind::Jitter) },
+    Entry { size: Size::Longer, by: (0, 50_000_000), odds: ALL, ..link(FaultKind::Jitter) },
     Entry { size: Size::Longer, by: (500_000_000, 500_000_000), ..link(FaultKind::Stall) },
     link(FaultKind::Reset),
     link(FaultKind::Drop),
     link(FaultKind::Duplicate),
     link(FaultKind::Reorder),
 ];
+
+const ALL: Option<(u64, u64)> = Some((1, 1));
 
 const fn node(kind: FaultKind) -> Entry {
     Entry { kind, on: Receiver::Nodes, size: Size::None, by: (0, 0), odds: None }
@@ -99,7 +101,7 @@ impl Entry {
         let by = action.get("by").map(|node| self.read_by(reader, &node)).transpose()?;
         let odds = action.get("odds").map(|node| reader.ratio(&node)).transpose()?;
         let lasting = action.get("lasting").map(|node| reader.duration(&node, 0, DAY)).transpose()?;
-        let odds = odds.or(self.odds).unwrap_or((1, 1));
+        let odds = self.odds.map_or((1, 1), |usual| odds.unwrap_or(usual));
         Ok(Impairment { kind: self.kind, by: by.unwrap_or(self.by), odds, lasting })
     }
 
@@ -142,7 +144,8 @@ impl Impairment {
             (_, (least, most)) if least != most => Some(Value::list([least, most].map(|by| self.show(by)))),
             (_, (by, _)) => Some(self.show(by)),
         };
-        let odds = entry.odds.map(|_| Value::text(format!("{}/{}", self.odds.0, self.odds.1)));
+        let odds = entry.odds.filter(|&usual| Some(usual) != ALL || self.odds != usual);
+        let odds = odds.map(|_| Value::text(format!("{}/{}", self.odds.0, self.odds.1)));
         let lasting = self.lasting.map(|lasting| Value::text(show_duration(lasting)));
         [("by", by), ("odds", odds), ("lasting", lasting)]
             .into_iter()

@@ -36,6 +36,7 @@ pub const SCENARIO: &[&str] = &[
     "waive",
     "expect",
     "covers_within",
+    "weight",
     "power_loss",
     "decisions",
     "otherwise",
@@ -48,10 +49,14 @@ pub(crate) const UPGRADE: &[&str] = &["to", "after"];
 pub const WORK: &[&str] = &["clients", "kind", "operations", "rate", "value_bytes", "reads", "acks"];
 
 /// The keys of `faults` that are not kinds of fault.
-pub const SWARM: &[&str] = &["swarm", "odds"];
+pub const SWARM: &[&str] =
+    &["swarm", "odds", "every", "aimed", "held", "spot_checks", "outage", "mixed_settings", "examined"];
 
 /// One entry of `steps`.
 pub const STEP: &[&str] = &["at", "after", "when", "let", "do"];
+
+/// An entry of `steps` that repeats others.
+pub(crate) const REPEAT: &[&str] = &["repeat", "steps"];
 
 /// `when`, and with `at_most` also `until`.
 pub const CONDITION: &[&str] = &[
@@ -129,9 +134,11 @@ pub const STREAMS: &[&str] = &[
     "link N>N",
     "nemesis",
     "operator",
+    "outage",
     "restart N",
     "role N",
     "script",
+    "spot checks",
     "stops",
     "ties",
 ];

@@ -19,6 +19,7 @@
 
 pub(crate) mod core_settings;
 pub mod decisions;
+pub(crate) mod dense_keys;
 pub mod describe;
 pub mod draw;
 pub mod error;
@@ -33,6 +34,7 @@ pub mod plan;
 pub(crate) mod power_loss;
 pub(crate) mod quorum_keys;
 pub mod reader;
+mod repeats;
 pub mod scenario;
 pub mod settings;
 pub(crate) mod snapshot_keys;

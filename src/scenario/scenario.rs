@@ -44,6 +44,8 @@ pub struct Scenario {
     observers_most: u32,
     /// The seed that the text pins.
     seed: Option<u64>,
+    /// Its runs in each round of a sweep.
+    weight: u64,
     /// The core of all nodes to which the text gives none.
     core: Option<String>,
     /// Cores that are played instead of those of the text: the new one by the one in the text.
@@ -72,10 +74,7 @@ impl Scenario {
             found: "text that is not JSON".into(),
             expected: format!("JSON ({})", error.rule),
         })?;
-        let seed = {
-            let reader = Reader { file, draws: Draws::Least, properties };
-            read_seed(&reader, &root)?
-        };
+        let (seed, weight) = read_seed_and_weight(&Reader { file, draws: Draws::Least, properties }, &root)?;
         let observers_most = read(&Reader { file, draws: Draws::Most, properties }, &root)?.0.observers;
         let (mut least, least_later) = read(&Reader { file, draws: Draws::Least, properties }, &root)?;
         let hash = Digest::of(text.as_bytes());
@@ -92,6 +91,7 @@ impl Scenario {
             least_later,
             observers_most,
             seed,
+            weight,
             core: None,
             replaced_cores: BTreeMap::new(),
             written_upgrade,
@@ -166,6 +166,8 @@ impl Scenario {
         let mut plan = self.draw_full(1, name);
         // At the least of every range, a swarm has all its kinds on that the smallest cluster allows.
         plan.faults.extend(&self.least.faults);
+        // Seed 1 may have left out an action that has odds.
+        plan.steps.extend(self.least.steps.iter().cloned());
         for other in (2..=SEEDS_FOR_FAULTS).map(|seed| self.draw(seed, name)) {
             plan.faults.extend(other.faults);
             plan.datagram |= other.datagram;
@@ -254,6 +256,16 @@ impl Scenario {
     /// The seed that it pins: it replaces the default 1, and a sweep runs the scenario once.
     pub fn seed(&self) -> Option<u64> {
         self.seed
+    }
+
+    /// The number of its runs in each round of a sweep.
+    pub(crate) fn weight(&self) -> u64 {
+        if self.seed.is_some() { 1 } else { self.weight }
+    }
+
+    /// Gives it one run in each round, whatever the text says.
+    pub(crate) fn ignore_weight(&mut self) {
+        self.weight = 1;
     }
 
     /// The number of its observers: least and most.
@@ -375,12 +387,17 @@ fn check_whole(reader: &Reader<'_>, object: &Object<'_>, plan: &Plan) -> Result<
     Ok(())
 }
 
-fn read_seed(reader: &Reader<'_>, root: &Value) -> Result<Option<u64>, ScenarioError> {
+/// The two keys that a sweep reads before it draws anything.
+fn read_seed_and_weight(reader: &Reader<'_>, root: &Value) -> Result<(Option<u64>, u64), ScenarioError> {
     let root = Node { path: String::new(), value: root };
     let object = reader.object(&root, keys::SCENARIO)?;
     let expected = "a whole number; ranges are drawn from the seed, not the seed from them";
     let number = |node: Node<'_>| node.as_number().ok_or_else(|| reader.wrong(&node, expected));
-    object.get("seed").map(number).transpose()
+    let weight = optional(&object, "weight", 1, |node| {
+        let weight = node.as_number().filter(|weight| (1..=WEIGHT_MAX).contains(weight));
+        weight.ok_or_else(|| reader.wrong(node, format!("a whole number from 1 to {WEIGHT_MAX}")))
+    })?;
+    Ok((object.get("seed").map(number).transpose()?, weight))
 }
 
 fn read_about(reader: &Reader<'_>, object: &Object<'_>) -> Result<String, ScenarioError> {
@@ -527,6 +544,8 @@ pub const NODES_MAX: u32 = 16;
 pub const VOTERS_MAX: u64 = 9;
 
 const OBSERVERS_MAX: u64 = 16;
+
+const WEIGHT_MAX: u64 = 1_000;
 
 /// The number of seeds whose plans show the faults that need more voters than the fewest, or datagrams.
 const SEEDS_FOR_FAULTS: u64 = 32;

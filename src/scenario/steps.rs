@@ -1,11 +1,12 @@
 //! The script: steps, conditions, targets and actions.
 //!
-//! Nothing here is chosen by the seed except numbers and durations: which node `any` means, and which alternative
-//! `one_of` takes, depends on the state of the run and is decided when the step fires.
+//! Nothing here is chosen by the seed except numbers, durations and the actions that have odds: which node `any`
+//! means, and which alternative `one_of` takes, depends on the state of the run and is decided when the step fires.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use crate::scenario::draw::Draws;
 use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::fault::FaultKind;
 use crate::scenario::file_moment::FileMoment;
@@ -15,6 +16,7 @@ use crate::scenario::keys;
 use crate::scenario::log_start::Comparisons;
 use crate::scenario::plan::{Action, Condition, LeaderIs, Moment, Step, Target, Trigger, WatermarkScope};
 use crate::scenario::reader::{self, Node, Object, Reader};
+use crate::scenario::repeats;
 use crate::scenario::swarm::ClusterTraits;
 use crate::scenario::voter_step::{CHANGES, FORMATS, Format, REFUSALS, Verb, VoterStep};
 
@@ -38,8 +40,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
 
     /// All steps.
     pub fn steps(&mut self, node: &Node<'a>) -> Result<Vec<Step>, ScenarioError> {
-        let entries = self.reader.list(node, "a list of steps")?;
-        entries.iter().map(|entry| self.step(entry)).collect()
+        repeats::unroll(self.reader, node)?.iter().map(|entry| self.step(entry)).collect()
     }
 
     /// The condition that ends the faults.
@@ -54,7 +55,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
         let when = object.get("when").map(|node| self.when(&node)).transpose()?;
         let bind = object.get("let").map_or(Ok(Vec::new()), |node| self.bind(&node))?;
         let actions = object.get("do").map_or(Ok(Vec::new()), |node| self.actions(&node))?;
-        if bind.is_empty() && actions.is_empty() {
+        if bind.is_empty() && object.get("do").is_none() {
             return Err(self.reader.refuse(node, "a step that does nothing", r#""do" with an action, or "let""#));
         }
         Ok(Step { trigger: Trigger { after, at, when }, bind, actions })
@@ -244,10 +245,29 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
 
     fn actions(&self, node: &Node<'a>) -> Result<Vec<Action>, ScenarioError> {
         if !matches!(node.value.shape, Shape::List(_)) {
-            return Ok(vec![self.action(node)?]);
+            return self.by_their_odds(std::slice::from_ref(node));
         }
-        let entries = self.reader.list(node, "a list of actions")?;
-        entries.iter().map(|entry| self.action(entry)).collect()
+        self.by_their_odds(&self.reader.list(node, "a list of actions")?)
+    }
+
+    /// Those of these actions that the seed's plan has. Both ends of the ranges have all, so that each one is checked.
+    fn by_their_odds(&self, entries: &[Node<'a>]) -> Result<Vec<Action>, ScenarioError> {
+        let mut actions = Vec::new();
+        for entry in entries {
+            let action = self.action(entry)?;
+            // The odds of a fault that lasts are the share of the frames or file operations that it hits.
+            let is_share = matches!(&action, Action::Impair { impairment, .. } | Action::ImpairLinks { impairment, .. } if impairment.entry().odds.is_some());
+            let odds = self.reader.open_object(entry).ok().and_then(|object| object.get("odds")).filter(|_| !is_share);
+            let (some, all) = odds.map_or(Ok((1, 1)), |node| self.reader.ratio(&node))?;
+            let is_left_out =
+                matches!(self.reader.draws, Draws::Seeded(_)) && self.reader.draws.between(&entry.path, 1, all) > some;
+            match action {
+                _ if is_left_out => {}
+                Action::OneOf(alternatives) if alternatives.len() < 2 => actions.extend(alternatives),
+                action => actions.push(action),
+            }
+        }
+        Ok(actions)
     }
 
     fn action(&self, node: &Node<'a>) -> Result<Action, ScenarioError> {
@@ -274,6 +294,13 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
             if let Some(node) = object.get(option)
                 && !options_of(name).contains(&option)
             {
+                if option == "odds" {
+                    return Err(self.reader.refuse(
+                        &node,
+                        "odds for an upgrade",
+                        "none, because later steps may rely on it",
+                    ));
+                }
                 let owners: Vec<&str> =
                     known.iter().copied().filter(|owner| options_of(owner).contains(&option)).collect();
                 let expected = format!("it beside {}", either(&owners));
@@ -415,7 +442,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
         if entries.len() < 2 {
             return Err(self.reader.wrong(node, expected));
         }
-        entries.iter().map(|entry| self.action(entry)).collect()
+        self.by_their_odds(&entries)
     }
 }
 
@@ -427,14 +454,16 @@ fn is_list_of_lists(node: &Node<'_>) -> bool {
 
 /// The keys that may stand beside the name of an action.
 fn options_of(name: &str) -> Vec<&'static str> {
-    match name {
+    let own = match name {
+        "upgrade" => return vec!["refused"],
         "shutdown" => vec!["within"],
-        "add_voter" | "remove_voter" | "upgrade" => vec!["refused"],
+        "add_voter" | "remove_voter" => vec!["refused"],
         "reformat" => vec!["with", "controllers"],
         "crash" | "kill" => vec!["during", "lasting"],
         "pause" | "rot" | "isolate" | "partition" | "cut" | "cut_one_way" => vec!["lasting"],
         _ => Entry::parse(name).map(Entry::options).unwrap_or_default(),
-    }
+    };
+    [own, vec!["odds"]].concat()
 }
 
 /// An example of an action, for the error about a name that stands alone.

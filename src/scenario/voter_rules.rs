@@ -10,6 +10,7 @@ use crate::scenario::log_start::Comparisons;
 use crate::scenario::plan::{Condition, Plan};
 use crate::scenario::quorum_keys::{AUTO_JOIN, NEW_VOTERS, QuorumKeys};
 use crate::scenario::reader::{Node, Object, Reader};
+use crate::scenario::repeats;
 use crate::scenario::voter_step::{Format, Verb, VoterStep};
 
 /// Checks the rules, and resets the settings that have no effect in this plan, so that its resolved scenario passes, too.
@@ -44,7 +45,7 @@ pub(super) fn check(
         true => Err(reader.refuse(node, "a number of voters in a static quorum", DYNAMIC_OR_UPGRADED)),
         false => Ok(()),
     };
-    let nodes = scenario.get("steps").map_or(Ok(Vec::new()), |node| reader.list(&node, "a list of steps"))?;
+    let nodes = scenario.get("steps").map_or(Ok(Vec::new()), |node| repeats::unroll(reader, &node))?;
     for (step, node) in plan.steps.iter().zip(&nodes) {
         counts(step.trigger.when.as_ref(), node, can_change)?;
         for action in step.actions.iter().flat_map(VoterStep::within) {

@@ -6,6 +6,7 @@ use crate::client::work::{Kind, Reads};
 use crate::client::workload::Acks;
 use crate::scenario::draw::Draws;
 use crate::scenario::error::ScenarioError;
+use crate::scenario::json::Shape;
 use crate::scenario::keys;
 use crate::scenario::plan::Work;
 use crate::scenario::quorum_keys::{OPERATOR, is_operator};
@@ -21,7 +22,7 @@ pub(super) fn read_workload(reader: &Reader<'_>, node: &Node<'_>, datagram: bool
         if clients > CLIENTS_MAX {
             return Err(reader.refuse(entry, format!("{clients} clients"), format!("at most {CLIENTS_MAX} in all")));
         }
-        workload.push(work);
+        workload.extend((work.clients > 0).then_some(work));
     }
     Ok(workload)
 }
@@ -30,8 +31,11 @@ fn read_work(reader: &Reader<'_>, node: &Node<'_>, datagram: bool) -> Result<Wor
     let object = reader.object(node, keys::WORK)?;
     // The operator is in the table for the words of the error.
     let kinds: Vec<_> = keys::work_kinds().into_iter().chain([(OPERATOR, Kind::Append)]).collect();
+    let clients = reader.require(&object, "clients")?;
+    // With a range from 0, the seed chooses whether the run has this group.
+    let least = u64::from(!matches!(clients.value.shape, Shape::List(_)));
     let work = Work {
-        clients: reader.number(&reader.require(&object, "clients")?, 1, CLIENTS_MAX.into())? as u32,
+        clients: reader.number(&clients, least, CLIENTS_MAX.into())? as u32,
         kind: reader.word(&reader.require(&object, "kind")?, &kinds)?,
         operations: object.get("operations").map(|node| reader.number(&node, 1, OPERATIONS_MAX)).transpose()?,
         rate: object.get("rate").map(|node| reader.rate(&node)).transpose()?,
@@ -44,7 +48,7 @@ fn read_work(reader: &Reader<'_>, node: &Node<'_>, datagram: bool) -> Result<Wor
     }
     if let Some(node) = object.get("rate") {
         // A seed may draw the highest rate for the fewest clients.
-        let clients = reader.at(Draws::Least).number(&reader.require(&object, "clients")?, 1, CLIENTS_MAX.into())?;
+        let clients = reader.at(Draws::Least).number(&clients, least, CLIENTS_MAX.into())?.max(1);
         let (count, period) = reader.at(Draws::Most).rate(&node)?;
         if period * (clients as u32) < PACE * u32::try_from(count).unwrap_or(u32::MAX) {
             return Err(reader.wrong(&node, "at most a million a second for each client"));

@@ -134,7 +134,7 @@ fn step(step: &Step) -> Value {
     if !step.bind.is_empty() {
         members.push(("let", Value::object(step.bind.iter().map(|(name, of)| (name.as_str(), target(of))))));
     }
-    if !step.actions.is_empty() {
+    if !step.actions.is_empty() || step.bind.is_empty() {
         members.push(("do", Value::list(step.actions.iter().map(action))));
     }
     Value::object(members)

@@ -367,12 +367,17 @@ impl Host {
 
     /// Options of this host's recovery.
     pub fn recovery_options(&self, plan: &Plan) -> RecoveryOptions {
+        self.recovery_options_with(plan, &plan.settings)
+    }
+
+    /// The same for a node with settings of its own.
+    pub(crate) fn recovery_options_with(&self, plan: &Plan, settings: &Settings) -> RecoveryOptions {
         RecoveryOptions {
             topic_id: CLUSTER_METADATA_ID,
-            tail_bytes_max: plan.settings.log_tail_bytes,
-            producers_max: plan.settings.producers_max,
-            segment_bytes: plan.settings.segment_bytes,
-            preallocate_bytes: plan.settings.preallocate_bytes,
+            tail_bytes_max: settings.log_tail_bytes,
+            producers_max: settings.producers_max,
+            segment_bytes: settings.segment_bytes,
+            preallocate_bytes: settings.preallocate_bytes,
             is_only_voter: Roster::initial(plan).is_only_voter(self.id),
         }
     }
@@ -404,7 +409,11 @@ pub(crate) fn meta_of(plan: &Plan, id: HostId, wipes: u64) -> MetaProperties {
 
 /// The configuration of a node of this plan.
 pub fn node_config(plan: &Plan, id: HostId) -> node::Config {
-    let settings = &plan.settings;
+    node_config_with(plan, &plan.settings, id)
+}
+
+/// The same for a node with settings of its own.
+pub(crate) fn node_config_with(plan: &Plan, settings: &Settings, id: HostId) -> node::Config {
     let roster = Roster::initial(plan);
     let voter = |&host: &HostId| Voter { key: ReplicaKey::of(ReplicaId(host.0)), endpoints: vec![listener(host)] };
     let mut raft = raft::Config::new(ReplicaId(id.0), VoterSet::new(roster.voters().iter().map(voter).collect()));

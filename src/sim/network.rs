@@ -7,6 +7,7 @@
 //! *Datagram mode* (only between replicas): single frames are lost, duplicated or reordered.
 
 mod datagrams;
+mod holds;
 
 use std::time::Duration;
 
@@ -79,6 +80,7 @@ pub struct Network {
     releases: LiteMap<(HostId, HostId), Instant>,
     latency: (Duration, Duration),
     faults: FaultStrengths,
+    holds: Option<holds::Holds>,
     /// Links that steps have impaired.
     pub(super) impaired: Impaired<LinkOf>,
     /// Frames handed to their receiver.
@@ -132,6 +134,7 @@ impl Network {
                 duplicate: strength(FaultKind::Duplicate),
                 reorder: strength(FaultKind::Reorder),
             },
+            holds: None,
             impaired: Impaired::default(),
             delivered: 0,
         }
@@ -139,7 +142,7 @@ impl Network {
 
     /// Ends the random faults, and sets the latency of healthy links.
     pub fn calm(&mut self, latency: (Duration, Duration)) {
-        self.faults = FaultStrengths::default();
+        (self.faults, self.holds) = (FaultStrengths::default(), None);
         self.latency = latency;
     }
 
@@ -199,6 +202,11 @@ impl Network {
     pub(crate) fn requests_under_way(&self) -> impl Iterator<Item = &bytes::Bytes> {
         let datagrams = self.datagrams.iter().flatten().filter(|(_, lane, _)| *lane == 0);
         datagrams.filter_map(|(.., packet)| packet.frame()).chain(self.connections.requests_under_way())
+    }
+
+    /// The number of connections that this host has opened or accepted, and not yet seen closed.
+    pub(crate) fn open_at(&self, host: HostId) -> usize {
+        self.tables[host.index()].len()
     }
 
     /// The host at the other end.
@@ -440,6 +448,10 @@ impl Network {
         if faults.stall > 0
             && let Some(more) = stream.maybe((faults.stall, 1_500), 10_000_000, 1_500_000_000)
         {
+            delay += more;
+            late(world.fault_counts, FaultKind::Stall, more);
+        }
+        if let Some(more) = self.draw_hold(world.now, from, to) {
             delay += more;
             late(world.fault_counts, FaultKind::Stall, more);
         }

@@ -92,7 +92,8 @@ fn judge(
 fn print_table(fates: &[(&Mistake, Fate)]) {
     let mut table: BTreeMap<(u8, String), [usize; FATES.len()]> = BTreeMap::new();
     for &(mistake, fate) in fates {
-        for row in [(0, mistake.folder()), (1, mistake.class.clone()), (2, "all".to_owned())] {
+        let folder = mistake.place.split('/').take(2).collect::<Vec<_>>().join("/");
+        for row in [(0, folder), (1, mistake.class.clone()), (2, "all".to_owned())] {
             table.entry(row).or_default()[fate as usize] += 1;
         }
     }

@@ -287,6 +287,7 @@ fn golden_scripts() {
         "errors_say_where_which_key_what_and_what_instead",
         "draws_depend_on_the_seed_and_the_key_alone",
         "steps_put_faults_on_single_nodes_and_links",
+        "steps_repeat_and_actions_have_odds",
     ] {
         goldenscript::run(&mut Script, Path::new("tests/golden/scenario").join(script)).expect("script holds");
     }

@@ -12,11 +12,12 @@ use kraftbed::sim::{RunOptions, run};
 use crate::program::ROOT;
 
 /// A planted scenario and a seed that its property catches.
-pub const CAUGHT: [(&str, u64); 120] = [
+pub const CAUGHT: [(&str, u64); 126] = [
     ("acks_one_early", 2),
     ("acks_tell_next_offset", 1),
     ("acks_when_flushed", 1),
     ("added_voter_lacks_endpoints", 2),
+    ("answers_votes_of_others", 3),
     ("any_fetch_confirms", 6),
     ("appends_not_synced", 1),
     ("appends_wake_nobody", 2),
@@ -28,6 +29,7 @@ pub const CAUGHT: [(&str, u64); 120] = [
     ("cleaning_syncs_once", 1),
     ("cleans_beyond_snapshot", 1),
     ("clients_sent_to_peers", 2),
+    ("closed_connections_kept", 1),
     ("commits_older_epoch", 1),
     ("commits_wake_nobody", 2),
     ("completion_vouches_for_all", 1),
@@ -35,6 +37,7 @@ pub const CAUGHT: [(&str, u64); 120] = [
     ("confirms_unasked", 93),
     ("confirms_wait_for_fetches", 2),
     ("cut_off_leader_stays", 5),
+    ("describes_end_as_committed", 1),
     ("directory_ids_ignored", 1),
     ("divergence_keeps_tail", 1),
     ("diverging_raises_high_watermark", 1),
@@ -62,6 +65,7 @@ pub const CAUGHT: [(&str, u64); 120] = [
     ("leader_restores_snapshot", 1),
     ("leader_speaks_before_durable", 1),
     ("log_vouches_for_votes", 1),
+    ("observer_asks_only_leader", 1),
     ("observer_fetches_unflushed", 1),
     ("observers_keep_leader", 5),
     ("old_snapshots_stay", 1),
@@ -69,6 +73,7 @@ pub const CAUGHT: [(&str, u64); 120] = [
     ("pre_vote_ignores_log", 1),
     ("pre_vote_required", 1),
     ("pre_vote_skipped", 8),
+    ("producer_ids_begin_anew", 1),
     ("producer_ids_repeat", 2),
     ("producers_forgotten_at_failover", 1),
     ("reads_keep_batch_heads", 1),
@@ -132,6 +137,7 @@ pub const CAUGHT: [(&str, u64); 120] = [
     ("waiting_reads_never_end", 2),
     ("waiting_retries_not_woken", 5),
     ("waiting_tails_forgotten", 11),
+    ("whole_log_in_memory", 1),
     ("zstd_for_old_consumers", 2),
 ];
 

@@ -49,7 +49,7 @@ pub fn shrink(
     shrink_full(&plan.clone().into(), options, interrupted, report)
 }
 
-/// The same with every key of the scenario. Of the later keys, only those about snapshots and voters change.
+/// The same with every key of the scenario. Of the later keys, only those about snapshots, voters and dense faults change.
 pub(crate) fn shrink_full(
     plan: &FullPlan,
     options: &ShrinkOptions,
@@ -122,5 +122,5 @@ fn file_of(mut plan: FullPlan, original: &Finished) -> String {
 /// Seeds with which the faults as steps are tried.
 const TRIES_AS_STEPS: u64 = 50;
 
-/// Seeds with which simpler keys about snapshots and voters are tried.
+/// Seeds with which simpler keys about snapshots, voters and dense faults are tried.
 const TRIES_WITH_SIMPLER_KEYS: u64 = 8;

@@ -45,6 +45,9 @@ pub(crate) fn of(result: &Sweep, options: &SweepSettings, replay: &dyn Fn(&Named
         seed: *seed,
         digests: (*first, *second),
     };
+    // To find the marks of a scenario takes longer than a short run, so a sweep that ends early skips the others.
+    let played: Vec<Named> =
+        options.scenarios.iter().filter(|named| result.runs_of.contains_key(&named.path)).cloned().collect();
     let mut index = Index {
         maker: maker(options),
         scenarios: options.scenarios.iter().map(swept).collect(),
@@ -57,7 +60,7 @@ pub(crate) fn of(result: &Sweep, options: &SweepSettings, replay: &dyn Fn(&Named
         faults: result.doses.iter().map(|(kind, count)| (kind.name().to_owned(), *count)).collect(),
         pairs: result.pairs.clone(),
         exercised: result.exercised.clone(),
-        expected: coverage::expected(&options.scenarios, options.seed_base),
+        expected: coverage::expected(&played, options.seed_base),
         nondeterminism: result.nondeterminism.iter().map(differs).collect(),
     };
     index.sort();

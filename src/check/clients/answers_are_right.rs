@@ -3,11 +3,16 @@
 //! When the driver has announced the calm, an examiner sends requests whose correct answers it knows. An answer takes a few
 //! round trips and syncs; one that takes longer waits for a timer that should not be needed.
 //!
+//! In a quiet cluster many wrong answers equal the right ones: the log end is the high watermark, and every node has a leader. So
+//! the driver also makes spot checks under faults, and compares each answer with the node's state at that moment.
+//!
 //! Source: KIP-98, KIP-320 (sequence numbers, epoch fencing); KIP-74 (size of a response).
+
+use std::collections::BTreeMap;
 
 use crate::check::kinds::clients::Kind;
 use crate::check::{
-    BuiltIn, Description, Detailed, Drill, End, Evidence, Examined, Interests, Ledger, ObservedEvent, Seen,
+    BuiltIn, Description, Detailed, Drill, End, Evidence, Examined, Interests, Ledger, ObservedEvent, Report, Seen,
 };
 use crate::raft::message::{FetchRequest, FetchResponse, Fetched, Request, Response, ResponseBody};
 use crate::record::RecordBatch;
@@ -17,13 +22,16 @@ pub struct AnswersAreRight {
     is_calm: bool,
     is_over: bool,
     answers: u64,
+    spot_checks: u64,
+    /// The producer ids that spot checks have got, each with the node that gave it out.
+    producers: BTreeMap<i64, usize>,
 }
 
 impl BuiltIn for AnswersAreRight {
     const DESCRIPTION: Description = Description {
         name: "answers_are_right",
-        statement: "In a quiet cluster every request is answered as Kafka's protocol says, and without waiting for a \
-                    timer (KIP-98, KIP-320).",
+        statement: "Requests are answered as Kafka's protocol says, no producer id repeats, and in a quiet cluster no \
+                    answer waits for a timer (KIP-98, KIP-320).",
         needs: &[Evidence::OURS],
         not_for_kafka: Some(
             "the simulator answers the clients of another core, and has no producer ids, fencing or search \
@@ -33,10 +41,22 @@ impl BuiltIn for AnswersAreRight {
     };
 
     fn interests(&self) -> Interests {
-        Interests::CALM | Interests::DRILLED | Interests::EXAMINED | Interests::ANSWERED
+        Interests::CALM | Interests::DRILLED | Interests::EXAMINED | Interests::ANSWERED | Interests::SNAPSHOT
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        match seen.report() {
+            Some(&Report::SpotCheck { question, wrong: Some(ref answer) }) => {
+                return self.violated(seen, Kind::SpotCheckFailed { question, answer: answer.clone() });
+            }
+            Some(Report::SpotCheck { .. }) => self.spot_checks += 1,
+            Some(&Report::ProducerId(id)) => {
+                if let Some(first_node) = self.producers.insert(id, seen.observation.node) {
+                    return self.violated(seen, Kind::ProducerIdRepeated { producer: id.to_string(), first_node });
+                }
+            }
+            _ => {}
+        }
         match seen.observation.what {
             ObservedEvent::Calm => self.is_calm = true,
             // Every drill has questions of its own.
@@ -74,7 +94,7 @@ impl BuiltIn for AnswersAreRight {
     }
 
     fn exercised(&self) -> u64 {
-        self.answers
+        self.answers + self.spot_checks
     }
 }
 
@@ -112,5 +132,13 @@ mod tests {
         assert!(stage.see(Observation::NO_NODE, ObservedEvent::Examined { finding: Some(&late), prompt }).is_err());
         let wrong = Examined { lie: Some("names nobody".into()), ..right };
         assert!(stage.see(Observation::NO_NODE, ObservedEvent::Examined { finding: Some(&wrong), prompt }).is_err());
+    }
+
+    #[test]
+    fn a_producer_id_that_repeats() {
+        let mut stage = Stage::of(AnswersAreRight::default(), 3);
+        stage.report(0, Report::ProducerId(7)).unwrap();
+        stage.report(1, Report::ProducerId(8)).unwrap();
+        assert!(stage.report(1, Report::ProducerId(7)).unwrap_err().message.contains("producer id 7"));
     }
 }

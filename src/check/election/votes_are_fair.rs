@@ -102,7 +102,7 @@ impl VotesAreFair {
             true => response.leader.is_some() && self.resigned.get(&node) != Some(&epoch),
             false => response.leader.is_some() || !is_free_for(seen, &state, asked),
         };
-        let own = (seen.ledger.node(node)?.empty_epoch_at(own.1).unwrap_or_default().max(own.0), own.1);
+        let own = (seen.ledger.node(node)?.empty_epochs_at(own.1).fold(own.0, Epoch::max), own.1);
         let what = if asked.pre_vote { "pre-vote" } else { "vote" };
         let mirror = seen.ledger.node(node)?;
         let is_static = asked.voter.is_none_or(|voter| voter.directory.is_none());

@@ -138,6 +138,12 @@ kinds! { on node;
     AnswerWrong "answer_wrong" { asked_node: usize, question: &'static str, answer: String }
         ("node {asked_node} was asked: {question}; {answer}")
         [rule: "In a cluster without faults, a node answers each request as Kafka's protocol specifies."]
+    SpotCheckFailed "spot_check_failed" { question: &'static str, answer: String }
+        ("node {node} was asked: {question}; {answer}")
+        [rule: "Under faults, too, a node describes its true state, and refuses requests for another voter or cluster."]
+    ProducerIdRepeated "producer_id_repeated" { producer: String, first_node: usize }
+        ("node {node} gives out producer id {producer}, which node {first_node} has given out before")
+        [rule: "No two producers get the same id, from whichever node and after however many restarts."]
     AnswerLate "answer_late" { asked_node: usize, question: &'static str, took: Duration, owed: Duration }
         ("node {asked_node} was asked: {question}; the answer took {took:?}, the limit is {owed:?}")
         [rule: "In a cluster without faults, a node answers a request within a few round trips and disk syncs, \

@@ -7,6 +7,15 @@ use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::view::RoleKind;
 
 kinds! { on node;
+    // majority_goes_on
+    NoLeaderInOutage "no_leader_in_outage" { fault: String, waited: Duration }
+        ("no node leads after {waited:?}, while only {fault}")
+        [rule: "A majority of sound voters elects a leader, however long another node stays away."]
+    BehindInOutage "behind_in_outage" { fault: String, waited: Duration, leader_node: ReplicaId, goal_offset: Offset, role: Option<RoleKind>, epoch: Option<Epoch> }
+        ("node {node} has not committed the log of leader {leader_node} up to {goal_offset} after {waited:?}, while only {fault}: it is {}", state(role, epoch))
+        [rule: "Every sound node that can reach the leader gets and commits its log, however long another node stays away."]
+        [remedy: "node {node} gives up the node that does not answer, and finds the leader"]
+
     // leader_emerges
     NoLeader "no_leader" { after: Duration }
         ("no node leads {after:?} after the end of the faults")

@@ -15,6 +15,10 @@ kinds! { on node;
         ("node {node} led with {bytes} bytes of records in memory that waited for its disk, the limit is {allowed}")
         [rule: "The records that wait in a leader's memory for its disk stay within a limit."]
         [remedy: "node {node} makes producers wait until its disk has caught up"]
+    StructureTooLarge "structure_too_large" { structure: &'static str, size: u64, allowed: u64 }
+        ("node {node} keeps {size} {structure} in memory, the limit is {allowed}")
+        [rule: "Each structure in a node's memory stays within its limit, and shrinks when its entries are no longer needed."]
+        [remedy: "node {node} removes the entries that it no longer needs"]
     RequestForgotten "request_forgotten" { request: &'static str, waited: Duration }
         ("node {node} has never answered a {request} request that it got {waited:?} ago, and still keeps it")
         [rule: "A node keeps no request in its memory for ever: it answers each one in the end."]

@@ -1,6 +1,7 @@
 //! When faults are over, the nodes that are up agree on one leader in one epoch, and it was elected in time.
 //!
 //! Judged only of runs that settled: links are timely, everything is up. The bound comes from the driver, which knows the timeouts.
+//! If a leader resigns because it was removed from the voters, its successor has that time again.
 //!
 //! Source: TLA+ `EventuallyLeaderElected`.
 
@@ -13,6 +14,8 @@ use crate::time::Instant;
 #[derive(Debug, Default)]
 pub struct LeaderEmerges {
     elected: Option<(Epoch, Instant)>,
+    /// The last leader that gave up its role after its own removal: when it was elected, and when it resigned.
+    removed: Option<(Instant, Instant)>,
     is_over: bool,
     judged: u64,
 }
@@ -35,6 +38,12 @@ impl BuiltIn for LeaderEmerges {
         self.is_over |= matches!(seen.observation.what, ObservedEvent::Calm);
         if self.is_over {
             return Ok(());
+        }
+        if let (ObservedEvent::Stepped { view }, Some((epoch, elected_at))) = (seen.observation.what, self.elected) {
+            let has_resigned = view.role == RoleKind::Resigned && view.epoch == epoch;
+            if has_resigned && !view.voters.contains(view.key) && self.removed.is_none_or(|(at, _)| at < elected_at) {
+                self.removed = Some((elected_at, seen.observation.at));
+            }
         }
         let state = seen.state();
         let Some(state) = state.filter(|state| state.role == RoleKind::Leader) else { return Ok(()) };
@@ -61,7 +70,9 @@ impl BuiltIn for LeaderEmerges {
             };
             return self.violated_in_the_end(end, Some(node), kind);
         }
-        let took = self.elected.map(|(_, at)| at.since(settle.began)).unwrap_or_default();
+        let (earlier, resigned) = self.removed.unwrap_or_default();
+        let last = self.elected.map(|(_, at)| at.since(settle.began.max(resigned))).unwrap_or_default();
+        let took = last.max(earlier.since(settle.began));
         if took > settle.leader_within {
             return self.violated_in_the_end(end, None, Kind::LeaderLate { took, owed: settle.leader_within });
         }
@@ -90,6 +101,20 @@ mod tests {
         let mut stage = Stage::led(LeaderEmerges::default());
         stage.is(0, RoleKind::Resigned, 2).unwrap();
         assert!(stage.finish(settled()).unwrap_err().message.starts_with("no node leads"));
+    }
+
+    #[test]
+    fn only_the_successor_of_a_removed_leader_has_more_time() {
+        for (voters, is_in_time) in [(&[1, 2][..], true), (&[0, 1, 2], false)] {
+            let mut stage = Stage::dynamic(LeaderEmerges::default());
+            let settle = Settle { began: Instant::ZERO, leader_within: stage.at.since(Instant::ZERO) };
+            stage.at += Duration::from_secs(9);
+            stage.shows_voters(voters);
+            stage.is(0, RoleKind::Resigned, 2).unwrap();
+            stage.leads(1, 3).unwrap();
+            [0, 2].into_iter().for_each(|node| stage.follows(node, 1, 3).unwrap());
+            assert_eq!(stage.finish(End { settle: Some(settle), ..End::default() }).is_ok(), is_in_time);
+        }
     }
 
     #[test]

@@ -3,10 +3,12 @@
 //! A leader whose disk is slow makes producers wait. A request that a node has forgotten to answer stays in its memory, and its
 //! client waits until its own timeout.
 //!
+//! The driver also counts the entries of each structure that has a limit, or that must shrink.
+//!
 //! Source: Kafka's `BatchAccumulator`, which gives out memory for batches up to a limit.
 
 use crate::check::kinds::process::Kind;
-use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Ledger};
+use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger, Report, Seen};
 
 #[derive(Debug, Default)]
 pub struct MemoryIsBounded {
@@ -16,12 +18,25 @@ pub struct MemoryIsBounded {
 impl BuiltIn for MemoryIsBounded {
     const DESCRIPTION: Description = Description {
         name: "memory_is_bounded",
-        statement: "The records that wait in a leader's memory for its disk stay within a limit, and no request \
-                    stays unanswered for ever (Kafka's BatchAccumulator).",
+        statement: "Each structure in a node's memory stays within its limit, and no request stays unanswered \
+                    for ever (Kafka's BatchAccumulator).",
         needs: &[Evidence::OURS],
         not_for_kafka: Some("an adapter does not tell which records and requests its core keeps in memory"),
         ..Description::SAFETY
     };
+
+    fn interests(&self) -> Interests {
+        Interests::SNAPSHOT
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        match seen.report() {
+            Some(&Report::Memory { structure, size, allowed }) if size > allowed => {
+                self.violated(seen, Kind::StructureTooLarge { structure, size, allowed })
+            }
+            _ => Ok(()),
+        }
+    }
 
     fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
         for (node, effort) in end.efforts.iter().enumerate() {
@@ -71,5 +86,13 @@ mod tests {
             violation.message.starts_with("node 0 has never answered a Fetch request that it got 9s ago"),
             "{violation}"
         );
+    }
+
+    #[test]
+    fn a_structure_that_passes_its_limit() {
+        let mut stage = Stage::of(MemoryIsBounded::default(), 3);
+        stage.report(1, Report::Memory { structure: "index files", size: 8, allowed: 8 }).unwrap();
+        let violation = stage.report(1, Report::Memory { structure: "index files", size: 9, allowed: 8 }).unwrap_err();
+        assert!(violation.message.contains("9 index files"), "{violation}");
     }
 }

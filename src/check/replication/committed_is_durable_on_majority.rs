@@ -190,6 +190,20 @@ mod tests {
     }
 
     #[test]
+    fn a_disk_that_is_wiped_during_its_recovery_vouches_for_the_records_that_it_has_fetched() {
+        let mut stage = three_voters();
+        stage.node(0).sync();
+        stage.node(1).damage = crate::check::Damage::Marked;
+        stage.step(1).unwrap();
+        stage.node(1).sync();
+        stage.step(1).unwrap();
+        stage.node(1).wipe();
+        stage.down(1).unwrap();
+        stage.node(0).high_watermark(4);
+        stage.step(0).unwrap();
+    }
+
+    #[test]
     fn a_wiped_disk_vouches_no_more_once_its_node_has_made_up_for_it() {
         let mut stage = three_voters();
         stage.node(0).sync();

@@ -15,7 +15,7 @@
 //! epoch by now, the log end in its Fetch or Vote request is not judged: it ignores the answer. Nor is that of a Vote request if the
 //! sender follows another leader of that epoch.
 //!
-//! Another core may name an epoch as its last one that it has won and written no record of (`Mirror::empty_epoch_at`).
+//! Another core may name an epoch as its last one that it has won and written no record of (`Mirror::empty_epochs_at`).
 //!
 //! Source: rules R2, R5 and R12 of [`crate::raft`]. Where Kafka is synchronous, this is what an
 //! asynchronous core breaks first.
@@ -246,7 +246,7 @@ fn log_is_durable(
         return Err(Undurable::End(durable_end));
     }
     let (Some(mark), Some(epoch)) = (disk.durable_before(end), last_epoch) else { return Ok(()) };
-    if mark.epoch != epoch && mirror.and_then(|mirror| mirror.empty_epoch_at(end)) != Some(epoch) {
+    if mark.epoch != epoch && !mirror.is_some_and(|mirror| mirror.empty_epochs_at(end).any(|won| won == epoch)) {
         return Err(Undurable::Epochs(epoch, mark.epoch));
     }
     Ok(())
@@ -465,6 +465,8 @@ mod tests {
         stage.ask(1, &fetch(4, 3, 2)).unwrap();
         assert!(stage.ask(0, &fetch(4, 3, 2)).is_err(), "kraftbed's own node names the epoch of a record");
         assert!(stage.ask(1, &fetch(4, 3, 3)).is_err(), "an epoch that it has not won");
+        stage.leads(1, 4).unwrap();
+        stage.ask(1, &fetch(4, 3, 2)).expect("a request that leaves after its next victory");
         stage.node(1).write(&[mark(3, 4, 1)]).sync();
         assert!(stage.ask(1, &fetch(4, 4, 2)).is_err(), "another log than the one with which it won");
     }

@@ -36,7 +36,7 @@ use crate::sim::foreign::core::is_misfit;
 pub struct Arguments {
     /// Scenarios: names, files or folders. Without them, all but those in `planted` and `cores`.
     scenarios: Vec<String>,
-    /// The number of runs in all. The scenarios take turns, each with consecutive seeds. [default: 1000]
+    /// The number of runs in all. The scenarios take turns, those of a folder by their weights. [default: 1000]
     #[arg(long, value_name = "RUNS", value_parser = parse_seeds, allow_hyphen_values = true)]
     seeds: Option<u64>,
     /// The first seed: decimal, 0x…, or a git hash. [default: 1]
@@ -235,7 +235,12 @@ fn options(arguments: &Arguments, index_folder: &Path) -> Result<SweepSettings, 
     let library = Library::choose(arguments.library.as_deref());
     let mut scenarios: Vec<Named> = Vec::new();
     for wanted in &arguments.scenarios {
-        for found in library.find(wanted)? {
+        let mut found = library.find(wanted)?;
+        // Scenarios that are named one by one take equal turns.
+        if let [single] = &mut found[..] {
+            single.scenario.ignore_weight();
+        }
+        for found in found {
             // The index knows scenarios by their paths. A folder and a scenario in it may both be asked for.
             if scenarios.iter().all(|named| named.path != found.path) {
                 scenarios.push(found);

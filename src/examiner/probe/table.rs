@@ -104,7 +104,8 @@ fn judge_answer<A: Decodable + HeaderVersion + Debug>(
     }
 }
 
-fn encoded<Q: Encodable>(api: Api, version: i16, correlation: i32, body: &Q) -> Frame {
+/// The frame of a request.
+pub(in crate::examiner) fn encoded<Q: Encodable>(api: Api, version: i16, correlation: i32, body: &Q) -> Frame {
     let client = StrBytes::from_static_str("prober");
     if version != UNKNOWN_VERSION {
         return codec::encode_request(api, version, correlation, &client, body);
@@ -116,7 +117,12 @@ fn encoded<Q: Encodable>(api: Api, version: i16, correlation: i32, body: &Q) -> 
     Frame::of(bytes.freeze())
 }
 
-fn read<A: Decodable + HeaderVersion>(mut frame: Bytes, version: i16, correlation: i32) -> Result<A, String> {
+/// The response in a frame, if it is whole and has this correlation id.
+pub(in crate::examiner) fn read<A: Decodable + HeaderVersion>(
+    mut frame: Bytes,
+    version: i16,
+    correlation: i32,
+) -> Result<A, String> {
     let malformed = |error: &dyn std::fmt::Display| format!("the answer is malformed: {error}");
     // A broker answers an unknown version of ApiVersions in the format of version 0. (KIP-511.)
     let is_refused = version == UNKNOWN_VERSION;

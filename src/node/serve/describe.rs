@@ -174,8 +174,11 @@ fn quorum_partition(cx: &Context<'_>) -> quorum_response::PartitionData {
         let rows = progress.iter().filter(move |row| row.is_voter == is_voter);
         rows.map(|row| replica_state(cx, row)).collect()
     };
+    let tells_end = cx.config.raft.quirks.contains(Plant::DescribesEndAsCommitted);
     named
-        .with_high_watermark(published.high_watermark.map_or(-1, Offset::as_i64))
+        .with_high_watermark(
+            if tells_end { Some(published.log_end) } else { published.high_watermark }.map_or(-1, Offset::as_i64),
+        )
         .with_current_voters(rows(true))
         .with_observers(rows(false))
 }

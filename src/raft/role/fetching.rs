@@ -24,7 +24,8 @@ pub(in crate::raft) fn fetch_from_leader(ctx: &mut Context) {
     if !is_suspect && !ctx.calls.is_ready(peer) && has_failed_once {
         return;
     }
-    if (is_suspect || !ctx.calls.is_ready(peer)) && send_to_any_bootstrap(ctx, offset, Some(peer)) {
+    let is_loyal = ctx.plants().contains(Plant::ObserverAsksOnlyLeader) && !ctx.is_voter();
+    if (is_suspect || !ctx.calls.is_ready(peer)) && !is_loyal && send_to_any_bootstrap(ctx, offset, Some(peer)) {
         return;
     }
     if !ctx.calls.is_ready(peer) {

@@ -23,6 +23,7 @@ use std::cmp::Reverse;
 use std::time::Duration;
 
 use crate::ids::{DirectoryId, Offset, ReplicaId, ReplicaKey};
+use crate::log::Measure;
 use crate::plant::Plant;
 use crate::raft::calls::SentRequest;
 use crate::raft::context::{Context, TIMER_MIN};
@@ -214,6 +215,20 @@ impl Leader {
             self.proposals.deadline(),
             self.change.as_ref().map(|change| change.deadline),
         ])
+    }
+
+    /// Tells the sizes of its structures.
+    pub fn measure(&self, ctx: &Context, tell: Measure<'_>) {
+        let most = ctx.config.parked_max;
+        self.fetches.measure("waiting fetches of replicas", most, tell);
+        self.reads.measure("waiting fetches of consumers", most, tell);
+        self.confirms.measure("waiting reads of the log's end", most, tell);
+        self.proposals.measure(ctx, tell);
+        self.loads.measure(ctx, tell);
+        tell("replicas", self.replicas.len(), ctx.config.replicas_max.max(ctx.voters().len()));
+        if ctx.high_watermark.is_some() {
+            ctx.log.producers().measure(tell);
+        }
     }
 
     /// Handles that more of the leader's log is flushed.

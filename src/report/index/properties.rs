@@ -112,6 +112,7 @@ fn needs(exercised_by: ExercisedBy) -> Option<&'static str> {
         ExercisedBy::Snapshots => "a small `snapshot_bytes`",
         ExercisedBy::Cleaning => "`cleanup` set to `delete`",
         ExercisedBy::VoterChanges => "a dynamic quorum",
+        ExercisedBy::Outage => "`outage` in `faults`",
         ExercisedBy::CanaryPlant => "the planted bug `canary`",
     })
 }

@@ -175,7 +175,7 @@ impl World<'_> {
         // A leader that resigns and does not stop ends its epoch after an election timeout, and campaigns as well.
         let others_wait = match stop_within {
             Some(_) => second_waits,
-            None => second_waits.min(settings.election_timeout),
+            None => second_waits.min(self.settings[leader.index()].election_timeout),
         };
         // A successor may have restarted since the leader last sent it a request. The first message on the old connection
         // then fails, and the leader sends the second one after its back-off.

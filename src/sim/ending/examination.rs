@@ -75,6 +75,9 @@ impl World<'_> {
 
     /// Delivers a packet to the examiner.
     pub(crate) fn deliver_to_examiner(&mut self, arrival: Arrival) {
+        if self.try_deliver_to_spot_check(&arrival) {
+            return;
+        }
         let connection = arrival.connection;
         let input = match arrival.parcel {
             Packet::Syn => return,
@@ -169,7 +172,7 @@ impl World<'_> {
     }
 
     /// The examiner's host, after the last client.
-    fn examiner_host(&self) -> HostId {
+    pub(crate) fn examiner_host(&self) -> HostId {
         HostId((self.hosts.len() + self.clients.len()) as u32)
     }
 }

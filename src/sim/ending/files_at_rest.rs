@@ -33,9 +33,9 @@ impl World<'_> {
         let files_at_rest = FilesAtRest {
             files: &files,
             rest,
-            segment_bytes: self.plan.settings.segment_bytes,
-            preallocate_bytes: self.plan.settings.preallocate_bytes,
-            recovery_point_bytes: self.plan.settings.recovery_point_bytes as u64,
+            segment_bytes: self.settings[host.index()].segment_bytes,
+            preallocate_bytes: self.settings[host.index()].preallocate_bytes,
+            recovery_point_bytes: self.settings[host.index()].recovery_point_bytes as u64,
             owed: &[
                 (FileName::PartitionMetadata, format!("topic_id: {}", uuid_to_text(config.topic_id))),
                 (FileName::MetaProperties, format!("node.id={}", host.0)),

@@ -5,6 +5,7 @@
 //! | file | job |
 //! |---|---|
 //! | [`settle`] | the end of the faults, the way to a quiet cluster, and the calm period |
+//! | `outage` | one fault that stays until the other nodes have gone on without its victim |
 //! | [`examination`] | requests to a quiet cluster, and whether the answers are right |
 //! | `calm_requests` | requests to the quiet cluster of another core, which has promised to serve them |
 //! | [`drills`] | one fault or request in a quiet cluster |
@@ -16,4 +17,5 @@ pub mod drills;
 pub mod examination;
 pub mod files_at_rest;
 pub(crate) mod limits;
+pub(crate) mod outage;
 pub mod settle;

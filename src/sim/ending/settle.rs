@@ -19,6 +19,7 @@ use crate::scenario::plan::Plan;
 use crate::sim::HostId;
 use crate::sim::ending::drills::Drills;
 use crate::sim::ending::limits::{self, Clocks, by_any_clock, timely};
+use crate::sim::ending::outage::Outage;
 use crate::sim::host::Host;
 use crate::sim::world::World;
 use crate::sim::world::clients::Clients;
@@ -63,7 +64,7 @@ pub struct Settle {
     /// The length of the calm period. Zero if the settings themselves cause timeouts.
     calm_for: Duration,
     /// Whether the settings cause no timeouts.
-    is_restful: bool,
+    pub(super) is_restful: bool,
 }
 
 /// The state of the calm period, in which the examiner sends its requests and nothing else may happen.
@@ -73,7 +74,7 @@ pub(crate) enum Calm {
     /// Its time is not over, or the examiner waits for an answer.
     Lasts,
     Over,
-    /// It has no length, because these settings cause timeouts or lose frames without any fault.
+    /// It has no length, because these settings cause timeouts or lose frames without any fault, or the run is not examined.
     Skipped,
 }
 
@@ -116,6 +117,12 @@ impl Settle {
             calm_for,
             is_restful,
         }
+    }
+
+    /// The same for a run without a calm period, an examination and a drill.
+    pub(crate) fn short(plan: &Plan) -> Settle {
+        let usual = Settle::new(plan);
+        Settle { calm_for: Duration::ZERO, quiet_for: usual.quiet_for.min(QUIET_FOR), ..usual }
     }
 
     /// Whether the faults are over.
@@ -206,6 +213,13 @@ impl Settle {
         }
     }
 
+    /// Whether the nodes have had enough time in an outage. They get more while packets are late, or the slowest one `copied` records.
+    pub(super) fn is_outage_overdue(&self, now: Instant, began: Instant, copied: Instant) -> bool {
+        let progressed = copied.max(self.downloaded_at).max(self.late_until);
+        now.since(progressed) > self.round * LEADER_WITHIN_ROUNDS
+            || now.since(began.max(self.late_until)) > self.round * QUIET_WITHIN_ROUNDS
+    }
+
     /// The API and the age of a request from the time of the faults that this node has not answered, long
     /// after the cluster became quiet.
     pub(crate) fn forgotten_request(&self, host: &Host, now: Instant, plan: &Plan) -> Option<(&'static str, Duration)> {
@@ -267,8 +281,15 @@ impl World<'_> {
     pub(crate) fn heal_cluster(&mut self) {
         self.fault(None, || "the faults are over".to_owned());
         self.judge_leader_changes();
-        self.settle.began = Some(self.now);
         self.nemesis.stop();
+        self.roster.nodes().for_each(|node| self.close_spot_check(node));
+        let outage = self.draw_outage();
+        self.heal_all_but(outage);
+    }
+
+    /// Ends all faults but this one. The time after the faults counts from the last call.
+    pub(super) fn heal_all_but(&mut self, outage: Option<Outage>) {
+        self.settle.began = Some(self.now);
         self.stops.clear();
         self.script.keep_none_down();
         self.network.calm(timely(self.plan));
@@ -278,14 +299,17 @@ impl World<'_> {
             self.hosts[host.index()].dies_in_boot_after = None;
             self.go_on(host);
             self.reconnect_peers(host);
-            if !self.hosts[host.index()].is_started() {
+            if !self.hosts[host.index()].is_started() && !outage.as_ref().is_some_and(|it| it.keeps_down(host)) {
                 self.start(host);
             }
         }
         // Faults may have delayed some packets for minutes.
         let last_arrival = self.network.connections.last_arrival().unwrap_or_default();
         self.settle.late_until = last_arrival.max(self.settle.read_until);
-        self.finish_clients();
+        match outage {
+            Some(outage) => self.begin_outage(outage),
+            None => self.finish_clients(),
+        }
     }
 
     /// Notes whether the cluster is quiet, and returns whether it has been quiet for long enough.

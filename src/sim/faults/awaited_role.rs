@@ -1,8 +1,11 @@
-//! Faults that wait until a node has a certain role.
+//! Faults that wait until a node has a certain role, or comes to a critical moment.
 //!
 //! Nodes are leaders or followers nearly all the time, so a fault at a random time hardly ever hits a candidate or a leader
 //! that resigns. So the nemesis lets some faults wait for a role. The less often this kind of fault has hit a role in an
 //! earlier sweep ([`crate::sim::faults::hits`]), the more often it waits for that role.
+//!
+//! With `aimed`, faults also wait for a [`CriticalMoment`]. Each kind of moment keeps its own fault, so a rare moment nearly always
+//! has one.
 
 use std::time::Duration;
 
@@ -11,16 +14,18 @@ use crate::scenario::FaultKind;
 use crate::sim::HostId;
 use crate::sim::decide::Stream;
 use crate::sim::faults::hits::HITS;
+use crate::sim::faults::moments::CriticalMoment;
 use crate::sim::faults::nemesis::FaultEnd;
 use crate::sim::world::World;
 
-/// A fault that hits the next node that gets this role.
+/// A fault that hits the next node that gets a role, or comes to a moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct WaitingFault {
     /// The turn of the nemesis in which it was drawn.
     turn: u64,
     kind: FaultKind,
-    role: RoleKind,
+    /// `None` if it waits for a moment.
+    role: Option<RoleKind>,
 }
 
 impl WaitingFault {
@@ -44,15 +49,39 @@ impl WaitingFault {
         });
         stream.turn_to(|| format!("fault {turn}"));
         let role = *RoleKind::ALL.get(choice.checked_sub(1)? as usize)?;
-        Some(WaitingFault { turn, kind, role })
+        Some(WaitingFault { turn, kind, role: Some(role) })
     }
 }
 
 impl World<'_> {
+    /// Decides whether the fault of this turn waits for a moment: one decision, 0 if it does not. Returns whether it does.
+    pub(super) fn try_aim(&mut self, turn: u64, kind: FaultKind) -> bool {
+        let hits_one_node = kind == FaultKind::Wipe || HITS.iter().any(|(known, _)| *known == kind);
+        let Some(odds) = self.later.dense.aimed.filter(|_| hits_one_node) else { return false };
+        let stream = &mut self.nemesis.stream;
+        stream.turn_to(|| format!("role {turn}"));
+        let aim = stream.maybe(odds, 1, CriticalMoment::AIMS.len() as u64);
+        stream.turn_to(|| format!("fault {turn}"));
+        let Some(aim) = aim else { return false };
+        // The earlier fault for this moment keeps its place, and this one hits at once.
+        let waiting = self.nemesis.aimed.entry(CriticalMoment::AIMS[aim as usize - 1]);
+        waiting.or_insert(WaitingFault { turn, kind, role: None }).turn == turn
+    }
+
+    /// Lets the fault that waits for this moment hit the node: at once, before any other node hears of it, or a few round trips later.
+    pub(super) fn hit_at_moment(&mut self, host: HostId, moment: CriticalMoment) {
+        if let Some(fault) = self.nemesis.aimed.remove(&moment) {
+            self.hit_within(host, fault, self.reaction_time() * [0, 1, 0, 4][fault.turn as usize % 4]);
+        }
+    }
+
     /// Lets the waiting fault hit this node soon, if it waits for this role.
     pub(crate) fn hit_in_role(&mut self, host: HostId, role: RoleKind) {
-        let Some(fault) = self.nemesis.waiting.take_if(|waiting| waiting.role == role) else { return };
-        let most = self.plan.settings.latency.1.max(SOON_MIN);
+        let Some(fault) = self.nemesis.waiting.take_if(|waiting| waiting.role == Some(role)) else { return };
+        self.hit_within(host, fault, self.plan.settings.latency.1.max(SOON_MIN));
+    }
+
+    fn hit_within(&mut self, host: HostId, fault: WaitingFault, most: Duration) {
         self.nemesis.stream.turn_to(|| format!("role {}", fault.turn));
         let after = self.nemesis.stream.between(0, most.as_nanos() as u64);
         self.nemesis.return_to_last_turn();

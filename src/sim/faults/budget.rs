@@ -42,6 +42,11 @@ impl World<'_> {
         self.plan.beyond_budget || is_repair || self.keeps_majorities(None, Some(change))
     }
 
+    /// Whether the other nodes can go on while this one stays away.
+    pub(crate) fn may_stay_away(&self, node: HostId) -> bool {
+        self.keeps_majorities(Some(node), None)
+    }
+
     fn may_harm(&self, victim: HostId, list_survives: impl Fn(&Roster) -> bool) -> bool {
         let list = Roster::initial(self.plan);
         let is_listed = list.is_voter(victim) && self.membership.members.iter().any(|member| member.has_list);
@@ -58,8 +63,8 @@ impl World<'_> {
         let requests: Vec<VoterChange> = self.open_changes().into_iter().chain(request.cloned()).collect();
         // An upgrade records the key that each node has last reported. Until some time after the faults, that may be a former one.
         let timeouts = self.plan.settings.fetch_timeout + self.plan.settings.request_timeout;
-        let all_have_reported =
-            self.settle.for_judge().is_some_and(|settle| self.now.since(settle.began) > timeouts * 3);
+        let all_have_reported = self.outage.is_none()
+            && self.settle.for_judge().is_some_and(|settle| self.now.since(settle.began) > timeouts * 3);
         let may_record_former =
             !all_have_reported && requests.iter().any(|it| matches!(it, VoterChange::Upgrade { .. }));
         let member = |host: HostId| &self.membership.members[host.index()];
@@ -78,10 +83,12 @@ impl World<'_> {
         })
     }
 
-    /// Whether the node's disk is sound. Kraftbed's node without a quorum-state may yet give up its key (R24).
-    fn can_vote(&self, host: HostId) -> bool {
+    /// Whether the node's disk is sound, and no outage keeps it away. Kraftbed's node without a quorum-state may yet give up its key (R24).
+    pub(crate) fn can_vote(&self, host: HostId) -> bool {
         let disk = self.hosts[host.index()].marks.view();
-        disk.damage == Damage::None && (disk.quorum.is_some() || self.foreign_nodes.hello(host).is_some())
+        self.outage.as_ref().is_none_or(|outage| outage.absent != host)
+            && disk.damage == Damage::None
+            && (disk.quorum.is_some() || self.foreign_nodes.hello(host).is_some())
     }
 
     /// The committed voter set, and the sets in records that may still be committed.

@@ -70,6 +70,7 @@ impl World<'_> {
         self.network.host_down(context!(self), host, presence);
         self.peer_requests.forget(host);
         self.forget_foreign(host);
+        self.close_spot_check(host);
         let state = &mut self.hosts[host.index()];
         state.is_paused = false;
         state.falls_in_sync = None;

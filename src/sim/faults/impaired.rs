@@ -165,9 +165,18 @@ impl World<'_> {
         self.network.heal_all(context!(self), |from, to| is_healed(from) || is_healed(to));
     }
 
+    /// The node's impairment of this kind, if it hits the next file operation.
+    fn impairment_hits(&mut self, kind: FaultKind, host: HostId) -> Option<Impairment> {
+        let impairment = self.impaired.of(kind, host)?;
+        let (some, all) = impairment.odds;
+        (some == all || self.hosts[host.index()].stream.chance(some, all)).then_some(impairment)
+    }
+
     /// The nanoseconds by which an impairment prolongs a sync of this node.
     pub(crate) fn impairment_slows_sync(&mut self, host: HostId) -> u64 {
-        let Some(Impairment { by: (least, most), .. }) = self.impaired.of(FaultKind::SlowSync, host) else { return 0 };
+        let Some(Impairment { by: (least, most), .. }) = self.impairment_hits(FaultKind::SlowSync, host) else {
+            return 0;
+        };
         let more = self.hosts[host.index()].stream.between(least as u64, most as u64);
         let what = || format!("a sync of n{} takes {:?} longer", host.0, Duration::from_nanos(more));
         self.fault_counts.count_and_tell(FaultKind::SlowSync, what);
@@ -176,11 +185,13 @@ impl World<'_> {
 
     /// Whether an impairment of its disk makes this operation fail. Then the node stops, as a real one does (R9).
     pub(crate) fn impairment_fails(&mut self, host: HostId, op: &FileOp) -> bool {
-        if self.impaired.of(FaultKind::DiskFull, host).is_some() && self.hosts[host.index()].disk.needs_space(op) {
+        let is_full =
+            self.impaired.of(FaultKind::DiskFull, host).is_some() && self.hosts[host.index()].disk.needs_space(op);
+        if is_full && self.impairment_hits(FaultKind::DiskFull, host).is_some() {
             self.fault_counts.count(FaultKind::DiskFull);
             self.fault(Some(FaultKind::DiskFull), || format!("n{} stops: its disk is full", host.0));
             self.kill(host);
-        } else if self.impaired.of(FaultKind::FailedSync, host).is_some() && is_sync(op) {
+        } else if is_sync(op) && self.impairment_hits(FaultKind::FailedSync, host).is_some() {
             self.fail_sync(host);
         } else {
             return false;
@@ -200,7 +211,7 @@ impl Network {
         let (least, most) = (least as u64, most as u64);
         let stream = self.stream(from, to);
         match kind {
-            FaultKind::Jitter => Some(stream.between(least, most)).filter(|&more| more > 0),
+            FaultKind::Jitter if odds.0 == odds.1 => Some(stream.between(least, most)).filter(|&more| more > 0),
             _ => stream.maybe(odds, least, most),
         }
     }
@@ -223,13 +234,16 @@ fn in_words(impairment: &Impairment, victim: &str) -> String {
     let (size, (hit, all)) = (impairment.size(), impairment.odds);
     let some_frames = format!("{hit} in {all} frames between {victim}");
     let what = match impairment.kind {
+        FaultKind::SlowSync if hit < all => format!("{hit} in {all} syncs of {victim} take {size} longer"),
+        FaultKind::FailedSync if hit < all => format!("{hit} in {all} syncs of {victim} fail"),
+        FaultKind::DiskFull if hit < all => format!("the disk of {victim} is full for {hit} in {all} writes"),
         FaultKind::SlowSync => format!("each sync of {victim} takes {size} longer"),
         FaultKind::FailedSync => format!("each sync of {victim} fails"),
         FaultKind::DiskFull => format!("the disk of {victim} is full"),
         FaultKind::Drift => format!("the clocks of {victim} drift by {size}"),
         FaultKind::Jump => format!("the wall clock of {victim} jumps by {size}"),
-        FaultKind::Jitter => format!("each frame between {victim} takes {size} longer"),
-        FaultKind::Stall => format!("{some_frames} take {size} longer"),
+        FaultKind::Jitter if hit == all => format!("each frame between {victim} takes {size} longer"),
+        FaultKind::Jitter | FaultKind::Stall => format!("{some_frames} take {size} longer"),
         FaultKind::Reset => format!("{some_frames} reset their connection"),
         FaultKind::Drop => format!("{some_frames} are lost"),
         FaultKind::Duplicate => format!("{some_frames} arrive twice"),

@@ -2,8 +2,9 @@
 //!
 //! | file | job |
 //! |---|---|
-//! | [`nemesis`] | faults at random times |
-//! | [`awaited_role`], [`hits`] | faults that wait until a node has a certain role |
+//! | [`nemesis`], `cuts` | faults at random times |
+//! | [`awaited_role`], [`hits`] | faults that wait until a node has a certain role, or for a critical moment |
+//! | `moments` | the critical moments of a node: after a start, a vote, an election, a truncation or a change of voters |
 //! | [`script`], [`targets`] | the steps of a scenario, and the nodes that they mean |
 //! | `voter_steps` | the steps that change voters or format a disk anew |
 //! | [`impaired`], [`held`] | faults that a step puts on single nodes and links, and the list of those in force |
@@ -19,11 +20,13 @@
 pub mod awaited_role;
 mod budget;
 pub mod crashes;
+mod cuts;
 pub mod enacted;
 pub mod fault_counts;
 pub(crate) mod held;
 pub mod hits;
 pub mod impaired;
+pub(crate) mod moments;
 pub mod nemesis;
 pub mod rot;
 pub mod script;

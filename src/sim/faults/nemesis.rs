@@ -21,6 +21,7 @@ use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream, pick};
 use crate::sim::faults::awaited_role::WaitingFault;
 use crate::sim::faults::enacted::{dies_in_recovery, of_clock, of_crash, timed};
+use crate::sim::faults::moments::CriticalMoment;
 use crate::sim::host::{CrashMoment, PlannedCrash, PlannedRestart};
 use crate::sim::image::unsynced_sectors;
 use crate::sim::world::context::context;
@@ -41,6 +42,8 @@ pub struct Nemesis {
     ends_scheduled: u32,
     /// A fault that waits until a node has a certain role.
     pub(super) waiting: Option<WaitingFault>,
+    /// The faults that wait for a critical moment.
+    pub(super) aimed: BTreeMap<CriticalMoment, WaitingFault>,
     /// The node that the next fault hits; without it, the fault chooses one.
     pub(super) chosen: Option<HostId>,
     /// The committed records in the logs that random wipes and rot have hit.
@@ -79,6 +82,7 @@ impl Nemesis {
             ends,
             ends_scheduled: 0,
             waiting,
+            aimed: BTreeMap::new(),
             chosen,
             records_hit: 0,
             is_over: false,
@@ -105,6 +109,11 @@ impl Nemesis {
         }
     }
 
+    /// The numbers of the cuts under way.
+    pub(super) fn cuts(&self) -> Vec<u32> {
+        self.ends.iter().filter(|(_, end)| matches!(end, FaultEnd::Heal(_))).map(|(&number, _)| number).collect()
+    }
+
     /// No more faults.
     pub fn stop(&mut self) {
         self.is_over = true;
@@ -112,7 +121,7 @@ impl Nemesis {
     }
 
     /// A random duration, up to this many halves of a fetch timeout.
-    fn random_duration(&mut self, plan: &Plan, halves: u32) -> Duration {
+    pub(super) fn random_duration(&mut self, plan: &Plan, halves: u32) -> Duration {
         let most = plan.settings.fetch_timeout * halves / 2;
         Duration::from_nanos(self.stream.between(DURATION_NANOS_MIN, most.as_nanos() as u64))
     }
@@ -132,6 +141,10 @@ impl World<'_> {
                 self.move_wall_clock(FaultKind::Offset, host, offset);
             }
         }
+        if let Some(odds) = self.later.dense.held {
+            self.network.hold_packets(odds, self.plan.settings.election_timeout);
+        }
+        self.nemesis.period = self.later.dense.every.unwrap_or(self.nemesis.period);
         if !self.nemesis.kinds.is_empty() {
             self.queue.push(self.now + self.nemesis.period, ScheduledEvent::Nemesis);
         }
@@ -148,13 +161,14 @@ impl World<'_> {
         nemesis.stream.turn_to(|| "nemesis".to_owned());
         let drawn = nemesis.stream.some_index(nemesis.kinds.len());
         nemesis.stream.turn_to(|| format!("fault {turn}"));
-        if let Some(index) = drawn {
-            let kind = nemesis.kinds[index];
-            match kind.released().and_then(|kind| WaitingFault::draw(turn, kind, &mut nemesis.stream)) {
-                Some(waiting) => nemesis.waiting = Some(waiting),
+        let drawn = drawn.map(|index| nemesis.kinds[index]);
+        if let Some(kind) = drawn.filter(|kind| !kind.released().is_some_and(|kind| self.try_aim(turn, kind))) {
+            match kind.released().and_then(|kind| WaitingFault::draw(turn, kind, &mut self.nemesis.stream)) {
+                Some(waiting) => self.nemesis.waiting = Some(waiting),
                 None => self.inject(kind),
             }
         }
+        self.maybe_spot_check(None);
         let nemesis = &mut self.nemesis;
         nemesis.stream.turn_to(|| "nemesis".to_owned());
         let wait = Duration::from_nanos(nemesis.stream.pause(1_000_000, 2 * nemesis.period.as_nanos() as u64));
@@ -167,10 +181,7 @@ impl World<'_> {
         match self.nemesis.ends.remove(&number) {
             // After the faults all links are healed already, and later cuts belong to a drill.
             Some(FaultEnd::Heal(links)) if !self.nemesis.is_over && !links.is_empty() => {
-                self.fault(None, || format!("{} links healed: {}", links.len(), list(&links)));
-                for (from, to) in links {
-                    self.heal(from, to);
-                }
+                self.end_cut(links);
             }
             Some(FaultEnd::PowerLoss(host)) if self.hosts[host.index()].is_started() && !self.nemesis.is_over => {
                 self.inject_power_loss(&[host]);
@@ -223,7 +234,7 @@ impl World<'_> {
     }
 
     /// The node that a fault hits: a running one, and in half of the cases the leader.
-    fn victim(&mut self, kind: AnyFault) -> Option<HostId> {
+    pub(super) fn victim(&mut self, kind: AnyFault) -> Option<HostId> {
         let victim = self.nemesis.chosen.take().or_else(|| self.draw_victim())?;
         if let Some(role) = self.hosts[victim.index()].role() {
             self.coverage.hit_by(kind, role);
@@ -242,71 +253,6 @@ impl World<'_> {
             return None;
         }
         Some(running[self.nemesis.stream.index(running.len())])
-    }
-
-    fn inject_cut(&mut self, kind: FaultKind) {
-        let hosts = self.hosts.len() + self.clients.len();
-        let sides = self.draw_sides(kind, hosts);
-        let mut links = Vec::new();
-        for from in 0..hosts {
-            for to in 0..hosts {
-                let crosses = match kind {
-                    FaultKind::CutOneWay => sides[from] && !sides[to],
-                    _ => sides[from] != sides[to],
-                };
-                let is_client_pair = from.max(to) >= self.hosts.len() && kind == FaultKind::CutOneWay;
-                if crosses && !is_client_pair {
-                    links.push((HostId(from as u32), HostId(to as u32)));
-                }
-            }
-        }
-        self.cut_and_heal(kind, links);
-    }
-
-    /// Divides the nodes for a cut. A cut in one direction often separates one node from all others: a leader that
-    /// receives nothing still believes that it leads, and a leader that sends nothing is replaced while it still
-    /// receives every fetch.
-    fn draw_sides(&mut self, kind: FaultKind, hosts: usize) -> Vec<bool> {
-        let is_lone = kind == FaultKind::CutOneWay && self.nemesis.stream.chance(1, 2);
-        let lone = if is_lone { self.victim(kind.into()) } else { None };
-        let Some(lone) = lone else {
-            return (0..hosts).map(|_| self.nemesis.stream.chance(1, 2)).collect();
-        };
-        let is_mute = self.nemesis.stream.chance(1, 3);
-        (0..hosts).map(|host| (host == lone.index()) == is_mute).collect()
-    }
-
-    fn inject_isolation(&mut self) {
-        let Some(victim) = self.victim(AnyFault::Isolate) else { return };
-        let others = self.roster.nodes().filter(|&other| other != victim);
-        let links = others.flat_map(|other| [(victim, other), (other, victim)]).collect();
-        self.cut_and_heal(FaultKind::Isolate, links);
-    }
-
-    fn cut_and_heal(&mut self, kind: FaultKind, links: Vec<(HostId, HostId)>) {
-        if links.is_empty() {
-            return;
-        }
-        self.fault_counts.count(kind);
-        // Most cuts last about as long as check-quorum takes. Some are much longer, to reveal a node that never
-        // notices.
-        let halves = if self.nemesis.stream.chance(1, 4) { 16 } else { 3 };
-        let lasts = self.nemesis.random_duration(self.plan, halves);
-        self.fault(Some(kind), || format!("{} links cut for {lasts:?}: {}", links.len(), list(&links)));
-        for &(from, to) in &links {
-            self.network.cut(from, to);
-        }
-        self.enact_cut(&links, Some(lasts));
-        self.heal_after(lasts, links);
-    }
-
-    /// Schedules the end of a cut.
-    pub(crate) fn heal_after(&mut self, wait: Duration, links: Vec<(HostId, HostId)>) {
-        self.end_after(wait, FaultEnd::Heal(links));
-    }
-
-    pub(crate) fn heal(&mut self, from: HostId, to: HostId) {
-        self.network.heal(context!(self), from, to);
     }
 
     fn inject_reset(&mut self) {
@@ -421,7 +367,7 @@ impl World<'_> {
             true => self.roster.nodes().collect(),
             false => self.roster.voters().iter().copied().filter(|_| all_up).collect(),
         };
-        victims.retain(|&victim| self.may_wipe(victim));
+        victims.retain(|&victim| self.nemesis.chosen.is_none_or(|chosen| chosen == victim) && self.may_wipe(victim));
         if victims.is_empty() {
             return;
         }
@@ -563,11 +509,6 @@ fn is_injected_here(plan: &Plan, kind: AnyFault) -> bool {
         Source::PowerLoss => plan.steps.is_empty() || plan.faults.contains_key(&FaultKind::Power),
         Source::Ambient => false,
     }
-}
-
-fn list(links: &[(HostId, HostId)]) -> String {
-    let named: Vec<String> = links.iter().take(12).map(|(from, to)| format!("{}>{}", from.0, to.0)).collect();
-    named.join(" ")
 }
 
 /// The most unsynced sectors for which a planned power loss waits.

@@ -11,6 +11,7 @@ use crate::check::Damage;
 use crate::ids::Offset;
 use crate::log::snapshot::Snapshot;
 use crate::log::{FileName, SnapshotId, checkpoint};
+use crate::record::Batches;
 use crate::scenario::FaultKind;
 use crate::sim::HostId;
 use crate::sim::decide::Stream;
@@ -115,6 +116,14 @@ fn corrupt_snapshot(disk: &mut Disk, marks: &mut Marks, id: SnapshotId, stream: 
     match stream.index(4) {
         0 => bytes.truncate(at),
         1 => disk.names.retain(|name, _| *name != file),
+        2 => {
+            let batches = Batches::of(&bytes.clone().into())
+                .map_while(Result::ok)
+                .map(|batch| batch.size_bytes())
+                .collect::<Vec<_>>();
+            let from: usize = batches[..at % batches.len().max(1)].iter().sum();
+            bytes[from + at / 8 % UNCHECKED_BYTES] ^= 1 << stream.index(8);
+        }
         _ => bytes[at] ^= 1 << stream.index(8),
     }
     // No checksum covers the epoch of a batch, which no reader of a snapshot needs.
@@ -170,6 +179,8 @@ fn corrupt(disk: &mut Disk, marks: &Marks, below: usize, stream: &mut Stream) ->
         _ => Corruption::QuorumState,
     };
     match corruption {
+        // Half of the flips hit the few bytes that the checksum does not cover.
+        Corruption::Flip if at % 2 == 0 => bytes[from + at / 2 % UNCHECKED_BYTES] ^= 1 << stream.index(8),
         Corruption::Flip => bytes[at] ^= 1 << stream.index(8),
         Corruption::Cut => bytes.truncate(at),
         Corruption::Zeros => {
@@ -216,6 +227,9 @@ fn lower_epoch(marks: &Marks, index: usize) -> Option<u32> {
     let before = log.get(index.checked_sub(1).filter(|before| *before >= marks.cleaned())?)?;
     before.epoch.0.checked_sub(1)
 }
+
+/// The first bytes of a batch: its base offset, length, epoch and magic byte.
+const UNCHECKED_BYTES: usize = 17;
 
 /// The number of batches that count as the newest.
 const NEWEST: usize = 8;

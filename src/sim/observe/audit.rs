@@ -17,7 +17,7 @@ use crate::check::ObservedEvent;
 use crate::ids::Offset;
 use crate::log::checkpoint::{read_epochs, write_epochs};
 use crate::log::recovery::{Demand, RecoveryOptions};
-use crate::log::{Cleanup, Discarded, EpochIndex, EpochStart, FileName, Recovered, Recovery, SnapshotSettings};
+use crate::log::{Cleanup, Discarded, EpochIndex, EpochStart, FileName, FileOp, Recovered, Recovery, SnapshotSettings};
 use crate::sim::HostId;
 use crate::sim::disk::Disk;
 use crate::sim::host::crash_model;
@@ -51,11 +51,22 @@ impl World<'_> {
         }
     }
 
-    /// Sometimes audits a running node of ours between two removals of segments. Real power losses seldom fall there.
-    pub(crate) fn maybe_audit_cleaning(&mut self, host: HostId) {
-        if self.later.snapshots.cleans && self.hosts[host.index()].node().is_some() {
-            self.maybe_audit(host, REMOVALS_BETWEEN_AUDITS);
-        }
+    /// Sometimes audits a running node of ours between two file operations, where real power losses seldom fall: after a removal
+    /// by cleaning, and in a dense run, whose logs are short, after any change of names.
+    pub(crate) fn maybe_audit_after(&mut self, host: HostId, op: &FileOp) {
+        let (state, is_dense) = (&self.hosts[host.index()], self.later.dense.every.is_some());
+        let once_in = match op {
+            _ if state.node().is_none() => return,
+            FileOp::Remove { file: FileName::Segment(_) } if is_dense => 1,
+            FileOp::Remove { .. } | FileOp::Rename { .. } if is_dense => NAMES_BETWEEN_AUDITS,
+            FileOp::Remove { file: FileName::Segment(_) }
+                if self.later.snapshots.cleans && state.marks.covered() > Offset::ZERO =>
+            {
+                REMOVALS_BETWEEN_AUDITS
+            }
+            _ => return,
+        };
+        self.maybe_audit(host, once_in);
     }
 }
 
@@ -104,6 +115,7 @@ pub(crate) const COMMITS_BETWEEN_AUDITS: u64 = 100;
 pub(crate) const TRUNCATIONS_BETWEEN_AUDITS: u64 = 4;
 
 const REMOVALS_BETWEEN_AUDITS: u64 = 8;
+const NAMES_BETWEEN_AUDITS: u64 = 24;
 
 #[cfg(test)]
 mod tests {

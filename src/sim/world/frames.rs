@@ -117,7 +117,10 @@ impl World<'_> {
             self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
         }
         match peer {
-            _ if is_to_client => self.show_inbound(host, connection, Inbound::Responded(&ToClient(&bytes))),
+            Some(client) if is_to_client => {
+                self.show_inbound(host, connection, Inbound::Responded(&ToClient(&bytes)));
+                self.judge_spot_check(host, client, &bytes);
+            }
             Some(peer) if self.foreign_nodes.has_any() => self.continue_exchange(host, peer, &bytes),
             _ => {}
         }

@@ -16,7 +16,7 @@ use crate::scenario::Plan;
 use crate::scenario::full_plan::LaterKeys;
 use crate::scenario::voter_step::Format;
 use crate::sim::HostId;
-use crate::sim::host::{State, client_listener, listener, meta_of, node_config};
+use crate::sim::host::{State, client_listener, listener, meta_of, node_config_with};
 use crate::sim::observe::coverage::VoterMark;
 use crate::sim::roster::Roster;
 use crate::sim::world::World;
@@ -102,7 +102,12 @@ impl World<'_> {
 
     /// The configuration with which a node starts.
     pub(crate) fn config_of(&self, host: HostId) -> node::Config {
-        let mut config = node_config(self.plan, host);
+        let mut config = node_config_with(self.plan, &self.settings[host.index()], host);
+        if self.later.dense.mixed_settings {
+            // Limits that no setting has. A node that replaces its disk takes the place of its former key.
+            config.raft.replicas_max = self.hosts.len() + 1;
+            config.raft.load_bytes_max = config.raft.fetch_bytes_max / 2;
+        }
         if !self.membership.members[host.index()].has_list {
             config.raft.voters = VoterSet::default();
             config.raft.bootstrap = self.roster.nodes().map(|node| listener(node).endpoint).collect();
@@ -115,7 +120,7 @@ impl World<'_> {
     }
 
     pub(crate) fn recovery_options(&self, host: HostId) -> RecoveryOptions {
-        let options = self.hosts[host.index()].recovery_options(self.plan);
+        let options = self.hosts[host.index()].recovery_options_with(self.plan, &self.settings[host.index()]);
         match self.membership.members[host.index()].has_list {
             true => options,
             false => RecoveryOptions { is_only_voter: self.hosts.len() == 1, ..options },

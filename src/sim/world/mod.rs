@@ -1,7 +1,7 @@
 //! A simulated cluster. [`World`] takes the earliest event from its queue and carries out its effects, until the run is
 //! over.
 //!
-//! A run has these phases: start, faults, healing, settling, examination, drill, last examination, end. Read `phases.rs`
+//! A run has these phases: start, faults, healing, outage, settling, examination, drill, last examination, end. Read `phases.rs`
 //! first.
 //!
 //! | file | part of the world |
@@ -15,6 +15,7 @@
 //! | [`storage`] | disk operations, syncs that are slow or fail, reads |
 //! | `snapshots` | the settings and notes of snapshots, and the file operations that belong to them |
 //! | `membership` | the keys, formats and configurations of nodes, and the committed voters |
+//! | `mixed_settings` | timeouts and sizes that differ from node to node |
 //! | `finish` | the judgement of the final state, and the results |
 //! | [`size`] | counts of objects that must not accumulate |
 //! | [`context`] | the state that a part may use while it acts |
@@ -28,6 +29,7 @@ mod event;
 pub(crate) mod finish;
 mod frames;
 pub(crate) mod membership;
+mod mixed_settings;
 mod phases;
 pub mod size;
 mod snapshots;

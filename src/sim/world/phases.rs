@@ -1,4 +1,4 @@
-//! The phases of a run: start, faults, healing, settling, examination, drill, last examination, end.
+//! The phases of a run: start, faults, healing, outage, settling, examination, drill, last examination, end.
 //!
 //! [`World::begin`] is the start. `advance_phase` has all later phases, in their order. Nodes, clients and faults act in
 //! their own events, between two of its calls.
@@ -31,6 +31,9 @@ impl World<'_> {
                 // Healing.
                 self.heal_cluster();
             }
+        } else if self.outage.is_some() {
+            // Outage: one fault stays, and the other nodes must go on.
+            self.follow_outage();
         } else if !self.drill_lasts() && !self.waits_for_calm_answers() {
             // Settling, after the faults and again after the drill: all nodes must get one leader and one log.
             if self.stays_quiet() {

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use crate::check::{Damage, IdleReason};
 use crate::digest::Digest;
-use crate::ids::Offset;
 use crate::log::{DiskSeq, FileName, FileOp, FileRange, LoadId, QueuedOp};
 use crate::node::Input;
 use crate::scenario::FaultKind;
@@ -134,11 +133,7 @@ impl World<'_> {
         self.follow_entries(host, op);
         self.show_snapshot_files(host);
         self.follow_segment_syncs(host, op);
-        if matches!(op, FileOp::Remove { file: FileName::Segment(_) })
-            && self.hosts[host.index()].marks.covered() > Offset::ZERO
-        {
-            self.maybe_audit_cleaning(host);
-        }
+        self.maybe_audit_after(host, op);
     }
 
     pub(crate) fn sync_fails(&mut self, host: HostId, op: &FileOp) -> bool {

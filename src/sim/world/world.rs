@@ -17,14 +17,16 @@ use crate::raft::note::Note;
 use crate::scenario::FaultKind;
 use crate::scenario::file_moment::Task;
 use crate::scenario::full_plan::{FullPlan, LATER_KEYS_MISSING, LaterKeys};
-use crate::scenario::plan::Plan;
+use crate::scenario::plan::{Plan, Settings};
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::disk::Disk;
 use crate::sim::ending::drills::Drills;
+use crate::sim::ending::outage::Outage;
 use crate::sim::ending::settle::Settle;
 use crate::sim::faults::enacted::Enacted;
 use crate::sim::faults::fault_counts::FaultCounts;
 use crate::sim::faults::held::Impaired;
+use crate::sim::faults::moments::LastView;
 use crate::sim::faults::nemesis::Nemesis;
 use crate::sim::faults::script::Script;
 use crate::sim::faults::stops::Stops;
@@ -43,12 +45,14 @@ use crate::sim::observe::peer_requests::PeerRequests;
 use crate::sim::observe::recorder::{Recorder, Trace};
 use crate::sim::observe::replay::Replay;
 use crate::sim::observe::run_judge::RunJudge;
+use crate::sim::observe::spot_checks::SpotChecks;
 use crate::sim::operator::Operator;
 use crate::sim::queue::Queue;
 use crate::sim::roster::Roster;
 use crate::sim::world::clients::Clients;
 use crate::sim::world::context::context;
 use crate::sim::world::membership::Membership;
+use crate::sim::world::mixed_settings;
 use crate::sim::{HostId, NODES_MAX};
 use crate::time::Instant;
 use crate::trace::{Event, EventKind, Place};
@@ -63,6 +67,8 @@ pub struct World<'p> {
     pub(crate) now: Instant,
     pub(crate) queue: Queue<ScheduledEvent>,
     pub(crate) hosts: Vec<Host>,
+    /// By node. Other cores get those of the plan.
+    pub(crate) settings: Vec<Settings>,
     pub(crate) roster: Roster,
     pub(crate) membership: Membership,
     pub(crate) network: Network,
@@ -75,6 +81,10 @@ pub struct World<'p> {
     pub(crate) nemesis: Nemesis,
     pub(crate) script: Script,
     pub(crate) stops: Stops,
+    /// By node, in a dense run.
+    pub(crate) last_views: Vec<Option<LastView>>,
+    pub(crate) spot_checks: SpotChecks,
+    pub(crate) outage: Option<Outage>,
     /// The task to which the last file operation of each node belongs.
     pub(crate) tasks: Vec<Option<Task>>,
     pub(crate) replay: Replay,
@@ -92,7 +102,7 @@ pub struct World<'p> {
     pub(crate) audits: Stream,
     /// By node: the bytes of files that the next look at them may read.
     pub(super) look_bytes: Vec<u64>,
-    pub(super) decider: Decider,
+    pub(crate) decider: Decider,
     pub(super) digest: Digest,
     pub(crate) events: u64,
     pub(crate) outputs: Vec<Output>,
@@ -139,14 +149,15 @@ impl<'p> World<'p> {
         let operator = later.may_change_voters(plan).then(|| Operator::new(clients.add_operator(nodes), &decider));
         let circumstances = (!plan.cores.is_empty()).then(|| Circumstances::new(&roster));
         let host = |id| Host { disk: Disk::new(later.power_loss), ..Host::new(plan, &decider, id) };
-        let hosts = roster.nodes().map(host).collect();
         let mut world = World {
             plan,
+            settings: mixed_settings::of_nodes(plan, later.dense.mixed_settings && !foreign_nodes.has_any()),
+            hosts: roster.nodes().map(host).collect(),
             membership: Membership::new(plan, &later),
+            settle: if later.dense.ends_early { Settle::short(plan) } else { Settle::new(plan) },
             later,
             now: Instant::ZERO,
             queue: Queue::new(plan.shuffle_ties.then(|| decider.stream("ties"))),
-            hosts,
             roster,
             // One client more: the examiner.
             network: Network::new(plan, &decider, clients.len() + 1),
@@ -159,12 +170,14 @@ impl<'p> World<'p> {
             nemesis: Nemesis::new(plan, &decider),
             script: Script::new(plan, &decider),
             stops: Stops::new(&decider, nodes),
+            last_views: vec![None; nodes],
+            spot_checks: SpotChecks::new(&decider),
+            outage: None,
             tasks: vec![None; nodes],
             replay: Replay::default(),
             enacted: Enacted::new(trace),
             impaired: Impaired::default(),
             impairments: 0,
-            settle: Settle::new(plan),
             drills: Drills::new(&decider),
             coverage: Coverage::default(),
             peer_requests: PeerRequests::new(Names::of(&node_config(plan, HostId(0)))),
@@ -348,6 +361,7 @@ impl<'p> World<'p> {
         self.execute(host);
         self.notice_role(host);
         self.arm_timer(host);
+        self.maybe_show_memory(host);
     }
 
     pub(crate) fn node_panicked(&mut self, host: HostId, message: &str) {
@@ -419,6 +433,7 @@ impl<'p> World<'p> {
 
     pub(crate) fn notice_role(&mut self, host: HostId) {
         self.record_voters(host);
+        self.notice_moment(host);
         let Some(role) = self.hosts[host.index()].role() else { return };
         let before = self.roles[host.index()].replace(role);
         if before == Some(role) {

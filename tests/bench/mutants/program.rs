@@ -43,11 +43,6 @@ impl Program {
 }
 
 impl Mistake {
-    /// `src/raft` for `src/raft/role/leader.rs:7`.
-    pub fn folder(&self) -> String {
-        self.place.split('/').take(2).collect::<Vec<_>>().join("/")
-    }
-
     /// Whether it is in this line, file or folder.
     pub fn is_at(&self, place: &str) -> bool {
         let rest = self.place.strip_prefix(place.trim_end_matches('/'));

@@ -15,7 +15,7 @@ use std::collections::VecDeque;
 use bytes::Bytes;
 
 use crate::ids::ReplicaKey;
-use crate::log::{Gone, LoadId, Stored};
+use crate::log::{Gone, LoadId, Measure, Stored};
 use crate::raft::context::Context;
 use crate::raft::message::SnapshotChunk;
 use crate::raft::parked::Parked;
@@ -88,6 +88,7 @@ impl Loads {
         let is_its = |loading: &Loading| matches!(loading, Loading::Fetch(fetch) if fetch.replica == Some(key));
         let taken = self.waiting.take_all(|parked| is_its(&parked.what));
         assert!(taken.len() <= 1, "a replica has one fetch at most");
+        self.queued.retain(|ticket| taken.iter().all(|parked| parked.ticket != *ticket));
         taken.into_iter().find_map(|parked| match parked.what {
             Loading::Fetch(fetch) => Some(fetch),
             Loading::Read(_) | Loading::Chunk(_) => None,
@@ -109,6 +110,13 @@ impl Loads {
             self.waiting.get(*ticket).is_some_and(|parked| rank(&parked.what, parked.deadline) <= own)
         };
         self.queued.iter().rposition(is_ahead).map_or(0, |index| index + 1)
+    }
+
+    /// Tells the sizes of its structures.
+    pub fn measure(&self, ctx: &Context, tell: Measure<'_>) {
+        self.waiting.measure("requests that wait for a disk read", ctx.config.parked_max, tell);
+        tell("disk reads under way", self.under_way.len(), ctx.config.loads_max);
+        tell("turns of requests that wait for a disk read", self.queued.len(), self.waiting.len());
     }
 
     /// Starts disk reads for waiting requests, up to the limit.

@@ -6,6 +6,7 @@
 use std::collections::VecDeque;
 
 use crate::ids::Offset;
+use crate::log::Measure;
 use crate::log::producers::{Admission, SequenceError};
 use crate::plant::Plant;
 use crate::raft::context::Context;
@@ -141,6 +142,20 @@ impl Proposals {
     /// When the first waiting proposal expires.
     pub fn deadline(&self) -> Option<Instant> {
         self.waiting.deadline()
+    }
+
+    /// Tells the sizes of its structures.
+    pub fn measure(&self, ctx: &Context, tell: Measure<'_>) {
+        // A retry of a batch in the log needs no room there.
+        self.waiting.measure("waiting batches", ctx.config.parked_max + self.duplicates.len(), tell);
+        let answered =
+            |list: &VecDeque<(Offset, Ticket)>, end: Offset| list.partition_point(|(until, _)| *until <= end);
+        tell("flushed batches that wait for a flush", answered(&self.for_flush, ctx.log.flushed()), 0);
+        tell(
+            "committed batches that wait for a commit",
+            answered(&self.for_commit, ctx.high_watermark.unwrap_or_default()),
+            0,
+        );
     }
 
     fn is_full(&self, ctx: &Context) -> bool {

@@ -162,7 +162,9 @@ impl<'ast> Visit<'ast> for Mutator<'_> {
     }
 
     fn visit_impl_item(&mut self, item: &'ast ImplItem) {
-        if matches!(item, ImplItem::Fn(function) if function.sig.constness.is_none() && function.sig.ident != "fmt") {
+        // A method `measure` belongs to the judge.
+        let is_code = |name: &syn::Ident| name != "fmt" && name != "measure";
+        if matches!(item, ImplItem::Fn(function) if function.sig.constness.is_none() && is_code(&function.sig.ident)) {
             visit::visit_impl_item(self, item);
         }
     }

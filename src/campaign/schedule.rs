@@ -1,0 +1,131 @@
+//! The order of the runs of a sweep, and the share of each job.
+//!
+//! A sweep consists of equal *rounds*. In a round, each scenario has as many runs as its weight, spread evenly. A scenario with a
+//! seed of its own has one run, in the first round. The scenario and the seed of a run depend only on its number, so the shares of a
+//! sweep add up to the whole, and a longer sweep begins with the runs of a shorter one.
+//!
+//! Without weights, all runs of a round have the same seed. With weights, each run has its own, because scenarios that share a seed
+//! draw the same faults and settings.
+
+use crate::campaign::library::Named;
+
+/// The runs of one share of a sweep. Only a round is stored, so the length of a sweep costs no memory.
+pub(crate) struct Schedule<'a> {
+    scenarios: &'a [Named],
+    /// The scenario of each run of the first round.
+    first_round: Vec<usize>,
+    /// The same for the other rounds.
+    round: Vec<usize>,
+    /// Runs of all shares.
+    all: u64,
+    seed_base: u64,
+    /// The m-th of n shares, from 1.
+    partition: (u64, u64),
+}
+
+impl Schedule<'_> {
+    /// The schedule of so many runs, from this seed on.
+    pub fn new(scenarios: &[Named], runs: u64, seed_base: u64, partition: (u64, u64)) -> Schedule<'_> {
+        let weights: Vec<u64> = scenarios.iter().map(|named| named.scenario.weight()).collect();
+        let first_round = round_of(&weights);
+        let mut round = first_round.clone();
+        round.retain(|&scenario| scenarios[scenario].scenario.seed().is_none());
+        let all = if round.is_empty() { runs.min(first_round.len() as u64) } else { runs };
+        Schedule { scenarios, first_round, round, all, seed_base, partition }
+    }
+
+    /// Runs of this share.
+    pub fn runs(&self) -> u64 {
+        let whole = self.all / self.partition.1;
+        whole + u64::from(self.index(whole).is_some())
+    }
+
+    /// The scenario and the seed of this share's run, by number from 0.
+    pub fn run(&self, turn: u64) -> Option<(usize, u64)> {
+        let index = self.index(turn)?;
+        let (scenario, rounds) = match index.checked_sub(self.first_round.len() as u64) {
+            None => (self.first_round[index as usize], 0),
+            Some(later) => {
+                let each = self.round.len() as u64;
+                (self.round[(later % each) as usize], 1 + later / each)
+            }
+        };
+        let has_weights = self.first_round.len() > self.scenarios.len();
+        let seed = self.seed_base.wrapping_add(if has_weights { index } else { rounds });
+        Some((scenario, self.scenarios[scenario].scenario.seed().unwrap_or(seed)))
+    }
+
+    /// The place of this share's run among the runs of all shares. Each share has one of every n runs, and not always the same one:
+    /// otherwise, each of four shares would have only one of four scenarios.
+    fn index(&self, turn: u64) -> Option<u64> {
+        let (share, of) = self.partition;
+        let each = self.round.len().max(1) as u64;
+        let divisor = greatest_common_divisor(each, of);
+        let shift = if divisor == 1 { 0 } else { turn / (each / divisor) % of };
+        turn.checked_mul(of)?.checked_add((share - 1 + shift) % of).filter(|&index| index < self.all)
+    }
+}
+
+/// The runs of a round. A scenario of weight w has one run in each w-th of the round, and those of equal weight divide that part
+/// among them in their order.
+fn round_of(weights: &[u64]) -> Vec<usize> {
+    let mut places = Vec::new();
+    for (scenario, &weight) in weights.iter().enumerate() {
+        let equals = |weights: &[u64]| weights.iter().filter(|&&other| other == weight).count() as u64;
+        let (earlier, all) = (equals(&weights[..scenario]), equals(weights));
+        let place = |before: u64| ((2 * (before * all + earlier) + 1) << 32) / (all * weight);
+        places.extend((0..weight).map(|before| (place(before), scenario)));
+    }
+    places.sort();
+    places.into_iter().map(|(_, scenario)| scenario).collect()
+}
+
+fn greatest_common_divisor(one: u64, other: u64) -> u64 {
+    if other == 0 { one } else { greatest_common_divisor(other, one % other) }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::scenario::Scenario;
+
+    fn scenarios(weights: &[u64]) -> Vec<Named> {
+        let named = |weight: &u64| {
+            let text = format!(r#"{{"about": "Calm.", "version": 1, "voters": 1, "weight": {weight}}}"#);
+            let scenario = Scenario::parse("calm.json", &text, &[]).expect("a scenario");
+            Named { name: String::new(), path: String::new(), scenario }
+        };
+        weights.iter().map(named).collect()
+    }
+
+    fn runs(schedule: &Schedule<'_>) -> Vec<(usize, u64)> {
+        assert_eq!(schedule.run(schedule.runs()), None);
+        (0..schedule.runs()).map(|turn| schedule.run(turn).expect("a run")).collect()
+    }
+
+    #[test]
+    fn a_scenario_has_as_many_runs_in_a_round_as_its_weight() {
+        let made = runs(&Schedule::new(&scenarios(&[1, 4, 1]), 9, 10, (1, 1)));
+        assert_eq!(made, [(1, 10), (0, 11), (1, 12), (1, 13), (2, 14), (1, 15), (1, 16), (0, 17), (1, 18)]);
+        let made = runs(&Schedule::new(&scenarios(&[1, 1]), 5, 10, (1, 1)));
+        assert_eq!(made, [(0, 10), (1, 10), (0, 11), (1, 11), (0, 12)]);
+    }
+
+    /// Otherwise, the job with the slowest scenario would take the longest, and have fewer runs within a time limit.
+    #[test]
+    fn every_share_has_runs_of_every_scenario() {
+        for weights in [[1, 1, 1, 1], [1, 4, 2, 1]] {
+            let (scenarios, mut all) = (scenarios(&weights), Vec::new());
+            for share in 1..=4 {
+                let made = runs(&Schedule::new(&scenarios, 42, 1, (share, 4)));
+                assert!((0..4).all(|scenario| made.iter().any(|run| run.0 == scenario)), "{made:?}");
+                all.extend(made);
+            }
+            let mut whole = runs(&Schedule::new(&scenarios, 42, 1, (1, 1)));
+            all.sort();
+            whole.sort();
+            whole.dedup();
+            assert_eq!((all.len(), all), (42, whole));
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! While one node stays away, or one link stays cut, the other nodes elect a leader, and get and commit its log.
+//!
+//! The driver ends all other faults first, and demands this only of a sound majority and of its observers.
+//!
+//! Source: the Raft paper, section 2: a cluster is available as long as a majority of its servers can communicate.
+
+use crate::check::kinds::liveness::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, OutageReport, Report, Seen};
+
+#[derive(Debug, Default)]
+pub(crate) struct MajorityGoesOn {
+    outages: u64,
+}
+
+impl BuiltIn for MajorityGoesOn {
+    const DESCRIPTION: Description = Description {
+        name: "majority_goes_on",
+        statement: "While one node stays away or one link stays cut, a sound majority and its observers have a leader, and \
+                    commit its log (Raft paper, section 2).",
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::HIGH_WATERMARK, Evidence::LOG_END],
+        exercised_by: ExercisedBy::Outage,
+        ..Description::LIVENESS
+    };
+
+    fn interests(&self) -> Interests {
+        Interests::SNAPSHOT
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        let Some(Report::Outage(report)) = seen.report() else { return Ok(()) };
+        self.outages += 1;
+        let OutageReport { fault, waited, leader, goal, is_behind } = report.clone();
+        let state = seen.ledger.node(seen.observation.node).and_then(|node| node.state);
+        match leader.zip(goal) {
+            _ if !is_behind => Ok(()),
+            None => self.violated(seen, Kind::NoLeaderInOutage { fault, waited }),
+            Some((leader_node, goal_offset)) => {
+                let (role, epoch) = (state.map(|state| state.role), state.map(|state| state.epoch));
+                self.violated(seen, Kind::BehindInOutage { fault, waited, leader_node, goal_offset, role, epoch })
+            }
+        }
+    }
+
+    fn exercised(&self) -> u64 {
+        self.outages
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::time::Duration;
+
+    use super::*;
+    use crate::check::fixture::Stage;
+    use crate::ids::{Offset, ReplicaId};
+
+    fn outage(leader: Option<u32>, is_behind: bool) -> Report {
+        let (fault, waited) = ("n2 stays down".to_owned(), Duration::from_secs(9));
+        let (leader, goal) = (leader.map(ReplicaId), leader.map(|_| Offset(7)));
+        Report::Outage(OutageReport { fault, waited, leader, goal, is_behind })
+    }
+
+    #[test]
+    fn a_node_that_waits_for_the_absent_one() {
+        let mut stage = Stage::led(MajorityGoesOn::default());
+        stage.report(1, outage(Some(0), false)).unwrap();
+        let message = stage.report(1, outage(Some(0), true)).unwrap_err().message;
+        assert!(message.starts_with("node 1 has not committed the log of leader 0 up to 7 after 9s"), "{message}");
+    }
+
+    #[test]
+    fn a_majority_without_a_leader() {
+        let violation = Stage::of(MajorityGoesOn::default(), 3).report(0, outage(None, true)).unwrap_err();
+        assert_eq!(violation.message, "no node leads after 9s, while only n2 stays down");
+    }
+}

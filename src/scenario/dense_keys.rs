@@ -1,0 +1,87 @@
+//! The keys of `faults` that make a run dense: how often random faults come, what they aim at, and which one outlasts the others.
+//!
+//! They travel in `LaterKeys`. `scenarios/README.md` explains each.
+
+use std::time::Duration;
+
+use crate::scenario::error::ScenarioError;
+use crate::scenario::json::{Shape, Value};
+use crate::scenario::reader::{DAY, Node, Object, Reader};
+use crate::scenario::text::show_duration;
+
+/// The values of the keys. By default all are off.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct DenseKeys {
+    /// The mean time between two random faults.
+    pub every: Option<Duration>,
+    /// The share of the faults of single nodes that wait for a critical moment.
+    pub aimed: Option<(u64, u64)>,
+    /// The share of the frames that are held back, of those that a node sends just after such a moment.
+    pub held: Option<(u64, u64)>,
+    /// The share of those moments and of the random faults after which a node gets a spot check.
+    pub spot_checks: Option<(u64, u64)>,
+    /// Whether one fault lasts until the other nodes have shown that they go on.
+    pub outage: bool,
+    /// Whether each node draws sizes and timeouts of its own.
+    pub mixed_settings: bool,
+    /// Whether `examined` is false: the run ends as soon as the cluster is quiet.
+    pub ends_early: bool,
+}
+
+impl DenseKeys {
+    pub(super) fn read(reader: &Reader<'_>, faults: &Object<'_>) -> Result<DenseKeys, ScenarioError> {
+        let share = |name| {
+            let share = faults.get(name).map(|node| reader.ratio(&node)).transpose()?;
+            Ok(share.filter(|(numerator, _)| *numerator > 0))
+        };
+        let is_on = |name, usual| faults.get(name).map_or(Ok(usual), |node| switch(reader, &node));
+        Ok(DenseKeys {
+            every: faults.get("every").map(|node| reader.duration(&node, 1_000_000, DAY)).transpose()?,
+            aimed: share("aimed")?,
+            held: share("held")?,
+            spot_checks: share("spot_checks")?,
+            outage: is_on("outage", false)?,
+            mixed_settings: is_on("mixed_settings", false)?,
+            ends_early: !is_on("examined", true)?,
+        })
+    }
+
+    /// The keys that differ from their defaults.
+    pub(super) fn members(&self) -> Vec<(&'static str, Value)> {
+        let share = |share: Option<(u64, u64)>| share.map(|(some, all)| Value::text(format!("{some}/{all}")));
+        let truth = |truth: bool| truth.then(|| Value::new(Shape::Truth(true)));
+        let members = [
+            ("every", self.every.map(|every| Value::text(show_duration(every)))),
+            ("aimed", share(self.aimed)),
+            ("held", share(self.held)),
+            ("spot_checks", share(self.spot_checks)),
+            ("outage", truth(self.outage)),
+            ("mixed_settings", truth(self.mixed_settings)),
+            ("examined", self.ends_early.then(|| Value::new(Shape::Truth(false)))),
+        ];
+        members.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
+    }
+
+    /// All keys at their defaults, and then each one.
+    pub(super) fn simpler(self) -> [DenseKeys; 8] {
+        [
+            DenseKeys::default(),
+            DenseKeys { ends_early: false, ..self },
+            DenseKeys { outage: false, ..self },
+            DenseKeys { spot_checks: None, ..self },
+            DenseKeys { mixed_settings: false, ..self },
+            DenseKeys { held: None, ..self },
+            DenseKeys { aimed: None, ..self },
+            DenseKeys { every: None, ..self },
+        ]
+    }
+}
+
+/// `true`, `false`, or the odds with which the seed draws `true`.
+fn switch(reader: &Reader<'_>, node: &Node<'_>) -> Result<bool, ScenarioError> {
+    if node.as_text().is_none() {
+        return reader.truth(node);
+    }
+    let (some, all) = reader.ratio(node)?;
+    Ok(reader.draws.between(&node.path, 1, all) <= some)
+}

@@ -1,0 +1,37 @@
+//! Steps that repeat: `{"repeat": 8, "steps": […]}`. A plan has every repetition as steps of its own, with draws of their own.
+
+use crate::scenario::error::ScenarioError;
+use crate::scenario::keys;
+use crate::scenario::reader::{Node, Reader};
+
+/// The single steps of a list, in the order in which they are carried out.
+pub(super) fn unroll<'a>(reader: &Reader<'a>, list: &Node<'a>) -> Result<Vec<Node<'a>>, ScenarioError> {
+    let mut steps = Vec::new();
+    for entry in reader.list(list, "a list of steps")? {
+        let object = reader.open_object(&entry)?;
+        if keys::REPEAT.iter().all(|key| object.get(key).is_none()) {
+            steps.push(entry);
+            continue;
+        }
+        let object = reader.object(&entry, keys::REPEAT)?;
+        let times = reader.number(&reader.require(&object, "repeat")?, 1, STEPS_MAX as u64)?;
+        let inner = reader.require(&object, "steps")?;
+        let once = unroll(reader, &inner)?;
+        let count = steps.len() + once.len() * times as usize;
+        if count > STEPS_MAX {
+            return Err(reader.refuse(
+                &entry,
+                format!("{count} steps"),
+                format!("at most {STEPS_MAX} with all repetitions"),
+            ));
+        }
+        steps.extend(once);
+        // A range is drawn by its path. Errors are found in the first repetition, which has the path of the text.
+        for time in 2..=times {
+            steps.extend(unroll(reader, &Node { path: format!("{} #{time}", inner.path), ..inner })?);
+        }
+    }
+    Ok(steps)
+}
+
+const STEPS_MAX: usize = 10_000;

@@ -1,0 +1,26 @@
+//! Shows the judge the size of the structures in the memory of kraftbed's own nodes.
+
+use crate::check::Report;
+use crate::sim::HostId;
+use crate::sim::world::World;
+
+impl World<'_> {
+    /// Measures a node after some of its steps. The judge gets the first structure that is too large.
+    pub(crate) fn maybe_show_memory(&mut self, host: HostId) {
+        let state = &self.hosts[host.index()];
+        let Some(node) = state.node().filter(|_| self.events.is_multiple_of(EVENTS_BETWEEN_LOOKS)) else { return };
+        let mut found = None;
+        let mut tell = |structure, size: usize, allowed: usize| {
+            if size > allowed {
+                found.get_or_insert(Report::Memory { structure, size: size as u64, allowed: allowed as u64 });
+            }
+        };
+        node.measure(self.network.open_at(host), state.loads.count(), &mut tell);
+        if let Some(report) = found {
+            self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+        }
+    }
+}
+
+/// A look reads the whole log in memory.
+const EVENTS_BETWEEN_LOOKS: u64 = 64;

@@ -1,0 +1,34 @@
+//! The settings of each node. With `mixed_settings` they differ, as in a cluster whose configuration is being changed.
+//!
+//! A node only gets smaller values than the scenario has, so the limits that follow from the scenario hold for all nodes.
+
+use crate::digest::Digest;
+use crate::prng::Prng;
+use crate::scenario::plan::{Plan, Settings};
+use crate::sim::HostId;
+use crate::sim::roster::Roster;
+
+/// By node.
+pub(super) fn of_nodes(plan: &Plan, is_mixed: bool) -> Vec<Settings> {
+    let of = |node| if is_mixed { draw(plan, node) } else { plan.settings.clone() };
+    Roster::initial(plan).nodes().map(of).collect()
+}
+
+/// The settings of one node of a mixed cluster: each timeout is at least half of the scenario's, and each size an eighth.
+fn draw(plan: &Plan, node: HostId) -> Settings {
+    let mut prng = Prng::new(plan.seed, Digest::of(format!("settings {}", node.0).as_bytes()));
+    let mut settings = plan.settings.clone();
+    for timeout in [&mut settings.election_timeout, &mut settings.fetch_max_wait] {
+        *timeout = *timeout * prng.range(4..9) as u32 / 8;
+    }
+    let mut smaller = |bytes: u64| (bytes >> prng.below(4)).max(bytes.min(BYTES_MIN));
+    for bytes in [&mut settings.fetch_bytes_max, &mut settings.log_tail_bytes, &mut settings.recovery_point_bytes] {
+        *bytes = smaller(*bytes as u64) as usize;
+    }
+    for bytes in [&mut settings.segment_bytes, &mut settings.preallocate_bytes] {
+        *bytes = smaller(*bytes);
+    }
+    settings
+}
+
+const BYTES_MIN: u64 = 1024;
