@@ -119,7 +119,7 @@ final class Node {
             case "opened", "frame", "closed" -> onConnection(message.connection, message);
             case "append" -> clients.append(message.operation, message.bytes, core);
             case "read" -> clients.read(message.operation, message.limit);
-            case "snapshot" -> storage.snapshots.take(core, message.end, message.values);
+            case "snapshot" -> storage.snapshots.take(core, storage.voters, message.end, message.values);
             case "resign" -> clients.resign(core);
             case "shutdown" -> core.shutdown(SHUTDOWN_MS);
             default -> { }
@@ -223,13 +223,13 @@ final class Node {
     }
 
     /**
-     * The controller.quorum.bootstrap.servers of an observer: some of the voters, so that the leader may be missing. Without any, Kafka
-     * takes all voters, and so does the cure for KAFKA-19354.
+     * The controller.quorum.bootstrap.servers of an observer: some of the voters, so that the leader may be missing, but
+     * two, because one may stay away. Without any, Kafka takes all voters, and so does the cure for KAFKA-19354.
      */
     private static List<InetSocketAddress> bootstrapServers(Message start, SplittableRandom random) {
         List<Integer> voters = new ArrayList<>(start.voters);
         Collections.shuffle(voters, new Random(random.nextLong()));
-        int drawn = random.nextBoolean() ? 0 : 1 + random.nextInt(voters.size());
+        int drawn = random.nextBoolean() ? 0 : Math.max(2, 1 + random.nextInt(voters.size()));
         int count = start.settings.path("bootstrap_from_all").asBoolean() ? 0 : start.settings.path("bootstrap_servers").asInt(drawn);
         return voters.stream().limit(count).map(Node::address).toList();
     }

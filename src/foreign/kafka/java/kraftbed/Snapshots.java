@@ -29,6 +29,8 @@ final class Snapshots {
     private final boolean truncatesFirst;
     /** Another: a snapshot that is still being written when the core installs a later one gets no name. */
     private final boolean dropsLate;
+    /** Another: the core reads its voters again after a snapshot, which may have removed the committed ones. */
+    private final boolean keepsVoters;
     /** The batches that were applied since the last snapshot, by their ends. */
     private final TreeMap<Long, Batch<byte[]>> applied = new TreeMap<>();
     /** The last snapshot that the core began to download. */
@@ -42,6 +44,7 @@ final class Snapshots {
         hasEpochOfSnapshot = settings.path("epoch_from_snapshot").asBoolean();
         truncatesFirst = settings.path("truncate_before_download").asBoolean();
         dropsLate = settings.path("drop_late_snapshots").asBoolean();
+        keepsVoters = settings.path("keep_committed_voters").asBoolean();
         isInsideBatch = settings.path("snapshots_inside_batches").asBoolean()
             && !settings.path("align_snapshots").asBoolean();
     }
@@ -55,7 +58,7 @@ final class Snapshots {
      * A controller takes a snapshot on another thread, and only logs a failure. So the core goes on before the file is
      * created, and again before it gets its name.
      */
-    void take(KafkaRaftClient<byte[]> core, long batchEnd, List<byte[]> values) {
+    void take(KafkaRaftClient<byte[]> core, Voters voters, long batchEnd, List<byte[]> values) {
         Batch<byte[]> last = applied.get(batchEnd);
         applied.headMap(batchEnd).clear();
         long end = isInsideBatch && last.records().size() > 1 ? batchEnd - 1 : batchEnd;
@@ -67,6 +70,8 @@ final class Snapshots {
                         if (dropsLate && end < installedEnd)
                             return;
                         long size = writer.freeze();
+                        if (keepsVoters)
+                            voters.reread();
                         outputs.tell("snapshot", "event", "saved", "end", end, "epoch", last.epoch(), "size", size);
                     }
                 });

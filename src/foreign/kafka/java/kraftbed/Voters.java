@@ -63,6 +63,12 @@ final class Voters {
         Versions.setField(history, "nextOffset", Math.min(offset, (long) Versions.field(history, "nextOffset")));
     }
 
+    /** Makes the core read its last snapshot and the log above it now. */
+    void reread() {
+        rewind(-1);
+        history.updateState();
+    }
+
     /** Passes kraft.version on to the core, as a controller does, but answers only after the commit. */
     CompletableFuture<ApiMessage> upgrade(UpdateFeaturesRequestData request) {
         var update = request.featureUpdates().find(KRaftVersion.FEATURE_NAME);
