@@ -87,7 +87,7 @@ pub(super) fn in_place_of(replaced: &str, core: &str) -> String {
     with_defaults(core, &inherited)
 }
 
-/// The key `core_settings` of a scenario, as words `name=value`. A switch that is off has none.
+/// The key `core_settings` of a scenario, as words `name=value`. A switch that is off has one, too: a core may draw it otherwise.
 pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Vec<String>, ScenarioError> {
     let scenario = reader.open_object(&Node { path: String::new(), value: root })?;
     let Some(settings) = scenario.get("core_settings") else { return Ok(Vec::new()) };
@@ -104,7 +104,7 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Vec<String>, Sce
             _ => node.value,
         };
         match first.shape {
-            Shape::Truth(_) => words.extend(reader.truth(&node)?.then(|| format!("{name}=true"))),
+            Shape::Truth(_) => words.push(format!("{name}={}", reader.truth(&node)?)),
             Shape::Number(_) => words.push(format!("{name}={}", reader.number(&node, 0, NUMBER_MAX)?)),
             _ => return Err(reader.wrong(&node, "true, false, a whole number, or a range of two")),
         }
