@@ -143,7 +143,12 @@ impl BuiltIn for CommittedStays {
     };
 
     fn interests(&self) -> Interests {
-        Interests::LOG | Interests::HIGH_WATERMARK | Interests::COMMITTED | Interests::ELECTION | Interests::STARTED
+        Interests::LOG
+            | Interests::HIGH_WATERMARK
+            | Interests::COMMITTED
+            | Interests::ELECTION
+            | Interests::STARTED
+            | Interests::DOWN
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -162,6 +167,10 @@ impl BuiltIn for CommittedStays {
             verified.high_watermark = verified.high_watermark.max(state.high_watermark.unwrap_or_default());
         }
         self.agree(seen)?;
+        // The next process may tell what it has recovered, and die before it has started.
+        if matches!(seen.observation.what, ObservedEvent::Down { .. }) {
+            self.verified[node].high_watermark = Offset::ZERO;
+        }
         if seen.kinds.overlap(Interests::ELECTION) {
             self.leader_is_complete(seen)?;
         }
@@ -215,6 +224,16 @@ mod tests {
         stage.step(2).unwrap();
         stage.node(2).truncate(1).write(&[mark(1, 4, 1)]).high_watermark(4);
         stage.step(2).unwrap();
+    }
+
+    #[test]
+    fn a_high_watermark_ends_with_its_process() {
+        let mut stage = committed();
+        stage.node(2).write(&[mark(1, 4, 1)]).high_watermark(4);
+        stage.step(2).unwrap();
+        stage.down(2).unwrap();
+        stage.node(2).truncate(1).write(&[mark(1, 4, 2)]).sync();
+        stage.down(2).expect("the next process finds the records that the last one had replaced without a sync");
     }
 
     #[test]
