@@ -27,7 +27,7 @@ impl GeneralSweep {
             return Err(refusal(&format!("the scenario {}, which was written for a finding", special.name)));
         }
         let core = sweep.maker.core.clone().ok_or_else(|| refusal("a sweep of kraftbed's own core"))?;
-        // The scenarios take turns, and those with a seed of their own run in the first round.
+        // Seeds rise with the runs. Scenarios with a seed of their own run in the first round.
         let first_seed = sweep.shards.iter().map(|shard| shard.seed_base).min().unwrap_or_default();
         let round = |run: &Run| if sweep.scenarios[run.scenario].is_pinned { first_seed } else { run.seed };
         let mut runs: Vec<&Run> = sweep.runs.iter().collect();

@@ -14,6 +14,7 @@ use crate::campaign::store::files;
 use crate::check;
 use crate::encoding;
 use crate::foreign;
+use crate::scenario::full_plan::FullPlan;
 use crate::scenario::plan::Plan;
 use crate::scenario::{FaultKind, Scenario, ScenarioError};
 use crate::sim::foreign::CoreError;
@@ -49,7 +50,13 @@ pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str))
         }
         let (least, most) = named.scenario.observers();
         let plan = named.scenario.draw_with_all_faults(&named.name);
-        if let Some(why) = foreign::runs::refusal_full(&plan.with(Plan { observers: least, ..Plan::clone(&plan) })) {
+        // A core may take a step's fault only if the voters can change, which the seed may decide.
+        let others = (2..=SEEDS_FOR_STEPS)
+            .filter(|_| !plan.steps.is_empty())
+            .map(|seed| named.scenario.draw_full(seed, &named.name));
+        let refusal =
+            |plan: FullPlan| foreign::runs::refusal_full(&plan.with(Plan { observers: least, ..Plan::clone(&plan) }));
+        if let Some(why) = std::iter::once(plan.clone()).chain(others).find_map(refusal) {
             tell(&format!("{} is left out: {why}", named.path));
             return false;
         }
@@ -373,3 +380,6 @@ const FOLDER: &str = "scenarios";
 
 /// Path and text of the repository's scenarios, sorted by path.
 const BUILT_IN: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/scenarios.rs"));
+
+/// The seeds with which a core must be able to play the steps of a scenario.
+const SEEDS_FOR_STEPS: u64 = 16;
