@@ -31,6 +31,8 @@ pub(crate) struct Circumstances {
     led: Option<Epoch>,
     elections: Elections,
     is_leader_challenged: bool,
+    /// How often a node campaigned without a pre-vote, and did not count a running voter that counted it.
+    candidacies_past_voter: usize,
     is_power_lost_after_kill: bool,
 }
 
@@ -46,6 +48,8 @@ struct NodeHistory {
     has_truncated: bool,
     /// The last role and epoch that the node reported; `None` while it is down.
     state: Option<(RoleKind, Epoch)>,
+    /// The last epoch, also while the node is down.
+    epoch: Option<Epoch>,
     has_stopped: bool,
     is_upgraded: bool,
     is_shutting_down: bool,
@@ -81,6 +85,7 @@ impl Circumstances {
             led: None,
             elections: Elections::default(),
             is_leader_challenged: false,
+            candidacies_past_voter: 0,
             is_power_lost_after_kill: false,
         }
     }
@@ -109,6 +114,7 @@ impl Circumstances {
                 let was_killed = !power && (node.was_killed || !node.is_shutting_down);
                 *node = NodeHistory {
                     is_voter: node.is_voter,
+                    epoch: node.epoch,
                     has_stopped: true,
                     is_upgraded: node.is_upgraded,
                     was_killed,
@@ -141,6 +147,7 @@ impl Circumstances {
             self.voters = node.voters.len();
         }
         node.has_log_grown |= view.log_end > node.end_at_start;
+        node.epoch = Some(view.epoch);
         let before = node.state.replace((view.role, view.epoch));
         if before == node.state {
             return;
@@ -161,6 +168,10 @@ impl Circumstances {
                     |node: &NodeHistory| matches!(node.state, Some((RoleKind::Leader, led)) if led < view.epoch);
                 let had_pre_vote = matches!(before, Some((RoleKind::Prospective, _)));
                 self.is_leader_challenged |= !had_pre_vote && self.nodes.iter().any(leads);
+                let own = &self.nodes[index];
+                let is_passed =
+                    |other: &NodeHistory| other.is_voter && own.is_among(&other.voters) && !other.is_among(&own.voters);
+                self.candidacies_past_voter += usize::from(!had_pre_vote && self.nodes.iter().any(is_passed));
             }
             RoleKind::Resigned => self.elections.has_leader_resigned = true,
             _ => {}
@@ -234,7 +245,7 @@ const OF_NODE: &[(&str, OfNode)] = &[
     ("new_disk", |node, _| node.has_new_disk),
     ("log_truncated", |node, _| node.has_truncated),
     ("log_not_grown", |node, _| node.state.is_some() && !node.has_log_grown),
-    ("epoch_has_had_leader", |node, run| node.state.is_some_and(|(_, epoch)| run.led >= Some(epoch))),
+    ("epoch_has_had_leader", |node, run| node.epoch.is_some_and(|epoch| run.led >= Some(epoch))),
 ];
 
 type OfQuorum = fn(&Circumstances) -> bool;
@@ -247,6 +258,7 @@ const OF_QUORUM: &[(&str, OfQuorum)] = &[
     (UPGRADE_BEGUN, |run| run.nodes.iter().any(|node| node.is_upgraded)),
     ("power_lost_after_kill", |run| run.is_power_lost_after_kill),
     ("leader_challenged", |run| run.is_leader_challenged),
+    ("candidate_misses_voter", |run| run.candidacies_past_voter >= REPEATED),
     ("leader_resigned", |run| run.elections.has_leader_resigned),
     ("pre_vote_refused", |run| run.elections.is_pre_vote_refused),
     ("dead_key_asked", |run| run.elections.is_dead_key_asked),
