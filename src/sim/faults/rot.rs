@@ -180,7 +180,7 @@ fn corrupt(disk: &mut Disk, marks: &Marks, below: usize, stream: &mut Stream) ->
     };
     match corruption {
         // Half of the flips hit the few bytes that the checksum does not cover.
-        Corruption::Flip if at % 2 == 0 => bytes[from + at / 2 % UNCHECKED_BYTES] ^= 1 << stream.index(8),
+        Corruption::Flip if at.is_multiple_of(2) => bytes[from + at / 2 % UNCHECKED_BYTES] ^= 1 << stream.index(8),
         Corruption::Flip => bytes[at] ^= 1 << stream.index(8),
         Corruption::Cut => bytes.truncate(at),
         Corruption::Zeros => {
