@@ -4,7 +4,7 @@
 //! that resigns. So the nemesis lets some faults wait for a role. The less often this kind of fault has hit a role in an
 //! earlier sweep ([`crate::sim::faults::hits`]), the more often it waits for that role.
 //!
-//! With `aimed`, faults also wait for a [`CriticalMoment`]. Each kind of moment keeps its own fault, so a rare moment nearly always
+//! With `aimed`, faults also wait for a `CriticalMoment`. Each kind of moment keeps its own fault, so a rare moment nearly always
 //! has one.
 
 use std::time::Duration;
