@@ -61,6 +61,10 @@ fn majority_without(seen: &Seen<'_>, candidate: &Mirror, batch: &BatchMark) -> O
     if log.1 != state.log_end || candidate.holds(batch) {
         return None;
     }
+    // Another core tells its entries before its view. A log that has replaced one of the same length comes with the old view.
+    if candidate.is_foreign && !candidate.removed.is_empty() {
+        return None;
+    }
     // A core that uses a set when it has applied it does so before it campaigns.
     let unapplied = candidate.voters.queued().get(candidate.voters.records().len());
     if unapplied.is_some_and(|record| record.offset < candidate.known_committed) {

@@ -43,11 +43,17 @@ impl World<'_> {
         self.settle.calm_requests.retain(|open| *open != (host, FIRST_READ));
     }
 
+    /// A node has installed a snapshot. It cannot know whether that holds its append, so it owes no answer.
+    pub(crate) fn excuse_calm_append(&mut self, host: HostId) {
+        self.settle.calm_requests.retain(|open| *open != (host, in_words(&OwnRequest::Append)));
+    }
+
     /// A node has served such a request, or answered it with an error.
     pub(crate) fn calm_request_is_done(&mut self, host: HostId, request: &OwnRequest, error: Option<u32>) {
         let request = in_words(request);
+        let was_owed = self.settle.calm_requests.contains(&(host, request));
         self.settle.calm_requests.retain(|open| *open != (host, request));
-        if let Some(code) = error {
+        if let Some(code) = error.filter(|_| was_owed) {
             self.violate(Kind::CalmRequestRefused { request, code }.violation(PROPERTY, self.now, Some(host.index())));
         }
     }

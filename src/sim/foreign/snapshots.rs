@@ -142,7 +142,10 @@ impl World<'_> {
             SnapshotEvent::Downloading => SnapshotNote::Downloading { id },
             SnapshotEvent::Abandoned => SnapshotNote::Abandoned { id, why: format!("it had {bytes} bytes") },
             SnapshotEvent::Installing => SnapshotNote::Installing { id },
-            SnapshotEvent::Installed => SnapshotNote::Installed { id, bytes },
+            SnapshotEvent::Installed => {
+                self.excuse_calm_append(host);
+                SnapshotNote::Installed { id, bytes }
+            }
         };
         self.snapshot_noted(host, note);
     }
