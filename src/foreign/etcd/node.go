@@ -141,7 +141,12 @@ func (n *node) tick(now int64) {
 		n.core.ReportSnapshot(id, raft.SnapshotFinish)
 	}
 	n.snapshotsSent = nil
+	wasTransferring := n.core.BasicStatus().LeadTransferee != raft.None
 	n.core.Tick()
+	if status := n.core.BasicStatus(); wasTransferring && status.LeadTransferee == raft.None &&
+		status.RaftState == raft.StateLeader && n.settings.isOn("write_after_transfer") {
+		_ = n.core.Propose(nil) // If it is refused, other entries are under way, and serve as well.
+	}
 	n.tickAt = now + n.tickMs
 }
 
