@@ -97,7 +97,8 @@ impl World<'_> {
         let last_epoch = ledger.committed().last().map_or(Epoch::ZERO, |mark| mark.epoch);
         let later = ledger.voter_records().iter().filter(|record| record.offset >= ledger.committed_end());
         let open = later.filter(|record| record.epoch >= last_epoch).map(|record| &record.voters);
-        let sets = open.map(|set| set.iter().map(|voter| voter.key).collect());
+        // The roster may follow a commit of another core an event later.
+        let sets = open.chain(ledger.committed_voters()).map(|set| set.iter().map(|voter| voter.key).collect());
         sets.chain([self.membership.committed.clone()]).collect()
     }
 }
