@@ -186,6 +186,17 @@ impl Circumstances {
         self.nodes.iter().any(|voter| self.nodes.iter().any(|removed| needs(voter, removed)))
     }
 
+    /// Whether a voter counts a follower whose shorter log does not make it a voter yet.
+    fn needs_new_voter(&self) -> bool {
+        let observes = |node: &&NodeHistory| !node.is_voter && matches!(node.state, Some((RoleKind::Follower, _)));
+        let counts =
+            |voter: &NodeHistory, new: &NodeHistory| new.is_among(&voter.voters) && voter.log_end > new.log_end;
+        self.nodes
+            .iter()
+            .filter(observes)
+            .any(|new| self.nodes.iter().any(|voter| voter.is_voter && counts(voter, new)))
+    }
+
     fn have_different_voters(&self) -> bool {
         // A running node with a new disk knows no voters yet, and so has other ones.
         let known = self.nodes.iter().filter(|node| node.key.is_some() || !node.voters.is_empty());
@@ -255,6 +266,7 @@ const OF_QUORUM: &[(&str, OfQuorum)] = &[
     ("more_than_three_voters", |run| run.voters > 3),
     ("voters_differ", Circumstances::have_different_voters),
     ("removed_voter_needed", Circumstances::needs_removed_voter),
+    ("new_voter_needed", Circumstances::needs_new_voter),
     (UPGRADE_BEGUN, |run| run.nodes.iter().any(|node| node.is_upgraded)),
     ("power_lost_after_kill", |run| run.is_power_lost_after_kill),
     ("leader_challenged", |run| run.is_leader_challenged),

@@ -6,6 +6,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchSnapshotRequestData;
+import org.apache.kafka.common.message.FetchSnapshotResponseData;
 import org.apache.kafka.common.message.VoteResponseData;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.network.Send;
@@ -13,6 +14,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.SendBuilder;
+import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.ResponseHeader;
 import org.apache.kafka.common.utils.Time;
@@ -60,6 +62,8 @@ final class Incoming {
     private final boolean slowsSearches;
     /** A cure: a candidate asks again at once after INVALID_VOTER_KEY. */
     private final boolean delaysWrongKey;
+    /** A cure: a refusal of FetchSnapshot has null for its records, and cannot be sent. */
+    private final boolean fillsSnapshotRefusals;
 
     Incoming(Function<RaftRequest.Inbound, CompletionStage<ApiMessage>> handler, Outputs outputs, Time clock, ListenerName listener,
         IntSupplier sendDelay, Message start) {
@@ -67,6 +71,7 @@ final class Incoming {
         this.chunkBytes = start.settings.path("snapshot_chunk_bytes").asInt(Integer.MAX_VALUE);
         this.slowsSearches = start.mayChangeVoters();
         this.delaysWrongKey = start.settings.path("delay_wrong_key").asBoolean();
+        this.fillsSnapshotRefusals = start.settings.path("fill_snapshot_refusals").asBoolean();
         this.sendDelay = sendDelay;
         this.outputs = outputs;
         this.clock = clock;
@@ -116,9 +121,11 @@ final class Incoming {
                 chunk.setMaxBytes(Math.min(chunk.maxBytes(), chunkBytes));
             RaftRequest.Inbound inbound =
                 new RaftRequest.Inbound(listener, header.correlationId(), header.apiVersion(), data, clock.milliseconds());
-            handler.apply(inbound).whenComplete((response, error) -> {
-                ApiMessage body = error == null ? response : RaftUtil.errorResponse(api, Errors.forException(error));
-                respond(connection, header, body);
+            // Like ControllerApis, this answers with an error if the core's response cannot be written.
+            handler.apply(inbound).thenAccept(response -> respond(connection, header, response)).exceptionally(error -> {
+                LoggerFactory.getLogger(Incoming.class).error("Unexpected error handling request {}: {}", api, error.toString());
+                respond(connection, header, RaftUtil.errorResponse(api, Errors.forException(error)));
+                return null;
             });
         } catch (InvalidRequestException | UnsupportedVersionException error) {
             close(connection, error);
@@ -129,6 +136,9 @@ final class Incoming {
         // A peer that asks in an unknown version of ApiVersions understands version 0.
         short version = header.apiKey().isVersionSupported(header.apiVersion()) ? header.apiVersion() : 0;
         ResponseHeader head = new ResponseHeader(header.correlationId(), header.apiKey().responseHeaderVersion(version));
+        if (fillsSnapshotRefusals && body instanceof FetchSnapshotResponseData chunk)
+            chunk.topics().stream().flatMap(topic -> topic.partitions().stream()).filter(partition -> partition.unalignedRecords() == null)
+                .forEach(partition -> partition.setUnalignedRecords(FetchResponse.recordsOrFail(new FetchResponseData.PartitionData())));
         Send response = SendBuilder.buildResponseSend(head, body, version);
         int delayMs = hasRecords(body) ? sendDelay.getAsInt() : 0;
         // Kafka looks for a leader without a backoff. A quorum that stays without one would cost millions of messages.

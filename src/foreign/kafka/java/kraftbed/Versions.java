@@ -137,9 +137,9 @@ final class Versions {
         return read(fieldOf(target.getClass(), name), target);
     }
 
-    static void setField(Object target, String name, long value) {
+    static void setField(Object target, String name, Object value) {
         try {
-            fieldOf(target.getClass(), name).setLong(target, value);
+            fieldOf(target.getClass(), name).set(target, value);
         } catch (IllegalAccessException error) {
             throw new Misfit(target.getClass().getName() + "." + name + " cannot be set");
         }

@@ -39,6 +39,9 @@ final class VoterCures {
     void beforePoll() {
         if (quorum.isLeader() && !quorum.isVoter() && isOn("resign_when_removed") && voters.areCommitted())
             core.resign(quorum.epoch());
+        if (quorum.isFollower() && !quorum.isVoter() && isOn("grant_after_fetch_timeout") && !IS_3_9_0
+                && quorum.followerStateOrThrow().hasFetchTimeoutExpired(clock.milliseconds()))
+            Versions.setField(quorum.followerStateOrThrow(), "hasFetchedFromLeader", false);
         // Kafka 3.9.0 cannot send UpdateRaftVoter (KAFKA-18001), and its voters do not look for a leader (KAFKA-17030).
         if (!IS_3_9_0)
             return;
