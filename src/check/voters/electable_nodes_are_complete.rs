@@ -85,7 +85,7 @@ fn majority_without(seen: &Seen<'_>, candidate: &Mirror, batch: &BatchMark) -> O
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::fixture::Stage;
+    use crate::check::fixture::{Stage, mark};
 
     #[test]
     fn two_removals_at_once_leave_a_majority_behind() {
@@ -100,6 +100,26 @@ mod tests {
                 true => stage.step(0).unwrap(),
                 false => assert!(stage.step(0).unwrap_err().message.contains("[1, 2] of its voters")),
             }
+        }
+    }
+
+    #[test]
+    fn another_core_that_replaces_entries_is_judged_with_its_next_view() {
+        for is_foreign in [false, true] {
+            let mut stage = Stage::dynamic(ElectableNodesAreComplete::default());
+            if is_foreign {
+                stage.has_other_core(1);
+            }
+            stage.down(2).unwrap();
+            stage.node(1).write(&[mark(3, 4, 1)]).sync();
+            stage.step(1).unwrap();
+            stage.writes_voters(0, 3, &[0]).unwrap();
+            stage.node(0).write(&[mark(4, 5, 2)]).sync().high_watermark(5);
+            stage.step(0).unwrap();
+            stage.node(1).truncate(1);
+            assert_eq!(stage.writes_voters(1, 3, &[1, 2]).is_ok(), is_foreign);
+            stage.node(0).write(&[mark(5, 6, 2)]).sync().high_watermark(6);
+            assert!(!is_foreign || stage.step(1).and_then(|()| stage.step(0)).is_err());
         }
     }
 }
