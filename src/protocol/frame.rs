@@ -53,8 +53,8 @@ impl Frame {
 /// Splits a stream of bytes from a socket into frames.
 ///
 /// The driver reads into [`FrameCutter::space`], reports the number of bytes with [`FrameCutter::filled`], and takes
-/// whole frames with [`FrameCutter::next_frame`] until there is none. Memory grows only with the received bytes, not
-/// with the announced length.
+/// whole frames with [`FrameCutter::next_frame`] until there is none. Memory grows in proportion to the received bytes,
+/// not to the announced length.
 #[derive(Debug)]
 pub struct FrameCutter {
     /// `filled` received bytes, followed by zeros to read into.
@@ -89,7 +89,11 @@ impl FrameCutter {
     /// The space for the next read, which is never empty.
     pub fn space(&mut self) -> &mut [u8] {
         if self.buffer.len() - self.filled < SPACE_BYTES_MIN {
-            self.buffer.resize(self.filled + READ_BYTES, 0);
+            // Each growth may copy the buffer, so a large frame gets room for its rest in few steps.
+            let length =
+                self.buffer[..self.filled].first_chunk().map_or(0, |length| u32::from_be_bytes(*length) as usize);
+            let rest = (LENGTH_BYTES + length).saturating_sub(self.filled).min(GROWTH_MAX * self.filled);
+            self.buffer.resize(self.filled + READ_BYTES.max(rest + SPACE_BYTES_MIN), 0);
         }
         &mut self.buffer[self.filled..]
     }
@@ -145,6 +149,9 @@ const READ_BYTES: usize = 64 << 10;
 
 /// The least space for a read. If less is left, the buffer grows.
 const SPACE_BYTES_MIN: usize = 16 << 10;
+
+/// The buffer grows by at most this many times the received bytes of a frame: from the first read to a whole fetch of 1 MiB.
+const GROWTH_MAX: usize = 16;
 
 /// The least size of a frame that is a slice of the read buffer.
 const SHARED_BYTES_MIN: usize = 16 << 10;

@@ -1,7 +1,7 @@
 //! One socket: bytes in until a frame is whole, frames out until the peer has taken them.
 //!
 //! Both directions are bounded. A frame that announces more than the limit ends the connection before any memory is
-//! allocated for it, and the buffer grows only as bytes arrive. Frames that the peer does not read are queued up to a limit.
+//! allocated for it, and the buffer grows in steps as bytes arrive. Frames that the peer does not read are queued up to a limit.
 //! Long before that, the node stops reading from the peer, so that unread answers cannot grow without end.
 
 use std::collections::VecDeque;
@@ -25,6 +25,8 @@ pub struct Connection {
     pub is_held: bool,
     /// The socket may have bytes to read.
     pub is_readable: bool,
+    /// The poll has reported the end of the stream, or an error. It does not do so again.
+    pub is_ending: bool,
     /// The socket may take bytes.
     pub is_writable: bool,
     /// It stands in the queue of connections to read from.
@@ -70,6 +72,7 @@ impl Connection {
             stage,
             is_held: false,
             is_readable: true,
+            is_ending: false,
             is_writable: true,
             is_queued: false,
             used_at: now,
@@ -117,11 +120,14 @@ impl Connection {
             if !self.is_readable || self.share_bytes == 0 {
                 return Incoming::Later;
             }
-            // A short read is no reason to stop: the end of the stream may lie behind it, and makes no event of its own.
-            match self.socket.read(self.incoming.space()) {
+            let space = self.incoming.space();
+            let room = space.len();
+            match self.socket.read(space) {
                 Ok(0) => return Incoming::Over,
                 Ok(count) => {
                     self.used_at = now;
+                    // A short read has emptied the socket, and the poll reports what comes later. That saves one more read.
+                    self.is_readable = count == room || self.is_ending;
                     self.incoming.filled(count);
                     self.share_bytes = self.share_bytes.saturating_sub(count);
                 }

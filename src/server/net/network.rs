@@ -353,6 +353,7 @@ impl Network {
     fn on_ready(&mut self, id: ConnectionId, readiness: Readiness) {
         let Some(connection) = self.connections.get_mut(&id) else { return };
         connection.is_readable |= readiness.is_readable;
+        connection.is_ending |= readiness.is_ending;
         connection.is_writable |= readiness.is_writable;
         if let Stage::Connecting { .. } = connection.stage {
             return self.on_connecting(id);
@@ -509,16 +510,18 @@ impl Event {
 struct Readiness {
     token: Token,
     is_readable: bool,
+    is_ending: bool,
     is_writable: bool,
 }
 
 impl From<&mio::event::Event> for Readiness {
     /// An error or a hang-up is something to read: reading says what it is.
     fn from(event: &mio::event::Event) -> Readiness {
-        let is_over = event.is_error() || event.is_read_closed() || event.is_write_closed();
+        let is_ending = event.is_error() || event.is_read_closed() || event.is_write_closed();
         Readiness {
             token: event.token(),
-            is_readable: event.is_readable() || is_over,
+            is_readable: event.is_readable() || is_ending,
+            is_ending,
             is_writable: event.is_writable() || event.is_write_closed(),
         }
     }
