@@ -92,15 +92,20 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads an unsigned varint of at most `bits` bits. Like Kafka, it accepts longer forms of small numbers.
+    #[inline]
     fn unsigned(&mut self, bits: u32, what: &'static str) -> Result<u64, DecodeError> {
-        // Nearly every varint in a log has one byte.
+        // Nearly every varint in a log has one or two bytes.
+        let (length, value) = match self.bytes[self.at..] {
+            [only @ ..0x80, ..] => (1, u64::from(only)),
+            [low, high @ ..0x80, ..] => (2, u64::from(low & 0x7f) | u64::from(high) << 7),
+            _ => return self.long_unsigned(bits, what),
+        };
+        (self.field, self.at) = (self.at, self.at + length);
+        Ok(value)
+    }
+
+    fn long_unsigned(&mut self, bits: u32, what: &'static str) -> Result<u64, DecodeError> {
         let first = self.at;
-        if let Some(&byte) = self.bytes.get(first)
-            && byte < 0x80
-        {
-            (self.field, self.at) = (first, first + 1);
-            return Ok(u64::from(byte));
-        }
         let mut value = 0u64;
         let mut shift = 0;
         loop {
