@@ -54,8 +54,8 @@ struct Job {
 enum Report {
     /// This operation and all before it are durable.
     Done(DiskSeq),
-    /// The job is over and the directory is free again.
-    Over(DataDirectory),
+    /// The job is over and the directory is free again. Its last completion comes with it, so the node wakes only once.
+    Over(DataDirectory, Option<DiskSeq>),
     /// An operation failed; the thread has stopped.
     Failed(FileError),
 }
@@ -126,7 +126,10 @@ impl Disk {
         loop {
             match self.reports.try_recv() {
                 Ok(Report::Done(seq)) => done.push(seq),
-                Ok(Report::Over(directory)) => self.take_back(directory),
+                Ok(Report::Over(directory, last)) => {
+                    done.extend(last);
+                    self.take_back(directory);
+                }
                 Ok(Report::Failed(error)) => return Err(error),
                 Err(TryRecvError::Empty) => return Ok(()),
                 Err(TryRecvError::Disconnected) => panic!("the disk thread must not end before the disk"),
@@ -173,15 +176,17 @@ fn serve_jobs(jobs: &Receiver<Job>, reports: &Sender<Report>, waker: &Waker) {
         let _ = waker.wake();
     };
     for Job { mut directory, operations } in jobs {
+        let mut done = None;
         for operation in operations {
+            if let Some(seq) = done.take() {
+                tell(Report::Done(seq));
+            }
             if let Err(error) = directory.perform(&operation.op) {
                 return tell(Report::Failed(error));
             }
-            if let Some(seq) = operation.completes {
-                tell(Report::Done(seq));
-            }
+            done = operation.completes;
         }
-        tell(Report::Over(directory));
+        tell(Report::Over(directory, done));
     }
 }
 
@@ -198,6 +203,7 @@ mod tests {
     use crate::ids::{DirectoryId, Offset, ReplicaId};
     use crate::log::recovery::RecoveryOptions;
     use crate::log::{CLUSTER_METADATA_ID, Demand, FileName, FileOp, Layout, MetaProperties, Recovery};
+    use crate::prng::Prng;
 
     /// A directory of its own for each test, removed at the end.
     struct Scratch(PathBuf);
@@ -310,6 +316,36 @@ mod tests {
         disk.push(sync(2));
         disk.work(&mut done).unwrap();
         assert_eq!(done, [], "R9");
+    }
+
+    /// The directory writes zeros into reserved space on its own.
+    #[test]
+    fn a_file_has_the_bytes_of_its_operations_and_no_others() {
+        let scratch = Scratch::new();
+        let (mut directory, mut prng) = (DataDirectory::open(&scratch.0).unwrap(), Prng::new(1, 0));
+        let mut expected: Vec<u8> = Vec::new();
+        for step in 1..=200 {
+            let at = prng.below(expected.len() as u64 + 1);
+            let operation = match prng.below(8) {
+                0 => FileOp::Truncate { file: SEGMENT, length: at },
+                1 | 2 => FileOp::Preallocate { file: SEGMENT, length: at + prng.below(3 << 20) },
+                _ => FileOp::Write { file: SEGMENT, at, bytes: vec![vec![step; 1 << prng.below(19)].into()] },
+            };
+            match &operation {
+                FileOp::Preallocate { length, .. } => expected.resize(expected.len().max(*length as usize), 0),
+                FileOp::Write { bytes, .. } => {
+                    let range = at as usize..at as usize + bytes[0].len();
+                    expected.resize(expected.len().max(range.end), 0);
+                    expected[range].fill(step);
+                }
+                _ => expected.truncate(at as usize),
+            }
+            directory.perform(&operation).unwrap();
+            if prng.chance(1, 2) {
+                directory.perform(&FileOp::Sync { file: SEGMENT }).unwrap();
+            }
+            assert!(fs::read(scratch.0.join(SEGMENT.to_string())).unwrap() == expected, "after operation {step}");
+        }
     }
 
     /// Recovery cuts a segment to its listed length.

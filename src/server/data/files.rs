@@ -21,11 +21,12 @@ use std::time::Duration;
 
 use bytes::{Bytes, BytesMut};
 use rustix::fs::{FallocateFlags, FlockOperation, fallocate, fcntl_lock};
-use rustix::io::{Errno, retry_on_intr};
+use rustix::io::{Errno, pwritev, retry_on_intr};
 
 use crate::log::file::{Directory, PARTITION_DIRECTORY};
 use crate::log::{FileName, FileOp, FileRange};
 use crate::server::clock::Clock;
+use crate::server::data::zeros::Unwritten;
 
 /// A directory of `log.dirs`, open and locked.
 #[derive(Debug)]
@@ -70,12 +71,12 @@ pub struct FileError {
     pub source: io::Error,
 }
 
-/// A cached handle. `position` is where the next write without a seek would land.
+/// A cached handle.
 #[derive(Debug)]
 struct OpenFile {
     name: FileName,
     file: File,
-    position: u64,
+    unwritten: Unwritten,
 }
 
 impl DataDirectory {
@@ -129,18 +130,7 @@ impl DataDirectory {
             FileOp::Write { file, at, bytes } => self.write(*file, *at, bytes),
             FileOp::Preallocate { file, length } => self.preallocate(*file, *length),
             FileOp::Truncate { file, length } => self.set_length("truncate", *file, *length),
-            FileOp::Sync { file } => {
-                let (path, begun) = (self.path(*file), self.clock.monotonic());
-                // fdatasync: it writes the length too when a reader needs it, and spares the journal the times.
-                // On macOS only F_FULLFSYNC empties the disk's cache. `sync_data` and `sync_all` use it; rustix's `fsync` does not.
-                let synced = &self.handle(*file)?.file;
-                synced.sync_data().map_err(|source| {
-                    drop_cache(synced);
-                    failed("sync", &path, source)
-                })?;
-                self.sync_times.push(self.clock.monotonic().since(begun));
-                Ok(())
-            }
+            FileOp::Sync { file } => self.sync(*file),
             FileOp::SyncDirectory(directory) => {
                 let path = match directory {
                     Directory::Root => self.root.clone(),
@@ -189,45 +179,56 @@ impl DataDirectory {
     /// The first part comes last. In a segment it is a batch's header, so other programs that read the file meanwhile find the
     /// end mark there, or a whole batch.
     fn write(&mut self, name: FileName, at: u64, bytes: &[Bytes]) -> Result<(), FileError> {
-        let path = self.path(name);
-        let open = self.handle(name)?;
+        let OpenFile { file, unwritten, .. } = self.handle(name)?;
         let written = match bytes.split_first() {
             Some((head, rest)) if !rest.is_empty() => {
-                write_gathered(open, at + head.len() as u64, rest).and_then(|()| open.file.write_all_at(head, at))
+                write_gathered(file, at + head.len() as u64, rest).and_then(|()| file.write_all_at(head, at))
             }
-            _ => write_gathered(open, at, bytes),
+            _ => write_gathered(file, at, bytes),
         };
-        written.map_err(|source| {
-            // The position after a failed write is unknown.
-            open.position = u64::MAX;
-            failed("write", &path, source)
-        })
+        unwritten.on_write(at..at + bytes.iter().map(|part| part.len() as u64).sum::<u64>());
+        written.map_err(|source| failed("write", &self.path(name), source))
+    }
+
+    fn sync(&mut self, name: FileName) -> Result<(), FileError> {
+        let begun = self.clock.monotonic();
+        let OpenFile { file, unwritten, .. } = self.handle(name)?;
+        let zeros = unwritten.take_zeros();
+        let filled = file.write_all_at(&vec![0; (zeros.end - zeros.start) as usize], zeros.start);
+        // fdatasync: it writes the length too when a reader needs it, and spares the journal the times.
+        // On macOS only F_FULLFSYNC empties the disk's cache. `sync_data` and `sync_all` use it; rustix's `fsync` does not.
+        let synced = filled.and_then(|()| file.sync_data()).inspect_err(|_| drop_cache(file));
+        synced.map_err(|source| failed("sync", &self.path(name), source))?;
+        self.sync_times.push(self.clock.monotonic().since(begun));
+        Ok(())
     }
 
     /// Reserves blocks up to `length`. A write into them changes neither the file's length nor the disk's map of free
     /// blocks, which makes its sync cheaper by a third.
     fn preallocate(&mut self, name: FileName, length: u64) -> Result<(), FileError> {
         let path = self.path(name);
-        let reserve = |file: &File| {
+        let reserve = |OpenFile { file, unwritten, .. }: &mut OpenFile| {
             let from = file.metadata()?.len();
             match length.checked_sub(from) {
                 None | Some(0) => Ok(()),
-                Some(more) => match retry_on_intr(|| fallocate(file, FallocateFlags::empty(), from, more)) {
+                Some(more) => match retry_on_intr(|| fallocate(&*file, FallocateFlags::empty(), from, more)) {
                     // Where a file system cannot reserve, zeros that take no space are as good for who reads them.
                     Err(Errno::OPNOTSUPP | Errno::NOSYS) => file.set_len(length),
                     // The disk has less free space, which may be enough for many records. ext4 reserves all of it before it
                     // fails, so the space is given back to other files.
                     Err(Errno::NOSPC | Errno::DQUOT) => file.set_len(from).and_then(|()| file.set_len(length)),
-                    reserved => reserved.map_err(io::Error::from),
+                    reserved => reserved.map(|()| unwritten.add(from..length)).map_err(io::Error::from),
                 },
             }
         };
-        reserve(&self.handle(name)?.file).map_err(|source| failed("preallocate", &path, source))
+        reserve(self.handle(name)?).map_err(|source| failed("preallocate", &path, source))
     }
 
     fn set_length(&mut self, verb: &'static str, name: FileName, length: u64) -> Result<(), FileError> {
         let path = self.path(name);
-        self.handle(name)?.file.set_len(length).map_err(|source| failed(verb, &path, source))
+        let open = self.handle(name)?;
+        open.unwritten = Unwritten::default();
+        open.file.set_len(length).map_err(|source| failed(verb, &path, source))
     }
 
     /// The file's handle, opened (and created) when it is not cached; the least recently used one makes room.
@@ -245,7 +246,7 @@ impl DataDirectory {
             if self.open.len() == OPEN_FILES_MAX {
                 self.open.remove(0);
             }
-            self.open.push(OpenFile { name, file, position: 0 });
+            self.open.push(OpenFile { name, file, unwritten: Unwritten::default() });
         }
         Ok(self.open.last_mut().expect("invariant: the file asked for is the last one"))
     }
@@ -325,24 +326,17 @@ fn fill(file: &mut File, buffer: &mut [u8]) -> io::Result<usize> {
 }
 
 /// Writes all parts at `at`; the parts go to the kernel as they are.
-fn write_gathered(open: &mut OpenFile, at: u64, parts: &[Bytes]) -> io::Result<()> {
-    if open.position != at {
-        open.file.seek(SeekFrom::Start(at))?;
-        open.position = at;
-    }
+fn write_gathered(file: &File, mut at: u64, parts: &[Bytes]) -> io::Result<()> {
     let mut slices: Vec<IoSlice<'_>> =
         parts.iter().filter(|part| !part.is_empty()).map(|part| IoSlice::new(part)).collect();
     let mut rest = &mut slices[..];
     while !rest.is_empty() {
-        match open.file.write_vectored(rest) {
-            Ok(0) => return Err(io::ErrorKind::WriteZero.into()),
-            Ok(count) => {
-                open.position += count as u64;
-                IoSlice::advance_slices(&mut rest, count);
-            }
-            Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
-            Err(error) => return Err(error),
+        let count = retry_on_intr(|| pwritev(file, rest, at))?;
+        if count == 0 {
+            return Err(io::ErrorKind::WriteZero.into());
         }
+        at += count as u64;
+        IoSlice::advance_slices(&mut rest, count);
     }
     Ok(())
 }

@@ -3,6 +3,7 @@
 //! | file | job |
 //! |---|---|
 //! | [`files`] | locks, lists and reads the directory, and carries out one file operation |
+//! | `zeros` | says where zeros are written ahead of appends, so that syncs take less time |
 //! | [`disk`] | carries out the operations of a running node in order, on its thread or on the disk thread |
 //! | [`start`] | formats an empty directory, checks that it belongs to the configuration, and recovers the node |
 //! | `voters` | compares the voters in the directory with the configured ones |
@@ -22,3 +23,4 @@ mod snapshots;
 pub mod start;
 pub mod storage;
 pub(crate) mod voters;
+mod zeros;
