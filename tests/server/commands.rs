@@ -536,6 +536,8 @@ fn bench_measures_a_quorum_beside_its_floor() {
         let is_whole = |row: &serde_json::Value| row["check"]["operations"].as_u64() > row["records"].as_u64();
         assert!(rows.iter().all(is_whole), "tail and reads besides: {told}");
         assert!(result["rows"][0]["syncs"].as_u64() > Some(0), "every commit is synced: {told}");
+        let cpu = |key: &str| rows.iter().map(|row| row[key].as_f64().expect("seconds")).sum::<f64>();
+        assert!(0.0 < cpu("client_cpu_seconds") && cpu("client_cpu_seconds") < cpu("cpu_seconds"), "{told}");
         assert!(result["limits"]["fdatasync_p50_us"].as_u64() > Some(0), "{told}");
         // No quorum commits within a microsecond: that bound is missed, the other is kept.
         assert!(error.contains("✗ p50<1us") && error.contains("✓ records_per_second>1"), "{told}");

@@ -19,7 +19,8 @@ use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
 use crate::lab::bench::compare::{Threshold, load_of, worse_rows};
 use crate::lab::bench::limits::Limits;
-use crate::lab::bench::{Checked, Load, Measured, Options, Row, bench, floor};
+use crate::lab::bench::run::bench_apart;
+use crate::lab::bench::{Checked, Load, Measured, Options, Row, floor};
 use crate::outcome::Exit;
 use crate::recorded::check::Verdict;
 use crate::report::schema;
@@ -126,7 +127,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     };
     let bar = progress();
     let interrupted = Interrupted::catch()?;
-    let measured = bench(&options, |what, done, total| {
+    let go_on = |what: &str, done, total| {
         bar.set_length(total as u64);
         bar.set_position(done as u64);
         bar.set_message(what.to_owned());
@@ -134,7 +135,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             complain(format_args!("{done}/{total} {what}"));
         }
         if interrupted.exit().is_some() { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
-    });
+    };
+    let mut clients = Vec::new();
+    let measured = bench_apart(&options, go_on, &mut clients);
     bar.finish_and_clear();
     // After an error, the logs of the nodes may say more.
     match measured.as_ref().is_ok_and(|measured| measured.error.is_none()) {
@@ -147,8 +150,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let measured = measured?;
     let is_violated = measured.rows.iter().any(Row::is_violated);
     let result = written(&measured);
+    let text = json_of(&result, &clients);
     let file = folder.join(format!("{}.json", wall().0));
-    let unwritten = files::put(&file, (schema::pretty(&result) + "\n").as_bytes()).err();
+    let unwritten = files::put(&file, format!("{text}\n").as_bytes()).err();
 
     let mut misses: Vec<String> = Vec::new();
     for threshold in &arguments.threshold {
@@ -162,8 +166,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         misses.extend(worse.unwrap_or_else(|reason| vec![format!("--compare: {reason}")]));
     }
     let said = match arguments.output.as_str() {
-        "json" => say_lines(schema::pretty(&result)),
-        _ => print(&result, unwritten.is_none().then_some(&*file)),
+        "json" => say_lines(text),
+        _ => print(&result, &clients, unwritten.is_none().then_some(&*file)),
     };
     misses.iter().for_each(|miss| complain(format_args!("missed: {miss}")));
     let exit = match (interrupted.exit(), misses.is_empty()) {
@@ -221,6 +225,15 @@ fn written(measured: &Measured) -> BenchResult {
     }
 }
 
+/// The result, with the client's CPU time in each row. `BenchRow` is released, and has no field for it.
+fn json_of(result: &BenchResult, clients: &[f64]) -> String {
+    let mut value = serde_json::json!(result);
+    for (row, &seconds) in clients.iter().enumerate() {
+        value["rows"][row]["client_cpu_seconds"] = seconds.into();
+    }
+    schema::pretty(&value)
+}
+
 fn row(row: &Row) -> BenchRow {
     BenchRow {
         check: row.checked.as_ref().map(checked),
@@ -252,7 +265,7 @@ fn checked(Checked { operations, seconds, verdict }: &Checked) -> CheckedLoad {
     CheckedLoad { message: message.cloned(), operations: *operations, seconds: *seconds, verdict: word.to_owned() }
 }
 
-fn print(result: &BenchResult, file: Option<&Path>) -> Result<(), Unwritten> {
+fn print(result: &BenchResult, clients: &[f64], file: Option<&Path>) -> Result<(), Unwritten> {
     let limits = &result.limits;
     say(format_args!(
         "limits: fdatasync p50 {} us, {:.0}/s; loopback round trip p50 {} us; sequential write {:.0} MB/s",
@@ -301,13 +314,27 @@ fn print(result: &BenchResult, file: Option<&Path>) -> Result<(), Unwritten> {
             p50 as f64 / floor_p50.max(1) as f64
         ))?;
     }
+    say(format_args!("cpu is in cores, all processes together; the last two columns are shares of the floor"))?;
+    print_cpu(result, clients)?;
     for row in &result.rows {
         let Some(CheckedLoad { message, operations, seconds, verdict }) = &row.check else { continue };
         let message = message.as_ref().map_or(String::new(), |message| format!(": {message}"));
         say(format_args!("{}: {verdict}, {operations} operations checked in {seconds:.3} s{message}", load_of(row)))?;
     }
-    say(format_args!("cpu is in cores, all processes together; the last two columns are shares of the floor"))?;
     file.map_or(Ok(()), |file| say(format_args!("result: {}", file.display())))
+}
+
+/// Shows whether the nodes or the client are the limit.
+fn print_cpu(result: &BenchResult, clients: &[f64]) -> Result<(), Unwritten> {
+    say("")?;
+    say(format_args!("{:<42} {:>10} {:>8} {:>8}", "CPU time for each record, in us", "nodes", "client", "floor"))?;
+    for ((row, floor), &client) in result.rows.iter().zip(&result.floor).zip(clients) {
+        let each = |seconds: f64, row: &BenchRow| seconds * 1e6 / row.records.max(1) as f64;
+        let (nodes, client, floor) =
+            (each(row.cpu_seconds - client, row), each(client, row), each(floor.cpu_seconds, floor));
+        say(format_args!("{:<42} {nodes:>10.2} {client:>8.2} {floor:>8.2}", load_of(row)))?;
+    }
+    Ok(())
 }
 
 fn parse_load(text: &str) -> Result<Load, String> {

@@ -25,15 +25,17 @@ pub use crate::compat::campaign::bench_measured_quorum::*;
 #[derive(Debug)]
 pub struct MeasuredQuorum {
     members: Members,
-    /// The number of the last load. It is also its seed, so that no two loads send the same records.
+    /// The number of the last load. It is also its seed, so that no two loads have the same producers.
     serial: u64,
 }
 
 /// The cost of a load.
 #[derive(Clone, Copy, Debug, Default)]
 struct Cost {
-    /// Of all nodes and of this process.
+    /// Of all nodes.
     cpu_seconds: f64,
+    /// Of this process.
+    client_cpu_seconds: f64,
     /// Of all nodes.
     syncs: u64,
 }
@@ -70,10 +72,20 @@ impl MeasuredQuorum {
 
     /// Loads the quorum, and says what it did and what it cost.
     pub fn measure(&mut self, options: &Options, record_bytes: usize, load: Load) -> Result<Row, BenchError> {
+        Ok(self.measure_apart(options, record_bytes, load)?.0)
+    }
+
+    /// The same, with the client's part of the row's CPU-seconds.
+    pub(crate) fn measure_apart(
+        &mut self,
+        options: &Options,
+        record_bytes: usize,
+        load: Load,
+    ) -> Result<(Row, f64), BenchError> {
         self.run(options, record_bytes, load, (options.seconds / 4, FollowUp::default()))?;
         let after = FollowUp { history: options.check, ..FollowUp::default() };
         let (summary, cost) = self.run(options, record_bytes, load, (options.seconds, after))?;
-        Ok(Row {
+        let row = Row {
             nodes: self.members.plan().nodes,
             record_bytes,
             load,
@@ -82,9 +94,10 @@ impl MeasuredQuorum {
             latencies: summary.latencies,
             requests: summary.counters.requests,
             syncs: cost.syncs,
-            cpu_seconds: cost.cpu_seconds,
+            cpu_seconds: cost.cpu_seconds + cost.client_cpu_seconds,
             checked: summary.history.map(|history| checked(history.operations(), options)).transpose()?,
-        })
+        };
+        Ok((row, cost.client_cpu_seconds))
     }
 
     fn run(
@@ -103,6 +116,7 @@ impl MeasuredQuorum {
         settings.batch_bytes = options.batch_bytes;
         // The load decides how many records are under way. The default buffer would hold fewer than 8,000 of 4 KiB.
         settings.buffer_bytes_max = settings.buffer_bytes_max.max(BUFFERS_BYTES_MAX / load.clients as usize);
+        let value = vec![b'A'; record_bytes];
         let plan = perf::Plan {
             settings,
             clients: load.clients,
@@ -112,8 +126,8 @@ impl MeasuredQuorum {
             in_flight_records_max: Some((load.in_flight / u64::from(load.clients)).max(1)),
             connects_first: true,
             time_limit: Some(seconds),
-            // A history must tell values apart.
-            source: if after.history { Source::Named(record_bytes) } else { Source::Letters(record_bytes) },
+            // A history must tell values apart. Otherwise the client copies one value, as that of the floor does.
+            source: if after.history { Source::Named(record_bytes) } else { Source::Texts(vec![value.into()]) },
             keys: Keys::None,
             seed: self.serial,
             interval_ms: 5000,
@@ -134,8 +148,11 @@ impl MeasuredQuorum {
         if let Some(error) = summary.unread.take() {
             return Err(error.into());
         }
-        let cost =
-            Cost { cpu_seconds: end.cpu_seconds - begin.cpu_seconds, syncs: end.syncs.saturating_sub(begin.syncs) };
+        let cost = Cost {
+            cpu_seconds: end.cpu_seconds - begin.cpu_seconds,
+            client_cpu_seconds: end.client_cpu_seconds - begin.client_cpu_seconds,
+            syncs: end.syncs.saturating_sub(begin.syncs),
+        };
         match trouble.filter(|_| summary.failed > 0) {
             Some(why) => Err(BenchError::NotReady { why }),
             None => Ok((summary, cost)),
@@ -144,13 +161,9 @@ impl MeasuredQuorum {
 
     /// The cost since the start of the quorum.
     fn cost(&self) -> Cost {
-        Cost { cpu_seconds: self.cpu(), syncs: self.syncs() }
-    }
-
-    /// CPU time of all nodes and of this process.
-    fn cpu(&self) -> f64 {
         let nodes = self.members.plan().ids().filter_map(|node| self.members.process_id(node));
-        nodes.map(cpu_seconds).sum::<f64>() + cpu_seconds(std::process::id())
+        let client_cpu_seconds = cpu_seconds(std::process::id());
+        Cost { cpu_seconds: nodes.map(cpu_seconds).sum(), client_cpu_seconds, syncs: self.syncs() }
     }
 
     /// Syncs of all nodes so far, as they count them.

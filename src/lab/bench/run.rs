@@ -11,7 +11,16 @@ use crate::lab::members::system;
 /// Measures all loads. `say` gets the name of the next one, the number of those done, and of all. It may end the bench.
 pub fn bench(
     options: &Options,
+    say: impl FnMut(&str, usize, usize) -> ControlFlow<()>,
+) -> Result<Measured, BenchError> {
+    bench_apart(options, say, &mut Vec::new())
+}
+
+/// The same. `clients` gets the client's part of the CPU-seconds of each row.
+pub(crate) fn bench_apart(
+    options: &Options,
     mut say: impl FnMut(&str, usize, usize) -> ControlFlow<()>,
+    clients: &mut Vec<f64>,
 ) -> Result<Measured, BenchError> {
     let _ = say("limits of the machine", 0, 1);
     fs::create_dir_all(&options.directory).map_err(|source| system(options.directory.display().to_string(), source))?;
@@ -22,7 +31,7 @@ pub fn bench(
         is_partial: false,
         error: None,
     };
-    match measure_all(options, &mut say, &mut measured) {
+    match measure_all(options, &mut say, &mut measured, clients) {
         // The measurements so far took minutes, so they are kept.
         Err(error) if !measured.rows.is_empty() => {
             Ok(Measured { is_partial: true, error: Some(error.to_string()), ..measured })
@@ -35,6 +44,7 @@ fn measure_all(
     options: &Options,
     say: &mut impl FnMut(&str, usize, usize) -> ControlFlow<()>,
     measured: &mut Measured,
+    clients: &mut Vec<f64>,
 ) -> Result<(), BenchError> {
     let total = options.nodes.len() * options.record_bytes.len() * options.loads.len();
     for &nodes in &options.nodes {
@@ -51,11 +61,13 @@ fn measure_all(
                     Floor { nodes, record_bytes, load, seconds: options.seconds, directory: &options.directory };
                 let (mut rows, mut floors) = (Vec::new(), Vec::new());
                 for _ in 0..options.rounds {
-                    floors.push(floor.measure()?);
-                    rows.push(quorum.measure(options, record_bytes, load)?);
+                    floors.push((floor.measure()?, ()));
+                    rows.push(quorum.measure_apart(options, record_bytes, load)?);
                 }
-                measured.floor.push(median(floors));
-                measured.rows.push(median(rows));
+                measured.floor.push(median(floors).0);
+                let (row, client) = median(rows);
+                measured.rows.push(row);
+                clients.push(client);
             }
         }
     }
@@ -63,10 +75,9 @@ fn measure_all(
 }
 
 /// The row with the median rate. If any history was not linearizable, the row says so.
-fn median(mut rows: Vec<Row>) -> Row {
-    let violated = rows.iter().find(|row| row.is_violated()).and_then(|row| row.checked.clone());
-    rows.sort_by(|one, other| one.records_per_second().total_cmp(&other.records_per_second()));
-    let middle = rows.len() / 2;
-    let row = rows.swap_remove(middle);
-    Row { checked: violated.or(row.checked), ..row }
+fn median<T>(mut rows: Vec<(Row, T)>) -> (Row, T) {
+    let violated = rows.iter().find(|(row, _)| row.is_violated()).and_then(|(row, _)| row.checked.clone());
+    rows.sort_by(|one, other| one.0.records_per_second().total_cmp(&other.0.records_per_second()));
+    let (row, beside) = rows.swap_remove(rows.len() / 2);
+    (Row { checked: violated.or(row.checked), ..row }, beside)
 }

@@ -44,7 +44,7 @@ pub struct BenchRow {
     /// Clients.
     #[serde(default = "one")]
     pub clients: u32,
-    /// CPU time of all processes, that of the client included.
+    /// CPU time of all processes. In the JSON of a quorum's row, `client_cpu_seconds` is the client's part of it.
     pub cpu_seconds: f64,
     /// Records that are under way at a time, of all clients together.
     pub in_flight: u64,
