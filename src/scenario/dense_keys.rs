@@ -79,9 +79,10 @@ impl DenseKeys {
 
 /// `true`, `false`, or the odds with which the seed draws `true`.
 fn switch(reader: &Reader<'_>, node: &Node<'_>) -> Result<bool, ScenarioError> {
+    let wrong = |_| reader.wrong(node, r#"true or false without quotes, or odds such as "1/2""#);
     if node.as_text().is_none() {
-        return reader.truth(node);
+        return reader.truth(node).map_err(wrong);
     }
-    let (some, all) = reader.ratio(node)?;
+    let (some, all) = reader.ratio(node).map_err(wrong)?;
     Ok(reader.draws.between(&node.path, 1, all) <= some)
 }

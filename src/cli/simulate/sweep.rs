@@ -34,7 +34,7 @@ use crate::sim::foreign::core::is_misfit;
 /// Arguments of `sweep`.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// Scenarios: names, files or folders. Without them, all but those in `planted` and `cores`.
+    /// Scenarios: names, files or folders. Without them, all but those in `planted`, `cores` and `mistakes`.
     scenarios: Vec<String>,
     /// The number of runs in all. The scenarios take turns, those of a folder by their weights. [default: 1000]
     #[arg(long, value_name = "RUNS", value_parser = parse_seeds, allow_hyphen_values = true)]
