@@ -46,13 +46,12 @@ impl PeerRequests {
         }
         let Some(waiting) = self.waiting.get_mut(&(host, connection)) else { return PeerMessage::Nothing };
         let Some(asked) = waiting.front().cloned() else { return PeerMessage::Nothing };
-        match peer_request::answer(frame, &asked, &self.names) {
-            Some(response) => {
-                waiting.pop_front();
-                PeerMessage::Answered(asked, Rc::new(response))
-            }
-            None => PeerMessage::Nothing,
+        // An answer that cannot be read ends its request, too. Otherwise no later answer on this connection would be read.
+        if frame.starts_with(&asked.correlation.to_be_bytes()) {
+            waiting.pop_front();
         }
+        let response = peer_request::answer(frame, &asked, &self.names);
+        response.map_or(PeerMessage::Nothing, |response| PeerMessage::Answered(asked, Rc::new(response)))
     }
 
     /// A FetchSnapshot or its response leaves a node. Returns the Fetch that stands for it.
