@@ -146,6 +146,11 @@ impl Client {
         self.workload.read_tails();
     }
 
+    /// Lets the audit do without a read of the log's end. Call it just before [`Client::finish`].
+    pub(crate) fn audit_without_tail(&mut self) {
+        self.workload.audit_without_tail();
+    }
+
     /// Whether all its operations have ended.
     pub fn is_done(&self) -> bool {
         self.workload.is_done()

@@ -223,6 +223,13 @@ impl Workload {
         }
     }
 
+    /// Lets the audit of a work without reads do without a read of the log's end.
+    pub(super) fn audit_without_tail(&mut self) {
+        if self.brief.reads == Reads::None {
+            self.brief.reads = Reads::Committed;
+        }
+    }
+
     /// Ends the pace: no new work, then the audit, then the end.
     pub fn finish(&mut self) {
         if self.stage == Phase::Paced {

@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::time::Duration;
 
-use crate::check::ObservedEvent;
+use crate::check::{Evidence, ObservedEvent};
 use crate::client::{self, Audit, Client, ClientWork, Config, Delivery, Event, Output};
 use crate::digest::Digest;
 use crate::history::{ClientId, Operation, Outcome, Recorder};
@@ -182,6 +182,10 @@ impl World<'_> {
 
     /// Lets clients finish their work without pauses.
     pub(crate) fn finish_clients(&mut self) {
+        // The node that returns from an outage may still name an old end of the log, if its core promises no more.
+        if self.later.dense.outage && !self.foreign_nodes.evidence.has(Evidence::READS) {
+            self.clients.clients.iter_mut().for_each(Client::audit_without_tail);
+        }
         for index in 0..self.clients.clients.len() {
             self.clients.clients[index].finish();
             self.client_step(index, client::Input::Tick);
