@@ -4,8 +4,9 @@ use std::time::Duration;
 
 use crate::check::built_in::boxed;
 use crate::check::{
-    BatchMark, BuiltIn, ClientRequest, ClientResponse, Damage, DiskView, Drill, DurabilityGap, End, Judge, MarkLog,
-    NodeSettings, Observation, ObservedEvent, ResponseFrame, Settle, Step, StepInput, Violation, WrittenVoters,
+    BatchMark, BuiltIn, ClientRequest, ClientResponse, Damage, DiskView, Drill, DurabilityGap, End, Evidence, Judge,
+    MarkLog, NodeSettings, Observation, ObservedEvent, ResponseFrame, Settle, Step, StepInput, Violation,
+    WrittenVoters,
 };
 use crate::history::{ClientId, Invocation, Operation, Outcome};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
@@ -255,6 +256,11 @@ impl Stage {
     /// Another core than kraftbed's plays this node.
     pub fn has_other_core(&mut self, node: usize) {
         self.judge.note_foreign(node);
+    }
+
+    /// The cores of the run provide only this evidence.
+    pub(crate) fn shows_only(&mut self, evidence: Evidence) {
+        self.judge.ledger_mut().evidence = Some(evidence);
     }
 
     /// How often the property was put to the test.

@@ -61,8 +61,9 @@ fn majority_without(seen: &Seen<'_>, candidate: &Mirror, batch: &BatchMark) -> O
     if log.1 != state.log_end || candidate.holds(batch) {
         return None;
     }
-    // Another core tells its entries before its view. A log that has replaced one of the same length comes with the old view.
-    if candidate.is_foreign && !candidate.removed.is_empty() {
+    // A core tells its entries before its view. So a log that has replaced one of the same length comes with the old view, and is
+    // judged after its sync.
+    if seen.ledger.evidence.is_some_and(Evidence::has_entries) && !candidate.removed.is_empty() {
         return None;
     }
     // A core that uses a set when it has applied it does so before it campaigns.
@@ -104,22 +105,22 @@ mod tests {
     }
 
     #[test]
-    fn another_core_that_replaces_entries_is_judged_with_its_next_view() {
-        for is_foreign in [false, true] {
+    fn entries_that_replace_others_are_judged_after_the_next_change_of_the_log() {
+        for is_replaced in [false, true] {
             let mut stage = Stage::dynamic(ElectableNodesAreComplete::default());
-            if is_foreign {
-                stage.has_other_core(1);
-            }
+            stage.shows_only(Evidence::VIEW | Evidence::LOG);
             stage.down(2).unwrap();
             stage.node(1).write(&[mark(3, 4, 1)]).sync();
             stage.step(1).unwrap();
-            stage.writes_voters(0, 3, &[0]).unwrap();
-            stage.node(0).write(&[mark(4, 5, 2)]).sync().high_watermark(5);
+            stage.node(0).write(&[mark(3, 6, 2)]);
+            stage.writes_voters(0, 6, &[0]).unwrap();
+            stage.node(0).high_watermark(7);
             stage.step(0).unwrap();
-            stage.node(1).truncate(1);
-            assert_eq!(stage.writes_voters(1, 3, &[1, 2]).is_ok(), is_foreign);
-            stage.node(0).write(&[mark(5, 6, 2)]).sync().high_watermark(6);
-            assert!(!is_foreign || stage.step(1).and_then(|()| stage.step(0)).is_err());
+            if is_replaced {
+                stage.node(1).truncate(1);
+                stage.writes_voters(1, 3, &[1]).expect("the view may be that of the replaced log");
+            }
+            assert!(stage.writes_voters(1, 4, &[1]).unwrap_err().message.contains("[1] of its voters"));
         }
     }
 }
