@@ -154,17 +154,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let file = folder.join(format!("{}.json", wall().0));
     let unwritten = files::put(&file, format!("{text}\n").as_bytes()).err();
 
-    let mut misses: Vec<String> = Vec::new();
-    for threshold in &arguments.threshold {
-        let missed = threshold.missed_by(&result.rows);
-        complain(format_args!("{} {}", if missed.is_empty() { "✓" } else { "✗" }, threshold.text));
-        misses.extend(missed);
-    }
-    if let Some(old) = &old {
-        let worse = worse_rows(&result, old, arguments.tolerance);
-        // The measurements are shown all the same.
-        misses.extend(worse.unwrap_or_else(|reason| vec![format!("--compare: {reason}")]));
-    }
+    let misses = misses_of(&result, old.as_ref(), arguments);
     let said = match arguments.output.as_str() {
         "json" => say_lines(text),
         _ => print(&result, &clients, unwritten.is_none().then_some(&*file)),
@@ -178,6 +168,22 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     };
     let exit = show::unless_unwritten(exit, measured.error);
     Ok(show::unless_unwritten(show::unless_unwritten(exit, unwritten), said.err()))
+}
+
+/// Tells which thresholds hold. Returns their misses, and the rows that are worse than in the earlier result.
+fn misses_of(result: &BenchResult, old: Option<&BenchResult>, arguments: &Arguments) -> Vec<String> {
+    let mut misses = Vec::new();
+    for threshold in &arguments.threshold {
+        let missed = threshold.missed_by(&result.rows);
+        complain(format_args!("{} {}", if missed.is_empty() { "✓" } else { "✗" }, threshold.text));
+        misses.extend(missed);
+    }
+    if let Some(old) = old {
+        let worse = worse_rows(result, old, arguments.tolerance);
+        // The measurements are shown all the same.
+        misses.extend(worse.unwrap_or_else(|reason| vec![format!("--compare: {reason}")]));
+    }
+    misses
 }
 
 /// Removes the data of all nodes, such as `3-nodes/node-1`, because it may have filled the disk. Their logs stay.

@@ -162,7 +162,7 @@ impl MeasuredQuorum {
     /// The cost since the start of the quorum.
     fn cost(&self) -> Cost {
         let nodes = self.members.plan().ids().filter_map(|node| self.members.process_id(node));
-        let client_cpu_seconds = crate::usage::cpu_time().as_secs_f64();
+        let client_cpu_seconds = cpu_seconds(std::process::id());
         Cost { cpu_seconds: nodes.map(cpu_seconds).sum(), client_cpu_seconds, syncs: self.syncs() }
     }
 
