@@ -140,3 +140,29 @@ fn text_of(frame: &[u8]) -> Option<String> {
 
 /// The most characters of a message that are shown.
 const TEXT_CHARS_MAX: usize = 60;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ids::{Epoch, ReplicaId};
+    use crate::protocol::Api;
+    use crate::raft::message::{BeginQuorumEpochRequest, Request};
+    use crate::raft::voters::VoterSet;
+    use crate::{node, raft};
+
+    #[test]
+    fn an_answer_that_cannot_be_read_ends_its_request() {
+        let config = node::Config::new(raft::Config::new(ReplicaId(0), VoterSet::new(vec![])));
+        let (mut requests, host, connection) = (PeerRequests::new(Names::of(&config)), HostId(0), ConnectionId(1));
+        for correlation in [7, 8] {
+            let begin = BeginQuorumEpochRequest { epoch: Epoch(1), leader: None, voter: None, endpoints: vec![] };
+            let request = Request::BeginQuorumEpoch(begin);
+            let asked = PeerRequest { api: Api::BeginQuorumEpoch, version: 1, correlation, request };
+            requests.delivered(host, connection, Rc::new(asked));
+        }
+        for (correlation, waiting) in [(6, 2), (7, 1), (8, 0)] {
+            requests.hear(host, connection, &Bytes::from(vec![0, 0, 0, correlation]));
+            assert_eq!(requests.waiting(), waiting, "after answer {correlation}");
+        }
+    }
+}
