@@ -12,7 +12,7 @@
 //! has slow reads, one more request then searches a log whose disk is slow again.
 //!
 //! Another core is drilled if it has the feature `elections` or makes the drill's promise, and only with faults that it can take. It
-//! has no examiner.
+//! has no examiner. A leader that promises a prompt handover may get an append just before it resigns.
 
 use std::time::Duration;
 
@@ -27,6 +27,7 @@ use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::ending::limits::{Clocks, SLOW_READ, by_any_clock, prompt};
 use crate::sim::foreign::declared::Promise;
+use crate::sim::foreign::own_requests::OwnRequest;
 use crate::sim::world::World;
 use crate::time::Instant;
 use crate::trace::phrase::NodeFault;
@@ -118,7 +119,10 @@ impl World<'_> {
             return;
         }
         match kinds[self.drills.stream.index(kinds.len())] {
-            Kind::Resign => self.hand_over(leader, epoch, None),
+            Kind::Resign => {
+                self.maybe_leave_followers_behind(leader);
+                self.hand_over(leader, epoch, None);
+            }
             Kind::Stop => self.hand_over(leader, epoch, Some(self.plan.settings.fetch_timeout * 2)),
             Kind::CutFollower => self.cut_off_follower(leader),
             Kind::CutLeader => self.cut_off_leader(leader, epoch),
@@ -165,6 +169,15 @@ impl World<'_> {
             false => settings.election_timeout * 2 * ELECTIONS,
         };
         by_any_clock(settings.fetch_timeout + rounds, Clocks::Slow, plan) + prompt(plan)
+    }
+
+    /// In half of the cases, gives an append to a leader that promises a prompt handover. Its successor must then get that record first.
+    fn maybe_leave_followers_behind(&mut self, leader: HostId) {
+        let has_clients = self.foreign_nodes.evidence.has(Evidence::CLIENTS);
+        if has_clients && self.promises(leader, Promise::PromptHandover) && self.drills.stream.chance(1, 2) {
+            self.fault(None, || format!("n{} gets an append, just before it resigns", leader.0));
+            self.request_of_core(leader, OwnRequest::Append);
+        }
     }
 
     /// Asks the leader to resign, or to stop within a time.
