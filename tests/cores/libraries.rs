@@ -68,6 +68,7 @@ fn the_rules_on_snapshots_and_voters_catch_mistakes_in_etcd() {
             "voters",
             &[
                 ("etcd: the term before an append", "cleaned_diverging_tails", 1, "offset_and_epoch_identify_content"),
+                ("etcd: an old snapshot is installed", "dense_datagrams", 62, "never_panics"),
                 ("etcd: a snapshot lacks the outgoing", "tail_reads", 1, "voters_follow_log"),
                 ("etcd: two changes of voters", "tail_reads", 1, "voters_change_one_by_one"),
                 ("etcd: a leader that has removed itself", "tail_reads", 1, "voter_changes_finish"),
@@ -94,6 +95,7 @@ fn etcd_is_held_to_its_promises() {
             &[
                 ("etcd: a follower's read is never", "late_fetches_confirm_nothing", 1, "operations_finish"),
                 ("etcd: voters refuse the target", "cleaned_voter_changes", 1, "handover_is_prompt"),
+                ("etcd: a transfer to a follower that is behind", "dense_clients", 15, "handover_is_prompt"),
                 ("etcd: a leader without a majority", "late_fetches_confirm_nothing", 1, "cut_off_leader_steps_down"),
                 ("etcd: a new leader reads before", "late_fetches_confirm_nothing", 1, "tail_reads_linearizable"),
                 ("etcd: a new leader drops reads", "late_fetches_confirm_nothing", 1, "operations_finish"),
