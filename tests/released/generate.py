@@ -19,6 +19,8 @@ from typing import Any
 Json = dict[str, Any]
 
 LINES_MAX = 590
+# Modules that exist only in the documentation.
+PAGES = {"upgrading"}
 PRELUDE = {"Box", "Clone", "Copy", "Default", "Eq", "Fn", "FnMut", "FnOnce", "From", "Into", "IntoIterator", "Iterator"}
 PRELUDE |= {"Option", "Ord", "PartialEq", "PartialOrd", "Send", "Sized", "String", "Sync", "Vec"}
 # Traits that a program cannot name, or that every type has.
@@ -295,7 +297,8 @@ def main(document: Path, folder: Path) -> None:
     for prefix, names in sorted(api.exports):
         for name, key in names:
             path = prefix + name
-            lines[path.split("::")[0]] += checks(api, path, key)
+            if path not in PAGES:
+                lines[path.split("::")[0]] += checks(api, path, key)
     files = {}
     for module, all_lines in lines.items():
         for index, first in enumerate(range(0, len(all_lines), LINES_MAX)):

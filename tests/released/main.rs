@@ -13,6 +13,8 @@ use std::fmt::Debug;
 use kraftbed::*;
 
 #[rustfmt::skip]
+mod at_0941569;
+#[rustfmt::skip]
 mod at_5de6e88;
 #[rustfmt::skip]
 mod at_50809fa;
