@@ -21,23 +21,15 @@ pub(crate) struct CoreBuild {
     pub version: String,
 }
 
-/// A result file with the builds of its cores. The released types of these files cannot get a field.
-#[derive(Serialize)]
-pub(crate) struct WithBuilds<'a, File> {
-    #[serde(flatten)]
-    pub file: File,
-    #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    pub core_builds: &'a [CoreBuild],
-    /// The unjudged properties that are about Kafka's formats or kraftbed's own node. The others lack facts that the cores could show.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub cannot_apply: Vec<String>,
-}
-
-/// The part of a result file that [`WithBuilds`] adds. Results of the released commits lack it.
-#[derive(Debug, Default, Deserialize)]
+/// The keys of a result file about the cores. Both are absent if kraftbed's own core played all nodes.
+#[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct StoredBuilds {
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub core_builds: Vec<CoreBuild>,
+    /// The unjudged properties that are about Kafka's formats or kraftbed's own node. The others lack facts that the
+    /// cores could show.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub cannot_apply: Vec<String>,
 }
 

@@ -25,14 +25,14 @@ use crate::campaign::store::place::{self, Source};
 use crate::campaign::store::{build, evidence};
 use crate::check::{self, Evidence, kinds};
 use crate::foreign::{self, builds};
-use crate::outcome::core_build::{CoreBuild, WithBuilds};
+use crate::outcome::core_build::{CoreBuild, StoredBuilds};
 use crate::outcome::{Outcome, Verdict};
 use crate::plain;
 use crate::report;
 use crate::report::result::Core;
-use crate::report::schema::disks::{Disks, OrderedRun, WithDisks};
+use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::run::{CuredRun, RunVerdict};
-use crate::report::schema::{self, Hexadecimal};
+use crate::report::schema::{self, Hexadecimal, Joined};
 use crate::scenario::{FullPlan, Plan};
 use crate::sim::Finished;
 use crate::time::Instant;
@@ -80,12 +80,12 @@ pub(crate) fn fill(
     Remarks { replay, known, ordered, .. }: Remarks<'_>,
 ) -> Result<PathBuf, WriteError> {
     let outcome = &finished.outcome;
-    let (core_builds, cores) = (&builds::of(plan.all_cores()), builds::replay_options(plan.all_cores(), None));
+    let (core_builds, cores) = (builds::of(plan.all_cores()), builds::replay_options(plan.all_cores(), None));
     let replay = replay.map_or_else(|| replay_of(&folder) + &cores + &build::argument(), str::to_owned);
     let verdict = RunVerdict { known, ..verdict(plan, finished, (scenario_file, &replay)) };
-    let verdict = WithDisks { file: verdict, disks: Disks::of(plan, ordered) };
+    let verdict = Joined { file: verdict, keys: Disks::of(plan, ordered) };
     let cannot_apply = check::inapplicable(&plan.waive, evidence_of(plan));
-    let verdict = schema::pretty(&WithBuilds { file: verdict, core_builds, cannot_apply }) + "\n";
+    let verdict = schema::pretty(&Joined { file: verdict, keys: StoredBuilds { core_builds, cannot_apply } }) + "\n";
     put_at_once(&folder.join(VERDICT), verdict.as_bytes())?;
     put(&folder.join(SCENARIO), resolved(plan, finished).to_scenario_text().as_bytes())?;
     put(&folder.join("trace.kbed"), &trace::codec::encode(&outcome.trace))?;

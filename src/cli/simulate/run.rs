@@ -16,9 +16,9 @@ use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain::counted;
 use crate::plant::{Plant, Plants};
 use crate::report::junit::{self, Case, Suite};
-use crate::report::schema;
-use crate::report::schema::disks::{Disks, WithDisks};
+use crate::report::schema::disks::Disks;
 use crate::report::schema::run::RunOutput;
+use crate::report::schema::{self, Joined};
 use crate::scenario::FullPlan;
 use crate::scenario::plan::Expect;
 use crate::scenario::text::parse_duration;
@@ -114,7 +114,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         true => {
             judged.iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
             let file = RunOutput { known: cured, ..show::run_output(&finished.outcome, &plan.expect, &replay) };
-            say_lines(schema::pretty(&WithDisks { file, disks: Disks::of(&plan, ordered) })).err()
+            say_lines(schema::pretty(&Joined { file, keys: Disks::of(&plan, ordered) })).err()
         }
         false => {
             let is_expected = finished.outcome.as_expected(&plan.expect) == Some(true);

@@ -25,10 +25,10 @@ use crate::plant::{Plant, Plants};
 use crate::report::index::Index;
 use crate::report::index::baseline::Comparison;
 use crate::report::junit;
-use crate::report::schema::baseline::WithBaseline;
+use crate::report::schema::baseline::BaselineKey;
 use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
-use crate::report::schema::{self, Hexadecimal};
+use crate::report::schema::{self, Hexadecimal, Joined};
 use crate::sim::foreign::core::is_misfit;
 
 /// Arguments of `sweep`.
@@ -153,8 +153,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         _ if misfit.is_some() && result.failed == 0 => Ok(()),
         "json" => {
             index.judged_words().into_iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
-            let baseline = comparison.map(|comparison| &comparison.report);
-            say_lines(schema::pretty(&WithBaseline { file: output(&result, &options, (exit, cpu)), baseline }))
+            let keys = BaselineKey { baseline: comparison.map(|comparison| &comparison.report) };
+            say_lines(schema::pretty(&Joined { file: output(&result, &options, (exit, cpu)), keys }))
         }
         _ => {
             let page = unindexed.is_none().then(|| index_folder.join(index::HTML));

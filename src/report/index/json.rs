@@ -15,15 +15,15 @@ use serde_json::ser::{Formatter, Serializer};
 use crate::check::{self, is_liveness};
 use crate::compat::outcome::older::signature_of;
 use crate::outcome::Exit;
-use crate::outcome::core_build::{CoreBuild, WithBuilds};
+use crate::outcome::core_build::{CoreBuild, StoredBuilds};
 use crate::report::index::baseline::Comparison;
 use crate::report::index::{
     Failure, FailureGroup, Index, Nondeterminism, Run, RunFailure, Shard, SweepOrigin, Swept, Totals,
 };
-use crate::report::schema::baseline::WithBaseline;
+use crate::report::schema::baseline::BaselineKey;
 use crate::report::schema::read::{Misfit, read as read_as};
 use crate::report::schema::sweep::{FailureLine, NondeterminismLine, RunLine, ScenarioLine, ShardLine, SweepFile};
-use crate::report::schema::{Hexadecimal, details_of, facts_of, kind_of};
+use crate::report::schema::{Hexadecimal, Joined, details_of, facts_of, kind_of};
 
 /// The version of the schema.
 pub const VERSION: u64 = 1;
@@ -38,8 +38,8 @@ pub(crate) fn write_with(index: &Index, core_builds: &[CoreBuild], comparison: O
     let mut out = Vec::new();
     let mut serializer = Serializer::with_formatter(&mut out, Lines::default());
     let cannot_apply = check::inapplicable(&index.maker.unjudged, index.evidence());
-    let file = WithBuilds { file: file_of(index), core_builds, cannot_apply };
-    let file = WithBaseline { file, baseline: comparison.map(|comparison| &comparison.report) };
+    let file = Joined { file: file_of(index), keys: StoredBuilds { core_builds: core_builds.to_vec(), cannot_apply } };
+    let file = Joined { file, keys: BaselineKey { baseline: comparison.map(|comparison| &comparison.report) } };
     file.serialize(&mut serializer).expect("invariant: names are keys, and a vector takes all bytes");
     out.push(b'\n');
     String::from_utf8(out).expect("invariant: JSON is written in UTF-8")

@@ -4,11 +4,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::outcome::Exit;
 
-/// A result with its comparison. The released types of these results cannot get a field.
+/// The key. A sweep without a baseline lacks it.
 #[derive(Serialize)]
-pub(crate) struct WithBaseline<'a, File> {
-    #[serde(flatten)]
-    pub file: File,
+pub(crate) struct BaselineKey<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub baseline: Option<&'a BaselineReport>,
 }

@@ -5,15 +5,6 @@ use serde::{Deserialize, Serialize};
 use crate::scenario::FullPlan;
 use crate::scenario::power_loss::PowerLoss;
 
-/// A file with these keys. The released types of the files cannot get a field.
-#[derive(Serialize)]
-pub(crate) struct WithDisks<File> {
-    #[serde(flatten)]
-    pub file: File,
-    #[serde(flatten)]
-    pub disks: Disks,
-}
-
 /// The keys. Both are absent for most runs.
 #[derive(Debug, Default, Serialize, Deserialize)]
 #[serde(default)]

@@ -35,6 +35,15 @@ use serde::{Deserialize, Serialize};
 
 use crate::check::{Details, Facts};
 
+/// One JSON object with the keys of a file and then further ones: the released type of the file cannot get a field.
+#[derive(Serialize)]
+pub(crate) struct Joined<File, Keys> {
+    #[serde(flatten)]
+    pub file: File,
+    #[serde(flatten)]
+    pub keys: Keys,
+}
+
 /// 64 bits as a text, `0x` and 16 digits: many readers of JSON keep only 53 bits of a number.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
