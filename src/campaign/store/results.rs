@@ -82,7 +82,7 @@ pub(crate) fn fill(
     let outcome = &finished.outcome;
     let (core_builds, cores) = (builds::of(plan.all_cores()), builds::replay_options(plan.all_cores(), None));
     let replay = replay.map_or_else(|| replay_of(&folder) + &cores + &build::argument(), str::to_owned);
-    let verdict = RunVerdict { known, ..verdict(plan, finished, (scenario_file, &replay)) };
+    let verdict = RunVerdict { known, ..verdict(plan, finished, scenario_file, &replay) };
     let verdict = Joined { file: verdict, keys: Disks::of(plan, ordered) };
     let cannot_apply = check::inapplicable(&plan.waive, evidence_of(plan));
     let verdict = schema::pretty(&Joined { file: verdict, keys: StoredBuilds { core_builds, cannot_apply } }) + "\n";
@@ -160,7 +160,7 @@ pub fn silence_panics() {
 }
 
 /// The content of `verdict.json`, with the file of the scenario and the command that repeats the run.
-fn verdict(plan: &FullPlan, finished: &Finished, (scenario_file, replay): (Option<&str>, &str)) -> RunVerdict {
+fn verdict(plan: &FullPlan, finished: &Finished, scenario_file: Option<&str>, replay: &str) -> RunVerdict {
     let outcome = &finished.outcome;
     let violation = match &outcome.verdict {
         Verdict::Violated(violation) => Some(violation),

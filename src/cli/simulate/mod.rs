@@ -21,3 +21,4 @@ pub mod shards;
 pub mod show;
 pub mod shrink;
 pub mod sweep;
+mod sweep_summary;

@@ -3,6 +3,7 @@
 
 use std::error::Error;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
@@ -16,8 +17,8 @@ use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain::counted;
 use crate::plant::{Plant, Plants};
 use crate::report::junit::{self, Case, Suite};
-use crate::report::schema::disks::Disks;
-use crate::report::schema::run::RunOutput;
+use crate::report::schema::disks::{Disks, OrderedRun};
+use crate::report::schema::run::{CuredRun, RunOutput};
 use crate::report::schema::{self, Joined};
 use crate::scenario::FullPlan;
 use crate::scenario::plan::Expect;
@@ -99,32 +100,14 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let replay = show::replay(named, seed, &arguments.plant, &known, events_max);
     let ordered = ordered::compare(&plan, &finished.outcome, options);
     let evidence = evidence::of_run(&plan, finished);
-    let cured = again.as_ref().map(|again| again.result.clone()).filter(|cured| !cured.findings.is_empty());
-    let remarks = Remarks { until, replay: Some(&replay), known: cured.clone(), ordered: ordered.clone() };
+    let run = JudgedRun { plan: &plan, finished, again: again.as_ref(), replay, evidence, ordered };
+    let remarks = Remarks { until, replay: Some(&run.replay), known: run.cured(), ordered: run.ordered.clone() };
     let folder = results::write_run(named, &show::results_root(), &plan, finished, remarks);
-    let case = match &again {
-        Some(again) => Case::of(&again.outcome, &plan.expect, took, &again.result.replay, &evidence),
-        None => Case::of(&finished.outcome, &plan.expect, took, &replay, &evidence),
-    };
     let digest = if arguments.expect_digest == Some(first_digest) { first_digest } else { finished.outcome.digest };
-    let case = case.with_digests((arguments.expect_digest.unwrap_or(digest), digest));
+    let case = run.case(took).with_digests((arguments.expect_digest.unwrap_or(digest), digest));
     let junit = arguments.junit.as_ref().map(|file| write_junit(file, named, &plan, case));
-    let judged = results::judged_words(&plan, again.as_ref().map_or(&finished.outcome, |again| &again.outcome));
-    unsaid = unsaid.or(match as_json {
-        true => {
-            judged.iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
-            let file = RunOutput { known: cured, ..show::run_output(&finished.outcome, &plan.expect, &replay) };
-            say_lines(schema::pretty(&Joined { file, keys: Disks::of(&plan, ordered) })).err()
-        }
-        false => {
-            let is_expected = finished.outcome.as_expected(&plan.expect) == Some(true);
-            let word = again.as_ref().map_or(show::word_of(is_expected), known::Again::heading);
-            let evidence = ordered::after(evidence, ordered.as_ref());
-            let failure = show::failure(&finished.outcome, word, &evidence, &replay, folder.as_deref().ok());
-            let said = print(arguments, finished, (&failure, judged), folder.as_deref().ok());
-            said.and_then(|()| say_escape(&finished.outcome, &plan.expect)).err()
-        }
-    });
+    let said = if as_json { run.say_json() } else { run.say_text(arguments, folder.as_deref().ok()) };
+    unsaid = unsaid.or(said.err());
     if let Some(expected) = arguments.expect_digest.filter(|expected| *expected != digest) {
         let (expected, found) = (show::digest(expected), show::digest(digest));
         complain(format_args!("kraftbed: nondeterminism: digest {found} where {expected} is expected"));
@@ -136,6 +119,87 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let exit = again.map_or_else(|| finished.outcome.exit_expecting(&plan.expect), |again| again.exit);
     let exit = show::unless_unwritten(exit, folder.err().or(junit.and_then(Result::err)));
     Ok(show::unless_unwritten(exit, unsaid))
+}
+
+/// The run that the command shows.
+struct JudgedRun<'a> {
+    plan: &'a FullPlan,
+    finished: &'a Finished,
+    /// The repetition with a cure, if the first run ended in a known finding.
+    again: Option<&'a known::Again>,
+    replay: String,
+    evidence: String,
+    /// The same run with metadata in order.
+    ordered: Option<OrderedRun>,
+}
+
+impl JudgedRun<'_> {
+    /// The known findings in which the runs ended, if there are any.
+    fn cured(&self) -> Option<CuredRun> {
+        self.again.map(|again| again.result.clone()).filter(|cured| !cured.findings.is_empty())
+    }
+
+    fn case(&self, took: Duration) -> Case {
+        let replay = self.again.map_or(&self.replay, |again| &again.result.replay);
+        Case::of(self.last_outcome(), &self.plan.expect, took, replay, &self.evidence)
+    }
+
+    fn last_outcome(&self) -> &Outcome {
+        self.again.map_or(&self.finished.outcome, |again| &again.outcome)
+    }
+
+    fn say_json(&self) -> Result<(), Unwritten> {
+        let judged = results::judged_words(self.plan, self.last_outcome());
+        judged.iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
+        let output = show::run_output(&self.finished.outcome, &self.plan.expect, &self.replay);
+        let file = RunOutput { known: self.cured(), ..output };
+        say_lines(schema::pretty(&Joined { file, keys: Disks::of(self.plan, self.ordered.clone()) }))
+    }
+
+    fn say_text(&self, arguments: &Arguments, folder: Option<&Path>) -> Result<(), Unwritten> {
+        let outcome = &self.finished.outcome;
+        if arguments.trace {
+            core_log::among(&outcome.trace, &core_log::parse(&self.finished.core_log)).try_for_each(say)?;
+        }
+        if let (Some(folder), false) = (folder, matches!(outcome.verdict, Verdict::Violated(_))) {
+            say(format_args!("faults: {}", show::faults(outcome)))?;
+            say(format_args!("files: {} (`kraftbed report` makes a page of them)", folder.display()))?;
+        }
+        self.say_verdict(folder)?;
+        say_escape(outcome, &self.plan.expect)
+    }
+
+    fn say_verdict(&self, folder: Option<&Path>) -> Result<(), Unwritten> {
+        let outcome = &self.finished.outcome;
+        let summary = format!(
+            "{}, {}, {}, {:.1} virtual seconds, digest {}",
+            counted(outcome.events, "event"),
+            counted(outcome.operations, "operation"),
+            counted(outcome.leader_changes, "leader change"),
+            outcome.virtual_time.as_secs_f64(),
+            show::digest(outcome.digest),
+        );
+        let judged =
+            results::judged_words(self.plan, self.last_outcome()).map_or(String::new(), |judged| judged + "\n");
+        match &outcome.verdict {
+            Verdict::Passed if outcome.is_stopped => {
+                say_lines(format_args!("{judged}PASSED until it was stopped: {summary}"))
+            }
+            Verdict::Passed => say_lines(format_args!("{judged}PASSED {summary}")),
+            Verdict::Undecided(why) => {
+                say(format_args!("UNDECIDED {why}"))?;
+                say_lines(format_args!("{judged}{summary}"))
+            }
+            Verdict::Violated(_) => say_lines(format_args!("{}{judged}{summary}", self.failure_text(folder))),
+        }
+    }
+
+    fn failure_text(&self, folder: Option<&Path>) -> String {
+        let is_expected = self.finished.outcome.as_expected(&self.plan.expect) == Some(true);
+        let word = self.again.map_or(show::word_of(is_expected), known::Again::heading);
+        let evidence = ordered::after(self.evidence.clone(), self.ordered.as_ref());
+        show::failure(&self.finished.outcome, word, &evidence, &self.replay, folder)
+    }
 }
 
 /// Starts the cores, and returns the scenario with their known findings; `None` if they cannot play it.
@@ -183,41 +247,6 @@ fn properties(named: &Named, plan: &FullPlan) -> Vec<(&'static str, String)> {
     let core = (!plan.cores.is_empty()).then(|| ("core", plan.all_core_words()));
     let properties = junit::properties(&named.path, named.scenario.hash(), build::name());
     properties.into_iter().chain(core).collect()
-}
-
-fn print(
-    arguments: &Arguments,
-    Finished { outcome, core_log: log, .. }: &Finished,
-    (failure, judged): (&str, Option<String>),
-    folder: Option<&Path>,
-) -> Result<(), Unwritten> {
-    if arguments.trace {
-        core_log::among(&outcome.trace, &core_log::parse(log)).try_for_each(say)?;
-    }
-    let summary = format!(
-        "{}, {}, {}, {:.1} virtual seconds, digest {}",
-        counted(outcome.events, "event"),
-        counted(outcome.operations, "operation"),
-        counted(outcome.leader_changes, "leader change"),
-        outcome.virtual_time.as_secs_f64(),
-        show::digest(outcome.digest),
-    );
-    if let (Some(folder), false) = (folder, matches!(outcome.verdict, Verdict::Violated(_))) {
-        say(format_args!("faults: {}", show::faults(outcome)))?;
-        say(format_args!("files: {} (`kraftbed report` makes a page of them)", folder.display()))?;
-    }
-    let judged = judged.map_or(String::new(), |judged| judged + "\n");
-    match &outcome.verdict {
-        Verdict::Passed if outcome.is_stopped => {
-            say_lines(format_args!("{judged}PASSED until it was stopped: {summary}"))
-        }
-        Verdict::Passed => say_lines(format_args!("{judged}PASSED {summary}")),
-        Verdict::Undecided(why) => {
-            say(format_args!("UNDECIDED {why}"))?;
-            say_lines(format_args!("{judged}{summary}"))
-        }
-        Verdict::Violated(_) => say_lines(format_args!("{failure}{judged}{summary}")),
-    }
 }
 
 /// Says so if the run has not caught the planted bug of its scenario.

@@ -7,14 +7,14 @@ use std::time::Duration;
 use crate::campaign::shrink::ShrinkOptions;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
-use crate::campaign::store::{evidence, files, index, results};
+use crate::campaign::store::{files, index, results};
 use crate::campaign::sweep::{full_plan_of, run_sweep};
-use crate::campaign::{Failure, Library, Named, Progress, Sweep, SweepSettings, coverage, ordered};
-use crate::check;
+use crate::campaign::{Library, Named, Progress, Sweep, SweepSettings, ordered};
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, say, say_lines};
 use crate::cli::simulate::shards::{self, Share};
+use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay};
 use crate::cli::simulate::{baseline, core_name, environment, known, power_loss, show, shrink};
 use crate::foreign::builds;
 use crate::outcome::Exit;
@@ -25,10 +25,6 @@ use crate::plant::{Plant, Plants};
 use crate::report::index::Index;
 use crate::report::index::baseline::Comparison;
 use crate::report::junit;
-use crate::report::schema::baseline::BaselineKey;
-use crate::report::schema::disks::OrderedRun;
-use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
-use crate::report::schema::{self, Hexadecimal, Joined};
 use crate::sim::foreign::core::is_misfit;
 
 /// Arguments of `sweep`.
@@ -127,9 +123,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         complain(format_args!("kraftbed: the run of {path} with seed {seed} panicked; the other results follow"));
     }
     let unwritten = result.unwritten.take();
-    let compared = ordered::compare_failures(&result, &options);
-    let (folders, mut unkept) = keep(&options, &result, &compared);
-    let index = index_of(&index_folder, &options, &result, &folders);
+    let (kept, mut unkept) = keep(&options, &result);
+    let index = index_of(&index_folder, &options, &result, &kept);
     let (comparison, misfit) = (options.baseline.as_ref().map(|baseline| baseline.compare(&index)), misfit(&index));
     let comparison = comparison.as_ref();
     let verdict = comparison.map_or_else(|| index.exit(), |comparison| comparison.report.verdict);
@@ -142,24 +137,23 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         None if must_be_complete && result.partial && verdict == Exit::Passed => Exit::Missed,
         None => verdict,
     };
-    let unindexed = write(arguments, &index_folder, (&index, &builds_of(&options), comparison), exit()).err();
+    let unindexed = write(arguments, &options, &index, comparison, exit()).err();
     // The search takes minutes. If the job is killed meanwhile, the result of the sweep is there.
     if arguments.shrink && unkept.is_none() {
-        unkept = make_smaller(&options, (&result, comparison), &folders, &interrupted).err();
+        unkept = make_smaller(&options, &kept, comparison, &interrupted).err();
     }
     // A signal may have come meanwhile.
     let exit = exit();
+    let summary = Summary { options: &options, result: &result, kept: &kept, comparison, cpu, exit };
     let said = match arguments.output.as_str() {
         _ if misfit.is_some() && result.failed == 0 => Ok(()),
         "json" => {
             index.judged_words().into_iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
-            let keys = BaselineKey { baseline: comparison.map(|comparison| &comparison.report) };
-            say_lines(schema::pretty(&Joined { file: output(&result, &options, (exit, cpu)), keys }))
+            say_lines(summary.json())
         }
         _ => {
             let page = unindexed.is_none().then(|| index_folder.join(index::HTML));
-            let notes = notes(arguments, &options, &index);
-            print_sweep((&result, comparison), &options, (&folders, &compared), (page.as_deref(), &notes, exit, cpu))
+            summary.say(page.as_deref(), &notes(arguments, &options, &index))
         }
     };
     misfit.into_iter().for_each(complain_lines);
@@ -201,14 +195,13 @@ fn builds_of(options: &SweepSettings) -> Vec<CoreBuild> {
     builds::of(options.scenarios.iter().flat_map(|named| named.scenario.cores()))
 }
 
-fn index_of(folder: &Path, options: &SweepSettings, result: &Sweep, folders: &[Option<PathBuf>]) -> Index {
+fn index_of(folder: &Path, options: &SweepSettings, result: &Sweep, kept: &[KeptFailure<'_>]) -> Index {
     let plants: Vec<Plant> = options.plants.each().collect();
     let mut index = index::of(result, options, &|named, seed| {
         show::replay(&result.known.played(named, seed), seed, &plants, &options.known, options.events_max)
     });
     // As in the index, unexpected failures replace expected ones with the same signature.
-    let failures = result.failures.iter().zip(folders).rev();
-    let folders = failures.filter_map(|(failure, folder)| Some((failure.signature.clone(), folder.clone()?))).collect();
+    let folders = kept.iter().rev().filter_map(|it| Some((it.failure.signature.clone(), it.folder.clone()?))).collect();
     index::name_folders(&mut index, &folders, folder);
     index
 }
@@ -216,11 +209,12 @@ fn index_of(folder: &Path, options: &SweepSettings, result: &Sweep, folders: &[O
 /// Writes the index, and JUnit's XML where it is asked for.
 fn write(
     arguments: &Arguments,
-    folder: &Path,
-    (index, builds, comparison): (&Index, &[CoreBuild], Option<&Comparison>),
+    options: &SweepSettings,
+    index: &Index,
+    comparison: Option<&Comparison>,
     exit: Exit,
 ) -> Result<(), WriteError> {
-    let indexed = index::write_with(index, (builds, comparison), folder);
+    let indexed = index::write_with(index, (&builds_of(options), comparison), &index_folder(arguments));
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.
@@ -275,40 +269,30 @@ fn options(arguments: &Arguments, index_folder: &Path) -> Result<SweepSettings, 
 }
 
 /// Writes the folders of failures. Where one cannot be written, the others are not tried.
-fn keep(
-    options: &SweepSettings,
-    result: &Sweep,
-    compared: &[Option<OrderedRun>],
-) -> (Vec<Option<PathBuf>>, Option<WriteError>) {
-    let mut folders = Vec::new();
+fn keep<'a>(options: &SweepSettings, result: &'a Sweep) -> (Vec<KeptFailure<'a>>, Option<WriteError>) {
+    let mut kept = Vec::new();
     let mut unwritten = None;
-    for (failure, ordered) in result.failures.iter().zip(compared) {
-        let folder = failure.finished.as_ref().filter(|_| unwritten.is_none()).map(|finished| {
+    for (failure, ordered) in result.failures.iter().zip(ordered::compare_failures(result, options)) {
+        let folder = failure.finished.as_ref().filter(|_| unwritten.is_none()).and_then(|finished| {
             let plan = full_plan_of(&failure.named, failure.seed, options.plants);
             let replay = replay(failure, options);
             let remarks = Remarks { replay: Some(&replay), ordered: ordered.clone(), ..Remarks::default() };
-            results::write_run(&failure.named, &show::results_root(), &plan, finished, remarks)
+            let written = results::write_run(&failure.named, &show::results_root(), &plan, finished, remarks);
+            written.map_err(|error| unwritten = Some(error)).ok()
         });
-        match folder {
-            None => folders.push(None),
-            Some(Ok(folder)) => folders.push(Some(folder)),
-            Some(Err(error)) => {
-                folders.push(None);
-                unwritten = Some(error);
-            }
-        }
+        kept.push(KeptFailure { failure, folder, ordered });
     }
-    (folders, unwritten)
+    (kept, unwritten)
 }
 
 /// Writes a smaller scenario into the folder of each failure that is not old.
 fn make_smaller(
     options: &SweepSettings,
-    (result, comparison): (&Sweep, Option<&Comparison>),
-    folders: &[Option<PathBuf>],
+    kept: &[KeptFailure<'_>],
+    comparison: Option<&Comparison>,
     interrupted: &Interrupted,
 ) -> Result<(), WriteError> {
-    for (failure, folder) in result.failures.iter().zip(folders) {
+    for KeptFailure { failure, folder, .. } in kept {
         let is_old = comparison.is_some_and(|comparison| comparison.is_all_old(&failure.signature));
         let Some(folder) = folder.as_ref().filter(|_| !is_old && interrupted.exit().is_none()) else { continue };
         let plan = full_plan_of(&failure.named, failure.seed, options.plants);
@@ -346,182 +330,6 @@ fn hints(arguments: &Arguments, options: &SweepSettings) -> Vec<String> {
     let is_new = |(path, _): &(String, Plant)| options.scenarios.iter().all(|named| named.path != *path);
     let found = arguments.plant.iter().filter_map(made_for).filter(is_new);
     found.map(|(path, plant)| format!("nothing failed; {path} is made for {plant}")).collect()
-}
-
-fn print_sweep(
-    (result, comparison): (&Sweep, Option<&Comparison>),
-    options: &SweepSettings,
-    (folders, compared): (&[Option<PathBuf>], &[Option<OrderedRun>]),
-    (page, notes, exit, cpu): (Option<&Path>, &[String], Exit, Duration),
-) -> Result<(), Unwritten> {
-    for ((failure, folder), ordered) in result.failures.iter().zip(folders).zip(compared) {
-        let comparison = comparison.filter(|_| !failure.is_as_expected);
-        let new = baseline::new_text(comparison, (&failure.signature, &replay(failure, options)));
-        let whole = || failure_text(failure, result.runs, (folder.as_deref(), ordered.as_ref()), options) + &new;
-        say_lines(baseline::old_text(comparison, &failure.signature).unwrap_or_else(whole))?;
-    }
-    baseline::say_gone(comparison)?;
-    if let Some((scenario, seed, first, second)) = &result.nondeterminism {
-        say(format_args!(
-            "NONDETERMINISM {scenario} seed {seed}: digests {} and {}",
-            show::digest(*first),
-            show::digest(*second)
-        ))?;
-    }
-    if let Some((seed, path, why)) = &result.first_undecided {
-        let others =
-            (result.undecided > 1).then(|| format!("; the smallest seed of {} undecided runs", result.undecided));
-        say(show::undecided(path, *seed, why) + &others.unwrap_or_default())?;
-    }
-    known::say_seen(result, options)?;
-    for what in coverage::missing_marks(result, options) {
-        say(format_args!("never exercised: {what}"))?;
-    }
-    for (what, why) in coverage::silent_marks(result, options) {
-        say(format_args!("never exercised, as in most sweeps: {what}: {why}"))?;
-    }
-    let per_cpu = |count: u64| count as f64 / cpu.as_secs_f64().max(1e-9);
-    say(format_args!(
-        "{}: {} passed, {} failed{}, {} undecided{}{}",
-        counted(result.runs, "run"),
-        result.passed,
-        result.failed,
-        match result.failures.iter().filter(|failure| !failure.is_as_expected).count() {
-            0 => String::new(),
-            1 => " in one way".to_owned(),
-            ways => format!(" in {ways} ways"),
-        },
-        result.undecided,
-        show::caught(result.caught),
-        if result.partial { ", cut short" } else { "" },
-    ))?;
-    say(format_args!(
-        "{}, {}, {}, {:.1} virtual hours in {:.1} s; {:.0} events and {:.1} runs per CPU-second",
-        counted(result.events, "event"),
-        counted(result.messages, "message"),
-        counted(result.operations, "operation"),
-        result.virtual_time.as_secs_f64() / 3600.0,
-        result.wall.as_secs_f64(),
-        per_cpu(result.events),
-        per_cpu(result.runs),
-    ))?;
-    let doses: Vec<String> = result.doses.iter().map(|(kind, count)| format!("{} {count}", kind.name())).collect();
-    say(format_args!("faults: {}", if doses.is_empty() { "none".to_owned() } else { doses.join(", ") }))?;
-    [show::stops, show::snapshots, show::voters].iter().filter_map(|line| line(&result.exercised)).try_for_each(say)?;
-    if let Some([p50, p99, most]) = settle_times(result) {
-        say(format_args!("from the end of faults to quiet: p50 {p50:.2} s, p99 {p99:.2} s, most {most:.2} s"))?;
-    }
-    page.map_or(Ok(()), |page| say(format_args!("page: {}", page.display())))?;
-    say(format_args!("digest {}", show::digest(result.digest)))?;
-    notes.iter().try_for_each(say)?;
-    comparison.map(Comparison::words).map_or(Ok(()), say)?;
-    say(exit.word().to_uppercase())
-}
-
-fn failure_text(
-    failure: &Failure,
-    runs: u64,
-    (folder, ordered): (Option<&Path>, Option<&OrderedRun>),
-    options: &SweepSettings,
-) -> String {
-    let replay = replay(failure, options);
-    let told = match &failure.finished {
-        Some(finished) => {
-            let plan = full_plan_of(&failure.named, failure.seed, options.plants);
-            show::failure(
-                &finished.outcome,
-                show::word_of(failure.is_as_expected),
-                &ordered::after(evidence::of_run(&plan, finished), ordered),
-                &replay,
-                folder,
-            )
-        }
-        None => {
-            let word = show::word_of(failure.is_as_expected);
-            let rule = check::kinds::rule_line(&failure.property, failure.details.as_ref());
-            format!("{word} {}\n{rule}replay: {replay}\n", plain::line(&failure.signature))
-        }
-    };
-    let scenarios = match failure.runs_of.len() {
-        1 => format!("of {}", plain::line(&failure.named.name)),
-        several => format!("in {several} scenarios"),
-    };
-    let (count, seed) = (failure.count, failure.seed);
-    let smaller = folder.map(|folder| folder.join(files::SMALLER)).filter(|file| file.exists());
-    let cores = builds::replay_options(failure.named.scenario.cores(), None);
-    let smaller = smaller.map_or(String::new(), |file| format!("smaller: {}{cores}\n", shrink::replay_of(&file)));
-    let (runs, verb) = (counted(runs, "run"), if count == 1 { "fails" } else { "fail" });
-    format!("{told}{smaller}{count} of {runs} {verb} this way, {scenarios}; seed {seed} is the smallest\n")
-}
-
-fn replay(failure: &Failure, options: &SweepSettings) -> String {
-    let plants: Vec<Plant> = options.plants.each().collect();
-    show::replay(&failure.named, failure.seed, &plants, &options.known, options.events_max)
-}
-
-fn settle_times(result: &Sweep) -> Option<[f64; 3]> {
-    let mut times = result.settle_times.clone();
-    times.sort();
-    let at = |percent: usize| times[(times.len() - 1) * percent / 100].as_secs_f64();
-    (!times.is_empty()).then(|| [at(50), at(99), at(100)])
-}
-
-fn output(result: &Sweep, options: &SweepSettings, (exit, cpu): (Exit, Duration)) -> SweepOutput {
-    let (_, peak) = show::resources();
-    let failure = |failure: &Failure| FailureOutput {
-        as_expected: failure.is_as_expected,
-        count: failure.count,
-        facts: schema::facts_of(failure.details.as_ref()),
-        kind: schema::kind_of(failure.details.as_ref()),
-        property: failure.property.clone(),
-        replay: replay(failure, options),
-        runs_of: failure.runs_of.clone(),
-        scenario: failure.named.name.clone(),
-        seed: failure.seed,
-        signature: failure.signature.clone(),
-    };
-    let undecided = |(seed, scenario, why): &(u64, String, String)| UndecidedRun {
-        scenario: scenario.clone(),
-        seed: *seed,
-        why: why.clone(),
-    };
-    let nondeterminism = |(scenario, seed, first, second): &(String, u64, u64, u64)| NondeterminismLine {
-        digests: [Hexadecimal(*first), Hexadecimal(*second)],
-        scenario: scenario.clone(),
-        seed: *seed,
-    };
-    let cpu_seconds = cpu.as_secs_f64().max(1e-9);
-    SweepOutput {
-        as_expected: result.caught,
-        cpu_seconds: show::seconds(cpu),
-        digest: Hexadecimal(result.digest),
-        events: result.events,
-        events_per_cpu_second: result.events as f64 / cpu_seconds,
-        exercised: result.exercised.clone(),
-        failed: result.failed,
-        failures: result.failures.iter().map(failure).collect(),
-        first_undecided: result.first_undecided.as_ref().map(undecided),
-        gone: options
-            .known
-            .gone(&result.known, &options.scenarios, &result.runs_of)
-            .into_iter()
-            .map(|finding| finding.name.clone())
-            .collect(),
-        known: known::seen(result, options),
-        messages: result.messages,
-        never_exercised: coverage::missing_marks(result, options),
-        nondeterminism: result.nondeterminism.iter().map(nondeterminism).collect(),
-        operations: result.operations,
-        partial: result.partial,
-        passed: result.passed,
-        peak_rss_bytes: peak,
-        runs: result.runs,
-        seeds_per_cpu_second: result.runs as f64 / cpu_seconds,
-        undecided: result.undecided,
-        verdict: exit.word().to_owned(),
-        virtual_seconds: show::seconds(result.virtual_time),
-        wall_seconds: show::seconds(result.wall),
-    }
 }
 
 /// How far a sweep is, how fast, and how many runs failed.

@@ -1,0 +1,246 @@
+//! The output of `sweep` after its last run: lines for people, or one JSON object.
+
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use crate::campaign::store::{evidence, files};
+use crate::campaign::sweep::full_plan_of;
+use crate::campaign::{Failure, Sweep, SweepSettings, coverage, ordered};
+use crate::check;
+use crate::cli::shared::stdout::{Unwritten, say, say_lines};
+use crate::cli::simulate::{baseline, known, show, shrink};
+use crate::foreign::builds;
+use crate::outcome::Exit;
+use crate::plain;
+use crate::plain::counted;
+use crate::plant::Plant;
+use crate::report::index::baseline::Comparison;
+use crate::report::schema::baseline::BaselineKey;
+use crate::report::schema::disks::OrderedRun;
+use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
+use crate::report::schema::{self, Hexadecimal, Joined};
+
+/// A sweep that has ended and has been judged.
+pub(super) struct Summary<'a> {
+    pub options: &'a SweepSettings,
+    pub result: &'a Sweep,
+    /// The failures of `result`, in their order.
+    pub kept: &'a [KeptFailure<'a>],
+    pub comparison: Option<&'a Comparison>,
+    /// The processor time of the runs.
+    pub cpu: Duration,
+    pub exit: Exit,
+}
+
+/// A failure of a sweep, and the result of its smallest seed.
+pub(super) struct KeptFailure<'a> {
+    pub failure: &'a Failure,
+    /// `None` if the result has not been written.
+    pub folder: Option<PathBuf>,
+    /// The same run with metadata in order.
+    pub ordered: Option<OrderedRun>,
+}
+
+impl Summary<'_> {
+    /// The output for programs.
+    pub fn json(&self) -> String {
+        let keys = BaselineKey { baseline: self.comparison.map(|comparison| &comparison.report) };
+        schema::pretty(&Joined { file: output(self.result, self.options, self.exit, self.cpu), keys })
+    }
+
+    /// Prints the output for people. The notes stand before the verdict.
+    pub fn say(&self, page: Option<&Path>, notes: &[String]) -> Result<(), Unwritten> {
+        self.say_failures()?;
+        say_unsettled(self.result)?;
+        known::say_seen(self.result, self.options)?;
+        say_unexercised(self.result, self.options)?;
+        say_totals(self.result, self.cpu)?;
+        say_faults(self.result)?;
+        page.map_or(Ok(()), |page| say(format_args!("page: {}", page.display())))?;
+        say(format_args!("digest {}", show::digest(self.result.digest)))?;
+        notes.iter().try_for_each(say)?;
+        self.comparison.map(Comparison::words).map_or(Ok(()), say)?;
+        say(self.exit.word().to_uppercase())
+    }
+
+    /// Says each failure, and those of the baseline that are gone.
+    fn say_failures(&self) -> Result<(), Unwritten> {
+        for kept @ KeptFailure { failure, .. } in self.kept {
+            let comparison = self.comparison.filter(|_| !failure.is_as_expected);
+            let new = baseline::new_text(comparison, (&failure.signature, &replay(failure, self.options)));
+            let whole = || failure_text(kept, self.result.runs, self.options) + &new;
+            say_lines(baseline::old_text(comparison, &failure.signature).unwrap_or_else(whole))?;
+        }
+        baseline::say_gone(self.comparison)
+    }
+}
+
+/// Says the first run that did not repeat exactly, and the first that is undecided.
+fn say_unsettled(result: &Sweep) -> Result<(), Unwritten> {
+    if let Some((scenario, seed, first, second)) = &result.nondeterminism {
+        say(format_args!(
+            "NONDETERMINISM {scenario} seed {seed}: digests {} and {}",
+            show::digest(*first),
+            show::digest(*second)
+        ))?;
+    }
+    if let Some((seed, path, why)) = &result.first_undecided {
+        let others =
+            (result.undecided > 1).then(|| format!("; the smallest seed of {} undecided runs", result.undecided));
+        say(show::undecided(path, *seed, why) + &others.unwrap_or_default())?;
+    }
+    Ok(())
+}
+
+fn say_unexercised(result: &Sweep, options: &SweepSettings) -> Result<(), Unwritten> {
+    for what in coverage::missing_marks(result, options) {
+        say(format_args!("never exercised: {what}"))?;
+    }
+    for (what, why) in coverage::silent_marks(result, options) {
+        say(format_args!("never exercised, as in most sweeps: {what}: {why}"))?;
+    }
+    Ok(())
+}
+
+/// Says how the runs ended, and how fast they were.
+fn say_totals(result: &Sweep, cpu: Duration) -> Result<(), Unwritten> {
+    let per_cpu = |count: u64| count as f64 / cpu.as_secs_f64().max(1e-9);
+    say(format_args!(
+        "{}: {} passed, {} failed{}, {} undecided{}{}",
+        counted(result.runs, "run"),
+        result.passed,
+        result.failed,
+        match result.failures.iter().filter(|failure| !failure.is_as_expected).count() {
+            0 => String::new(),
+            1 => " in one way".to_owned(),
+            ways => format!(" in {ways} ways"),
+        },
+        result.undecided,
+        show::caught(result.caught),
+        if result.partial { ", cut short" } else { "" },
+    ))?;
+    say(format_args!(
+        "{}, {}, {}, {:.1} virtual hours in {:.1} s; {:.0} events and {:.1} runs per CPU-second",
+        counted(result.events, "event"),
+        counted(result.messages, "message"),
+        counted(result.operations, "operation"),
+        result.virtual_time.as_secs_f64() / 3600.0,
+        result.wall.as_secs_f64(),
+        per_cpu(result.events),
+        per_cpu(result.runs),
+    ))
+}
+
+/// Says what the clusters went through, and how soon they recovered.
+fn say_faults(result: &Sweep) -> Result<(), Unwritten> {
+    let doses: Vec<String> = result.doses.iter().map(|(kind, count)| format!("{} {count}", kind.name())).collect();
+    say(format_args!("faults: {}", if doses.is_empty() { "none".to_owned() } else { doses.join(", ") }))?;
+    [show::stops, show::snapshots, show::voters].iter().filter_map(|line| line(&result.exercised)).try_for_each(say)?;
+    if let Some([p50, p99, most]) = settle_times(result) {
+        say(format_args!("from the end of faults to quiet: p50 {p50:.2} s, p99 {p99:.2} s, most {most:.2} s"))?;
+    }
+    Ok(())
+}
+
+fn failure_text(kept: &KeptFailure<'_>, runs: u64, options: &SweepSettings) -> String {
+    let (failure, folder) = (kept.failure, kept.folder.as_deref());
+    let replay = replay(failure, options);
+    let told = match &failure.finished {
+        Some(finished) => {
+            let plan = full_plan_of(&failure.named, failure.seed, options.plants);
+            show::failure(
+                &finished.outcome,
+                show::word_of(failure.is_as_expected),
+                &ordered::after(evidence::of_run(&plan, finished), kept.ordered.as_ref()),
+                &replay,
+                folder,
+            )
+        }
+        None => {
+            let word = show::word_of(failure.is_as_expected);
+            let rule = check::kinds::rule_line(&failure.property, failure.details.as_ref());
+            format!("{word} {}\n{rule}replay: {replay}\n", plain::line(&failure.signature))
+        }
+    };
+    let scenarios = match failure.runs_of.len() {
+        1 => format!("of {}", plain::line(&failure.named.name)),
+        several => format!("in {several} scenarios"),
+    };
+    let (count, seed) = (failure.count, failure.seed);
+    let smaller = folder.map(|folder| folder.join(files::SMALLER)).filter(|file| file.exists());
+    let cores = builds::replay_options(failure.named.scenario.cores(), None);
+    let smaller = smaller.map_or(String::new(), |file| format!("smaller: {}{cores}\n", shrink::replay_of(&file)));
+    let (runs, verb) = (counted(runs, "run"), if count == 1 { "fails" } else { "fail" });
+    format!("{told}{smaller}{count} of {runs} {verb} this way, {scenarios}; seed {seed} is the smallest\n")
+}
+
+/// The command that shows the failure with its smallest seed.
+pub(super) fn replay(failure: &Failure, options: &SweepSettings) -> String {
+    let plants: Vec<Plant> = options.plants.each().collect();
+    show::replay(&failure.named, failure.seed, &plants, &options.known, options.events_max)
+}
+
+fn settle_times(result: &Sweep) -> Option<[f64; 3]> {
+    let mut times = result.settle_times.clone();
+    times.sort();
+    let at = |percent: usize| times[(times.len() - 1) * percent / 100].as_secs_f64();
+    (!times.is_empty()).then(|| [at(50), at(99), at(100)])
+}
+
+fn output(result: &Sweep, options: &SweepSettings, exit: Exit, cpu: Duration) -> SweepOutput {
+    let (_, peak) = show::resources();
+    let failure = |failure: &Failure| FailureOutput {
+        as_expected: failure.is_as_expected,
+        count: failure.count,
+        facts: schema::facts_of(failure.details.as_ref()),
+        kind: schema::kind_of(failure.details.as_ref()),
+        property: failure.property.clone(),
+        replay: replay(failure, options),
+        runs_of: failure.runs_of.clone(),
+        scenario: failure.named.name.clone(),
+        seed: failure.seed,
+        signature: failure.signature.clone(),
+    };
+    let undecided = |(seed, scenario, why): &(u64, String, String)| UndecidedRun {
+        scenario: scenario.clone(),
+        seed: *seed,
+        why: why.clone(),
+    };
+    let nondeterminism = |(scenario, seed, first, second): &(String, u64, u64, u64)| NondeterminismLine {
+        digests: [Hexadecimal(*first), Hexadecimal(*second)],
+        scenario: scenario.clone(),
+        seed: *seed,
+    };
+    let cpu_seconds = cpu.as_secs_f64().max(1e-9);
+    SweepOutput {
+        as_expected: result.caught,
+        cpu_seconds: show::seconds(cpu),
+        digest: Hexadecimal(result.digest),
+        events: result.events,
+        events_per_cpu_second: result.events as f64 / cpu_seconds,
+        exercised: result.exercised.clone(),
+        failed: result.failed,
+        failures: result.failures.iter().map(failure).collect(),
+        first_undecided: result.first_undecided.as_ref().map(undecided),
+        gone: options
+            .known
+            .gone(&result.known, &options.scenarios, &result.runs_of)
+            .into_iter()
+            .map(|finding| finding.name.clone())
+            .collect(),
+        known: known::seen(result, options),
+        messages: result.messages,
+        never_exercised: coverage::missing_marks(result, options),
+        nondeterminism: result.nondeterminism.iter().map(nondeterminism).collect(),
+        operations: result.operations,
+        partial: result.partial,
+        passed: result.passed,
+        peak_rss_bytes: peak,
+        runs: result.runs,
+        seeds_per_cpu_second: result.runs as f64 / cpu_seconds,
+        undecided: result.undecided,
+        verdict: exit.word().to_owned(),
+        virtual_seconds: show::seconds(result.virtual_time),
+        wall_seconds: show::seconds(result.wall),
+    }
+}
