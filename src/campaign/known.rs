@@ -1,11 +1,14 @@
 //! Known findings: violations of another core that a sweep counts apart, so that it fails for new ones alone.
 //!
-//! A file lists them for each version of a core (`FindingList`). Each finding names the violations by which it shows, their
-//! circumstances, and its *cure*: a setting of the adapter that takes it away. A run that ends in a known finding is made again with
-//! the cure, because a run ends at its first violation, and others may lie behind it. Without a cure, the violated property is waived
-//! in that run. The last of these runs gives the result of the seed. A violation that survives the cure was not that finding.
+//! A file lists them, for one version of a core or for several (`FindingList`). Each finding names the violations by
+//! which it shows, their circumstances, and its *cure*: a setting of the adapter that takes it away. A run that ends in
+//! a known finding is made again with the cure, because a run ends at its first violation, and others may lie behind
+//! it. Without a cure, the violated property is waived in that run. The last of these runs gives the result of the
+//! seed. A violation that survives the cure was not that finding.
 //!
 //! Where several cores play the nodes, each has its own list, and a finding belongs only to nodes of its core.
+
+pub(crate) mod versions;
 
 use std::borrow::{Borrow, Cow};
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,9 +18,10 @@ use std::path::{Path, PathBuf};
 use serde::Deserialize;
 use serde_json::Value;
 
+use crate::campaign::known::versions::Versions;
 use crate::campaign::{Named, library};
 use crate::check::{self, Details, Fact};
-use crate::foreign::lists;
+use crate::foreign::lists::{self, ShippedList, Version};
 use crate::outcome::{Outcome, Verdict};
 use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::power_loss::PowerLoss;
@@ -36,6 +40,11 @@ pub(crate) struct FindingList {
     pub about: String,
     /// The core on which `core findings` looks for them.
     pub core: Option<String>,
+    /// In place of `core`, in a file for several versions: a core of each version.
+    #[serde(default)]
+    pub cores: Vec<String>,
+    /// A core whose shipped findings follow those of the file. They hold for all cores, as the file's own do.
+    pub include: Option<String>,
     /// The findings. The first that fits a violation counts.
     pub findings: Vec<ListedFinding>,
     /// The value of `--known` that chose this list.
@@ -49,6 +58,9 @@ pub(crate) struct FindingList {
 pub(crate) struct ListedFinding {
     /// A word for it.
     pub name: String,
+    /// The versions of the core that have it.
+    #[serde(default)]
+    pub versions: Versions,
     /// The core's fault, in a sentence.
     pub about: String,
     /// The ticket in the core's tracker; `None` where a search found none.
@@ -91,6 +103,9 @@ pub(crate) struct ListedViolation {
     pub circumstances: Vec<String>,
     /// The scenario's name, if the violation is of a demand that only this scenario makes.
     pub scenario: Option<String>,
+    /// The versions of the core in which the finding shows in this way.
+    #[serde(default)]
+    pub versions: Versions,
 }
 
 /// A run that ended in no known finding, or not without a cure.
@@ -173,24 +188,49 @@ impl FindingList {
     pub fn choose<'a>(asked: Option<&Path>, cores: impl IntoIterator<Item = &'a str>) -> Result<FindingList, String> {
         match asked {
             Some(file) => {
-                let known = if file == Path::new("none") { FindingList::default() } else { read(file)? };
-                Ok(FindingList { asked: Some(file.to_owned()), ..known })
+                let versions: Vec<_> = cores.into_iter().map(lists::version).collect();
+                Ok(read(file)?.of_versions(&versions))
             }
             None => {
-                let lists: BTreeSet<_> = cores.into_iter().filter_map(lists::known).collect();
-                lists
-                    .into_iter()
-                    .try_fold(FindingList::default(), |all, (path, text)| Ok(all.with(path, parse(path, text)?)))
+                let lists: BTreeSet<_> = cores.into_iter().filter_map(lists::of_core).collect();
+                lists.into_iter().try_fold(FindingList::default(), |all, list| Ok(all.with(&list.path, shipped(list)?)))
             }
         }
     }
 
-    /// The lists of all versions of a core that comes with kraftbed, or the list of a file.
+    /// The list of each version: of a file, or else of a core that comes with kraftbed.
     pub fn lists(asked: Option<&Path>, name: &str) -> Result<Vec<FindingList>, String> {
-        match asked {
-            Some(file) => Ok(vec![FindingList::choose(Some(file), [])?]),
-            None => lists::known_of_all(name).into_iter().map(|(path, text)| parse(path, text)).collect(),
+        match asked.map(read).transpose()? {
+            Some(list) if list.cores.is_empty() => Ok(vec![list]),
+            Some(list) => Ok(list.cores.iter().map(|core| list.clone().of_core(core)).collect()),
+            None => lists::of_all_versions(name).map(shipped).collect(),
         }
+    }
+
+    /// The list with the findings that it includes.
+    pub fn resolved(mut self) -> Result<FindingList, String> {
+        let Some(core) = self.include.take() else { return Ok(self) };
+        let wrong = || format!("\"include\" is {core:?}, expected a core with a shipped list, such as \"kafka:4.3.1\"");
+        self.findings.extend(shipped(lists::of_core(&core).ok_or_else(wrong)?)?.findings);
+        Ok(self)
+    }
+
+    /// The entries that hold for one of these versions.
+    fn of_versions(mut self, versions: &[Option<Version>]) -> FindingList {
+        let holds = |range: Versions| versions.iter().any(|version| range.contain(*version));
+        self.findings.retain(|finding| holds(finding.versions));
+        self.findings.iter_mut().for_each(|finding| finding.violations.retain(|listed| holds(listed.versions)));
+        self
+    }
+
+    /// The list of one core, as a file without versions has it.
+    fn of_core(self, core: &str) -> FindingList {
+        let mut list = self.of_versions(&[lists::version(core)]);
+        for finding in &mut list.findings {
+            finding.versions = Versions::default();
+            finding.violations.iter_mut().for_each(|listed| listed.versions = Versions::default());
+        }
+        FindingList { core: Some(core.to_owned()), cores: Vec::new(), ..list }
     }
 
     /// Adds a built-in list. A finding of several lists has the same name in all.
@@ -317,9 +357,9 @@ impl ListedFinding {
 
     /// Whether a core has it, as far as is known, and not its cure.
     fn is_open(&self, core: &str) -> bool {
-        let is_listed = lists::known(core).is_some_and(|(path, _)| self.lists.contains(&path));
+        let is_listed = lists::of_core(core).is_some_and(|list| self.lists.contains(&list.path.as_str()));
         let is_cured = self.cure.as_ref().is_some_and(|cure| with_setting(core, cure) == core);
-        (self.lists.is_empty() || is_listed) && !is_cured
+        (self.lists.is_empty() || is_listed) && self.versions.contain(lists::version(core)) && !is_cured
     }
 
     /// Takes it out of a scenario in which a run ended with it: by its cure, or else without the property that it violated.
@@ -381,10 +421,17 @@ fn is(fact: &Fact, expected: &Value) -> bool {
     }
 }
 
-/// The list in this file, whatever encoding it was saved in.
+/// The list in this file, whatever encoding it was saved in; an empty one for `none`.
 fn read(file: &Path) -> Result<FindingList, String> {
-    let text = library::read(file).map_err(|error| error.to_string())?;
-    parse(&file.display().to_string(), &text)
+    let list = match file == Path::new("none") {
+        true => FindingList::default(),
+        false => parse(&file.display().to_string(), &library::read(file).map_err(|error| error.to_string())?)?,
+    };
+    Ok(FindingList { asked: Some(file.to_owned()), ..list })
+}
+
+fn shipped(list: &ShippedList) -> Result<FindingList, String> {
+    Ok(list.core.iter().fold(parse(&list.path, list.text)?, |all, core| all.of_core(core)))
 }
 
 /// The list in this text. `from` is how errors name it.
@@ -393,6 +440,15 @@ fn parse(from: &str, text: &str) -> Result<FindingList, String> {
         return Err(format!("{from}: expected an object with \"about\" and \"findings\""));
     }
     let known: FindingList = serde_json::from_str(text).map_err(|error| format!("{from}: {error}"))?;
+    let known = known.resolved().map_err(|what| format!("{from}: {what}"))?;
+    if known.core.is_some() && !known.cores.is_empty() {
+        return Err(format!("{from}: it has \"core\" and \"cores\", expected one of them"));
+    }
+    if let Some(core) = known.cores.iter().find(|core| lists::version(core).is_none()) {
+        return Err(format!(
+            "{from}: \"cores\" has {core:?}, expected a core with its version, such as \"kafka:4.3.1\""
+        ));
+    }
     for (index, finding) in known.findings.iter().enumerate() {
         let wrong = |what: String| Err(format!("{from}: the finding {:?}: {what}", finding.name));
         if known.findings[..index].iter().any(|other| other.name == finding.name) {

@@ -1,7 +1,9 @@
 //! Old paths in `foreign`.
 
+mod lists;
+
 pub(crate) mod built_in {
-    pub use crate::foreign::lists::{known, known_of_all};
+    pub use crate::compat::foreign::lists::{known, known_of_all};
 }
 
 pub(crate) mod hub {

@@ -5,7 +5,8 @@ use std::borrow::Borrow;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use serde::Deserialize;
+use serde::de::Error;
+use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
 use crate::campaign::findings::{FindingSearch, Search, search_lists};
@@ -17,8 +18,7 @@ use crate::report::schema::sweep::KnownViolation;
 use crate::sim::observe::circumstances;
 
 /// The findings of a file, or of several.
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(from = "FindingList")]
+#[derive(Clone, Debug, Default)]
 pub struct Known {
     /// The core and the version that have them.
     pub about: String,
@@ -152,6 +152,12 @@ impl Finding {
         };
         let violations = violations.into_iter().map(listed).collect();
         ListedFinding { name, about, ticket, cure, power_loss, shown_by, violations, lists, ..Default::default() }
+    }
+}
+
+impl<'de> Deserialize<'de> for Known {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Known, D::Error> {
+        FindingList::deserialize(deserializer)?.resolved().map(Known::from).map_err(D::Error::custom)
     }
 }
 

@@ -183,7 +183,7 @@ const CORES: [BuiltIn; 3] = [
 /// The command of each core that this process has used. All its runs have the same build, and one thread builds at a time.
 static COMMANDS: Mutex<BTreeMap<String, String>> = Mutex::new(BTreeMap::new());
 
-/// The folder of a core's known findings, a file for each version.
+/// The folder of a core's known findings: a file for each version, or one for all.
 pub(super) const KNOWN: &str = "known/";
 
 /// Path and text of all sources.

@@ -6,7 +6,10 @@
 #![expect(clippy::disallowed_types, reason = "all threads share what the cores have said of themselves")]
 
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
+use std::fmt;
+use std::sync::{LazyLock, Mutex, PoisonError};
+
+use serde_json::Value;
 
 use crate::foreign::built_in::{KNOWN, SOURCES};
 use crate::foreign::etcd_build;
@@ -14,31 +17,63 @@ use crate::foreign::kafka_build::name::{Kafka, Origin};
 use crate::sim::foreign::core::split_settings;
 use crate::sim::foreign::messages::Hello;
 
-/// The known findings of a core: path and text of the file for its version, `4.3` for 4.3.1 unless there is one for 4.3.1 alone.
-/// A version that is newer than all files gets the newest.
-pub fn known(core: &str) -> Option<(&'static str, &'static str)> {
-    let (name, version) = name_and_version(core);
-    let (major, minor) = major_and_minor(&version)?;
-    let lists = known_of_all(&name);
-    let file = |version: &str| lists.iter().find(|(path, _)| version_of(path) == version).copied();
-    file(&version).or_else(|| file(&format!("{major}.{minor}"))).or_else(|| newest_before(&name, &version))
+/// The known findings of one version of a core that comes with kraftbed.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct ShippedList {
+    /// The list's name in results and errors: `kafka/known/4.3.json`, also if it is a part of a file for all versions.
+    pub path: String,
+    pub text: &'static str,
+    /// The core whose entries count, if the text is for all versions.
+    pub core: Option<String>,
 }
 
-/// The known findings of all versions of a core that comes with kraftbed: path and text of each file.
-pub fn known_of_all(name: &str) -> Vec<(&'static str, &'static str)> {
+/// The major and the minor number of a version.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Version(u32, u32);
+
+impl Version {
+    /// 4.5 for `4.5.0-SNAPSHOT`.
+    pub fn parse(text: &str) -> Option<Version> {
+        let mut numbers = text.split(['.', '-']).map(str::parse);
+        Some(Version(numbers.next()?.ok()?, numbers.next()?.ok()?))
+    }
+}
+
+impl fmt::Display for Version {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}", self.0, self.1)
+    }
+}
+
+/// The list of a core's version, `4.3` for 4.3.1 unless there is one for 4.3.1 alone. A version that is newer than all
+/// lists gets the newest.
+pub(crate) fn of_core(core: &str) -> Option<&'static ShippedList> {
+    let (name, version) = name_and_version(core);
+    let minor = Version::parse(&version)?.to_string();
+    let list = |version: &str| of_all_versions(&name).find(|list| version_of(&list.path) == version);
+    list(&version).or_else(|| list(&minor)).or_else(|| newest_before(&name, &version))
+}
+
+/// The lists of all versions of a core, the oldest first.
+pub(crate) fn of_all_versions(name: &str) -> impl Iterator<Item = &'static ShippedList> + use<> {
     let folder = format!("{name}/{KNOWN}");
-    SOURCES.iter().filter(|(path, _)| path.starts_with(&folder)).copied().collect()
+    SHIPPED.iter().filter(move |list| list.path.starts_with(&folder))
+}
+
+/// The version of a core, as far as it is known.
+pub(crate) fn version(core: &str) -> Option<Version> {
+    Version::parse(&name_and_version(core).1)
 }
 
 /// A note for the user if the core gets the list of an older version, or none for lack of a version.
 pub(crate) fn note(core: &str) -> Option<String> {
     let (name, version) = name_and_version(core);
-    if major_and_minor(&version).is_none() && !known_of_all(&name).is_empty() {
+    if Version::parse(&version).is_none() && of_all_versions(&name).next().is_some() {
         return Some(format!(
             "the version of this {name} is \"{version}\", so no findings are known; --known names a list"
         ));
     }
-    let listed = version_of(newest_before(&name, &version)?.0);
+    let listed = version_of(&newest_before(&name, &version)?.path);
     Some(format!("{name} {version} is newer than all lists of known findings; the list of {name} {listed} is used"))
 }
 
@@ -84,9 +119,23 @@ pub(crate) fn name_and_version(core: &str) -> (String, String) {
 }
 
 /// The newest list of a core, if it is for an earlier minor version than this one.
-fn newest_before(name: &str, version: &str) -> Option<(&'static str, &'static str)> {
-    let number = |(path, _): &(&str, &str)| major_and_minor(version_of(path));
-    known_of_all(name).into_iter().max_by_key(number).filter(|newest| number(newest) < major_and_minor(version))
+fn newest_before(name: &str, version: &str) -> Option<&'static ShippedList> {
+    let number = |list: &&ShippedList| Version::parse(version_of(&list.path));
+    of_all_versions(name).max_by_key(number).filter(|newest| number(newest) < Version::parse(version))
+}
+
+/// The lists in a file below `known`. A file that includes another list has none of its own.
+fn lists_in(path: &str, text: &'static str) -> Vec<ShippedList> {
+    let part = |core: &str| {
+        let (name, version) = (name_and_version(core).0, version(core).expect("invariant: the core names a version"));
+        ShippedList { path: format!("{name}/{KNOWN}{version}.json"), text, core: Some(core.to_owned()) }
+    };
+    let file: Value = serde_json::from_str(text).expect("invariant: the shipped lists are JSON");
+    match file["cores"].as_array() {
+        Some(cores) => cores.iter().filter_map(Value::as_str).map(part).collect(),
+        None if file["include"].is_string() => Vec::new(),
+        None => vec![ShippedList { path: path.to_owned(), text, core: None }],
+    }
 }
 
 /// `4.3` for `kafka/known/4.3.json`.
@@ -94,11 +143,11 @@ fn version_of(path: &str) -> &str {
     path.rsplit('/').next().unwrap_or(path).trim_end_matches(".json")
 }
 
-/// 4 and 5 for `4.5.0-SNAPSHOT`.
-fn major_and_minor(version: &str) -> Option<(u32, u32)> {
-    let mut numbers = version.split(['.', '-']).map(str::parse);
-    Some((numbers.next()?.ok()?, numbers.next()?.ok()?))
-}
+/// The lists of all cores.
+pub(crate) static SHIPPED: LazyLock<Vec<ShippedList>> = LazyLock::new(|| {
+    let is_list = |path: &str| path.split_once('/').is_some_and(|(_, below)| below.starts_with(KNOWN));
+    SOURCES.iter().filter(|(path, _)| is_list(path)).flat_map(|(path, text)| lists_in(path, text)).collect()
+});
 
 /// The name and the version in the last `hello_ok` of each command.
 static GREETINGS: Mutex<BTreeMap<String, (String, String)>> = Mutex::new(BTreeMap::new());

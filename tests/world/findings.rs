@@ -187,6 +187,23 @@ fn every_shipped_finding_names_its_circumstances() {
         for violation in list.findings.iter().flat_map(|finding| &finding.violations) {
             assert!(violation.facts.contains_key("circumstances"), "{path}: {}", violation.kind);
         }
-        Known::choose(Some(&Path::new(ROOT).join("src/foreign").join(path)), []).expect("its words exist");
     }
+}
+
+#[test]
+fn the_file_of_one_version_gives_its_findings_to_any_core() {
+    let file = |name: &str| Path::new(ROOT).join("src/foreign/kafka/known").join(name);
+    let entries = |known: Result<Known, String>| -> Vec<String> {
+        known.expect("a list").findings.iter().map(|it| format!("{} {:?}", it.name, it.violations)).collect()
+    };
+    let shipped = |core: &str| entries(Known::choose(None, [core]));
+    assert_ne!(shipped("kafka:3.9.0"), shipped("kafka:4.3.1"));
+    for core in ["kafka:3.9.0", "kafka:4.0.0", "kafka:4.1.2", "kafka:4.3.1", "kafka:5.0.0"] {
+        assert_eq!(entries(Known::choose(Some(&file("4.3.json")), [core])), shipped("kafka:4.3.1"), "{core}");
+        assert_eq!(entries(Known::choose(Some(&file("all.json")), [core])), shipped(core), "{core}");
+        let (_, text) = kraftbed::foreign::built_in::known(core).expect(core);
+        assert_eq!(entries(Ok(serde_json::from_str(text).expect(core))), shipped(core), "{core}");
+    }
+    let text = std::fs::read_to_string(file("4.3.json")).expect("the file");
+    assert_eq!(entries(Ok(serde_json::from_str(&text).expect("a list"))), shipped("kafka:4.3.1"));
 }

@@ -1,6 +1,7 @@
 //! Lists of known findings: how they are read, what sweeps make of them, and the table of `core findings`.
 #![expect(clippy::disallowed_methods, reason = "lists and scenarios are files")]
 
+use kraftbed::campaign::Known;
 use kraftbed::outcome::Exit;
 
 use crate::foreign::{run_toy, toy};
@@ -57,6 +58,43 @@ fn lists_and_cores_are_read_as_people_write_them() {
     assert_eq!(unknown.code, 2, "{}", unknown.stderr);
     let told = unknown.stderr;
     assert!(told.contains("cannot be started") && told.contains("kafka:VERSION"), "{told}");
+}
+
+#[test]
+fn an_entry_holds_for_the_versions_that_it_names() {
+    let desk = Desk::new("known versions");
+    let file = desk.folder.join("known.json");
+    let write = |head: &str, of_finding: &str, of_violation: &str| {
+        let text = KNOWN.replace("\"findings\"", &format!("{head} \"findings\""));
+        let text = text.replace("\"ticket\"", &format!("\"versions\": {of_finding}, \"ticket\""));
+        let text = text.replace("\"kind\"", &format!("\"versions\": {of_violation}, \"kind\""));
+        std::fs::write(&file, text).expect("the folder can be written");
+    };
+    let violations = |known: Known| known.findings.first().map(|finding| finding.violations.len());
+    let cores = r#""cores": ["kafka:3.9.0", "kafka:4.9.0"],"#;
+    write(cores, r#"{"since": "4.0", "before": "4.10"}"#, r#"{"since": "4.1"}"#);
+    let of = |core| violations(Known::choose(Some(&file), [core]).expect("a list"));
+    let found = ["kafka:3.9.1", "kafka:4.0.0", "kafka:4.9.2", "kafka:4.10.0", "./no-version"].map(of);
+    assert_eq!(found, [None, Some(0), Some(1), None, None]);
+    let lists = Known::lists(Some(&file), "kafka").expect("a list for each version");
+    assert_eq!(lists[1].core.as_deref(), Some("kafka:4.9.0"));
+    assert_eq!(lists.into_iter().map(violations).collect::<Vec<_>>(), [None, Some(1)]);
+
+    for (head, versions, told) in [
+        ("", r#"{"since": "4.0.1"}"#, r#""since" is "4.0.1", expected a text with two numbers, such as "4.3""#),
+        ("", r#"{"before": 4.1}"#, r#""before" is 4.1, expected a text with two numbers"#),
+        ("", r#"{"since": "4.1", "before": "4.1"}"#, r#""before" is "4.1", expected a version after 4.1 at line "#),
+        ("", r#"{"until": "4.1"}"#, r#""versions" is {"until":"4.1"}, expected an object with "since", "before""#),
+        ("", r#"["4.0", "4.1"]"#, r#""versions" is ["4.0","4.1"], expected an object"#),
+        (r#""cores": ["4.1"],"#, "{}", r#""cores" has "4.1", expected a core with its version"#),
+        (r#""core": "toy", "cores": ["kafka:4.1.0"],"#, "{}", r#"it has "core" and "cores", expected one of them"#),
+        (r#""include": "kafka:2.8.0","#, "{}", r#""include" is "kafka:2.8.0", expected a core with a shipped list"#),
+    ] {
+        write(head, versions, "{}");
+        let refused = desk.call(&["run", "standard", "--known", "known.json"]);
+        assert_eq!((refused.code, refused.stderr.lines().count()), (2, 1), "{}", refused.stderr);
+        assert!(refused.stderr.contains(&format!("known.json: {told}")), "{}", refused.stderr);
+    }
 }
 
 /// The first seed of the sweep below that shows the finding.

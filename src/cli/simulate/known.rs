@@ -42,7 +42,7 @@ impl Arguments {
     fn of_cores(&self, cores: BTreeSet<&str>) -> Result<FindingList, String> {
         let name = |core: &str| lists::name_and_version(core).0;
         let known = FindingList::choose(self.known.as_deref(), cores.iter().copied())?;
-        if let (Some(file), Some(core)) = (&known.asked, &known.core)
+        if let (Some(file), Some(core)) = (&known.asked, known.core.as_ref().or(known.cores.first()))
             && !cores.iter().any(|played| name(played) == name(core))
         {
             let (file, core) = (plain::line(file.display()), plain::line(core));

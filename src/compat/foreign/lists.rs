@@ -1,0 +1,42 @@
+//! The shipped lists of known findings as a text for each version, in the form that the released commits read.
+
+use std::sync::LazyLock;
+
+use serde_json::Value;
+
+use crate::campaign::known::versions::Versions;
+use crate::foreign::lists::{self, ShippedList, Version};
+
+/// The known findings of a core: path and text of the list for its version, `4.3` for 4.3.1 unless there is one for
+/// 4.3.1 alone. A version that is newer than all lists gets the newest.
+pub fn known(core: &str) -> Option<(&'static str, &'static str)> {
+    lists::of_core(core).map(path_and_text)
+}
+
+/// The known findings of all versions of a core that comes with kraftbed: path and text of each list.
+pub fn known_of_all(name: &str) -> Vec<(&'static str, &'static str)> {
+    lists::of_all_versions(name).map(path_and_text).collect()
+}
+
+fn path_and_text(list: &'static ShippedList) -> (&'static str, &'static str) {
+    static TEXTS: LazyLock<Vec<(&str, String)>> = LazyLock::new(|| {
+        let text = |list: &'static ShippedList| Some((list.path.as_str(), text_for(list.text, list.core.as_ref()?)));
+        lists::SHIPPED.iter().filter_map(text).collect()
+    });
+    (&list.path, TEXTS.iter().find(|(path, _)| *path == list.path).map_or(list.text, |(_, text)| text))
+}
+
+fn text_for(all: &str, core: &str) -> String {
+    let mut all: Value = serde_json::from_str(all).expect("invariant: the shipped lists are JSON");
+    keep(&mut all["findings"], lists::version(core));
+    format!("{:#}\n", serde_json::json!({ "about": all["about"], "core": core, "findings": all["findings"] }))
+}
+
+/// Leaves the findings or violations that hold for a version, without their key `versions`.
+fn keep(entries: &mut Value, version: Option<Version>) {
+    entries.as_array_mut().expect("invariant: the shipped lists are valid").retain_mut(|entry| {
+        entry.get_mut("violations").into_iter().for_each(|violations| keep(violations, version));
+        let versions = entry.as_object_mut().and_then(|entry| entry.remove("versions"));
+        versions.is_none_or(|versions| Versions::try_from(versions).is_ok_and(|it| it.contain(version)))
+    });
+}
