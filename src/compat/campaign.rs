@@ -1,5 +1,7 @@
 //! Old paths in `campaign`.
 
+pub(crate) mod rounds;
+
 pub(crate) mod bench_measured_quorum {
     #[doc(hidden)]
     pub use crate::lab::bench::measured_quorum::MeasuredQuorum as Rig;
@@ -55,7 +57,20 @@ pub(crate) mod root {
         pub use crate::compat::plans::{write, write_known, write_of};
     }
     pub use crate::lab::bench;
-    pub use crate::lab::torture;
+    /// A real quorum under load, with one fault after another, checked after every round.
+    pub mod torture {
+        pub use crate::compat::campaign::rounds::{Fault, Options, Round};
+        pub use crate::lab::torture::*;
+        /// The faults of a quorum of processes.
+        pub mod fault {
+            pub use crate::compat::campaign::rounds::Fault;
+        }
+        /// One round: load, fault, recovery, quiet, comparison.
+        pub mod round {
+            pub use crate::compat::campaign::rounds::Round;
+            pub use crate::lab::torture::Torture;
+        }
+    }
     pub mod usage {
         pub use crate::usage::*;
     }

@@ -12,14 +12,12 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
 use crate::lab::members::QuorumKind;
-use crate::lab::torture::fault::AnyFault;
-use crate::lab::torture::round::AnyRound;
-use crate::lab::torture::{Fault, Options, RoundError, Torture};
+use crate::lab::torture::{Fault, Options, Round, RoundError, Torture};
 use crate::outcome::Exit;
 use crate::plain;
 use crate::plain::counted;
-use crate::report::schema;
-use crate::report::schema::torture::{FailedRound, LaterTortureOutput, TortureOutput, TortureRound, WaitAfterFault};
+use crate::report::schema::torture::{FailedRound, InstallsKey, TortureOutput, TortureRound, WaitAfterFault};
+use crate::report::schema::{self, Joined};
 use crate::scenario::text::parse_duration;
 use crate::server::load::ledger::DeliveryGuarantee;
 
@@ -43,7 +41,7 @@ pub struct Arguments {
     base_port: u16,
     /// A kind of fault; may be given several times. Without it, all kinds.
     #[arg(long = "fault", value_name = "NAME", value_parser = parse_fault)]
-    faults: Vec<AnyFault>,
+    faults: Vec<Fault>,
     /// The quorum is dynamic, and the faults include remove_leader, replace_disk, shrink_and_grow and kill_during_change. Each of
     /// these implies this option.
     #[arg(long)]
@@ -72,24 +70,25 @@ pub struct Arguments {
 
 impl Arguments {
     fn kind(&self) -> QuorumKind {
-        let changes_voters = self.faults.iter().any(|fault| matches!(fault, AnyFault::Voters(_)));
+        let changes_voters = self.faults.iter().any(|fault| matches!(fault, Fault::Voters(_)));
         if self.dynamic || changes_voters { QuorumKind::Dynamic } else { QuorumKind::Static }
     }
 
     /// The faults to draw from.
-    fn faults(&self) -> Result<Vec<AnyFault>, String> {
-        let may = |fault: &AnyFault| self.nodes > 2 || !fault.basic().needs_followers();
+    fn faults(&self) -> Result<Vec<Fault>, String> {
+        let may = |fault: &Fault| self.nodes > 2 || !fault.needs_followers();
         if let Some(refused) = self.faults.iter().find(|fault| !may(fault)) {
             return Err(format!("--fault: {} takes three nodes or more, --nodes is {}", refused.name(), self.nodes));
         }
         // In a dynamic quorum, wipe is replace_disk.
-        let suits = |fault: &AnyFault| match fault {
-            AnyFault::Basic(fault) => !self.dynamic || *fault != Fault::Wipe,
-            AnyFault::Voters(_) => self.dynamic,
+        let suits = |fault: &Fault| match fault {
+            Fault::Wipe => !self.dynamic,
+            Fault::Voters(_) => self.dynamic,
+            _ => true,
         };
-        let all = || AnyFault::all().filter(suits).filter(may).collect();
+        let all = || Fault::ALL.into_iter().filter(suits).filter(may).collect();
         let faults = if self.faults.is_empty() { all() } else { self.faults.clone() };
-        if self.has_limit() && !faults.contains(&KILL_LEADER) {
+        if self.has_limit() && !faults.contains(&Fault::KillLeader) {
             return Err(
                 "--next-ack-median and --next-ack-max are limits for kill_leader, which --fault leaves out".into()
             );
@@ -106,8 +105,8 @@ impl Arguments {
 #[derive(Debug)]
 struct TortureResult<'a> {
     arguments: &'a Arguments,
-    rounds: Vec<AnyRound>,
-    failed: Option<(AnyRound, RoundError)>,
+    rounds: Vec<Round>,
+    failed: Option<(Round, RoundError)>,
     took: Duration,
     /// The snapshots that nodes have installed, if they clean their logs.
     installed: Option<usize>,
@@ -115,20 +114,19 @@ struct TortureResult<'a> {
 
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
-    let faults = arguments.faults()?;
     let (options, _claimed) = options(arguments)?;
     let directory = options.directory.clone();
     let interrupted = Interrupted::catch()?;
     let began = Instant::now();
     let mut tally =
         TortureResult { arguments, rounds: Vec::new(), failed: None, took: Duration::ZERO, installed: None };
-    let mut torture = Torture::start_as(options, arguments.kind(), faults)?;
+    let mut torture = Torture::launch(options)?;
     let mut has_failed = false;
     let mut early_end = None;
     let mut unsaid = None;
     for number in (arguments.first..).take(arguments.rounds.try_into().unwrap_or(usize::MAX)) {
         let mut drawn = None;
-        match torture.any_round(number, |round| drawn = Some(round.clone())) {
+        match torture.run_round(number, |round| drawn = Some(round.clone())) {
             Ok(round) => {
                 // The rounds go on if the file for these lines is on a full disk, and their result is kept.
                 unsaid = unsaid.or(tally.tell(&round).err());
@@ -162,8 +160,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     if !has_failed {
         remove_data(&directory)?;
     }
-    let output =
-        schema::pretty(&LaterTortureOutput { released: tally.output(exit), snapshots_installed: tally.installed });
+    let output = schema::pretty(&Joined {
+        file: tally.output(exit),
+        keys: InstallsKey { snapshots_installed: tally.installed },
+    });
     // The data of the quorum may have filled the disk. The results are shown all the same.
     let unwritten = files::put(&directory.join(RESULT), format!("{output}\n").as_bytes()).err();
     let said = match arguments.output.as_str() {
@@ -184,6 +184,7 @@ fn exit_of(trouble: &RoundError) -> Exit {
 
 /// The options, and the folder, which is this command's own until the file is dropped.
 fn options(arguments: &Arguments) -> Result<(Options, File), Box<dyn Error>> {
+    let faults = arguments.faults()?;
     let is_owned =
         |key: &str| OWNED.contains(&key) || arguments.kind() == QuorumKind::Dynamic && JOINING.contains(&key);
     if let Some((key, _)) = arguments.overrides.iter().find(|(key, _)| is_owned(key)) {
@@ -206,11 +207,11 @@ fn options(arguments: &Arguments) -> Result<(Options, File), Box<dyn Error>> {
     let cleaning = CLEANING.iter().filter(|_| arguments.clean).map(|&(key, value)| (key.to_owned(), value.to_owned()));
     let cleaning = cleaning.filter(|(key, _)| arguments.overrides.iter().all(|(given, _)| given != key));
     let options = Options {
-        rounds: arguments.rounds,
+        kind: arguments.kind(),
         seed: arguments.seed,
         nodes: arguments.nodes,
         base_port: arguments.base_port,
-        faults: Vec::new(),
+        faults,
         overrides: cleaning.chain(arguments.overrides.clone()).collect(),
         directory,
     };
@@ -241,8 +242,6 @@ const OWNED: [&str; 9] = [
 
 /// Further such properties of a dynamic quorum.
 const JOINING: [&str; 2] = ["controller.quorum.bootstrap.servers", "controller.quorum.auto.join.enable"];
-
-const KILL_LEADER: AnyFault = AnyFault::Basic(Fault::KillLeader);
 
 /// The folder of a seed: the first of `7`, `7-2`, `7-3`, … in which no round has failed. The next run must not remove the logs of a
 /// failure: real processes do not repeat a run exactly, so it may not fail again.
@@ -289,7 +288,7 @@ fn remove_data(directory: &Path) -> Result<(), Box<dyn Error>> {
 }
 
 impl TortureResult<'_> {
-    fn tell(&self, round: &AnyRound) -> Result<(), Unwritten> {
+    fn tell(&self, round: &Round) -> Result<(), Unwritten> {
         if self.arguments.output == "text" { say(line(round)) } else { Ok(()) }
     }
 
@@ -302,7 +301,7 @@ impl TortureResult<'_> {
     }
 
     /// The times that the load had to wait in rounds of this fault, ascending.
-    fn next_acks(&self, fault: AnyFault) -> Vec<Duration> {
+    fn next_acks(&self, fault: Fault) -> Vec<Duration> {
         let mut times: Vec<Duration> =
             self.rounds.iter().filter(|round| round.fault == fault).map(|round| round.next_ack).collect();
         times.sort();
@@ -310,7 +309,7 @@ impl TortureResult<'_> {
     }
 
     fn is_slow(&self) -> bool {
-        let times = self.next_acks(KILL_LEADER);
+        let times = self.next_acks(Fault::KillLeader);
         // Without a measured time, the limit counts as exceeded.
         let exceeds = |time: Option<&Duration>, limit: Option<Duration>| {
             limit.is_some_and(|limit| time.is_none_or(|&time| time > limit))
@@ -321,7 +320,7 @@ impl TortureResult<'_> {
 
     fn print(&self, directory: &Path, exit: Exit) -> Result<(), Unwritten> {
         say("")?;
-        for fault in AnyFault::all() {
+        for fault in Fault::ALL {
             let times = self.next_acks(fault);
             let Some(most) = times.last() else { continue };
             let median = times[times.len() / 2];
@@ -331,7 +330,7 @@ impl TortureResult<'_> {
                 times.len()
             ))?;
         }
-        if self.arguments.has_limit() && self.next_acks(KILL_LEADER).is_empty() {
+        if self.arguments.has_limit() && self.next_acks(Fault::KillLeader).is_empty() {
             say("no round of kill_leader has passed, so the limits for the next ack were not checked")?;
         }
         if let Some((round, trouble)) = &self.failed {
@@ -358,7 +357,7 @@ impl TortureResult<'_> {
     }
 
     /// The command that repeats a round. Its draws depend on the number of nodes and on the kinds of fault, too.
-    fn replay(&self, round: &AnyRound) -> String {
+    fn replay(&self, round: &Round) -> String {
         let Arguments { seed, nodes, base_port, faults, dynamic, clean, overrides, .. } = self.arguments;
         let (program, first) = (show::program(), round.number);
         let mut line = format!(
@@ -373,7 +372,7 @@ impl TortureResult<'_> {
     }
 
     fn output(&self, exit: Exit) -> TortureOutput {
-        let waits = |fault: AnyFault| {
+        let waits = |fault: Fault| {
             let times = self.next_acks(fault);
             let wait = WaitAfterFault {
                 next_ack_max_ms: millis(*times.last()?),
@@ -382,14 +381,13 @@ impl TortureResult<'_> {
             };
             Some((fault.name().to_owned(), wait))
         };
-        let failure =
-            |(round, why): &(AnyRound, RoundError)| FailedRound { round: written(round), why: why.to_string() };
+        let failure = |(round, why): &(Round, RoundError)| FailedRound { round: written(round), why: why.to_string() };
         let failed = usize::from(self.failed.is_some());
         TortureOutput {
             each: self.rounds.iter().map(written).collect(),
             failed,
             failure: self.failed.as_ref().map(failure),
-            faults: AnyFault::all().filter_map(waits).collect(),
+            faults: Fault::ALL.into_iter().filter_map(waits).collect(),
             nodes: self.arguments.nodes,
             passed: self.rounds.len(),
             records_acked: self.rounds.iter().map(|round| round.records[0]).sum(),
@@ -401,7 +399,7 @@ impl TortureResult<'_> {
     }
 }
 
-fn line(round: &AnyRound) -> String {
+fn line(round: &Round) -> String {
     let [acked, failed, open] = round.records;
     let unsure = if failed + open > 0 { format!(", {failed} refused, {open} unknown") } else { String::new() };
     format!(
@@ -419,7 +417,7 @@ fn line(round: &AnyRound) -> String {
     )
 }
 
-fn written(round: &AnyRound) -> TortureRound {
+fn written(round: &Round) -> TortureRound {
     let [acked, refused, unknown] = round.records;
     TortureRound {
         acked,
@@ -449,9 +447,9 @@ fn promise(promise: DeliveryGuarantee) -> &'static str {
     }
 }
 
-fn parse_fault(text: &str) -> Result<AnyFault, String> {
-    let names = || AnyFault::all().map(AnyFault::name).collect::<Vec<_>>().join(", ");
-    AnyFault::parse(text).ok_or_else(|| format!("expected one of {}", names()))
+fn parse_fault(text: &str) -> Result<Fault, String> {
+    let names = || Fault::ALL.map(Fault::name).join(", ");
+    Fault::parse(text).ok_or_else(|| format!("expected one of {}", names()))
 }
 
 fn parse_time(text: &str) -> Result<Duration, String> {

@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 /// One kind of fault. After it everything runs again.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Fault {
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Fault {
     /// The leader's process is killed, and started again once another leads.
     KillLeader,
     /// The leader's process is stopped (SIGSTOP) while another takes over, and continued.
@@ -21,11 +21,12 @@ pub enum Fault {
     CutConnections,
     /// Strangers send garbage to every node, and more than it may take, for several seconds.
     Strangers,
+    Voters(VoterFault),
 }
 
 impl Fault {
     /// All of them.
-    pub const ALL: [Fault; 8] = [
+    pub const ALL: [Fault; 12] = [
         Fault::KillLeader,
         Fault::StopLeader,
         Fault::KillFollower,
@@ -34,6 +35,10 @@ impl Fault {
         Fault::KillAll,
         Fault::CutConnections,
         Fault::Strangers,
+        Fault::Voters(VoterFault::RemoveLeader),
+        Fault::Voters(VoterFault::ReplaceDisk),
+        Fault::Voters(VoterFault::ShrinkAndGrow),
+        Fault::Voters(VoterFault::KillDuringChange),
     ];
 
     /// The name on the command line and in results.
@@ -47,6 +52,10 @@ impl Fault {
             Fault::KillAll => "kill_all",
             Fault::CutConnections => "cut_connections",
             Fault::Strangers => "strangers",
+            Fault::Voters(VoterFault::RemoveLeader) => "remove_leader",
+            Fault::Voters(VoterFault::ReplaceDisk) => "replace_disk",
+            Fault::Voters(VoterFault::ShrinkAndGrow) => "shrink_and_grow",
+            Fault::Voters(VoterFault::KillDuringChange) => "kill_during_change",
         }
     }
 
@@ -63,12 +72,14 @@ impl Fault {
             Fault::StopLeader | Fault::KillFollower | Fault::RollingRestart | Fault::KillAll => 2,
             Fault::Wipe | Fault::CutConnections => 2,
             Fault::Strangers => 1,
+            // Half of the rounds of a dynamic quorum change its voters.
+            Fault::Voters(_) => 6,
         }
     }
 
     /// Whether it takes a quorum of several nodes.
     pub fn needs_followers(self) -> bool {
-        matches!(self, Fault::StopLeader | Fault::KillFollower | Fault::Wipe)
+        matches!(self, Fault::StopLeader | Fault::KillFollower | Fault::Wipe | Fault::Voters(_))
     }
 
     /// The request timeout of the producers: a stopped leader keeps its connections, and only the timeout ends the wait.
@@ -91,52 +102,4 @@ pub(crate) enum VoterFault {
     ShrinkAndGrow,
     /// The leader is killed while it removes a voter, and again while it adds that voter.
     KillDuringChange,
-}
-
-/// Any fault. [`Fault`] is released, and gets no further variant.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum AnyFault {
-    Basic(Fault),
-    Voters(VoterFault),
-}
-
-impl AnyFault {
-    /// The basic faults come first.
-    pub fn all() -> impl Iterator<Item = AnyFault> {
-        use VoterFault::{KillDuringChange, RemoveLeader, ReplaceDisk, ShrinkAndGrow};
-        let voters = [RemoveLeader, ReplaceDisk, ShrinkAndGrow, KillDuringChange];
-        Fault::ALL.map(AnyFault::Basic).into_iter().chain(voters.map(AnyFault::Voters))
-    }
-
-    /// As [`Fault::parse`].
-    pub fn parse(name: &str) -> Option<AnyFault> {
-        Fault::parse(name).map(AnyFault::Basic).or_else(|| AnyFault::all().find(|fault| fault.name() == name))
-    }
-
-    /// As [`Fault::name`].
-    pub fn name(self) -> &'static str {
-        match self {
-            AnyFault::Basic(fault) => fault.name(),
-            AnyFault::Voters(VoterFault::RemoveLeader) => "remove_leader",
-            AnyFault::Voters(VoterFault::ReplaceDisk) => "replace_disk",
-            AnyFault::Voters(VoterFault::ShrinkAndGrow) => "shrink_and_grow",
-            AnyFault::Voters(VoterFault::KillDuringChange) => "kill_during_change",
-        }
-    }
-
-    /// As [`Fault::weight`]. Half of the rounds of a dynamic quorum change its voters.
-    pub fn weight(self) -> u64 {
-        match self {
-            AnyFault::Basic(fault) => fault.weight(),
-            AnyFault::Voters(_) => 6,
-        }
-    }
-
-    /// The fault that stands in for this one in a `Round`. It needs as many nodes.
-    pub fn basic(self) -> Fault {
-        match self {
-            AnyFault::Basic(fault) => fault,
-            AnyFault::Voters(_) => Fault::Wipe,
-        }
-    }
 }

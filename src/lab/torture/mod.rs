@@ -18,25 +18,28 @@
 //! | [`round_error`] | the errors that a round can find |
 
 pub mod disks;
-pub mod fault;
+pub(crate) mod fault;
 pub mod load;
-pub mod round;
+pub(crate) mod round;
 pub mod round_error;
 pub mod strangers;
 mod witness;
 
-pub use fault::Fault;
-pub use round::{Round, Torture};
+pub(crate) use fault::Fault;
+pub(crate) use round::Round;
+pub use round::Torture;
 pub use round_error::RoundError;
 
 use std::path::PathBuf;
+
+use crate::lab::members::QuorumKind;
 
 pub use crate::compat::campaign::torture::*;
 
 /// The settings of `torture`.
 #[derive(Clone, Debug)]
-pub struct Options {
-    pub rounds: u64,
+pub(crate) struct Options {
+    pub kind: QuorumKind,
     /// The seed of all draws.
     pub seed: u64,
     /// Nodes of the quorum.

@@ -11,7 +11,6 @@ mod voters;
 use std::fs;
 use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
-use std::ops::Deref;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
@@ -20,7 +19,7 @@ use crate::client::quorum_info::QuorumInfo;
 use crate::ids::Offset;
 use crate::lab::members::{ExitedNode, Members, Plan, QuorumKind, Signal, system};
 use crate::lab::relay::Relay;
-use crate::lab::torture::fault::{AnyFault, VoterFault};
+use crate::lab::torture::fault::VoterFault;
 use crate::lab::torture::load::{self, Load, LoadResult, Window};
 use crate::lab::torture::strangers::Strangers;
 use crate::lab::torture::witness::{Replay, Witness};
@@ -39,9 +38,6 @@ use crate::server::snapshot_monitor::INSTALLED;
 #[derive(Debug)]
 pub struct Torture {
     options: Options,
-    kind: QuorumKind,
-    /// The faults to draw from, in place of those in `options`.
-    faults: Vec<AnyFault>,
     members: Members,
     /// One in front of each node, in their order. Clients connect only to these.
     relays: Vec<Relay>,
@@ -60,7 +56,7 @@ struct Cleaning {
 
 /// The draws of a round, and its result.
 #[derive(Clone, Debug)]
-pub struct Round {
+pub(crate) struct Round {
     /// Its number, from 1.
     pub number: u64,
     pub fault: Fault,
@@ -84,31 +80,10 @@ pub struct Round {
     pub end: Offset,
 }
 
-/// A round with any fault.
-#[derive(Clone, Debug)]
-pub(crate) struct AnyRound {
-    pub fault: AnyFault,
-    round: Round,
-}
-
-impl Deref for AnyRound {
-    type Target = Round;
-
-    fn deref(&self) -> &Round {
-        &self.round
-    }
-}
-
 impl Torture {
     /// Starts the quorum.
-    pub fn start(options: Options) -> Result<Torture, RoundError> {
-        let faults = options.faults.iter().copied().map(AnyFault::Basic).collect();
-        Torture::start_as(options, QuorumKind::Static, faults)
-    }
-
-    /// Starts a quorum of this kind, for these faults.
-    pub(crate) fn start_as(options: Options, kind: QuorumKind, faults: Vec<AnyFault>) -> Result<Torture, RoundError> {
-        assert!(!faults.is_empty(), "nothing would be done");
+    pub(crate) fn launch(options: Options) -> Result<Torture, RoundError> {
+        assert!(!options.faults.is_empty(), "nothing would be done");
         let refused = |source: io::Error| system("make a relay", source);
         let mut relays = Vec::new();
         for node in 0..options.nodes {
@@ -123,7 +98,7 @@ impl Torture {
             directory: options.directory.clone(),
             overrides: options.overrides.clone(),
         };
-        let mut members = Members::prepare_as(plan, kind)?;
+        let mut members = Members::prepare_as(plan, options.kind)?;
         for node in members.plan().ids() {
             members.launch(node)?;
         }
@@ -134,7 +109,7 @@ impl Torture {
             node: read.config.node,
             retention_bytes: read.snapshots.retention_bytes.unwrap_or(u64::MAX),
         });
-        Ok(Torture { options, kind, faults, members, relays, cleaning })
+        Ok(Torture { options, members, relays, cleaning })
     }
 
     /// How many snapshots the nodes have installed so far, according to their logs; `None` if they do not clean.
@@ -150,12 +125,7 @@ impl Torture {
     }
 
     /// Runs round `number`. `tell` gets its draws before the load begins.
-    pub fn round(&mut self, number: u64, mut tell: impl FnMut(&Round)) -> Result<Round, RoundError> {
-        self.any_round(number, |drawn| tell(drawn)).map(|done| done.round)
-    }
-
-    /// As [`Torture::round`], with any fault.
-    pub(crate) fn any_round(&mut self, number: u64, tell: impl FnMut(&AnyRound)) -> Result<AnyRound, RoundError> {
+    pub(crate) fn run_round(&mut self, number: u64, tell: impl FnMut(&Round)) -> Result<Round, RoundError> {
         self.make_round(number, tell).map_err(|error| match error {
             // Without the nodes that have ended, there may be no progress.
             RoundError::NoAck { .. } | RoundError::NoQuiet { .. } => self.dead_node().unwrap_or(error),
@@ -163,11 +133,10 @@ impl Torture {
         })
     }
 
-    fn make_round(&mut self, number: u64, mut tell: impl FnMut(&AnyRound)) -> Result<AnyRound, RoundError> {
+    fn make_round(&mut self, number: u64, mut tell: impl FnMut(&Round)) -> Result<Round, RoundError> {
         let quiet = self.await_quiet()?;
-        let drawn = self.draw(number, quiet.leader);
-        tell(&drawn);
-        let AnyRound { fault, mut round } = drawn;
+        let mut round = self.draw(number, quiet.leader);
+        tell(&round);
         let settings = self.settings(&round);
         let from = Offset(quiet.high_watermark as u64);
         let mut prng = Prng::new(self.options.seed, number << 1 | 1);
@@ -182,13 +151,7 @@ impl Torture {
         let load = Load::start_within(plan, window).map_err(|source| system("start the load", source))?;
         load.next_ack(load.now(), ACK_WITHIN).ok_or(RoundError::NoAck { within: ACK_WITHIN })?;
         sleep(round.after);
-        round.next_ack = match (fault, self.kind) {
-            (AnyFault::Voters(fault), _) => self.change_voters(fault, round.victim, &load, &mut prng)?,
-            (AnyFault::Basic(Fault::Wipe), QuorumKind::Dynamic) => {
-                self.change_voters(VoterFault::ReplaceDisk, round.victim, &load, &mut prng)?
-            }
-            (AnyFault::Basic(_), _) => self.inject(&round, &load, &mut prng)?,
-        };
+        round.next_ack = self.inject(&round, &load, &mut prng)?;
         sleep(Duration::from_millis(prng.range(100..600)));
         let told = load.finish().map_err(|source| system("run the load", source))?;
         round.records = [told.acked, told.failed, told.open];
@@ -199,7 +162,7 @@ impl Torture {
             Some(witness) => self.compare_cleaned(&round, told, witness)?,
             None => self.compare(&round, &settings, told, from)?,
         }
-        Ok(AnyRound { fault, round })
+        Ok(round)
     }
 
     /// If the nodes clean their logs, starts a consumer where the last one has ended. The load may be a quarter of the retention
@@ -214,9 +177,9 @@ impl Torture {
         Ok(Some((witness, window)))
     }
 
-    fn draw(&self, number: u64, leader: i32) -> AnyRound {
+    fn draw(&self, number: u64, leader: i32) -> Round {
         let mut prng = Prng::new(self.options.seed, number << 1);
-        let faults = &self.faults;
+        let faults = &self.options.faults;
         let mut ticket = prng.below(faults.iter().map(|fault| fault.weight()).sum());
         let drawn = faults.iter().find(|fault| match ticket.checked_sub(fault.weight()) {
             Some(rest) => {
@@ -229,15 +192,16 @@ impl Torture {
         let leads = |node: u16| i32::from(node) == leader;
         let followers: Vec<u16> = self.members.plan().ids().filter(|&node| !leads(node)).collect();
         let victim = match fault {
-            AnyFault::Basic(Fault::KillFollower) => *prng.pick(&followers),
-            _ if fault.basic() == Fault::Wipe && fault != AnyFault::Voters(VoterFault::RemoveLeader) => {
+            Fault::KillFollower => *prng.pick(&followers),
+            Fault::Wipe
+            | Fault::Voters(VoterFault::ReplaceDisk | VoterFault::ShrinkAndGrow | VoterFault::KillDuringChange) => {
                 prng.range(1..u64::from(self.options.nodes) + 1) as u16
             }
             _ => u16::try_from(leader).expect("invariant: ids of nodes are small"),
         };
         let mut round = Round {
             number,
-            fault: fault.basic(),
+            fault,
             victim,
             after: Duration::from_millis(prng.range(50..1500)),
             promise: if prng.chance(2, 3) { DeliveryGuarantee::ExactlyOnce } else { DeliveryGuarantee::AtLeastOnce },
@@ -251,7 +215,7 @@ impl Torture {
         if self.cleaning.is_some() {
             round.rate = round.rate.max((CLEANED_BYTES_PER_SECOND / round.value_bytes as u64).min(20_000));
         }
-        AnyRound { fault, round }
+        round
     }
 
     fn settings(&self, round: &Round) -> Settings {
@@ -269,9 +233,14 @@ impl Torture {
     fn inject(&mut self, round: &Round, load: &Load, prng: &mut Prng) -> Result<Duration, RoundError> {
         let since = load.now();
         let ack = || load.next_ack(since, ACK_WITHIN).ok_or(RoundError::NoAck { within: ACK_WITHIN });
-        let pause = Duration::from_millis(prng.below(1500));
         let victim = round.victim;
-        match round.fault {
+        let fault = match (round.fault, self.options.kind) {
+            (Fault::Wipe, QuorumKind::Dynamic) => Fault::Voters(VoterFault::ReplaceDisk),
+            (fault, _) => fault,
+        };
+        // A change of voters draws its own pauses.
+        let pause = Duration::from_millis(if matches!(fault, Fault::Voters(_)) { 0 } else { prng.below(1500) });
+        match fault {
             Fault::KillLeader | Fault::KillFollower => {
                 self.members.kill(victim);
                 // While a lone voter is down, there are no acknowledgements.
@@ -291,15 +260,7 @@ impl Torture {
                 self.members.signal(victim, Signal::CONT);
                 waited
             }
-            Fault::Wipe => {
-                let before = self.epoch()?;
-                self.members.kill(victim);
-                self.members.wipe(victim)?;
-                self.members.launch(victim)?;
-                let waited = ack()?;
-                self.await_return(before)?;
-                Ok(waited)
-            }
+            Fault::Wipe => self.wipe(victim, ack),
             Fault::RollingRestart => {
                 let mut nodes: Vec<u16> = self.members.plan().ids().collect();
                 prng.shuffle(&mut nodes);
@@ -310,15 +271,7 @@ impl Torture {
                 ack()
             }
             Fault::KillAll => {
-                for node in self.members.plan().ids() {
-                    self.members.signal(node, Signal::KILL);
-                }
-                for node in self.members.plan().ids() {
-                    self.members.kill(node);
-                }
-                for node in self.members.plan().ids() {
-                    self.members.launch(node)?;
-                }
+                self.kill_and_launch_all()?;
                 ack()
             }
             Fault::CutConnections => {
@@ -329,7 +282,32 @@ impl Torture {
                 ack()
             }
             Fault::Strangers => self.let_strangers_in(load, prng),
+            Fault::Voters(fault) => self.change_voters(fault, victim, load, prng),
         }
+    }
+
+    /// Starts a node again with nothing, and waits until it has everything. Returns the result of `ack`.
+    fn wipe(&mut self, victim: u16, ack: impl Fn() -> Result<Duration, RoundError>) -> Result<Duration, RoundError> {
+        let before = self.epoch()?;
+        self.members.kill(victim);
+        self.members.wipe(victim)?;
+        self.members.launch(victim)?;
+        let waited = ack()?;
+        self.await_return(before)?;
+        Ok(waited)
+    }
+
+    fn kill_and_launch_all(&mut self) -> Result<(), RoundError> {
+        for node in self.members.plan().ids() {
+            self.members.signal(node, Signal::KILL);
+        }
+        for node in self.members.plan().ids() {
+            self.members.kill(node);
+        }
+        for node in self.members.plan().ids() {
+            self.members.launch(node)?;
+        }
+        Ok(())
     }
 
     /// Waits for some seconds, or until the leader has removed records that a node which is away lacks. It then needs a snapshot.

@@ -31,11 +31,9 @@ pub struct TortureOutput {
     pub wall_seconds: f64,
 }
 
-/// [`TortureOutput`] with the keys that came after its release.
-#[derive(Clone, Debug, Serialize)]
-pub(crate) struct LaterTortureOutput {
-    #[serde(flatten)]
-    pub released: TortureOutput,
+/// The key that follows those of [`TortureOutput`].
+#[derive(Serialize)]
+pub(crate) struct InstallsKey {
     /// How often a node has replaced its log by the leader's snapshot. Missing if the nodes keep all records.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub snapshots_installed: Option<usize>,
