@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::check::{Details, Violation, is_liveness};
 use crate::scenario::FaultKind;
-use crate::scenario::plan::Expect;
+use crate::scenario::drawn::Expect;
 use crate::trace::Event;
 
 pub use crate::compat::outcome::root::*;

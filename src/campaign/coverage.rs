@@ -10,13 +10,14 @@ use std::collections::BTreeSet;
 
 use crate::campaign::library::Named;
 use crate::campaign::marks::{DEMANDED, DEMANDED_WITH_CLEANING, DEMANDED_WITH_OPERATOR, RARE};
-use crate::campaign::sweep::{Sweep, SweepSettings, full_plan_of};
+use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
 use crate::check::{self, ExercisedBy};
+use crate::client::work::Reads;
 use crate::client::workload::Acks;
 use crate::plant::{Plant, Plants};
 use crate::raft::RoleKind;
-use crate::scenario::plan::{Plan, Reads, Work};
-use crate::scenario::{FaultKind, FullPlan};
+use crate::scenario::FaultKind;
+use crate::scenario::drawn::{Plan, Work};
 
 pub use crate::compat::campaign::coverage::*;
 
@@ -27,8 +28,8 @@ pub use crate::compat::campaign::coverage::*;
 pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
     let mut expected = BTreeSet::new();
     for named in scenarios.iter().filter(|named| !is_pinned(named)) {
-        let drawn = (0..DRAWS).map(|draw| full_plan_of(named, seed_base.wrapping_add(draw), Plants::NONE));
-        let drawn: Vec<FullPlan> = drawn.collect();
+        let drawn = (0..DRAWS).map(|draw| plan_for(named, seed_base.wrapping_add(draw), Plants::NONE));
+        let drawn: Vec<Plan> = drawn.collect();
         let (mut faults, mut properties) = (BTreeSet::new(), BTreeSet::new());
         for plan in &drawn {
             faults.extend(plan.faults.keys().copied());
@@ -44,7 +45,7 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
         }
         let is_rough = [FaultKind::Isolate, FaultKind::Stall, FaultKind::Kill].iter().all(|kind| faults.contains(kind));
         // Foreign cores take no notes, and may lack some roles.
-        let first = named.scenario.draw(seed_base, &named.name);
+        let first = named.scenario.plan(seed_base, &named.name);
         let is_certain = |kind: &&FaultKind| first.cores.is_empty() || !OF_FILES.contains(*kind);
         expected.extend(faults.iter().filter(is_certain).map(|kind| format!("fault:{}", kind.name())));
         if first.cores.is_empty() && (faults.contains(&FaultKind::Rot) || faults.contains(&FaultKind::Wipe)) {
@@ -63,7 +64,7 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
             let is_examined = !is_waived(&first.waive, "answers_are_right") && !first.workload.is_empty();
             if has_all && is_examined && drawn.iter().any(|plan| fills_files_and_memory(plan)) {
                 let of_cleaning = if drawn.iter().any(cleans_often) { DEMANDED_WITH_CLEANING } else { &[] };
-                let has_operator = drawn.iter().any(|plan| plan.later().operator.is_some());
+                let has_operator = drawn.iter().any(|plan| plan.operator.is_some());
                 let groups =
                     DEMANDED.iter().chain(of_cleaning).chain(DEMANDED_WITH_OPERATOR.iter().filter(|_| has_operator));
                 expected
@@ -122,13 +123,13 @@ fn fills_files_and_memory(plan: &Plan) -> bool {
 }
 
 /// Whether a node that is away for a second may need a snapshot.
-fn cleans_often(plan: &FullPlan) -> bool {
-    let keys = &plan.later().snapshots;
+fn cleans_often(plan: &Plan) -> bool {
+    let keys = &plan.snapshots;
     keys.cleans && keys.snapshot_bytes(plan.duration).max(keys.retention_bytes) <= SNAPSHOT_BYTES_SMALL
 }
 
 /// Whether the plan contains what exercises a property.
-fn exercises(plan: &FullPlan, needed: ExercisedBy) -> bool {
+fn exercises(plan: &Plan, needed: ExercisedBy) -> bool {
     let any = |fits: fn(&Work) -> bool| plan.workload.iter().any(fits);
     match needed {
         ExercisedBy::AnyPlan => true,
@@ -139,11 +140,11 @@ fn exercises(plan: &FullPlan, needed: ExercisedBy) -> bool {
         ExercisedBy::TailReads => any(|work| !work.kind.is_about_keys() && work.reads == Reads::Tail),
         ExercisedBy::LogReads => any(|work| matches!(work.reads, Reads::Tail | Reads::Committed)),
         ExercisedBy::KeyOperations => any(|work| work.kind.is_about_keys()),
-        ExercisedBy::Snapshots => plan.later().snapshots.are_set() && plan.cores.is_empty(),
-        ExercisedBy::Cleaning => plan.later().snapshots.cleans && plan.cores.is_empty(),
-        ExercisedBy::VoterChanges => plan.later().quorum.is_dynamic && plan.cores.is_empty(),
-        ExercisedBy::Outage => plan.later().dense.outage,
-        ExercisedBy::CanaryPlant => plan.quirks.contains(Plant::Canary),
+        ExercisedBy::Snapshots => plan.snapshots.are_set() && plan.cores.is_empty(),
+        ExercisedBy::Cleaning => plan.snapshots.cleans && plan.cores.is_empty(),
+        ExercisedBy::VoterChanges => plan.quorum.is_dynamic && plan.cores.is_empty(),
+        ExercisedBy::Outage => plan.dense.outage,
+        ExercisedBy::CanaryPlant => plan.plants.contains(Plant::Canary),
     }
 }
 

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use crate::campaign::known::{FindingList, ListedFinding};
 use crate::campaign::library::Library;
-use crate::campaign::sweep::full_plan_of;
+use crate::campaign::sweep::plan_for;
 use crate::campaign::{Named, play};
-use crate::foreign;
+use crate::foreign::runner;
 use crate::outcome::Verdict;
 use crate::plant::Plants;
 use crate::sim::RunOptions;
@@ -97,8 +97,7 @@ fn search_one(
     let seeds = wanted.shown_by.seeds;
     let mut undecided = None;
     for seed in 1..=seeds {
-        let run =
-            |named: &Named| foreign::run_full(&full_plan_of(named, seed, Plants::NONE), RunOptions::default()).outcome;
+        let run = |named: &Named| runner::run(&plan_for(named, seed, Plants::NONE), RunOptions::default()).outcome;
         let before = others.go_on((named, run(named)), run);
         let last = all.go_on((&before.named, before.made), run);
         if last.found.first().is_some_and(|first| first.name == wanted.name) {

@@ -85,10 +85,10 @@ fn hunt_one(options: &HuntOptions, named: &Named, plant: Plant, interrupted: &At
     let plants = Plants::NONE.and(plant);
     let mut standard = options.standard.clone();
     // By itself, that scenario takes no snapshot and changes no voters.
-    let plan = named.scenario.draw_full(1, "");
-    standard.scenario.snapshots = plan.later().snapshots.are_set().then(SnapshotKeys::small);
+    let plan = named.scenario.plan(1, "");
+    standard.scenario.snapshots = plan.snapshots.are_set().then(SnapshotKeys::small);
     let operator = OperatorKeys { pause: Duration::from_secs(1) };
-    standard.scenario.operator = plan.later().may_change_voters(&plan).then_some(operator);
+    standard.scenario.operator = plan.may_change_voters().then_some(operator);
     let standard = swept(sweep_of(standard, 1, options.standard_seeds, plants, options.jobs));
     if (is_partial || standard.partial) && caught.is_none() {
         return None;

@@ -6,9 +6,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::campaign::known::Found;
-use crate::campaign::sweep::{Sweep, SweepSettings, full_plan_of};
+use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
 use crate::check::{Violation, descriptions};
-use crate::foreign;
+use crate::foreign::runner;
 use crate::outcome::Outcome;
 use crate::report::index::properties::{CHECKS, CORE_LACKS, JUDGED, KNOWN};
 
@@ -38,7 +38,7 @@ pub(super) fn count_run(
 pub(super) fn count_missing_evidence(sweep: &mut Sweep, options: &SweepSettings) {
     for named in options.scenarios.iter().filter(|named| named.scenario.cores().next().is_some()) {
         let Some(&runs) = sweep.runs_of.get(&named.path) else { continue };
-        let Some(shown) = foreign::runs::evidence_full(&full_plan_of(named, options.seed_base, options.plants)) else {
+        let Some(shown) = runner::evidence(&plan_for(named, options.seed_base, options.plants)) else {
             continue;
         };
         for words in shown.missing() {

@@ -24,8 +24,9 @@ use crate::check::{self, Details, Fact};
 use crate::foreign::lists::{self, ShippedList, Version};
 use crate::outcome::{Outcome, Verdict};
 use crate::report::schema::sweep::KnownViolation;
+use crate::scenario::drawn::Plan;
 use crate::scenario::power_loss::PowerLoss;
-use crate::scenario::{FullPlan, Scenario, nearest};
+use crate::scenario::{Scenario, nearest};
 use crate::sim::foreign::core::{is_switch, split_settings, with_setting};
 use crate::sim::foreign::turns::wait;
 use crate::sim::observe::circumstances;
@@ -254,14 +255,14 @@ impl FindingList {
         if self.findings.is_empty() || outcome.as_expected(named.scenario.expect()) == Some(true) {
             return None;
         }
-        let plan = named.scenario.draw_full(outcome.seed, &named.name);
+        let plan = named.scenario.plan(outcome.seed, &named.name);
         let cores = accused_cores(&plan, violation.node, outcome.details.as_ref());
         let is_waived = plan.waive.iter().any(|name| name == violation.property);
         let is_open = |finding: &&ListedFinding| match finding.cure {
             Some(_) => cores.iter().any(|core| finding.is_open(core)),
             None => !is_waived && cores.iter().any(|core| finding.is_open(core)),
         };
-        let can_show = |finding: &&ListedFinding| !finding.needs_posix() || plan.later().power_loss == PowerLoss::Posix;
+        let can_show = |finding: &&ListedFinding| !finding.needs_posix() || plan.power_loss == PowerLoss::Posix;
         let mut fitting =
             self.findings.iter().filter(is_open).filter(can_show).filter(|finding| finding.fits(named, outcome));
         // Two findings may show in the same way. The scenario of one shows that one.
@@ -399,9 +400,9 @@ impl ListedViolation {
 }
 
 /// The core that the accused node had at a violation. If no node is accused, all cores that had played until then.
-fn accused_cores<'p>(plan: &'p FullPlan, accused: Option<usize>, details: Option<&Details>) -> Vec<&'p str> {
+fn accused_cores<'p>(plan: &'p Plan, accused: Option<usize>, details: Option<&Details>) -> Vec<&'p str> {
     let holds = |word| details.is_some_and(|details| circumstances::holds(details, word));
-    let later = plan.later().upgrade.as_ref().map(|upgrade| &upgrade.to);
+    let later = plan.upgrade.as_ref().map(|upgrade| &upgrade.to);
     let cores: Vec<&String> = match accused {
         Some(_) if holds(circumstances::UPGRADED) => later.into_iter().collect(),
         Some(node) => plan.cores.get(&(node as u32)).into_iter().collect(),

@@ -14,8 +14,8 @@ use crate::campaign::store::files;
 use crate::check;
 use crate::encoding;
 use crate::foreign;
-use crate::scenario::full_plan::FullPlan;
-use crate::scenario::plan::Plan;
+use crate::foreign::runner;
+use crate::scenario::drawn::Plan;
 use crate::scenario::{FaultKind, Scenario, ScenarioError};
 use crate::sim::foreign::CoreError;
 use crate::sim::foreign::faults::without_effect;
@@ -51,16 +51,14 @@ pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str))
         let (least, most) = named.scenario.observers();
         let plan = named.scenario.draw_with_all_faults(&named.name);
         // A core may take a step's fault only if the voters can change, which the seed may decide.
-        let others = (2..=SEEDS_FOR_STEPS)
-            .filter(|_| !plan.steps.is_empty())
-            .map(|seed| named.scenario.draw_full(seed, &named.name));
-        let refusal =
-            |plan: FullPlan| foreign::runs::refusal_full(&plan.with(Plan { observers: least, ..Plan::clone(&plan) }));
+        let others =
+            (2..=SEEDS_FOR_STEPS).filter(|_| !plan.steps.is_empty()).map(|seed| named.scenario.plan(seed, &named.name));
+        let refusal = |plan: Plan| runner::refusal(&Plan { observers: least, ..plan });
         if let Some(why) = std::iter::once(plan.clone()).chain(others).find_map(refusal) {
             tell(&format!("{} is left out: {why}", named.path));
             return false;
         }
-        let fitted = foreign::runs::fit_full(plan.with(Plan { observers: most, ..Plan::clone(&plan) }));
+        let fitted = runner::fit(Plan { observers: most, ..plan.clone() });
         without_observers += u32::from(fitted.observers < most);
         left_out.extend(plan.faults.keys().copied().filter(|kind| !fitted.faults.contains_key(kind)));
         // Datagrams overtake each other even without a fault.
@@ -86,7 +84,7 @@ pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str))
 fn refuse_upgrade(named: &Named) -> Option<String> {
     let to = crate::plain::word(named.scenario.upgrade()?);
     match named.scenario.cores().next() {
-        Some(_) => foreign::runs::refusal_of_upgrade(&named.scenario.draw_full(1, &named.name)),
+        Some(_) => runner::refusal_of_upgrade(&named.scenario.plan(1, &named.name)),
         None => {
             Some(format!("an upgrade to {to} needs a core to begin with, and {} names none; use --core", named.path))
         }

@@ -13,7 +13,7 @@ pub mod library;
 pub mod marks;
 pub(crate) mod ordered;
 pub(crate) mod schedule;
-pub mod shrink;
+pub(crate) mod shrinker;
 pub(crate) mod store;
 pub mod sweep;
 

@@ -3,27 +3,27 @@
 //! The seed is run once more with metadata in order. Both runs make the same draws, and are equal up to the first power loss whose
 //! result the stricter model forbids: see [`crate::sim::image`].
 
-use crate::campaign::sweep::{Failure, Sweep, SweepSettings, full_plan_of};
-use crate::foreign;
+use crate::campaign::sweep::{Failure, Sweep, SweepSettings, plan_for};
+use crate::foreign::runner;
 use crate::outcome::{Outcome, Verdict};
 use crate::report::schema::disks::OrderedRun;
+use crate::scenario::FaultKind;
+use crate::scenario::drawn::Plan;
 use crate::scenario::power_loss::PowerLoss;
-use crate::scenario::{FaultKind, FullPlan};
 use crate::sim::RunOptions;
 use crate::sim::observe::recorder::Trace;
 
 /// Makes a failed run again with metadata in order. `None` if it has not failed, or if the model cannot have mattered.
-pub(crate) fn compare(plan: &FullPlan, outcome: &Outcome, options: RunOptions) -> Option<OrderedRun> {
+pub(crate) fn compare(plan: &Plan, outcome: &Outcome, options: RunOptions) -> Option<OrderedRun> {
     let Verdict::Violated(violation) = &outcome.verdict else { return None };
     let has_lost_power = CUT_POWER.iter().any(|kind| outcome.doses.contains_key(kind));
     // These properties ask what a power loss would leave, even if none happens.
     let is_about_durability = violation.property.contains("durable");
-    if plan.later().power_loss != PowerLoss::Posix || !(has_lost_power || is_about_durability) {
+    if plan.power_loss != PowerLoss::Posix || !(has_lost_power || is_about_durability) {
         return None;
     }
-    let mut later = plan.later().clone();
-    later.power_loss = PowerLoss::Ordered;
-    let again = foreign::run_full(&plan.with_later(later), RunOptions { trace: Trace::Digest, ..options }).outcome;
+    let ordered = Plan { power_loss: PowerLoss::Ordered, ..plan.clone() };
+    let again = runner::run(&ordered, RunOptions { trace: Trace::Digest, ..options }).outcome;
     let property = match &again.verdict {
         Verdict::Violated(violation) => Some(violation.property.to_owned()),
         Verdict::Passed | Verdict::Undecided(_) => None,
@@ -37,7 +37,7 @@ pub(crate) fn compare_failures(sweep: &Sweep, options: &SweepSettings) -> Vec<Op
     let limits = RunOptions { events_max: options.events_max, ..RunOptions::default() };
     let of = |failure: &Failure| {
         let outcome = &failure.finished.as_ref()?.outcome;
-        compare(&full_plan_of(&failure.named, failure.seed, options.plants), outcome, limits)
+        compare(&plan_for(&failure.named, failure.seed, options.plants), outcome, limits)
     };
     sweep.failures.iter().map(of).collect()
 }

@@ -24,17 +24,19 @@ use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::{self, Remarks};
 use crate::check::{CORE, Details, Violation};
-use crate::foreign::{self, Tape, run_full, take_turns_full};
+use crate::foreign::runner;
+use crate::foreign::{self, Tape};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plant::Plants;
 use crate::prng::Prng;
 use crate::report::index::baseline::Baseline;
 use crate::report::index::{Run, RunFailure, count_pairs, digest_of};
 use crate::report::schema::sweep::KnownViolation;
-use crate::scenario::plan::Plan;
-use crate::scenario::{FaultKind, FullPlan, Scenario};
+use crate::scenario::drawn::Plan;
+use crate::scenario::{FaultKind, Scenario};
 use crate::sim::foreign::turns::in_turn;
 use crate::sim::observe::recorder::Trace;
+use crate::sim::runner::Runner;
 use crate::sim::{Finished, RunOptions};
 
 pub use crate::compat::campaign::sweep::*;
@@ -267,10 +269,10 @@ fn in_order(mut failures: Vec<Failure>, made: &[Run], options: &SweepSettings) -
 }
 
 /// The plan of a scenario with a seed and additional planted bugs, as the cores that play it can play it.
-pub(crate) fn full_plan_of(named: &Named, seed: u64, quirks: Plants) -> FullPlan {
-    let mut plan = named.scenario.draw_full(seed, &named.name);
-    plan.quirks = quirks.each().fold(plan.quirks, Plants::and);
-    foreign::fit_full(plan)
+pub(crate) fn plan_for(named: &Named, seed: u64, plants: Plants) -> Plan {
+    let mut plan = named.scenario.plan(seed, &named.name);
+    plan.plants = plants.each().fold(plan.plants, Plants::and);
+    runner::fit(plan)
 }
 
 /// A sweep so far, and its failures by signature.
@@ -333,12 +335,13 @@ async fn run_one(
     options: &SweepSettings,
     interrupted: &AtomicBool,
 ) -> Result<Option<Made>, Infallible> {
-    let plan = full_plan_of(named, seed, options.plants);
+    let plan = plan_for(named, seed, options.plants);
     let is_wanted = || !interrupted.load(Ordering::Relaxed);
     let trace = if options.keep_all_below.is_some() { Trace::Recorded } else { Trace::default() };
     let is_checked = is_made_twice(&named.scenario, seed, options.check_determinism);
     let tape = Rc::new(RefCell::new(if is_checked { Tape::recording() } else { Tape::default() }));
-    let finished = take_turns_full(&plan, RunOptions { trace, ..options.run() }, &is_wanted, &tape).await;
+    let run = |options| runner::take_turns(&plan, Runner { is_wanted: &is_wanted, ..Runner::new(options) }, &tape);
+    let finished = run(RunOptions { trace, ..options.run() }).await.finished;
     if finished.outcome.is_stopped && !is_wanted() {
         return Ok(None);
     }
@@ -349,7 +352,7 @@ async fn run_one(
         return Ok(Some(Made { outcome, digests: None, unwritten }));
     }
     tape.borrow_mut().play();
-    let again = take_turns_full(&plan, options.run(), &is_wanted, &tape).await.outcome;
+    let again = run(options.run()).await.finished.outcome;
     let is_cut_short = again.is_stopped && !outcome.is_stopped && !is_wanted();
     let is_comparable = !is_cut_short && !is_silent(&plan, &outcome) && !is_silent(&plan, &again);
     let digests = (again.digest != outcome.digest && is_comparable).then_some((outcome.digest, again.digest));
@@ -448,8 +451,8 @@ impl Sweep {
     /// Runs the smallest seed of each way to fail again, recorded; it must fail as it did in the sweep.
     fn record_failures(&mut self, options: &SweepSettings) {
         for failure in self.failures.iter_mut().take(RECORDED_MAX) {
-            let plan = full_plan_of(&failure.named, failure.seed, options.plants);
-            let finished = run_full(&plan, RunOptions { trace: Trace::Recorded, ..options.run() });
+            let plan = plan_for(&failure.named, failure.seed, options.plants);
+            let finished = runner::run(&plan, RunOptions { trace: Trace::Recorded, ..options.run() });
             if is_silent(&plan, &finished.outcome) {
                 continue;
             }

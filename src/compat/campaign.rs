@@ -40,7 +40,31 @@ pub(crate) mod torture_round_error {
 
 pub(crate) mod root {
     pub use crate::campaign::store::build;
-    pub use crate::campaign::store::evidence;
+    /// The evidence of a failure as text.
+    pub mod evidence {
+        pub use crate::campaign::store::evidence::*;
+        pub use crate::compat::plan::results::of_run;
+    }
+    /// Makes a failure smaller: looks for the smallest scenario in which a run fails in the same way.
+    pub mod shrink {
+        pub use crate::campaign::shrinker::options::{Progress, ShrinkOptions};
+        pub use crate::campaign::shrinker::search::NotShrunk;
+        pub use crate::compat::plan::shrink::{Shrunk, shrink};
+        /// The search: one kind of simplification after another.
+        pub mod search {
+            pub use crate::campaign::shrinker::options::{Progress, ShrinkOptions};
+            pub use crate::campaign::shrinker::search::NotShrunk;
+            pub use crate::compat::plan::shrink::{Shrunk, shrink};
+        }
+        /// Proposals for simpler scenarios, the boldest first.
+        pub mod simplifications {
+            pub use crate::compat::plan::shrink::{PASSES, Pass, as_steps, count_parts, parts_in_words};
+        }
+        /// Runs scenarios that were proposed.
+        pub mod trials {
+            pub use crate::campaign::shrinker::trials::{Failed, Trials};
+        }
+    }
     pub use crate::compat::known::Known;
     pub use crate::compat::sweeps::{SweepOptions, sweep};
     pub mod index {
@@ -52,9 +76,9 @@ pub(crate) mod root {
         pub use crate::campaign::store::files::{
             LINEARIZABILITY, PAGE, SCENARIO, SMALLER, VERDICT, WriteError, apart, is_same, put, put_apart, put_at_once,
         };
-        pub use crate::campaign::store::history::{checked, write_history};
+        pub use crate::campaign::store::history::write_history;
         pub use crate::campaign::store::results::*;
-        pub use crate::compat::plans::{write, write_known, write_of};
+        pub use crate::compat::plan::results::{checked, write, write_known, write_of};
     }
     pub use crate::lab::bench;
     /// A real quorum under load, with one fault after another, checked after every round.
@@ -89,7 +113,7 @@ pub(crate) mod root {
 }
 
 pub(crate) mod sweep {
-    pub use crate::compat::plans::plan_of;
+    pub use crate::compat::plan::results::plan_of;
     pub use crate::compat::sweeps::{SweepOptions, sweep};
 }
 

@@ -45,7 +45,8 @@ pub(crate) mod root {
     }
     pub mod shrink {
         pub use crate::cli::simulate::shrink::*;
-        pub use crate::compat::plans::{search, write_smaller as write};
+        pub use crate::compat::plan::results::write_smaller as write;
+        pub use crate::compat::plan::shrink::{events_max, search};
     }
     pub use crate::cli::simulate::sweep;
 }

@@ -11,7 +11,16 @@ pub(crate) mod hub {
     pub use crate::foreign::hub::WorldSlot as Seat;
 }
 
-pub(crate) mod runs {
-    /// How long a core may take for an answer.
-    pub const PATIENCE: std::time::Duration = crate::foreign::process::PATIENCE;
+pub(crate) mod root {
+    pub use crate::compat::plan::runs::with_processes::{
+        evidence, fit, fit_full, refusal, run, run_full, run_while, take_turns,
+    };
+    /// Runs in which other cores than ours play nodes.
+    pub mod runs {
+        pub use crate::compat::plan::runs::with_processes::*;
+        pub use crate::foreign::runner::open;
+
+        /// How long a core may take for an answer.
+        pub const PATIENCE: std::time::Duration = crate::foreign::process::PATIENCE;
+    }
 }

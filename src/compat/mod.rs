@@ -5,7 +5,7 @@
 //! public successor are hidden from the documentation.
 //!
 //! `known`, `plants` and `sweeps` hold released types that have a private successor, and `first_release` the items that only
-//! commit 50809fa had. `plans` holds the functions that take or return a `Plan` without its later keys.
+//! commit 50809fa had. `plan` holds the released plan, and all functions that name it.
 //!
 //! `outcome::older` reads released result files. It is the only part that other code imports.
 
@@ -21,7 +21,7 @@ pub(crate) mod lib;
 pub(crate) mod log;
 pub(crate) mod node;
 pub(crate) mod outcome;
-pub(crate) mod plans;
+pub(crate) mod plan;
 pub(crate) mod plants;
 mod protocol;
 pub(crate) mod raft;

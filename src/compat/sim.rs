@@ -1,10 +1,9 @@
 //! Old paths and names in `sim`.
 
-use crate::scenario::Plan;
+use crate::compat::plan::network::{Network, WorldContext};
+use crate::compat::plan::plan::Plan;
 use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
-use crate::sim::network::Network;
 use crate::sim::observe::recorder::Trace;
-use crate::sim::world::context::WorldContext;
 use crate::sim::{HostId, World};
 
 pub(crate) mod connections {
@@ -22,13 +21,6 @@ pub(crate) mod fault_counts {
     pub use crate::sim::faults::fault_counts::FaultCounts as Doses;
 }
 
-pub(crate) mod host {
-    #[doc(hidden)]
-    pub use crate::sim::host::crash_model as liberties;
-    #[doc(hidden)]
-    pub use crate::sim::host::{CrashMoment as Moment, Deferred as Waiting, PlannedCrash as Fall, WorkCounter as Toil};
-}
-
 pub(crate) mod image {
     #[doc(hidden)]
     pub use crate::sim::image::CrashModel as Liberties;
@@ -40,6 +32,41 @@ pub(crate) mod marks {
 }
 
 pub(crate) mod root {
+    pub use crate::compat::plan::runs::simulated::{
+        not_run, run, run_full_with, run_while, run_with, run_with_properties, take_turns,
+    };
+    /// A simulated machine: its disk, its clocks and its node.
+    pub mod host {
+        #[doc(hidden)]
+        pub use crate::compat::plan::parts::crash_model as liberties;
+        pub use crate::compat::plan::parts::{client_listener, connects_max, crash_model, node_config};
+        pub use crate::sim::hosts::config::{host_at, listener};
+        pub use crate::sim::hosts::host::{
+            Boot, CrashMoment, Deferred, Host, Loads, PlannedCrash, PlannedRestart, State,
+        };
+        #[doc(hidden)]
+        pub use crate::sim::hosts::host::{CrashMoment as Moment, Deferred as Waiting, PlannedCrash as Fall};
+        pub use crate::sim::hosts::work::WorkCounter;
+        #[doc(hidden)]
+        pub use crate::sim::hosts::work::WorkCounter as Toil;
+    }
+    /// The network: connections that carry whole frames, and their faults.
+    pub mod network {
+        pub use crate::compat::plan::network::Network;
+        #[doc(hidden)]
+        pub use crate::compat::plan::network::WorldContext as Scene;
+        pub use crate::sim::connections::Packet;
+        #[doc(hidden)]
+        pub use crate::sim::connections::Packet as Parcel;
+        pub use crate::sim::net::{Arrival, FlowControl, HostState};
+        #[doc(hidden)]
+        pub use crate::sim::net::{FlowControl as Hold, HostState as Presence};
+    }
+    /// Runs a plan to its end, or until the caller stops it.
+    pub mod run {
+        pub use crate::compat::plan::runs::simulated::*;
+        pub use crate::sim::{Finished, RunOptions};
+    }
     #[doc(hidden)]
     pub use crate::sim::WorldSize as Holdings;
     #[doc(hidden)]
@@ -75,13 +102,6 @@ pub(crate) mod root {
     pub use crate::sim::world::{boot, clients, size as holdings, storage};
 }
 
-pub(crate) mod network {
-    #[doc(hidden)]
-    pub use crate::sim::network::{FlowControl as Hold, HostState as Presence, Packet as Parcel};
-    #[doc(hidden)]
-    pub use crate::sim::world::context::WorldContext as Scene;
-}
-
 pub(crate) mod peer_requests {
     #[doc(hidden)]
     pub use crate::sim::observe::peer_requests::{PeerMessage as Heard, PeerRequests as Wiretap};
@@ -94,6 +114,7 @@ pub(crate) mod run_judge {
 }
 
 pub(crate) mod world {
+    pub use crate::compat::plan::script::EnactedAction;
     pub use crate::sim::ending::drills;
     pub use crate::sim::ending::examination;
     pub use crate::sim::ending::files_at_rest;
@@ -102,8 +123,16 @@ pub(crate) mod world {
     pub use crate::sim::faults::crashes;
     #[doc(hidden)]
     pub use crate::sim::faults::crashes as planned_crashes;
-    pub use crate::sim::faults::enacted;
-    pub use crate::sim::faults::enacted::EnactedAction;
+    /// The faults of a recorded run, as actions that the steps of a scenario can repeat.
+    pub mod enacted {
+        pub use crate::compat::plan::script::EnactedAction;
+        pub use crate::sim::faults::enacted::Enacted;
+    }
+    /// The part of a world that its parts share while they act.
+    pub mod context {
+        pub use crate::compat::plan::network::WorldContext;
+        pub(crate) use crate::sim::context::context;
+    }
     pub use crate::sim::faults::hits;
     pub use crate::sim::faults::impaired;
     pub use crate::sim::faults::nemesis;
@@ -127,6 +156,7 @@ pub(crate) mod foreign {
 }
 
 pub(crate) mod foreign_assignment {
+    pub use crate::compat::plan::parts::settings;
     #[doc(hidden)]
     pub use crate::sim::foreign::assignment::ForeignNodes as Seats;
 }
@@ -188,5 +218,6 @@ impl Cores {
 }
 
 pub(crate) mod ending_settle {
-    pub use crate::sim::ending::limits::{delay_max, prompt};
+    pub use crate::compat::plan::parts::prompt;
+    pub use crate::sim::ending::limits::delay_max;
 }

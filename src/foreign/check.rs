@@ -16,7 +16,7 @@ use serde_json::Value;
 use crate::check::{CORE, Evidence};
 use crate::foreign::process::PATIENCE;
 use crate::foreign::tape::{Tape, compare};
-use crate::foreign::{Process, built_in, runs};
+use crate::foreign::{Process, built_in, runner};
 use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
 use crate::plain;
 use crate::scenario::Scenario;
@@ -26,6 +26,7 @@ use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Fields, Message, PROTOCOL};
 use crate::sim::foreign::turns::wait;
 use crate::sim::foreign::{CoreError, Rule};
+use crate::sim::runner::Runner;
 
 /// The result for one rule.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -121,7 +122,7 @@ pub fn check(core: &str, play_cured: PlayCured<'_>, report: &mut dyn FnMut(&Rule
 
 /// The evidence that a core provides if it plays all nodes; `None` if it cannot be started.
 pub(crate) fn evidence(core: &str) -> Option<Evidence> {
-    runs::evidence(&scenario_for(core, RUNS[0]).draw(SEED, RUNS[0].0))
+    runner::evidence(&scenario_for(core, RUNS[0]).plan(SEED, RUNS[0].0))
 }
 
 fn scenario_for(core: &str, (name, text): (&str, &str)) -> Scenario {
@@ -160,8 +161,8 @@ fn play(
 ) -> (Tape, Option<RuleResult>) {
     let scenario = scenario_for(core, (name, text));
     let run = |scenario: &Scenario| {
-        let (plan, tape) = (scenario.draw(SEED, name), Rc::new(RefCell::new(Tape::recording())));
-        let outcome = wait(runs::take_turns(&plan, RunOptions::default(), &|| true, &tape)).outcome;
+        let (plan, tape) = (scenario.plan(SEED, name), Rc::new(RefCell::new(Tape::recording())));
+        let outcome = wait(runner::take_turns(&plan, Runner::new(RunOptions::default()), &tape)).finished.outcome;
         Played { outcome, tape: tape.take(), core: scenario.core().unwrap_or(core).to_owned() }
     };
     let (Played { outcome, tape, core }, known) = play_cured(name, scenario, &run);

@@ -3,7 +3,7 @@
 //! The simulator asks a core through a function from bytes to bytes ([`crate::sim::foreign`]). Here that function is a
 //! [`Process`]: it starts the command, waits a limited time for each answer, and keeps the end of its standard error.
 //!
-//! [`run()`] and [`run_while`] are those of [`crate::sim`] for plans that name cores. Processes stay from one run to
+//! `runner` runs a plan with the cores that it names. Processes stay from one run to
 //! the next, because some take seconds to start; [`pool`] says which run gets which. Runs that take turns share a
 //! process: see [`hub`].
 //!
@@ -21,12 +21,13 @@ pub(crate) mod kafka_build;
 pub(crate) mod lists;
 pub mod pool;
 pub mod process;
-pub mod runs;
+pub(crate) mod runner;
 pub mod tape;
 mod tool;
 
 pub use process::Process;
-pub(crate) use runs::misfit;
-pub(crate) use runs::take_turns_full;
-pub use runs::{evidence, fit, fit_full, open, refusal, run, run_full, run_while, take_turns};
+pub(crate) use runner::misfit;
+pub use runner::open;
 pub use tape::Tape;
+
+pub use crate::compat::foreign::root::*;

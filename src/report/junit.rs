@@ -10,7 +10,7 @@ use crate::outcome::{Exit, Outcome, Verdict};
 use crate::report::index::baseline::Comparison;
 use crate::report::index::{Index, Nondeterminism, Run, Swept, not_caught};
 use crate::report::schema;
-use crate::scenario::plan::Expect;
+use crate::scenario::drawn::Expect;
 
 /// The cases of one scenario.
 #[derive(Clone, Debug, Default)]

@@ -23,10 +23,10 @@
 
 use std::collections::BTreeMap;
 
+use crate::scenario::drawn::{Choice, Decisions};
 use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::json::{Value, WIDTH};
 use crate::scenario::keys;
-use crate::scenario::plan::{Choice, Decisions};
 use crate::scenario::reader::{Node, Object, Reader};
 
 /// Reads the list.

@@ -1,6 +1,6 @@
 //! The keys of `faults` that make a run dense: how often random faults come, what they aim at, and which one outlasts the others.
 //!
-//! They travel in `LaterKeys`. `scenarios/README.md` explains each.
+//! `scenarios/README.md` explains each.
 
 use std::time::Duration;
 
@@ -63,7 +63,7 @@ impl DenseKeys {
     }
 
     /// All keys at their defaults, and then each one.
-    pub(super) fn simpler(self) -> [DenseKeys; 8] {
+    pub fn simpler(self) -> [DenseKeys; 8] {
         [
             DenseKeys::default(),
             DenseKeys { ends_early: false, ..self },

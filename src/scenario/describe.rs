@@ -4,11 +4,14 @@ use std::fmt;
 
 use crate::plain;
 use crate::plain::counted;
+use crate::scenario::drawn::{DefaultDraw, Plan, Work};
 use crate::scenario::fault::STRENGTHS;
+use crate::scenario::json::Value;
 use crate::scenario::keys;
-use crate::scenario::plan::{DefaultDraw, Plan, Work};
+use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::settings::SETTINGS;
 use crate::scenario::text::{show_duration, show_rate};
+use crate::scenario::upgrade::Upgrade;
 use crate::scenario::write::{action, condition};
 
 impl Plan {
@@ -25,6 +28,14 @@ impl Plan {
 impl fmt::Display for Plan {
     /// One block, a line per subject; long lines are folded under their first word. No text of the file begins another line.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.describe_run(f)?;
+        self.describe_features(f)
+    }
+}
+
+impl Plan {
+    /// The cluster, its clients, its faults and its steps.
+    pub fn describe_run(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write_line(f, "scenario", &format!("{} (hash {:016x})", self.name, self.hash))?;
         write_line(f, "about", &self.about)?;
         write_line(f, "seed", &self.seed.to_string())?;
@@ -61,8 +72,8 @@ impl fmt::Display for Plan {
         if let Some(until) = &self.until {
             write_line(f, "until", &condition(until).to_line())?;
         }
-        if !self.quirks.is_empty() {
-            let names: Vec<&str> = self.quirks.each().map(|plant| plant.name()).collect();
+        if !self.plants.is_empty() {
+            let names: Vec<&str> = self.plants.each().map(|plant| plant.name()).collect();
             write_line(f, "planted", &names.join(", "))?;
         }
         if !self.waive.is_empty() {
@@ -74,9 +85,41 @@ impl fmt::Display for Plan {
         }
         Ok(())
     }
-}
 
-impl Plan {
+    /// A line for each of these that differs from its default: upgrade, dense faults, snapshots, quorum, power losses.
+    fn describe_features(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some(Upgrade { to, after }) = &self.upgrade {
+            let (to, after) = (plain::line(to), show_duration(*after));
+            writeln!(f, "{:<10}to {to}, with each node's first restart from {after} on", "upgrade")?;
+        }
+        for (label, members) in [("dense", self.dense.members()), ("snapshots", self.snapshots.members())] {
+            let words = |(name, value): (&str, Value)| format!("{name} {}", value.to_line().trim_matches('"'));
+            let keys: Vec<String> = members.into_iter().map(words).collect();
+            if !keys.is_empty() {
+                write_line(f, label, &keys.join(", "))?;
+            }
+        }
+        if self.may_change_voters() {
+            let operator = self.operator.map(|it| format!("an operator who acts every {}", show_duration(it.pause)));
+            let words = [
+                Some(if self.quorum.is_dynamic { "dynamic" } else { "static at first" }),
+                self.quorum.founders_ask.then_some("formatted without --new-voter"),
+                self.quorum.auto_join.then_some("auto join"),
+                operator.as_deref(),
+            ];
+            write_line(f, "quorum", &words.into_iter().flatten().collect::<Vec<_>>().join(", "))?;
+        }
+        if self.power_loss == PowerLoss::Ordered {
+            write_line(f, "disks", "a power loss keeps metadata in order")?;
+        }
+        Ok(())
+    }
+
+    /// [`Plan::core_words`], with the upgrade: `kafka:3.9.0, then kafka:4.3.1`.
+    pub fn all_core_words(&self) -> String {
+        self.core_words() + &self.upgrade.as_ref().map_or(String::new(), |upgrade| format!(", then {}", upgrade.to))
+    }
+
     /// The core of all nodes, or that of each which has another than ours: `n0 etcd, n2 etcd`.
     pub fn core_words(&self) -> String {
         match self.common_core() {
@@ -96,7 +139,7 @@ impl Plan {
 }
 
 /// One subject of the header.
-pub(super) fn write_line(f: &mut fmt::Formatter<'_>, subject: &str, text: &str) -> fmt::Result {
+fn write_line(f: &mut fmt::Formatter<'_>, subject: &str, text: &str) -> fmt::Result {
     fold(&plain::line(text))
         .iter()
         .enumerate()

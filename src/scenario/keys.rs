@@ -6,10 +6,12 @@
 use crate::client::work::{Kind, Reads};
 use crate::client::workload::Acks;
 use crate::scenario::fault::{AnyFault, Family, FaultKind};
-use crate::scenario::plan::Moment;
 use crate::scenario::quorum_keys::{AUTO_JOIN, NEW_VOTERS};
+use crate::scenario::script::Format;
 use crate::scenario::settings::SETTINGS;
 use crate::scenario::snapshot_keys;
+
+pub use crate::compat::scenario::keys::*;
 
 /// The scenario itself. By `about`, readers and the library recognise a file as a scenario. `$schema` is for editors, and changes
 /// nothing.
@@ -110,8 +112,23 @@ pub const ACTIONS: &[&str] = &[
 /// Keys that may stand beside the name of an action.
 pub const ACTION_OPTIONS: &[&str] = &["within", "by", "odds", "during", "lasting", "refused", "with", "controllers"];
 
-/// The values of `during` that name no file operation.
-pub const MOMENTS: &[(&str, Moment)] = &[("sync", Moment::Sync), ("recovery", Moment::Recovery)];
+/// The values of `with`.
+pub(crate) const FORMATS: &[(&str, Format)] = &[
+    ("no_initial_controllers", Format::NoInitialControllers),
+    ("initial_controllers", Format::InitialControllers),
+    ("new_voter", Format::NewVoter),
+    ("standalone", Format::Standalone),
+];
+
+/// The values of `refused`: Kafka's names and codes.
+pub(crate) const REFUSALS: &[(&str, i16)] = &[
+    ("REQUEST_TIMED_OUT", 7),
+    ("UNSUPPORTED_VERSION", 35),
+    ("INVALID_REQUEST", 42),
+    ("INVALID_UPDATE_VERSION", 95),
+    ("DUPLICATE_VOTER", 126),
+    ("VOTER_NOT_FOUND", 127),
+];
 
 /// Words that name nodes, and may therefore not be bound by `let`.
 pub const TARGETS: &[&str] = &["leader", "voters", "followers", "observers", "all", "rest", "majority"];

@@ -1,12 +1,12 @@
 //! Scenario files: the cluster, its clients, the faults, and the expected result.
 //!
-//! A file is parsed into a [`Scenario`], which still has ranges. A seed draws a [`Plan`] from it, in which every value
+//! A file is parsed into a [`Scenario`], which still has ranges. A seed draws a `Plan` from it, in which every value
 //! is explicit. A plan can be written as a scenario again: the *resolved* scenario. This module opens no file, and does
-//! not know the code that runs a plan. A [`FullPlan`] is a plan with the keys that came after the release of `Plan`.
+//! not know the code that runs a plan.
 //!
 //! ```text
 //! text ──json──▶ Value ──read, at the least and the most of every range──▶ Scenario (or ScenarioError: file:line:column)
-//!                                                                             │ draw(seed)
+//!                                                                             │ plan(seed)
 //! text ◀──write── Plan ◀──read, at the seed's choice within every range───────┘
 //! ```
 //!
@@ -22,20 +22,18 @@ pub mod decisions;
 pub(crate) mod dense_keys;
 pub mod describe;
 pub mod draw;
+pub(crate) mod drawn;
 pub mod error;
 pub mod fault;
-pub(crate) mod file_moment;
-pub(crate) mod full_plan;
 pub mod impairment;
 pub mod json;
 pub mod keys;
-pub(crate) mod log_start;
-pub mod plan;
 pub(crate) mod power_loss;
 pub(crate) mod quorum_keys;
 pub mod reader;
 mod repeats;
 pub mod scenario;
+pub(crate) mod script;
 pub mod settings;
 pub(crate) mod snapshot_keys;
 pub mod steps;
@@ -43,12 +41,11 @@ pub mod swarm;
 pub mod text;
 pub(crate) mod upgrade;
 mod voter_rules;
-pub(crate) mod voter_step;
 mod workload;
 pub mod write;
 
 pub use error::{ScenarioError, nearest};
 pub use fault::{Family, FaultKind};
-pub use full_plan::FullPlan;
-pub use plan::Plan;
 pub use scenario::Scenario;
+
+pub use crate::compat::scenario::root::*;

@@ -1,6 +1,4 @@
 //! The keys about changes of voters: `quorum`, `settings.auto_join`, `settings.new_voters`, and the operator in `workload`.
-//!
-//! They travel in `LaterKeys`. The steps that change voters are in [`super::voter_step`].
 
 use std::time::Duration;
 

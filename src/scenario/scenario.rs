@@ -7,12 +7,12 @@ use crate::digest::Digest;
 use crate::plant::{Plant, Plants};
 use crate::scenario::core_settings;
 use crate::scenario::decisions::read_decisions;
+use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::draw::Draws;
+use crate::scenario::drawn::{COVERS_WITHIN, Decisions, DefaultDraw, Expect, Plan, Settings};
 use crate::scenario::error::{ScenarioError, either, nearest};
-use crate::scenario::full_plan::{COVERS_WITHIN, FullPlan, LaterKeys};
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
-use crate::scenario::plan::{Decisions, DefaultDraw, Expect, Plan, Settings};
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
 use crate::scenario::reader::{DAY, Node, Object, Reader, optional};
@@ -26,7 +26,7 @@ use crate::scenario::workload::read_workload;
 
 pub use crate::scenario::workload::{CLIENTS_MAX, OPERATIONS_MAX, VALUE_BYTES_MAX};
 
-/// A scenario that was read and checked. Ranges are still ranges; [`Scenario::draw`] settles them.
+/// A scenario that was read and checked. Ranges are still ranges; a seed settles them.
 ///
 /// **Invariants.** The text was read without complaint at the least and at the most of every range, so it can be drawn
 /// with every seed.
@@ -37,9 +37,7 @@ pub struct Scenario {
     root: Value,
     properties: Vec<String>,
     /// The plan at the least of every range: for everything that no seed changes.
-    least: Plan,
-    /// The later keys at the least of every range.
-    least_later: LaterKeys,
+    pub(crate) least: Plan,
     /// The most observers that a seed gives it.
     observers_most: u32,
     /// The seed that the text pins.
@@ -75,8 +73,8 @@ impl Scenario {
             expected: format!("JSON ({})", error.rule),
         })?;
         let (seed, weight) = read_seed_and_weight(&Reader { file, draws: Draws::Least, properties }, &root)?;
-        let observers_most = read(&Reader { file, draws: Draws::Most, properties }, &root)?.0.observers;
-        let (mut least, least_later) = read(&Reader { file, draws: Draws::Least, properties }, &root)?;
+        let observers_most = read(&Reader { file, draws: Draws::Most, properties }, &root)?.observers;
+        let mut least = read(&Reader { file, draws: Draws::Least, properties }, &root)?;
         let hash = Digest::of(text.as_bytes());
         least.hash = hash;
         core_settings::read(&Reader { file, draws: Draws::Least, properties }, &root)?;
@@ -88,7 +86,6 @@ impl Scenario {
             root,
             properties,
             least,
-            least_later,
             observers_most,
             seed,
             weight,
@@ -105,24 +102,11 @@ impl Scenario {
 
     /// Settles every range with this seed, even if the text pins another one: see [`Scenario::seed`]. `name` is the
     /// scenario's name: its file name without `.json`.
-    ///
-    /// A `Plan` has no place for later keys such as `power_loss`; [`Scenario::draw_full`] draws them, too. Here they have
-    /// their defaults. If the scenario rules a default out, a run of the plan is undecided. The sizes and times of snapshots
-    /// rule nothing out, as long as `cleanup` may be `keep`.
-    pub fn draw(&self, seed: u64, name: &str) -> Plan {
-        let full = self.draw_full(seed, name);
-        let upgrade = full.later().upgrade.clone();
-        let snapshots = Some(self.least_later.snapshots).filter(|keys| keys.cleans).unwrap_or_default();
-        full.with_later(LaterKeys { upgrade, snapshots, ..self.overridden(self.least_later.clone()) }).into_plan()
-    }
-
-    /// Like [`Scenario::draw`], with every key of the scenario.
-    pub fn draw_full(&self, seed: u64, name: &str) -> FullPlan {
+    pub(crate) fn plan(&self, seed: u64, name: &str) -> Plan {
         let properties: Vec<&str> = self.properties.iter().map(String::as_str).collect();
         let reader = Reader { file: &self.file, draws: Draws::Seeded(seed), properties: &properties };
         let drawn = read(&reader, &self.root);
-        let (mut plan, later) =
-            drawn.expect("invariant: what was read at both ends of every range can be drawn between them");
+        let mut plan = drawn.expect("invariant: what was read at both ends of every range can be drawn between them");
         plan.name = name.into();
         plan.hash = self.hash;
         plan.seed = seed;
@@ -138,8 +122,8 @@ impl Scenario {
         }
         let settings = core_settings::read(&reader, &self.root).expect("invariant: both ends of its ranges were read");
         plan.cores.values_mut().for_each(|core| *core = core_settings::with_defaults(core, &settings));
-        let upgrade = self.draw_upgrade(&reader, &plan, &settings);
-        FullPlan::new(plan, LaterKeys { upgrade, ..self.overridden(later) })
+        plan.upgrade = self.draw_upgrade(&reader, &plan, &settings);
+        self.overridden(plan)
     }
 
     /// `None` without a core to begin with, or without one to go on with.
@@ -153,22 +137,23 @@ impl Scenario {
         })
     }
 
-    fn overridden(&self, mut later: LaterKeys) -> LaterKeys {
-        later.power_loss = self.power_loss.unwrap_or(later.power_loss);
-        later.snapshots = self.snapshots.unwrap_or(later.snapshots);
-        later.quorum.is_dynamic |= self.operator.is_some();
-        later.operator = self.operator.or(later.operator);
-        later
+    /// The plan with the keys that count instead of those of the text.
+    pub(crate) fn overridden(&self, mut plan: Plan) -> Plan {
+        plan.power_loss = self.power_loss.unwrap_or(plan.power_loss);
+        plan.snapshots = self.snapshots.unwrap_or(plan.snapshots);
+        plan.quorum.is_dynamic |= self.operator.is_some();
+        plan.operator = self.operator.or(plan.operator);
+        plan
     }
 
     /// The plan of seed 1 with every random fault that other seeds may switch on, and with datagrams if they may have them.
-    pub(crate) fn draw_with_all_faults(&self, name: &str) -> FullPlan {
-        let mut plan = self.draw_full(1, name);
+    pub(crate) fn draw_with_all_faults(&self, name: &str) -> Plan {
+        let mut plan = self.plan(1, name);
         // At the least of every range, a swarm has all its kinds on that the smallest cluster allows.
         plan.faults.extend(&self.least.faults);
         // Seed 1 may have left out an action that has odds.
         plan.steps.extend(self.least.steps.iter().cloned());
-        for other in (2..=SEEDS_FOR_FAULTS).map(|seed| self.draw(seed, name)) {
+        for other in (2..=SEEDS_FOR_FAULTS).map(|seed| self.plan(seed, name)) {
             plan.faults.extend(other.faults);
             plan.datagram |= other.datagram;
         }
@@ -227,7 +212,7 @@ impl Scenario {
 
     /// Whether every seed keeps metadata in order.
     pub(crate) fn is_always_ordered(&self) -> bool {
-        self.power_loss.unwrap_or(self.least_later.power_loss) == PowerLoss::Ordered
+        self.power_loss.unwrap_or(self.least.power_loss) == PowerLoss::Ordered
     }
 
     /// All cores but ours that play nodes, from the start or after an upgrade.
@@ -275,7 +260,7 @@ impl Scenario {
 
     /// The bugs that it plants.
     pub fn quirks(&self) -> Plants {
-        self.least.quirks
+        self.least.plants
     }
 
     /// The expected result of a run.
@@ -295,7 +280,7 @@ impl Scenario {
 }
 
 /// Reads a whole scenario in one way: at the least or the most of every range, or drawn.
-fn read(reader: &Reader<'_>, root: &Value) -> Result<(Plan, LaterKeys), ScenarioError> {
+fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioError> {
     let root = Node { path: String::new(), value: root };
     let object = reader.object(&root, keys::SCENARIO)?;
     let about = read_about(reader, &object)?;
@@ -322,7 +307,8 @@ fn read(reader: &Reader<'_>, root: &Value) -> Result<(Plan, LaterKeys), Scenario
     let takes_losses = beyond_budget || QuorumKeys::is_always_dynamic(reader, &object)?;
     let cluster = ClusterTraits { voters, voters_most, clients, datagram, beyond_budget: takes_losses };
     let mut script = ScriptReader::new(reader, cluster, voters + observers);
-    let plan = Plan {
+    let section = |name| object.get(name).map(|node| reader.open_object(&node)).transpose();
+    let mut plan = Plan {
         name: String::new(),
         about,
         hash: 0,
@@ -331,14 +317,20 @@ fn read(reader: &Reader<'_>, root: &Value) -> Result<(Plan, LaterKeys), Scenario
         observers,
         cores: optional(&object, "core", BTreeMap::new(), |node| read_cores(reader, node, voters + observers))?,
         settings: optional(&object, "settings", Settings::default(), |node| read_settings(reader, node))?,
+        snapshots: section("settings")?.map(|it| SnapshotKeys::read(reader, &it)).transpose()?.unwrap_or_default(),
+        quorum: QuorumKeys::read(reader, &object)?,
+        upgrade: None,
         workload,
+        operator: OperatorKeys::read(reader, &object)?,
         faults: optional(&object, "faults", BTreeMap::new(), |node| faults(reader, node, cluster))?,
-        steps: optional(&object, "steps", Vec::new(), |node| script.steps(node))?,
+        dense: section("faults")?.map(|it| DenseKeys::read(reader, &it)).transpose()?.unwrap_or_default(),
+        power_loss: optional(&object, "power_loss", PowerLoss::default(), |node| PowerLoss::read(reader, node))?,
+        steps: optional(&object, "steps", Vec::new(), |node| script.read_steps(node))?,
         duration: optional(&object, "duration", DURATION, |node| reader.duration(node, 1, DAY))?,
-        until: object.get("until").map(|node| script.until(&node)).transpose()?,
+        until: object.get("until").map(|node| script.read_condition(&node)).transpose()?,
         waive: optional(&object, "waive", Vec::new(), |node| read_waive(reader, node))?,
         expect: optional(&object, "expect", Expect::default(), |node| read_expect(reader, node))?,
-        quirks: optional(&object, "plant", Plants::NONE, |node| read_plant(reader, node))?,
+        plants: optional(&object, "plant", Plants::NONE, |node| read_plant(reader, node))?,
         beyond_budget,
         datagram,
         shuffle_ties: optional(&object, "shuffle_ties", false, |node| reader.truth(node))?,
@@ -347,9 +339,8 @@ fn read(reader: &Reader<'_>, root: &Value) -> Result<(Plan, LaterKeys), Scenario
         covers_within: optional(&object, "covers_within", COVERS_WITHIN, |node| reader.number(node, 1, u64::MAX))?,
     };
     check_whole(reader, &object, &plan)?;
-    let mut later = LaterKeys::read(reader, &object)?;
-    voter_rules::check(reader, &object, &plan, &mut later)?;
-    Ok((plan, later))
+    voter_rules::check(reader, &object, &mut plan)?;
+    Ok(plan)
 }
 
 /// Rules that bind several keys.
@@ -363,7 +354,7 @@ fn check_whole(reader: &Reader<'_>, object: &Object<'_>, plan: &Plan) -> Result<
             r#""waive" to list what need not hold beyond the budget"#,
         ));
     }
-    let is_harmful = plan.quirks.each().any(|plant| !plant.is_harmless());
+    let is_harmful = plan.plants.each().any(|plant| !plant.is_harmless());
     if violates && !is_harmful && !plan.beyond_budget {
         let expect = reader.object(&reader.require(object, "expect")?, keys::EXPECT)?;
         let node = reader.require(&expect, "violates")?;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::raft::config::PRODUCERS_MAX;
-use crate::scenario::plan::Settings;
+use crate::scenario::drawn::Settings;
 use crate::scenario::text::show_duration;
 
 /// The unit of a setting.

@@ -1,6 +1,4 @@
 //! The keys of `settings` about snapshots and the cleaning of the log.
-//!
-//! [`Settings`](super::plan::Settings) is released and gets no further field, so these keys travel in `LaterKeys`.
 
 use std::time::Duration;
 

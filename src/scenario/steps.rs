@@ -9,16 +9,13 @@ use std::time::Duration;
 use crate::scenario::draw::Draws;
 use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::fault::FaultKind;
-use crate::scenario::file_moment::FileMoment;
 use crate::scenario::impairment::{Entry, Receiver};
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
-use crate::scenario::log_start::Comparisons;
-use crate::scenario::plan::{Action, Condition, LeaderIs, Moment, Step, Target, Trigger, WatermarkScope};
 use crate::scenario::reader::{self, Node, Object, Reader};
 use crate::scenario::repeats;
+use crate::scenario::script::{Action, Condition, Format, LeaderIs, Moment, Step, Target, Trigger, WatermarkScope};
 use crate::scenario::swarm::ClusterTraits;
-use crate::scenario::voter_step::{CHANGES, FORMATS, Format, REFUSALS, Verb, VoterStep};
 
 pub use crate::compat::scenario::steps::*;
 
@@ -39,13 +36,8 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
     }
 
     /// All steps.
-    pub fn steps(&mut self, node: &Node<'a>) -> Result<Vec<Step>, ScenarioError> {
+    pub(crate) fn read_steps(&mut self, node: &Node<'a>) -> Result<Vec<Step>, ScenarioError> {
         repeats::unroll(self.reader, node)?.iter().map(|entry| self.step(entry)).collect()
-    }
-
-    /// The condition that ends the faults.
-    pub fn until(&self, node: &Node<'a>) -> Result<Condition, ScenarioError> {
-        self.condition(node)
     }
 
     fn step(&mut self, node: &Node<'a>) -> Result<Step, ScenarioError> {
@@ -79,7 +71,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
     }
 
     fn when(&self, node: &Node<'a>) -> Result<Condition, ScenarioError> {
-        let condition = self.condition(node)?;
+        let condition = self.read_condition(node)?;
         if condition.at_most.is_none() {
             return Ok(condition);
         }
@@ -92,23 +84,18 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
         ))
     }
 
-    fn condition(&self, node: &Node<'a>) -> Result<Condition, ScenarioError> {
+    pub(crate) fn read_condition(&self, node: &Node<'a>) -> Result<Condition, ScenarioError> {
         let object = self.reader.object(node, keys::CONDITION)?;
         let number = |name, most| object.get(name).map(|node| self.reader.number(&node, 0, most)).transpose();
         let duration = |name| object.get(name).map(|node| self.reader.duration(&node, 0, reader::DAY)).transpose();
-        let high_watermark_ahead_of = self.optional_target(&object, "high_watermark_ahead_of")?;
-        let log_start_ahead_of = self.optional_target(&object, "log_start_ahead_of")?;
-        let comparisons = Comparisons {
-            high_watermark_ahead_of: high_watermark_ahead_of.as_ref(),
-            log_start_over: number("log_start_over", OFFSETS)?,
-            log_start_ahead_of: log_start_ahead_of.as_ref(),
-            voters: object.get("voters").map(|node| self.reader.number(&node, 1, self.nodes.into())).transpose()?,
-        };
         let condition = Condition {
             high_watermark_over: number("high_watermark_over", OFFSETS)?,
             high_watermark_gains: number("high_watermark_gains", OFFSETS)?,
             high_watermark_times: number("high_watermark_times", TIMES)?,
-            high_watermark_ahead_of: comparisons.pack(),
+            high_watermark_ahead_of: self.optional_target(&object, "high_watermark_ahead_of")?,
+            log_start_over: number("log_start_over", OFFSETS)?,
+            log_start_ahead_of: self.optional_target(&object, "log_start_ahead_of")?,
+            voters: object.get("voters").map(|node| self.reader.number(&node, 1, self.nodes.into())).transpose()?,
             leader: object.get("leader").map(|node| self.leader(&node)).transpose()?,
             elapsed: duration("elapsed")?,
             on: object.get("on").map_or(Ok(WatermarkScope::Any), |node| self.on(&node))?,
@@ -117,15 +104,13 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
         let speaks_of_offsets = condition.high_watermark_over.is_some()
             || condition.high_watermark_gains.is_some()
             || condition.high_watermark_times.is_some()
-            || Comparisons { voters: None, ..comparisons }.pack().is_some();
+            || condition.high_watermark_ahead_of.is_some()
+            || condition.is_about_log_start();
         if !speaks_of_offsets && let Some(on) = object.get("on") {
             let expected = r#"it beside a condition on the high watermark, such as "high_watermark_over""#;
             return Err(self.reader.refuse(&on, "nodes without a condition", expected));
         }
-        if !speaks_of_offsets
-            && comparisons.voters.is_none()
-            && condition.leader.is_none()
-            && condition.elapsed.is_none()
+        if !speaks_of_offsets && condition.voters.is_none() && condition.leader.is_none() && condition.elapsed.is_none()
         {
             let expected = format!("at least one of {}", either(&keys::CONDITION[..9]));
             return Err(self.reader.refuse(node, "a condition that says nothing", expected));
@@ -273,7 +258,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
     fn action(&self, node: &Node<'a>) -> Result<Action, ScenarioError> {
         match node.as_text() {
             Some("heal") => return Ok(Action::Heal),
-            Some("upgrade") => return Ok(VoterStep::new(Verb::Upgrade, Target::All).pack()),
+            Some("upgrade") => return Ok(Action::UpgradeQuorum { refused: None }),
             _ => {}
         }
         let known = keys::ACTIONS;
@@ -290,28 +275,13 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
         let (Some((name, value)), None) = (named.next(), named.next()) else {
             return Err(self.reader.refuse(node, "no single action", format!("exactly one of {}", either(known))));
         };
-        for &option in keys::ACTION_OPTIONS {
-            if let Some(node) = object.get(option)
-                && !options_of(name).contains(&option)
-            {
-                if option == "odds" {
-                    return Err(self.reader.refuse(
-                        &node,
-                        "odds for an upgrade",
-                        "none, because later steps may rely on it",
-                    ));
-                }
-                let owners: Vec<&str> =
-                    known.iter().copied().filter(|owner| options_of(owner).contains(&option)).collect();
-                let expected = format!("it beside {}", either(&owners));
-                return Err(self.reader.refuse(&node, "an option of another action", expected));
-            }
-        }
+        self.check_options(name, &object)?;
         if let Some(entry) = Entry::parse(name) {
             return self.impair(entry, &object, &value);
         }
         let duration = |option| object.get(option).map(|node| self.reader.duration(&node, 0, reader::DAY)).transpose();
         let target = || self.target(&value, Place::Action);
+        let refused = || object.get("refused").map(|node| self.reader.word(&node, keys::REFUSALS)).transpose();
         let action = match name {
             "crash" => Action::Crash(target()?),
             "kill" => Action::Kill(target()?),
@@ -325,49 +295,55 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
             "partition" => Action::Partition(self.groups(&value)?),
             "cut" => Action::Cut(self.pairs(&value, Place::Link)?),
             "cut_one_way" => Action::CutOneWay(self.pairs(&value, Place::Link)?),
-            "add_voter" | "remove_voter" | "upgrade" | "reformat" => self.voter_step(name, &object, &value)?.pack(),
+            "add_voter" => Action::AddVoter { nodes: target()?, refused: refused()? },
+            "remove_voter" => Action::RemoveVoter { nodes: target()?, refused: refused()? },
+            "upgrade" if value.as_number() == Some(1) => Action::UpgradeQuorum { refused: refused()? },
+            "upgrade" => return Err(self.reader.wrong(&value, "1, the only later level of kraft.version")),
+            "reformat" => self.reformat(&object, &value)?,
             "heal" => Action::HealNodes(target()?),
             _ => Action::OneOf(self.alternatives(&value)?),
         };
         self.timed(action, &object, duration("lasting")?)
     }
 
-    fn voter_step(&self, name: &str, action: &Object<'a>, value: &Node<'a>) -> Result<VoterStep, ScenarioError> {
-        let reader = self.reader;
-        let format = action.get("with").map_or(Ok(Format::NoInitialControllers), |node| reader.word(&node, FORMATS))?;
-        let verb = CHANGES.iter().find(|(word, _)| *word == name).map_or(Verb::Reformat(format), |(_, verb)| *verb);
-        let target = match verb {
-            Verb::Upgrade if value.as_number() == Some(1) => Target::All,
-            Verb::Upgrade => return Err(reader.wrong(value, "1, the only later level of kraft.version")),
-            _ => self.target(value, Place::Action)?,
+    /// Refuses the options that belong to other actions than this one.
+    fn check_options(&self, name: &str, action: &Object<'a>) -> Result<(), ScenarioError> {
+        let mut foreign = keys::ACTION_OPTIONS.iter().filter(|option| !options_of(name).contains(option));
+        let Some((&option, node)) = foreign.find_map(|option| Some((option, action.get(option)?))) else {
+            return Ok(());
         };
-        let controllers = action.get("controllers");
+        if option == "odds" {
+            return Err(self.reader.refuse(&node, "odds for an upgrade", "none, because later steps may rely on it"));
+        }
+        let owners: Vec<&str> =
+            keys::ACTIONS.iter().copied().filter(|owner| options_of(owner).contains(&option)).collect();
+        Err(self.reader.refuse(&node, "an option of another action", format!("it beside {}", either(&owners))))
+    }
+
+    fn reformat(&self, action: &Object<'a>, value: &Node<'a>) -> Result<Action, ScenarioError> {
+        let format = action.get("with").map(|node| self.reader.word(&node, keys::FORMATS)).transpose()?;
+        let format = format.unwrap_or(Format::NoInitialControllers);
+        let (nodes, controllers) = (self.target(value, Place::Action)?, action.get("controllers"));
         if let Some(node) = &controllers
             && !matches!(format, Format::InitialControllers | Format::NewVoter)
         {
             let expected = r#"it beside "with": "initial_controllers" or "new_voter""#;
-            return Err(reader.refuse(node, "a list that this format does not write", expected));
+            return Err(self.reader.refuse(node, "a list that this format does not write", expected));
         }
         let controllers = controllers.map(|node| self.target(&node, Place::Action)).transpose()?;
-        let refused = action.get("refused").map(|node| reader.word(&node, REFUSALS)).transpose()?;
-        Ok(VoterStep { verb, target, refused, controllers })
+        Ok(Action::Reformat { nodes, format, controllers })
     }
 
     /// An action with its options `during` and `lasting`.
     fn timed(&self, action: Action, object: &Object<'a>, lasting: Option<Duration>) -> Result<Action, ScenarioError> {
-        if let Some(node) = object.get("during")
-            && let Some(moment) = FileMoment::read(self.reader, &node)?
-        {
-            return Ok(moment.delay(action, lasting));
-        }
-        let during = object.get("during").map(|node| self.reader.word(&node, keys::MOMENTS)).transpose()?;
+        let during = object.get("during").map(|node| Moment::read(self.reader, &node)).transpose()?;
         if during == Some(Moment::Recovery)
             && let Some(node) = object.get("lasting")
         {
             let expected = r#"no such key: a node that dies in its recovery starts again by itself"#;
             return Err(self.reader.refuse(&node, "a duration", expected));
         }
-        match matches!(action, Action::Pause { .. }) || (during, lasting) == (None, None) {
+        match matches!(action, Action::Pause { .. }) || (during.is_none() && lasting.is_none()) {
             true => Ok(action),
             false => Ok(Action::Timed { action: Box::new(action), during, lasting }),
         }

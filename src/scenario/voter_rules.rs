@@ -4,26 +4,19 @@
 //! is strictest at the most. So a scenario that passes at both ends passes with every seed.
 
 use crate::scenario::draw::Draws;
+use crate::scenario::drawn::Plan;
 use crate::scenario::error::ScenarioError;
-use crate::scenario::full_plan::LaterKeys;
-use crate::scenario::log_start::Comparisons;
-use crate::scenario::plan::{Condition, Plan};
 use crate::scenario::quorum_keys::{AUTO_JOIN, NEW_VOTERS, QuorumKeys};
 use crate::scenario::reader::{Node, Object, Reader};
 use crate::scenario::repeats;
-use crate::scenario::voter_step::{Format, Verb, VoterStep};
+use crate::scenario::script::{Action, Condition, Format};
 
 /// Checks the rules, and resets the settings that have no effect in this plan, so that its resolved scenario passes, too.
-pub(super) fn check(
-    reader: &Reader<'_>,
-    scenario: &Object<'_>,
-    plan: &Plan,
-    later: &mut LaterKeys,
-) -> Result<(), ScenarioError> {
-    let (is_dynamic, may_change) = (later.quorum.is_dynamic, later.may_change_voters(plan));
+pub(super) fn check(reader: &Reader<'_>, scenario: &Object<'_>, plan: &mut Plan) -> Result<(), ScenarioError> {
+    let (is_dynamic, may_change) = (plan.quorum.is_dynamic, plan.may_change_voters());
     let setting = |name| reader.require(&reader.open_object(&reader.require(scenario, "settings")?)?, name);
     if reader.draws == Draws::Most {
-        if later.quorum.auto_join && !may_change {
+        if plan.quorum.auto_join && !may_change {
             return Err(reader.refuse(&setting(AUTO_JOIN)?, "auto join in a static quorum", DYNAMIC_OR_UPGRADED));
         }
         if !is_dynamic && QuorumKeys::read(&reader.at(Draws::Least), scenario)?.founders_ask {
@@ -34,12 +27,12 @@ pub(super) fn check(
             return Err(reader.wrong(&setting("old_voters")?, expected));
         }
     }
-    later.quorum.auto_join &= may_change;
-    later.quorum.founders_ask &= is_dynamic;
+    plan.quorum.auto_join &= may_change;
+    plan.quorum.founders_ask &= is_dynamic;
 
-    let mut can_change = is_dynamic || later.operator.is_some();
+    let mut can_change = is_dynamic || plan.operator.is_some();
     let counts = |condition: Option<&Condition>, node: &Node<'_>, can_change: bool| match condition
-        .is_some_and(|condition| Comparisons::of(condition).voters.is_some())
+        .is_some_and(|condition| condition.voters.is_some())
         && !can_change
     {
         true => Err(reader.refuse(node, "a number of voters in a static quorum", DYNAMIC_OR_UPGRADED)),
@@ -48,11 +41,11 @@ pub(super) fn check(
     let nodes = scenario.get("steps").map_or(Ok(Vec::new()), |node| repeats::unroll(reader, &node))?;
     for (step, node) in plan.steps.iter().zip(&nodes) {
         counts(step.trigger.when.as_ref(), node, can_change)?;
-        for action in step.actions.iter().flat_map(VoterStep::within) {
-            can_change |= action.verb == Verb::Upgrade;
-            let is_possible = if matches!(action.verb, Verb::Reformat(_)) { is_dynamic } else { can_change };
+        for action in step.actions.iter().flat_map(Action::alternatives).filter(|action| action.is_about_voters()) {
+            can_change |= matches!(action, Action::UpgradeQuorum { .. });
+            let is_possible = if action.is_request() { can_change } else { is_dynamic };
             if let Some((found, expected)) =
-                objection(&action, plan).or(static_objection(&action).filter(|_| !is_possible))
+                objection(action, plan).or(static_objection(action).filter(|_| !is_possible))
             {
                 return Err(reader.refuse(node, found, expected));
             }
@@ -62,18 +55,18 @@ pub(super) fn check(
 }
 
 /// The words of an error, if no quorum survives this action for certain and the plan does not allow that.
-fn objection(action: &VoterStep, plan: &Plan) -> Option<(&'static str, &'static str)> {
-    let is_mistake =
-        matches!(action.verb, Verb::Reformat(Format::NewVoter | Format::Standalone)) || action.controllers.is_some();
+fn objection(action: &Action, plan: &Plan) -> Option<(&'static str, &'static str)> {
+    let Action::Reformat { format, controllers, .. } = action else { return None };
+    let is_mistake = matches!(format, Format::NewVoter | Format::Standalone) || controllers.is_some();
     (is_mistake && !plan.beyond_budget)
         .then_some(("a format that can found a second quorum", r#"it together with "beyond_budget": true"#))
 }
 
 /// The words of an error, if this action makes no sense in a static quorum.
-fn static_objection(action: &VoterStep) -> Option<(&'static str, &'static str)> {
-    match action.verb {
-        Verb::Reformat(_) => Some(("a format for a dynamic quorum", r#"it with "quorum": "dynamic", or "wipe""#)),
-        _ => action.refused.is_none().then_some(("a change of voters in a static quorum", DYNAMIC_OR_UPGRADED)),
+fn static_objection(action: &Action) -> Option<(&'static str, &'static str)> {
+    match action {
+        Action::Reformat { .. } => Some(("a format for a dynamic quorum", r#"it with "quorum": "dynamic", or "wipe""#)),
+        _ => action.refused().is_none().then_some(("a change of voters in a static quorum", DYNAMIC_OR_UPGRADED)),
     }
 }
 

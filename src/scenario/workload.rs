@@ -5,10 +5,10 @@ use std::time::Duration;
 use crate::client::work::{Kind, Reads};
 use crate::client::workload::Acks;
 use crate::scenario::draw::Draws;
+use crate::scenario::drawn::Work;
 use crate::scenario::error::ScenarioError;
 use crate::scenario::json::Shape;
 use crate::scenario::keys;
-use crate::scenario::plan::Work;
 use crate::scenario::quorum_keys::{OPERATOR, is_operator};
 use crate::scenario::reader::{Node, Reader, optional};
 

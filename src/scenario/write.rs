@@ -6,33 +6,28 @@
 use std::time::Duration;
 
 use crate::scenario::decisions::write_decisions;
+use crate::scenario::drawn::{Expect, Plan, Settings, Work};
 use crate::scenario::fault::STRENGTHS;
-use crate::scenario::file_moment::FileMoment;
-use crate::scenario::full_plan::LaterKeys;
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
-use crate::scenario::log_start::Comparisons;
-use crate::scenario::plan::{Action, Condition, Expect, LeaderIs, Plan, Settings, Step, Target, WatermarkScope, Work};
+use crate::scenario::power_loss::PowerLoss;
+use crate::scenario::quorum_keys::OperatorKeys;
 use crate::scenario::scenario::{OTHERWISE, Scenario};
+use crate::scenario::script::{Action, Condition, LeaderIs, Step, Target, WatermarkScope};
 use crate::scenario::settings::{SETTINGS, Unit};
 use crate::scenario::text::{show_duration, show_rate};
-use crate::scenario::voter_step::VoterStep;
 
 impl Plan {
     /// The resolved scenario.
     pub fn to_scenario_text(&self) -> String {
-        LaterKeys::needed_by(self).after(self.members()).to_pretty()
+        Value::object(self.members()).to_pretty()
     }
 
     /// The scenario without what a reader need not know: defaults are left out.
     pub fn to_short_text(&self) -> String {
-        LaterKeys::needed_by(self).after(self.short_members()).to_pretty()
-    }
-
-    pub(super) fn short_members(&self) -> Vec<(&'static str, Value)> {
         let text = r#"{"about": "Every default.", "version": 1, "voters": 1, "workload": [{"clients": 1, "kind": "append", "rate": "1/s"}]}"#;
         let mut plain =
-            Scenario::parse("defaults", text, &[]).expect("invariant: the text above is a scenario").draw(0, "");
+            Scenario::parse("defaults", text, &[]).expect("invariant: the text above is a scenario").plan(0, "");
         for setting in SETTINGS {
             (setting.write)(&mut plain.settings, self.settings.default_of(setting));
         }
@@ -55,36 +50,49 @@ impl Plan {
                 || matches!(&value.shape, Shape::List(values) if values.is_empty());
             ["about", "version", "seed", "voters"].contains(name) || (!is_empty && default(name) != Some(value))
         });
-        members
+        Value::object(members).to_pretty()
     }
 
-    pub(super) fn members(&self) -> Vec<(&'static str, Value)> {
+    /// The keys about voters, snapshots, dense faults and power losses are left out where they have their defaults, so
+    /// that versions without these keys read the file.
+    fn members(&self) -> Vec<(&'static str, Value)> {
+        let settings = settings(&self.settings).with_members(self.snapshots.members());
+        let faults = Value::object(self.faults.iter().map(|(kind, &on)| (kind.name(), strength(on))));
         let mut members = vec![
             ("about", Value::text(&*self.about)),
             ("version", Value::number(1)),
             ("seed", Value::number(self.seed)),
             ("voters", Value::number(self.voters.into())),
             ("observers", Value::number(self.observers.into())),
-            ("settings", settings(&self.settings)),
-            ("workload", Value::list(self.workload.iter().map(work))),
-            ("faults", Value::object(self.faults.iter().map(|(kind, &on)| (kind.name(), strength(on))))),
+        ];
+        members.extend(self.quorum.member());
+        members.extend([
+            ("settings", settings.with_members(self.quorum.settings())),
+            ("workload", Value::list(self.workload.iter().map(work).chain(self.operator.map(OperatorKeys::to_value)))),
+            ("faults", faults.with_members(self.dense.members())),
             ("datagram", truth(self.datagram)),
             ("shuffle_ties", truth(self.shuffle_ties)),
             ("steps", Value::list(self.steps.iter().map(step))),
             ("duration", duration(self.duration)),
-        ];
+        ]);
         if !self.cores.is_empty() {
             members.push(("core", cores(self)));
         }
         members.extend(self.until.as_ref().map(|until| ("until", condition(until))));
-        if !self.quirks.is_empty() {
-            members.push(("plant", Value::list(self.quirks.each().map(|plant| Value::text(plant.name())))));
+        if !self.plants.is_empty() {
+            members.push(("plant", Value::list(self.plants.each().map(|plant| Value::text(plant.name())))));
         }
         members.extend([
             ("beyond_budget", truth(self.beyond_budget)),
             ("waive", Value::list(self.waive.iter().map(|name| Value::text(&**name)))),
             ("expect", expect(&self.expect)),
             ("covers_within", Value::number(self.covers_within)),
+        ]);
+        if self.power_loss != PowerLoss::default() {
+            members.push(("power_loss", Value::text(self.power_loss.name())));
+        }
+        members.extend(self.upgrade.as_ref().map(|upgrade| ("upgrade", upgrade.to_value())));
+        members.extend([
             ("decisions", write_decisions(&self.decisions)),
             ("otherwise", Value::text(keys::word_for(OTHERWISE, &self.otherwise))),
         ]);
@@ -146,11 +154,10 @@ pub(crate) fn condition(condition: &Condition) -> Value {
     members.extend(number(condition.high_watermark_over).map(|value| ("high_watermark_over", value)));
     members.extend(number(condition.high_watermark_gains).map(|value| ("high_watermark_gains", value)));
     members.extend(number(condition.high_watermark_times).map(|value| ("high_watermark_times", value)));
-    let comparisons = Comparisons::of(condition);
-    members.extend(comparisons.high_watermark_ahead_of.map(|of| ("high_watermark_ahead_of", target(of))));
-    members.extend(number(comparisons.log_start_over).map(|value| ("log_start_over", value)));
-    members.extend(comparisons.log_start_ahead_of.map(|of| ("log_start_ahead_of", target(of))));
-    members.extend(number(comparisons.voters).map(|value| ("voters", value)));
+    members.extend(condition.high_watermark_ahead_of.as_ref().map(|of| ("high_watermark_ahead_of", target(of))));
+    members.extend(number(condition.log_start_over).map(|value| ("log_start_over", value)));
+    members.extend(condition.log_start_ahead_of.as_ref().map(|of| ("log_start_ahead_of", target(of))));
+    members.extend(number(condition.voters).map(|value| ("voters", value)));
     members.extend(condition.leader.as_ref().map(|is| ("leader", leader(is))));
     members.extend(condition.elapsed.map(|elapsed| ("elapsed", duration(elapsed))));
     match &condition.on {
@@ -171,7 +178,7 @@ fn leader(leader: &LeaderIs) -> Value {
     }
 }
 
-pub(super) fn target(of: &Target) -> Value {
+fn target(of: &Target) -> Value {
     match of {
         Target::Leader => Value::text("leader"),
         Target::Voters => Value::text("voters"),
@@ -192,9 +199,10 @@ pub(super) fn target(of: &Target) -> Value {
 }
 
 pub(crate) fn action(of: &Action) -> Value {
-    if let Some(step) = VoterStep::of(of) {
-        return step.to_value();
-    }
+    let request = |name, value| {
+        let refused = of.refused().map(|code| ("refused", Value::text(keys::word_for(keys::REFUSALS, &code))));
+        Value::object([(name, value)]).with_members(refused)
+    };
     let pairs = |pairs: &[(Target, Target)]| {
         Value::list(pairs.iter().map(|(from, to)| Value::list([target(from), target(to)])))
     };
@@ -226,13 +234,18 @@ pub(crate) fn action(of: &Action) -> Value {
         }
         Action::Heal => Value::text("heal"),
         Action::HealNodes(of) => Value::object([("heal", target(of))]),
+        Action::AddVoter { nodes, .. } => request("add_voter", target(nodes)),
+        Action::RemoveVoter { nodes, .. } => request("remove_voter", target(nodes)),
+        Action::UpgradeQuorum { refused: None } => Value::text("upgrade"),
+        Action::UpgradeQuorum { .. } => request("upgrade", Value::number(1)),
+        Action::Reformat { nodes, format, controllers } => {
+            let with = Value::text(keys::word_for(keys::FORMATS, format));
+            let controllers = controllers.as_ref().map(|nodes| ("controllers", target(nodes)));
+            Value::object([("reformat", target(nodes)), ("with", with)]).with_members(controllers)
+        }
         Action::OneOf(actions) => Value::object([("one_of", Value::list(actions.iter().map(action)))]),
         Action::Timed { action: of, during, lasting } => {
-            let (of, during) = match FileMoment::of(of) {
-                Some((of, moment)) => (of, Some(moment.to_value())),
-                None => (&**of, during.map(|moment| Value::text(keys::word_for(keys::MOMENTS, &moment)))),
-            };
-            let during = during.map(|moment| ("during", moment));
+            let during = during.as_ref().map(|moment| ("during", moment.to_value()));
             let lasting = lasting.map(|lasting| ("lasting", duration(lasting)));
             action(of).with_members(during.into_iter().chain(lasting))
         }

@@ -6,12 +6,12 @@
 use std::time::Duration;
 
 use crate::sim::HostId;
-use crate::sim::network::{HostState, Network, Packet};
-use crate::sim::world::context::WorldContext;
+use crate::sim::context::Context;
+use crate::sim::net::{HostState, Network, Packet};
 
 impl Network {
     /// The process that should accept a connection is paused. Its kernel does so, and keeps what the opener sends.
-    pub(super) fn accept_in_kernel(&mut self, world: &mut WorldContext<'_>, number: u32) {
+    pub(super) fn accept_in_kernel(&mut self, world: &mut Context<'_>, number: u32) {
         let connection = &mut self.connections[number];
         let is_new = matches!(connection.lanes[0].in_flight.front(), Some(Packet::Syn));
         if is_new && !std::mem::replace(&mut connection.is_in_backlog, true) {
@@ -20,7 +20,7 @@ impl Network {
     }
 
     /// Ends the connections that the kernel of a paused process has accepted, and the process never will.
-    pub(super) fn drop_backlog(&mut self, world: &mut WorldContext<'_>, host: HostId, presence: HostState) {
+    pub(super) fn drop_backlog(&mut self, world: &mut Context<'_>, host: HostId, presence: HostState) {
         for number in self.connections.in_order() {
             let connection = &mut self.connections[number];
             if connection.ends[1].host != host || !std::mem::take(&mut connection.is_in_backlog) {
@@ -37,7 +37,7 @@ impl Network {
 
     /// A paused host continues. Packets that its kernel kept arrive at once, and so before its timers. Some belong to connections
     /// that the process does not know yet, or has closed.
-    pub fn host_continues(&mut self, world: &mut WorldContext<'_>, host: HostId) {
+    pub fn host_continues(&mut self, world: &mut Context<'_>, host: HostId) {
         for number in self.connections.in_order() {
             for lane in 0..2 {
                 if self.receiver(number, lane) == host {

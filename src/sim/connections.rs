@@ -191,8 +191,8 @@ mod tests {
             "workload": [{ "clients": 1, "kind": "append", "rate": "1/s" }],
             "steps": [{ "at": "5s", "do": { "cut": [["clients", 0]] } }]
         }"#;
-        let plan = Scenario::parse("cut.json", text, &[]).expect("a scenario").draw(1, "cut");
-        let mut world = World::new(&plan, Trace::Digest);
+        let plan = Scenario::parse("cut.json", text, &[]).expect("a scenario").plan(1, "cut");
+        let mut world = World::of(&plan, Trace::Digest, crate::sim::foreign::ForeignNodes::none());
         world.begin();
         while world.step(Some(Instant(250_000_000_000))) {}
         let held = world.network.connections();

@@ -16,8 +16,8 @@ use std::rc::Rc;
 
 use crate::digest::Digest;
 use crate::prng::Prng;
+use crate::scenario::drawn::{Choice, Decisions, DefaultDraw, Plan};
 use crate::scenario::keys;
-use crate::scenario::plan::{Choice, Decisions, DefaultDraw, Plan};
 use crate::sim::observe::recorder::Trace;
 
 /// Opens the streams of one run.
@@ -47,7 +47,7 @@ pub struct Stream {
 
 impl Decider {
     /// The decider of a plan. It records choices if the run is recorded.
-    pub fn new(plan: &Plan, trace: Trace) -> Decider {
+    pub(crate) fn of(plan: &Plan, trace: Trace) -> Decider {
         let is_plain = plan.decisions.is_empty() && plan.otherwise == DefaultDraw::Seed && trace == Trace::Digest;
         let log = || DecisionLog {
             decided: plan.decisions.clone(),

@@ -308,7 +308,7 @@ mod tests {
     use super::*;
     use crate::log::FileOp;
     use crate::scenario::Scenario;
-    use crate::scenario::plan::DefaultDraw;
+    use crate::scenario::drawn::DefaultDraw;
     use crate::sim::decide::Decider;
     use crate::sim::observe::recorder::Trace;
 
@@ -318,10 +318,10 @@ mod tests {
     /// A stream with these decisions, and neutral draws after them.
     fn stream(decided: &[u64]) -> Stream {
         let text = r#"{ "about": "A disk.", "version": 1, "voters": 1 }"#;
-        let mut plan = Scenario::parse("disk.json", text, &[]).expect("a scenario").draw(1, "disk");
+        let mut plan = Scenario::parse("disk.json", text, &[]).expect("a scenario").plan(1, "disk");
         plan.otherwise = DefaultDraw::Neutral;
         plan.decisions = BTreeMap::from([("disk 0".to_owned(), (0..).zip(decided.iter().copied()).collect())]);
-        Decider::new(&plan, Trace::Digest).stream("disk 0")
+        Decider::of(&plan, Trace::Digest).stream("disk 0")
     }
 
     fn write(disk: &mut Disk, file: FileName, at: u64, byte: u8, length: u64) {

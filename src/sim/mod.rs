@@ -1,6 +1,6 @@
 //! The simulator: many nodes and clients on one thread, in virtual time.
 //!
-//! A [`World`] is made from a [`crate::scenario::Plan`], and runs to an [`crate::outcome::Outcome`]. It simulates time,
+//! A [`World`] is made from a plan, and runs to an [`crate::outcome::Outcome`]. It simulates time,
 //! the network, the disks and the faults. The nodes and clients are the same code as in the server, with the same
 //! inputs and outputs.
 //!
@@ -19,7 +19,7 @@
 //!
 //! | part | job |
 //! |---|---|
-//! | [`mod@run`] | runs a plan to its end |
+//! | `runner` | runs a plan to its end |
 //! | [`world`] | the loop and the phases of a run; starts of nodes, frames, disk operations, clients |
 //! | `faults` | the nemesis, the steps of a scenario, and their effects |
 //! | `operator` | the client that changes the voters |
@@ -27,14 +27,15 @@
 //! | `observe` | shows files and frames to the judge, records the trace, counts marks |
 //! | [`foreign`] | nodes that another program plays |
 //! | `roster` | which nodes vote, which observe, and what a majority is |
-//! | [`host`], [`clock`] | a machine with its process, and its clocks |
+//! | `hosts`, [`clock`] | a machine with its process, and its clocks |
 //! | [`disk`], [`image`] | a disk with its cache, and what a power loss leaves of it |
-//! | [`network`], [`connections`], `backlog` | links, connections, and packets that wait for their receiver |
+//! | `net`, [`connections`], `backlog` | links, connections, and packets that wait for their receiver |
 //! | [`queue`], [`decide`] | the order of events, and random choices |
 
 mod backlog;
 pub mod clock;
 pub mod connections;
+pub(crate) mod context;
 pub mod decide;
 pub mod disk;
 #[cfg(test)]
@@ -42,19 +43,18 @@ mod disk_tests;
 pub(crate) mod ending;
 pub(crate) mod faults;
 pub mod foreign;
-pub mod host;
+pub(crate) mod hosts;
 pub mod image;
-pub mod network;
+pub(crate) mod net;
 pub(crate) mod observe;
 pub(crate) mod operator;
 pub mod queue;
 pub(crate) mod roster;
-pub mod run;
+pub(crate) mod runner;
 pub mod world;
 
-pub use run::{
-    Finished, RunOptions, not_run, run, run_full_with, run_while, run_with, run_with_properties, take_turns,
-};
+pub use runner::RunOptions;
+pub use world::finish::Finished;
 pub use world::{World, WorldSize};
 
 pub use crate::compat::sim::root::*;

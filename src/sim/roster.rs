@@ -4,7 +4,7 @@
 //! of ids.
 
 use crate::ids::ReplicaKey;
-use crate::scenario::Plan;
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 
 /// The voters and observers of a world. The voters are those of the last committed set.

@@ -37,7 +37,8 @@ pub const MODULES: &[(&str, &str)] = &[
     ("report", "time plant history check scenario trace outcome compat::outcome raft::view raft::note"),
     (
         "sim",
-        "time prng plant record log protocol raft machine node history client examiner check scenario trace outcome",
+        "time prng plant record log protocol raft machine node history client examiner check scenario trace outcome \
+         compat::plan",
     ),
     ("server", "time prng plant record log protocol raft machine node client history"),
     // Processes, which the simulator asks through a function from bytes to bytes.

@@ -3,7 +3,7 @@
 //! The evidence is the story of the violation, or the last events if it has no story. If answers to clients contradict each other,
 //! the operations that conflict come first, as `check` shows them. The last log lines of the accused node follow, if its core has any.
 
-use crate::campaign::store::history::checked;
+use crate::campaign::store::history::check_history;
 use crate::check::{self, Subject, Violation};
 use crate::history::objects::Clock;
 use crate::outcome::Verdict;
@@ -11,13 +11,13 @@ use crate::plain;
 use crate::recorded::check::Verdict as Checked;
 use crate::recorded::conflict::CoreOperation;
 use crate::report::story::{self, Story};
-use crate::scenario::plan::Plan;
+use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
 use crate::time::Instant;
 use crate::trace::{core_log, timeline};
 
 /// The evidence of a recorded run; empty without a violation.
-pub fn of_run(plan: &Plan, finished: &Finished) -> String {
+pub(crate) fn of_failure(plan: &Plan, finished: &Finished) -> String {
     let (Verdict::Violated(violation), trace) = (&finished.outcome.verdict, &finished.outcome.trace) else {
         return String::new();
     };
@@ -49,7 +49,7 @@ fn of_clients(plan: &Plan, finished: &Finished, violation: &Violation) -> Option
     if !check::judging(Subject::History).any(|property| property == violation.property) {
         return None;
     }
-    let checked = checked(plan, &finished.history).ok()?;
+    let checked = check_history(plan, &finished.history).ok()?;
     let Checked::NotLinearizable { core, orders, .. } = &checked.verdict else { return None };
     let (details, conflict) = (finished.outcome.details.as_ref()?, checked.details.as_ref()?);
     if !details.is_same_conflict(conflict) {

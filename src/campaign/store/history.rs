@@ -9,7 +9,7 @@ use crate::history::format::{Format, Hints, lines};
 use crate::recorded::check;
 use crate::report::schema;
 use crate::report::schema::history::{HistoryVerdict, UnreadableHistory};
-use crate::scenario::plan::Plan;
+use crate::scenario::drawn::Plan;
 
 /// Writes a history into a file, a line for each operation.
 pub fn write_history(file: &Path, history: &[Operation]) -> Result<(), WriteError> {
@@ -29,7 +29,7 @@ pub(super) fn text_of_run(plan: &Plan, history: &[Operation]) -> String {
 }
 
 /// The verdict on a run's history alone, as `check` gives it for `history.jsonl`.
-pub fn checked(plan: &Plan, history: &[Operation]) -> Result<check::Checked, check::Unreadable> {
+pub(crate) fn check_history(plan: &Plan, history: &[Operation]) -> Result<check::Checked, check::Unreadable> {
     let hints = Hints { format: Some(Format::Lines), ..Hints::default() };
     let options = check::Options { hints, time_max: None, bytes_max: BYTES_MAX, steps_max: STEPS_MAX, jobs: 1 };
     check::check_simulated(text_of_run(plan, history).as_bytes(), &options)
@@ -38,7 +38,7 @@ pub fn checked(plan: &Plan, history: &[Operation]) -> Result<check::Checked, che
 /// The content of `linearizability.json`.
 pub(super) fn linearizability(plan: &Plan, history: &[Operation]) -> String {
     let version = 1;
-    let text = match checked(plan, history) {
+    let text = match check_history(plan, history) {
         Ok(checked) => schema::pretty(&HistoryVerdict { version: Some(version), ..check::verdict_of(&checked) }),
         // A client may have been told what no history can hold; the run's own verdict says so.
         Err(error) => schema::pretty(&UnreadableHistory {

@@ -5,7 +5,7 @@ use std::path::{Component, Path, PathBuf};
 
 use crate::campaign::store::files::{WriteError, put_at_once};
 use crate::campaign::store::{build, evidence, files};
-use crate::campaign::sweep::{Sweep, SweepSettings, full_plan_of};
+use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
 use crate::campaign::{Failure, Named, coverage};
 use crate::outcome::core_build::CoreBuild;
 use crate::report::index::baseline::{Baseline, Comparison};
@@ -93,16 +93,15 @@ fn maker(options: &SweepSettings) -> SweepOrigin {
 
 /// The properties that the core of a sweep leaves unjudged in every scenario.
 fn unjudged(options: &SweepSettings) -> Vec<String> {
-    let waived =
-        |named: &Named| full_plan_of(named, options.seed_base, options.plants).into_plan().waive.into_iter().collect();
+    let waived = |named: &Named| plan_for(named, options.seed_base, options.plants).waive.into_iter().collect();
     let foreign = options.scenarios.iter().filter(|named| named.scenario.cores().next().is_some());
     let all: Option<BTreeSet<String>> = foreign.map(waived).reduce(|all, more: BTreeSet<String>| &all & &more);
     all.into_iter().flatten().collect()
 }
 
 fn told(failure: &Failure, options: &SweepSettings) -> index::Failure {
-    let plan = full_plan_of(&failure.named, failure.seed, options.plants);
-    let causes = failure.finished.as_ref().map(|finished| evidence::of_run(&plan, finished));
+    let plan = plan_for(&failure.named, failure.seed, options.plants);
+    let causes = failure.finished.as_ref().map(|finished| evidence::of_failure(&plan, finished));
     index::Failure { causes: causes.unwrap_or_default(), folder: None }
 }
 

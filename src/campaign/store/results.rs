@@ -24,7 +24,8 @@ use crate::campaign::store::history::{linearizability, text_of_run};
 use crate::campaign::store::place::{self, Source};
 use crate::campaign::store::{build, evidence};
 use crate::check::{self, Evidence, kinds};
-use crate::foreign::{self, builds};
+use crate::foreign::builds;
+use crate::foreign::runner;
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
 use crate::outcome::{Outcome, Verdict};
 use crate::plain;
@@ -33,7 +34,7 @@ use crate::report::result::Core;
 use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::{self, Hexadecimal, Joined};
-use crate::scenario::{FullPlan, Plan};
+use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
 use crate::time::Instant;
 use crate::trace;
@@ -58,7 +59,7 @@ pub(crate) struct Remarks<'a> {
 pub(crate) fn write_run(
     named: &Named,
     root: &Path,
-    plan: &FullPlan,
+    plan: &Plan,
     finished: &Finished,
     remarks: Remarks<'_>,
 ) -> Result<PathBuf, WriteError> {
@@ -75,7 +76,7 @@ pub(crate) fn run_name(plan: &Plan, until: Option<Instant>) -> String {
 pub(crate) fn fill(
     folder: PathBuf,
     scenario_file: Option<&str>,
-    plan: &FullPlan,
+    plan: &Plan,
     finished: &Finished,
     Remarks { replay, known, ordered, .. }: Remarks<'_>,
 ) -> Result<PathBuf, WriteError> {
@@ -143,7 +144,7 @@ pub fn replay_of(folder: &Path) -> String {
 }
 
 /// The plan in which everything that this run drew is decided.
-fn resolved(plan: &FullPlan, finished: &Finished) -> FullPlan {
+fn resolved(plan: &Plan, finished: &Finished) -> Plan {
     plan.decided(finished.decisions.clone())
 }
 
@@ -160,7 +161,7 @@ pub fn silence_panics() {
 }
 
 /// The content of `verdict.json`, with the file of the scenario and the command that repeats the run.
-fn verdict(plan: &FullPlan, finished: &Finished, scenario_file: Option<&str>, replay: &str) -> RunVerdict {
+fn verdict(plan: &Plan, finished: &Finished, scenario_file: Option<&str>, replay: &str) -> RunVerdict {
     let outcome = &finished.outcome;
     let violation = match &outcome.verdict {
         Verdict::Violated(violation) => Some(violation),
@@ -184,7 +185,7 @@ fn verdict(plan: &FullPlan, finished: &Finished, scenario_file: Option<&str>, re
         messages: Some(outcome.messages),
         node: violation.and_then(|violation| violation.node),
         operations: Some(outcome.operations),
-        plants: plan.quirks.each().map(|plant| plant.name().to_owned()).collect(),
+        plants: plan.plants.each().map(|plant| plant.name().to_owned()).collect(),
         property: violation.map(|violation| violation.property.to_owned()),
         replay: Some(replay.to_owned()),
         scenario: plan.name.clone(),
@@ -200,7 +201,7 @@ fn verdict(plan: &FullPlan, finished: &Finished, scenario_file: Option<&str>, re
 }
 
 /// The drawn parameters of a run, and the builds of its cores.
-pub(crate) fn parameters(plan: &FullPlan) -> String {
+pub(crate) fn parameters(plan: &Plan) -> String {
     let line = |build: CoreBuild| format!("{:<10}{}\n", "build", plain::line(build));
     let drawn = |core: &str| {
         let words =
@@ -215,14 +216,18 @@ pub(crate) fn parameters(plan: &FullPlan) -> String {
     shown.to_string() + &builds.chain(settings).collect::<String>()
 }
 
-fn summary(plan: &FullPlan, finished: &Finished) -> String {
+fn summary(plan: &Plan, finished: &Finished) -> String {
     let outcome = &finished.outcome;
     let verdict = match &outcome.verdict {
         Verdict::Passed => "PASSED".to_owned(),
         Verdict::Undecided(why) => plain::line(format_args!("UNDECIDED {why}")),
         Verdict::Violated(violation) => {
             let rule = kinds::rule_line(violation.property, outcome.details.as_ref());
-            format!("{}\n{rule}\n{}", plain::line(format_args!("FAILED {violation}")), evidence::of_run(plan, finished))
+            format!(
+                "{}\n{rule}\n{}",
+                plain::line(format_args!("FAILED {violation}")),
+                evidence::of_failure(plan, finished)
+            )
         }
     };
     let judged = judged_words(plan, outcome).map_or(String::new(), |judged| judged + "\n");
@@ -235,7 +240,7 @@ pub(crate) fn judged_words(plan: &Plan, outcome: &Outcome) -> Option<String> {
 }
 
 fn evidence_of(plan: &Plan) -> Evidence {
-    Some(plan).filter(|plan| !plan.cores.is_empty()).and_then(foreign::evidence).unwrap_or(Evidence::ALL)
+    Some(plan).filter(|plan| !plan.cores.is_empty()).and_then(runner::evidence).unwrap_or(Evidence::ALL)
 }
 
 /// The longest name that a replay takes from a result. The name of a folder has at most 255 bytes.

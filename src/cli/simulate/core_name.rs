@@ -80,7 +80,7 @@ impl Arguments {
 
 /// A wrong setting in a file is no error, because it may be meant for another core.
 fn warn_of_settings(named: &Named) {
-    let plan = named.scenario.draw_full(1, &named.name);
+    let plan = named.scenario.plan(1, &named.name);
     let cores: BTreeSet<&str> = plan.all_cores().collect();
     let mistakes: BTreeSet<String> = cores.into_iter().filter_map(|core| parse(core).err()).collect();
     mistakes.iter().for_each(|mistake| complain(format_args!("kraftbed: {}: {mistake}", named.path)));

@@ -4,11 +4,12 @@ use std::collections::BTreeSet;
 use std::path::PathBuf;
 
 use crate::campaign::known::{Cured, FindingList, ListedFinding};
-use crate::campaign::sweep::full_plan_of;
+use crate::campaign::sweep::plan_for;
 use crate::campaign::{Named, Sweep, SweepSettings};
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
-use crate::foreign::{self, lists};
+use crate::foreign::lists;
+use crate::foreign::runner;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain;
 use crate::plain::counted;
@@ -136,8 +137,7 @@ pub(crate) fn run_cured(
     let (suspected, _) = known.finding(named, outcome)?;
     let quirks = plants.iter().copied().fold(Plants::NONE, Plants::and);
     let mut last = None;
-    let again =
-        |named: &Named| last.insert(foreign::run_full(&full_plan_of(named, seed, quirks), options)).outcome.clone();
+    let again = |named: &Named| last.insert(runner::run(&plan_for(named, seed, quirks), options)).outcome.clone();
     let Cured { named, made, found } = known.go_on((named, outcome.clone()), again);
     let mut text = String::new();
     if found.iter().all(|found| found.name != suspected.name) {

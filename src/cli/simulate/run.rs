@@ -8,11 +8,12 @@ use std::time::Duration;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{build, evidence, files, results};
-use crate::campaign::sweep::full_plan_of;
+use crate::campaign::sweep::plan_for;
 use crate::campaign::{FindingList, Library, Named, ordered};
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::{core_name, debug, environment, known, origin, power_loss, show};
 use crate::foreign;
+use crate::foreign::runner;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain::counted;
 use crate::plant::{Plant, Plants};
@@ -20,8 +21,8 @@ use crate::report::junit::{self, Case, Suite};
 use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::run::{CuredRun, RunOutput};
 use crate::report::schema::{self, Joined};
-use crate::scenario::FullPlan;
-use crate::scenario::plan::Expect;
+use crate::scenario::drawn::Expect;
+use crate::scenario::drawn::Plan;
 use crate::scenario::text::parse_duration;
 use crate::sim::observe::recorder::Trace;
 use crate::sim::{Finished, RunOptions};
@@ -82,7 +83,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let named = &named;
     let seed = seed_of(arguments, named)?;
     let quirks = arguments.plant.iter().copied().fold(Plants::NONE, Plants::and);
-    let plan = full_plan_of(named, seed, quirks);
+    let plan = plan_for(named, seed, quirks);
     let as_json = arguments.output == "json";
     // The run is made and judged even if its output is on a full disk.
     let mut unsaid = if as_json { None } else { say_lines(results::parameters(&plan)).err() };
@@ -90,16 +91,16 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let began = std::time::Instant::now();
     let (until, events_max) = (arguments.until, arguments.events_max);
     let options = RunOptions { trace: Trace::Recorded, until, events_max };
-    let first = foreign::run_full(&plan, options);
+    let first = runner::run(&plan, options);
     let (took, first_digest) = (began.elapsed(), first.outcome.digest);
     arguments.debug.end(&first.outcome);
     let (again, last) = known::run_cured(&known, (named, seed, &arguments.plant), (&first.outcome, options)).unzip();
     let (named, finished) = &last.flatten().unwrap_or_else(|| (named.clone(), first));
     foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
-    let plan = full_plan_of(named, seed, quirks);
+    let plan = plan_for(named, seed, quirks);
     let replay = show::replay(named, seed, &arguments.plant, &known, events_max);
     let ordered = ordered::compare(&plan, &finished.outcome, options);
-    let evidence = evidence::of_run(&plan, finished);
+    let evidence = evidence::of_failure(&plan, finished);
     let run = JudgedRun { plan: &plan, finished, again: again.as_ref(), replay, evidence, ordered };
     let remarks = Remarks { until, replay: Some(&run.replay), known: run.cured(), ordered: run.ordered.clone() };
     let folder = results::write_run(named, &show::results_root(), &plan, finished, remarks);
@@ -123,7 +124,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 
 /// The run that the command shows.
 struct JudgedRun<'a> {
-    plan: &'a FullPlan,
+    plan: &'a Plan,
     finished: &'a Finished,
     /// The repetition with a cure, if the first run ended in a known finding.
     again: Option<&'a known::Again>,
@@ -224,7 +225,7 @@ fn prepare(arguments: &Arguments) -> Result<Option<(Named, FindingList)>, Box<dy
 }
 
 /// Writes JUnit's report, which says what the exit code says.
-fn write_junit(file: &Path, named: &Named, plan: &FullPlan, case: Case) -> Result<(), WriteError> {
+fn write_junit(file: &Path, named: &Named, plan: &Plan, case: Case) -> Result<(), WriteError> {
     let suite = Suite { name: named.name.clone(), properties: properties(named, plan), cases: vec![case] };
     files::put(file, junit::document(&[suite]).as_bytes())
 }
@@ -243,7 +244,7 @@ fn seed_of(arguments: &Arguments, named: &Named) -> Result<u64, Box<dyn Error>> 
 }
 
 /// The properties of the run in a JUnit report.
-fn properties(named: &Named, plan: &FullPlan) -> Vec<(&'static str, String)> {
+fn properties(named: &Named, plan: &Plan) -> Vec<(&'static str, String)> {
     let core = (!plan.cores.is_empty()).then(|| ("core", plan.all_core_words()));
     let properties = junit::properties(&named.path, named.scenario.hash(), build::name());
     properties.into_iter().chain(core).collect()

@@ -17,7 +17,7 @@ use crate::plain;
 use crate::plant::Plant;
 use crate::report::schema::run::RunOutput;
 use crate::report::schema::{self, Hexadecimal};
-use crate::scenario::plan::Expect;
+use crate::scenario::drawn::Expect;
 use crate::sim::observe::coverage::{
     RUN_WITH_CHANGE, RUN_WITH_CHANGE_AND_CLEANING, RUN_WITH_FETCH, SNAPSHOT, STOPPED_BEFORE, VOTERS, VoterMark,
 };

@@ -4,13 +4,12 @@ use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
-use crate::campaign::shrink::search::shrink_full;
-use crate::campaign::shrink::simplifications::parts_in_words;
-use crate::campaign::shrink::{NotShrunk, Progress, ShrinkOptions, Shrunk};
+use crate::campaign::shrinker::simplifications::parts_in_words;
+use crate::campaign::shrinker::{NotShrunk, Progress, ShrinkOptions, Shrunk, shrink};
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{evidence, files, results};
-use crate::campaign::sweep::full_plan_of;
+use crate::campaign::sweep::plan_for;
 use crate::campaign::{FindingList, Library, Named, ordered};
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::progress::ProgressLine;
@@ -22,8 +21,8 @@ use crate::outcome::{Exit, Verdict};
 use crate::plain;
 use crate::plain::counted;
 use crate::plant::{Plant, Plants};
-use crate::scenario::{FullPlan, Plan};
-use crate::sim::RunOptions;
+use crate::scenario::drawn::Plan;
+use crate::sim::{Finished, RunOptions};
 
 /// Arguments of `shrink`.
 #[derive(Debug, clap::Args)]
@@ -81,10 +80,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         None => environment::SEED.or_flag(arguments.seed, show::parse_seed)?,
         pinned => pinned,
     };
-    let plan =
-        full_plan_of(named, chosen.unwrap_or(1), arguments.plant.iter().copied().fold(Plants::NONE, Plants::and));
+    let plan = plan_for(named, chosen.unwrap_or(1), arguments.plant.iter().copied().fold(Plants::NONE, Plants::and));
     let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
-    let options = ShrinkOptions { jobs, events_max: arguments.events_max.unwrap_or(events_max(&plan)) };
+    let options = ShrinkOptions { jobs, events_max: arguments.events_max.unwrap_or(usual_events_max(&plan)) };
     let shrunk = match search_smaller(&plan, &options, &interrupted) {
         Ok(shrunk) => shrunk,
         Err(NotShrunk::Passed(finished)) => {
@@ -107,14 +105,15 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         }
     };
     let replay = show::replay(named, plan.seed, &arguments.plant, &FindingList::default(), None);
-    let file = write_smaller(named, &plan, &shrunk, (&replay, arguments.file.as_deref()));
+    let file = write_original(named, &plan, &shrunk.original, &replay)
+        .and_then(|folder| write_smaller(&shrunk.text, &folder, arguments.file.as_deref()));
     // The search took minutes, so its result is shown even if it cannot be written.
     say_lines(&shrunk.text)?;
     let file = file?;
     let is_expected = shrunk.finished.outcome.as_expected(&shrunk.plan.expect) == Some(true);
-    let ordered = ordered::compare(&plan.with(shrunk.plan.clone()), &shrunk.finished.outcome, RunOptions::default());
-    let evidence = ordered::after(evidence::of_run(&shrunk.plan, &shrunk.finished), ordered.as_ref());
-    let replay = replay_of(&file) + &builds::replay_options(plan.with(shrunk.plan.clone()).all_cores(), None);
+    let ordered = ordered::compare(&shrunk.plan, &shrunk.finished.outcome, RunOptions::default());
+    let evidence = ordered::after(evidence::of_failure(&shrunk.plan, &shrunk.finished), ordered.as_ref());
+    let replay = replay_of(&file) + &builds::replay_options(shrunk.plan.all_cores(), None);
     say_lines(show::failure(&shrunk.finished.outcome, show::word_of(is_expected), &evidence, &replay, None))?;
     let (parts, runs) = (parts_in_words(&shrunk.plan), shrunk.progress.runs);
     say(format_args!("left after {}: {parts}; file: {}", counted(runs, "run"), plain::line(file.display())))?;
@@ -127,12 +126,12 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 
 /// Makes the failure of a plan smaller, and shows how far the search is.
 pub(crate) fn search_smaller(
-    plan: &FullPlan,
+    plan: &Plan,
     options: &ShrinkOptions,
     interrupted: &Interrupted,
 ) -> Result<Shrunk, NotShrunk> {
     let line = ProgressLine::new("{bar:32} {percent}% of the events  {msg}");
-    let shrunk = shrink_full(plan, options, interrupted.flag(), &|Progress { runs, events, parts }| {
+    let shrunk = shrink(plan, options, interrupted.flag(), &|Progress { runs, events, parts }| {
         let percent = events * 100 / options.events_max;
         let (runs, parts) = (counted(runs, "run"), counted(parts, "part"));
         let message = format!("{runs}, {parts} left of {} seed {}", plain::line(&plan.name), plan.seed);
@@ -142,23 +141,20 @@ pub(crate) fn search_smaller(
     shrunk
 }
 
-/// Writes the smaller scenario, and returns its file. The original run gets a result, unless it was read from one.
-pub(crate) fn write_smaller(
-    named: &Named,
-    plan: &FullPlan,
-    shrunk: &Shrunk,
-    (replay, file): (&str, Option<&Path>),
-) -> Result<PathBuf, WriteError> {
-    let folder = match results::folder_of(Path::new(&named.path)) {
-        Some(folder) => folder.to_owned(),
-        None => {
-            let ordered = ordered::compare(plan, &shrunk.original.outcome, RunOptions::default());
-            let remarks = Remarks { replay: Some(replay), ordered, ..Remarks::default() };
-            results::write_run(named, &show::results_root(), plan, &shrunk.original, remarks)?
-        }
-    };
+/// Writes the result of the original run, unless the scenario was read from one, and returns the result's folder.
+pub(crate) fn write_original(named: &Named, plan: &Plan, run: &Finished, replay: &str) -> Result<PathBuf, WriteError> {
+    if let Some(folder) = results::folder_of(Path::new(&named.path)) {
+        return Ok(folder.to_owned());
+    }
+    let ordered = ordered::compare(plan, &run.outcome, RunOptions::default());
+    let remarks = Remarks { replay: Some(replay), ordered, ..Remarks::default() };
+    results::write_run(named, &show::results_root(), plan, run, remarks)
+}
+
+/// Writes the smaller scenario to `file`, or else into the folder of the original run, and returns its path.
+pub(crate) fn write_smaller(text: &str, folder: &Path, file: Option<&Path>) -> Result<PathBuf, WriteError> {
     let file = file.map_or_else(|| folder.join(files::SMALLER), Path::to_owned);
-    files::put(&file, shrunk.text.as_bytes())?;
+    files::put(&file, text.as_bytes())?;
     Ok(file)
 }
 
@@ -168,6 +164,6 @@ pub fn replay_of(file: &Path) -> String {
 }
 
 /// The events of one search, unless a flag says otherwise: one to two minutes of a processor.
-pub fn events_max(plan: &Plan) -> u64 {
+pub(crate) fn usual_events_max(plan: &Plan) -> u64 {
     if plan.cores.is_empty() { 20_000_000 } else { 5_000_000 }
 }

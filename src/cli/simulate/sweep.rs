@@ -4,11 +4,11 @@ use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use crate::campaign::shrink::ShrinkOptions;
+use crate::campaign::shrinker::ShrinkOptions;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{files, index, results};
-use crate::campaign::sweep::{full_plan_of, run_sweep};
+use crate::campaign::sweep::{plan_for, run_sweep};
 use crate::campaign::{Library, Named, Progress, Sweep, SweepSettings, ordered};
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
@@ -274,7 +274,7 @@ fn keep<'a>(options: &SweepSettings, result: &'a Sweep) -> (Vec<KeptFailure<'a>>
     let mut unwritten = None;
     for (failure, ordered) in result.failures.iter().zip(ordered::compare_failures(result, options)) {
         let folder = failure.finished.as_ref().filter(|_| unwritten.is_none()).and_then(|finished| {
-            let plan = full_plan_of(&failure.named, failure.seed, options.plants);
+            let plan = plan_for(&failure.named, failure.seed, options.plants);
             let replay = replay(failure, options);
             let remarks = Remarks { replay: Some(&replay), ordered: ordered.clone(), ..Remarks::default() };
             let written = results::write_run(&failure.named, &show::results_root(), &plan, finished, remarks);
@@ -295,8 +295,8 @@ fn make_smaller(
     for KeptFailure { failure, folder, .. } in kept {
         let is_old = comparison.is_some_and(|comparison| comparison.is_all_old(&failure.signature));
         let Some(folder) = folder.as_ref().filter(|_| !is_old && interrupted.exit().is_none()) else { continue };
-        let plan = full_plan_of(&failure.named, failure.seed, options.plants);
-        let search = ShrinkOptions { jobs: options.jobs, events_max: shrink::events_max(&plan) };
+        let plan = plan_for(&failure.named, failure.seed, options.plants);
+        let search = ShrinkOptions { jobs: options.jobs, events_max: shrink::usual_events_max(&plan) };
         let Ok(shrunk) = shrink::search_smaller(&plan, &search, interrupted) else { continue };
         files::put(&folder.join(files::SMALLER), shrunk.text.as_bytes())?;
     }

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use crate::campaign::store::{evidence, files};
-use crate::campaign::sweep::full_plan_of;
+use crate::campaign::sweep::plan_for;
 use crate::campaign::{Failure, Sweep, SweepSettings, coverage, ordered};
 use crate::check;
 use crate::cli::shared::stdout::{Unwritten, say, say_lines};
@@ -147,11 +147,11 @@ fn failure_text(kept: &KeptFailure<'_>, runs: u64, options: &SweepSettings) -> S
     let replay = replay(failure, options);
     let told = match &failure.finished {
         Some(finished) => {
-            let plan = full_plan_of(&failure.named, failure.seed, options.plants);
+            let plan = plan_for(&failure.named, failure.seed, options.plants);
             show::failure(
                 &finished.outcome,
                 show::word_of(failure.is_as_expected),
-                &ordered::after(evidence::of_run(&plan, finished), kept.ordered.as_ref()),
+                &ordered::after(evidence::of_failure(&plan, finished), kept.ordered.as_ref()),
                 &replay,
                 folder,
             )

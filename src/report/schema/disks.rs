@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::scenario::FullPlan;
+use crate::scenario::drawn::Plan;
 use crate::scenario::power_loss::PowerLoss;
 
 /// The keys. Both are absent for most runs.
@@ -30,8 +30,8 @@ pub(crate) struct OrderedRun {
 
 impl Disks {
     /// The keys for a run of this plan.
-    pub fn of(plan: &FullPlan, with_ordered: Option<OrderedRun>) -> Disks {
-        let model = Some(plan.later().power_loss).filter(|model| *model != PowerLoss::default());
+    pub fn of(plan: &Plan, with_ordered: Option<OrderedRun>) -> Disks {
+        let model = Some(plan.power_loss).filter(|model| *model != PowerLoss::default());
         Disks { power_loss: model.map(|model| model.name().to_owned()), with_ordered }
     }
 

@@ -62,7 +62,7 @@ impl World<'_> {
     pub(crate) fn waits_for_calm_answers(&mut self) -> bool {
         let Some(&(host, request)) = self.settle.calm_requests.first() else { return false };
         // A follower may learn of a commit only with the next heartbeat.
-        let owed = prompt(self.plan) * 2 + by_any_clock(self.plan.settings.election_timeout, Clocks::Slow, self.plan);
+        let owed = prompt(&self.plan) * 2 + by_any_clock(self.plan.settings.election_timeout, Clocks::Slow, &self.plan);
         if self.now.since(self.settle.examined_at) > owed {
             self.settle.calm_requests.clear();
             self.violate(Kind::CalmRequestUnanswered { request, owed }.violation(

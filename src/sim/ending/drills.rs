@@ -22,7 +22,7 @@ use crate::ids::Epoch;
 use crate::node::Input;
 use crate::raft::RoleKind;
 use crate::scenario::FaultKind;
-use crate::scenario::plan::Plan;
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::ending::limits::{Clocks, SLOW_READ, by_any_clock, prompt};
@@ -90,7 +90,7 @@ impl Drills {
     }
 
     /// The limit for an answer. A leader that is cut off refuses requests only when it resigns.
-    pub fn answer_within(&self, plan: &Plan) -> Duration {
+    pub(crate) fn answer_limit(&self, plan: &Plan) -> Duration {
         match self.stage {
             Stage::Cut { led: Some(_), .. } => resigns_within(plan) + prompt(plan),
             _ if self.reads_slowly => SLOW_READ * 2 + prompt(plan),
@@ -152,7 +152,7 @@ impl World<'_> {
 
     /// The time within which a node with its own timers notices that it is cut off.
     fn notices_within(&self) -> Duration {
-        by_any_clock(self.plan.settings.election_timeout * 3, Clocks::Slow, self.plan) + prompt(self.plan)
+        by_any_clock(self.plan.settings.election_timeout * 3, Clocks::Slow, &self.plan) + prompt(&self.plan)
     }
 
     /// The time that another core may need on top of each limit, or be early by: its clock counts milliseconds.
@@ -162,7 +162,7 @@ impl World<'_> {
 
     /// The limit for a new leader, if the followers must notice the loss of the old one by themselves.
     fn elected_within(&self) -> Duration {
-        let (plan, settings) = (self.plan, &self.plan.settings);
+        let (plan, settings) = (&self.plan, &self.plan.settings);
         let rounds = match self.foreign_nodes.has_any() {
             // KIP-595 lets a candidate that has lost back off. Without a pre-vote, votes are also split more often.
             true => (settings.election_timeout * 2 + settings.election_backoff_max) * ELECTIONS * 2,
@@ -192,12 +192,12 @@ impl World<'_> {
         };
         // A successor may have restarted since the leader last sent it a request. The first message on the old connection
         // then fails, and the leader sends the second one after its back-off.
-        let told_again_after = by_any_clock(settings.retry_backoff, Clocks::Slow, self.plan);
+        let told_again_after = by_any_clock(settings.retry_backoff, Clocks::Slow, &self.plan);
         let handover = Handover {
             epoch,
             stops: stop_within.map(|_| leader.index()),
-            prompt: prompt(self.plan) * 2 + told_again_after + self.rounding(),
-            alone_for: by_any_clock(others_wait, Clocks::Fast, self.plan).saturating_sub(self.rounding()),
+            prompt: prompt(&self.plan) * 2 + told_again_after + self.rounding(),
+            alone_for: by_any_clock(others_wait, Clocks::Fast, &self.plan).saturating_sub(self.rounding()),
             elected_within: self.elected_within(),
         };
         self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::HandedOver(handover));
@@ -249,10 +249,11 @@ impl World<'_> {
     }
 
     fn cut_off_leader(&mut self, leader: HostId, epoch: Epoch) {
-        let notices_within = if self.keeps_kafkas_timers() { resigns_within(self.plan) } else { self.notices_within() };
+        let notices_within =
+            if self.keeps_kafkas_timers() { resigns_within(&self.plan) } else { self.notices_within() };
         let (resigns_within, elected_within) = (notices_within + self.rounding(), self.elected_within());
         let drill = Drill::LeaderCut { node: leader.index(), epoch, resigns_within, elected_within };
-        self.cut_off(leader, resigns_within.max(elected_within) + prompt(self.plan), Some(epoch));
+        self.cut_off(leader, resigns_within.max(elected_within) + prompt(&self.plan), Some(epoch));
         self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Drilled(drill));
         self.begin_examination(ProbeSet::LeaderCut(resigns_within));
     }
@@ -314,13 +315,13 @@ const ELECTIONS: u32 = 4;
 mod tests {
     use crate::outcome::Verdict;
     use crate::scenario::Scenario;
-    use crate::sim::{RunOptions, run};
+    use crate::sim::runner::{RunOptions, run};
 
     /// Runs the first seeds of a scenario. About half of them end with a handover.
     fn all_pass(text: &str) {
         let scenario = Scenario::parse("handover.json", text, &[]).expect("a scenario");
         for seed in 1..=12 {
-            let outcome = run(&scenario.draw(seed, "handover"), RunOptions::default()).outcome;
+            let outcome = run(&scenario.plan(seed, "handover"), RunOptions::default()).outcome;
             assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed} of {text}");
         }
     }

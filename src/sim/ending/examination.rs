@@ -9,12 +9,12 @@ use crate::examiner::{Examiner, Finding, ProbeSet, Truth};
 use crate::ids::Offset;
 use crate::log::{Cleanup, FileName, FileOp, FileRange};
 use crate::record::{Batches, Compression};
-use crate::scenario::file_moment::Task;
+use crate::scenario::script::moment::Task;
 use crate::sim::HostId;
 use crate::sim::disk::Disk;
 use crate::sim::ending::limits::prompt;
-use crate::sim::host::{client_listener, listener};
-use crate::sim::network::{Arrival, Packet};
+use crate::sim::hosts::config::{client_listener, listener};
+use crate::sim::net::{Arrival, Packet};
 use crate::sim::world::World;
 use crate::sim::world::storage::FAST_READ;
 
@@ -32,12 +32,12 @@ impl World<'_> {
         // Later probes ask about batches of the first ones. If there was no room for those, there may be room now.
         let lacks_first = probes != ProbeSet::Calm && self.examiner.is_none();
         if lacks_first || others + CONNECTIONS_TO_LEADER > config.connections_max {
-            let what = ObservedEvent::Examined { finding: None, prompt: self.drills.answer_within(self.plan) };
+            let what = ObservedEvent::Examined { finding: None, prompt: self.drills.answer_limit(&self.plan) };
             return self.run_judge.see(&self.hosts, self.now, None, what);
         }
         let Some(voters) = self.run_judge.judge().ledger().voters(leader.index()) else { return };
         let truth = Truth {
-            nodes: self.roster.nodes().map(|node| client_listener(self.plan, node).endpoint).collect(),
+            nodes: self.roster.nodes().map(|node| client_listener(&self.plan, node).endpoint).collect(),
             peers: self.roster.nodes().map(|node| listener(node).endpoint).collect(),
             peer_listener: listener(leader).name,
             voters: voters.iter().map(|voter| voter.key).collect(),
@@ -98,7 +98,7 @@ impl World<'_> {
             self.found(finding);
         }
         if is_done {
-            let prompt = self.drills.answer_within(self.plan);
+            let prompt = self.drills.answer_limit(&self.plan);
             self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Examined { finding: None, prompt });
         }
     }
@@ -160,7 +160,7 @@ impl World<'_> {
         let examined = Examined { question, node, took, lie };
         // A search by time may read all segments one after another.
         let reads = FAST_READ * host.disk.names.len() as u32;
-        let prompt = if may_wait { self.drills.answer_within(self.plan) } else { prompt(self.plan) + reads };
+        let prompt = if may_wait { self.drills.answer_limit(&self.plan) } else { prompt(&self.plan) + reads };
         let syncs = self.settle.segment_syncs.iter().rev().take_while(|&&at| self.now.since(at) <= took).count();
         let prompt = prompt + self.plan.settings.sync.1 * syncs as u32;
         let what = ObservedEvent::Examined { finding: Some(&examined), prompt };
@@ -199,7 +199,7 @@ const CONNECTIONS_TO_LEADER: usize = 9;
 mod tests {
     use crate::outcome::Verdict;
     use crate::scenario::Scenario;
-    use crate::sim::{RunOptions, run};
+    use crate::sim::runner::{RunOptions, run};
 
     #[test]
     fn connections_for_calls_about_listeners_leave_no_room_for_the_examiner() {
@@ -208,7 +208,7 @@ mod tests {
             "settings": { "listeners": 2, "connections_max": 16 }
         }"#;
         let scenario = Scenario::parse("listeners.json", text, &[]).unwrap_or_else(|error| panic!("{error}"));
-        assert_eq!(run(&scenario.draw(2, "listeners"), RunOptions::default()).outcome.verdict, Verdict::Passed);
+        assert_eq!(run(&scenario.plan(2, "listeners"), RunOptions::default()).outcome.verdict, Verdict::Passed);
     }
 
     #[test]
@@ -225,7 +225,7 @@ mod tests {
         );
         let scenario = Scenario::parse("power.json", &text, &[]).unwrap_or_else(|error| panic!("{error}"));
         for seed in 1..=24 {
-            let outcome = run(&scenario.draw(seed, "power"), RunOptions::default()).outcome;
+            let outcome = run(&scenario.plan(seed, "power"), RunOptions::default()).outcome;
             assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed}");
         }
     }

@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use crate::scenario::plan::{Plan, Settings};
+use crate::scenario::drawn::{Plan, Settings};
 
 /// The limit for an answer in a quiet cluster: a few round trips and a few syncs.
-pub fn prompt(plan: &Plan) -> Duration {
+pub(crate) fn prompt(plan: &Plan) -> Duration {
     (timely(plan).1 * 12 + plan.settings.sync.1 * 12).max(PROMPT_AT_LEAST)
 }
 

@@ -68,7 +68,7 @@ impl World<'_> {
         // A core that counts a change when it applies it may need a majority of any earlier set.
         let knows_sets = !self.voters_may_change() || evidence.has(Evidence::WIRE);
         let is_judged = evidence.has(Evidence::VIEW) && knows_sets && self.settle.is_restful;
-        if !self.later.dense.outage || !is_judged || self.plan.beyond_budget {
+        if !self.plan.dense.outage || !is_judged || self.plan.beyond_budget {
             return None;
         }
         let (mut stream, leader) = (self.decider.stream("outage"), self.leader());

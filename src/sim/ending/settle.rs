@@ -15,15 +15,15 @@ use crate::log::SnapshotId;
 use crate::node::Node;
 use crate::node::peer::listeners::PAUSE_MAX;
 use crate::raft::RoleKind;
-use crate::scenario::plan::Plan;
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::context::context;
 use crate::sim::ending::drills::Drills;
 use crate::sim::ending::limits::{self, Clocks, by_any_clock, timely};
 use crate::sim::ending::outage::Outage;
-use crate::sim::host::Host;
+use crate::sim::hosts::Host;
 use crate::sim::world::World;
 use crate::sim::world::clients::Clients;
-use crate::sim::world::context::context;
 use crate::time::Instant;
 
 pub use crate::compat::sim::ending_settle::*;
@@ -80,7 +80,7 @@ pub(crate) enum Calm {
 
 impl Settle {
     /// The state at the start of a run.
-    pub fn new(plan: &Plan) -> Settle {
+    pub(crate) fn of(plan: &Plan) -> Settle {
         let round = plan.settings.election_timeout * 2 + plan.settings.fetch_timeout;
         let settings = &plan.settings;
         // If a fetch may wait longer than a timeout, followers or leaders time out even without faults. The leader that
@@ -97,6 +97,8 @@ impl Settle {
             () if !is_restful && shortest_timeout <= QUIET_FOR => shortest_timeout / 4,
             () => QUIET_FOR,
         };
+        let (calm_for, quiet_for) =
+            if plan.dense.ends_early { (Duration::ZERO, quiet_for.min(QUIET_FOR)) } else { (calm_for, quiet_for) };
         Settle {
             began: None,
             late_until: Instant::ZERO,
@@ -117,12 +119,6 @@ impl Settle {
             calm_for,
             is_restful,
         }
-    }
-
-    /// The same for a run without a calm period, an examination and a drill.
-    pub(crate) fn short(plan: &Plan) -> Settle {
-        let usual = Settle::new(plan);
-        Settle { calm_for: Duration::ZERO, quiet_for: usual.quiet_for.min(QUIET_FOR), ..usual }
     }
 
     /// Whether the faults are over.
@@ -254,7 +250,7 @@ impl World<'_> {
             }
             return false;
         }
-        if let Some(stuck) = self.script.stuck_step(self.plan, self.now) {
+        if let Some(stuck) = self.script.stuck_step(&self.plan, self.now) {
             return !self.violate(stuck.violation(check::UNTIL, self.now, None));
         }
         elapsed >= self.plan.duration && self.script.is_done()
@@ -292,7 +288,7 @@ impl World<'_> {
         self.settle.began = Some(self.now);
         self.stops.clear();
         self.script.keep_none_down();
-        self.network.calm(timely(self.plan));
+        self.network.calm(timely(&self.plan));
         self.network.heal_all(context!(self), |_, _| true);
         self.end_impairments();
         for host in self.roster.nodes() {
@@ -322,7 +318,7 @@ impl World<'_> {
             (self.agrees() && self.voters_are_settled() && (has_same_voters || self.operator.is_none()), self.now);
         let settle = &mut self.settle;
         settle.agreed_since = agrees.then(|| settle.agreed_since.unwrap_or(now));
-        let is_quiet = agrees && settle.is_informed(&self.hosts, now, self.plan);
+        let is_quiet = agrees && settle.is_informed(&self.hosts, now, &self.plan);
         let before = settle.quiet_since;
         settle.quiet_since = is_quiet.then(|| before.unwrap_or(now));
         // After a drill no late effects of faults can follow.
@@ -400,13 +396,13 @@ mod tests {
     use super::*;
     use crate::outcome::Verdict;
     use crate::scenario::Scenario;
-    use crate::sim::{RunOptions, run};
+    use crate::sim::runner::{RunOptions, run};
 
     /// Whether the calm period is checked with these settings.
     fn is_checked(settings: &str) -> bool {
         let text = format!(r#"{{ "about": "Calm.", "version": 1, "voters": 3, "settings": {{ {settings} }} }}"#);
         let scenario = Scenario::parse("calm.json", &text, &[]).unwrap();
-        !Settle::new(&scenario.draw(1, "calm")).calm_for.is_zero()
+        !Settle::of(&scenario.plan(1, "calm")).calm_for.is_zero()
     }
 
     #[test]
@@ -427,7 +423,7 @@ mod tests {
                 r#"{{ "about": "Slow.", "version": 1, "voters": 3, "observers": 1, "duration": "1s", "settings": {{ {settings} }} }}"#
             );
             let scenario = Scenario::parse("slow.json", &text, &[]).unwrap();
-            let outcome = run(&scenario.draw(2, "slow"), RunOptions::default()).outcome;
+            let outcome = run(&scenario.plan(2, "slow"), RunOptions::default()).outcome;
             assert_eq!(outcome.verdict, Verdict::Passed, "{settings}");
         }
     }
@@ -441,7 +437,7 @@ mod tests {
         }"#;
         let scenario = Scenario::parse("restless.json", text, &[]).unwrap();
         for seed in 1..=4 {
-            let outcome = run(&scenario.draw(seed, "restless"), RunOptions::default()).outcome;
+            let outcome = run(&scenario.plan(seed, "restless"), RunOptions::default()).outcome;
             assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed}");
         }
     }
@@ -456,7 +452,7 @@ mod tests {
         }"#;
         let scenario = Scenario::parse("restless.json", text, &[]).unwrap();
         for seed in 1..=4 {
-            let outcome = run(&scenario.draw(seed, "restless"), RunOptions::default()).outcome;
+            let outcome = run(&scenario.plan(seed, "restless"), RunOptions::default()).outcome;
             assert_eq!(outcome.verdict, Verdict::Passed, "seed {seed}");
         }
     }

@@ -57,7 +57,7 @@ impl World<'_> {
     /// Decides whether the fault of this turn waits for a moment: one decision, 0 if it does not. Returns whether it does.
     pub(super) fn try_aim(&mut self, turn: u64, kind: FaultKind) -> bool {
         let hits_one_node = kind == FaultKind::Wipe || HITS.iter().any(|(known, _)| *known == kind);
-        let Some(odds) = self.later.dense.aimed.filter(|_| hits_one_node) else { return false };
+        let Some(odds) = self.plan.dense.aimed.filter(|_| hits_one_node) else { return false };
         let stream = &mut self.nemesis.stream;
         stream.turn_to(|| format!("role {turn}"));
         let aim = stream.maybe(odds, 1, CriticalMoment::AIMS.len() as u64);

@@ -48,7 +48,7 @@ impl World<'_> {
     }
 
     fn may_harm(&self, victim: HostId, list_survives: impl Fn(&Roster) -> bool) -> bool {
-        let list = Roster::initial(self.plan);
+        let list = Roster::initial(&self.plan);
         let is_listed = list.is_voter(victim) && self.membership.members.iter().any(|member| member.has_list);
         let survives = || !self.voters_may_change() || self.keeps_majorities(Some(victim), None);
         self.plan.beyond_budget || ((!is_listed || list_survives(&list)) && survives())
@@ -76,7 +76,7 @@ impl World<'_> {
         };
         // A node that joins by itself does not ask the budget.
         let may_join_harmed =
-            |host: &HostId| (self.later.quorum.auto_join || member(*host).replaces_key) && !is_sound(*host);
+            |host: &HostId| (self.plan.quorum.auto_join || member(*host).replaces_key) && !is_sound(*host);
         with_results(self.written_sets(), &requests).iter().all(|set| {
             let others = self.roster.nodes().filter(|host| set.iter().all(|key| key.id.0 != host.0));
             2 * set.iter().filter(is_whole).count() > set.len() + others.filter(may_join_harmed).count()

@@ -3,13 +3,14 @@
 use std::time::Duration;
 
 use crate::check::{Damage, IdleReason, ObservedEvent};
-use crate::scenario::voter_step::Format;
+use crate::scenario::script::Format;
 use crate::sim::HostId;
+use crate::sim::context::context;
 use crate::sim::disk::Disk;
-use crate::sim::host::{Deferred, State, crash_model};
+use crate::sim::hosts::config::crash_model;
+use crate::sim::hosts::{Deferred, State};
 use crate::sim::image::lose_power;
-use crate::sim::network::HostState;
-use crate::sim::world::context::context;
+use crate::sim::net::HostState;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::trace::EventKind;
 use crate::trace::phrase::{DownCause, NodeFault};
@@ -27,7 +28,7 @@ impl World<'_> {
     /// Cuts the power. The disk may lose data that was not synced.
     pub(crate) fn power_off(&mut self, host: HostId) {
         self.count_process(host);
-        let crash_model = crash_model(self.plan);
+        let crash_model = crash_model(&self.plan);
         let state = &mut self.hosts[host.index()];
         state.state = State::Dark;
         let loss = lose_power(&mut state.disk, crash_model, &mut state.stream);
@@ -52,7 +53,7 @@ impl World<'_> {
     pub(crate) fn wipe_disk(&mut self, host: HostId) {
         let state = &mut self.hosts[host.index()];
         assert!(!state.is_started(), "a disk was replaced under a running process");
-        state.disk = Disk::new(self.later.power_loss);
+        state.disk = Disk::new(self.plan.power_loss);
         state.wipes += 1;
         state.marks.shown = None;
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());

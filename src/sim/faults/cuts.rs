@@ -5,9 +5,9 @@ use std::time::Duration;
 use crate::scenario::FaultKind;
 use crate::scenario::fault::AnyFault;
 use crate::sim::HostId;
+use crate::sim::context::context;
 use crate::sim::faults::nemesis::FaultEnd;
 use crate::sim::world::World;
-use crate::sim::world::context::context;
 
 impl World<'_> {
     pub(super) fn inject_cut(&mut self, kind: FaultKind) {
@@ -56,13 +56,13 @@ impl World<'_> {
         self.fault_counts.count(kind);
         // Most cuts last about as long as check-quorum takes. Some are much longer, to reveal a node that never
         // notices.
-        let is_dense = self.later.dense.every.is_some();
+        let is_dense = self.plan.dense.every.is_some();
         let halves = if self.nemesis.stream.chance(1, 4) != is_dense { 16 } else { 3 };
         // Frequent cuts would pile up until no majority is connected. So most of them are long, and end at the next cut.
         if is_dense && !self.nemesis.stream.chance(1, 8) {
             self.nemesis.cuts().into_iter().for_each(|number| self.nemesis_ends(number));
         }
-        let lasts = self.nemesis.random_duration(self.plan, halves);
+        let lasts = self.nemesis.random_duration(&self.plan, halves);
         self.fault(Some(kind), || format!("{} links cut for {lasts:?}: {}", links.len(), list(&links)));
         for &(from, to) in &links {
             self.network.cut(from, to);

@@ -7,19 +7,19 @@ use std::time::Duration;
 
 use crate::scenario::FaultKind;
 use crate::scenario::impairment::Impairment;
-use crate::scenario::plan::{Action, Moment, Target};
+use crate::scenario::script::{Action, Moment, Target};
 use crate::sim::HostId;
 use crate::sim::observe::recorder::Trace;
 use crate::sim::world::World;
 use crate::time::Instant;
 
 /// An action, and the time at which it was carried out. Its targets are ids.
-pub type EnactedAction = (Instant, Action);
+pub(crate) type TimedAction = (Instant, Action);
 
 /// The actions so far, if the run is recorded.
 #[derive(Debug, Default)]
 pub struct Enacted {
-    actions: Option<Vec<EnactedAction>>,
+    actions: Option<Vec<TimedAction>>,
     /// Nodes that were asked to stop. No action says yet when they start again.
     stopped: BTreeSet<u32>,
 }
@@ -31,8 +31,8 @@ impl Enacted {
     }
 
     /// All actions, in order.
-    pub fn into_actions(self) -> Vec<EnactedAction> {
-        self.actions.unwrap_or_default()
+    pub(crate) fn actions(&self) -> &[TimedAction] {
+        self.actions.as_deref().unwrap_or_default()
     }
 }
 

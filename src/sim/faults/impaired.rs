@@ -11,13 +11,13 @@ use std::time::Duration;
 use crate::log::FileOp;
 use crate::scenario::FaultKind;
 use crate::scenario::impairment::Impairment;
-use crate::scenario::plan::{Action, Target};
+use crate::scenario::script::{Action, Target};
 use crate::scenario::text::show_duration;
 use crate::sim::HostId;
+use crate::sim::context::context;
 use crate::sim::faults::enacted::nodes;
-use crate::sim::host::State;
-use crate::sim::network::Network;
-use crate::sim::world::context::context;
+use crate::sim::hosts::State;
+use crate::sim::net::Network;
 use crate::sim::world::storage::is_sync;
 use crate::sim::world::{ScheduledEvent, World};
 
@@ -273,8 +273,8 @@ mod tests {
 
     #[test]
     fn only_the_clocks_that_a_step_names_are_wrong_and_only_as_long_as_it_says() {
-        let plan = Scenario::parse("clocks.json", TEXT, &[]).expect("the text above is a scenario").draw(1, "clocks");
-        let mut world = World::new(&plan, Trace::Digest);
+        let plan = Scenario::parse("clocks.json", TEXT, &[]).expect("the text above is a scenario").plan(1, "clocks");
+        let mut world = World::of(&plan, Trace::Digest, crate::sim::foreign::ForeignNodes::none());
         world.begin();
         let mut wrong_at = |seconds| {
             let at = Instant::ZERO + Duration::from_secs(seconds);

@@ -61,7 +61,7 @@ pub(crate) struct LastView {
 impl World<'_> {
     /// Looks for a critical moment in the last step of a node.
     pub(crate) fn notice_moment(&mut self, host: HostId) {
-        let DenseKeys { aimed, held, spot_checks, .. } = self.later.dense;
+        let DenseKeys { aimed, held, spot_checks, .. } = self.plan.dense;
         if aimed.or(held).or(spot_checks).is_none() || self.settle.has_begun() {
             return;
         }

@@ -14,17 +14,18 @@ use std::time::Duration;
 use crate::check::Damage;
 use crate::node::Input;
 use crate::scenario::FaultKind;
+use crate::scenario::drawn::Plan;
 use crate::scenario::fault::{AnyFault, Source};
 use crate::scenario::impairment::Impairment;
-use crate::scenario::plan::{Action, Plan, Target};
+use crate::scenario::script::{Action, Target};
 use crate::sim::HostId;
+use crate::sim::context::context;
 use crate::sim::decide::{Decider, Stream, pick};
 use crate::sim::faults::awaited_role::WaitingFault;
 use crate::sim::faults::enacted::{dies_in_recovery, of_clock, of_crash, timed};
 use crate::sim::faults::moments::CriticalMoment;
-use crate::sim::host::{CrashMoment, PlannedCrash, PlannedRestart};
+use crate::sim::hosts::{CrashMoment, PlannedCrash, PlannedRestart};
 use crate::sim::image::unsynced_sectors;
-use crate::sim::world::context::context;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::trace::phrase::NodeFault;
 
@@ -66,7 +67,7 @@ pub(super) enum FaultEnd {
 
 impl Nemesis {
     /// The nemesis of a plan.
-    pub fn new(plan: &Plan, decider: &Decider) -> Nemesis {
+    pub(crate) fn of(plan: &Plan, decider: &Decider) -> Nemesis {
         let mut stream = decider.stream("nemesis");
         let on = plan.faults.iter().map(|(&kind, &strength)| (AnyFault::from(kind), strength));
         let injected = on.filter(|&(kind, _)| is_injected_here(plan, kind));
@@ -141,10 +142,10 @@ impl World<'_> {
                 self.move_wall_clock(FaultKind::Offset, host, offset);
             }
         }
-        if let Some(odds) = self.later.dense.held {
+        if let Some(odds) = self.plan.dense.held {
             self.network.hold_packets(odds, self.plan.settings.election_timeout);
         }
-        self.nemesis.period = self.later.dense.every.unwrap_or(self.nemesis.period);
+        self.nemesis.period = self.plan.dense.every.unwrap_or(self.nemesis.period);
         if !self.nemesis.kinds.is_empty() {
             self.queue.push(self.now + self.nemesis.period, ScheduledEvent::Nemesis);
         }
@@ -320,7 +321,7 @@ impl World<'_> {
     /// Lets a power loss follow half of the kills, while the cache may still hold bytes of the killed process.
     pub(super) fn maybe_lose_power_soon(&mut self, victim: HostId) {
         if self.plan.faults.contains_key(&FaultKind::Power) && self.nemesis.stream.chance(1, 2) {
-            let soon = self.nemesis.random_duration(self.plan, 1);
+            let soon = self.nemesis.random_duration(&self.plan, 1);
             self.end_after(soon, FaultEnd::PowerLoss(victim));
         }
     }
@@ -354,7 +355,7 @@ impl World<'_> {
             return;
         }
         self.fault_counts.count(FaultKind::Pause);
-        let lasts = self.nemesis.random_duration(self.plan, 3);
+        let lasts = self.nemesis.random_duration(&self.plan, 3);
         self.fault(Some(FaultKind::Pause), || NodeFault::Pause.lasting(victim.0, lasts));
         self.enact(|| Action::Pause { target: Target::Id(victim.0), lasting: Some(lasts) });
         self.pause(victim, Some(lasts));
@@ -442,7 +443,7 @@ impl World<'_> {
 
     fn inject_full_disk(&mut self) {
         let Some(victim) = self.victim(AnyFault::DiskFull) else { return };
-        let lasting = Some(self.nemesis.random_duration(self.plan, 3));
+        let lasting = Some(self.nemesis.random_duration(&self.plan, 3));
         self.impair(&Impairment { kind: FaultKind::DiskFull, by: (0, 0), odds: (1, 1), lasting }, &[victim]);
     }
 

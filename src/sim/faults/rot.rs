@@ -238,7 +238,7 @@ const NEWEST: usize = 8;
 mod tests {
     use crate::outcome::Verdict;
     use crate::scenario::Scenario;
-    use crate::sim::{RunOptions, run};
+    use crate::sim::runner::{RunOptions, run};
 
     #[test]
     fn a_lone_voter_need_not_recover_when_it_has_lost_its_quorum_state_alone() {
@@ -254,7 +254,7 @@ mod tests {
         }"#;
         let scenario = Scenario::parse("lone.json", text, &["acked_writes_survive"]).expect("a scenario");
         for seed in 1..=24 {
-            let outcome = run(&scenario.draw(seed, "lone"), RunOptions::default()).outcome;
+            let outcome = run(&scenario.plan(seed, "lone"), RunOptions::default()).outcome;
             if let Verdict::Violated(violation) = outcome.verdict {
                 // If records are lost, the log begins again, which other properties notice.
                 assert_ne!(violation.property, "recovery_keeps_durable", "seed {seed}: {violation}");

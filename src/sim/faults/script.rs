@@ -1,20 +1,20 @@
 //! The steps of a scenario: each waits for its condition, then names nodes, then acts.
 
+use std::rc::Rc;
 use std::time::Duration;
 
 use crate::check::kinds::driver::Kind;
 use crate::ids::{Epoch, Offset};
 use crate::node::Input;
 use crate::scenario::FaultKind;
-use crate::scenario::file_moment::FileMoment;
-use crate::scenario::log_start::Comparisons;
-use crate::scenario::plan::{Action, Condition, LeaderIs, Moment, Plan, Step, Target, Trigger, WatermarkScope};
-use crate::scenario::voter_step::VoterStep;
+use crate::scenario::drawn::Plan;
+use crate::scenario::script::{Action, Condition, LeaderIs, Moment, Step, Target, Trigger, WatermarkScope};
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::faults::enacted::{dies_in_recovery, of_crash, timed};
 use crate::sim::faults::targets::leaves_out_named;
-use crate::sim::host::{CrashMoment, PlannedCrash, PlannedRestart, State};
+use crate::sim::hosts::{CrashMoment, PlannedCrash, PlannedRestart, State};
+use crate::sim::operator::Goal;
 use crate::sim::roster::Roster;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::time::Instant;
@@ -53,7 +53,7 @@ struct Armed {
 
 impl Script {
     /// The script of a plan, before its first step.
-    pub fn new(plan: &Plan, decider: &Decider) -> Script {
+    pub(crate) fn of(plan: &Plan, decider: &Decider) -> Script {
         let nodes = Roster::initial(plan).node_count();
         Script {
             stream: decider.stream("script"),
@@ -147,7 +147,8 @@ impl World<'_> {
         if self.settle.has_begun() {
             return;
         }
-        while let Some(step) = self.plan.steps.get(self.script.next) {
+        let plan = Rc::clone(&self.plan);
+        while let Some(step) = plan.steps.get(self.script.next) {
             if !self.is_due(step) {
                 // A step can be late by the interval of the checks, and the runs of stored seeds depend on that. Only a time
                 // with a fraction of a millisecond, and without a condition, is met exactly.
@@ -192,21 +193,20 @@ impl World<'_> {
         let over = |least: Offset| self.high_watermark_is(&condition.on, |high_watermark| high_watermark > least);
         let at_least = |least: Offset| self.high_watermark_is(&condition.on, |high_watermark| high_watermark >= least);
         let starts_over = |least: Offset| self.holds_on(&condition.on, |host| self.log_start_of(host) > least);
-        let comparisons = Comparisons::of(condition);
         condition.high_watermark_over.is_none_or(|least| over(Offset(least)))
             && condition.high_watermark_gains.is_none_or(|gain| at_least(armed.high_watermark + gain))
             && condition.high_watermark_times.is_none_or(|times| at_least(Offset(armed.log_end.0 * times)))
-            && comparisons.high_watermark_ahead_of.is_none_or(|target| {
+            && condition.high_watermark_ahead_of.as_ref().is_none_or(|target| {
                 let hosts = self.resolve_exactly(target);
                 let ahead_of = hosts.iter().map(|host| self.high_watermark_of(*host)).max().unwrap_or_default();
                 over(ahead_of)
             })
-            && comparisons.log_start_over.is_none_or(|least| starts_over(Offset(least)))
-            && comparisons.log_start_ahead_of.is_none_or(|target| {
+            && condition.log_start_over.is_none_or(|least| starts_over(Offset(least)))
+            && condition.log_start_ahead_of.as_ref().is_none_or(|target| {
                 let ends = self.resolve_exactly(target).into_iter().map(|host| self.script.log_ends[host.index()]);
                 starts_over(ends.max().unwrap_or_default())
             })
-            && comparisons.voters.is_none_or(|voters| self.roster.voters().len() as u64 == voters)
+            && condition.voters.is_none_or(|voters| self.roster.voters().len() as u64 == voters)
             && condition.leader.as_ref().is_none_or(|leader| self.leader_is(leader))
             && condition.elapsed.is_none_or(|elapsed| self.now.since(armed.at) >= elapsed)
     }
@@ -268,9 +268,6 @@ impl World<'_> {
     }
 
     fn act(&mut self, action: &Action) {
-        if let Some(step) = VoterStep::of(action) {
-            return self.act_on_voters(&step);
-        }
         match action {
             Action::OneOf(actions) => {
                 let drawn = self.script.stream.index(actions.len());
@@ -283,7 +280,11 @@ impl World<'_> {
                 let links = self.act_cut(action);
                 self.enact_cut(&links, None);
             }
-            Action::Timed { action, during, lasting } => self.act_timed(action, *during, *lasting),
+            Action::AddVoter { nodes, refused } => self.give_goals(nodes, Goal::Add, *refused),
+            Action::RemoveVoter { nodes, refused } => self.give_goals(nodes, Goal::Remove, *refused),
+            Action::UpgradeQuorum { refused } => self.give_goal(Goal::Upgrade, *refused),
+            Action::Reformat { nodes, format, controllers } => self.reformat(nodes, *format, controllers.as_ref()),
+            Action::Timed { action, during, lasting } => self.act_timed(action, during.as_ref(), *lasting),
             Action::Crash(target)
             | Action::Kill(target)
             | Action::Restart(target)
@@ -296,24 +297,7 @@ impl World<'_> {
             }
             Action::Shutdown { target, within } => {
                 for host in self.resolve(target, &[]) {
-                    if self.hosts[host.index()].is_paused {
-                        continue;
-                    }
-                    self.enact(|| Action::Shutdown { target: Target::Id(host.0), within: *within });
-                    if !self.hosts[host.index()].is_started() {
-                        // As after a second kill, this step decides when the node starts.
-                        self.hosts[host.index()].incarnation += 1;
-                        self.stays_down(host, None);
-                        continue;
-                    }
-                    self.fault_counts.count(FaultKind::Shutdown);
-                    self.script.down.push(host);
-                    self.fault(Some(FaultKind::Shutdown), || format!("n{} is asked to stop", host.0));
-                    match self.hosts[host.index()].state {
-                        // The process still reads its log, and ends at once.
-                        State::Booting(_) => self.kill(host),
-                        _ => self.shut_down(host, *within),
-                    }
+                    self.act_shutdown(host, *within);
                 }
             }
             Action::Pause { target, lasting } => {
@@ -414,8 +398,7 @@ impl World<'_> {
     }
 
     /// Carries out an action that waits for a moment, or whose effect ends after a time.
-    fn act_timed(&mut self, action: &Action, during: Option<Moment>, lasting: Option<Duration>) {
-        let (action, file_moment) = FileMoment::of(action).map_or((action, None), |(of, moment)| (of, Some(moment)));
+    fn act_timed(&mut self, action: &Action, during: Option<&Moment>, lasting: Option<Duration>) {
         let restart = lasting.map_or(PlannedRestart::ByStep, PlannedRestart::After);
         let (target, kind) = match action {
             Action::Kill(target) => (target, FaultKind::Kill),
@@ -430,18 +413,39 @@ impl World<'_> {
             }
         };
         for host in self.resolve(target, &[]) {
-            match (&file_moment, during) {
-                (Some(moment), _) => self.plan_stop(host, kind, moment.clone(), restart),
-                (None, None) => self.step_crashes(kind, host, lasting),
-                (None, Some(Moment::Sync)) => {
+            match during {
+                Some(Moment::File(moment)) => self.plan_stop(host, kind, moment.clone(), restart),
+                None => self.step_crashes(kind, host, lasting),
+                Some(Moment::Sync) => {
                     let planned = PlannedCrash { kind, moment: CrashMoment::AnySync, restart };
                     self.hosts[host.index()].falls_in_sync = Some(planned);
                 }
-                (None, Some(Moment::Recovery)) => {
+                Some(Moment::Recovery) => {
                     self.enact(|| dies_in_recovery(kind, host));
                     self.hosts[host.index()].dies_in_boot_after = Some((0, kind));
                 }
             }
+        }
+    }
+
+    fn act_shutdown(&mut self, host: HostId, within: Duration) {
+        if self.hosts[host.index()].is_paused {
+            return;
+        }
+        self.enact(|| Action::Shutdown { target: Target::Id(host.0), within });
+        if !self.hosts[host.index()].is_started() {
+            // As after a second kill, this step decides when the node starts.
+            self.hosts[host.index()].incarnation += 1;
+            self.stays_down(host, None);
+            return;
+        }
+        self.fault_counts.count(FaultKind::Shutdown);
+        self.script.down.push(host);
+        self.fault(Some(FaultKind::Shutdown), || format!("n{} is asked to stop", host.0));
+        match self.hosts[host.index()].state {
+            // The process still reads its log, and ends at once.
+            State::Booting(_) => self.kill(host),
+            _ => self.shut_down(host, within),
         }
     }
 

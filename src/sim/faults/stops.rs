@@ -13,12 +13,13 @@
 
 use crate::log::{FileName, FileOp};
 use crate::scenario::FaultKind;
-use crate::scenario::file_moment::{FileMoment, Operation, Side, Task};
+use crate::scenario::script::moment::{FileMoment, Operation, Side, Task};
+use crate::scenario::script::{Action, Moment};
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::disk::Disk;
 use crate::sim::faults::enacted::of_crash;
-use crate::sim::host::PlannedRestart;
+use crate::sim::hosts::PlannedRestart;
 use crate::sim::world::World;
 use crate::time::Instant;
 use crate::trace::phrase;
@@ -85,7 +86,7 @@ impl World<'_> {
         if self.has_stop_of_step(host) {
             return false;
         }
-        let has_snapshots = self.later.snapshots.are_set();
+        let has_snapshots = self.plan.snapshots.are_set();
         let in_task = has_snapshots.then(|| self.stops.draw_moment_in(&[Task::Snapshot, Task::Cleaning], 3));
         let Some(moment) = in_task.flatten().or_else(|| self.stops.draw_moment()) else { return false };
         self.plan_stop(host, kind, moment, PlannedRestart::Drawn);
@@ -172,7 +173,8 @@ impl World<'_> {
             PlannedRestart::Drawn => {}
             PlannedRestart::After(_) | PlannedRestart::ByStep => self.stays_down(host, lasting),
         }
-        self.enact_earlier(planned_at, || moment.delay(of_crash(kind, host, None), lasting));
+        let action = Box::new(of_crash(kind, host, None));
+        self.enact_earlier(planned_at, || Action::Timed { action, during: Some(Moment::File(moment)), lasting });
     }
 }
 

@@ -1,6 +1,6 @@
 //! Which nodes a step means, at the time at which it acts.
 
-use crate::scenario::plan::Target;
+use crate::scenario::script::Target;
 use crate::sim::HostId;
 use crate::sim::world::World;
 

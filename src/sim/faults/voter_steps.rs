@@ -1,40 +1,39 @@
 //! The steps about voters: goals for the operator, and disks that are formatted anew.
 
-use crate::scenario::plan::Target;
-use crate::scenario::voter_step::{Format, Verb, VoterStep};
+use crate::scenario::script::{Action, Format, Target};
+use crate::sim::HostId;
 use crate::sim::faults::enacted::nodes;
 use crate::sim::operator::Goal;
 use crate::sim::world::World;
 
 impl World<'_> {
-    pub(super) fn act_on_voters(&mut self, step: &VoterStep) {
-        let goal = match step.verb {
-            Verb::Reformat(format) => return self.reformat(step, format),
-            Verb::Upgrade => {
-                self.enact(|| step.clone().pack());
-                return self.operator_wants(Goal::Upgrade, step.refused);
-            }
-            Verb::Add => Goal::Add,
-            Verb::Remove => Goal::Remove,
-        };
-        for host in self.resolve(&step.target, &[]) {
-            self.enact(|| VoterStep { target: Target::Id(host.0), ..step.clone() }.pack());
-            self.operator_wants(goal(host), step.refused);
+    /// Gives the operator a goal for each of these nodes.
+    pub(super) fn give_goals(&mut self, target: &Target, goal: fn(HostId) -> Goal, refused: Option<i16>) {
+        for host in self.resolve(target, &[]) {
+            self.give_goal(goal(host), refused);
         }
     }
 
-    fn reformat(&mut self, step: &VoterStep, format: Format) {
-        let mut controllers = step.controllers.as_ref().map(|controllers| self.resolve(controllers, &[]));
+    /// Gives the operator a goal, and records it as a step.
+    pub(crate) fn give_goal(&mut self, goal: Goal, refused: Option<i16>) {
+        self.enact(|| match goal {
+            Goal::Add(node) => Action::AddVoter { nodes: Target::Id(node.0), refused },
+            Goal::Remove(node) => Action::RemoveVoter { nodes: Target::Id(node.0), refused },
+            Goal::Upgrade => Action::UpgradeQuorum { refused },
+        });
+        self.operator_wants(goal, refused);
+    }
+
+    pub(super) fn reformat(&mut self, target: &Target, format: Format, controllers: Option<&Target>) {
+        let mut controllers = controllers.map(|controllers| self.resolve(controllers, &[]));
         if let Some(controllers) = &mut controllers {
             controllers.sort();
             controllers.dedup();
         }
-        for host in self.resolve(&step.target, &[]) {
-            let done = VoterStep {
-                controllers: controllers.as_deref().map(nodes),
-                ..VoterStep::new(step.verb, Target::Id(host.0))
-            };
-            if self.try_wipe(host, done.pack()) {
+        for host in self.resolve(target, &[]) {
+            let done =
+                Action::Reformat { nodes: Target::Id(host.0), format, controllers: controllers.as_deref().map(nodes) };
+            if self.try_wipe(host, done) {
                 self.choose_format(host, format, controllers.clone());
             }
         }

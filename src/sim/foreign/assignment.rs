@@ -1,32 +1,28 @@
-//! Which nodes of a world are played by which core, and what becomes of the plan because of it.
+//! Which nodes of a world are played by which core, and the questions that wait for these cores.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use crate::check::{self, Evidence};
-use crate::client::{Kind, Reads};
+use crate::check::Evidence;
 use crate::log::FileName;
 use crate::scenario::FaultKind;
 use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
-use crate::scenario::full_plan::LaterKeys;
-use crate::scenario::log_start::Comparisons;
-use crate::scenario::plan::{Action, Plan, Target, Work};
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::foreign::core::{Core, CoreError, Rule};
 use crate::sim::foreign::evidence::{all_evidence_of, evidence_of, has_facts};
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Address, Answer, Fact, Fields, Format, Hello, Message, Setting};
 use crate::sim::foreign::reply::Reply;
-use crate::sim::foreign::{faults, upgrade};
-use crate::sim::roster::Roster;
+use crate::sim::foreign::upgrade;
 
 pub use crate::compat::sim::foreign_assignment::*;
 
 /// The foreign cores of a run, and which node has which.
 #[derive(Debug)]
 pub struct Cores {
-    cores: Vec<Core>,
+    pub(super) cores: Vec<Core>,
     /// By node: the index of its core; `None` for our own.
-    of: Vec<Option<usize>>,
+    pub(super) of: Vec<Option<usize>>,
     /// The index of the core that these nodes have after an upgrade.
     upgrade: Option<usize>,
     error: Option<CoreError>,
@@ -81,7 +77,7 @@ impl Cores {
     pub(crate) fn refuse_upgrade(&self) -> Option<String> {
         let Some(later) = self.upgrade.map(|core| self.cores[core].hello()) else {
             return Some(
-                "the scenario has an upgrade, and only `kraftbed::foreign::run_full` starts its core".to_owned(),
+                "the scenario has an upgrade whose core was not started: use `kraftbed::campaign::Run`".to_owned(),
             );
         };
         self.hellos().find_map(|earlier| upgrade::refuse(earlier, later))
@@ -99,94 +95,6 @@ impl Cores {
         self.players().map(of).fold(Evidence::ALL, |all, one| all & one)
     }
 
-    /// The plan that these cores can play: without faults that one of them cannot take, without observers where one has
-    /// none, without properties that cannot be judged, and with clients that append and read.
-    pub fn fit(&self, plan: &Plan) -> Plan {
-        let mut plan = plan.clone();
-        let roster = Roster::initial(&plan);
-        let hellos: Vec<&Hello> = self.hellos().collect();
-        plan.faults.retain(|kind, _| hellos.iter().all(|hello| faults::takes(hello, *kind)));
-        if !hellos.iter().all(|hello| hello.observers) {
-            plan.observers = 0;
-            plan.cores.retain(|&node, _| roster.is_voter(HostId(node)));
-        }
-        plan.datagram &= hellos.iter().all(|hello| faults::takes_datagrams(hello));
-        let evidence = self.evidence();
-        match evidence.has(Evidence::CLIENTS) {
-            true => plan.workload.iter_mut().for_each(|work| simplify(work, evidence)),
-            false => plan.workload.clear(),
-        }
-        for name in check::unjudged(evidence).map(str::to_owned) {
-            if !plan.waive.contains(&name) {
-                plan.waive.push(name);
-            }
-        }
-        plan
-    }
-
-    /// Why these cores cannot play the plan, for example because its script has a fault that one of them cannot take,
-    /// or needs a fact that one does not tell.
-    pub fn refuse(&self, plan: &Plan) -> Option<String> {
-        self.refuse_with(plan, &LaterKeys::default())
-    }
-
-    /// The same for a plan with these later keys.
-    pub(crate) fn refuse_with(&self, plan: &Plan, later: &LaterKeys) -> Option<String> {
-        if let Some(why) = self.refuse_changes(plan, later) {
-            return Some(why);
-        }
-        let roster = Roster::initial(plan);
-        for (index, hello) in self.players() {
-            let name = &hello.name;
-            if let Some(why) =
-                faults::refuse(&self.with_wipes(hello, later), plan, &|node| self.may_play(index, node as usize))
-            {
-                return Some(why);
-            }
-            if plan.workload.is_empty() && self.evidence().has(Evidence::CLIENTS) && !has_facts(evidence_of(hello)) {
-                return Some(format!(
-                    "the scenario has no clients, and {name} tells no facts, so nothing would be judged"
-                ));
-            }
-            if roster.observers().next().is_some() && !hello.observers {
-                return Some(format!("the scenario is about observers, and {name} has none"));
-            }
-        }
-        // Two versions of a core have one name, and may understand each other.
-        let name = |core: &Option<usize>| core.map(|core| self.cores[core].hello().name.as_str());
-        let names: BTreeSet<Option<&str>> = self.of.iter().take(roster.node_count()).map(name).collect();
-        if names.len() > 1
-            && let Some(hello) = self.hellos().find(|hello| hello.wire == Format::Opaque)
-        {
-            return Some(format!("only {} understands its messages, so it must play all nodes", hello.name));
-        }
-        if !plan.quirks.is_empty() && !self.of.contains(&None) {
-            return Some("the scenario plants a bug into kraftbed's own core, which plays no node".to_owned());
-        }
-        let triggers = plan.steps.iter().filter_map(|step| step.trigger.when.as_ref());
-        let mut conditions = triggers.chain(&plan.until);
-        let is_about_start = |it: Comparisons<'_>| it.log_start_over.is_some() || it.log_start_ahead_of.is_some();
-        if let Some(Hello { name, .. }) = self.without(Feature::Snapshots)
-            && conditions.clone().map(Comparisons::of).any(is_about_start)
-        {
-            return Some(format!("the scenario waits until a log is cleaned, and {name} has no snapshots"));
-        }
-        let waits = conditions.any(|condition| condition.elapsed.is_none());
-        let counts = plan.expect.leader_changes.is_some();
-        let names = plan.steps.iter().flat_map(|step| &step.bind).any(|(_, target)| needs_leader(target));
-        // Without a leader, such a step would do nothing, and the run would pass.
-        let acts = names || plan.steps.iter().flat_map(|step| &step.actions).any(acts_on_leader);
-        let leaders = Evidence::ROLE | Evidence::EPOCH;
-        let needs = [
-            (waits, Evidence::VIEW, "waits for a leader or a high watermark"),
-            (counts, leaders | Evidence::HIGH_WATERMARK, "counts the leaders since the first commit"),
-            (acts, leaders, "has a step about the leader"),
-        ];
-        let shown = self.evidence();
-        let missing = needs.into_iter().find(|&(is_needed, needed, _)| is_needed && !shown.has(needed));
-        missing.map(|(_, _, what)| format!("the scenario {what}, which the core does not tell"))
-    }
-
     /// A core that plays a node, and lacks this feature.
     pub(super) fn without(&self, feature: Feature) -> Option<&Hello> {
         self.players().find(|(core, _)| !self.cores[*core].has(feature)).map(|(_, hello)| hello)
@@ -198,13 +106,13 @@ impl Cores {
     }
 
     /// The same, each with its index.
-    fn players(&self) -> impl Iterator<Item = (usize, &Hello)> {
+    pub(super) fn players(&self) -> impl Iterator<Item = (usize, &Hello)> {
         let plays = |core: usize| (0..self.of.len()).any(|node| self.may_play(core, node));
         self.cores.iter().map(Core::hello).enumerate().filter(move |(core, _)| plays(*core))
     }
 
     /// Whether a core plays a node, from the start or after an upgrade.
-    fn may_play(&self, core: usize, node: usize) -> bool {
+    pub(super) fn may_play(&self, core: usize, node: usize) -> bool {
         self.of.get(node).copied().flatten().is_some_and(|first| first == core || self.upgrade == Some(core))
     }
 
@@ -289,8 +197,8 @@ impl<'c> ForeignNodes<'c> {
     }
 
     /// Switches off the changes of voters that one of the cores cannot follow.
-    pub(crate) fn fit_keys(&self, later: &mut LaterKeys) {
-        self.cores.iter().for_each(|cores| cores.fit_keys(later));
+    pub(crate) fn fit_quorum(&self, plan: &mut Plan) {
+        self.cores.iter().for_each(|cores| cores.fit_quorum(plan));
     }
 
     /// Whether a node tells the end of its log. Another core may not.
@@ -421,13 +329,9 @@ impl<'c> ForeignNodes<'c> {
     }
 }
 
-/// The times of a scenario by the names of the protocol, and the settings behind the command of the node's core.
-pub fn settings(plan: &Plan, host: HostId) -> BTreeMap<&str, Setting> {
-    settings_for(plan, plan.cores.get(&host.0).map_or("", String::as_str), &[])
-}
-
-/// The same for the core with this text, and with the settings that the seed has drawn for it.
-pub(super) fn settings_for<'c>(
+/// The times of a scenario by the names of the protocol, the settings behind the command of a core, and those that the
+/// seed has drawn for it.
+pub(crate) fn settings_for<'c>(
     plan: &Plan,
     core: &'c str,
     drawn: &'c [(String, CoreSetting)],
@@ -452,95 +356,8 @@ pub(super) fn settings_for<'c>(
     all
 }
 
-/// Whether an action is about the leader, or about all voters but the leader.
-fn acts_on_leader(action: &Action) -> bool {
-    match action {
-        Action::Resign(_) => true,
-        Action::Crash(target)
-        | Action::Kill(target)
-        | Action::Shutdown { target, .. }
-        | Action::Pause { target, .. }
-        | Action::Restart(target)
-        | Action::Wipe(target)
-        | Action::Rot(target)
-        | Action::Isolate(target)
-        | Action::Impair { nodes: target, .. }
-        | Action::HealNodes(target) => needs_leader(target),
-        Action::Partition(groups) => groups.iter().any(needs_leader),
-        Action::Cut(pairs) | Action::CutOneWay(pairs) | Action::ImpairLinks { links: pairs, .. } => {
-            pairs.iter().any(|(one, other)| needs_leader(one) || needs_leader(other))
-        }
-        Action::OneOf(actions) => actions.iter().any(acts_on_leader),
-        Action::Timed { action, .. } => acts_on_leader(action),
-        Action::Heal => false,
-    }
-}
-
-fn needs_leader(target: &Target) -> bool {
-    match target {
-        Target::Leader | Target::Followers => true,
-        Target::List(targets) => targets.iter().any(needs_leader),
-        Target::Any(target) => needs_leader(target),
-        _ => false,
-    }
-}
-
-/// Reduces a group's work to operations that a core with appends and reads can serve.
-fn simplify(work: &mut Work, evidence: Evidence) {
-    work.kind = Kind::Append;
-    if work.reads == Reads::Tail && !evidence.has(Evidence::READS) {
-        work.reads = Reads::Committed;
-    }
-}
-
 /// The number of the world in every message. A caller whose process plays several worlds replaces it.
 pub const WORLD: u32 = 0;
 
 /// Where Kafka keeps the log and the votes.
 const DIRECTORY: &str = "__cluster_metadata-0/";
-
-#[cfg(test)]
-mod tests {
-    use std::task::Poll;
-
-    use super::*;
-    use crate::scenario::Scenario;
-
-    /// A core for three nodes that can take these faults.
-    fn cores(faults: &str) -> Cores {
-        let hello = format!(
-            r#"[{{"type":"hello_ok","protocol":1,"name":"mine","version":"1","wire":"opaque","files":"opaque","disk":"blocking","operations":[],"faults":[{faults}]}}]"#
-        );
-        let core = Core::open(Box::new(move |_| Poll::Ready(Ok(hello.clone().into_bytes())))).expect("a greeting");
-        Cores::new(vec![core], vec![Some(0); 3])
-    }
-
-    fn plan(more: &str) -> Plan {
-        let text = format!(r#"{{ "about": "Faults of cores.", "version": 1, "voters": 3, {more} }}"#);
-        Scenario::parse("faults.json", &text, &[]).expect("a scenario").draw(1, "faults")
-    }
-
-    #[test]
-    fn a_core_gets_no_fault_that_it_cannot_take() {
-        let datagrams = plan(r#""datagram": true"#);
-        assert!(cores(r#""drop","duplicate","reorder""#).fit(&datagrams).datagram);
-        assert!(!cores(r#""drop","duplicate""#).fit(&datagrams).datagram, "messages would overtake each other");
-        let fails = plan(r#""steps": [{ "at": "1s", "do": { "failed_sync": "all" } }]"#);
-        assert!(cores("").refuse(&fails).is_some_and(|why| why.contains("`failed_sync`")), "it is a power loss");
-        assert_eq!(cores(r#""failed_sync""#).refuse(&fails), None);
-    }
-
-    #[test]
-    fn a_core_that_tells_no_leader_plays_no_scenario_about_leaders() {
-        let cores = cores("");
-        assert_eq!(cores.refuse(&plan(r#""steps": [{ "at": "1s", "do": { "kill": 0 } }]"#)), None);
-        for about_leaders in [
-            r#""steps": [{ "at": "1s", "do": { "kill": "leader" } }]"#,
-            r#""steps": [{ "at": "1s", "let": { "old": "leader" }, "do": { "kill": "old" } }]"#,
-            r#""steps": [{ "at": "1s", "do": { "cut": [["followers", 0]] } }]"#,
-            r#""expect": { "leader_changes": 1 }"#,
-        ] {
-            assert!(cores.refuse(&plan(about_leaders)).is_some(), "{about_leaders}");
-        }
-    }
-}

@@ -7,8 +7,8 @@ use serde_json::Value;
 use crate::check::Evidence;
 use crate::digest::Digest;
 use crate::prng::Prng;
-use crate::scenario::Plan;
 use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, is_switch};
+use crate::scenario::drawn::Plan;
 use crate::sim::foreign::features::Feature;
 
 /// The features of a core, with their declarations.
@@ -150,7 +150,7 @@ mod tests {
 
     fn plan(keys: &str, seed: u64) -> Plan {
         let text = format!(r#"{{ {keys} "about": "A test.", "version": 1, "voters": 3, "duration": "1s" }}"#);
-        Scenario::parse("test.json", &text, &[]).expect("a scenario").draw(seed, "test")
+        Scenario::parse("test.json", &text, &[]).expect("a scenario").plan(seed, "test")
     }
 
     fn parse(fields: &str) -> Result<Declared, String> {

@@ -26,9 +26,9 @@ impl World<'_> {
     /// Whether the node has another core, which makes this promise with the settings of this run. An upgrade must keep it.
     pub(crate) fn promises(&self, host: HostId, promise: Promise) -> bool {
         let first = self.plan.cores.get(&host.0).map_or("", String::as_str);
-        let texts = [first, self.later.upgrade.as_ref().map_or("", |upgrade| &upgrade.to)];
+        let texts = [first, self.plan.upgrade.as_ref().map_or("", |upgrade| &upgrade.to)];
         let mut cores = self.foreign_nodes.cores_of(host).zip(texts).peekable();
-        cores.peek().is_some() && cores.all(|(core, text)| core.declared.promises(promise, self.plan, text))
+        cores.peek().is_some() && cores.all(|(core, text)| core.declared.promises(promise, &self.plan, text))
     }
 }
 

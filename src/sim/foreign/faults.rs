@@ -4,8 +4,9 @@
 //! does not fit the core is taken out of the plan, and a scenario with such a step is refused.
 
 use crate::scenario::FaultKind;
+use crate::scenario::drawn::Plan;
 use crate::scenario::fault::{AnyFault, Source};
-use crate::scenario::plan::{Action, Moment, Plan, Target};
+use crate::scenario::script::{Action, Moment, Target};
 use crate::sim::foreign::messages::{Format, Hello};
 use crate::sim::roster::Roster;
 
@@ -67,7 +68,7 @@ pub(super) fn refuse(hello: &Hello, plan: &Plan, plays: &dyn Fn(u32) -> bool) ->
 fn asked_for<'p>(action: &'p Action, asked: &mut Vec<(FaultKind, Option<&'p Target>)>) {
     match action {
         Action::Crash(_) => asked.push((FaultKind::Power, None)),
-        Action::Wipe(_) => asked.push((FaultKind::Wipe, None)),
+        Action::Wipe(_) | Action::Reformat { .. } => asked.push((FaultKind::Wipe, None)),
         Action::Rot(nodes) => asked.push((FaultKind::Rot, Some(nodes))),
         Action::Resign(_) => asked.push((FaultKind::Resign, None)),
         Action::OneOf(actions) => actions.iter().for_each(|action| asked_for(action, asked)),

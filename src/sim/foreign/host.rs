@@ -1,6 +1,7 @@
 //! Foreign nodes in their world: it starts them, gives them inputs, and carries out their outputs.
 
 use std::collections::VecDeque;
+use std::rc::Rc;
 
 use bytes::{BufMut, Bytes, BytesMut};
 
@@ -11,6 +12,7 @@ use crate::node::Input;
 use crate::protocol::{ConnectionId, Frame};
 use crate::scenario::FaultKind;
 use crate::sim::HostId;
+use crate::sim::context::context;
 use crate::sim::foreign::assignment::{Question, WORLD, settings_for};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::{CoreError, Rule};
@@ -22,9 +24,9 @@ use crate::sim::foreign::node::{Foreign, ToldRecords};
 use crate::sim::foreign::order;
 use crate::sim::foreign::reply::{AnyOutput, Reply};
 use crate::sim::foreign::traffic::not_open;
-use crate::sim::host::{Host, State, host_at, listener};
+use crate::sim::hosts::config::{host_at, listener};
+use crate::sim::hosts::{Host, State};
 use crate::sim::world::World;
-use crate::sim::world::context::context;
 use crate::time::Instant;
 use crate::trace::EventKind;
 
@@ -47,10 +49,10 @@ impl World<'_> {
     pub(crate) fn start_foreign(&mut self, host: HostId) {
         self.forget_activity(host);
         let (core_words, core) = (self.choose_core(host), self.core_text(host).to_owned());
-        let (plan, config, key) = (self.plan, self.config_of(host), self.key_of(host));
+        let (plan, config, key) = (&Rc::clone(&self.plan), self.config_of(host), self.key_of(host));
         self.format_foreign(host);
         let state = &mut self.hosts[host.index()];
-        state.begin_boot(plan);
+        state.boot(plan);
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
         let nodes: Vec<Endpoint> = self.roster.nodes().map(|node| listener(node).endpoint).collect();
         let mut gateway = Gateway::new(config.raft.id, nodes, &config.topic);
@@ -76,7 +78,7 @@ impl World<'_> {
             (self.foreign_nodes.name(host, file), Blob(Bytes::copy_from_slice(&state.disk.files[number].cache)))
         });
         let mut start = Start {
-            seed: state.incarnation_prng(plan).word() >> 11,
+            seed: state.prng(plan).word() >> 11,
             voters: &voters,
             observers: &observers,
             settings,

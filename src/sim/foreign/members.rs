@@ -13,7 +13,7 @@ use crate::sim::HostId;
 use crate::sim::foreign::core::Rule;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
-use crate::sim::host::listener;
+use crate::sim::hosts::config::listener;
 use crate::sim::world::World;
 
 /// The voters, and during a joint change the former ones.

@@ -34,6 +34,7 @@ pub(crate) mod entries;
 mod evidence;
 pub(crate) mod faults;
 pub(crate) mod features;
+mod fitting;
 pub(crate) mod gateway;
 pub mod host;
 mod judging;

@@ -5,6 +5,7 @@ use bytes::Bytes;
 use crate::node::{self, Input};
 use crate::protocol::{ConnectionId, Frame};
 use crate::sim::HostId;
+use crate::sim::context::context;
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::Rule;
 use crate::sim::foreign::features::Feature;
@@ -12,10 +13,9 @@ use crate::sim::foreign::gateway::{CoreRequest, Done};
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::{Fact, Fields, Reads};
 use crate::sim::foreign::node::Peer;
-use crate::sim::network::Packet;
+use crate::sim::net::Packet;
 use crate::sim::observe::peer_requests::PeerMessage;
 use crate::sim::world::World;
-use crate::sim::world::context::context;
 use crate::trace::EventKind;
 
 impl World<'_> {

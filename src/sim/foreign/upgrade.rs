@@ -12,7 +12,7 @@ impl World<'_> {
     /// names the node's core; they are empty if the run has only one.
     pub(super) fn choose_core(&mut self, host: HostId) -> String {
         let is_restart = self.hosts[host.index()].starts > 0;
-        let is_due = self.later.upgrade.as_ref().is_some_and(|upgrade| self.now >= Instant::ZERO + upgrade.after);
+        let is_due = self.plan.upgrade.as_ref().is_some_and(|upgrade| self.now >= Instant::ZERO + upgrade.after);
         let is_new = is_restart && is_due && self.foreign_nodes.upgrade(host);
         if is_new {
             self.run_judge.note_upgrade(host);
@@ -28,7 +28,7 @@ impl World<'_> {
 
     /// The text of the core that a node has at present, with its settings.
     pub(super) fn core_text(&self, host: HostId) -> &str {
-        let later = self.later.upgrade.as_ref().filter(|_| self.foreign_nodes.is_upgraded(host));
+        let later = self.plan.upgrade.as_ref().filter(|_| self.foreign_nodes.is_upgraded(host));
         later.map(|upgrade| &upgrade.to).or(self.plan.cores.get(&host.0)).map_or("", String::as_str)
     }
 }

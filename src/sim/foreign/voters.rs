@@ -13,11 +13,10 @@ use crate::log::Layout;
 use crate::node::Input;
 use crate::protocol::ConnectionId;
 use crate::raft::{Voter, VoterSet};
-use crate::scenario::full_plan::LaterKeys;
-use crate::scenario::log_start::Comparisons;
-use crate::scenario::voter_step::Format::InitialControllers;
-use crate::scenario::voter_step::{Verb, VoterStep};
-use crate::scenario::{FaultKind, FullPlan, Plan};
+use crate::scenario::FaultKind;
+use crate::scenario::drawn::Plan;
+use crate::scenario::script::Action;
+use crate::scenario::script::Format::InitialControllers;
 use crate::sim::HostId;
 use crate::sim::foreign::assignment::Cores;
 use crate::sim::foreign::blob::Blob;
@@ -25,7 +24,7 @@ use crate::sim::foreign::core::Rule;
 use crate::sim::foreign::features::{Feature, ToldKeys};
 use crate::sim::foreign::host::{Breach, number_of};
 use crate::sim::foreign::messages::{Fields, Format, Hello, Setting};
-use crate::sim::host::listener;
+use crate::sim::hosts::config::listener;
 use crate::sim::world::World;
 
 /// The content of the output `keys`.
@@ -38,45 +37,33 @@ pub(crate) struct Keys {
 }
 
 impl Cores {
-    /// As [`Cores::fit`], with the later keys.
-    pub(crate) fn fit_full(&self, plan: &FullPlan) -> FullPlan {
-        let mut fitted = self.fit(plan);
-        if self.replaces_disks(plan.later()) {
-            fitted.faults.extend(plan.faults.get_key_value(&FaultKind::Wipe));
-        }
-        plan.with(fitted)
-    }
-
-    pub(super) fn fit_keys(&self, later: &mut LaterKeys) {
+    pub(super) fn fit_quorum(&self, plan: &mut Plan) {
         // Its nodes always start with the initial voters, and have no keys.
         if self.changes_members() {
-            later.quorum = Default::default();
+            plan.quorum = Default::default();
             return;
         }
-        let cannot_upgrade = !later.quorum.is_dynamic && self.without(Feature::KraftUpgrade).is_some();
+        let cannot_upgrade = !plan.quorum.is_dynamic && self.without(Feature::KraftUpgrade).is_some();
         if cannot_upgrade || self.with_fixed_voters().is_some() {
-            later.keep_voters_fixed();
+            (plan.quorum, plan.operator) = Default::default();
         }
-        later.quorum.auto_join &= self.without(Feature::AutoJoin).is_none();
+        plan.quorum.auto_join &= self.without(Feature::AutoJoin).is_none();
     }
 
     /// Why the cores cannot play the steps and conditions about voters.
-    pub(super) fn refuse_changes(&self, plan: &Plan, later: &LaterKeys) -> Option<String> {
-        let actions = plan.steps.iter().flat_map(|step| &step.actions);
-        let verbs: Vec<Verb> = actions.flat_map(VoterStep::within).map(|step| step.verb).collect();
-        let mut conditions = plan.steps.iter().filter_map(|step| step.trigger.when.as_ref()).chain(&plan.until);
-        let counts = conditions.any(|condition| Comparisons::of(condition).voters.is_some());
-        let changes = counts || !verbs.is_empty();
-        let reuses_key = !plan.beyond_budget && verbs.contains(&Verb::Reformat(InitialControllers));
+    pub(super) fn refuse_changes(&self, plan: &Plan) -> Option<String> {
+        let counts = plan.conditions().any(|condition| condition.voters.is_some());
+        let changes = counts || plan.actions().any(Action::is_about_voters);
+        let has_former_key = |action: &Action| matches!(action, Action::Reformat { format: InitialControllers, .. });
+        let reuses_key = !plan.beyond_budget && plan.actions().any(has_former_key);
         let forgetful = self.hellos().find(|hello| !hello.faults.contains(&FaultKind::Wipe));
-        let is_of_kafka = |step: VoterStep| step.refused.is_some() || matches!(step.verb, Verb::Reformat(_));
-        let of_kafka = plan.steps.iter().flat_map(|step| &step.actions).flat_map(VoterStep::within).any(is_of_kafka);
+        let of_kafka = plan.actions().any(|it| it.refused().is_some() || matches!(it, Action::Reformat { .. }));
         let needs = [
             (changes && !self.changes_members(), self.with_fixed_voters(), "changes voters"),
             (of_kafka, self.with_fixed_voters(), "formats disks or expects errors as Kafka does"),
-            (changes && !later.quorum.is_dynamic, self.without(Feature::KraftUpgrade), "upgrades kraft.version"),
+            (changes && !plan.quorum.is_dynamic, self.without(Feature::KraftUpgrade), "upgrades kraft.version"),
             (
-                counts && later.quorum.auto_join,
+                counts && plan.quorum.auto_join,
                 self.without(Feature::AutoJoin),
                 "waits for nodes that join by themselves",
             ),
@@ -88,15 +75,15 @@ impl Cores {
     }
 
     /// The description of a core, with the fault `wipe` if it takes that in this quorum.
-    pub(super) fn with_wipes(&self, hello: &Hello, later: &LaterKeys) -> Hello {
+    pub(super) fn with_wipes(&self, hello: &Hello, plan: &Plan) -> Hello {
         let mut hello = hello.clone();
-        hello.faults.extend(self.replaces_disks(later).then_some(FaultKind::Wipe));
+        hello.faults.extend(self.replaces_disks(plan).then_some(FaultKind::Wipe));
         hello
     }
 
     /// In a dynamic quorum an empty disk has a new key, which has promised nothing. So every core survives it.
-    fn replaces_disks(&self, later: &LaterKeys) -> bool {
-        later.quorum.is_dynamic && self.with_fixed_voters().is_none()
+    pub(super) fn replaces_disks(&self, plan: &Plan) -> bool {
+        plan.quorum.is_dynamic && self.with_fixed_voters().is_none()
     }
 
     /// Whether all nodes change their voters by the feature `members`. The operator must find their leader.
@@ -129,7 +116,7 @@ impl World<'_> {
     /// Adds the settings of the features to those of a `start`.
     pub(super) fn add_voter_settings(&self, all: &mut BTreeMap<&str, Setting>) {
         let changes = if self.members_may_change() { Feature::Members } else { Feature::Voters };
-        let switches = [(changes, self.voters_may_change()), (Feature::AutoJoin, self.later.quorum.auto_join)];
+        let switches = [(changes, self.voters_may_change()), (Feature::AutoJoin, self.plan.quorum.auto_join)];
         all.extend(switches.into_iter().filter(|(_, is_on)| *is_on).map(|(it, _)| (it.name(), Setting::Switch(true))));
     }
 

@@ -20,7 +20,7 @@ use crate::log::recovery::{Demand, RecoveryOptions};
 use crate::log::{Cleanup, Discarded, EpochIndex, EpochStart, FileName, FileOp, Recovered, Recovery, SnapshotSettings};
 use crate::sim::HostId;
 use crate::sim::disk::Disk;
-use crate::sim::host::crash_model;
+use crate::sim::hosts::config::crash_model;
 use crate::sim::image::imagine;
 use crate::sim::world::{World, panic_message};
 
@@ -33,7 +33,7 @@ impl World<'_> {
         let state = &self.hosts[host.index()];
         let settings = Some(self.snapshot_settings()).filter(|settings| settings.cleanup == Cleanup::Delete);
         let from = if settings.is_some() { Offset::ZERO } else { state.marks.audit_from() };
-        let mut image = imagine(&state.disk, from, crash_model(self.plan), &mut self.audits);
+        let mut image = imagine(&state.disk, from, crash_model(&self.plan), &mut self.audits);
         if !image.names.contains_key(&FileName::MetaProperties) {
             return;
         }
@@ -54,13 +54,13 @@ impl World<'_> {
     /// Sometimes audits a running node of ours between two file operations, where real power losses seldom fall: after a removal
     /// by cleaning, and in a dense run, whose logs are short, after any change of names.
     pub(crate) fn maybe_audit_after(&mut self, host: HostId, op: &FileOp) {
-        let (state, is_dense) = (&self.hosts[host.index()], self.later.dense.every.is_some());
+        let (state, is_dense) = (&self.hosts[host.index()], self.plan.dense.every.is_some());
         let once_in = match op {
             _ if state.node().is_none() => return,
             FileOp::Remove { file: FileName::Segment(_) } if is_dense => 1,
             FileOp::Remove { .. } | FileOp::Rename { .. } if is_dense => NAMES_BETWEEN_AUDITS,
             FileOp::Remove { file: FileName::Segment(_) }
-                if self.later.snapshots.cleans && state.marks.covered() > Offset::ZERO =>
+                if self.plan.snapshots.cleans && state.marks.covered() > Offset::ZERO =>
             {
                 REMOVALS_BETWEEN_AUDITS
             }
@@ -134,8 +134,8 @@ mod tests {
             "workload": [{ "clients": 2, "kind": "append", "rate": "50/s" }],
             "faults": { "torn": "strong", "lost_sectors": "strong" }
         }"#;
-        let plan = Scenario::parse("audits.json", text, &[]).expect("a scenario").draw(1, "audits");
-        let mut world = World::new(&plan, Trace::Digest);
+        let plan = Scenario::parse("audits.json", text, &[]).expect("a scenario").plan(1, "audits");
+        let mut world = World::of(&plan, Trace::Digest, crate::sim::foreign::ForeignNodes::none());
         world.begin();
         while world.step(Some(Instant(60_000_000_000))) {}
         for host in &world.hosts {
@@ -143,7 +143,9 @@ mod tests {
             let mut recover = |from: Offset| {
                 let mut image = imagine(&host.disk, from, CrashModel::default(), &mut world.audits);
                 trim_epochs(&mut image, from);
-                recover_copy(image, host.recovery_options(&plan), None).expect("the directory is sound").0
+                recover_copy(image, host.recovery_options_with(&plan, &plan.settings), None)
+                    .expect("the directory is sound")
+                    .0
             };
             let (whole, newest) = (recover(Offset::ZERO), recover(from));
             assert!(newest.tail.len() * 4 < whole.tail.len(), "{} of {}", newest.tail.len(), whole.tail.len());

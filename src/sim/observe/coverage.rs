@@ -11,7 +11,7 @@ use crate::protocol::{Api, errors};
 use crate::raft::RoleKind;
 use crate::scenario::FaultKind;
 use crate::scenario::fault::AnyFault;
-use crate::scenario::file_moment::{Operation, Task};
+use crate::scenario::script::moment::{Operation, Task};
 use crate::sim::disk::Disk;
 use crate::trace::phrase::SnapshotEvent;
 

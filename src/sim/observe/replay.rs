@@ -13,7 +13,8 @@ use crate::plant::Plants;
 use crate::raft::SnapshotNote;
 use crate::record::RecordBatch;
 use crate::sim::HostId;
-use crate::sim::host::{Host, node_config};
+use crate::sim::hosts::Host;
+use crate::sim::hosts::config::node_config;
 use crate::sim::observe::marks::Finding;
 use crate::sim::world::World;
 use crate::time::Timestamp;
@@ -61,7 +62,7 @@ impl World<'_> {
 
     fn replayed(&mut self, host: HostId, end: Offset) -> Option<(Snapshot, u64)> {
         self.committed_batches();
-        let config = node_config(self.plan, host);
+        let config = node_config(&self.plan, host);
         self.replay.state_at(end, AppliedState::new(config.machine, config.raft.producers_max, Plants::NONE)).cloned()
     }
 

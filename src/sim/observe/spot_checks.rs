@@ -13,10 +13,10 @@ use crate::ids::{Epoch, Offset};
 use crate::protocol::ConnectionId;
 use crate::raft::Replica;
 use crate::sim::HostId;
+use crate::sim::context::context;
 use crate::sim::decide::{Decider, Stream};
-use crate::sim::network::{Arrival, Packet};
+use crate::sim::net::{Arrival, Packet};
 use crate::sim::world::World;
-use crate::sim::world::context::context;
 
 /// The spot checks under way.
 #[derive(Debug)]
@@ -37,7 +37,7 @@ impl SpotChecks {
 impl World<'_> {
     /// Draws whether this node gets a spot check; without a node, the leader or any other.
     pub(crate) fn maybe_spot_check(&mut self, node: Option<HostId>) {
-        let Some((some, all)) = self.later.dense.spot_checks.filter(|_| !self.foreign_nodes.has_any()) else { return };
+        let Some((some, all)) = self.plan.dense.spot_checks.filter(|_| !self.foreign_nodes.has_any()) else { return };
         if !self.spot_checks.stream.chance(some, all) {
             return;
         }

@@ -10,7 +10,7 @@ use crate::node::Output;
 use crate::raft::VoterSet;
 use crate::record::{Batches, ControlRecord, RecordBatch};
 use crate::sim::HostId;
-use crate::sim::host::Host;
+use crate::sim::hosts::Host;
 use crate::sim::world::World;
 use crate::trace::{EventKind, voter_phrase};
 

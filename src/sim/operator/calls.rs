@@ -13,8 +13,8 @@ use crate::protocol::errors::{self, NONE, REQUEST_TIMED_OUT};
 use crate::protocol::{ConnectionId, Frame};
 use crate::raft::message::{ChangeError, VoterChange};
 use crate::sim::HostId;
-use crate::sim::host::{client_listener, node_config};
-use crate::sim::network::{Arrival, Packet};
+use crate::sim::hosts::config::{client_listener, node_config};
+use crate::sim::net::{Arrival, Packet};
 use crate::sim::operator::{Call, Goal, Wish};
 use crate::sim::world::{ScheduledEvent, World};
 use crate::time::Instant;
@@ -91,7 +91,7 @@ impl World<'_> {
         let (host, connection) = (operator.host, ConnectionId(ConnectionId::FIRST_OUTBOUND.0 + operator.calls));
         operator.calls += 1;
         operator.call = Some(Call { connection, to, change, is_sent: false });
-        self.client_output(host, Output::Connect { connection, endpoint: client_listener(self.plan, to).endpoint });
+        self.client_output(host, Output::Connect { connection, endpoint: client_listener(&self.plan, to).endpoint });
         self.wake_operator(self.now + patience);
     }
 
@@ -183,7 +183,7 @@ impl World<'_> {
             directory => ReplicaKey { id, directory: Some(DirectoryId(directory)) },
         });
         let committed = self.membership.committed.iter().copied().find(|voter| voter.id == id);
-        let add = || ChangeRequest::Add { key, listeners: node_config(self.plan, node).raft.listeners };
+        let add = || ChangeRequest::Add { key, listeners: node_config(&self.plan, node).raft.listeners };
         match (wish.goal, shown) {
             (Goal::Add(_), _) if wish.refusal.is_some() => Need::Request(add()),
             (_, shown) if wish.refusal.is_some() => Need::Request(ChangeRequest::Remove { key: shown.unwrap_or(key) }),

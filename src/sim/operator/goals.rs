@@ -11,8 +11,6 @@ use crate::check::{ChangeReport, Report, Unfinished};
 use crate::ids::ReplicaKey;
 use crate::log::FileName;
 use crate::protocol::errors;
-use crate::scenario::plan::Target;
-use crate::scenario::voter_step::{Verb, VoterStep};
 use crate::sim::HostId;
 use crate::sim::decide::Decider;
 use crate::sim::operator::{Goal, Operator, Wish};
@@ -40,14 +38,6 @@ impl Goal {
         match self {
             Goal::Add(node) | Goal::Remove(node) => Some(node),
             Goal::Upgrade => None,
-        }
-    }
-
-    fn step(self) -> VoterStep {
-        match self {
-            Goal::Add(node) => VoterStep::new(Verb::Add, Target::Id(node.0)),
-            Goal::Remove(node) => VoterStep::new(Verb::Remove, Target::Id(node.0)),
-            Goal::Upgrade => VoterStep::new(Verb::Upgrade, Target::All),
         }
     }
 }
@@ -78,7 +68,7 @@ impl World<'_> {
     /// Adds a random goal if one is due. The second goal is the last one that waits.
     pub(super) fn draw_goal(&mut self) {
         let (now, is_over) = (self.now, self.settle.has_begun());
-        let Some(pause) = self.later.operator.as_ref().map(|keys| keys.pause) else { return };
+        let Some(pause) = self.plan.operator.as_ref().map(|keys| keys.pause) else { return };
         let Some(operator) = self.operator.as_mut().filter(|operator| operator.next_goal_at <= Some(now)) else {
             return;
         };
@@ -92,8 +82,7 @@ impl World<'_> {
         // Two goals at once make a joint change, or tempt a leader to make two changes at a time.
         for _ in 0..if self.members_may_change() && waiting == 0 { 2 } else { 1 } {
             if let Some(goal) = self.random_goal().filter(|goal| last != Some(goal.node())) {
-                self.enact(|| goal.step().pack());
-                self.operator_wants(goal, None);
+                self.give_goal(goal, None);
                 last = Some(goal.node());
             }
         }
@@ -132,7 +121,7 @@ impl World<'_> {
 
     /// After the faults, gives the operator the next dead key that the node itself does not replace (R24).
     pub(crate) fn replace_dead_keys(&mut self) {
-        if self.operator.as_ref().is_none_or(|operator| !operator.wishes.is_empty()) || self.later.quorum.auto_join {
+        if self.operator.as_ref().is_none_or(|operator| !operator.wishes.is_empty()) || self.plan.quorum.auto_join {
             return;
         }
         let is_former = |key: &ReplicaKey| {
@@ -148,7 +137,7 @@ impl World<'_> {
     /// Whether the voters stay as they are: no goal, no request and no dead key is left, and all nodes that join by themselves vote.
     pub(crate) fn voters_are_settled(&self) -> bool {
         let Some(operator) = &self.operator else { return true };
-        let joins = self.later.quorum.auto_join && self.membership.is_dynamic();
+        let joins = self.plan.quorum.auto_join && self.membership.is_dynamic();
         // A removed leader must resign first.
         let is_led_by_voter = self.leader().is_none_or(|leader| self.roster.is_voter(leader));
         let all_vote = is_led_by_voter && (!joins || self.roster.observers().next().is_none());
@@ -168,7 +157,7 @@ impl World<'_> {
             .front()
             .map(|wish| (wish.goal.to_string(), wish.last_error.map_or("none".into(), errors::describe)));
         let keys = self.roster.nodes().map(|node| self.key_of(node)).collect();
-        let report = ChangeReport::Ended(Unfinished { goal, keys, auto_join: self.later.quorum.auto_join });
+        let report = ChangeReport::Ended(Unfinished { goal, keys, auto_join: self.plan.quorum.auto_join });
         self.run_judge.see_snapshot(&self.hosts, self.now, HostId(0), Report::Change(report));
     }
 }
@@ -178,33 +167,31 @@ mod tests {
     use super::*;
     use crate::outcome::Verdict;
     use crate::scenario::Scenario;
-    use crate::sim::Finished;
+    use crate::sim::faults::enacted::TimedAction;
     use crate::sim::observe::recorder::Trace;
     use crate::trace::EventKind;
 
     /// A run of a dynamic quorum with these further keys, which must pass, and the lines about its operator.
-    fn run(keys: &str) -> (Finished, Vec<String>) {
+    fn run(keys: &str) -> (Vec<TimedAction>, Vec<String>) {
         let text = format!(r#"{{ "about": "Changes.", "version": 1, "quorum": "dynamic", "duration": "8s", {keys} }}"#);
-        let plan =
-            Scenario::parse("changes.json", &text, &[]).unwrap_or_else(|error| panic!("{error}")).draw_full(1, "");
-        let mut world = World::with_full_plan(&plan, Trace::Recorded);
+        let plan = Scenario::parse("changes.json", &text, &[]).unwrap_or_else(|error| panic!("{error}")).plan(1, "");
+        let mut world = World::of(&plan, Trace::Recorded, crate::sim::foreign::ForeignNodes::none());
         world.begin();
         while world.step(None) {}
-        let finished = world.finish();
+        let (actions, finished) = (world.enacted.actions().to_vec(), world.finish());
         assert_eq!(finished.outcome.verdict, Verdict::Passed);
         let lines = finished.outcome.trace.iter().filter_map(|event| match &event.kind {
             EventKind::Fault { what, .. } => what.strip_prefix("the operator").map(str::to_owned),
             _ => None,
         });
-        let lines = lines.collect();
-        (finished, lines)
+        (actions, lines.collect())
     }
 
     #[test]
     fn random_goals_are_recorded_as_steps() {
-        let (finished, lines) =
+        let (actions, lines) =
             run(r#""voters": 3, "observers": 1, "workload": [{ "clients": 1, "kind": "operator", "rate": "1/s" }]"#);
-        let steps = finished.actions.iter().filter_map(|(_, action)| VoterStep::of(action)).count();
+        let steps = actions.iter().filter(|(_, action)| action.is_request()).count();
         assert!(steps > 2, "{lines:?}");
         assert_eq!(steps, lines.iter().filter(|line| line.starts_with(" wants to")).count());
     }

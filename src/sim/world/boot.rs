@@ -11,7 +11,7 @@ use crate::node::Node;
 use crate::raft::Features;
 use crate::scenario::FaultKind;
 use crate::sim::HostId;
-use crate::sim::host::{Deferred, State};
+use crate::sim::hosts::{Deferred, State};
 use crate::sim::world::{ScheduledEvent, World, panic_message};
 use crate::trace::{EventKind, phrase};
 
@@ -25,7 +25,7 @@ impl World<'_> {
         if is_foreign {
             return self.start_foreign(host);
         }
-        self.hosts[host.index()].begin_boot(self.plan);
+        self.hosts[host.index()].boot(&self.plan);
         let format = self.format_without_list(host);
         if let (State::Booting(boot), Some(format)) = (&mut self.hosts[host.index()].state, format)
             && !boot.format.is_empty()
@@ -121,7 +121,7 @@ impl World<'_> {
     pub(crate) fn boot_finished(&mut self, host: HostId) {
         let now = self.hosts[host.index()].clock.read(self.now);
         let state = &mut self.hosts[host.index()];
-        let prng = state.incarnation_prng(self.plan);
+        let prng = state.prng(&self.plan);
         let State::Booting(boot) = std::mem::replace(&mut state.state, State::Down) else { return };
         let recovery = boot.recovery.expect("invariant: recovery has finished");
         let discarded = recovery.discarded().to_vec();

@@ -12,12 +12,12 @@ use crate::prng::Prng;
 use crate::protocol::errors;
 use crate::record::Compression;
 use crate::scenario::FaultKind;
-use crate::scenario::plan::{Plan, Work};
+use crate::scenario::drawn::{Plan, Work};
 use crate::sim::HostId;
+use crate::sim::context::context;
 use crate::sim::decide::{Decider, Stream};
-use crate::sim::host::{client_listener, host_at};
-use crate::sim::network::{Arrival, Packet};
-use crate::sim::world::context::context;
+use crate::sim::hosts::config::{client_listener, host_at};
+use crate::sim::net::{Arrival, Packet};
 use crate::sim::world::{CLIENTS_MAX, ScheduledEvent, World};
 use crate::time::Instant;
 use crate::trace::{EventKind, Place};
@@ -42,9 +42,9 @@ pub struct Clients {
 
 impl Clients {
     /// The clients of a plan, each with its share of its group's work.
-    pub fn new(plan: &Plan, decider: &Decider, nodes: usize) -> Clients {
+    pub(crate) fn of(plan: &Plan, decider: &Decider, nodes: usize) -> Clients {
         let mut clients = Vec::new();
-        let reader = Rc::new(RefCell::new(client::values::Reader::new(plan.quirks)));
+        let reader = Rc::new(RefCell::new(client::values::Reader::new(plan.plants)));
         let mut patience = Duration::ZERO;
         for work in &plan.workload {
             for index in 0..work.clients {
@@ -183,7 +183,7 @@ impl World<'_> {
     /// Lets clients finish their work without pauses.
     pub(crate) fn finish_clients(&mut self) {
         // The node that returns from an outage may still name an old end of the log, if its core promises no more.
-        if self.later.dense.outage && !self.foreign_nodes.evidence.has(Evidence::READS) {
+        if self.plan.dense.outage && !self.foreign_nodes.evidence.has(Evidence::READS) {
             self.clients.clients.iter_mut().for_each(Client::audit_without_tail);
         }
         for index in 0..self.clients.clients.len() {
@@ -286,7 +286,7 @@ fn session_config(plan: &Plan, decider: &Decider, client: usize, nodes: usize) -
     let mut config = Config::new(bootstrap, &format!("client-{client}"), "__cluster_metadata");
     config.request_timeout = plan.settings.request_timeout;
     config.delivery = Delivery::AtMostOnce;
-    config.quirks = plan.quirks;
+    config.quirks = plan.plants;
     // Users of another core may read at every node that answers.
     config.reads_anywhere = !plan.cores.is_empty();
     // One client in sixteen compresses its batches. With more, decompression would take most of the time, because the

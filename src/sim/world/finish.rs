@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use crate::check::{self, DiskView, End, WorkDone};
+use crate::compat::plan::script::EnactedAction as ReleasedAction;
 use crate::examiner::Examiner;
 use crate::history::Operation;
 use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
-use crate::scenario::plan::Decisions;
-use crate::sim::faults::enacted::EnactedAction;
-use crate::sim::host::Host;
+use crate::scenario::drawn::Decisions;
+use crate::sim::hosts::Host;
 use crate::sim::world::World;
 use crate::trace::{EventKind, Place};
 
@@ -25,7 +25,8 @@ pub struct Finished {
     /// The value of every draw, if the run was recorded.
     pub decisions: Decisions,
     /// The faults of the nemesis and the steps of the script, if the run was recorded.
-    pub actions: Vec<EnactedAction>,
+    // Only other programs read this field, so it has their type. `Played` has the live actions.
+    pub actions: Vec<ReleasedAction>,
     /// The log lines of other cores than kraftbed's, if the run was recorded, and then their standard error.
     pub core_log: String,
 }
@@ -76,7 +77,7 @@ impl World<'_> {
             history: self.clients.into_history(),
             disks,
             decisions: self.decider.decisions(),
-            actions: self.enacted.into_actions(),
+            actions: self.enacted.actions().iter().map(|(at, action)| (*at, action.clone().into())).collect(),
             core_log,
         }
     }
@@ -86,8 +87,8 @@ impl World<'_> {
         let views: Vec<_> = self.hosts.iter().map(Host::view).collect();
         let disks: Vec<DiskView<'_>> = self.hosts.iter().map(|host| host.marks.view()).collect();
         let done = |host: &Host| WorkDone {
-            forgotten: self.settle.forgotten_request(host, self.now, self.plan),
-            ..host.effort.done(self.plan)
+            forgotten: self.settle.forgotten_request(host, self.now, &self.plan),
+            ..host.effort.with_limits(&self.plan)
         };
         let efforts: Vec<WorkDone> = self.hosts.iter().map(done).collect();
         let end = End {

@@ -12,11 +12,11 @@ use crate::node;
 use crate::prng::Prng;
 use crate::raft::{KRAFT_VERSIONS, VoterNote, VoterSet, VoterSettings};
 use crate::record::control::VoterRecord;
-use crate::scenario::Plan;
-use crate::scenario::full_plan::LaterKeys;
-use crate::scenario::voter_step::Format;
+use crate::scenario::drawn::Plan;
+use crate::scenario::script::Format;
 use crate::sim::HostId;
-use crate::sim::host::{State, client_listener, listener, meta_of, node_config_with};
+use crate::sim::hosts::State;
+use crate::sim::hosts::config::{client_listener, listener, meta_of, node_config_with};
 use crate::sim::observe::coverage::VoterMark;
 use crate::sim::roster::Roster;
 use crate::sim::world::World;
@@ -51,11 +51,11 @@ pub(crate) struct Member {
 
 impl Membership {
     /// The state with which a run begins.
-    pub fn new(plan: &Plan, later: &LaterKeys) -> Membership {
-        let (roster, is_dynamic) = (Roster::initial(plan), later.quorum.is_dynamic);
+    pub fn new(plan: &Plan) -> Membership {
+        let (roster, is_dynamic) = (Roster::initial(plan), plan.quorum.is_dynamic);
         let member = |host| {
             let (format, controllers) = match is_dynamic && roster.is_voter(host) {
-                true if later.quorum.founders_ask => (Format::InitialControllers, roster.voters()),
+                true if plan.quorum.founders_ask => (Format::InitialControllers, roster.voters()),
                 true => (Format::NewVoter, roster.voters()),
                 false => (Format::NoInitialControllers, &[][..]),
             };
@@ -76,7 +76,7 @@ impl Membership {
             directory: is_dynamic.then_some(members[host.index()].directory),
         };
         Membership {
-            may_change: later.may_change_voters(plan),
+            may_change: plan.may_change_voters(),
             committed: roster.voters().iter().map(key).collect(),
             batches_seen: 0,
             members,
@@ -102,8 +102,8 @@ impl World<'_> {
 
     /// The configuration with which a node starts.
     pub(crate) fn config_of(&self, host: HostId) -> node::Config {
-        let mut config = node_config_with(self.plan, &self.settings[host.index()], host);
-        if self.later.dense.mixed_settings {
+        let mut config = node_config_with(&self.plan, &self.settings[host.index()], host);
+        if self.plan.dense.mixed_settings {
             // Limits that no setting has. A node that replaces its disk takes the place of its former key.
             config.raft.replicas_max = self.hosts.len() + 1;
             config.raft.load_bytes_max = config.raft.fetch_bytes_max / 2;
@@ -116,11 +116,11 @@ impl World<'_> {
     }
 
     pub(crate) fn voter_settings(&self) -> VoterSettings {
-        VoterSettings { auto_join: self.later.quorum.auto_join, ..VoterSettings::default() }
+        VoterSettings { auto_join: self.plan.quorum.auto_join, ..VoterSettings::default() }
     }
 
     pub(crate) fn recovery_options(&self, host: HostId) -> RecoveryOptions {
-        let options = self.hosts[host.index()].recovery_options_with(self.plan, &self.settings[host.index()]);
+        let options = self.hosts[host.index()].recovery_options_with(&self.plan, &self.settings[host.index()]);
         match self.membership.members[host.index()].has_list {
             true => options,
             false => RecoveryOptions { is_only_voter: self.hosts.len() == 1, ..options },
@@ -133,8 +133,8 @@ impl World<'_> {
         let voter = |&node: &HostId| VoterRecord {
             id: ReplicaId(node.0),
             directory: match member.format {
-                Format::Standalone => self.hosts[node.index()].meta(self.plan).directory_id,
-                _ => meta_of(self.plan, node, 0).directory_id,
+                Format::Standalone => self.hosts[node.index()].identity(&self.plan).directory_id,
+                _ => meta_of(&self.plan, node, 0).directory_id,
             },
             endpoints: self.listeners_of(node),
             kraft_versions: KRAFT_VERSIONS,
@@ -143,7 +143,7 @@ impl World<'_> {
     }
 
     fn listeners_of(&self, host: HostId) -> Vec<Listener> {
-        let mut listeners = vec![listener(host), client_listener(self.plan, host)];
+        let mut listeners = vec![listener(host), client_listener(&self.plan, host)];
         listeners.dedup();
         listeners
     }
@@ -151,7 +151,7 @@ impl World<'_> {
     /// The operations that format the empty disk of a node without a static list; `None` for a node with one.
     pub(super) fn format_without_list(&self, host: HostId) -> Option<Vec<FileOp>> {
         let member = Some(&self.membership.members[host.index()]).filter(|member| !member.has_list)?;
-        let meta = MetaProperties { directory_id: member.directory, ..self.hosts[host.index()].meta(self.plan) };
+        let meta = MetaProperties { directory_id: member.directory, ..self.hosts[host.index()].identity(&self.plan) };
         let voters = self.initial_controllers(host);
         let mut ops = if voters.is_empty() { Vec::new() } else { Layout::bootstrap(&voters) };
         let format =
@@ -167,11 +167,11 @@ impl World<'_> {
             Format::NoInitialControllers => (present, Vec::new()),
             Format::Standalone => (present, vec![host]),
             Format::InitialControllers | Format::NewVoter => {
-                (0, controllers.unwrap_or_else(|| Roster::initial(self.plan).voters().to_vec()))
+                (0, controllers.unwrap_or_else(|| Roster::initial(&self.plan).voters().to_vec()))
             }
         };
         let member = &mut self.membership.members[host.index()];
-        (member.directory, member.has_former_key) = (meta_of(self.plan, host, disk).directory_id, true);
+        (member.directory, member.has_former_key) = (meta_of(&self.plan, host, disk).directory_id, true);
         (member.format, member.controllers) = (format, controllers);
     }
 

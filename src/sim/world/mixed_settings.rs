@@ -4,7 +4,7 @@
 
 use crate::digest::Digest;
 use crate::prng::Prng;
-use crate::scenario::plan::{Plan, Settings};
+use crate::scenario::drawn::{Plan, Settings};
 use crate::sim::HostId;
 use crate::sim::roster::Roster;
 

@@ -18,13 +18,11 @@
 //! | `mixed_settings` | timeouts and sizes that differ from node to node |
 //! | `finish` | the judgement of the final state, and the results |
 //! | [`size`] | counts of objects that must not accumulate |
-//! | [`context`] | the state that a part may use while it acts |
 //!
 //! The folders `faults`, `ending`, `observe` and `foreign` beside this one add the other behaviour of a world.
 
 pub mod boot;
 pub mod clients;
-pub mod context;
 mod event;
 pub(crate) mod finish;
 mod frames;

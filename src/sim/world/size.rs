@@ -4,7 +4,7 @@
 //! Objects for messages, connections, reads, files and faults must be freed again, or long runs run out of memory. A
 //! test compares the counts after an hour with those after a minute.
 
-use crate::sim::host::Host;
+use crate::sim::hosts::Host;
 use crate::sim::world::World;
 
 pub use crate::compat::sim::world_size::*;

@@ -8,9 +8,9 @@ use crate::ids::Offset;
 use crate::log::file::Replaced;
 use crate::log::{Cleanup, FileName, FileOp, SnapshotId, SnapshotSettings};
 use crate::raft::SnapshotNote;
-use crate::scenario::file_moment::Task;
+use crate::scenario::script::moment::Task;
 use crate::sim::HostId;
-use crate::sim::host::State;
+use crate::sim::hosts::State;
 use crate::sim::world::World;
 use crate::trace::EventKind;
 use crate::trace::phrase::SnapshotEvent;
@@ -18,7 +18,7 @@ use crate::trace::phrase::SnapshotEvent;
 impl World<'_> {
     /// The settings with which every node starts.
     pub(crate) fn snapshot_settings(&self) -> SnapshotSettings {
-        let keys = &self.later.snapshots;
+        let keys = &self.plan.snapshots;
         let cleans = keys.cleans && self.foreign_nodes.all_have_snapshots();
         SnapshotSettings {
             cleanup: if cleans { Cleanup::Delete } else { Cleanup::Keep },
@@ -29,7 +29,7 @@ impl World<'_> {
             chunk_bytes: keys.chunk_bytes as usize,
             verify_bytes: 8 << 10,
             verify_pause: Duration::from_secs(1),
-            plants: self.plan.quirks,
+            plants: self.plan.plants,
         }
     }
 

@@ -9,7 +9,7 @@ use crate::node::Input;
 use crate::scenario::FaultKind;
 use crate::sim::HostId;
 use crate::sim::ending::limits::{SLOW_READ, delay_max};
-use crate::sim::host::Deferred;
+use crate::sim::hosts::Deferred;
 use crate::sim::observe::audit::TRUNCATIONS_BETWEEN_AUDITS;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::trace::{EventKind, phrase};

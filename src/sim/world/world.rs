@@ -1,6 +1,7 @@
 //! The loop: takes the earliest event from the queue, carries out its effects, and shows them to the judge.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::rc::Rc;
 
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::process::Kind;
@@ -15,11 +16,10 @@ use crate::prng::Prng;
 use crate::raft::RoleKind;
 use crate::raft::note::Note;
 use crate::scenario::FaultKind;
-use crate::scenario::file_moment::Task;
-use crate::scenario::full_plan::{FullPlan, LATER_KEYS_MISSING, LaterKeys};
-use crate::scenario::plan::{Plan, Settings};
+use crate::scenario::drawn::{Plan, Settings};
+use crate::scenario::script::moment::Task;
+use crate::sim::context::context;
 use crate::sim::decide::{Decider, Stream};
-use crate::sim::disk::Disk;
 use crate::sim::ending::drills::Drills;
 use crate::sim::ending::outage::Outage;
 use crate::sim::ending::settle::Settle;
@@ -34,8 +34,9 @@ use crate::sim::foreign::ForeignNodes;
 use crate::sim::foreign::aimed_reads::Acknowledged;
 use crate::sim::foreign::entries::Contents;
 use crate::sim::foreign::labels::Labels;
-use crate::sim::host::{Host, State, host_at, node_config};
-use crate::sim::network::{FlowControl, HostState, Network};
+use crate::sim::hosts::config::{host_at, node_config};
+use crate::sim::hosts::{Host, State};
+use crate::sim::net::{FlowControl, HostState, Network};
 use crate::sim::observe::audit::COMMITS_BETWEEN_AUDITS;
 use crate::sim::observe::busy_loops::Activity;
 use crate::sim::observe::change_frames::ArrivedChange;
@@ -50,7 +51,6 @@ use crate::sim::operator::Operator;
 use crate::sim::queue::Queue;
 use crate::sim::roster::Roster;
 use crate::sim::world::clients::Clients;
-use crate::sim::world::context::context;
 use crate::sim::world::membership::Membership;
 use crate::sim::world::mixed_settings;
 use crate::sim::{HostId, NODES_MAX};
@@ -62,8 +62,7 @@ pub use crate::sim::world::event::ScheduledEvent;
 /// A simulated cluster with its clients.
 #[derive(Debug)]
 pub struct World<'p> {
-    pub(crate) plan: &'p Plan,
-    pub(crate) later: LaterKeys,
+    pub(crate) plan: Rc<Plan>,
     pub(crate) now: Instant,
     pub(crate) queue: Queue<ScheduledEvent>,
     pub(crate) hosts: Vec<Host>,
@@ -119,43 +118,24 @@ pub struct World<'p> {
 
 impl<'p> World<'p> {
     /// A world at time zero: machines with empty disks, switched off.
-    pub fn new(plan: &'p Plan, trace: Trace) -> World<'p> {
-        World::with_foreign_nodes(plan, trace, ForeignNodes::none())
-    }
-
-    /// The same, with other cores on some nodes.
-    pub fn with_foreign_nodes(plan: &'p Plan, trace: Trace, foreign_nodes: ForeignNodes<'p>) -> World<'p> {
-        World::with_later_keys(plan, LaterKeys::default(), trace, foreign_nodes)
-    }
-
-    /// Like [`World::new`], with every key of the scenario. `tests/bench/costs/work.rs` has an example.
-    pub fn with_full_plan(plan: &'p FullPlan, trace: Trace) -> World<'p> {
-        World::with_later_keys(plan, plan.later().clone(), trace, ForeignNodes::none())
-    }
-
-    pub(crate) fn with_later_keys(
-        plan: &'p Plan,
-        mut later: LaterKeys,
-        trace: Trace,
-        foreign_nodes: ForeignNodes<'p>,
-    ) -> World<'p> {
-        let lacks_keys = later.are_missing_from(plan);
-        foreign_nodes.fit_keys(&mut later);
+    pub(crate) fn of(plan: &Plan, trace: Trace, foreign_nodes: ForeignNodes<'p>) -> World<'p> {
+        let mut fitted = plan.clone();
+        foreign_nodes.fit_quorum(&mut fitted);
+        let plan = &Rc::new(fitted);
         let roster = Roster::initial(plan);
         let nodes = roster.node_count();
         assert!(nodes <= NODES_MAX, "a world holds at most {NODES_MAX} nodes");
-        let decider = Decider::new(plan, trace);
-        let mut clients = Clients::new(plan, &decider, nodes);
-        let operator = later.may_change_voters(plan).then(|| Operator::new(clients.add_operator(nodes), &decider));
+        let decider = Decider::of(plan, trace);
+        let mut clients = Clients::of(plan, &decider, nodes);
+        let operator = plan.may_change_voters().then(|| Operator::new(clients.add_operator(nodes), &decider));
         let circumstances = (!plan.cores.is_empty()).then(|| Circumstances::new(&roster));
-        let host = |id| Host { disk: Disk::new(later.power_loss), ..Host::new(plan, &decider, id) };
+        let host = |id| Host::of(plan, &decider, id);
         let mut world = World {
-            plan,
-            settings: mixed_settings::of_nodes(plan, later.dense.mixed_settings && !foreign_nodes.has_any()),
+            plan: Rc::clone(plan),
+            settings: mixed_settings::of_nodes(plan, plan.dense.mixed_settings && !foreign_nodes.has_any()),
             hosts: roster.nodes().map(host).collect(),
-            membership: Membership::new(plan, &later),
-            settle: if later.dense.ends_early { Settle::short(plan) } else { Settle::new(plan) },
-            later,
+            membership: Membership::new(plan),
+            settle: Settle::of(plan),
             now: Instant::ZERO,
             queue: Queue::new(plan.shuffle_ties.then(|| decider.stream("ties"))),
             roster,
@@ -167,8 +147,8 @@ impl<'p> World<'p> {
             run_judge: RunJudge::new(&judge_options(plan)).with_circumstances(circumstances),
             recorder: Recorder::new(trace),
             fault_counts: FaultCounts::new(trace == Trace::Recorded),
-            nemesis: Nemesis::new(plan, &decider),
-            script: Script::new(plan, &decider),
+            nemesis: Nemesis::of(plan, &decider),
+            script: Script::of(plan, &decider),
             stops: Stops::new(&decider, nodes),
             last_views: vec![None; nodes],
             spot_checks: SpotChecks::new(&decider),
@@ -198,9 +178,6 @@ impl<'p> World<'p> {
             acknowledged: Acknowledged::default(),
         };
         world.fit_to_cores();
-        if lacks_keys {
-            world.run_judge.give_up(LATER_KEYS_MISSING.to_owned());
-        }
         world
     }
 
@@ -490,7 +467,7 @@ impl<'p> World<'p> {
 }
 
 fn judge_options(plan: &Plan) -> check::Options {
-    let sings = plan.quirks.contains(Plant::Canary) && Prng::new(plan.seed, Digest::of(b"canary")).chance(1, 100);
+    let sings = plan.plants.contains(Plant::Canary) && Prng::new(plan.seed, Digest::of(b"canary")).chance(1, 100);
     let is_in_the_way = |name: &&str| plan.expect.violates.as_deref().is_some_and(|expected| expected != *name);
     let of_steps = check::judging(check::Subject::Steps);
     let waive = plan.waive.iter().cloned().chain(of_steps.filter(is_in_the_way).map(str::to_owned));

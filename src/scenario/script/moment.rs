@@ -1,17 +1,19 @@
-//! A moment between two file operations of a node, for which a `kill` or a `crash` waits: `"during": "rename"`.
-//!
-//! [`Action`] and [`Moment`] are released and get no further variant. A table beside the plan would not do either: `shrink`
-//! moves actions, and a run returns its faults as bare actions. So such a step is an `Action::Timed` around a `OneOf`, which no
-//! scenario can express. Its first alternative is the kill or the crash, and its second one holds the moment as a name. Only
-//! [`FileMoment::delay`] and [`FileMoment::of`] know this form.
-
-use std::time::Duration;
+//! The moment for which a `kill` or a `crash` waits: `"during": "sync"`, `"during": "rename"`.
 
 use crate::scenario::error::ScenarioError;
 use crate::scenario::json::{Shape, Value};
-use crate::scenario::keys::{self, word_for};
-use crate::scenario::plan::{Action, Moment, Target};
+use crate::scenario::keys::word_for;
 use crate::scenario::reader::{Node, Reader};
+
+/// A moment in the work of a node, at which it can be most harmful to end its process.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Moment {
+    /// The next sync.
+    Sync,
+    /// The first repair of a recovery. The node then starts again by itself.
+    Recovery,
+    File(FileMoment),
+}
 
 /// The moment before or after a certain file operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,19 +64,42 @@ pub(crate) enum Task {
     Cleaning,
 }
 
-impl FileMoment {
-    /// Reads the value of `during`; `None` if it is a word for a [`Moment`].
-    pub(super) fn read<'a>(reader: &Reader<'a>, node: &Node<'a>) -> Result<Option<FileMoment>, ScenarioError> {
-        if !matches!(node.value.shape, Shape::Object(_)) {
-            let moments = keys::MOMENTS.iter().map(|&(word, _)| (word, None));
-            let others = OPERATIONS.iter().filter(|(_, operation)| *operation != Operation::Sync);
-            let words: Vec<_> = moments.chain(others.map(|&(word, operation)| (word, Some(operation)))).collect();
-            let moment = |operation| match operation {
-                Operation::Of(task) => task.moment(|least, most| reader.draws.between(&node.path, least, most)),
-                _ => FileMoment::new(Side::Before, operation, 1),
-            };
-            return Ok(reader.word(node, &words)?.map(moment));
+impl Moment {
+    /// Reads the value of `during`.
+    pub(in crate::scenario) fn read<'a>(reader: &Reader<'a>, node: &Node<'a>) -> Result<Moment, ScenarioError> {
+        if matches!(node.value.shape, Shape::Object(_)) {
+            return FileMoment::read(reader, node).map(Moment::File);
         }
+        let of_files = OPERATIONS.iter().filter(|(_, operation)| *operation != Operation::Sync);
+        let words = [(SYNC, Some(Operation::Sync)), (RECOVERY, None)].into_iter();
+        let words: Vec<_> = words.chain(of_files.map(|&(word, operation)| (word, Some(operation)))).collect();
+        Ok(match reader.word(node, &words)? {
+            None => Moment::Recovery,
+            Some(Operation::Sync) => Moment::Sync,
+            Some(Operation::Of(task)) => {
+                Moment::File(task.moment(|least, most| reader.draws.between(&node.path, least, most)))
+            }
+            Some(operation) => Moment::File(FileMoment::new(Side::Before, operation, 1)),
+        })
+    }
+
+    /// The value of `during`.
+    pub(in crate::scenario) fn to_value(&self) -> Value {
+        match self {
+            Moment::Sync => Value::text(SYNC),
+            Moment::Recovery => Value::text(RECOVERY),
+            Moment::File(moment) => moment.to_value(),
+        }
+    }
+}
+
+impl FileMoment {
+    /// A moment in any file.
+    pub fn new(side: Side, operation: Operation, nth: u64) -> FileMoment {
+        FileMoment { side, operation, file: String::new(), nth }
+    }
+
+    fn read<'a>(reader: &Reader<'a>, node: &Node<'a>) -> Result<FileMoment, ScenarioError> {
         let object = reader.object(node, &["before", "after", "file", "nth"])?;
         let (side, operation) = match (object.get("before"), object.get("after")) {
             (Some(operation), None) => (Side::Before, operation),
@@ -83,34 +108,11 @@ impl FileMoment {
         };
         let file = object.get("file").map(|node| reader.text(&node)).transpose()?.unwrap_or_default().to_owned();
         let nth = object.get("nth").map_or(Ok(1), |node| reader.number(&node, 1, NTH_MAX))?;
-        Ok(Some(FileMoment { side, operation: reader.word(&operation, OPERATIONS)?, file, nth }))
+        Ok(FileMoment { side, operation: reader.word(&operation, OPERATIONS)?, file, nth })
     }
 
-    /// A moment in any file.
-    pub fn new(side: Side, operation: Operation, nth: u64) -> FileMoment {
-        FileMoment { side, operation, file: String::new(), nth }
-    }
-
-    /// The kill or the crash in the inner action of an `Action::Timed`, and the moment for which it waits. `None` if it
-    /// waits for no file operation.
-    pub fn of(timed: &Action) -> Option<(&Action, FileMoment)> {
-        let Action::OneOf(parts) = timed else { return None };
-        let [action, Action::Restart(Target::Name(text))] = parts.as_slice() else { return None };
-        let [side, operation, nth, file] = text.splitn(4, ' ').collect::<Vec<_>>()[..] else { return None };
-        let (_, side) = *SIDES.iter().find(|(word, _)| *word == side)?;
-        let (_, operation) = *OPERATIONS.iter().find(|(word, _)| *word == operation)?;
-        Some((action, FileMoment { side, operation, file: file.to_owned(), nth: nth.parse().ok()? }))
-    }
-
-    /// A kill or a crash that waits for this moment. The node starts again after `lasting`.
-    pub fn delay(&self, action: Action, lasting: Option<Duration>) -> Action {
-        let text = format!("{} {} {} {}", word_for(SIDES, &self.side), self.operation.name(), self.nth, self.file);
-        let action = Box::new(Action::OneOf(vec![action, Action::Restart(Target::Name(text))]));
-        Action::Timed { action, during: Some(Moment::Sync), lasting }
-    }
-
-    /// The value of `during`, in the fewest words.
-    pub(super) fn to_value(&self) -> Value {
+    /// The moment in the fewest words.
+    fn to_value(&self) -> Value {
         let operation = Value::text(self.operation.name());
         let has_word = !matches!(self.operation, Operation::Sync | Operation::Of(_));
         if has_word && *self == FileMoment::new(Side::Before, self.operation, 1) {
@@ -152,9 +154,12 @@ impl Task {
     }
 }
 
-const SIDES: &[(&str, Side)] = &[("before", Side::Before), ("after", Side::After)];
+const SYNC: &str = "sync";
+const RECOVERY: &str = "recovery";
 
-const OPERATIONS: &[(&str, Operation)] = &[
+pub(crate) const SIDES: &[(&str, Side)] = &[("before", Side::Before), ("after", Side::After)];
+
+pub(crate) const OPERATIONS: &[(&str, Operation)] = &[
     ("create", Operation::Create),
     ("write", Operation::Write),
     ("truncate", Operation::Truncate),

@@ -1,20 +1,22 @@
-//! A scenario drawn with a seed: everything explicit.
+//! [`Plan`]: a scenario drawn with a seed, in which every value is explicit.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::client::work::Kind;
-pub use crate::client::work::Reads;
+use crate::client::work::{Kind, Reads};
 use crate::client::workload::Acks;
 use crate::plant::Plants;
 use crate::scenario::FaultKind;
-use crate::scenario::impairment::Impairment;
-
-pub use crate::compat::scenario::plan::*;
+use crate::scenario::dense_keys::DenseKeys;
+use crate::scenario::power_loss::PowerLoss;
+use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
+use crate::scenario::script::{Action, Condition, Step};
+use crate::scenario::snapshot_keys::SnapshotKeys;
+use crate::scenario::upgrade::Upgrade;
 
 /// The plan of one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Plan {
+pub(crate) struct Plan {
     /// The scenario's name: its file name without `.json`.
     pub name: String,
     /// Why it exists, one sentence.
@@ -26,14 +28,21 @@ pub struct Plan {
     pub voters: u32,
     /// Number of observers; their ids follow.
     pub observers: u32,
+    pub quorum: QuorumKeys,
     /// The nodes that are played by another core than ours, each with the name or the command of its core.
     pub cores: BTreeMap<u32, String>,
+    /// The core with which those nodes come back from a restart.
+    pub upgrade: Option<Upgrade>,
     /// Timeouts and sizes.
     pub settings: Settings,
+    pub snapshots: SnapshotKeys,
     /// The work of the clients.
     pub workload: Vec<Work>,
+    pub operator: Option<OperatorKeys>,
     /// The kinds of fault that are on, with their strength: 1 weak, 2 medium, 3 strong.
     pub faults: BTreeMap<FaultKind, u8>,
+    pub dense: DenseKeys,
+    pub power_loss: PowerLoss,
     /// The script.
     pub steps: Vec<Step>,
     /// The duration of the faults, and the limit for `until`.
@@ -44,8 +53,7 @@ pub struct Plan {
     pub waive: Vec<String>,
     /// The expected result.
     pub expect: Expect,
-    /// Planted bugs.
-    pub quirks: Plants,
+    pub plants: Plants,
     /// Whether wipes and rot may destroy committed records.
     pub beyond_budget: bool,
     /// Whether replica links lose, duplicate and reorder frames one by one.
@@ -72,6 +80,26 @@ impl Plan {
         let first = self.cores.values().next()?;
         let is_common = self.cores.len() == nodes && self.cores.values().all(|core| core == first);
         is_common.then_some(first.as_str())
+    }
+
+    /// The core of each node that has another than kraftbed's, and the core of the upgrade.
+    pub fn all_cores(&self) -> impl Iterator<Item = &str> {
+        self.cores.values().chain(self.upgrade.as_ref().map(|upgrade| &upgrade.to)).map(String::as_str)
+    }
+
+    /// The actions of all steps. Each alternative of a `one_of` counts.
+    pub fn actions(&self) -> impl Iterator<Item = &Action> + Clone {
+        self.steps.iter().flat_map(|step| &step.actions).flat_map(Action::alternatives)
+    }
+
+    /// The conditions of all steps, and `until`.
+    pub fn conditions(&self) -> impl Iterator<Item = &Condition> + Clone {
+        self.steps.iter().filter_map(|step| step.trigger.when.as_ref()).chain(&self.until)
+    }
+
+    /// Whether the quorum is dynamic, or the operator or a step may ask for a change.
+    pub fn may_change_voters(&self) -> bool {
+        self.quorum.is_dynamic || self.operator.is_some() || self.actions().any(Action::is_about_voters)
     }
 
     /// The number of fixed choices.
@@ -150,157 +178,6 @@ pub struct Work {
     pub acks: Acks,
 }
 
-/// One step: wait for the trigger, then do.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Step {
-    /// The conditions for the step. They compare with the values after the previous step.
-    pub trigger: Trigger,
-    /// Names for nodes, bound in this order before the actions. Within one list, `any` draws no node that already has a
-    /// name.
-    pub bind: Vec<(String, Target)>,
-    /// The actions, in order.
-    pub actions: Vec<Action>,
-}
-
-/// The conditions of a step. All must hold.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Trigger {
-    /// The time since the previous step.
-    pub after: Option<Duration>,
-    /// The time since the start of the run.
-    pub at: Option<Duration>,
-    /// A condition on the cluster.
-    pub when: Option<Condition>,
-}
-
-/// A condition on the cluster. All its parts must hold.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Condition {
-    /// The high watermark is larger than this.
-    pub high_watermark_over: Option<u64>,
-    /// It is larger by this than the largest one after the previous step.
-    pub high_watermark_gains: Option<u64>,
-    /// It is this many times the largest log end after the previous step.
-    pub high_watermark_times: Option<u64>,
-    /// It is larger than any high watermark of the target.
-    pub high_watermark_ahead_of: Option<Target>,
-    /// The required leader.
-    pub leader: Option<LeaderIs>,
-    /// The time since the previous step.
-    pub elapsed: Option<Duration>,
-    /// The nodes whose high watermark counts.
-    pub on: WatermarkScope,
-    /// `until` only: the latest time for it to come true.
-    pub at_most: Option<Duration>,
-}
-
-/// The nodes whose high watermark a condition means.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum WatermarkScope {
-    /// One is enough.
-    #[default]
-    Any,
-    /// Every node that is up.
-    All,
-    /// A majority of the voters.
-    Majority,
-    /// These.
-    Target(Target),
-}
-
-/// A condition on the leader.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum LeaderIs {
-    /// All nodes that are up name the same one.
-    Agreed,
-    /// One of these leads the highest epoch.
-    One(Target),
-    /// None of these does.
-    Not(Target),
-}
-
-/// A description of nodes, which is resolved when the step begins.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Target {
-    /// The leader of the highest epoch.
-    Leader,
-    Voters,
-    /// All voters but the leader.
-    Followers,
-    Observers,
-    All,
-    /// Those not named so far in this action.
-    Rest,
-    /// The lowest ids that make a majority of the voters.
-    Majority,
-    Id(u32),
-    /// A name bound by `let`.
-    Name(String),
-    /// Several.
-    List(Vec<Target>),
-    /// One of these, drawn.
-    Any(Box<Target>),
-    /// Not nodes, but the clients with these numbers; all clients if there are none. Only links can be cut between
-    /// them and nodes.
-    Clients(Vec<u32>),
-}
-
-/// Something to do.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Action {
-    /// Power loss.
-    Crash(Target),
-    /// Kill the process. Its files keep everything that it wrote.
-    Kill(Target),
-    /// A graceful stop within this time.
-    Shutdown { target: Target, within: Duration },
-    /// Pause the process until `restart`, or for this long.
-    Pause { target: Target, lasting: Option<Duration> },
-    /// Start nodes that are down, and continue paused ones.
-    Restart(Target),
-    /// Kill, and replace the disk by an empty one.
-    Wipe(Target),
-    /// Power loss, and synced bytes below the recovery point are damaged or gone.
-    Rot(Target),
-    /// Ask the leader among these to resign.
-    Resign(Target),
-    /// Cut one node off.
-    Isolate(Target),
-    /// Cut the links between groups; nodes not named keep theirs.
-    Partition(Vec<Target>),
-    /// Cut these pairs in both directions.
-    Cut(Vec<(Target, Target)>),
-    /// Cut these pairs in the direction given.
-    CutOneWay(Vec<(Target, Target)>),
-    /// A fault that lasts, on each of these nodes.
-    Impair { impairment: Impairment, nodes: Target },
-    /// A fault that lasts, on the links of these pairs in both directions.
-    ImpairLinks { impairment: Impairment, links: Vec<(Target, Target)> },
-    /// Heal all links, and end all impairments.
-    Heal,
-    /// Heal all links of these nodes, and end the impairments of the nodes and of their links.
-    HealNodes(Target),
-    /// One of these, drawn.
-    OneOf(Vec<Action>),
-    /// A crash, a kill or a cut with further conditions.
-    Timed {
-        action: Box<Action>,
-        /// The moment for which a crash or a kill waits.
-        during: Option<Moment>,
-        /// The time after which the nodes start again, or the links heal.
-        lasting: Option<Duration>,
-    },
-}
-
-/// A moment in the work of a node, at which it can be most harmful to end its process.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Moment {
-    /// The next sync.
-    Sync,
-    /// The first repair of a recovery. The node then starts again by itself.
-    Recovery,
-}
-
 /// The expected result of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Expect {
@@ -317,6 +194,9 @@ impl Expect {
         self.within_seeds.unwrap_or(WITHIN_SEEDS)
     }
 }
+
+/// The default of `covers_within`.
+pub(crate) const COVERS_WITHIN: u64 = 1_000;
 
 /// The number of seeds within which a planted bug must be caught, unless the scenario gives another.
 const WITHIN_SEEDS: u64 = 1000;

@@ -1,23 +1,23 @@
 //! The search: one kind of simplification after another, until none of them works any more.
 
+use std::rc::Rc;
 use std::sync::atomic::AtomicBool;
 
-use crate::campaign::shrink::simplifications::{PASSES, Pass, as_steps, count_parts};
-use crate::campaign::shrink::trials::{Failed, Trials, read};
-use crate::foreign;
+use crate::campaign::shrinker::options::{Progress, ShrinkOptions};
+use crate::campaign::shrinker::simplifications::{PASSES, Pass, as_steps, count_parts, usual_features};
+use crate::campaign::shrinker::trials::{Failed, Trials, read};
+use crate::foreign::runner;
 use crate::outcome::Verdict;
-use crate::scenario::FullPlan;
-use crate::scenario::full_plan::{COVERS_WITHIN, LaterKeys};
-use crate::scenario::plan::{Expect, Plan};
-use crate::scenario::voter_step::{Verb, VoterStep};
+use crate::scenario::drawn::{COVERS_WITHIN, Expect, Plan};
+use crate::sim::faults::enacted::TimedAction;
+use crate::sim::foreign::turns::wait;
 use crate::sim::observe::recorder::Trace;
+use crate::sim::runner::{Played, Runner};
 use crate::sim::{Finished, RunOptions};
-
-pub use crate::campaign::shrink::options::{Progress, ShrinkOptions};
 
 /// The smallest scenario that was found.
 #[derive(Debug)]
-pub struct Shrunk {
+pub(crate) struct Shrunk {
     /// The scenario as a file.
     pub text: String,
     pub plan: Plan,
@@ -40,48 +40,25 @@ pub enum NotShrunk {
 }
 
 /// Makes the failure of a plan smaller.
-pub fn shrink(
+pub(crate) fn shrink(
     plan: &Plan,
     options: &ShrinkOptions,
     interrupted: &AtomicBool,
     report: &dyn Fn(Progress),
 ) -> Result<Shrunk, NotShrunk> {
-    shrink_full(&plan.clone().into(), options, interrupted, report)
-}
-
-/// The same with every key of the scenario. Of the later keys, only those about snapshots, voters and dense faults change.
-pub(crate) fn shrink_full(
-    plan: &FullPlan,
-    options: &ShrinkOptions,
-    interrupted: &AtomicBool,
-    report: &dyn Fn(Progress),
-) -> Result<Shrunk, NotShrunk> {
     let recorded = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
-    let original = foreign::run_full(plan, recorded);
+    let Played { finished: original, actions } = wait(runner::take_turns(plan, Runner::new(recorded), &Rc::default()));
     let Some(first) = Failed::of(&original.outcome) else { return Err(NotShrunk::Passed(Box::new(original))) };
-    let mut trials = Trials::new(options, interrupted, &first).with_later_keys(plan.later());
-    let (mut best, mut failed) = (Plan::clone(plan), first.clone());
-    // The goals of the operator become steps, too. If the failure is lost that way, the operator stays.
-    let without_operator = vec![LaterKeys { operator: None, ..plan.later().clone() }];
-    let stepped = trials.first_with(without_operator, &as_steps(plan, &original.actions, &failed), TRIES_AS_STEPS);
-    let stepped = stepped.or_else(|| {
-        plan.later().operator?;
-        let mut faults = original.actions.clone();
-        faults.retain(|(_, action)| VoterStep::of(action).is_none_or(|step| matches!(step.verb, Verb::Reformat(_))));
-        trials.first(&as_steps(plan, &faults, &failed), TRIES_AS_STEPS)
-    });
-    if let Some(found) = stepped {
-        (best, failed) = found;
-    }
+    let mut trials = Trials::new(options, interrupted, &first);
+    let (mut best, mut failed) =
+        with_faults_as_steps(&mut trials, plan, actions, &first).unwrap_or_else(|| (plan.clone(), first.clone()));
     loop {
-        while let Some(found) =
-            trials.first_with(trials.later_keys().simpler(), std::slice::from_ref(&best), TRIES_WITH_SIMPLER_KEYS)
-        {
+        while let Some(found) = trials.first_failing(&usual_features(&best), TRIES_WITH_USUAL_FEATURES) {
             (best, failed) = found;
         }
         let before = best.clone();
         for Pass { propose, tries } in PASSES {
-            while let Some(found) = trials.first(&propose(&best, &failed), *tries) {
+            while let Some(found) = trials.first_failing(&propose(&best, &failed), *tries) {
                 (best, failed) = found;
                 report(trials.progress(count_parts(&best)));
             }
@@ -92,26 +69,40 @@ pub(crate) fn shrink_full(
         }
     }
     let progress = trials.progress(count_parts(&best));
-    let text = file_of(FullPlan::new(best, trials.later_keys().clone()), &original);
+    let text = file_of(best, &original);
     let scenario = read(&text).map_err(|error| NotShrunk::Unreadable(error.to_string()))?;
-    let plan = scenario.draw_full(scenario.seed().unwrap_or(1), &plan.name);
-    let finished = foreign::run_full(&plan, recorded);
+    let plan = scenario.plan(scenario.seed().unwrap_or(1), &plan.name);
+    let finished = runner::run(&plan, recorded);
     match Failed::of(&finished.outcome) {
-        Some(again) if again.signature == first.signature => {
-            Ok(Shrunk { text, plan: plan.into_plan(), finished, original, progress })
-        }
+        Some(again) if again.signature == first.signature => Ok(Shrunk { text, plan, finished, original, progress }),
         _ => Err(NotShrunk::Unstable(text)),
     }
 }
 
+/// The plan with the faults of its run as steps, if it fails in the same way. The goals of the operator become steps, too.
+/// If the failure is lost that way, the operator stays.
+fn with_faults_as_steps(
+    trials: &mut Trials<'_>,
+    plan: &Plan,
+    mut actions: Vec<TimedAction>,
+    failed: &Failed,
+) -> Option<(Plan, Failed)> {
+    let without_operator = Plan { operator: None, ..as_steps(plan, &actions, failed) };
+    trials.first_failing(&[without_operator], TRIES_AS_STEPS).or_else(|| {
+        plan.operator?;
+        actions.retain(|(_, action)| !action.is_request());
+        trials.first_failing(&[as_steps(plan, &actions, failed)], TRIES_AS_STEPS)
+    })
+}
+
 /// The scenario as a file that says where it comes from, and expects its violation if a bug is planted.
-fn file_of(mut plan: FullPlan, original: &Finished) -> String {
+fn file_of(mut plan: Plan, original: &Finished) -> String {
     let Verdict::Violated(violation) = &original.outcome.verdict else {
         unreachable!("only failures are made smaller")
     };
     let (scenario, seed) = (&original.outcome.scenario, original.outcome.seed);
     plan.about = format!("The violation of {} by {scenario} with seed {seed}, made smaller.", violation.property);
-    let is_planted = plan.quirks.each().any(|plant| !plant.is_harmless());
+    let is_planted = plan.plants.each().any(|plant| !plant.is_harmless());
     // The search has removed the expected changes of leadership, unless they are what is violated.
     let violates = (is_planted || plan.expect.violates.is_some()).then(|| violation.property.to_owned());
     plan.expect = Expect { violates, within_seeds: None, leader_changes: plan.expect.leader_changes };
@@ -122,5 +113,5 @@ fn file_of(mut plan: FullPlan, original: &Finished) -> String {
 /// Seeds with which the faults as steps are tried.
 const TRIES_AS_STEPS: u64 = 50;
 
-/// Seeds with which simpler keys about snapshots, voters and dense faults are tried.
-const TRIES_WITH_SIMPLER_KEYS: u64 = 8;
+/// Seeds with which usual keys about snapshots, voters and dense faults are tried.
+const TRIES_WITH_USUAL_FEATURES: u64 = 8;

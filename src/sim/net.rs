@@ -15,19 +15,18 @@ use litemap::LiteMap;
 
 use crate::protocol::ConnectionId;
 use crate::scenario::FaultKind;
-use crate::scenario::plan::Plan;
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::connections::{Connections, End};
+use crate::sim::context::Context;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::faults::fault_counts::FaultCounts;
 use crate::sim::faults::held::{Impaired, Link as LinkOf};
 use crate::sim::roster::Roster;
 use crate::sim::world::ScheduledEvent;
-use crate::sim::world::context::WorldContext;
 use crate::time::Instant;
 
-pub use crate::compat::sim::network::*;
-pub use crate::sim::connections::Packet;
+pub(crate) use crate::sim::connections::Packet;
 
 /// A packet that is delivered to a host.
 #[derive(Debug)]
@@ -56,7 +55,7 @@ pub enum HostState {
 
 /// All links and connections of a world.
 #[derive(Debug)]
-pub struct Network {
+pub(crate) struct Network {
     decider: Decider,
     hosts: usize,
     nodes: usize,
@@ -147,13 +146,7 @@ impl Network {
     }
 
     /// Opens a connection to another host; `Accepted` or `Closed` comes back.
-    pub fn connect(
-        &mut self,
-        world: &mut WorldContext<'_>,
-        opener: HostId,
-        id: ConnectionId,
-        acceptor: Option<HostId>,
-    ) {
+    pub fn connect(&mut self, world: &mut Context<'_>, opener: HostId, id: ConnectionId, acceptor: Option<HostId>) {
         let end = |host, id, is_open| End { host, id, is_open, is_held: false };
         let acceptor_end = end(acceptor.unwrap_or(opener), ConnectionId(u64::MAX), false);
         let number = self.connections.open([end(opener, id, true), acceptor_end]);
@@ -173,7 +166,7 @@ impl Network {
 
     /// Sends a frame. If the connection is gone, the frame is lost without an error, as on a socket that was just
     /// reset.
-    pub fn send(&mut self, world: &mut WorldContext<'_>, from: HostId, id: ConnectionId, parcel: Packet) {
+    pub fn send(&mut self, world: &mut Context<'_>, from: HostId, id: ConnectionId, parcel: Packet) {
         let Some(&(number, side)) = self.tables[from.index()].get(&id) else { return };
         match self.is_datagram && self.is_between_nodes(number) {
             true => self.send_datagram(world, number, side, parcel),
@@ -182,7 +175,7 @@ impl Network {
     }
 
     /// Closes a connection from one side. Packets sent before still arrive; then the other side learns of it.
-    pub fn close(&mut self, world: &mut WorldContext<'_>, from: HostId, id: ConnectionId) {
+    pub fn close(&mut self, world: &mut Context<'_>, from: HostId, id: ConnectionId) {
         let Some((number, side)) = self.tables[from.index()].remove(&id) else { return };
         self.connections[number].ends[side].is_open = false;
         self.put(world, number, side, Packet::Closed);
@@ -216,7 +209,7 @@ impl Network {
     }
 
     /// Stops or resumes the deliveries to this side.
-    pub fn hold(&mut self, world: &mut WorldContext<'_>, host: HostId, id: ConnectionId, hold: FlowControl) {
+    pub fn hold(&mut self, world: &mut Context<'_>, host: HostId, id: ConnectionId, hold: FlowControl) {
         let Some(&(number, side)) = self.tables[host.index()].get(&id) else { return };
         self.connections[number].ends[side].is_held = hold == FlowControl::Hold;
         if hold == FlowControl::Resume {
@@ -225,7 +218,7 @@ impl Network {
     }
 
     /// A process ends. After a kill, its kernel closes the connections; after a power loss, peers get no close.
-    pub fn host_down(&mut self, world: &mut WorldContext<'_>, host: HostId, presence: HostState) {
+    pub fn host_down(&mut self, world: &mut Context<'_>, host: HostId, presence: HostState) {
         for (_, (number, side)) in std::mem::take(&mut self.tables[host.index()]) {
             self.connections[number].ends[side].is_open = false;
             if presence == HostState::Down {
@@ -243,7 +236,7 @@ impl Network {
     }
 
     /// Heals one cut.
-    pub fn heal(&mut self, world: &mut WorldContext<'_>, from: HostId, to: HostId) {
+    pub fn heal(&mut self, world: &mut Context<'_>, from: HostId, to: HostId) {
         let link = self.link_index(from, to);
         self.links[link].cuts = self.links[link].cuts.saturating_sub(1);
         if self.links[link].cuts == 0 {
@@ -252,7 +245,7 @@ impl Network {
     }
 
     /// Heals all cuts of these links.
-    pub fn heal_all(&mut self, world: &mut WorldContext<'_>, is_healed: impl Fn(HostId, HostId) -> bool) {
+    pub fn heal_all(&mut self, world: &mut Context<'_>, is_healed: impl Fn(HostId, HostId) -> bool) {
         let hosts = self.hosts as u32;
         for (from, to) in (0..hosts).flat_map(|from| (0..hosts).map(move |to| (HostId(from), HostId(to)))) {
             let link = self.link_index(from, to);
@@ -263,7 +256,7 @@ impl Network {
     }
 
     /// Resets an open connection, which `pick` chooses by its index; its packets are lost.
-    pub fn reset_one(&mut self, world: &mut WorldContext<'_>, pick: impl FnOnce(usize) -> usize) -> bool {
+    pub fn reset_one(&mut self, world: &mut Context<'_>, pick: impl FnOnce(usize) -> usize) -> bool {
         let mut standing = self.connections.in_order();
         standing.retain(|&number| self.connections[number].ends.iter().all(|end| end.is_open));
         if standing.is_empty() {
@@ -281,7 +274,7 @@ impl Network {
     /// Delivers the first packet of a lane, unless the link is cut or the receiver does not read.
     pub fn arrive(
         &mut self,
-        world: &mut WorldContext<'_>,
+        world: &mut Context<'_>,
         number: u32,
         lane: usize,
         receiver: HostState,
@@ -293,7 +286,7 @@ impl Network {
 
     fn take_front(
         &mut self,
-        world: &mut WorldContext<'_>,
+        world: &mut Context<'_>,
         number: u32,
         lane: usize,
         receiver: HostState,
@@ -316,7 +309,7 @@ impl Network {
     }
 
     /// Resets a connection if a cut still blocks this lane.
-    pub fn lane_timeout(&mut self, world: &mut WorldContext<'_>, number: u32, lane: usize) {
+    pub fn lane_timeout(&mut self, world: &mut Context<'_>, number: u32, lane: usize) {
         let connection = &mut self.connections[number];
         connection.lanes[lane].is_timing_out = false;
         let (from, to) = (connection.ends[lane].host, connection.ends[1 - lane].host);
@@ -327,7 +320,7 @@ impl Network {
     }
 
     /// Closes a connection that was not accepted in time.
-    pub fn connect_timeout(&mut self, world: &mut WorldContext<'_>, number: u32) {
+    pub fn connect_timeout(&mut self, world: &mut Context<'_>, number: u32) {
         let connection = &self.connections[number];
         if connection.ends[0].is_open && !connection.is_accepted {
             self.reset(world, number);
@@ -337,7 +330,7 @@ impl Network {
 
     fn take(
         &mut self,
-        world: &mut WorldContext<'_>,
+        world: &mut Context<'_>,
         number: u32,
         lane: usize,
         parcel: Packet,
@@ -372,7 +365,7 @@ impl Network {
         Some(Arrival { host: to, from, connection: id, parcel })
     }
 
-    fn accept(&mut self, world: &mut WorldContext<'_>, number: u32) {
+    fn accept(&mut self, world: &mut Context<'_>, number: u32) {
         let end = &mut self.connections[number].ends[1];
         end.id = ConnectionId(self.inbound[end.host.index()]);
         end.is_open = true;
@@ -383,7 +376,7 @@ impl Network {
         }
     }
 
-    fn reset(&mut self, world: &mut WorldContext<'_>, number: u32) {
+    fn reset(&mut self, world: &mut Context<'_>, number: u32) {
         self.connections[number].is_in_backlog = false;
         for lane in 0..2 {
             let lane = &mut self.connections[number].lanes[lane];
@@ -395,7 +388,7 @@ impl Network {
     }
 
     /// Puts a packet on a lane. It arrives after all earlier ones.
-    pub(super) fn put(&mut self, world: &mut WorldContext<'_>, number: u32, lane: usize, parcel: Packet) {
+    pub(super) fn put(&mut self, world: &mut Context<'_>, number: u32, lane: usize, parcel: Packet) {
         let (from, to) = self.hosts_of(number, lane);
         let delay = self.delay(world, from, to);
         let faults = self.faults;
@@ -414,7 +407,7 @@ impl Network {
     }
 
     /// Puts a packet of the local kernel on a lane, without the delay of a link.
-    fn put_local(&mut self, world: &mut WorldContext<'_>, number: u32, lane: usize, parcel: Packet) {
+    fn put_local(&mut self, world: &mut Context<'_>, number: u32, lane: usize, parcel: Packet) {
         let lane_state = &mut self.connections[number].lanes[lane];
         lane_state.is_broken = true;
         lane_state.in_flight.push_back(parcel);
@@ -423,13 +416,13 @@ impl Network {
     }
 
     /// Schedules an event of a connection. All of them must go through here, because they are counted.
-    fn schedule(&mut self, world: &mut WorldContext<'_>, at: Instant, number: u32, what: ScheduledEvent) {
+    fn schedule(&mut self, world: &mut Context<'_>, at: Instant, number: u32, what: ScheduledEvent) {
         self.connections[number].awaited += 1;
         world.queue.push(at, what);
     }
 
     /// The time until a packet arrives, with stalls and jitter.
-    fn delay(&mut self, world: &mut WorldContext<'_>, from: HostId, to: HostId) -> Duration {
+    fn delay(&mut self, world: &mut Context<'_>, from: HostId, to: HostId) -> Duration {
         let (least, most) = (nanos(self.latency.0), nanos(self.latency.1));
         let (faults, nodes) = (self.faults, self.nodes);
         let late = |fault_counts: &mut FaultCounts, kind: FaultKind, nanos: u64| {
@@ -464,7 +457,7 @@ impl Network {
         Duration::from_nanos(delay)
     }
 
-    fn block(&mut self, world: &mut WorldContext<'_>, number: u32, lane: usize, is_cut: bool) {
+    fn block(&mut self, world: &mut Context<'_>, number: u32, lane: usize, is_cut: bool) {
         let (from, to) = self.hosts_of(number, lane);
         self.connections[number].lanes[lane].blocked += 1;
         if is_cut && !std::mem::replace(&mut self.connections[number].lanes[lane].is_timing_out, true) {
@@ -474,7 +467,7 @@ impl Network {
         }
     }
 
-    fn unblock_link(&mut self, world: &mut WorldContext<'_>, from: HostId, to: HostId) {
+    fn unblock_link(&mut self, world: &mut Context<'_>, from: HostId, to: HostId) {
         for number in self.connections.in_order() {
             for lane in 0..2 {
                 if self.hosts_of(number, lane) == (from, to) {
@@ -485,7 +478,7 @@ impl Network {
     }
 
     /// Lets blocked packets arrive after this time, or after the delay of their link.
-    pub(super) fn unblock(&mut self, world: &mut WorldContext<'_>, number: u32, lane: usize, after: Option<Duration>) {
+    pub(super) fn unblock(&mut self, world: &mut Context<'_>, number: u32, lane: usize, after: Option<Duration>) {
         let blocked = std::mem::take(&mut self.connections[number].lanes[lane].blocked);
         if blocked == 0 {
             return;

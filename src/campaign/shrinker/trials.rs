@@ -6,16 +6,17 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
-use crate::campaign::shrink::options::{Progress, ShrinkOptions};
+use crate::campaign::shrinker::options::{Progress, ShrinkOptions};
 use crate::check;
 use crate::check::is_liveness;
-use crate::foreign;
 use crate::foreign::pool::{self, Lent};
+use crate::foreign::runner::take_turns;
 use crate::outcome::{Outcome, Verdict};
-use crate::scenario::full_plan::{COVERS_WITHIN, LaterKeys};
-use crate::scenario::{FullPlan, Plan, Scenario, ScenarioError};
+use crate::scenario::drawn::Plan;
+use crate::scenario::{Scenario, ScenarioError};
 use crate::sim::RunOptions;
 use crate::sim::foreign::turns::in_turn;
+use crate::sim::runner::Runner;
 use crate::time::Instant;
 
 /// How a run failed.
@@ -58,8 +59,6 @@ pub struct Trials<'a> {
     events: u64,
     /// Processes of other cores than ours, for the threads to come.
     processes: Vec<Lent>,
-    /// The later keys of every plan.
-    later: LaterKeys,
 }
 
 /// A run that was tried: its number, its events, and how it failed, if it did.
@@ -69,38 +68,7 @@ impl<'a> Trials<'a> {
     /// No runs yet. All must fail like this one.
     pub fn new(options: &'a ShrinkOptions, interrupted: &'a AtomicBool, failed: &Failed) -> Trials<'a> {
         let (signature, last) = (failed.signature.clone(), failed.clone());
-        Trials {
-            options,
-            interrupted,
-            signature,
-            last,
-            runs: 0,
-            events: 0,
-            processes: Vec::new(),
-            later: LaterKeys::default(),
-        }
-    }
-
-    pub(super) fn with_later_keys(self, later: &LaterKeys) -> Trials<'a> {
-        Trials { later: later.clone(), ..self }
-    }
-
-    pub(super) fn later_keys(&self) -> &LaterKeys {
-        &self.later
-    }
-
-    /// Tries plans with other later keys. The first of these keys with which one fails in the same way stay.
-    pub(super) fn first_with(&mut self, others: Vec<LaterKeys>, plans: &[Plan], tries: u64) -> Option<(Plan, Failed)> {
-        let plans: Vec<Plan> = plans.iter().map(|plan| Plan { covers_within: COVERS_WITHIN, ..plan.clone() }).collect();
-        let before = self.later.clone();
-        for later in others {
-            self.later = later;
-            if let Some(found) = self.first(&plans, tries) {
-                return Some(found);
-            }
-        }
-        self.later = before;
-        None
+        Trials { options, interrupted, signature, last, runs: 0, events: 0, processes: Vec::new() }
     }
 
     /// Whether no more runs may be made.
@@ -114,7 +82,7 @@ impl<'a> Trials<'a> {
     }
 
     /// The first plan that fails in the same way. Each is run with its own seed, and then with the seeds from 1 on.
-    pub fn first(&mut self, plans: &[Plan], tries: u64) -> Option<(Plan, Failed)> {
+    pub(crate) fn first_failing(&mut self, plans: &[Plan], tries: u64) -> Option<(Plan, Failed)> {
         let seeds = |plan: &Plan| {
             std::iter::once(plan.seed).chain((1..).filter({
                 let own = plan.seed;
@@ -127,8 +95,7 @@ impl<'a> Trials<'a> {
         // Batches bound the work that other threads do in vain, and let the search end in time. The plan of a long run
         // has thousands of steps, so there are never more copies than for one batch.
         loop {
-            let batch: Vec<FullPlan> =
-                all.by_ref().take(BATCH).map(|plan| FullPlan::new(plan, self.later.clone())).collect();
+            let batch: Vec<Plan> = all.by_ref().take(BATCH).collect();
             if batch.is_empty() || self.is_over() {
                 return None;
             }
@@ -139,13 +106,13 @@ impl<'a> Trials<'a> {
             self.events += counted.iter().map(|(_, events, _)| events).sum::<u64>();
             if let Some((index, _, Some(failed))) = counted.last() {
                 self.last = failed.clone();
-                return Some((Plan::clone(&batch[*index]), failed.clone()));
+                return Some((batch[*index].clone(), failed.clone()));
             }
         }
     }
 
     /// Runs these plans, up to the first that fails; in order.
-    fn run_all(&mut self, plans: &[FullPlan]) -> Vec<Tried> {
+    fn run_all(&mut self, plans: &[Plan]) -> Vec<Tried> {
         let (next, found) = (AtomicUsize::new(0), AtomicUsize::new(usize::MAX));
         let tried = Mutex::new(Vec::new());
         let (limits, interrupted, signature) = (self.limits(), self.interrupted, &self.signature);
@@ -157,7 +124,8 @@ impl<'a> Trials<'a> {
                 if !is_wanted() {
                     return;
                 }
-                let outcome = foreign::take_turns_full(plan, limits, &is_wanted, &Rc::default()).await.outcome;
+                let runner = Runner { is_wanted: &is_wanted, ..Runner::new(limits) };
+                let outcome = take_turns(plan, runner, &Rc::default()).await.finished.outcome;
                 let failed = Failed::of(&outcome).filter(|failed| failed.signature == *signature && is_readable(plan));
                 if failed.is_some() {
                     found.fetch_min(index, Ordering::Relaxed);
@@ -195,7 +163,7 @@ impl<'a> Trials<'a> {
 
 /// Whether this plan can be a scenario. If a step is removed, another may use a name that nothing binds, and
 /// `beyond_budget` needs a waived property.
-fn is_readable(plan: &FullPlan) -> bool {
+fn is_readable(plan: &Plan) -> bool {
     read(&plan.to_short_text()).is_ok()
 }
 

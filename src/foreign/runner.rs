@@ -13,69 +13,48 @@ use crate::foreign::pool::{self, Choice};
 use crate::foreign::tape::Tape;
 use crate::foreign::{builds, built_in};
 use crate::outcome::{Outcome, Verdict};
-use crate::scenario::{FullPlan, Plan};
+use crate::scenario::drawn::Plan;
 use crate::sim::foreign::core::{is_misfit, split_settings};
 use crate::sim::foreign::turns::wait;
 use crate::sim::foreign::{Core, CoreError, Cores};
 use crate::sim::roster::Roster;
-use crate::sim::{self, Finished, RunOptions};
-
-pub use crate::compat::foreign::runs::*;
+use crate::sim::runner::{Played, Runner};
+use crate::sim::{Finished, RunOptions};
 
 /// Runs a plan to its end, with the cores that it names.
-pub fn run(plan: &Plan, options: RunOptions) -> Finished {
-    run_while(plan, options, || true)
-}
-
-/// Like [`run()`], with every key of the scenario. [`FullPlan`] has an example.
-pub fn run_full(plan: &FullPlan, options: RunOptions) -> Finished {
-    wait(take_turns_full(plan, options, &|| true, &Rc::default()))
-}
-
-/// Runs a plan to its end, or until `is_wanted` returns false, with the cores that it names.
-pub fn run_while(plan: &Plan, options: RunOptions, is_wanted: impl Fn() -> bool) -> Finished {
-    wait(take_turns(plan, options, &is_wanted, &Rc::default()))
+pub(crate) fn run(plan: &Plan, options: RunOptions) -> Finished {
+    wait(take_turns(plan, Runner::new(options), &Rc::default())).finished
 }
 
 /// The same, while other runs of this thread have their turns. The tape records the messages and answers, or compares
 /// them with those of an earlier run. A run that is compared gets another process than the earlier one.
-pub async fn take_turns(
-    plan: &Plan,
-    options: RunOptions,
-    is_wanted: &impl Fn() -> bool,
-    tape: &Rc<RefCell<Tape>>,
-) -> Finished {
-    take_turns_full(&plan.clone().into(), options, is_wanted, tape).await
-}
-
-pub(crate) async fn take_turns_full(
-    plan: &FullPlan,
-    options: RunOptions,
-    is_wanted: &impl Fn() -> bool,
-    tape: &Rc<RefCell<Tape>>,
-) -> Finished {
+pub(crate) async fn take_turns(plan: &Plan, mut runner: Runner<'_>, tape: &Rc<RefCell<Tape>>) -> Played {
     if plan.cores.is_empty() {
-        return sim::run::run_full_while(plan, options, is_wanted);
+        return runner.with_own_nodes(plan).await;
     }
+    // A program's properties serve for one run.
+    let can_repeat = runner.properties.is_empty();
     let mut choice = if tape.borrow().is_played() { Choice::Other } else { Choice::Own };
     loop {
         let _turn = if choice == Choice::Alone { Some(AloneTurn::wait().await) } else { None };
         let mut team = match Team::take(plan, choice, tape) {
             Ok(team) => team,
-            Err(error) => return sim::not_run(plan, error),
+            Err(error) => return Played::not_begun(plan, error),
         };
-        let mut finished = sim::run::take_turns_full(plan, options, &mut team.cores, is_wanted).await;
+        let mut played = runner.with_cores(plan, &mut team.cores).await;
+        let finished = &mut played.finished;
         let standard_error: String = team.hubs.iter().map(|hub| hub.take_log()).collect();
         if !finished.core_log.is_empty() && !standard_error.is_empty() {
             finished.core_log += "\nstandard error:\n";
         }
         finished.core_log += &standard_error;
         if team.cores.error().is_none() {
-            return finished;
+            return played;
         }
         pool::retire(&team.hubs);
-        if misfit(&finished.outcome).is_some() || !team.hubs.iter().any(|hub| hub.process().is_shared()) {
-            return finished;
+        let is_shared = team.hubs.iter().any(|hub| hub.process().is_shared());
+        if misfit(&finished.outcome).is_some() || !is_shared || !can_repeat {
+            return played;
         }
         // Any world of the process may have caused it. A run in a process of its own shows whether it was this one.
         tape.borrow_mut().rewind();
@@ -98,46 +77,33 @@ pub fn open(core: &str, tell: &dyn Fn(&str)) -> Result<(), CoreError> {
 
 /// The plan that its cores can play: without the faults that one of them cannot take, and without the properties for
 /// which one of them shows too little. The plan as it is, if a core cannot be started.
-pub fn fit(plan: Plan) -> Plan {
-    fit_full(plan.into()).into_plan()
-}
-
-/// Like [`fit`], with every key of the scenario.
-pub fn fit_full(plan: FullPlan) -> FullPlan {
+pub(crate) fn fit(plan: Plan) -> Plan {
     if plan.cores.is_empty() {
         return plan;
     }
     match Team::take(&plan, Choice::Any, &Rc::default()) {
-        Ok(team) => team.cores.fit_full(&plan),
+        Ok(team) => team.cores.fitted(plan),
         Err(_) => plan,
     }
 }
 
 /// The evidence that the nodes of a plan provide to the judge. `None` if a core cannot be started.
-pub fn evidence(plan: &Plan) -> Option<Evidence> {
-    evidence_full(&plan.clone().into())
-}
-
-pub(crate) fn evidence_full(plan: &FullPlan) -> Option<Evidence> {
+pub(crate) fn evidence(plan: &Plan) -> Option<Evidence> {
     Some(Team::take(plan, Choice::Any, &Rc::default()).ok()?.cores.evidence())
 }
 
-/// Why the cores of a plan cannot play it; `None` if they can.
-pub fn refusal(plan: &Plan) -> Option<String> {
-    refusal_full(&plan.clone().into())
-}
-
 /// Why the nodes of a plan cannot get the core of its upgrade; `None` if they can, or if it has none.
-pub(crate) fn refusal_of_upgrade(plan: &FullPlan) -> Option<String> {
-    plan.later().upgrade.as_ref()?;
+pub(crate) fn refusal_of_upgrade(plan: &Plan) -> Option<String> {
+    plan.upgrade.as_ref()?;
     Team::take(plan, Choice::Any, &Rc::default()).ok()?.cores.refuse_upgrade()
 }
 
-pub(crate) fn refusal_full(plan: &FullPlan) -> Option<String> {
+/// Why the cores of a plan cannot play it; `None` if they can.
+pub(crate) fn refusal(plan: &Plan) -> Option<String> {
     if plan.cores.is_empty() {
         return None;
     }
-    Team::take(plan, Choice::Any, &Rc::default()).ok()?.cores.refuse_with(plan, plan.later())
+    Team::take(plan, Choice::Any, &Rc::default()).ok()?.cores.refusal(plan)
 }
 
 /// The turn of the one run on this thread that has a process of its own. When a shared process ends, each of its runs
@@ -168,7 +134,7 @@ struct Team {
 }
 
 impl Team {
-    fn take(plan: &FullPlan, choice: Choice, tape: &Rc<RefCell<Tape>>) -> Result<Team, CoreError> {
+    fn take(plan: &Plan, choice: Choice, tape: &Rc<RefCell<Tape>>) -> Result<Team, CoreError> {
         // Settings are told at the start of a node, so one process plays with and without them.
         let commands: BTreeSet<&str> = plan.all_cores().map(|core| split_settings(core).0).collect();
         let (mut cores, mut hubs) = (Vec::new(), Vec::new());
@@ -179,7 +145,7 @@ impl Team {
         }
         let index = |core: &str| commands.iter().position(|command| *command == split_settings(core).0);
         let of = Roster::initial(plan).nodes().map(|node| index(plan.cores.get(&node.0)?)).collect();
-        let upgrade = plan.later().upgrade.as_ref().and_then(|upgrade| index(&upgrade.to));
+        let upgrade = plan.upgrade.as_ref().and_then(|upgrade| index(&upgrade.to));
         Ok(Team { cores: Cores::new(cores, of).with_upgrade(upgrade), hubs })
     }
 }

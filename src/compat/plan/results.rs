@@ -1,18 +1,19 @@
-//! Released functions that take or return a `Plan`, and whose successors have a `FullPlan`.
+//! The released functions that draw the plan of a named scenario, or write and explain the result of its run.
 
 use std::path::{Path, PathBuf};
 
 use crate::campaign::Named;
-use crate::campaign::shrink::{NotShrunk, ShrinkOptions, Shrunk};
 use crate::campaign::store::files::WriteError;
-use crate::campaign::store::place;
 use crate::campaign::store::results::{self, Remarks};
-use crate::cli::shared::signals::Interrupted;
+use crate::campaign::store::{evidence, history, place};
 use crate::cli::simulate::shrink;
-use crate::foreign;
+use crate::compat::plan::plan::Plan;
+use crate::compat::plan::runs::with_processes::fit;
+use crate::compat::plan::shrink::Shrunk;
+use crate::history::Operation;
 use crate::plant::Plants;
+use crate::recorded::check::{Checked, Unreadable};
 use crate::report::schema::run::CuredRun;
-use crate::scenario::Plan;
 use crate::sim::Finished;
 use crate::time::Instant;
 
@@ -20,7 +21,7 @@ use crate::time::Instant;
 pub fn plan_of(named: &Named, seed: u64, quirks: Plants) -> Plan {
     let mut plan = named.scenario.draw(seed, &named.name);
     plan.quirks = quirks.each().fold(plan.quirks, Plants::and);
-    foreign::fit(plan)
+    fit(plan)
 }
 
 /// Writes a recorded run below `root`, and returns its folder. Without `replay`, the command that repeats the run names the
@@ -31,9 +32,9 @@ pub fn write(
     finished: &Finished,
     (until, replay): (Option<Instant>, Option<&str>),
 ) -> Result<PathBuf, WriteError> {
-    let folder = root.join(&plan.name).join(results::run_name(plan, until));
+    let folder = root.join(&plan.name).join(results::run_name(&plan.live(), until));
     place::remove(&folder)?;
-    results::fill(folder, None, &plan.clone().into(), finished, Remarks { until, replay, ..Remarks::default() })
+    results::fill(folder, None, &plan.live(), finished, Remarks { until, replay, ..Remarks::default() })
 }
 
 /// Writes a run of a scenario file, as [`write()`] does. The result of another file with the same name stays; [`place`] says
@@ -56,18 +57,7 @@ pub fn write_known(
     finished: &Finished,
     (until, replay, known): (Option<Instant>, Option<&str>, Option<CuredRun>),
 ) -> Result<PathBuf, WriteError> {
-    results::write_run(
-        named,
-        root,
-        &plan.clone().into(),
-        finished,
-        Remarks { until, replay, known, ..Remarks::default() },
-    )
-}
-
-/// Makes the failure of a plan smaller, and shows how far the search is.
-pub fn search(plan: &Plan, options: &ShrinkOptions, interrupted: &Interrupted) -> Result<Shrunk, NotShrunk> {
-    shrink::search_smaller(&plan.clone().into(), options, interrupted)
+    results::write_run(named, root, &plan.live(), finished, Remarks { until, replay, known, ..Remarks::default() })
 }
 
 /// Writes the smaller scenario, and returns its file. The original run gets a result, unless it was read from one.
@@ -77,5 +67,16 @@ pub fn write_smaller(
     shrunk: &Shrunk,
     (replay, file): (&str, Option<&Path>),
 ) -> Result<PathBuf, WriteError> {
-    shrink::write_smaller(named, &plan.clone().into(), shrunk, (replay, file))
+    let folder = shrink::write_original(named, &plan.live(), &shrunk.original, replay)?;
+    shrink::write_smaller(&shrunk.text, &folder, file)
+}
+
+/// The evidence of a recorded run; empty without a violation.
+pub fn of_run(plan: &Plan, finished: &Finished) -> String {
+    evidence::of_failure(&plan.live(), finished)
+}
+
+/// The verdict on a run's history alone, as `check` gives it for `history.jsonl`.
+pub fn checked(plan: &Plan, operations: &[Operation]) -> Result<Checked, Unreadable> {
+    history::check_history(&plan.live(), operations)
 }

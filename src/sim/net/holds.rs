@@ -7,7 +7,7 @@
 use std::time::Duration;
 
 use crate::sim::HostId;
-use crate::sim::network::{Network, nanos};
+use crate::sim::net::{Network, nanos};
 use crate::time::Instant;
 
 #[derive(Debug)]

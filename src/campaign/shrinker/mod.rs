@@ -7,10 +7,9 @@
 //! The result depends on the failure alone, not on time or the number of threads.
 
 pub(crate) mod options;
-pub mod search;
-pub mod simplifications;
-pub mod trials;
+pub(crate) mod search;
+pub(crate) mod simplifications;
+pub(crate) mod trials;
 
-pub use options::Progress;
-pub use options::ShrinkOptions;
-pub use search::{NotShrunk, Shrunk, shrink};
+pub(crate) use options::{Progress, ShrinkOptions};
+pub(crate) use search::{NotShrunk, Shrunk, shrink};

@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use crate::scenario::FaultKind;
 use crate::sim::HostId;
-use crate::sim::network::{Arrival, HostState, Network, Packet, link_name, nanos};
+use crate::sim::context::Context;
+use crate::sim::net::{Arrival, HostState, Network, Packet, link_name, nanos};
 use crate::sim::world::ScheduledEvent;
-use crate::sim::world::context::WorldContext;
 use crate::time::Instant;
 
 impl Network {
@@ -31,7 +31,7 @@ impl Network {
     }
 
     /// Delivers a datagram, unless the link is cut or the receiver is not up.
-    pub fn datagram(&mut self, world: &mut WorldContext<'_>, slot: u32, receiver: HostState) -> Option<Arrival> {
+    pub fn datagram(&mut self, world: &mut Context<'_>, slot: u32, receiver: HostState) -> Option<Arrival> {
         let (number, lane, parcel) = self.datagrams[slot as usize].take()?;
         self.free_slots.push(slot);
         let (from, to) = self.hosts_of(number, lane);
@@ -42,7 +42,7 @@ impl Network {
         arrival
     }
 
-    pub(super) fn send_datagram(&mut self, world: &mut WorldContext<'_>, number: u32, lane: usize, parcel: Packet) {
+    pub(super) fn send_datagram(&mut self, world: &mut Context<'_>, number: u32, lane: usize, parcel: Packet) {
         let (from, to) = self.hosts_of(number, lane);
         let faults = self.faults;
         let is_lost = faults.drop > 0 && self.stream(from, to).chance(faults.drop * 3, 100);

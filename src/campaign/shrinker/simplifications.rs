@@ -4,30 +4,31 @@
 
 use std::time::Duration;
 
-use crate::campaign::shrink::trials::Failed;
+use crate::campaign::shrinker::trials::Failed;
 use crate::client::Kind;
+use crate::client::work::Reads;
 use crate::scenario::FaultKind;
-use crate::scenario::file_moment::FileMoment;
-use crate::scenario::plan::{Action, Decisions, DefaultDraw, Moment, Plan, Reads, Settings, Step, Target, Trigger};
+use crate::scenario::drawn::{Decisions, DefaultDraw, Plan, Settings};
+use crate::scenario::quorum_keys::QuorumKeys;
+use crate::scenario::script::{Action, Moment, Step, Target, Trigger};
 use crate::scenario::settings::SETTINGS;
-use crate::scenario::voter_step::{Verb, VoterStep};
-use crate::sim::faults::enacted::EnactedAction;
+use crate::sim::faults::enacted::TimedAction;
 
 /// One kind of simplification.
-pub struct Pass {
+pub(crate) struct Pass {
     pub propose: fn(&Plan, &Failed) -> Vec<Plan>,
     /// Seeds with which each proposal is tried.
     pub tries: u64,
 }
 
 /// All kinds, in the order in which they are tried. Those that make runs cheaper come first.
-pub const PASSES: &[Pass] = &[
+pub(crate) const PASSES: &[Pass] = &[
     Pass { propose: no_decisions, tries: 1 },
     Pass { propose: shorter, tries: 1 },
     Pass { propose: fewer_clients, tries: 8 },
     Pass { propose: fewer_faults, tries: 8 },
     Pass { propose: fewer_steps, tries: 8 },
-    Pass { propose: later_voters, tries: 8 },
+    Pass { propose: changed_voters, tries: 8 },
     Pass { propose: earlier, tries: 8 },
     Pass { propose: fewer_nodes, tries: 20 },
     Pass { propose: no_chance, tries: 60 },
@@ -37,12 +38,12 @@ pub const PASSES: &[Pass] = &[
 ];
 
 /// The size of a scenario: its nodes, clients, faults, actions and decisions together.
-pub fn count_parts(plan: &Plan) -> u64 {
+pub(crate) fn count_parts(plan: &Plan) -> u64 {
     parts(plan).iter().map(|(count, _)| count).sum()
 }
 
 /// The parts of a scenario in words: `3 nodes, 1 client, 2 actions`.
-pub fn parts_in_words(plan: &Plan) -> String {
+pub(crate) fn parts_in_words(plan: &Plan) -> String {
     let operations: u64 = plan.workload.iter().filter_map(|work| work.operations).sum();
     let words = parts(plan).into_iter().chain([(operations, "operation")]).filter(|(count, _)| *count > 0);
     let words = words.map(|(count, what)| format!("{count} {what}{}", if count == 1 { "" } else { "s" }));
@@ -60,20 +61,20 @@ fn parts(plan: &Plan) -> [(u64, &'static str); 5] {
 }
 
 /// The plan with the faults of its run as steps. The steps of its own are among them.
-pub fn as_steps(plan: &Plan, actions: &[EnactedAction], failed: &Failed) -> Vec<Plan> {
-    let step = |(at, action): &EnactedAction| Step {
+pub(crate) fn as_steps(plan: &Plan, actions: &[TimedAction], failed: &Failed) -> Plan {
+    let step = |(at, action): &TimedAction| Step {
         trigger: Trigger { after: None, at: Some(Duration::from_nanos(at.0)), when: None },
         bind: Vec::new(),
         actions: vec![action.clone()],
     };
-    let is_early = |(at, _): &&EnactedAction| Duration::from_nanos(at.0) <= failed.at;
+    let is_early = |(at, _): &&TimedAction| Duration::from_nanos(at.0) <= failed.at;
     let steps = actions.iter().filter(is_early).map(step).collect();
     let mut faults = plan.faults.clone();
     faults.retain(|kind, _| is_ambient(*kind));
     let mut stepped = Plan { steps, faults, ..plan.clone() };
     // A step for the leader names no node if there was no leader.
     keep_to_nodes(&mut stepped);
-    vec![stepped]
+    stepped
 }
 
 /// Whether links and disks draw this fault for themselves, so that no step stands for it.
@@ -98,6 +99,19 @@ fn changed(plan: &Plan, change: impl FnOnce(&mut Plan)) -> Option<Plan> {
     let mut other = plan.clone();
     change(&mut other);
     (other != *plan).then_some(other)
+}
+
+/// Keys about snapshots, voters and dense faults that are nearer to their defaults, the nearest first.
+pub(super) fn usual_features(plan: &Plan) -> Vec<Plan> {
+    let of_snapshots = plan.snapshots.simpler().into_iter().map(|keys| changed(plan, |plan| plan.snapshots = keys));
+    let of_voters = [
+        changed(plan, |plan| (plan.quorum, plan.operator) = (QuorumKeys::default(), None)),
+        changed(plan, |plan| plan.operator = None),
+        changed(plan, |plan| plan.quorum.auto_join = false),
+        changed(plan, |plan| plan.quorum.founders_ask = false),
+    ];
+    let of_faults = plan.dense.simpler().map(|keys| changed(plan, |plan| plan.dense = keys));
+    of_snapshots.chain(of_voters).chain(of_faults).flatten().collect()
 }
 
 /// Without the decisions of a resolved scenario. Its seed makes the same choices again.
@@ -145,15 +159,13 @@ fn fewer_steps(plan: &Plan, failed: &Failed) -> Vec<Plan> {
 }
 
 /// The run begins with the voters that its first change would bring about.
-fn later_voters(plan: &Plan, _: &Failed) -> Vec<Plan> {
-    let change = |(step, of): (usize, &Step)| {
-        of.actions.iter().enumerate().find_map(|(action, of)| Some((step, action, VoterStep::of(of)?)))
-    };
-    let Some((step, action, change)) = plan.steps.iter().enumerate().find_map(change) else { return Vec::new() };
+fn changed_voters(plan: &Plan, _: &Failed) -> Vec<Plan> {
+    let change = |(step, of): (usize, &Step)| Some((step, of.actions.iter().position(Action::is_about_voters)?));
+    let Some((step, action)) = plan.steps.iter().enumerate().find_map(change) else { return Vec::new() };
     // The voters have the lowest ids, so the node changes places with the one at the border.
-    let (node, border, voters) = match (change.verb, change.target) {
-        (Verb::Add, Target::Id(node)) if node >= plan.voters => (node, plan.voters, plan.voters + 1),
-        (Verb::Remove, Target::Id(node)) if node < plan.voters && plan.voters > 1 => {
+    let (node, border, voters) = match plan.steps[step].actions[action] {
+        Action::AddVoter { nodes: Target::Id(node), .. } if node >= plan.voters => (node, plan.voters, plan.voters + 1),
+        Action::RemoveVoter { nodes: Target::Id(node), .. } if node < plan.voters && plan.voters > 1 => {
             (node, plan.voters - 1, plan.voters - 1)
         }
         _ => return Vec::new(),
@@ -186,7 +198,7 @@ fn earlier(plan: &Plan, _: &Failed) -> Vec<Plan> {
 
 fn fewer_nodes(plan: &Plan, _: &Failed) -> Vec<Plan> {
     let mut proposals: Vec<Plan> = changed(plan, |plan| plan.observers = 0).into_iter().collect();
-    let changes_voters = VoterStep::is_in(plan);
+    let changes_voters = plan.actions().any(Action::is_about_voters);
     let fewer_voters =
         (1..plan.voters).filter(|voters| voters % 2 == 1 || changes_voters).map(|voters| (voters, plan.observers));
     let fewer_observers = [0, 1, plan.observers / 2].map(|observers| (plan.voters, observers.min(plan.observers)));
@@ -216,11 +228,6 @@ fn keep_to_nodes(plan: &mut Plan) {
 }
 
 fn is_possible(action: &mut Action, nodes: u32) -> bool {
-    if let Some(mut step) = VoterStep::of(action) {
-        let is_there = step.controllers.iter_mut().chain([&mut step.target]).all(|of| keep(of, &|id| id < nodes));
-        *action = step.pack();
-        return is_there;
-    }
     match action {
         Action::Cut(pairs) | Action::CutOneWay(pairs) | Action::ImpairLinks { links: pairs, .. } => {
             pairs.retain_mut(|(from, to)| {
@@ -240,7 +247,7 @@ fn is_possible(action: &mut Action, nodes: u32) -> bool {
             groups.len() > 1
         }
         Action::Timed { action, .. } => is_possible(action, nodes),
-        other => target_of(other).is_none_or(|target| keep(target, &|id| id < nodes)),
+        other => targets_of(other).into_iter().all(|target| keep(target, &|id| id < nodes)),
     }
 }
 
@@ -273,10 +280,8 @@ fn ids(target: &Target) -> Vec<u32> {
     }
 }
 
-fn target_of(action: &mut Action) -> Option<&mut Target> {
-    let waits_for_file = FileMoment::of(action).is_some();
+fn targets_of(action: &mut Action) -> Vec<&mut Target> {
     match action {
-        Action::OneOf(parts) if waits_for_file => target_of(&mut parts[0]),
         Action::Crash(target)
         | Action::Kill(target)
         | Action::Restart(target)
@@ -287,9 +292,17 @@ fn target_of(action: &mut Action) -> Option<&mut Target> {
         | Action::HealNodes(target)
         | Action::Shutdown { target, .. }
         | Action::Pause { target, .. }
-        | Action::Impair { nodes: target, .. } => Some(target),
-        Action::Timed { action, .. } => target_of(action),
-        _ => None,
+        | Action::AddVoter { nodes: target, .. }
+        | Action::RemoveVoter { nodes: target, .. }
+        | Action::Impair { nodes: target, .. } => vec![target],
+        Action::Reformat { nodes, controllers, .. } => controllers.iter_mut().chain([nodes]).collect(),
+        Action::Cut(pairs) | Action::CutOneWay(pairs) | Action::ImpairLinks { links: pairs, .. } => {
+            pairs.iter_mut().flat_map(|(from, to)| [from, to]).collect()
+        }
+        Action::Partition(groups) => groups.iter_mut().collect(),
+        Action::Timed { action, .. } => targets_of(action),
+        // The faults of a run have no alternatives.
+        Action::OneOf(_) | Action::Heal | Action::UpgradeQuorum { .. } => Vec::new(),
     }
 }
 
@@ -301,17 +314,7 @@ fn rename(action: &mut Action, name: &dyn Fn(u32) -> u32) {
             _ => {}
         }
     }
-    match action {
-        Action::Cut(pairs) | Action::CutOneWay(pairs) | Action::ImpairLinks { links: pairs, .. } => {
-            pairs.iter_mut().for_each(|(from, to)| {
-                rename_target(from, name);
-                rename_target(to, name);
-            });
-        }
-        Action::Partition(groups) => groups.iter_mut().for_each(|group| rename_target(group, name)),
-        Action::Timed { action, .. } => rename(action, name),
-        other => target_of(other).into_iter().for_each(|target| rename_target(target, name)),
-    }
+    targets_of(action).into_iter().for_each(|target| rename_target(target, name));
 }
 
 fn fewer_clients(plan: &Plan, _: &Failed) -> Vec<Plan> {
@@ -323,7 +326,7 @@ fn fewer_clients(plan: &Plan, _: &Failed) -> Vec<Plan> {
     }));
     proposals.extend(groups.clone().filter_map(|group| changed(plan, |plan| _ = plan.workload.remove(group))));
     for group in groups {
-        let mut change = |change: &dyn Fn(&mut crate::scenario::plan::Work)| {
+        let mut change = |change: &dyn Fn(&mut crate::scenario::drawn::Work)| {
             proposals.extend(changed(plan, |plan| change(&mut plan.workload[group])));
         };
         change(&|work| work.clients = 1);
@@ -478,7 +481,7 @@ mod tests {
 
     fn plan(steps: &str) -> Plan {
         let text = format!(r#"{{"about": "Steps.", "version": 1, "voters": 5, "steps": [{steps}]}}"#);
-        Scenario::parse("steps.json", &text, &[]).unwrap_or_else(|error| panic!("{error}")).draw(1, "steps")
+        Scenario::parse("steps.json", &text, &[]).unwrap_or_else(|error| panic!("{error}")).plan(1, "steps")
     }
 
     fn failed() -> Failed {
@@ -506,7 +509,7 @@ mod tests {
     fn a_number_of_operations_needs_no_rate_and_every_time_is_rounded() {
         let text = r#"{"about": "Work.", "version": 1, "voters": 1, "steps": [{"after": "1027ms", "do": "heal"}],
             "workload": [{"clients": 1, "kind": "append", "operations": 1, "rate": "30/s"}]}"#;
-        let plan = Scenario::parse("work.json", text, &[]).unwrap_or_else(|error| panic!("{error}")).draw(1, "work");
+        let plan = Scenario::parse("work.json", text, &[]).unwrap_or_else(|error| panic!("{error}")).plan(1, "work");
         assert_eq!(fewer_operations(&plan, &failed())[0].workload[0].rate, None);
         assert_eq!(rounder_times(&plan, &failed())[0].steps[0].trigger.after, Some(Duration::from_secs(1)));
     }

@@ -1,0 +1,104 @@
+//! The actions of a step.
+
+use std::time::Duration;
+
+use crate::scenario::impairment::Impairment;
+use crate::scenario::script::{Moment, Target};
+
+/// Something to do.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Action {
+    /// Power loss.
+    Crash(Target),
+    /// Kill the process. Its files keep everything that it wrote.
+    Kill(Target),
+    /// A graceful stop within this time.
+    Shutdown { target: Target, within: Duration },
+    /// Pause the process until `restart`, or for this long.
+    Pause { target: Target, lasting: Option<Duration> },
+    /// Start nodes that are down, and continue paused ones.
+    Restart(Target),
+    /// Kill, and replace the disk by an empty one.
+    Wipe(Target),
+    /// Power loss, and synced bytes below the recovery point are damaged or gone.
+    Rot(Target),
+    /// Ask the leader among these to resign.
+    Resign(Target),
+    /// Cut one node off.
+    Isolate(Target),
+    /// Cut the links between groups; nodes not named keep theirs.
+    Partition(Vec<Target>),
+    /// Cut these pairs in both directions.
+    Cut(Vec<(Target, Target)>),
+    /// Cut these pairs in the direction given.
+    CutOneWay(Vec<(Target, Target)>),
+    /// A fault that lasts, on each of these nodes.
+    Impair { impairment: Impairment, nodes: Target },
+    /// A fault that lasts, on the links of these pairs in both directions.
+    ImpairLinks { impairment: Impairment, links: Vec<(Target, Target)> },
+    /// Heal all links, and end all impairments.
+    Heal,
+    /// Heal all links of these nodes, and end the impairments of the nodes and of their links.
+    HealNodes(Target),
+    /// The operator makes each of these nodes a voter. With `refused` it sends the request as it is, and once, and the
+    /// leader must answer with this error code.
+    AddVoter { nodes: Target, refused: Option<i16> },
+    /// The operator removes each of these voters.
+    RemoveVoter { nodes: Target, refused: Option<i16> },
+    /// The operator raises `kraft.version` to 1.
+    UpgradeQuorum { refused: Option<i16> },
+    /// Kill, and replace the disk by one that is formatted in this way. `controllers` is the list of
+    /// `--initial-controllers`, if it is not that of the initial voters.
+    Reformat { nodes: Target, format: Format, controllers: Option<Target> },
+    /// One of these, drawn.
+    OneOf(Vec<Action>),
+    /// A crash, a kill or a cut with further conditions.
+    Timed {
+        action: Box<Action>,
+        /// The moment for which a crash or a kill waits.
+        during: Option<Moment>,
+        /// The time after which the nodes start again, or the links heal.
+        lasting: Option<Duration>,
+    },
+}
+
+/// The flags of `storage format` for a disk of a dynamic quorum.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Format {
+    NoInitialControllers,
+    /// The directory id is that of the node's first disk.
+    InitialControllers,
+    /// `--initial-controllers` with `--new-voter`.
+    NewVoter,
+    Standalone,
+}
+
+impl Action {
+    /// The actions of which one is carried out: those within a `one_of`, or else this one.
+    pub fn alternatives(&self) -> Vec<&Action> {
+        match self {
+            Action::OneOf(actions) => actions.iter().flat_map(Action::alternatives).collect(),
+            action => vec![action],
+        }
+    }
+
+    /// Whether it is a goal for the operator.
+    pub fn is_request(&self) -> bool {
+        matches!(self, Action::AddVoter { .. } | Action::RemoveVoter { .. } | Action::UpgradeQuorum { .. })
+    }
+
+    /// Whether it can change the keys of the voters.
+    pub fn is_about_voters(&self) -> bool {
+        self.is_request() || matches!(self, Action::Reformat { .. })
+    }
+
+    /// The error code with which the leader must refuse the request.
+    pub fn refused(&self) -> Option<i16> {
+        match self {
+            Action::AddVoter { refused, .. }
+            | Action::RemoveVoter { refused, .. }
+            | Action::UpgradeQuorum { refused } => *refused,
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,108 @@
+//! Runs a plan to its end, or until the caller stops it.
+
+use crate::check::{Detailed, Property};
+use crate::outcome::Verdict;
+use crate::scenario::drawn::Plan;
+use crate::sim::Finished;
+use crate::sim::faults::enacted::TimedAction;
+use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
+use crate::sim::observe::recorder::Trace;
+use crate::sim::roster::Roster;
+use crate::sim::world::World;
+use crate::time::Instant;
+
+/// The options of a run.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct RunOptions {
+    /// Whether to record events.
+    pub trace: Trace,
+    /// Stop at this virtual time.
+    pub until: Option<Instant>,
+    /// Stop after this many events, undecided; a hundred million unless given.
+    pub events_max: Option<u64>,
+}
+
+/// The way in which a plan is run.
+pub(crate) struct Runner<'r> {
+    pub options: RunOptions,
+    /// The run stops when this returns false.
+    pub is_wanted: &'r dyn Fn() -> bool,
+    /// These are judged after the built-in ones. The first run takes them.
+    pub properties: Vec<Box<dyn Property<Detailed>>>,
+}
+
+/// A run that is over.
+#[derive(Debug)]
+pub(crate) struct Played {
+    pub finished: Finished,
+    /// The faults of the nemesis and the steps of the script, if the run was recorded.
+    pub actions: Vec<TimedAction>,
+}
+
+impl<'r> Runner<'r> {
+    /// A runner that goes on to the end, with the built-in properties.
+    pub fn new(options: RunOptions) -> Runner<'r> {
+        Runner { options, is_wanted: &|| true, properties: Vec::new() }
+    }
+
+    /// Runs a plan with kraftbed's own nodes.
+    pub async fn with_own_nodes(&mut self, plan: &Plan) -> Played {
+        assert!(plan.cores.is_empty(), "the verdict of kraftbed's nodes would say nothing about another core");
+        self.play(World::of(plan, self.options.trace, ForeignNodes::none())).await
+    }
+
+    /// Runs a plan with these cores, after it is fitted to what they can do. While the run waits for a core, other runs
+    /// have their [turns](crate::sim::foreign::turns).
+    pub async fn with_cores(&mut self, plan: &Plan, cores: &mut Cores) -> Played {
+        let plan = cores.fitted(plan.clone());
+        let of_upgrade = plan.upgrade.as_ref().and_then(|_| cores.refuse_upgrade());
+        if let Some(why) = of_upgrade.or_else(|| cores.refusal(&plan)) {
+            return Played::not_begun(&plan, CoreError::Silent(why));
+        }
+        let foreign_nodes = ForeignNodes::new(cores, Roster::initial(&plan).node_count());
+        self.play(World::of(&plan, self.options.trace, foreign_nodes)).await
+    }
+
+    async fn play(&mut self, mut world: World<'_>) -> Played {
+        world.run_judge.judge.add(std::mem::take(&mut self.properties));
+        world.begin();
+        let most = self.options.events_max.unwrap_or(EVENTS_MAX);
+        loop {
+            if world.foreign_nodes.have_questions() {
+                world.await_answers().await;
+            }
+            let is_wanted = !world.events.is_multiple_of(EVENTS_BETWEEN_CALLS) || (self.is_wanted)();
+            if world.events >= most || !is_wanted || !world.step(self.options.until) {
+                break;
+            }
+        }
+        world.end_foreign().await;
+        let (is_spent, actions) = (world.events >= most, world.enacted.actions().to_vec());
+        let mut finished = world.finish();
+        if is_spent && finished.outcome.is_stopped {
+            finished.outcome.verdict = Verdict::Undecided(format!("after {most} events it is not over"));
+        }
+        Played { finished, actions }
+    }
+}
+
+impl Played {
+    /// The result of a run that could not begin because of its cores.
+    pub fn not_begun(plan: &Plan, error: CoreError) -> Played {
+        let mut world = World::of(plan, Trace::Digest, ForeignNodes::none());
+        world.accuse_core(None, error);
+        Played { finished: world.finish(), actions: Vec::new() }
+    }
+}
+
+/// Runs a plan of kraftbed's own nodes to its end.
+#[cfg(test)]
+pub(crate) fn run(plan: &Plan, options: RunOptions) -> Finished {
+    crate::sim::foreign::turns::wait(Runner::new(options).with_own_nodes(plan)).finished
+}
+
+/// The limit of events, after which a run counts as endless: a thousand times what the longest scenario needs.
+const EVENTS_MAX: u64 = 100_000_000;
+
+/// The number of events between two calls of `is_wanted`. They take a few milliseconds.
+const EVENTS_BETWEEN_CALLS: u64 = 4096;
