@@ -334,7 +334,7 @@
 //!    the body. [`record::RecordBatch::validate_from_client`] checks the records, and decompresses them for that
 //!    ([`record::compress`]): it refuses control records and transactions, because otherwise a client could forge
 //!    records that only leaders may write. Offsets must count up from 0.
-//! 3. [`produce`](node::serve::produce::produce) makes a [`raft::Input::Propose`] of it. The leader sets base offset and epoch
+//! 3. [`produce`](node::produce::produce) makes a [`raft::Input::Propose`] of it. The leader sets base offset and epoch
 //!    ([`record::RecordBatch::stamped`]). The checksum covers neither, so the body stays as it is. [`log::Log::append`]
 //!    moves the *end* of the log, and the leader emits [`raft::Effect::Disk`].
 //! 4. [`log::Layout`] turns this into file operations ([`log::FileOp`]): which bytes go to which place of which file,

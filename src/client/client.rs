@@ -11,10 +11,11 @@ use std::rc::Rc;
 use bytes::Bytes;
 use litemap::LiteMap;
 
-use crate::client::later_reads::{Detail, LaterRead};
-use crate::client::table::{Next, Table};
+use crate::client::invocation::{Invocation, NextStep};
+use crate::client::snapshots::Detail;
+use crate::client::table::Table;
 use crate::client::{
-    ClientWork, Completion, Config, Delivery, Input, Invocation, Kind, OperationId, Output, Session, Workload, values,
+    ClientWork, Completion, Config, Delivery, Input, Kind, OperationId, Output, Session, Workload, values,
 };
 use crate::history;
 use crate::history::{ClientId, Outcome, Recorder};
@@ -35,15 +36,8 @@ pub struct Client {
     asks: LiteMap<OperationId, u64>,
     next_ask: OperationId,
     /// The next request of an operation that takes several.
-    next: Option<(u64, Ask)>,
+    next: Option<(u64, Invocation)>,
     said: Vec<Output>,
-}
-
-/// A request for the session.
-#[derive(Clone, Debug)]
-enum Ask {
-    Basic(Invocation),
-    Later(LaterRead),
 }
 
 /// An event for the history.
@@ -111,22 +105,19 @@ impl Client {
             } else if let Some((serial, ask)) = self.workload.next(now) {
                 let asked = self.wire_ask(&ask);
                 events.push(Event::Invoked { serial, ask });
-                self.ask(now, serial, Ask::Basic(asked), out, events);
+                self.ask(now, serial, asked, out, events);
             } else {
                 return;
             }
         }
     }
 
-    fn ask(&mut self, now: Instant, serial: u64, ask: Ask, out: &mut Vec<Output>, events: &mut Vec<Event>) {
+    fn ask(&mut self, now: Instant, serial: u64, ask: Invocation, out: &mut Vec<Output>, events: &mut Vec<Event>) {
         // Ids are never reused, so that the answer to an abandoned request is not taken for the answer to another one.
         let id = self.next_ask;
         self.next_ask = OperationId(id.0 + 1);
         self.asks.insert(id, serial);
-        match ask {
-            Ask::Basic(ask) => self.session.step(now, Input::Ask { id, ask }, &mut self.said),
-            Ask::Later(read) => self.session.ask_later(now, id, read, &mut self.said),
-        }
+        self.session.invoke(now, id, ask, &mut self.said);
         self.hear_session(out, events);
     }
 
@@ -177,17 +168,14 @@ impl Client {
     fn on_told(&mut self, id: OperationId, told: Completion, events: &mut Vec<Event>) {
         let serial = self.asks.remove(&id).expect("invariant: only operations under way end");
         let next = match self.session.take_detail(id) {
-            None => self.table.on_told(&told),
+            None => self.table.on_completion(&told),
             Some(Detail::Snapshot(id, file)) => Some(self.table.on_snapshot(id, &file)),
             Some(Detail::BelowStart(start)) if self.workload.brief().kind.is_about_keys() => {
-                match self.table.on_below_start(start) {
-                    Ok(id) => return self.next = Some((serial, Ask::Later(LaterRead::snapshot(id)))),
-                    Err(end) => Some(end),
-                }
+                Some(self.table.on_below_start(start))
             }
             Some(Detail::BelowStart(start)) => {
                 self.workload.skip_to(start.offset.0);
-                Some(Next::End(Outcome::Failed))
+                Some(NextStep::End(Outcome::Failed))
             }
         };
         if let (Some(_), Completion::Fetched { from, batches, high_watermark: Some(high_watermark) }) = (&next, &told) {
@@ -195,8 +183,8 @@ impl Client {
             events.push(Event::Consumed { from, batches, high_watermark });
         }
         let outcome = match next {
-            Some(Next::Ask(ask)) => return self.next = Some((serial, Ask::Basic(ask))),
-            Some(Next::End(outcome)) => outcome,
+            Some(NextStep::Ask(ask)) => return self.next = Some((serial, ask)),
+            Some(NextStep::End(outcome)) => outcome,
             None => self.outcome(told, events),
         };
         self.workload.on_returned(serial, &outcome);
@@ -227,7 +215,7 @@ impl Client {
     }
 
     fn wire_ask(&mut self, ask: &history::Invocation) -> Invocation {
-        if let Some(first) = self.table.begin(ask) {
+        if let Some(first) = self.table.on_invocation(ask) {
             return first;
         }
         let encode = |&value: &u64| -> Bytes { values::encode(value, self.workload.brief().value_bytes) };

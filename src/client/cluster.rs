@@ -8,7 +8,7 @@
 
 use litemap::LiteMap;
 
-use crate::client::messages::Hint;
+use crate::client::message::Hint;
 use crate::ids::Endpoint;
 
 /// The known nodes, and which of them leads.

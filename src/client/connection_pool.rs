@@ -17,11 +17,10 @@ use litemap::LiteMap;
 
 use crate::client::Output;
 use crate::client::cluster::Cluster;
-use crate::client::later::{AnyResponse, LaterRequest};
-use crate::client::link::{ClientIdentity, Link, RequestPurpose};
-use crate::client::messages::{Hint, Request, Response};
+use crate::client::codec::Malformed;
+use crate::client::link::{Answer, ClientIdentity, Link, RequestPurpose};
+use crate::client::message::{Hint, Request};
 use crate::client::outcome::{AttemptResult, outcome_of_read};
-use crate::client::wire::Malformed;
 use crate::ids::Endpoint;
 use crate::prng::Prng;
 use crate::protocol::{ConnectionId, Software};
@@ -112,28 +111,16 @@ impl ConnectionPool {
 
     /// Takes a frame. Returns the answer to one of the owner's requests, or `None` if the frame does not concern the
     /// owner. After an error the owner must close the connection.
-    pub fn on_frame(
+    pub(crate) fn receive(
         &mut self,
         now: Instant,
         connection: ConnectionId,
         frame: &Bytes,
         out: &mut Vec<Output>,
-    ) -> Result<Option<(RequestPurpose, Response)>, Malformed> {
-        let answer = self.on_any_frame(now, connection, frame, out)?;
-        Ok(answer.and_then(|(call, response)| Some((call, response.into_basic()?))))
-    }
-
-    /// The same, with the answers that [`Response`] lacks.
-    pub(crate) fn on_any_frame(
-        &mut self,
-        now: Instant,
-        connection: ConnectionId,
-        frame: &Bytes,
-        out: &mut Vec<Output>,
-    ) -> Result<Option<(RequestPurpose, AnyResponse)>, Malformed> {
+    ) -> Result<Option<Answer>, Malformed> {
         // The frame may have been in flight when we closed the connection.
         let Some(link) = self.links.get_mut(&connection) else { return Ok(None) };
-        link.on_any_frame(frame, &mut self.identity, now + self.request_timeout, out)
+        link.receive(frame, &mut self.identity, now + self.request_timeout, out)
     }
 
     /// The software of the broker at the other end. Unknown software counts as Kafka.
@@ -216,7 +203,7 @@ impl ConnectionPool {
     }
 
     /// Sends a request that the broker may hold for up to `held` before it answers.
-    pub fn send(
+    pub(crate) fn request(
         &mut self,
         now: Instant,
         connection: ConnectionId,
@@ -227,20 +214,7 @@ impl ConnectionPool {
     ) {
         let deadline = now + self.request_timeout + held;
         let link = self.links.get_mut(&connection).expect("invariant: requests are sent on connections that stand");
-        link.send(call, request, &mut self.identity, deadline, out);
-    }
-
-    /// Sends a request that [`Request`] lacks.
-    pub(crate) fn send_later(
-        &mut self,
-        now: Instant,
-        connection: ConnectionId,
-        call: RequestPurpose,
-        request: &LaterRequest,
-        out: &mut Vec<Output>,
-    ) {
-        let link = self.links.get_mut(&connection).expect("invariant: requests are sent on connections that stand");
-        link.send_later(call, request, &mut self.identity, now + self.request_timeout, out);
+        link.request(call, request, &mut self.identity, deadline, out);
     }
 
     fn look_for_leader(&mut self, now: Instant, out: &mut Vec<Output>) {
@@ -256,7 +230,7 @@ impl ConnectionPool {
         let Refresh::Connecting(connection) = self.refresh else { return };
         if self.links[&connection].is_ready() {
             let request = Request::Metadata { topic: self.topic.clone() };
-            self.send(now, connection, RequestPurpose::Refresh, &request, Duration::ZERO, out);
+            self.request(now, connection, RequestPurpose::Refresh, &request, Duration::ZERO, out);
             self.refresh = Refresh::Asked(connection);
         }
     }

@@ -9,10 +9,10 @@ use std::collections::VecDeque;
 use bytes::Bytes;
 use kafka_protocol::protocol::StrBytes;
 
-use crate::client::later::{AnyResponse, Chunk, LaterRequest};
-use crate::client::messages::{Request, Response};
-use crate::client::wire::Malformed;
-use crate::client::{OperationId, Output, wire};
+use crate::client::codec::Malformed;
+use crate::client::message::{Request, Response};
+use crate::client::snapshots::{Chunk, LogStart};
+use crate::client::{OperationId, Output};
 use crate::ids::Endpoint;
 use crate::protocol::versions::highest_common;
 use crate::protocol::{Api, ConnectionId, Software, errors};
@@ -31,6 +31,15 @@ pub enum RequestPurpose {
     Identity,
     /// To carry out this operation.
     Operation(OperationId),
+}
+
+/// A response, with the purpose of its request.
+#[derive(Debug)]
+pub(crate) struct Answer {
+    pub call: RequestPurpose,
+    pub response: Response,
+    /// The start of the log, if the response refuses a Fetch with OFFSET_OUT_OF_RANGE and names it.
+    pub log_start: Option<LogStart>,
 }
 
 /// The client id and the correlation ids, which are shared by all connections of a client so that no id repeats.
@@ -136,7 +145,7 @@ impl Link {
     }
 
     /// Sends a request; the link must be ready.
-    pub fn send(
+    pub(crate) fn request(
         &mut self,
         call: RequestPurpose,
         request: &Request,
@@ -144,23 +153,8 @@ impl Link {
         deadline: Instant,
         out: &mut Vec<Output>,
     ) {
-        self.transmit(call, request, self.version_of(request.api()), identity, deadline, out);
-    }
-
-    /// The same for a request that [`Request`] lacks.
-    pub(crate) fn send_later(
-        &mut self,
-        call: RequestPurpose,
-        request: &LaterRequest,
-        identity: &mut ClientIdentity,
-        deadline: Instant,
-        out: &mut Vec<Output>,
-    ) {
-        let (version, correlation) = (self.version_of(Api::ListOffsets), identity.next_correlation());
-        let frame = request.encode(version, correlation, &identity.client_id);
-        out.push(Output::Frame { connection: self.id, frame });
-        let api = matches!(request, LaterRequest::Earliest { .. }).then_some(Api::ListOffsets);
-        self.outstanding.push_back(Outstanding { correlation, call, api, version, deadline });
+        let version = request.api().map_or(FETCH_SNAPSHOT_VERSION, |api| self.version_of(api));
+        self.transmit(call, request, version, identity, deadline, out);
     }
 
     fn version_of(&self, api: Api) -> i16 {
@@ -169,33 +163,22 @@ impl Link {
         versions[index.expect("invariant: sessions send requests of these APIs")]
     }
 
-    /// Takes a frame. Returns an answer with the purpose of its request, but handles answers about versions itself.
-    pub fn on_frame(
+    /// Takes a frame. Returns the answer to a request, but handles answers about versions itself.
+    pub(crate) fn receive(
         &mut self,
         frame: &Bytes,
         identity: &mut ClientIdentity,
         deadline: Instant,
         out: &mut Vec<Output>,
-    ) -> Result<Option<(RequestPurpose, Response)>, Malformed> {
-        let answer = self.on_any_frame(frame, identity, deadline, out)?;
-        Ok(answer.and_then(|(call, response)| Some((call, response.into_basic()?))))
-    }
-
-    /// The same, with the answers that [`Response`] lacks.
-    pub(crate) fn on_any_frame(
-        &mut self,
-        frame: &Bytes,
-        identity: &mut ClientIdentity,
-        deadline: Instant,
-        out: &mut Vec<Output>,
-    ) -> Result<Option<(RequestPurpose, AnyResponse)>, Malformed> {
+    ) -> Result<Option<Answer>, Malformed> {
         let unasked = || Malformed { api: Api::ApiVersions, what: "no request is unanswered".to_owned() };
         let asked = self.outstanding.pop_front().ok_or_else(unasked)?;
+        // `Malformed` is released with an `Api`, and has no other name for a FetchSnapshot.
         let malformed = |what| Malformed { api: asked.api.unwrap_or(Api::Fetch), what };
         let decoded = match asked.api {
-            Some(api) => AnyResponse::decode(api, asked.version, frame),
+            Some(api) => Response::parse(api, asked.version, frame),
             None => Chunk::parse(frame)
-                .map(|(correlation, chunk)| (correlation, AnyResponse::Chunk(chunk)))
+                .map(|(correlation, chunk)| (correlation, Response::FetchSnapshot(chunk)))
                 .ok_or_else(|| malformed("expected a chunk of a snapshot".to_owned())),
         };
         let answer = decoded.and_then(|(found, response)| {
@@ -204,11 +187,15 @@ impl Link {
             (found == expected).then_some(response).ok_or_else(|| malformed(what()))
         });
         match answer {
-            Ok(AnyResponse::Basic(Response::ApiVersions { error, apis, software })) => {
-                self.on_versions((software, error), &apis, identity, deadline, out)?;
+            Ok(Response::ApiVersions { error, apis, software }) => {
+                self.on_versions(software, error, &apis, identity, deadline, out)?;
                 Ok(None)
             }
-            Ok(response) => Ok(Some((asked.call, response))),
+            Ok(response) => {
+                let is_outside = matches!(response, Response::Fetch { error: errors::OFFSET_OUT_OF_RANGE, .. });
+                let log_start = is_outside.then(|| LogStart::parse(asked.version, frame)).flatten();
+                Ok(Some(Answer { call: asked.call, response, log_start }))
+            }
             // The request is still unanswered, and the owner that closes the link must see it.
             Err(malformed) => {
                 self.outstanding.push_front(asked);
@@ -219,7 +206,8 @@ impl Link {
 
     fn on_versions(
         &mut self,
-        answer: (Software, i16),
+        software: Software,
+        error: i16,
         apis: &[(i16, i16, i16)],
         identity: &mut ClientIdentity,
         deadline: Instant,
@@ -228,7 +216,6 @@ impl Link {
         let Stage::Negotiating { version } = self.stage else {
             return Err(Malformed { api: Api::ApiVersions, what: "versions are agreed already".to_owned() });
         };
-        let (software, error) = answer;
         // KIP-511: the refusal lists the versions of ApiVersions itself, or nothing, which means version 0.
         if error == errors::UNSUPPORTED_VERSION && version > 0 {
             let known = apis.iter().find(|(key, ..)| *key == Api::ApiVersions.key()).map_or(0, |&(.., most)| most);
@@ -260,8 +247,8 @@ impl Link {
         deadline: Instant,
         out: &mut Vec<Output>,
     ) {
-        let (api, correlation) = (Some(request.api()), identity.next_correlation());
-        let frame = wire::encode(request, version, correlation, &identity.client_id);
+        let (api, correlation) = (request.api(), identity.next_correlation());
+        let frame = request.encode(version, correlation, &identity.client_id);
         out.push(Output::Frame { connection: self.id, frame });
         if request.is_answered() {
             self.outstanding.push_back(Outstanding { correlation, call, api, version, deadline });
@@ -281,3 +268,6 @@ fn common_version(api: Api, theirs: &[(i16, i16, i16)]) -> Result<i16, Malformed
         Malformed { api, what }
     })
 }
+
+/// Every node that offers a snapshot serves this version.
+const FETCH_SNAPSHOT_VERSION: i16 = 0;

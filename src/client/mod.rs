@@ -16,16 +16,16 @@
 //!                                                           any other batch: Open
 //! ```
 //!
-//! [`outcome`] alone decides what an answer means for the operation. [`wire`] encodes requests and decodes responses.
+//! [`outcome`] alone decides what an answer means for the operation. `codec` encodes requests and decodes responses.
 //! [`cluster`] remembers which node leads, [`link`] is one connection, [`connection_pool`] manages the connections and the
-//! search for the leader, [`operation`] is the state of one operation, [`producer_identity`] numbers the batches, and
+//! search for the leader, `invocation` is the state of one operation, [`producer_identity`] numbers the batches, and
 //! [`session`] decides in which order they are sent.
 //!
 //! A [`producer`] collects records into batches instead, as Kafka's clients do. It shares all of this except the
 //! operations.
 //!
 //! A leader may have cleaned its log. If it refuses a Fetch and names a start above the requested offset, the Fetch fails at
-//! once with OFFSET_OUT_OF_RANGE. `later` and `later_reads` have the requests for the start of the log and for a snapshot.
+//! once with OFFSET_OUT_OF_RANGE. `snapshots` has the start of the log, and the download of a snapshot.
 //!
 //! An operation on a key takes several requests, and its result is computed from the log: see [`table`].
 //!
@@ -34,25 +34,24 @@
 
 pub mod client;
 pub mod cluster;
+pub(crate) mod codec;
 pub mod config;
 pub mod connection_pool;
 pub mod consume;
-pub(crate) mod later;
-pub(crate) mod later_reads;
+pub(crate) mod invocation;
 pub mod link;
-pub(crate) mod messages;
+pub(crate) mod message;
 pub mod objects;
-pub mod operation;
 pub mod outcome;
 pub mod producer;
 pub mod producer_identity;
 pub mod quorum_info;
 pub mod session;
+pub(crate) mod snapshots;
 pub mod table;
 pub(crate) mod usual_frames;
 pub mod values;
 pub(crate) mod voter_changes;
-pub mod wire;
 pub(crate) mod work;
 pub mod workload;
 
@@ -77,21 +76,11 @@ pub use crate::compat::client::root::*;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct OperationId(pub u64);
 
-/// An operation that a session can carry out.
-#[derive(Clone, Debug)]
-pub enum Invocation {
-    /// Produce these values (at least one) as one batch; idempotently if the session is configured so.
-    Produce { values: Vec<Bytes> },
-    /// Fetch committed records from this offset on.
-    Fetch { from: Offset },
-    /// Ask for the linearizable end of the log: ListOffsets(latest, committed).
-    Tail,
-}
-
 /// An input from the driver to a session.
 #[derive(Clone, Debug)]
 pub enum Input {
     /// Start this operation. Its id must differ from those of all operations that have not ended.
+    // For other programs. The crate itself calls `Session::invoke`, which takes every invocation.
     Ask { id: OperationId, ask: Invocation },
     /// A connection that the session requested is open.
     Opened { connection: ConnectionId },

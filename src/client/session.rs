@@ -17,20 +17,18 @@
 use std::time::Duration;
 
 use bytes::Bytes;
-use litemap::LiteMap;
 
 use crate::client::cluster::Cluster;
+use crate::client::codec::Malformed;
 use crate::client::connection_pool::{ConnectionPool, backoff};
-use crate::client::later::{AnyResponse, Chunk, LogStart};
-use crate::client::later_reads::{Detail, LaterRead};
-use crate::client::link::{ClientIdentity, RequestPurpose};
-use crate::client::messages::{Hint, Request, Response};
-use crate::client::operation::{Attempt, Operation};
+use crate::client::invocation::{Attempt, Invocation, Operation};
+use crate::client::link::{Answer, ClientIdentity, RequestPurpose};
+use crate::client::message::{Hint, Request, Response};
 use crate::client::outcome::{AttemptResult, outcome_of_produce, outcome_of_read};
 use crate::client::producer::Acks;
 use crate::client::producer_identity::ProducerIdentity;
-use crate::client::wire::Malformed;
-use crate::client::{Completion, Config, Delivery, Input, Invocation, OperationId, Output, consume};
+use crate::client::snapshots::{Chunk, Detail};
+use crate::client::{Completion, Config, Delivery, Input, OperationId, Output, consume};
 use crate::ids::Offset;
 use crate::plant::Plant;
 use crate::prng::Prng;
@@ -48,8 +46,6 @@ pub struct Session {
     operations: Vec<Operation>,
     /// The error with which a node refused something that it had to accept.
     unfair_refusal: Option<i16>,
-    /// The operations that are no `Tail`, although `operations` has them as one.
-    later_reads: LiteMap<OperationId, LaterRead>,
     /// The rest of the last result that had one.
     detail: Option<(OperationId, Detail)>,
 }
@@ -72,7 +68,6 @@ impl Session {
             identity: ProducerIdentity::None,
             operations: Vec::new(),
             unfair_refusal: None,
-            later_reads: LiteMap::new(),
             detail: None,
         }
     }
@@ -80,7 +75,7 @@ impl Session {
     /// Takes one input and emits the resulting outputs. `now` never decreases.
     pub fn step(&mut self, now: Instant, input: Input, out: &mut Vec<Output>) {
         match input {
-            Input::Ask { id, ask } => self.on_ask(now, id, ask),
+            Input::Ask { id, ask } => self.on_ask(now, id, ask.into()),
             Input::Opened { connection } => self.connections.on_opened(now, connection, out),
             Input::Frame { connection, frame } => self.on_frame(now, connection, &frame, out),
             Input::Closed { connection } => self.on_lost(now, connection, out),
@@ -91,10 +86,10 @@ impl Session {
         self.advance(now, out);
     }
 
-    /// Starts a read that [`Invocation`] lacks, as a step with [`Input::Ask`] does.
-    pub(crate) fn ask_later(&mut self, now: Instant, id: OperationId, read: LaterRead, out: &mut Vec<Output>) {
-        self.later_reads.insert(id, read);
-        self.step(now, Input::Ask { id, ask: Invocation::Tail }, out);
+    /// A step that starts an operation. Its id must differ from those of all operations that have not ended.
+    pub(crate) fn invoke(&mut self, now: Instant, id: OperationId, ask: Invocation, out: &mut Vec<Output>) {
+        self.on_ask(now, id, ask);
+        self.step(now, Input::Tick, out);
     }
 
     /// The rest of the result of an operation that has ended in the last step.
@@ -131,32 +126,24 @@ impl Session {
     }
 
     fn on_frame(&mut self, now: Instant, connection: ConnectionId, frame: &Bytes, out: &mut Vec<Output>) {
-        let (call, response) = match self.connections.on_any_frame(now, connection, frame, out) {
+        let Answer { call, response, log_start } = match self.connections.receive(now, connection, frame, out) {
             Ok(Some(answer)) => answer,
             Ok(None) => return,
             Err(malformed) => return self.on_malformed(now, connection, &malformed, out),
         };
-        let index = if let RequestPurpose::Operation(id) = call { self.position(id) } else { None };
-        match (response, index) {
-            (AnyResponse::OutOfRange(_, start), Some(index)) if self.is_below(index, start) => {
-                self.detail = Some((self.operations[index].id, Detail::BelowStart(start)));
-                self.end(index, Completion::Failed { error: errors::OFFSET_OUT_OF_RANGE }, out);
-            }
-            (AnyResponse::Basic(response) | AnyResponse::OutOfRange(response, _), _) => {
-                self.on_response(now, self.connections.software(connection), call, response, out);
-            }
-            (AnyResponse::Chunk(chunk), Some(index)) => self.on_chunk(now, index, &chunk, out),
-            (AnyResponse::Chunk(_), None) => {}
+        if let (Some(start), RequestPurpose::Operation(id)) = (log_start, call)
+            && let Some(index) = self.position(id)
+            && matches!(self.operations[index].ask, Invocation::Fetch { from } if from < start.offset)
+        {
+            self.detail = Some((id, Detail::BelowStart(start)));
+            return self.end(index, Completion::Failed { error: errors::OFFSET_OUT_OF_RANGE }, out);
         }
-    }
-
-    fn is_below(&self, index: usize, start: LogStart) -> bool {
-        matches!(self.operations[index].ask, Invocation::Fetch { from } if from < start.offset)
+        self.on_response(now, self.connections.software(connection), call, response, out);
     }
 
     fn on_chunk(&mut self, now: Instant, index: usize, chunk: &Chunk, out: &mut Vec<Output>) {
         let operation = &mut self.operations[index];
-        let Some(LaterRead::Snapshot(download)) = self.later_reads.get_mut(&operation.id) else {
+        let (&Invocation::Snapshot { id }, Some(download)) = (&operation.ask, &mut operation.download) else {
             unreachable!("a snapshot was asked for")
         };
         let told = match chunk.error {
@@ -168,7 +155,7 @@ impl Session {
                     (operation.attempt, operation.deadline) = (Attempt::Waiting, now + self.config.operation_timeout);
                     return;
                 }
-                Ok(Some((id, file))) => {
+                Ok(Some(file)) => {
                     self.detail = Some((operation.id, Detail::Snapshot(id, file)));
                     Completion::Tail { end: id.end }
                 }
@@ -267,6 +254,7 @@ impl Session {
                     Response::Tail { error, end } => {
                         self.on_read(now, index, error, None, || tail(end), out);
                     }
+                    Response::FetchSnapshot(chunk) => self.on_chunk(now, index, &chunk, out),
                     other => unreachable!("no operation sends such a request: {other:?}"),
                 }
             }
@@ -457,8 +445,8 @@ impl Session {
     /// The connection for an operation that need not go to the leader.
     fn reader_of(&mut self, now: Instant, index: usize, out: &mut Vec<Output>) -> Option<ConnectionId> {
         let operation = &self.operations[index];
-        let is_for_leader = operation.is_for_leader || self.later_reads.contains_key(&operation.id);
-        let is_free = self.config.reads_anywhere && !operation.is_produce() && !is_for_leader;
+        let reads_records = matches!(operation.ask, Invocation::Fetch { .. } | Invocation::Tail);
+        let is_free = self.config.reads_anywhere && reads_records && !operation.is_for_leader;
         let is_elsewhere = is_free && self.prng.chance(1, 2);
         is_elsewhere.then(|| self.connections.reach_any(now, &mut self.prng, out)).flatten()
     }
@@ -491,10 +479,6 @@ impl Session {
         operation.attempt = Attempt::Sent(connection);
         let (topic, leader_epoch) = (self.connections.topic().clone(), self.connections.cluster().epoch());
         let call = RequestPurpose::Operation(operation.id);
-        if let Some(read) = self.later_reads.get_mut(&operation.id) {
-            let request = read.request(topic, (connection, leader_epoch), self.config.fetch_bytes_max);
-            return self.connections.send_later(now, connection, call, &request, out);
-        }
         let request = match &operation.ask {
             Invocation::Produce { .. } => {
                 let batch = operation.batch.as_ref().expect("invariant: a Produce is sealed before it is sent");
@@ -507,6 +491,11 @@ impl Session {
                 Request::Fetch { topic, leader_epoch, from: *from, wait_max, bytes_max }
             }
             Invocation::Tail => Request::Tail { topic, leader_epoch },
+            Invocation::Earliest => Request::Earliest { topic, leader_epoch },
+            &Invocation::Snapshot { id } => {
+                let position = operation.download.get_or_insert_default().next_position(connection, leader_epoch);
+                Request::FetchSnapshot { topic, leader_epoch, id, position, bytes_max: self.config.fetch_bytes_max }
+            }
         };
         self.send(now, connection, call, &request, out);
     }
@@ -523,14 +512,13 @@ impl Session {
             Request::Fetch { wait_max, .. } => *wait_max,
             _ => Duration::ZERO,
         };
-        self.connections.send(now, connection, call, request, held, out);
+        self.connections.request(now, connection, call, request, held, out);
     }
 
     /// Ends an operation. If its batch has a sequence number and was not acknowledged, the next number is unknown, and
     /// the producer id is given up.
     fn end(&mut self, index: usize, told: Completion, out: &mut Vec<Output>) {
         let operation = self.operations.remove(index);
-        self.later_reads.remove(&operation.id);
         let is_acknowledged = matches!(told, Completion::Produced { .. });
         if let Some(stamp) = operation.stamp().filter(|_| !is_acknowledged) {
             self.identity.give_up(stamp);

@@ -18,8 +18,9 @@
 
 use bytes::Bytes;
 
-use crate::client::later::LogStart;
-use crate::client::{Completion, Invocation};
+use crate::client::Completion;
+use crate::client::invocation::{Invocation, NextStep};
+use crate::client::snapshots::LogStart;
 use crate::history;
 use crate::history::{ClientId, Outcome, value};
 use crate::ids::Offset;
@@ -29,6 +30,8 @@ use crate::machine::{Command, KvMachine};
 use crate::plant::{Plant, Plants};
 use crate::protocol::errors;
 use crate::record::RecordBatch;
+
+pub use crate::compat::client::table::*;
 
 /// The client's machine and its operation under way. The module page explains the requests.
 #[derive(Clone, Debug)]
@@ -64,15 +67,6 @@ struct Found {
     value: Option<u64>,
 }
 
-/// The next step of an operation.
-#[derive(Clone, Debug)]
-pub enum Next {
-    /// Pass this request to the session.
-    Ask(Invocation),
-    /// The operation has ended.
-    End(Outcome),
-}
-
 impl Table {
     /// A client that has read nothing yet.
     pub fn new(client: ClientId, value_bytes: usize, quirks: Plants) -> Table {
@@ -81,7 +75,7 @@ impl Table {
     }
 
     /// The first request of an operation on a key; `None` for other operations.
-    pub fn begin(&mut self, ask: &history::Invocation) -> Option<Invocation> {
+    pub(crate) fn on_invocation(&mut self, ask: &history::Invocation) -> Option<Invocation> {
         let command = match *ask {
             history::Invocation::Get { key } if self.quirks.contains(Plant::GetsSkipTail) => {
                 self.start(Task::Look { key, end: self.position });
@@ -109,18 +103,18 @@ impl Table {
 
     /// Takes the result of a request of the operation under way, and returns the next step; `None` if no operation is
     /// under way.
-    pub fn on_told(&mut self, told: &Completion) -> Option<Next> {
+    pub(crate) fn on_completion(&mut self, told: &Completion) -> Option<NextStep> {
         let task = self.task.take()?;
         Some(match (task, told) {
             (Task::Put, Completion::Produced { base }) => {
-                Next::End(Outcome::Ok(history::Completion::Put { offset: base.0 }))
+                NextStep::End(Outcome::Ok(history::Completion::Put { offset: base.0 }))
             }
             (Task::Cas { .. }, Completion::Produced { base }) if *base < self.position => {
                 unreadable(format!("acknowledged at offset {base}, which the client had read before its write"))
             }
             (Task::Cas { key, .. }, Completion::Produced { base }) if self.quirks.contains(Plant::CasJudgedEarly) => {
                 let (offset, found) = (base.0, self.machine.get(key));
-                Next::End(Outcome::Ok(history::Completion::Compared { offset, found }))
+                NextStep::End(Outcome::Ok(history::Completion::Compared { offset, found }))
             }
             (Task::Cas { number, .. }, Completion::Produced { base }) => {
                 self.read_on(Task::Compare { number, at: *base, found: None })
@@ -136,33 +130,31 @@ impl Table {
                 unreadable("an existing offset is out of range".to_owned())
             }
             // A read that does not finish has no effect, so it has failed.
-            (Task::Get { .. } | Task::Look { .. }, _) => Next::End(Outcome::Failed),
-            (Task::Put | Task::Cas { .. }, Completion::Failed { .. }) => Next::End(Outcome::Failed),
+            (Task::Get { .. } | Task::Look { .. }, _) => NextStep::End(Outcome::Failed),
+            (Task::Put | Task::Cas { .. }, Completion::Failed { .. }) => NextStep::End(Outcome::Failed),
             // The command may be in the log; or it is there, but its result is unknown.
-            (Task::Put | Task::Cas { .. } | Task::Compare { .. }, _) => Next::End(Outcome::Open),
+            (Task::Put | Task::Cas { .. } | Task::Compare { .. }, _) => NextStep::End(Outcome::Open),
         })
     }
 
-    /// The leader has cleaned the records at the client's position. Returns the snapshot to fetch, or the end of the operation.
-    pub(crate) fn on_below_start(&mut self, start: LogStart) -> Result<SnapshotId, Next> {
-        start.snapshot.filter(|id| id.end >= start.offset).ok_or_else(|| {
-            self.task = None;
-            unreadable(format!(
-                "the log starts at offset {}, and no snapshot covers the records below it",
-                start.offset
-            ))
-        })
+    /// The leader has cleaned the records at the client's position. The next step fetches its snapshot, if it has one.
+    pub(crate) fn on_below_start(&mut self, start: LogStart) -> NextStep {
+        if let Some(id) = start.snapshot.filter(|id| id.end >= start.offset) {
+            return NextStep::Ask(Invocation::Snapshot { id });
+        }
+        self.task = None;
+        unreadable(format!("the log starts at offset {}, and no snapshot covers the records below it", start.offset))
     }
 
     /// Takes the file of that snapshot, and returns the next step of the operation under way.
-    pub(crate) fn on_snapshot(&mut self, id: SnapshotId, file: &Bytes) -> Next {
+    pub(crate) fn on_snapshot(&mut self, id: SnapshotId, file: &Bytes) -> NextStep {
         let task = self.task.take().expect("invariant: only an operation on a key fetches a snapshot");
         let Some(machine) = restored(id, file, self.quirks) else {
             return unreadable(format!("the snapshot up to offset {} holds no key-value machine", id.end));
         };
         (self.machine, self.position) = (machine, id.end);
         match task {
-            Task::Compare { at, .. } if at < id.end => Next::End(Outcome::Open),
+            Task::Compare { at, .. } if at < id.end => NextStep::End(Outcome::Open),
             task => self.look(task),
         }
     }
@@ -173,14 +165,14 @@ impl Table {
     }
 
     /// Ends the operation if enough has been read; otherwise reads on.
-    fn look(&mut self, task: Task) -> Next {
+    fn look(&mut self, task: Task) -> NextStep {
         match task {
             Task::Look { key, end } if end <= self.position => {
-                Next::End(Outcome::Ok(history::Completion::Got { value: self.machine.get(key) }))
+                NextStep::End(Outcome::Ok(history::Completion::Got { value: self.machine.get(key) }))
             }
             Task::Compare { number, at, found } if at < self.position => match found {
                 Some(found) if found.number == number => {
-                    Next::End(Outcome::Ok(history::Completion::Compared { offset: at.0, found: found.value }))
+                    NextStep::End(Outcome::Ok(history::Completion::Compared { offset: at.0, found: found.value }))
                 }
                 _ => unreadable(format!("acknowledged at offset {at}, but another record is there")),
             },
@@ -188,9 +180,9 @@ impl Table {
         }
     }
 
-    fn read_on(&mut self, task: Task) -> Next {
+    fn read_on(&mut self, task: Task) -> NextStep {
         self.task = Some(task);
-        Next::Ask(Invocation::Fetch { from: self.position })
+        NextStep::Ask(Invocation::Fetch { from: self.position })
     }
 
     /// Applies the batches that were not read before, and remembers what the client's own command found.
@@ -223,8 +215,8 @@ fn restored(id: SnapshotId, file: &Bytes, plants: Plants) -> Option<KvMachine> {
     KvMachine::restored(&Snapshot::parse(id, file).ok()?.state?.machine, plants)
 }
 
-fn unreadable(reason: String) -> Next {
-    Next::End(Outcome::Ok(history::Completion::Unreadable { reason }))
+fn unreadable(reason: String) -> NextStep {
+    NextStep::End(Outcome::Ok(history::Completion::Unreadable { reason }))
 }
 
 #[cfg(test)]
@@ -256,18 +248,18 @@ mod tests {
     /// A client that has invoked a compare-and-set, and the command that it sent.
     fn compares() -> (Table, bytes::Bytes) {
         let mut table = Table::new(ClientId(0), 0, Plants::NONE);
-        let Some(Invocation::Produce { values }) = table.begin(&CAS) else { panic!("a command is produced") };
+        let Some(Invocation::Produce { values }) = table.on_invocation(&CAS) else { panic!("a command is produced") };
         (table, values[0].clone())
     }
 
     fn fetches(table: &mut Table, told: &Completion, expected: u64) {
-        let next = table.on_told(told);
-        assert!(matches!(next, Some(Next::Ask(Invocation::Fetch { from })) if from.0 == expected), "{next:?}");
+        let next = table.on_completion(told);
+        assert!(matches!(next, Some(NextStep::Ask(Invocation::Fetch { from })) if from.0 == expected), "{next:?}");
     }
 
     fn ends(table: &mut Table, told: &Completion) -> Outcome {
-        match table.on_told(told) {
-            Some(Next::End(outcome)) => outcome,
+        match table.on_completion(told) {
+            Some(NextStep::End(outcome)) => outcome,
             next => panic!("goes on with {next:?}"),
         }
     }
@@ -282,7 +274,7 @@ mod tests {
         let outcome = ends(&mut table, &fetched(1, &[put(7), command, put(8)]));
         assert_eq!(outcome, Outcome::Ok(history::Completion::Compared { offset: 2, found: Some(7) }));
         // The records after the command were applied, too.
-        table.begin(&GET).unwrap();
+        table.on_invocation(&GET).unwrap();
         assert_eq!(
             ends(&mut table, &Completion::Tail { end: Offset(4) }),
             Outcome::Ok(history::Completion::Got { value: Some(8) })
@@ -292,7 +284,7 @@ mod tests {
     #[test]
     fn a_get_sees_all_below_the_end_it_was_told_and_a_batch_once() {
         let mut table = Table::new(ClientId(0), 0, Plants::NONE);
-        table.begin(&GET).unwrap();
+        table.on_invocation(&GET).unwrap();
         fetches(&mut table, &Completion::Tail { end: Offset(3) }, 0);
         fetches(&mut table, &fetched(0, &[put(1), put(2)]), 2);
         // A leader may send the whole batch that contains the offset.
@@ -306,7 +298,7 @@ mod tests {
         fetches(&mut table, &Completion::Produced { base: Offset(0) }, 0);
         let outcome = ends(&mut table, &fetched(0, &[put(5)]));
         assert!(matches!(outcome, Outcome::Ok(history::Completion::Unreadable { .. })), "{outcome:?}");
-        table.begin(&CAS).unwrap();
+        table.on_invocation(&CAS).unwrap();
         let outcome = ends(&mut table, &Completion::Produced { base: Offset(0) });
         assert!(matches!(outcome, Outcome::Ok(history::Completion::Unreadable { .. })), "{outcome:?}");
     }
@@ -314,11 +306,11 @@ mod tests {
     #[test]
     fn the_quirks_ask_less_than_they_should() {
         let mut table = Table::new(ClientId(0), 0, Plants::NONE.and(Plant::GetsSkipTail));
-        assert!(matches!(table.begin(&GET), Some(Invocation::Fetch { from: Offset(0) })));
+        assert!(matches!(table.on_invocation(&GET), Some(Invocation::Fetch { from: Offset(0) })));
         let nothing = Completion::Fetched { from: Offset(0), batches: vec![], high_watermark: Some(Offset(0)) };
         assert_eq!(ends(&mut table, &nothing), Outcome::Ok(history::Completion::Got { value: None }));
         let mut table = Table::new(ClientId(0), 0, Plants::NONE.and(Plant::CasJudgedEarly));
-        table.begin(&CAS).unwrap();
+        table.on_invocation(&CAS).unwrap();
         let told = history::Completion::Compared { offset: 7, found: None };
         assert_eq!(ends(&mut table, &Completion::Produced { base: Offset(7) }), Outcome::Ok(told));
     }
@@ -328,15 +320,15 @@ mod tests {
         let (failed, open) = (Completion::Failed { error: 7 }, Completion::Open);
         let mut table = Table::new(ClientId(0), 0, Plants::NONE);
         for ask in [PUT, CAS] {
-            table.begin(&ask).unwrap();
+            table.on_invocation(&ask).unwrap();
             assert_eq!(ends(&mut table, &failed), Outcome::Failed);
-            table.begin(&ask).unwrap();
+            table.on_invocation(&ask).unwrap();
             assert_eq!(ends(&mut table, &open), Outcome::Open);
         }
-        table.begin(&CAS).unwrap();
+        table.on_invocation(&CAS).unwrap();
         fetches(&mut table, &Completion::Produced { base: Offset(0) }, 0);
         assert_eq!(ends(&mut table, &failed), Outcome::Open, "the command is in the log, but its result is unknown");
-        table.begin(&GET).unwrap();
+        table.on_invocation(&GET).unwrap();
         assert_eq!(ends(&mut table, &failed), Outcome::Failed);
     }
 
@@ -354,27 +346,26 @@ mod tests {
     fn a_snapshot_answers_a_get_and_leaves_a_compare_and_set_that_it_covers_open() {
         let (id, file) = snapshot(3);
         let mut table = Table::new(ClientId(0), 0, Plants::NONE);
-        table.begin(&GET).unwrap();
+        table.on_invocation(&GET).unwrap();
         fetches(&mut table, &Completion::Tail { end: Offset(2) }, 0);
-        assert_eq!(table.on_below_start(LogStart { offset: Offset(1), snapshot: Some(id) }).unwrap(), id);
+        let next = table.on_below_start(LogStart { offset: Offset(1), snapshot: Some(id) });
+        assert!(matches!(next, NextStep::Ask(Invocation::Snapshot { id: asked }) if asked == id), "{next:?}");
         let next = table.on_snapshot(id, &file);
-        assert!(matches!(next, Next::End(Outcome::Ok(history::Completion::Got { value: Some(5) }))), "{next:?}");
+        assert!(matches!(next, NextStep::End(Outcome::Ok(history::Completion::Got { value: Some(5) }))), "{next:?}");
         let restored = |at| {
             let (mut table, _) = compares();
             fetches(&mut table, &Completion::Produced { base: Offset(at) }, 0);
             table.on_snapshot(id, &file)
         };
-        assert!(matches!(restored(2), Next::End(Outcome::Open)));
-        assert!(matches!(restored(3), Next::Ask(Invocation::Fetch { from: Offset(3) })));
+        assert!(matches!(restored(2), NextStep::End(Outcome::Open)));
+        assert!(matches!(restored(3), NextStep::Ask(Invocation::Fetch { from: Offset(3) })));
     }
 
     #[test]
     fn a_start_without_a_whole_snapshot_is_evidence() {
-        let is_evidence = |next| matches!(next, Next::End(Outcome::Ok(history::Completion::Unreadable { .. })));
+        let is_evidence = |next| matches!(next, NextStep::End(Outcome::Ok(history::Completion::Unreadable { .. })));
         let (id, file) = snapshot(3);
-        assert!(is_evidence(
-            compares().0.on_below_start(LogStart { offset: Offset(4), snapshot: Some(id) }).unwrap_err()
-        ));
+        assert!(is_evidence(compares().0.on_below_start(LogStart { offset: Offset(4), snapshot: Some(id) })));
         assert!(is_evidence(compares().0.on_snapshot(id, &file.slice(..file.len() - 1))));
     }
 }

@@ -2,15 +2,15 @@
 //!
 //! Nearly all frames between a session and a broker are Produce, Fetch, ListOffsets and Metadata in the newest version
 //! that the session speaks, and name its topic alone. Such a frame needs no structs between the bytes and
-//! [`crate::client::wire`].
+//! [`crate::client::codec`].
 //!
-//! Both functions return `None` for any other frame. [`wire`] then takes the general way through
+//! Both functions return `None` for any other frame. That module then takes the general way through
 //! [`crate::protocol::codec`], which also finds the words for an error. A test compares both ways.
 
 use bytes::{BufMut, Bytes, BytesMut};
 use smallvec::smallvec;
 
-use crate::client::messages::{Request, Response, endpoint, millis};
+use crate::client::message::{Request, Response, endpoint, millis};
 use crate::protocol::codec::{self, put_varint};
 use crate::protocol::fields::{EMPTY_TEXT, Fields, NO_ELEMENTS, NO_TAGS, NULL, ONE_ELEMENT};
 use crate::protocol::special::{LATEST, READ_COMMITTED};
@@ -18,7 +18,7 @@ use crate::protocol::{Api, Frame};
 
 /// Encodes a request.
 pub fn write(request: &Request, version: i16, correlation: i32, client: &str) -> Option<Frame> {
-    let api = request.api();
+    let api = request.api()?;
     if !is_usual(api, version) {
         return None;
     }
@@ -67,7 +67,9 @@ pub fn write(request: &Request, version: i16, correlation: i32, client: &str) ->
             frame.put_u8(NO_TAGS);
             frame.put_slice(&[1, 0]); // allow_auto_topic_creation, but no include_topic_authorized_operations
         }
-        Request::ApiVersions | Request::InitProducerId => return None,
+        Request::ApiVersions | Request::InitProducerId | Request::Earliest { .. } | Request::FetchSnapshot { .. } => {
+            return None;
+        }
     }
     frame.put_u8(NO_TAGS);
     Some(Frame::of(codec::sealed(frame, 0)))

@@ -7,7 +7,7 @@ use std::time::Duration;
 use kafka_protocol::messages as kafka;
 use kafka_protocol::protocol::{Encodable, StrBytes};
 
-use crate::client::wire;
+use crate::client::codec::{decode_general, encode_general};
 use crate::ids::Offset;
 use crate::prng::Prng;
 
@@ -30,10 +30,10 @@ fn requests_are_written_as_by_the_general_way() {
             2 => Request::Tail { topic, leader_epoch },
             _ => Request::Metadata { topic },
         };
-        let (least, most) = request.api().spoken();
+        let (least, most) = request.api().expect("an API").spoken();
         let version = least + prng.below((most - least + 1) as u64) as i16;
         if let Some(frame) = write(&request, version, 9, &client) {
-            let general = wire::encode_any(&request, version, 9, &client);
+            let general = encode_general(&request, version, 9, &client);
             assert_eq!(frame.payload(), general.payload(), "version {version}: {request:?}");
             assert_eq!(frame.parts[0][..4], general.parts[0][..4], "the length of {request:?}");
             usual += 1;
@@ -51,7 +51,7 @@ fn responses_are_read_as_by_the_general_way() {
             let (_, version) = api.spoken();
             let frame = damaged(&response(api, version, &mut prng), &mut prng);
             if let Some(read) = read(api, version, &frame) {
-                assert_eq!(wire::decode_any(api, version, &frame), Ok(read), "{api}: {frame:?}");
+                assert_eq!(decode_general(api, version, &frame), Ok(read), "{api}: {frame:?}");
                 usual[index] += 1;
             }
         }
@@ -64,7 +64,7 @@ fn a_response_about_another_partition_is_malformed() {
     let partition = kafka::produce_response::PartitionProduceResponse::default().with_index(7);
     let topic = kafka::produce_response::TopicProduceResponse::default().with_partition_responses(vec![partition]);
     let frame = encoded(Api::Produce, 12, &kafka::ProduceResponse::default().with_responses(vec![topic]));
-    let malformed = wire::decode(Api::Produce, 12, &frame).expect_err("another partition");
+    let malformed = Response::parse(Api::Produce, 12, &frame).expect_err("another partition");
     assert_eq!(malformed.what, "expected partition 0, found 7");
 }
 
@@ -78,7 +78,7 @@ fn the_leader_of_partition_0_is_found_wherever_it_is_listed() {
     let topic = kafka::metadata_response::MetadataResponseTopic::default().with_name(Some(name.clone().into()));
     let topic = topic.with_partitions(vec![partition(2), partition(0), partition(1)]);
     let body = kafka::MetadataResponse::default().with_cluster_id(Some(name)).with_topics(vec![topic]);
-    let (_, response) = wire::decode(Api::Metadata, 12, &encoded(Api::Metadata, 12, &body)).expect("a response");
+    let (_, response) = Response::parse(Api::Metadata, 12, &encoded(Api::Metadata, 12, &body)).expect("a response");
     assert_eq!(response, Response::Metadata { error: 0, brokers: Vec::new(), leader: 10, epoch: 4 });
 }
 

@@ -9,12 +9,12 @@ use kafka_protocol::messages as kafka;
 use kafka_protocol::protocol::{Decodable, StrBytes};
 use uuid::Uuid;
 
-use crate::client::messages::millis;
+use crate::client::message::millis;
 use crate::client::quorum_info::AdminError;
 use crate::ids::{Listener, ReplicaKey};
 use crate::protocol::Frame;
 use crate::protocol::errors::NONE;
-use crate::protocol::later::{self, LaterApi};
+use crate::protocol::maintenance::{self, MaintenanceApi};
 use crate::protocol::schema::{Shape, voters};
 
 /// AddRaftVoter, RemoveRaftVoter, or UpdateFeatures for `kraft.version`.
@@ -34,11 +34,11 @@ pub(crate) struct ChangeResponse {
 
 impl ChangeRequest {
     /// The API of the request, and its version.
-    pub(crate) fn api(&self) -> (LaterApi, i16) {
+    pub(crate) fn api(&self) -> (MaintenanceApi, i16) {
         match self {
-            ChangeRequest::Add { .. } => (LaterApi::AddRaftVoter, 0),
-            ChangeRequest::Remove { .. } => (LaterApi::RemoveRaftVoter, 0),
-            ChangeRequest::Upgrade { .. } => (LaterApi::UpdateFeatures, 1),
+            ChangeRequest::Add { .. } => (MaintenanceApi::AddRaftVoter, 0),
+            ChangeRequest::Remove { .. } => (MaintenanceApi::RemoveRaftVoter, 0),
+            ChangeRequest::Upgrade { .. } => (MaintenanceApi::UpdateFeatures, 1),
         }
     }
 
@@ -101,7 +101,7 @@ impl ChangeRequest {
 
     fn decode<T: Decodable>(&self, shape: &Shape, frame: &Bytes) -> Result<T, AdminError> {
         let after_correlation = frame.slice(frame.len().min(4)..);
-        later::decode_response(shape, self.api().1, after_correlation)
+        maintenance::decode_response(shape, self.api().1, after_correlation)
             .map_err(|error| AdminError::Malformed(error.to_string().trim_end().to_owned()))
     }
 }

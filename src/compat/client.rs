@@ -1,5 +1,8 @@
 //! Old paths in `client`.
 
+mod invocation;
+pub mod wire;
+
 pub(crate) mod connection_pool {
     #[doc(hidden)]
     pub use crate::client::connection_pool::ConnectionPool as Contact;
@@ -104,9 +107,10 @@ pub(crate) mod link {
 pub(crate) mod root {
     #[doc(hidden)]
     pub use crate::client::{
-        ClientWork as Brief, Completion as Told, Invocation as Ask, OperationId as AskId, ProbeSet as Paper,
-        connection_pool as contact,
+        ClientWork as Brief, Completion as Told, OperationId as AskId, ProbeSet as Paper, connection_pool as contact,
     };
+    #[doc(hidden)]
+    pub use crate::compat::client::invocation::Invocation as Ask;
     pub mod examiner {
         pub use crate::compat::client::truth::Truth;
         pub use crate::examiner::examiner::*;
@@ -114,7 +118,14 @@ pub(crate) mod root {
         pub use crate::examiner::flood::FLOOD_CLIENT;
         pub use crate::examiner::truth::StoredBatch;
     }
+    /// The state of one operation: waiting, sent, in doubt, ended.
+    pub mod operation {
+        pub use crate::client::invocation::{Attempt, Batch};
+        pub use crate::compat::client::invocation::Operation;
+    }
+    pub use crate::compat::client::invocation::Invocation;
     pub use crate::compat::client::truth::Truth;
+    pub use crate::compat::client::wire;
     pub use crate::examiner::examiner::{Examiner, ProbeSet};
     pub use crate::examiner::finding::Finding;
 }
@@ -126,9 +137,8 @@ pub(crate) mod outcome {
     pub use crate::compat::first_release::outcome_of;
 }
 
-pub(crate) mod wire {
-    #[doc(hidden)]
-    pub use crate::protocol::{Api, errors::UNSUPPORTED_VERSION};
+pub(crate) mod table {
+    pub use crate::compat::client::invocation::Next;
 }
 
 pub(crate) mod workload {

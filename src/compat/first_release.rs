@@ -95,9 +95,9 @@ pub mod records {
     use crate::protocol::errors::{LEADER_NOT_AVAILABLE, OFFSET_NOT_AVAILABLE};
     use crate::raft::TicketResponse;
 
-    pub use crate::node::serve::fetch::fetch;
-    pub use crate::node::serve::offsets::list_offsets;
-    pub use crate::node::serve::produce::produce;
+    pub use crate::compat::node::serve::fetch::fetch;
+    pub use crate::compat::node::serve::offsets::list_offsets;
+    pub use crate::compat::node::serve::produce::produce;
 
     /// The response to a Produce with `acks=0`: none, unless the node refuses the batch.
     pub fn produced_silently(answer: &TicketResponse) -> OutgoingResponse {

@@ -1,13 +1,13 @@
 //! Old paths in `node`.
 
+mod gateway;
+pub mod peers;
+pub(crate) mod serve;
+pub(crate) mod step;
+
 pub(crate) mod connection_limiter {
     #[doc(hidden)]
     pub use crate::node::connection_limiter::{ConnectionLimiter as Seats, RequestSource as Asker};
-}
-
-pub(crate) mod exchange {
-    #[doc(hidden)]
-    pub use crate::node::serve::exchange::{Handled as Served, OutgoingResponse as Reply, PendingResponse as Question};
 }
 
 pub(crate) mod metrics {
@@ -25,19 +25,14 @@ pub(crate) mod root {
     pub mod properties {
         pub use crate::node::settings::properties::*;
     }
+    pub use crate::compat::node::peers;
+    pub use crate::compat::node::serve::{api, coordinators, describe, exchange, fetch, offsets, produce};
+    pub use crate::compat::node::step::Output;
     pub use crate::node::peer::duplicate_ids as namesakes;
     pub use crate::node::peer::listener_calls;
     pub use crate::node::peer::listeners;
-    pub use crate::node::peer::peers;
-    pub use crate::node::serve::api;
-    pub use crate::node::serve::coordinators;
-    pub use crate::node::serve::describe;
     pub use crate::node::serve::errors;
-    pub use crate::node::serve::exchange;
-    pub use crate::node::serve::fetch;
-    pub use crate::node::serve::offsets;
     pub use crate::node::serve::partitions;
-    pub use crate::node::serve::produce;
     pub use crate::node::serve::times;
     pub use crate::node::wire::answers;
     pub use crate::node::wire::peer_request;
@@ -65,58 +60,6 @@ pub(crate) mod peer_request {
     pub use crate::node::wire::peer_request::PeerRequest as Overheard;
 }
 
-pub(crate) mod peers {
-    #[doc(hidden)]
-    pub use crate::node::peer::peers::PeerResponse as Outcome;
-
-    use bytes::Bytes;
-
-    use crate::node::Output;
-    use crate::node::peer::peers::{AnyBody, AnyResponse, Body, PeerResponse, Peers};
-    use crate::node::wire::names::Names;
-    use crate::node::wire::peer_request::DecodedFrame;
-    use crate::protocol::ConnectionId;
-    use crate::raft::Destination;
-
-    impl Peers {
-        /// Sends a request, at once or as soon as its connection is ready.
-        pub fn send(
-            &mut self,
-            to: Destination,
-            body: Body,
-            names: &Names,
-            out: &mut Vec<Output>,
-        ) -> Option<PeerResponse> {
-            basic(self.send_any(to, AnyBody::Basic(body), names, out))
-        }
-
-        /// A connection is lost, and with it the request that it carried or was opened for.
-        pub fn on_closed(&mut self, connection: ConnectionId) -> Option<PeerResponse> {
-            basic(self.on_any_closed(connection))
-        }
-
-        /// Handles a frame on a connection that this node opened.
-        pub fn on_frame(
-            &mut self,
-            connection: ConnectionId,
-            frame: Bytes,
-            decoded: Option<DecodedFrame>,
-            names: &Names,
-            out: &mut Vec<Output>,
-        ) -> Option<PeerResponse> {
-            basic(self.on_any_frame(connection, frame, decoded, names, out))
-        }
-    }
-
-    fn basic(response: Option<AnyResponse>) -> Option<PeerResponse> {
-        if let AnyResponse::Basic(response) = response? { Some(response) } else { None }
-    }
-}
-
-pub(crate) mod serve_offsets {
-    pub use crate::node::serve::exchange::Listing;
-}
-
 pub(crate) mod wire_answers {
     pub use crate::node::wire::fetched::{batches, detached};
 }
@@ -135,5 +78,12 @@ impl crate::node::Node {
     /// A voter for which two processes run, if the node has noticed one since the last call.
     pub fn take_namesake(&mut self) -> Option<crate::ids::ReplicaId> {
         self.take_duplicate_id()
+    }
+}
+
+impl crate::node::peer::duplicate_ids::DuplicateIds {
+    /// Registers a request, if it is a voter's fetch.
+    pub fn see(&mut self, input: &crate::raft::Input, voters: &crate::raft::VoterSet) {
+        self.on_input(&input.clone().into(), voters);
     }
 }

@@ -1,5 +1,7 @@
 //! Old paths in `server`.
 
+pub mod start;
+
 pub(crate) mod limit_counters {
     #[doc(hidden)]
     pub use crate::server::net::limit_counters::LimitCounters as Hits;
@@ -21,6 +23,7 @@ pub(crate) mod members {
 }
 
 pub(crate) mod root {
+    pub use crate::compat::server::start;
     pub use crate::lab::members;
     pub use crate::lab::quorum;
     pub use crate::lab::relay;
@@ -28,7 +31,6 @@ pub(crate) mod root {
     pub use crate::server::data::disk;
     pub use crate::server::data::files;
     pub use crate::server::data::release;
-    pub use crate::server::data::start;
     pub use crate::server::data::storage;
     pub use crate::server::net::addresses;
     pub use crate::server::net::binding;

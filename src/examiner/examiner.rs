@@ -14,10 +14,10 @@ use std::time::Duration;
 use bytes::{Bytes, BytesMut};
 use kafka_protocol::protocol::StrBytes;
 
-use crate::client::link::{ClientIdentity, Link, RequestPurpose};
-use crate::client::messages::{Request, Response};
+use crate::client::codec::batch_bytes;
+use crate::client::link::{Answer, ClientIdentity, Link, RequestPurpose};
+use crate::client::message::{Request, Response};
 use crate::client::producer::Acks;
-use crate::client::wire::batch_bytes;
 use crate::client::{Input, OperationId, Output, consume};
 use crate::examiner::finding::Finding;
 use crate::examiner::flood::{FLOOD_FROM, Flood};
@@ -184,8 +184,8 @@ impl Examiner {
             }
             input if index >= self.links.len() => self.probers[index - self.links.len()].step(now, input, out),
             Input::Frame { frame, .. } => {
-                match self.links[index].on_frame(&frame, &mut self.identity, now + PATIENCE, out) {
-                    Ok(Some((_, response))) => {
+                match self.links[index].receive(&frame, &mut self.identity, now + PATIENCE, out) {
+                    Ok(Some(Answer { response, .. })) => {
                         self.read_back(now, &response, out);
                         Some(self.on_response(now, &response))
                     }
@@ -226,7 +226,7 @@ impl Examiner {
         self.prepare(now, &task, out);
         let request = self.request(&task.ask);
         let call = RequestPurpose::Operation(OperationId(0));
-        self.links[task.node].send(call, &request, &mut self.identity, now + PATIENCE, out);
+        self.links[task.node].request(call, &request, &mut self.identity, now + PATIENCE, out);
     }
 
     /// Does what must precede the request of a task.
@@ -241,7 +241,7 @@ impl Examiner {
                 let (records, acks) = (encoded(None, 1), Acks::None.code());
                 let request = Request::Produce { topic, records, timeout: PATIENCE, acks };
                 let call = RequestPurpose::Operation(OperationId(0));
-                self.links[task.node].send(call, &request, &mut self.identity, now + PATIENCE, out);
+                self.links[task.node].request(call, &request, &mut self.identity, now + PATIENCE, out);
                 self.end += 1;
             }
             ClientRequest::Flood => self.flood.rise(&self.truth, out),

@@ -5,7 +5,8 @@
 
 use kafka_protocol::protocol::StrBytes;
 
-use crate::client::{Input, Output, wire};
+use crate::client::message::Request;
+use crate::client::{Input, Output};
 use crate::examiner::truth::Truth;
 use crate::protocol::{Api, ConnectionId};
 
@@ -45,7 +46,7 @@ impl Flood {
                 let (topic, client) =
                     (StrBytes::from_string(topic.to_owned()), StrBytes::from_static_str(FLOOD_CLIENT));
                 let version = Api::Metadata.spoken().1;
-                let frame = wire::encode(&wire::Request::Metadata { topic }, version, number as i32, &client);
+                let frame = Request::Metadata { topic }.encode(version, number as i32, &client);
                 out.push(Output::Frame { connection: *connection, frame });
             }
             Input::Frame { .. } => {

@@ -191,7 +191,7 @@ impl Stage {
             let (prng, mut out) = (Prng::new(id.into(), 1), Vec::new());
             let features = raft::Features { found, voters: host.voters };
             host.config.raft.listeners.clone_from(&host.config.advertised);
-            host.node = Some(Node::start(host.config.clone(), recovered, features, layout, prng, now, &mut out));
+            host.node = Some(Node::new(host.config.clone(), recovered, Some(features), layout, prng, now, &mut out));
             self.carry_out(id, out);
         }
         Ok(())

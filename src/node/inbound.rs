@@ -17,13 +17,15 @@ use std::collections::VecDeque;
 use bytes::Bytes;
 
 use crate::log::Measure;
+use crate::node::Config;
 use crate::node::connection_limiter::{ConnectionLimiter, RequestSource};
 use crate::node::metrics::Metrics;
-use crate::node::{Config, Output};
+use crate::node::output::Output;
 use crate::protocol::codec::client_id;
 use crate::protocol::connection::{Inbound, Slot};
 use crate::protocol::{ConnectionId, Frame};
-use crate::raft::{self, Replica};
+use crate::raft::Replica;
+use crate::raft::step::Input;
 use crate::time::Instant;
 
 /// The inbound connections of a node.
@@ -43,7 +45,7 @@ pub(super) struct InboundConnections {
 struct Postponed {
     connection: ConnectionId,
     deadline: Instant,
-    input: raft::Input,
+    input: Input,
 }
 
 impl InboundConnections {
@@ -130,13 +132,13 @@ impl InboundConnections {
     pub fn postpone(
         &mut self,
         connection: ConnectionId,
-        input: raft::Input,
+        input: Input,
         replica: &Replica,
         metrics: &mut Metrics,
-    ) -> Option<raft::Input> {
+    ) -> Option<Input> {
         let is_behind = !self.postponed.is_empty() || replica.is_full();
         match input {
-            raft::Input::Propose { deadline, .. } if is_behind && self.postponed.len() < self.postponed_max => {
+            Input::Propose { deadline, .. } if is_behind && self.postponed.len() < self.postponed_max => {
                 metrics.count_limit("unflushed bytes");
                 self.postponed.push_back(Postponed { connection, deadline, input });
                 None
@@ -146,7 +148,7 @@ impl InboundConnections {
     }
 
     /// The oldest postponed proposal, if the replica has room. Otherwise an expired one, which the replica refuses.
-    pub fn next_postponed(&mut self, now: Instant, replica: &Replica) -> Option<(ConnectionId, raft::Input)> {
+    pub fn next_postponed(&mut self, now: Instant, replica: &Replica) -> Option<(ConnectionId, Input)> {
         if self.postponed.is_empty() {
             return None;
         }

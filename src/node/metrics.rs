@@ -5,7 +5,7 @@ use std::time::Duration;
 use litemap::LiteMap;
 
 use crate::protocol::Api;
-use crate::protocol::later::LaterApi;
+use crate::protocol::maintenance::MaintenanceApi;
 
 pub use crate::compat::node::metrics::*;
 
@@ -13,7 +13,7 @@ pub use crate::compat::node::metrics::*;
 #[derive(Clone, Debug, Default)]
 pub struct Metrics {
     requests: LiteMap<(Api, i16), u64>,
-    later_requests: LiteMap<(LaterApi, i16), u64>,
+    maintenance_requests: LiteMap<(MaintenanceApi, i16), u64>,
     limits: LiteMap<&'static str, u64>,
     commits: Histogram,
 }
@@ -24,8 +24,8 @@ impl Metrics {
         *self.requests.entry((api, error)).or_default() += 1;
     }
 
-    pub(crate) fn count_later_request(&mut self, api: LaterApi, error: i16) {
-        *self.later_requests.entry((api, error)).or_default() += 1;
+    pub(crate) fn count_maintenance_request(&mut self, api: MaintenanceApi, error: i16) {
+        *self.maintenance_requests.entry((api, error)).or_default() += 1;
     }
 
     /// Counts that this limit was reached.
@@ -43,9 +43,9 @@ impl Metrics {
         self.requests.iter().map(|(&(api, error), &count)| (api, error, count))
     }
 
-    /// As [`Metrics::requests`], for the APIs that came after the release of [`Api`].
-    pub(crate) fn later_requests(&self) -> impl Iterator<Item = (LaterApi, i16, u64)> {
-        self.later_requests.iter().map(|(&(api, error), &count)| (api, error, count))
+    /// As [`Metrics::requests`], for the APIs that maintain a quorum.
+    pub(crate) fn maintenance_requests(&self) -> impl Iterator<Item = (MaintenanceApi, i16, u64)> {
+        self.maintenance_requests.iter().map(|(&(api, error), &count)| (api, error, count))
     }
 
     /// How often each limit was reached, by name.

@@ -9,7 +9,7 @@
 //!
 //! | part | job |
 //! |---|---|
-//! | [`node`] | one step: passes an [`Input`] on, and turns the replica's effects into [`Output`]s |
+//! | [`node`], `output` | one step: passes an [`Input`] on, and turns the replica's effects into [`Output`]s |
 //! | `applied` | the state machine and the other state that a snapshot saves |
 //! | `inbound`, [`connection_limiter`] | connections from other hosts: admission and backpressure |
 //! | `serve/` | the Kafka API: from a request to an input of the replica, and from its answer to a response |
@@ -26,6 +26,7 @@ pub mod connection_limiter;
 mod inbound;
 pub mod metrics;
 pub mod node;
+pub(crate) mod output;
 pub(crate) mod peer;
 pub(crate) mod serve;
 pub mod settings;
@@ -39,12 +40,9 @@ pub use settings::{ServerConfig, SettingsError};
 
 use bytes::Bytes;
 
-use crate::ids::{Endpoint, Offset};
-use crate::log::{DiskSeq, FileRange, Gone, LoadId, QueuedOp};
+use crate::log::{DiskSeq, Gone, LoadId};
 use crate::node::wire::peer_request::DecodedFrame;
-use crate::protocol::{ConnectionId, Frame};
-use crate::raft::Note;
-use crate::record::RecordBatch;
+use crate::protocol::ConnectionId;
 use crate::time::Instant;
 
 pub use crate::compat::node::root::*;
@@ -71,34 +69,4 @@ pub enum Input {
     Resign,
     /// Step down as leader, sync the log, and stop.
     Shutdown { deadline: Instant },
-}
-
-/// An output of a node. The driver carries them out in order.
-#[derive(Clone, Debug)]
-pub enum Output {
-    /// Open a connection, and report `Opened` or `Closed` with this id.
-    Connect { connection: ConnectionId, endpoint: Endpoint },
-    /// Send a frame.
-    Frame { connection: ConnectionId, frame: Frame },
-    /// Close a connection after all its frames are sent. The driver does not report `Closed` for it.
-    Close { connection: ConnectionId },
-    /// Stop reading from a connection, for backpressure.
-    Hold { connection: ConnectionId },
-    /// Read from the connection again.
-    Resume { connection: ConnectionId },
-    /// Put a file operation into the [`crate::log::FileQueue`].
-    File(QueuedOp),
-    /// Read this range of a file, and report `Loaded`.
-    Load { load: LoadId, range: FileRange },
-    /// Committed batches were applied; `machine` is the machine's digest after them.
-    Applied { batches: Vec<RecordBatch>, end: Offset, machine: u64 },
-    /// A line for the operator: a record that a verbose node prints, or a gap that the machine has found.
-    Printed(String),
-    /// A line for the server's log, such as the reason for refusing a client's records, or the limit that makes a
-    /// client wait. The driver does not print all of them.
-    Complaint { about: &'static str, line: String },
-    /// An event for the trace.
-    Note(Note),
-    /// The node has stopped. Drop it.
-    Stopped,
 }

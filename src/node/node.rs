@@ -7,8 +7,8 @@
 //! **Invariants**
 //! - Every ticket stays in `waiting` until the replica answers it, even if its connection is lost.
 
-mod later;
 mod loads;
+mod maintenance;
 mod memory;
 mod plants;
 mod snapshots;
@@ -25,26 +25,26 @@ use crate::node::applied::AppliedState;
 use crate::node::connection_limiter::RequestSource;
 use crate::node::inbound::InboundConnections;
 use crate::node::metrics::Metrics;
+use crate::node::node::maintenance::MaintenanceCaller;
 use crate::node::node::plants::plant_bugs;
 use crate::node::node::voters::SentChanges;
+use crate::node::output::{Output, note_snapshot, note_voters};
 use crate::node::peer::duplicate_ids::DuplicateIds;
 use crate::node::peer::listeners::Listeners;
-use crate::node::peer::peers::{AnyBody, AnyResponse, Body, PeerResponse, Peers};
+use crate::node::peer::peers::{Body, Lane, PeerResponse, Peers};
 use crate::node::serve::api;
 use crate::node::serve::errors;
 use crate::node::serve::exchange::{Caller, Context, Handled, OutgoingResponse, PendingResponse};
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::DecodedFrame;
-use crate::node::{Config, Input, Output};
+use crate::node::{Config, Input};
 use crate::plant::Plant;
 use crate::prng::Prng;
 use crate::protocol::codec::{RequestStart, client_id};
-use crate::protocol::later::LaterApi;
+use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{Api, ConnectionId};
-use crate::raft::{
-    self, AnyEffect, AnyInput, Effect, Features, Note, Replica, SnapshotInput, SnapshotNote, Ticket, TicketResponse,
-    VoterInput, VoterNote,
-};
+use crate::raft::step::{self, Effect};
+use crate::raft::{self, Destination, Features, Note, Replica, Ticket, TicketResponse};
 use crate::record::{DecodeError, RecordBatch};
 use crate::time::{Instant, Now};
 
@@ -67,8 +67,6 @@ pub struct Node {
     duplicate_ids: DuplicateIds,
     /// Loads that first read this `.index` file.
     locating: Vec<(LoadId, FileName, Stored)>,
-    snapshot_notes: Vec<SnapshotNote>,
-    voter_notes: Vec<VoterNote>,
     sent_changes: SentChanges,
     /// The report that the replica owed at the last step, and its `kraft.version`.
     standing: Option<Standing>,
@@ -76,8 +74,8 @@ pub struct Node {
     planted_snapshot: Option<Snapshot>,
     is_stopped: bool,
     // Buffers that are reused by every step.
-    inbox: VecDeque<AnyInput>,
-    effects: Vec<AnyEffect>,
+    inbox: VecDeque<step::Input>,
+    effects: Vec<Effect>,
     file_ops: Vec<FileOp>,
     lines: Vec<String>,
 }
@@ -86,40 +84,27 @@ type Standing = (Option<(ReplicaKey, (i16, i16))>, i16);
 
 #[derive(Debug)]
 struct PendingRequest {
-    caller: Caller,
-    response: Awaited,
+    awaited: Awaited,
     since: Instant,
 }
 
+/// The response that a caller waits for.
 #[derive(Debug)]
 enum Awaited {
-    Basic(PendingResponse),
-    /// The response to a FetchSnapshot.
-    Chunk,
-    /// The response to an UpdateRaftVoter.
-    Update,
-    /// The response to another change of voters.
-    Change(LaterApi),
+    /// One that a handler in `serve` completes.
+    Response(Caller, PendingResponse),
+    /// That to an UpdateRaftVoter.
+    VoterUpdate(Caller),
+    /// That to a FetchSnapshot or a change of voters.
+    Maintenance(MaintenanceCaller),
 }
 
 impl Node {
-    /// Starts a node from the recovered state of its disk, without snapshots and changes of voters.
-    pub fn recover(
+    /// Starts a node from the recovered state of its disk. With `features`, snapshots are on and voters can change.
+    pub(crate) fn new(
         config: Config,
         durable: Recovered,
-        layout: Layout,
-        prng: Prng,
-        now: Now,
-        out: &mut Vec<Output>,
-    ) -> Node {
-        Node::start(config, durable, None, layout, prng, now, out)
-    }
-
-    /// As [`Node::recover`]. With `features`, snapshots are on and voters can change.
-    pub(crate) fn start(
-        config: Config,
-        durable: Recovered,
-        features: impl Into<Option<Features>>,
+        features: Option<Features>,
         layout: Layout,
         mut prng: Prng,
         now: Now,
@@ -132,7 +117,6 @@ impl Node {
         }
         let mut effects = Vec::new();
         let directory = Some(durable.meta.directory_id);
-        let features = features.into();
         let replica = Replica::start(config.raft.clone(), durable, features.as_ref(), replica_prng, now, &mut effects);
         let mut node = Node {
             names: Names::of(&config),
@@ -149,8 +133,6 @@ impl Node {
             metrics: Metrics::default(),
             duplicate_ids: DuplicateIds::default(),
             locating: Vec::new(),
-            snapshot_notes: Vec::new(),
-            voter_notes: Vec::new(),
             sent_changes: SentChanges::default(),
             standing: None,
             planted_snapshot: None,
@@ -161,7 +143,7 @@ impl Node {
             lines: Vec::new(),
         };
         if let Some(newest) = features.and_then(|it| it.found.newest).filter(|newest| newest.state.is_some()) {
-            node.restore(&newest);
+            node.restore(&newest, out);
         }
         node.carry_out(now, out);
         node.run_replica(now, out);
@@ -170,7 +152,7 @@ impl Node {
     }
 
     /// Handles one input, and appends its outputs to `out`, which the caller reuses.
-    pub fn step(&mut self, now: Now, input: Input, out: &mut Vec<Output>) {
+    pub(crate) fn handle(&mut self, now: Now, input: Input, out: &mut Vec<Output>) {
         if self.is_stopped {
             return;
         }
@@ -181,16 +163,16 @@ impl Node {
                 self.on_frame(now, connection, frame, Some(decoded), out);
             }
             Input::Closed { connection } if connection.is_outbound() => {
-                let outcome = self.peers.on_any_closed(connection);
+                let outcome = self.peers.on_lost(connection);
                 self.receive(now, outcome);
             }
             Input::Closed { .. } if self.config.raft.quirks.contains(Plant::ClosedConnectionsKept) => {}
             Input::Closed { connection } => self.inbound.forget(connection),
-            Input::DiskDone { seq } => self.inbox.push_back(raft::Input::DiskDone { seq }.into()),
+            Input::DiskDone { seq } => self.inbox.push_back(step::Input::DiskDone { seq }),
             Input::Loaded { load, bytes } => self.on_loaded(load, bytes, out),
-            Input::Tick => self.inbox.push_back(raft::Input::Tick.into()),
-            Input::Resign => self.inbox.push_back(raft::Input::Resign.into()),
-            Input::Shutdown { deadline } => self.inbox.push_back(raft::Input::Shutdown { deadline }.into()),
+            Input::Tick => self.inbox.push_back(step::Input::Tick),
+            Input::Resign => self.inbox.push_back(step::Input::Resign),
+            Input::Shutdown { deadline } => self.inbox.push_back(step::Input::Shutdown { deadline }),
         }
         self.run_replica(now, out);
         self.admit_postponed(now, out);
@@ -222,9 +204,12 @@ impl Node {
         self.inbound.is_serving() && self.listeners.are_complete(&self.config, &self.replica.published())
     }
 
-    /// The arrival time and the API of the oldest unanswered request.
-    pub fn oldest_request(&self) -> Option<(Instant, Api)> {
-        self.waiting.iter().map(|(_, request)| (request.since, request.caller.api)).min()
+    /// The arrival time and the API key of each unanswered request.
+    pub(crate) fn unanswered(&self) -> impl Iterator<Item = (Instant, i16)> {
+        self.waiting.iter().map(|(_, request)| match &request.awaited {
+            Awaited::Response(caller, _) | Awaited::VoterUpdate(caller) => (request.since, caller.api.key()),
+            Awaited::Maintenance(caller) => (request.since, caller.api.key()),
+        })
     }
 
     /// The counters of the node.
@@ -244,7 +229,7 @@ impl Node {
 
     fn on_opened(&mut self, connection: ConnectionId, listener: usize, out: &mut Vec<Output>) {
         if connection.is_outbound() {
-            return self.peers.on_opened(connection, &self.names, out);
+            return self.peers.on_connected(connection, &self.names, out);
         }
         let listener = if self.config.raft.quirks.contains(Plant::ClientsSentToPeers) { 0 } else { listener };
         self.inbound.open(connection, listener, &mut self.metrics, out);
@@ -263,7 +248,7 @@ impl Node {
         }
         let replica = &self.replica;
         self.peers.forget_unsent(|call| replica.awaits(call));
-        let outcome = self.peers.on_any_frame(connection, frame, decoded, &self.names, out);
+        let outcome = self.peers.receive(connection, frame, decoded, &self.names, out);
         self.receive(now, outcome);
     }
 
@@ -281,9 +266,9 @@ impl Node {
             return;
         }
         if let Ok(start) = RequestStart::parse(frame)
-            && let Some(api) = LaterApi::find(start.key)
+            && let Some(api) = MaintenanceApi::find(start.key)
         {
-            return self.on_later_request(now, connection, frame, (api, start), out);
+            return self.on_maintenance(now, connection, frame, api, start, out);
         }
         let (api, RequestStart { version, correlation, .. }) = match supported(frame) {
             Ok(supported) => supported,
@@ -316,10 +301,10 @@ impl Node {
                 }
             }
             Ok(Handled::Wait(response, input)) => {
-                self.duplicate_ids.see(&input, self.replica.voters());
-                self.await_answer(PendingRequest { caller, response: Awaited::Basic(response), since: now.monotonic });
+                self.duplicate_ids.on_input(&input, self.replica.voters());
+                self.await_answer(Awaited::Response(caller, response), now.monotonic);
                 if let Some(input) = self.inbound.postpone(connection, input, &self.replica, &mut self.metrics) {
-                    self.inbox.push_back(input.into());
+                    self.inbox.push_back(input);
                 }
                 self.hold_or_resume(connection, out);
             }
@@ -337,7 +322,7 @@ impl Node {
     /// The kind of node that sends such a request. A Fetch by an observer does not count as a voter's request.
     fn request_source(&self, api: Api, served: &Result<Handled, DecodeError>) -> RequestSource {
         match served {
-            Ok(Handled::Wait(PendingResponse::Raft, raft::Input::Request { body, .. })) => {
+            Ok(Handled::Wait(PendingResponse::Raft, step::Input::Request { body, .. })) => {
                 let voters = self.replica.voters();
                 let is_voter = body.sender().is_some_and(|sender| voters.find(sender).is_some());
                 let waits = self.config.raft.quirks.contains(Plant::VotersWaitWithClients);
@@ -359,7 +344,7 @@ impl Node {
     /// Passes postponed proposals to the replica, as long as there is room.
     fn admit_postponed(&mut self, now: Now, out: &mut Vec<Output>) {
         while let Some((connection, input)) = self.inbound.next_postponed(now.monotonic, &self.replica) {
-            self.inbox.push_back(input.into());
+            self.inbox.push_back(input);
             self.run_replica(now, out);
             self.hold_or_resume(connection, out);
         }
@@ -376,22 +361,22 @@ impl Node {
         }
     }
 
-    fn receive(&mut self, now: Now, outcome: Option<AnyResponse>) {
+    /// Sends a request to another node. It may fail at once.
+    fn send(&mut self, now: Now, to: Destination, body: Body, out: &mut Vec<Output>) {
+        let outcome = self.peers.request(to, body, &self.names, out);
+        self.receive(now, outcome);
+    }
+
+    fn receive(&mut self, now: Now, outcome: Option<PeerResponse>) {
+        let Some(outcome) = outcome else { return };
         match outcome {
-            Some(AnyResponse::Snapshot(call, body)) => {
-                self.inbox.push_back(SnapshotInput::Response { call, body }.into())
-            }
-            Some(AnyResponse::Probed(call, versions)) => {
-                self.inbox.push_back(VoterInput::Probed { call, versions }.into())
-            }
-            Some(AnyResponse::Changed(answer)) => self.sent_changes.answer = Some(answer),
-            Some(AnyResponse::Basic(PeerResponse::Replica(call, body))) => {
-                self.inbox.push_back(raft::Input::Response { call, body }.into())
-            }
-            Some(AnyResponse::Basic(PeerResponse::Listeners(answer))) => {
+            PeerResponse::Replica(call, body) => self.inbox.push_back(step::Input::Response { call, body }),
+            PeerResponse::Snapshot(call, body) => self.inbox.push_back(step::Input::SnapshotChunk { call, body }),
+            PeerResponse::Probed(call, versions) => self.inbox.push_back(step::Input::Probed { call, versions }),
+            PeerResponse::Changed(answer) => self.sent_changes.answer = Some(answer),
+            PeerResponse::Listeners(answer) => {
                 self.listeners.on_answer(now.monotonic, answer, &self.config, &self.replica.published());
             }
-            None => {}
         }
     }
 
@@ -401,14 +386,13 @@ impl Node {
         if self.replica.kraft_versions().is_some() && self.standing.replace(standing) != Some(standing) {
             self.listeners.begin_anew(report.map(|(key, _)| key), kraft_version);
             self.peers.kraft_versions = report.map_or((0, 0), |(_, versions)| versions);
-            self.peers.leave_listeners(out);
+            self.peers.leave(Lane::Listeners, out);
         }
         while let Some((to, call)) = self.listeners.next_call(now.monotonic, &self.config, &self.replica.published()) {
-            let outcome = self.peers.send_any(to, AnyBody::Basic(Body::Listeners(call)), &self.names, out);
-            self.receive(now, outcome);
+            self.send(now, to, Body::Listeners(call), out);
         }
         if self.listeners.deadline().is_none() {
-            self.peers.leave_listeners(out);
+            self.peers.leave(Lane::Listeners, out);
         }
     }
 
@@ -428,22 +412,19 @@ impl Node {
     fn carry_out(&mut self, now: Now, out: &mut Vec<Output>) {
         let mut effects = std::mem::take(&mut self.effects);
         for effect in effects.drain(..) {
-            match effect {
-                AnyEffect::Basic(effect) => self.carry_out_basic(now, effect, out),
-                AnyEffect::Snapshot(effect) => self.carry_out_snapshot(now, *effect, out),
-                AnyEffect::Voters(effect) => self.carry_out_for_voters(now, *effect, out),
-            }
+            self.on_effect(now, effect, out);
         }
         self.effects = effects;
     }
 
-    fn carry_out_basic(&mut self, now: Now, effect: Effect, out: &mut Vec<Output>) {
+    fn on_effect(&mut self, now: Now, effect: Effect, out: &mut Vec<Output>) {
         match effect {
-            Effect::Send { to, call, body } => {
-                let outcome = self.peers.send_any(to, AnyBody::Basic(Body::Replica(call, body)), &self.names, out);
-                self.receive(now, outcome);
-            }
+            Effect::Send { to, call, body } => self.send(now, to, Body::Replica(call, body), out),
+            Effect::SendFetchSnapshot { to, call, body } => self.send(now, to, Body::Snapshot(call, body), out),
+            Effect::Probe { to, call } => self.send(now, to, Body::Probe(call), out),
             Effect::Answer { ticket, body } => self.on_answer(now, ticket, body, out),
+            Effect::AnswerFetchSnapshot { ticket, body } => self.on_chunk(ticket, body, out),
+            Effect::AnswerChange { ticket, outcome } => self.on_outcome(now, ticket, &outcome, out),
             Effect::Disk { seq, op } => {
                 self.layout.plan(seq, op, &mut self.file_ops);
                 if !self.config.raft.quirks.is_empty() {
@@ -451,8 +432,22 @@ impl Node {
                 }
                 self.queue_file_ops(seq, out);
             }
+            Effect::SnapshotDisk { seq, op } => {
+                self.layout.plan_snapshot(seq, op, self.config.raft.quirks, &mut self.file_ops);
+                self.queue_file_ops(seq, out);
+            }
+            Effect::ReplaceKey { seq, meta, former } => {
+                self.file_ops.extend(Layout::replace_key(&meta, &former));
+                self.queue_file_ops(seq, out);
+            }
             Effect::Load { load, what } => self.load(load, what, out),
             Effect::Apply { batches } => self.apply(batches, out),
+            Effect::TakeSnapshot(id) => self.take_snapshot(now, id),
+            Effect::RestoreSnapshot(snapshot) => self.restore(&snapshot, out),
+            Effect::MayClean { needed, damaged } => {
+                let cleaning = self.layout.cleaning(self.replica.snapshot_settings(), needed, damaged, now.wall);
+                self.inbox.push_back(step::Input::Clean(cleaning));
+            }
             Effect::Stopped => {
                 self.is_stopped = true;
                 out.push(Output::Stopped);
@@ -463,6 +458,8 @@ impl Node {
                 }
                 out.push(Output::Note(note));
             }
+            Effect::SnapshotNote(note) => note_snapshot(note, out),
+            Effect::VoterNote(note) => note_voters(note, out),
         }
     }
 
@@ -486,8 +483,8 @@ impl Node {
     }
 
     fn on_answer(&mut self, now: Now, ticket: Ticket, body: TicketResponse, out: &mut Vec<Output>) {
-        let PendingRequest { caller, response: Awaited::Basic(response), since } = self.take_waiting(ticket) else {
-            unreachable!("a request of a later API is answered with {body:?}");
+        let PendingRequest { awaited: Awaited::Response(caller, response), since } = self.take_waiting(ticket) else {
+            unreachable!("a FetchSnapshot or a change of voters is answered with {body:?}");
         };
         if let TicketResponse::Proposed(raft::Proposed::Committed(_)) = body {
             self.metrics.count_commit(now.monotonic.since(since));
@@ -502,15 +499,15 @@ impl Node {
                 self.reply(caller, reply, out);
             }
             Handled::Wait(response, input) => {
-                self.await_answer(PendingRequest { caller, response: Awaited::Basic(response), since });
-                self.inbox.push_back(input.into());
+                self.await_answer(Awaited::Response(caller, response), since);
+                self.inbox.push_back(input);
             }
         }
     }
 
     /// Keeps an unfinished response under the next ticket.
-    fn await_answer(&mut self, waiting: PendingRequest) {
-        self.waiting.push_back((self.next_ticket, waiting));
+    fn await_answer(&mut self, awaited: Awaited, since: Instant) {
+        self.waiting.push_back((self.next_ticket, PendingRequest { awaited, since }));
         self.next_ticket = Ticket(self.next_ticket.0 + 1);
     }
 

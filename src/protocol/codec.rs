@@ -61,19 +61,7 @@ pub fn client_id(frame: &[u8]) -> String {
 
 /// Decodes the body of a request frame with this API and a supported version.
 pub fn decode_request<T: Decodable>(api: Api, shape: &Shape, version: i16, frame: &Bytes) -> Result<T, DecodeError> {
-    let mut fields = Fields { rest: frame };
-    if skip_client_id(&mut fields).is_none() {
-        return Err(DecodeError::new(0, "request header", "a client id", "other bytes"));
-    }
-    let mut rest = frame.slice(frame.len() - fields.rest.len()..);
-    if api.offer().is_flexible(version) {
-        skip_tagged_fields(&mut rest)?;
-    }
-    // Like Kafka, the node ignores bytes after the request. librdkafka adds three when it asks for all topics, from its
-    // version 2.1 on (its issue 5049).
-    let start = frame.len() - rest.len();
-    shape.check_start(version, &rest).map_err(|error| DecodeError { at: start + error.at, ..error })?;
-    decode_checked(version, rest, start)
+    Header::of_request(api, version).decode_request(shape, version, frame)
 }
 
 /// Skips the header of a request up to its tagged fields. The client id is null, or text in any encoding.
@@ -101,17 +89,11 @@ pub fn decode_response_frame<T: Decodable>(
 }
 
 /// Decodes the body of a response frame. `rest` begins after the correlation id.
-pub fn decode_response<T: Decodable>(api: Api, shape: &Shape, version: i16, mut rest: Bytes) -> Result<T, DecodeError> {
+pub fn decode_response<T: Decodable>(api: Api, shape: &Shape, version: i16, rest: Bytes) -> Result<T, DecodeError> {
     // A broker that does not know the version of an ApiVersions request answers in the format of version 0. (KIP-511.)
     let is_refused = api == Api::ApiVersions && rest.starts_with(&UNSUPPORTED_VERSION.to_be_bytes());
     let version = if is_refused { 0 } else { version };
-    let length = rest.len();
-    if response_header_version(api, version) == 1 {
-        skip_tagged_fields(&mut rest)?;
-    }
-    let start = length - rest.len();
-    shape.check(version, &rest).map_err(|error| DecodeError { at: start + error.at, ..error })?;
-    decode_checked(version, rest, start)
+    Header::of_response(api, version).decode_response(shape, version, rest)
 }
 
 /// Encodes a request.
@@ -123,39 +105,91 @@ pub fn encode_request<T: Encodable>(api: Api, version: i16, correlation: i32, cl
 
 /// The header of a request, with room for a small body.
 pub fn begin_request(api: Api, version: i16, correlation: i32, client: &str) -> BytesMut {
-    let mut buffer = BytesMut::with_capacity(256);
-    buffer.put_i32(0); // The length, which `sealed` writes.
-    buffer.put_i16(api.key());
-    buffer.put_i16(version);
-    buffer.put_i32(correlation);
-    buffer.put_i16(i16::try_from(client.len()).expect("invariant: a client id is below 32 KiB"));
-    buffer.put_slice(client.as_bytes());
-    if api.offer().is_flexible(version) {
-        buffer.put_u8(0);
-    }
-    buffer
+    Header::of_request(api, version).begin_request(RequestStart { key: api.key(), version, correlation }, client)
 }
 
 /// Encodes a response.
 pub fn encode_response<T: Encodable>(api: Api, version: i16, correlation: i32, body: &T) -> Frame {
-    let mut buffer = begin_response(api, version, correlation, 0);
-    body.encode(&mut buffer, version).expect("invariant: a response is built for its version");
-    Frame::of(sealed(buffer, 0))
+    Header::of_response(api, version).encode_response(version, correlation, body)
 }
 
-fn response_header_version(api: Api, version: i16) -> i16 {
-    i16::from(api != Api::ApiVersions && api.offer().is_flexible(version))
+/// Whether a header ends with tagged fields: request header 2 and response header 1 do.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Header {
+    Plain,
+    Tagged,
 }
 
-/// The header of a response, with room for a small body and `record_bytes` more.
-pub(super) fn begin_response(api: Api, version: i16, correlation: i32, record_bytes: usize) -> BytesMut {
-    let mut buffer = BytesMut::with_capacity(256 + record_bytes);
-    buffer.put_i32(0);
-    buffer.put_i32(correlation);
-    if response_header_version(api, version) == 1 {
-        buffer.put_u8(0);
+impl Header {
+    fn of_request(api: Api, version: i16) -> Header {
+        if api.offer().is_flexible(version) { Header::Tagged } else { Header::Plain }
     }
-    buffer
+
+    /// The header of a response of this API and version.
+    pub fn of_response(api: Api, version: i16) -> Header {
+        if api == Api::ApiVersions { Header::Plain } else { Header::of_request(api, version) }
+    }
+
+    /// As [`decode_request`].
+    pub fn decode_request<T: Decodable>(self, shape: &Shape, version: i16, frame: &Bytes) -> Result<T, DecodeError> {
+        let mut fields = Fields { rest: frame };
+        if skip_client_id(&mut fields).is_none() {
+            return Err(DecodeError::new(0, "request header", "a client id", "other bytes"));
+        }
+        let mut rest = frame.slice(frame.len() - fields.rest.len()..);
+        if self == Header::Tagged {
+            skip_tagged_fields(&mut rest)?;
+        }
+        // Like Kafka, the node ignores bytes after the request. librdkafka adds three when it asks for all topics,
+        // from its version 2.1 on (its issue 5049).
+        let start = frame.len() - rest.len();
+        shape.check_start(version, &rest).map_err(|error| DecodeError { at: start + error.at, ..error })?;
+        decode_checked(version, rest, start)
+    }
+
+    /// As [`decode_response`].
+    pub fn decode_response<T: Decodable>(self, shape: &Shape, version: i16, mut rest: Bytes) -> Result<T, DecodeError> {
+        let length = rest.len();
+        if self == Header::Tagged {
+            skip_tagged_fields(&mut rest)?;
+        }
+        let start = length - rest.len();
+        shape.check(version, &rest).map_err(|error| DecodeError { at: start + error.at, ..error })?;
+        decode_checked(version, rest, start)
+    }
+
+    /// As [`begin_request`].
+    pub fn begin_request(self, start: RequestStart, client: &str) -> BytesMut {
+        let mut buffer = BytesMut::with_capacity(256);
+        buffer.put_i32(0); // The length, which `sealed` writes.
+        buffer.put_i16(start.key);
+        buffer.put_i16(start.version);
+        buffer.put_i32(start.correlation);
+        buffer.put_i16(i16::try_from(client.len()).expect("invariant: a client id is below 32 KiB"));
+        buffer.put_slice(client.as_bytes());
+        if self == Header::Tagged {
+            buffer.put_u8(0);
+        }
+        buffer
+    }
+
+    /// As [`encode_response`].
+    pub fn encode_response<T: Encodable>(self, version: i16, correlation: i32, body: &T) -> Frame {
+        let mut buffer = self.begin_response(correlation, 0);
+        body.encode(&mut buffer, version).expect("invariant: a response is built for its version");
+        Frame::of(sealed(buffer, 0))
+    }
+
+    /// The header of a response, with room for a small body and `record_bytes` more.
+    pub fn begin_response(self, correlation: i32, record_bytes: usize) -> BytesMut {
+        let mut buffer = BytesMut::with_capacity(256 + record_bytes);
+        buffer.put_i32(0);
+        buffer.put_i32(correlation);
+        if self == Header::Tagged {
+            buffer.put_u8(0);
+        }
+        buffer
+    }
 }
 
 /// Writes the frame's length into the first four bytes. `more` bytes follow in other parts.

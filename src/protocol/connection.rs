@@ -14,7 +14,7 @@ use std::collections::VecDeque;
 use kafka_protocol::messages::ApiVersionsResponse;
 
 use crate::protocol::Frame;
-use crate::protocol::later::{KRAFT_VERSION, LaterApi};
+use crate::protocol::maintenance::{KRAFT_VERSION, MaintenanceApi};
 use crate::protocol::versions::{Api, highest_common};
 
 /// A connection that another host has opened.
@@ -109,7 +109,7 @@ pub struct Common {
     fetch: Option<i16>,
     update_raft_voter: Option<i16>,
     describe_quorum: Option<i16>,
-    later: [Option<i16>; LaterApi::ALL.len()],
+    maintenance: [Option<i16>; MaintenanceApi::ALL.len()],
     /// The range of `kraft.version` that the other node supports.
     pub(crate) kraft_versions: (i16, i16),
 }
@@ -130,14 +130,14 @@ impl Common {
             fetch: common(Api::Fetch, REPLICA_FETCH_VERSION_MIN),
             update_raft_voter: common(Api::UpdateRaftVoter, 0),
             describe_quorum: common(Api::DescribeQuorum, LISTENERS_VERSION_MIN),
-            later: LaterApi::ALL.map(|api| by_key(api.key(), api.versions())),
+            maintenance: MaintenanceApi::ALL.map(|api| by_key(api.key(), api.versions())),
             kraft_versions: feature.map_or((0, 0), |feature| (feature.min_version, feature.max_version)),
         }
     }
 
     /// As [`Common::version`].
-    pub(crate) fn later_version(&self, api: LaterApi) -> Option<i16> {
-        self.later[LaterApi::ALL.iter().position(|known| *known == api)?]
+    pub(crate) fn maintenance_version(&self, api: MaintenanceApi) -> Option<i16> {
+        self.maintenance[MaintenanceApi::ALL.iter().position(|known| *known == api)?]
     }
 
     /// The common version of an API, if there is one.

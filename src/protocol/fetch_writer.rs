@@ -6,7 +6,7 @@ use kafka_protocol::messages::fetch_response::PartitionData;
 use kafka_protocol::protocol::Encodable;
 use smallvec::SmallVec;
 
-use crate::protocol::codec::{begin_response, put_varint, sealed};
+use crate::protocol::codec::{Header, put_varint, sealed};
 use crate::protocol::{Api, Frame};
 use crate::record::{HEADER_BYTES, RecordBatch};
 
@@ -40,7 +40,8 @@ impl FetchWriter {
     /// Writes the header, and makes room for these batches.
     pub fn begin(version: i16, correlation: i32, batches: &[RecordBatch]) -> FetchWriter {
         let copied = |batch| HEADER_BYTES + if is_copied(batch) { batch.body.len() } else { 0 };
-        let buffer = begin_response(Api::Fetch, version, correlation, batches.iter().map(copied).sum());
+        let buffer =
+            Header::of_response(Api::Fetch, version).begin_response(correlation, batches.iter().map(copied).sum());
         FetchWriter { version, buffer, first: None, shared: Vec::new() }
     }
 

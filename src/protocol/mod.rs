@@ -14,7 +14,7 @@ pub mod errors;
 pub mod fetch_writer;
 pub mod fields;
 pub mod frame;
-pub(crate) mod later;
+pub(crate) mod maintenance;
 pub mod old_voters;
 pub mod schema;
 pub mod software;

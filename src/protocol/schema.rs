@@ -16,10 +16,11 @@ pub(crate) mod voters;
 use crate::protocol::versions::Api;
 use crate::record::DecodeError;
 
-/// The shape of a message: its fields. The table of APIs says which versions have compact lengths and tagged fields.
+/// The shape of a message: its fields.
 #[derive(Clone, Copy, Debug)]
 pub struct Shape {
-    api: Api,
+    /// The first version with compact lengths and tagged fields.
+    flexible_from: i16,
     fields: &'static [Field],
     tags: &'static [Tag],
 }
@@ -72,7 +73,7 @@ impl Shape {
 
     /// Checks that `bytes` begins with a message of this shape. Returns the size of the message.
     pub fn check_start(&self, version: i16, bytes: &[u8]) -> Result<usize, DecodeError> {
-        let is_flexible = self.api.offer().is_flexible(version);
+        let is_flexible = version >= self.flexible_from;
         let mut walk = Walk { bytes, at: 0, version, is_flexible, elements: 0 };
         walk.structure(self.fields, self.tags)?;
         Ok(walk.at)
@@ -269,7 +270,7 @@ macro_rules! topics {
 
 /// ProduceRequest.
 pub const PRODUCE_REQUEST: Shape = Shape {
-    api: Api::Produce,
+    flexible_from: Api::Produce.flexible_from(),
     fields: &[
         always("transactional id", Text),
         always("acks", Fixed(2)),
@@ -291,7 +292,7 @@ pub const PRODUCE_REQUEST: Shape = Shape {
 
 /// FetchRequest.
 pub const FETCH_REQUEST: Shape = Shape {
-    api: Api::Fetch,
+    flexible_from: Api::Fetch.flexible_from(),
     fields: &[
         within(0, 14, "replica id", Fixed(4)),
         always("max wait", Fixed(4)),
@@ -334,7 +335,7 @@ pub const FETCH_REQUEST: Shape = Shape {
 
 /// ListOffsetsRequest.
 pub const LIST_OFFSETS_REQUEST: Shape = Shape {
-    api: Api::ListOffsets,
+    flexible_from: Api::ListOffsets.flexible_from(),
     fields: &[
         always("replica id", Fixed(4)),
         since(2, "isolation level", Fixed(1)),
@@ -346,7 +347,7 @@ pub const LIST_OFFSETS_REQUEST: Shape = Shape {
 
 /// MetadataRequest.
 pub const METADATA_REQUEST: Shape = Shape {
-    api: Api::Metadata,
+    flexible_from: Api::Metadata.flexible_from(),
     fields: &[
         always("topics", List(&[since(10, "topic id", Fixed(16)), always("name", Text)], &[])),
         since(4, "allow auto topic creation", Fixed(1)),
@@ -358,7 +359,7 @@ pub const METADATA_REQUEST: Shape = Shape {
 
 /// OffsetFetchRequest, from version 1 to 7.
 pub const OFFSET_FETCH_REQUEST: Shape = Shape {
-    api: Api::OffsetFetch,
+    flexible_from: Api::OffsetFetch.flexible_from(),
     fields: &[
         always("group id", Text),
         always("topics", List(&[always("name", Text), always("partition indexes", Numbers(4))], &[])),
@@ -369,21 +370,21 @@ pub const OFFSET_FETCH_REQUEST: Shape = Shape {
 
 /// FindCoordinatorRequest.
 pub const FIND_COORDINATOR_REQUEST: Shape = Shape {
-    api: Api::FindCoordinator,
+    flexible_from: Api::FindCoordinator.flexible_from(),
     fields: &[within(0, 3, "key", Text), since(1, "key type", Fixed(1)), since(4, "keys", Texts)],
     tags: &[],
 };
 
 /// ApiVersionsRequest.
 pub const API_VERSIONS_REQUEST: Shape = Shape {
-    api: Api::ApiVersions,
+    flexible_from: Api::ApiVersions.flexible_from(),
     fields: &[since(3, "client software name", Text), since(3, "client software version", Text)],
     tags: &[],
 };
 
 /// InitProducerIdRequest.
 pub const INIT_PRODUCER_ID_REQUEST: Shape = Shape {
-    api: Api::InitProducerId,
+    flexible_from: Api::InitProducerId.flexible_from(),
     fields: &[
         always("transactional id", Text),
         always("transaction timeout", Fixed(4)),
@@ -394,14 +395,14 @@ pub const INIT_PRODUCER_ID_REQUEST: Shape = Shape {
 
 /// OffsetForLeaderEpochRequest, from version 2 on.
 pub const OFFSET_FOR_LEADER_EPOCH_REQUEST: Shape = Shape {
-    api: Api::OffsetForLeaderEpoch,
+    flexible_from: Api::OffsetForLeaderEpoch.flexible_from(),
     fields: &[since(3, "replica id", Fixed(4)), topics![always("index, current epoch and asked epoch", Fixed(12))]],
     tags: &[],
 };
 
 /// VoteRequest.
 pub const VOTE_REQUEST: Shape = Shape {
-    api: Api::Vote,
+    flexible_from: Api::Vote.flexible_from(),
     fields: &[
         always("cluster id", Text),
         since(1, "voter id", Fixed(4)),
@@ -417,7 +418,7 @@ pub const VOTE_REQUEST: Shape = Shape {
 
 /// BeginQuorumEpochRequest.
 pub const BEGIN_QUORUM_EPOCH_REQUEST: Shape = Shape {
-    api: Api::BeginQuorumEpoch,
+    flexible_from: Api::BeginQuorumEpoch.flexible_from(),
     fields: &[
         always("cluster id", Text),
         since(1, "voter id", Fixed(4)),
@@ -429,7 +430,7 @@ pub const BEGIN_QUORUM_EPOCH_REQUEST: Shape = Shape {
 
 /// EndQuorumEpochRequest.
 pub const END_QUORUM_EPOCH_REQUEST: Shape = Shape {
-    api: Api::EndQuorumEpoch,
+    flexible_from: Api::EndQuorumEpoch.flexible_from(),
     fields: &[
         always("cluster id", Text),
         topics![
@@ -444,7 +445,7 @@ pub const END_QUORUM_EPOCH_REQUEST: Shape = Shape {
 
 /// DescribeClusterRequest.
 pub const DESCRIBE_CLUSTER_REQUEST: Shape = Shape {
-    api: Api::DescribeCluster,
+    flexible_from: Api::DescribeCluster.flexible_from(),
     fields: &[
         always("include operations", Fixed(1)),
         since(1, "endpoint type", Fixed(1)),
@@ -454,12 +455,15 @@ pub const DESCRIBE_CLUSTER_REQUEST: Shape = Shape {
 };
 
 /// DescribeQuorumRequest.
-pub const DESCRIBE_QUORUM_REQUEST: Shape =
-    Shape { api: Api::DescribeQuorum, fields: &[topics![always("index", Fixed(4))]], tags: &[] };
+pub const DESCRIBE_QUORUM_REQUEST: Shape = Shape {
+    flexible_from: Api::DescribeQuorum.flexible_from(),
+    fields: &[topics![always("index", Fixed(4))]],
+    tags: &[],
+};
 
 /// UpdateRaftVoterRequest.
 pub const UPDATE_RAFT_VOTER_REQUEST: Shape = Shape {
-    api: Api::UpdateRaftVoter,
+    flexible_from: Api::UpdateRaftVoter.flexible_from(),
     fields: &[
         always("cluster id", Text),
         always("leader epoch, voter id and directory id", Fixed(24)),
@@ -471,7 +475,7 @@ pub const UPDATE_RAFT_VOTER_REQUEST: Shape = Shape {
 
 /// UpdateRaftVoterResponse.
 pub const UPDATE_RAFT_VOTER_RESPONSE: Shape = Shape {
-    api: Api::UpdateRaftVoter,
+    flexible_from: Api::UpdateRaftVoter.flexible_from(),
     fields: &[always("throttle time and error code", Fixed(6))],
     tags: &[tag(0, "current leader", Struct(LEADER_AT))],
 };
@@ -480,7 +484,7 @@ const LEADER_AT: &[Field] = &[always("id and epoch", Fixed(8)), always("host", T
 
 /// ApiVersionsResponse.
 pub const API_VERSIONS_RESPONSE: Shape = Shape {
-    api: Api::ApiVersions,
+    flexible_from: Api::ApiVersions.flexible_from(),
     fields: &[
         always("error code", Fixed(2)),
         always("api keys", List(&[always("key and range", Fixed(6))], &[])),
@@ -495,18 +499,20 @@ pub const API_VERSIONS_RESPONSE: Shape = Shape {
 };
 
 /// VoteResponse.
-pub const VOTE_RESPONSE: Shape = Shape { api: Api::Vote, fields: VOTE_TOPICS, tags: RAFT_TAGS };
+pub const VOTE_RESPONSE: Shape =
+    Shape { flexible_from: Api::Vote.flexible_from(), fields: VOTE_TOPICS, tags: RAFT_TAGS };
 
 /// BeginQuorumEpochResponse.
 pub const BEGIN_QUORUM_EPOCH_RESPONSE: Shape =
-    Shape { api: Api::BeginQuorumEpoch, fields: EPOCH_TOPICS, tags: RAFT_TAGS };
+    Shape { flexible_from: Api::BeginQuorumEpoch.flexible_from(), fields: EPOCH_TOPICS, tags: RAFT_TAGS };
 
 /// EndQuorumEpochResponse.
-pub const END_QUORUM_EPOCH_RESPONSE: Shape = Shape { api: Api::EndQuorumEpoch, fields: EPOCH_TOPICS, tags: RAFT_TAGS };
+pub const END_QUORUM_EPOCH_RESPONSE: Shape =
+    Shape { flexible_from: Api::EndQuorumEpoch.flexible_from(), fields: EPOCH_TOPICS, tags: RAFT_TAGS };
 
 /// FetchResponse.
 pub const FETCH_RESPONSE: Shape = Shape {
-    api: Api::Fetch,
+    flexible_from: Api::Fetch.flexible_from(),
     fields: &[
         always("throttle time", Fixed(4)),
         since(7, "error code and session id", Fixed(6)),

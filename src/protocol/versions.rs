@@ -96,6 +96,15 @@ impl Api {
         OFFERS.iter().find(|offer| offer.api == self).expect("invariant: every API has a row")
     }
 
+    /// [`Offer::flexible_from`], for constants.
+    pub(super) const fn flexible_from(self) -> i16 {
+        let mut row = 0;
+        while OFFERS[row].api as i16 != self as i16 {
+            row += 1;
+        }
+        OFFERS[row].flexible_from
+    }
+
     /// The lowest and the highest version that the clients of this crate speak. For an API that no client uses, these
     /// are the supported versions.
     pub fn spoken(self) -> (i16, i16) {

@@ -10,8 +10,9 @@ use bytes::Bytes;
 
 use crate::ids::Offset;
 use crate::log::{Gone, LoadId, Log, Slice};
+use crate::raft::Note;
 use crate::raft::loaded::batches_from;
-use crate::raft::{AnyEffect, Effect, Note};
+use crate::raft::step::Effect;
 use crate::record::RecordBatch;
 
 /// How far the state machine has come in the log.
@@ -33,13 +34,7 @@ impl Applier {
 
     /// Applies the batches below `committed`, about `bytes_max` in each effect. If the next batch is not in memory, it
     /// returns the offset from which the caller must load, and expects [`Applier::await_load`].
-    pub fn advance(
-        &mut self,
-        log: &Log,
-        committed: Offset,
-        bytes_max: usize,
-        out: &mut Vec<AnyEffect>,
-    ) -> Option<Offset> {
+    pub fn advance(&mut self, log: &Log, committed: Offset, bytes_max: usize, out: &mut Vec<Effect>) -> Option<Offset> {
         while self.applied < committed.min(log.end()) && self.load.is_none() {
             let Slice::Batches(batches) = log.read(self.applied, committed, bytes_max) else {
                 return Some(self.applied);
@@ -51,10 +46,10 @@ impl Applier {
     }
 
     /// Applies these batches; `None` if there are none.
-    fn apply(&mut self, batches: Vec<RecordBatch>, out: &mut Vec<AnyEffect>) -> Option<()> {
+    fn apply(&mut self, batches: Vec<RecordBatch>, out: &mut Vec<Effect>) -> Option<()> {
         self.applied = batches.last()?.end();
         self.applied_bytes += batches.iter().map(|batch| batch.size_bytes() as u64).sum::<u64>();
-        out.push(Effect::Apply { batches }.into());
+        out.push(Effect::Apply { batches });
         Some(())
     }
 
@@ -75,7 +70,7 @@ impl Applier {
         log: &Log,
         committed: Offset,
         bytes_max: usize,
-        out: &mut Vec<AnyEffect>,
+        out: &mut Vec<Effect>,
     ) -> bool {
         self.load = None;
         let batches = batches_from(&bytes.unwrap_or_default(), log, self.applied..committed, bytes_max);
@@ -83,7 +78,7 @@ impl Applier {
         if !has_any {
             // Committed batches do not disappear. Batches that cannot be read now are requested again after the next
             // commit.
-            out.push(Effect::Note(Note::Unreadable { from: self.applied }).into());
+            out.push(Effect::Note(Note::Unreadable { from: self.applied }));
         }
         has_any
     }

@@ -23,9 +23,10 @@ use crate::raft::message::{FetchResponse, FetchSnapshotResponse, ResponseBody, S
 use crate::raft::recovering::state::VoteRecovery;
 use crate::raft::shutdown::stage::ShutdownStage;
 use crate::raft::snapshots::state::Snapshots;
+use crate::raft::step::Effect;
 use crate::raft::{
-    AnyEffect, CallId, Config, Destination, Effect, ErrorCode, Note, Refusal, Request, Response, SnapshotEffect,
-    SnapshotNote, Ticket, TicketResponse, Voter, VoterEffect, VoterHistory, VoterNote, VoterSet,
+    CallId, Config, Destination, ErrorCode, Note, Refusal, Request, Response, SnapshotNote, Ticket, TicketResponse,
+    Voter, VoterHistory, VoterNote, VoterSet,
 };
 use crate::record::{ControlRecord, RecordBatch};
 use crate::time::{Instant, Now};
@@ -53,7 +54,7 @@ pub(super) struct Context {
     pub config: Config,
     pub key: ReplicaKey,
     pub now: Now,
-    pub out: Vec<AnyEffect>,
+    pub out: Vec<Effect>,
     pub prng: Prng,
     pub log: Log,
     pub voters: VoterHistory,
@@ -180,18 +181,18 @@ impl Context {
     }
 
     /// Adds an effect to those of this step.
-    pub fn emit(&mut self, effect: impl Into<AnyEffect>) {
-        self.out.push(effect.into());
+    pub fn emit(&mut self, effect: Effect) {
+        self.out.push(effect);
     }
 
     /// As [`Context::note`], about a snapshot.
     pub fn note_snapshot(&mut self, note: SnapshotNote) {
-        self.emit(SnapshotEffect::Note(note));
+        self.emit(Effect::SnapshotNote(note));
     }
 
     /// As [`Context::note`], about the voters.
     pub fn note_voters(&mut self, note: VoterNote) {
-        self.emit(VoterEffect::Note(note));
+        self.emit(Effect::VoterNote(note));
     }
 
     /// Tells the trace what was decided.
@@ -221,7 +222,7 @@ impl Context {
         self.persist();
         self.disk_seq += 1;
         let seq = DiskSeq(self.disk_seq);
-        self.emit(SnapshotEffect::Disk { seq, op });
+        self.emit(Effect::SnapshotDisk { seq, op });
         seq
     }
 
@@ -456,7 +457,7 @@ impl Context {
     pub fn respond_chunk(&mut self, ticket: Ticket, error: ErrorCode, chunk: SnapshotChunk) {
         let (Election { epoch, leader, .. }, endpoint) = (&self.election, self.leader_endpoint().cloned());
         let body = FetchSnapshotResponse { error, epoch: *epoch, leader: *leader, endpoint, chunk };
-        self.emit(SnapshotEffect::Answer { ticket, body });
+        self.emit(Effect::AnswerFetchSnapshot { ticket, body });
     }
 
     /// Answers a fetch with this error and without records.

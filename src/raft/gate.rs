@@ -6,22 +6,24 @@
 //! pass.
 //!
 //! **Invariants**
-//! - Frames leave in the order of their emission: no frame overtakes one that is held back. Frames about snapshots and voters
-//!   leave after the others, which have other tickets and calls.
+//! - Frames leave in the order of their emission: no frame overtakes one that is held back. Frames about
+//!   snapshots and voters leave after the others, which have other tickets and calls.
 //! - A request that was forgotten while it was held back never leaves.
 //!
 //! The gate does not know the log. A fetch that must wait for the log (R2) is not emitted in the first place.
 
 use crate::log::DiskSeq;
+use crate::raft::HeldCopy;
 use crate::raft::calls::Calls;
-use crate::raft::{AnyEffect, Effect};
+use crate::raft::step::Effect;
 
 /// Holds back frames while the election state is being written.
 #[derive(Debug, Default)]
-pub(super) struct Gate {
+pub(crate) struct Gate {
     waits_for: Option<DiskSeq>,
     held: Vec<Effect>,
-    held_later: Vec<AnyEffect>,
+    /// The released `Replica::held` returns a slice of another type, which must be stored somewhere.
+    pub copy: HeldCopy,
 }
 
 impl Gate {
@@ -33,27 +35,24 @@ impl Gate {
 
     /// Operation `seq` and all earlier ones are durable. Releases the frames that waited for it, except forgotten
     /// requests.
-    pub fn on_disk_done(&mut self, seq: DiskSeq, calls: &Calls, out: &mut Vec<AnyEffect>) {
+    pub(super) fn on_disk_done(&mut self, seq: DiskSeq, calls: &Calls, out: &mut Vec<Effect>) {
         if self.waits_for.is_none_or(|awaited| seq < awaited) {
             return;
         }
         self.waits_for = None;
-        let held = self.held.drain(..).map(AnyEffect::from).chain(self.held_later.drain(..));
-        out.extend(held.filter(|frame| frame.call().is_none_or(|call| calls.is_outstanding(call))));
+        self.copy.clear();
+        self.held.sort_by_key(Effect::is_maintenance_frame);
+        out.extend(self.held.drain(..).filter(|frame| frame.call().is_none_or(|call| calls.is_outstanding(call))));
     }
 
     /// Called at the end of a step. If the gate is closed, takes the frames out of the effects from `first` on.
-    pub fn hold(&mut self, out: &mut Vec<AnyEffect>, first: usize) {
+    pub fn hold(&mut self, out: &mut Vec<Effect>, first: usize) {
         if self.waits_for.is_none() {
             assert!(self.held.is_empty(), "an open gate holds nothing");
             return;
         }
-        for frame in out.extract_if(first.., |effect| effect.is_frame()) {
-            match frame {
-                AnyEffect::Basic(effect) => self.held.push(effect),
-                later => self.held_later.push(later),
-            }
-        }
+        self.copy.clear();
+        self.held.extend(out.extract_if(first.., |effect| effect.is_frame()));
     }
 
     /// Whether the election state in memory is durable.

@@ -6,15 +6,15 @@
 //! must be caught by their effects on others. So with any plant on, these checks are off.
 
 use crate::log::DiskSeq;
-use crate::raft::AnyEffect;
 use crate::raft::calls::{Calls, SentRequest};
 use crate::raft::context::{Context, Election, next_epoch};
 use crate::raft::role::Role;
 use crate::raft::role::campaign::Tally;
+use crate::raft::step::Effect;
 use crate::time::Instant;
 
 /// Checks the state after a step that has emitted the effects `said`.
-pub(super) fn check(role: &Role, ctx: &Context, said: &[AnyEffect]) {
+pub(super) fn check(role: &Role, ctx: &Context, said: &[Effect]) {
     if !ctx.plants().is_empty() || ctx.shutdown.is_closing() {
         return;
     }
@@ -45,10 +45,10 @@ fn check_log(ctx: &Context) {
 }
 
 /// R5, R12: no frame leaves before the election state and the recovered state are durable.
-fn check_gate(ctx: &Context, said: &[AnyEffect]) {
+fn check_gate(ctx: &Context, said: &[Effect]) {
     let is_durable = ctx.frames_wait_for <= ctx.disk_done;
     assert!(ctx.gate.is_open() == is_durable, "the gate is open if and only if the state in frames is durable");
-    assert!(is_durable || !said.iter().any(AnyEffect::is_frame), "a frame has left before the state in it is durable");
+    assert!(is_durable || !said.iter().any(Effect::is_frame), "a frame has left before the state in it is durable");
 }
 
 /// R4: a role only awaits answers that it can use. R2: a fetch under way names exactly the durable end of the log.

@@ -19,7 +19,8 @@ use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::Context;
 use crate::raft::message::{VoteRequest, VoterChange};
 use crate::raft::role::Role;
-use crate::raft::{Config, KRAFT_VERSIONS, Request, VoterEffect, VoterHistory, VoterNote};
+use crate::raft::step::Effect;
+use crate::raft::{Config, KRAFT_VERSIONS, Request, VoterHistory, VoterNote};
 
 /// The voters of a recovered directory: those of the log, the snapshot, the bootstrap checkpoint or the configuration (R18).
 pub(crate) fn voters_found<'a>(
@@ -103,7 +104,7 @@ pub(super) fn take_new_key(ctx: &mut Context) -> bool {
     ctx.key.directory = Some(membership.meta.directory_id);
     let (meta, formers) = (membership.meta.clone(), membership.former.clone());
     ctx.disk_seq += 1;
-    ctx.emit(VoterEffect::ReplaceKey { seq: DiskSeq(ctx.disk_seq), meta, former: formers });
+    ctx.emit(Effect::ReplaceKey { seq: DiskSeq(ctx.disk_seq), meta, former: formers });
     ctx.frames_wait_for = DiskSeq(ctx.disk_seq);
     ctx.gate.close_until(ctx.frames_wait_for);
     ctx.note_voters(VoterNote::NewKey { former, key: ctx.key });

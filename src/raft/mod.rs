@@ -50,7 +50,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | [`replica`] | handles a step |
+//! | [`replica`], `step` | handles a step; its inputs and effects |
 //! | `requests`, `responses` | the checks of messages that all roles have in common |
 //! | `role/` | one struct for each role; its `poll` returns the role that it wants to change to |
 //! | `transition` | the only place that changes the role |
@@ -61,7 +61,6 @@
 //! | `recovering` | withholds the vote of a replica that has lost data (R11) |
 //! | `snapshots` | takes and installs snapshots, and cleans the log |
 //! | `membership` | the replica's own key, and the changes with which it joins the voters |
-//! | `any` | the inputs and effects of a replica with snapshots and changes of voters |
 //! | `shutdown` | hands leadership over, and closes the log |
 //! | `invariants` | the conditions that are checked after every step |
 //! | [`config`], [`message`], [`note`], [`view`], [`voters`] | settings, messages, events for the trace, visible state, voter sets |
@@ -112,8 +111,8 @@
 //! 7. Each `Load` is answered with one `Loaded` of the same id, at any time and in any order. This also holds if the
 //!    request that needed the load has long been answered, because the load counts as under way until then. The bytes
 //!    may have been read at any time since the load was emitted. So records that were truncated or overwritten in the
-//!    meantime may be missing ([`Gone`]) or old; the replica recognises them by their offsets and epochs, and drops a
-//!    torn batch at the end. A load of an earlier incarnation is not answered.
+//!    meantime may be missing ([`Gone`](crate::log::Gone)) or old; the replica recognises them by their offsets and
+//!    epochs, and drops a torn batch at the end. A load of an earlier incarnation is not answered.
 //!
 //! # Differences from Java
 //!
@@ -175,7 +174,6 @@
 //! The recovery point is written when enough bytes are flushed, and at shutdown. The replica does not know about
 //! segments, nor when a new one begins. A pre-vote of a higher epoch raises the receiver's epoch, as in Java.
 
-mod any;
 mod apply;
 mod calls;
 pub mod config;
@@ -194,6 +192,7 @@ mod responses;
 mod role;
 mod shutdown;
 mod snapshots;
+pub(crate) mod step;
 mod transition;
 pub mod view;
 pub mod voters;
@@ -205,16 +204,13 @@ pub use replica::Replica;
 pub use view::{Progress, Published, RoleKind, View, VoteRight};
 pub use voters::{Voter, VoterHistory, VoterSet};
 
-pub(crate) use any::{AnyEffect, AnyInput, SnapshotEffect, SnapshotInput, VoterEffect, VoterInput};
 pub(crate) use membership::state::{Features, VoterSettings};
 pub(crate) use membership::voters_found;
 pub(crate) use note::{SnapshotNote, VoterNote};
 pub(crate) use voters::KRAFT_VERSIONS;
 
-use bytes::Bytes;
-
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
-use crate::log::{DiskOp, DiskSeq, Gone, LoadId, SequenceError, Stored};
+use crate::log::SequenceError;
 use crate::record::RecordBatch;
 use crate::time::Instant;
 
@@ -255,31 +251,6 @@ pub struct ReadLimits {
     pub deadline: Instant,
 }
 
-/// An input from the driver to the replica.
-#[derive(Clone, Debug)]
-pub enum Input {
-    /// Time has passed; a deadline may have come.
-    Tick,
-    /// A request from a peer. `link` is the connection on which it arrived.
-    Request { ticket: Ticket, link: LinkId, body: Request },
-    /// The response to a request of this replica, or the reason why there is none.
-    Response { call: CallId, body: Result<Response, CallError> },
-    /// A client wants to append these batches; they are validated (`record::RecordBatch::validate_from_client`).
-    Propose { ticket: Ticket, acks: Acks, deadline: Instant, batches: Vec<RecordBatch> },
-    /// A client wants committed records.
-    Read { ticket: Ticket, epoch: Option<Epoch>, from: Offset, limits: ReadLimits },
-    /// A client wants the linearizable high watermark (R10).
-    Confirm { ticket: Ticket, epoch: Option<Epoch>, deadline: Instant },
-    /// This disk operation and all before it are durable.
-    DiskDone { seq: DiskSeq },
-    /// The bytes of a load: batches in order, of which the first begins at or before the requested offset.
-    Loaded { load: LoadId, bytes: Result<Bytes, Gone> },
-    /// Step down as leader, and keep running.
-    Resign,
-    /// Step down as leader, sync the log, and stop, at the deadline at the latest.
-    Shutdown { deadline: Instant },
-}
-
 /// Why a request got no response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CallError {
@@ -296,25 +267,6 @@ pub struct Destination {
     pub replica: Option<ReplicaKey>,
     /// The receiver's endpoint.
     pub endpoint: Endpoint,
-}
-
-/// An effect of a step. The driver carries them out in order.
-#[derive(Clone, Debug, PartialEq)]
-pub enum Effect {
-    /// Send a request. It replaces an unanswered request to the same destination.
-    Send { to: Destination, call: CallId, body: Request },
-    /// Answer a ticket. Every ticket is answered exactly once, unless the node stops.
-    Answer { ticket: Ticket, body: TicketResponse },
-    /// Carry out this disk operation after all earlier ones.
-    Disk { seq: DiskSeq, op: DiskOp },
-    /// Read these bytes from the disk, at any time.
-    Load { load: LoadId, what: Stored },
-    /// Apply committed records. They come in order, once in each incarnation, with the control batches.
-    Apply { batches: Vec<RecordBatch> },
-    /// The replica has stopped. Drop it.
-    Stopped,
-    /// An event for the log or for checkers.
-    Note(Note),
 }
 
 /// The response to a ticket.

@@ -7,7 +7,7 @@ use crate::log::SnapshotId;
 use crate::raft::RoleKind;
 use crate::raft::message::VoterChange;
 
-/// An event inside a replica. Every variant appears in a golden script (`tests/tidy.rs`).
+/// An event inside a replica. Every variant of the enums in this file appears in a golden script (`tests/tidy.rs`).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Note {
     /// The role or the epoch changed.
@@ -47,7 +47,7 @@ pub enum Note {
     AcknowledgementTakenBack { voter: ReplicaId, from: Offset, to: Offset },
 }
 
-/// An event about snapshots. [`Note`] is released, and gets no further variant.
+/// An event about snapshots. It is no [`Note`], because that type is part of the format of traces.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum SnapshotNote {
     /// A snapshot that this node has taken is durable under its name.

@@ -20,10 +20,10 @@ use crate::raft::role::next::{Next, Transition};
 use crate::raft::shutdown::stage::ShutdownStage;
 use crate::raft::snapshots::saving;
 use crate::raft::snapshots::state::Snapshots;
+use crate::raft::step::{Effect, Input};
 use crate::raft::{
-    AnyEffect, AnyInput, CallId, Config, Effect, Features, Input, KRAFT_VERSIONS, Progress, Published, Refusal,
-    RoleKind, SnapshotInput, Ticket, View, VoteRight, VoterHistory, VoterInput, VoterSet, invariants, membership,
-    recovering, shutdown, snapshots, transition,
+    CallId, Config, Features, KRAFT_VERSIONS, Progress, Published, Refusal, RoleKind, Ticket, View, VoteRight,
+    VoterHistory, VoterSet, invariants, membership, recovering, shutdown, snapshots, transition,
 };
 use crate::time::{Instant, Now};
 
@@ -50,23 +50,16 @@ struct Durable {
 }
 
 impl Replica {
-    /// Starts from the recovered state of the disk, without snapshots. The first effects go to `out`.
-    pub fn recover(config: Config, durable: Recovered, prng: Prng, now: Now, out: &mut Vec<Effect>) -> Replica {
-        let mut effects = Vec::new();
-        let replica = Replica::start(config, durable, None, prng, now, &mut effects);
-        out.extend(effects.into_iter().map(AnyEffect::into_basic));
-        replica
-    }
-
-    /// As [`Replica::recover`]. With `features`, snapshots are on and voters can change. If the newest snapshot has a state, the driver restores it, and the
-    /// replica applies the records after it. Otherwise it applies the whole log.
+    /// Starts from the recovered state of the disk. The first effects go to `out`. With `features`, snapshots are on
+    /// and voters can change. If the newest snapshot has a state, the driver restores it, and the replica applies the
+    /// records after it. Otherwise it applies the whole log.
     pub(crate) fn start(
         config: Config,
         durable: Recovered,
         features: Option<&Features>,
         prng: Prng,
         now: Now,
-        out: &mut Vec<AnyEffect>,
+        out: &mut Vec<Effect>,
     ) -> Replica {
         let mut ctx = context(config, &durable, features, prng, now);
         let found = features.map(|features| &features.found);
@@ -100,14 +93,7 @@ impl Replica {
     }
 
     /// Handles one input.
-    pub fn step(&mut self, now: Now, input: Input, out: &mut Vec<Effect>) {
-        let mut effects = Vec::new();
-        self.handle(now, input.into(), &mut effects);
-        out.extend(effects.into_iter().map(AnyEffect::into_basic));
-    }
-
-    /// As [`Replica::step`], for a replica that may have snapshots.
-    pub(crate) fn handle(&mut self, now: Now, input: AnyInput, out: &mut Vec<AnyEffect>) {
+    pub(crate) fn handle(&mut self, now: Now, input: Input, out: &mut Vec<Effect>) {
         if self.ctx.shutdown == ShutdownStage::Stopped {
             return;
         }
@@ -116,14 +102,7 @@ impl Replica {
         let first = out.len();
         std::mem::swap(out, &mut self.ctx.out);
         self.expire_calls();
-        match input {
-            AnyInput::Basic(input) => self.on_input(input),
-            AnyInput::Snapshot(input) => self.on_snapshot_input(*input),
-            AnyInput::Voters(input) => match *input {
-                VoterInput::Request { ticket, change } => self.on_change(ticket, change),
-                VoterInput::Probed { call, versions } => self.on_probed(call, versions),
-            },
-        }
+        self.on_input(input);
         self.settle();
         self.finish(first);
         std::mem::swap(out, &mut self.ctx.out);
@@ -339,9 +318,8 @@ impl Replica {
         recorded.map_or(VoteRight::Observer, |recorded| VoteRight::OtherDirectory { recorded })
     }
 
-    /// The frames that the gate holds back, and the disk operation that they wait for. For scripts and reports.
-    pub fn held(&self) -> (Option<DiskSeq>, &[Effect]) {
-        self.ctx.gate.held()
+    pub(crate) fn gate(&self) -> &Gate {
+        &self.ctx.gate
     }
 
     /// Tells the sizes of the structures that have a limit, or must shrink.
@@ -359,6 +337,13 @@ impl Replica {
             Input::Loaded { load, bytes } => self.on_loaded(load, bytes),
             Input::Response { call, body } => self.on_response(call, body),
             Input::Request { ticket, link, body } => self.on_request(ticket, link, body),
+            Input::FetchSnapshot { ticket, body } => self.on_fetch_snapshot(ticket, body),
+            Input::SnapshotChunk { call, body } => self.on_snapshot_response(call, *body),
+            Input::ChangeVoters { ticket, change } => self.on_change(ticket, change),
+            Input::Probed { call, versions } => self.on_probed(call, versions),
+            Input::SnapshotTaken { .. } | Input::Clean(_) if self.ctx.shutdown.is_closing() => {}
+            Input::SnapshotTaken { id, bytes } => saving::on_taken(&mut self.ctx, id, bytes),
+            Input::Clean(cleaning) => saving::on_clean(&mut self.ctx, cleaning),
             Input::Propose { ticket, .. } | Input::Read { ticket, .. } | Input::Confirm { ticket, .. }
                 if self.ctx.shutdown.is_closing() =>
             {
@@ -384,16 +369,6 @@ impl Replica {
                 }
             }
             Input::Shutdown { deadline } => shutdown::on_request(&self.role, &mut self.ctx, deadline),
-        }
-    }
-
-    fn on_snapshot_input(&mut self, input: SnapshotInput) {
-        match input {
-            SnapshotInput::Request { ticket, body } => self.on_fetch_snapshot(ticket, body),
-            SnapshotInput::Response { call, body } => self.on_snapshot_response(call, body),
-            SnapshotInput::Taken { .. } | SnapshotInput::Clean(_) if self.ctx.shutdown.is_closing() => {}
-            SnapshotInput::Taken { id, bytes } => saving::on_taken(&mut self.ctx, id, bytes),
-            SnapshotInput::Clean(cleaning) => saving::on_clean(&mut self.ctx, cleaning),
         }
     }
 

@@ -13,7 +13,8 @@ use crate::raft::message::{
 };
 use crate::raft::role::Role;
 use crate::raft::role::next::Transition;
-use crate::raft::{ErrorCode, LinkId, Note, Replica, Request, Ticket, VoterEffect, VoterSet, transition};
+use crate::raft::step::Effect;
+use crate::raft::{ErrorCode, LinkId, Note, Replica, Request, Ticket, VoterSet, transition};
 use crate::time::Instant;
 
 impl Replica {
@@ -184,7 +185,7 @@ impl Replica {
             Role::Leader(leader) => return leader.on_change(&mut self.ctx, ticket, change),
             _ => ChangeError::NotLeader.because(format!("node {} is not the leader", self.ctx.key.id)),
         };
-        self.ctx.emit(VoterEffect::Answer { ticket, outcome });
+        self.ctx.emit(Effect::AnswerChange { ticket, outcome });
     }
 
     /// Handles the epoch and the leader in a message of this epoch or a later one, and changes the role if needed.

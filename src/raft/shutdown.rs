@@ -11,7 +11,8 @@ use crate::raft::context::Context;
 use crate::raft::role::Role;
 use crate::raft::role::next::Transition;
 use crate::raft::shutdown::stage::ShutdownStage;
-use crate::raft::{Effect, snapshots, transition};
+use crate::raft::step::Effect;
+use crate::raft::{snapshots, transition};
 use crate::time::Instant;
 
 /// Begins the shutdown. A second request changes nothing.

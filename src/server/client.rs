@@ -3,8 +3,8 @@
 use std::io;
 use std::time::Duration;
 
-use crate::client::later_reads::LaterRead;
-use crate::client::{Completion, Config, Input, Invocation, OperationId, Output, Session};
+use crate::client::invocation::Invocation;
+use crate::client::{Completion, Config, Input, OperationId, Output, Session};
 use crate::prng::Prng;
 use crate::server::clock::Clock;
 use crate::server::net::addresses::Policy;
@@ -46,27 +46,11 @@ impl Client {
     }
 
     /// Asks, and waits until the session says what came of it: its operation timeout bounds the wait.
-    pub fn ask(&mut self, ask: Invocation) -> io::Result<Completion> {
-        let id = self.next_id();
-        let told = self.step(Input::Ask { id, ask });
-        self.wait_for(id, told)
-    }
-
-    /// Asks for the start of the leader's log, and waits as [`Client::ask`] does. The offset comes as a [`Completion::Tail`].
-    pub(crate) fn earliest(&mut self) -> io::Result<Completion> {
-        let id = self.next_id();
-        self.session.ask_later(self.clock.monotonic(), id, LaterRead::Earliest, &mut self.outputs);
-        let told = self.step(Input::Tick);
-        self.wait_for(id, told)
-    }
-
-    fn next_id(&mut self) -> OperationId {
-        let id = self.next;
+    pub(crate) fn invoke(&mut self, ask: Invocation) -> io::Result<Completion> {
+        let (id, now) = (self.next, self.clock.monotonic());
         self.next = OperationId(id.0 + 1);
-        id
-    }
-
-    fn wait_for(&mut self, id: OperationId, mut told: Vec<(OperationId, Completion)>) -> io::Result<Completion> {
+        self.session.invoke(now, id, ask, &mut self.outputs);
+        let mut told = self.carry_out(now);
         loop {
             if let Some((_, answer)) = told.into_iter().find(|(answered, _)| *answered == id) {
                 return Ok(answer);
@@ -98,6 +82,11 @@ impl Client {
     fn step(&mut self, input: Input) -> Vec<(OperationId, Completion)> {
         let now: Instant = self.clock.monotonic();
         self.session.step(now, input, &mut self.outputs);
+        self.carry_out(now)
+    }
+
+    /// Carries out the outputs of the last step. Returns the operations that have ended.
+    fn carry_out(&mut self, now: Instant) -> Vec<(OperationId, Completion)> {
         let mut told = Vec::new();
         for output in self.outputs.drain(..) {
             match output {

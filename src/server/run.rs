@@ -14,18 +14,19 @@ use std::time::Duration;
 
 use crate::ids::{DirectoryId, Endpoint, Listener};
 use crate::log::{DiskSeq, FileRange, Gone, LoadId};
+use crate::node::output::Output;
 use crate::node::settings::{ServerConfig, ServerSettings};
-use crate::node::{Config, Input, Node, Output};
+use crate::node::{Config, Input, Node};
 use crate::protocol::ConnectionId;
 use crate::raft::note::Note;
-use crate::raft::{Voter, VoterSet};
+use crate::raft::{Voter, VoterNote, VoterSet};
 use crate::server::clock::Clock;
 use crate::server::config_file;
 use crate::server::console::{Console, Level, Log};
 use crate::server::data::allow_vote;
 use crate::server::data::disk::Disk;
 use crate::server::data::files::{DataDirectory, FileError};
-use crate::server::data::start::{StartError, start_with};
+use crate::server::data::start::{StartError, start};
 use crate::server::entropy;
 use crate::server::load::myself::{Plan, SelfLoad};
 use crate::server::metrics::{Watched, Watchers};
@@ -176,7 +177,7 @@ impl Server {
         // have taken one of the ports.
         let (listeners, source) = (config.listeners.clone(), settings.membership.source);
         listeners.iter().try_for_each(check_free)?;
-        let node = start_with(settings, options.directory_id, &mut directory, &console, &clock, &mut outputs)?;
+        let node = start(settings, options.directory_id, &mut directory, &console, &clock, &mut outputs)?;
         is_starting.store(false, Ordering::SeqCst);
         let disk = Disk::start(directory, network.waker())?;
         let mut server = Server {
@@ -414,7 +415,7 @@ impl Server {
         if self.life == ServerPhase::Stopped {
             return;
         }
-        self.node.step(self.clock.now(), input, &mut self.outputs);
+        self.node.handle(self.clock.now(), input, &mut self.outputs);
         if let Some(id) = self.node.take_duplicate_id() {
             let what = format_args!(
                 "two processes run as node {id}. Stop one of them, or give it the right node.id: they count as one voter, so \
@@ -426,10 +427,6 @@ impl Server {
     }
 
     fn execute_outputs(&mut self) {
-        for note in self.node.take_snapshot_notes() {
-            self.snapshots.log(&note, self.node.replica().view().log_end, self.clock.monotonic(), &self.console);
-        }
-        self.on_voter_notes();
         let mut outputs = std::mem::take(&mut self.outputs);
         for output in outputs.drain(..) {
             self.execute(output);
@@ -458,6 +455,10 @@ impl Server {
             Output::Printed(line) => self.console.print(&line),
             Output::Complaint { about, line } => self.network.hits().add(about, self.clock.monotonic(), line),
             Output::Note(note) => self.on_note(note),
+            Output::SnapshotNote(note) => {
+                self.snapshots.log(&note, self.node.replica().view().log_end, self.clock.monotonic(), &self.console);
+            }
+            Output::VoterNote(note) => self.on_voter_note(&note),
             Output::Stopped => self.life = ServerPhase::Stopped,
         }
     }
@@ -465,16 +466,14 @@ impl Server {
 
 /// The voters, and the node's right to vote.
 impl Server {
-    fn on_voter_notes(&mut self) {
-        for note in self.node.take_voter_notes() {
-            let replica = self.node.replica();
-            if let Err(why) = self.voters.log(&note, replica, &self.console) {
-                (self.failure, self.life) = (Some(why), ServerPhase::Stopped);
-            }
-            if replica.kraft_version() > 0 {
-                self.network.look_up_all_names();
-                endpoints(replica.voters()).for_each(|endpoint| self.network.trust(endpoint, self.clock.monotonic()));
-            }
+    fn on_voter_note(&mut self, note: &VoterNote) {
+        let replica = self.node.replica();
+        if let Err(why) = self.voters.log(note, replica, &self.console) {
+            (self.failure, self.life) = (Some(why), ServerPhase::Stopped);
+        }
+        if replica.kraft_version() > 0 {
+            self.network.look_up_all_names();
+            endpoints(replica.voters()).for_each(|endpoint| self.network.trust(endpoint, self.clock.monotonic()));
         }
     }
 

@@ -21,9 +21,9 @@ use bytes::Bytes;
 
 use crate::client::cluster::Cluster;
 use crate::client::connection_pool::{ConnectionPool, backoff};
-use crate::client::link::{ClientIdentity, RequestPurpose};
-use crate::client::messages::{Hint, Request, Response};
-use crate::client::operation::Attempt;
+use crate::client::invocation::Attempt;
+use crate::client::link::{Answer, ClientIdentity, RequestPurpose};
+use crate::client::message::{Hint, Request, Response};
 use crate::client::outcome::{AttemptResult, outcome_of_produce};
 use crate::client::producer::accumulator::Collected;
 use crate::client::producer::{Accumulator, Acks, Counters, Ended, Fate, Idempotence, Refused, Run, Settings};
@@ -214,8 +214,10 @@ impl Producer {
     }
 
     fn on_frame(&mut self, now: Instant, connection: ConnectionId, frame: &Bytes, out: &mut Vec<Output>) {
-        match self.connections.on_frame(now, connection, frame, out) {
-            Ok(Some((call, response))) => self.on_response(now, self.connections.software(connection), call, response),
+        match self.connections.receive(now, connection, frame, out) {
+            Ok(Some(Answer { call, response, .. })) => {
+                self.on_response(now, self.connections.software(connection), call, response)
+            }
             Ok(None) => {}
             Err(_) => self.hang_up(now, connection, out),
         }
@@ -387,7 +389,7 @@ impl Producer {
         if is_needed {
             let connection = *self.prng.pick(&self.connections.ready());
             let request = Request::InitProducerId;
-            self.connections.send(now, connection, RequestPurpose::Identity, &request, Duration::ZERO, out);
+            self.connections.request(now, connection, RequestPurpose::Identity, &request, Duration::ZERO, out);
             self.identity = ProducerIdentity::Asked;
         }
     }
@@ -428,7 +430,7 @@ impl Producer {
             acks: self.settings.acks.code(),
         };
         let call = RequestPurpose::Operation(OperationId(batch.serial));
-        self.connections.send(now, connection, call, &request, Duration::ZERO, out);
+        self.connections.request(now, connection, call, &request, Duration::ZERO, out);
     }
 
     fn close_open(&mut self) {

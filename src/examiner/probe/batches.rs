@@ -6,7 +6,7 @@ use bytes::{Bytes, BytesMut};
 use kafka_protocol::messages::{ProduceResponse, TransactionalId};
 use kafka_protocol::protocol::StrBytes;
 
-use crate::client::wire::batch_bytes;
+use crate::client::codec::batch_bytes;
 use crate::examiner::probe::partitions::{PRODUCE, explains, refuses, written};
 use crate::examiner::probe::samples::{
     ATTRIBUTES, COUNT, DELTA_OF_SECOND, LAST_DELTA, altered, bomb, plain, stamped, two_empty, with_body,

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 
-use crate::client::wire::batch_bytes;
+use crate::client::codec::batch_bytes;
 use crate::examiner::truth::Truth;
 use crate::record::{BatchBuilder, Compression, HEADER_BYTES, ProducerStamp, seal_again};
 use crate::time::Timestamp;

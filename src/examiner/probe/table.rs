@@ -11,7 +11,7 @@ use kafka_protocol::protocol::{Decodable, Encodable, HeaderVersion, StrBytes};
 use crate::client::voter_changes::ChangeRequest;
 use crate::examiner::probe::{Ending, Probe};
 use crate::examiner::truth::Truth;
-use crate::protocol::later::LaterApi;
+use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{Api, Frame, codec};
 
 /// Collects the probes.
@@ -45,7 +45,7 @@ impl Table<'_> {
         self.add((node, question, wait), (encoded(api, version, self.correlation, body), version), is_right);
     }
 
-    /// Adds a FetchSnapshot, which is no [`Api`].
+    /// Adds a FetchSnapshot.
     pub fn ask_for_snapshot(
         &mut self,
         (node, question): (usize, &'static str),
@@ -53,7 +53,7 @@ impl Table<'_> {
         body: &FetchSnapshotRequest,
         is_right: impl Fn(&FetchSnapshotResponse) -> bool + 'static,
     ) {
-        let frame = LaterApi::FetchSnapshot.encode_request(version, self.correlation, "prober", body);
+        let frame = MaintenanceApi::FetchSnapshot.encode_request(version, self.correlation, "prober", body);
         self.add((node, question, Duration::ZERO), (frame, version), is_right);
     }
 

@@ -24,7 +24,7 @@ use crate::examiner::probe::table::{Table, all, one_is};
 use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
-use crate::protocol::later::LaterApi;
+use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::special::{EARLIEST_LOCAL, LATEST, LATEST_TIERED, NEWEST};
 use crate::protocol::versions::OFFERS;
 use crate::record::Compression;
@@ -191,8 +191,9 @@ fn offers(table: &mut Table<'_>, node: usize) {
 
 /// The key and the range of versions of every API, in the order of the keys.
 fn all_offers() -> Vec<(i16, i16, i16)> {
-    let later = LaterApi::ALL.map(|api| (api.key(), api.versions().0, api.versions().1));
-    let mut all: Vec<_> = OFFERS.iter().map(|offer| (offer.api.key(), offer.min, offer.max)).chain(later).collect();
+    let maintenance = MaintenanceApi::ALL.map(|api| (api.key(), api.versions().0, api.versions().1));
+    let mut all: Vec<_> =
+        OFFERS.iter().map(|offer| (offer.api.key(), offer.min, offer.max)).chain(maintenance).collect();
     all.sort();
     all
 }

@@ -9,11 +9,12 @@ use kafka_protocol::messages::produce_request::{PartitionProduceData, TopicProdu
 use kafka_protocol::messages::{ProduceRequest, TopicName};
 
 use crate::ids::ReplicaId;
+use crate::node::Input;
 use crate::node::cluster_tests::Stage;
 use crate::node::cluster_tests::voters::outcome_words;
-use crate::node::{Input, Node, Output};
+use crate::node::output::Output;
 use crate::protocol::codec::encode_request;
-use crate::protocol::later::LaterApi;
+use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{Api, ConnectionId};
 use crate::raft::{Note, SnapshotNote};
 use crate::record::BatchBuilder;
@@ -25,7 +26,7 @@ pub(super) struct Network {
     /// Groups of nodes that reach no other node.
     pub isolated: Vec<BTreeSet<u32>>,
     /// The connections with a request to change the voters.
-    pub changes: BTreeMap<ConnectionId, LaterApi>,
+    pub changes: BTreeMap<ConnectionId, MaintenanceApi>,
     /// A connection on which a request arrives later.
     pub kept: Option<ConnectionId>,
     /// The other end of each open connection.
@@ -105,7 +106,7 @@ impl Stage {
         while let Some((id, input)) = self.network.inputs.pop_front() {
             let mut out = Vec::new();
             if let Some(node) = self.hosts.get_mut(&id).and_then(|host| host.node.as_mut()) {
-                node.step(self.network.clock(), input, &mut out);
+                node.handle(self.network.clock(), input, &mut out);
                 self.carry_out(id, out);
             }
         }
@@ -125,11 +126,14 @@ impl Stage {
 
     pub(super) fn carry_out(&mut self, id: u32, out: Vec<Output>) {
         let running = Vec::from_iter(self.hosts.iter().filter(|(_, host)| host.node.is_some()).map(|(&id, _)| id));
-        let notes = self.hosts.get_mut(&id).and_then(|host| host.node.as_mut()).map(Node::take_voter_notes);
-        let mut lines =
-            Vec::from_iter(notes.into_iter().flatten().filter_map(|note| self.voter_words(ReplicaId(id), note)));
+        let mut lines = Vec::new();
+        // Scripts show the notes about voters before those about snapshots.
+        for output in &out {
+            if let Output::VoterNote(note) = output {
+                lines.extend(self.voter_words(ReplicaId(id), note.clone()));
+            }
+        }
         let (host, network) = (self.hosts.get_mut(&id).expect("a node"), &mut self.network);
-        lines.extend(host.node.iter_mut().flat_map(|node| node.take_snapshot_notes()).map(words));
         for output in out {
             match output {
                 Output::Connect { connection, endpoint } => {
@@ -162,6 +166,7 @@ impl Stage {
                     network.inputs.push_back((id, Input::Loaded { load, bytes: host.directory.disk.load(range) }));
                 }
                 Output::Note(Note::Diverged { keep }) => lines.push(format!("has diverged, and keeps {keep}")),
+                Output::SnapshotNote(note) => lines.push(words(note)),
                 _ => {}
             }
         }

@@ -3,9 +3,9 @@
 use bytes::Bytes;
 
 use crate::log::{Gone, LoadId, Stored};
-use crate::node::Output;
 use crate::node::node::Node;
-use crate::raft;
+use crate::node::output::Output;
+use crate::raft::step::Input;
 
 impl Node {
     pub(super) fn load(&mut self, load: LoadId, what: Stored, out: &mut Vec<Output>) {
@@ -15,7 +15,7 @@ impl Node {
         }
         match self.layout.locate(&what) {
             Some(range) => out.push(Output::Load { load, range }),
-            None => self.inbox.push_back(raft::Input::Loaded { load, bytes: Err(Gone) }.into()),
+            None => self.inbox.push_back(Input::Loaded { load, bytes: Err(Gone) }),
         }
     }
 
@@ -27,7 +27,7 @@ impl Node {
                 self.layout.keep_index(file, index);
                 self.load(load, what, out);
             }
-            (_, bytes) => self.inbox.push_back(raft::Input::Loaded { load, bytes }.into()),
+            (_, bytes) => self.inbox.push_back(Input::Loaded { load, bytes }),
         }
     }
 }

@@ -6,20 +6,20 @@
 use bytes::Bytes;
 
 use crate::ids::ReplicaKey;
-use crate::log::Layout;
-use crate::node::Output;
 use crate::node::connection_limiter::RequestSource;
-use crate::node::node::{Awaited, Node, PendingRequest};
+use crate::node::node::maintenance::MaintenanceCaller;
+use crate::node::node::{Awaited, Node};
+use crate::node::output::{Output, note_voters};
 use crate::node::peer::listeners::PAUSE_MIN;
-use crate::node::peer::peers::{AnyBody, Lane};
+use crate::node::peer::peers::{Body, Lane};
 use crate::node::serve::describe;
 use crate::node::serve::exchange::Caller;
 use crate::node::wire::voter_changes;
-use crate::protocol::codec::RequestStart;
-use crate::protocol::later::LaterApi;
-use crate::protocol::{Api, ConnectionId, errors, schema};
+use crate::protocol::{errors, schema};
 use crate::raft::message::{ChangeError, ChangeOutcome, VoterChange};
-use crate::raft::{CallError, Destination, Ticket, VoterEffect, VoterInput, VoterNote};
+use crate::raft::step::Input;
+use crate::raft::{CallError, Destination, Ticket, VoterNote};
+use crate::record::DecodeError;
 use crate::time::{Instant, Now};
 
 /// The changes that a node sends to its leader.
@@ -41,33 +41,21 @@ impl SentChanges {
 }
 
 impl Node {
-    /// The events about voters since the last call. [`Output`] is released, and gets no variant for them.
-    pub(crate) fn take_voter_notes(&mut self) -> Vec<VoterNote> {
-        std::mem::take(&mut self.voter_notes)
-    }
-
     /// Handles AddRaftVoter, RemoveRaftVoter or UpdateFeatures.
     pub(super) fn on_voter_change(
         &mut self,
         now: Now,
-        connection: ConnectionId,
+        caller: MaintenanceCaller,
         frame: &Bytes,
-        (api, RequestStart { version, correlation, .. }): (LaterApi, RequestStart),
         out: &mut Vec<Output>,
-    ) {
-        let asked = match voter_changes::read_request(api, version, frame, &self.names) {
-            Ok(asked) => asked,
-            Err(error) => return self.hang_up(connection, frame, &format!("{api}, {error}"), out),
-        };
-        let (slot, listener) = self.inbound.open_slot(connection, frame);
-        // `Api` is released, so this request counts as an UpdateRaftVoter where one must be named.
-        let caller = Caller { connection, slot, listener, api: Api::UpdateRaftVoter, version, correlation };
-        if self.inbound.admits(connection, RequestSource::Stranger, frame, out) {
+    ) -> Result<(), DecodeError> {
+        let asked = voter_changes::read_request(caller.api, caller.version, frame, &self.names)?;
+        if self.inbound.admits(caller.connection, RequestSource::Stranger, frame, out) {
             let ticket = self.next_ticket;
-            self.await_answer(PendingRequest { caller, response: Awaited::Change(api), since: now.monotonic });
+            self.await_answer(Awaited::Maintenance(caller), now.monotonic);
             match (asked, self.leader_to_ask()) {
                 (Err(refusal), _) => self.on_outcome(now, ticket, &refusal, out),
-                (Ok(change), None) => self.inbox.push_back(VoterInput::Request { ticket, change }.into()),
+                (Ok(change), None) => self.inbox.push_back(Input::ChangeVoters { ticket, change }),
                 (Ok(_), Some(_)) if self.sent_changes.open.is_some() => {
                     let refusal = ChangeError::TimedOut.because("another change of voters is under way");
                     self.on_outcome(now, ticket, &refusal, out);
@@ -75,7 +63,7 @@ impl Node {
                 (Ok(change), Some(leader)) => self.send_change(now, leader, change, Some(ticket), out),
             }
         }
-        self.hold_or_resume(connection, out);
+        Ok(())
     }
 
     /// Passes an UpdateRaftVoter that has passed the node's checks to the replica. Returns false if voters never change.
@@ -83,24 +71,9 @@ impl Node {
         let asked = self.context(now, caller).decode(&schema::UPDATE_RAFT_VOTER_REQUEST, frame).ok();
         let change = asked.as_ref().and_then(voter_changes::update_of);
         let Some(change) = change.filter(|_| self.replica.kraft_versions().is_some()) else { return false };
-        self.inbox.push_back(VoterInput::Request { ticket: self.next_ticket, change }.into());
-        self.await_answer(PendingRequest { caller, response: Awaited::Update, since: now.monotonic });
+        self.inbox.push_back(Input::ChangeVoters { ticket: self.next_ticket, change });
+        self.await_answer(Awaited::VoterUpdate(caller), now.monotonic);
         true
-    }
-
-    pub(super) fn carry_out_for_voters(&mut self, now: Now, effect: VoterEffect, out: &mut Vec<Output>) {
-        match effect {
-            VoterEffect::Probe { to, call } => {
-                let outcome = self.peers.send_any(to, AnyBody::Probe(call), &self.names, out);
-                self.receive(now, outcome);
-            }
-            VoterEffect::Answer { ticket, outcome } => self.on_outcome(now, ticket, &outcome, out),
-            VoterEffect::ReplaceKey { seq, meta, former } => {
-                self.file_ops.extend(Layout::replace_key(&meta, &former));
-                self.queue_file_ops(seq, out);
-            }
-            VoterEffect::Note(note) => self.voter_notes.push(note),
-        }
     }
 
     /// Ends the change that is on its way to the leader, and sends the one that the replica wants, if it is due.
@@ -118,9 +91,7 @@ impl Node {
             match ticket {
                 Some(ticket) => self.on_outcome(now, ticket, &outcome, out),
                 None if outcome.error == errors::NONE => {}
-                None => {
-                    self.voter_notes.push(VoterNote::JoinRefused { error: outcome.error, message: outcome.message })
-                }
+                None => note_voters(VoterNote::JoinRefused { error: outcome.error, message: outcome.message }, out),
             }
         }
         let wanted = self.replica.wanted_change().and_then(|change| Some((change, self.leader_to_ask()?)));
@@ -129,7 +100,7 @@ impl Node {
         if self.sent_changes.open.is_none() && !self.sent_changes.own.as_ref().is_some_and(is_early) {
             let again = now.monotonic + self.config.raft.fetch_timeout.max(PAUSE_MIN);
             self.sent_changes.own = Some((change.clone(), again));
-            self.voter_notes.push(VoterNote::Joining { change: change.clone() });
+            note_voters(VoterNote::Joining { change: change.clone() }, out);
             self.send_change(now, leader, change, None, out);
         }
     }
@@ -151,17 +122,21 @@ impl Node {
     ) {
         // The leader itself waits for a request timeout.
         self.sent_changes.open = Some((now.monotonic + 2 * self.config.raft.request_timeout, ticket));
-        let outcome = self.peers.send_any(to, AnyBody::Change(change), &self.names, out);
-        self.receive(now, outcome);
+        self.send(now, to, Body::Change(change), out);
     }
 
-    fn on_outcome(&mut self, now: Now, ticket: Ticket, outcome: &ChangeOutcome, out: &mut Vec<Output>) {
-        let PendingRequest { caller, response, .. } = self.take_waiting(ticket);
-        let Awaited::Change(api) = response else {
-            let reply = describe::voter_updated(&self.context(now, caller), outcome.error);
-            return self.reply(caller, reply, out);
-        };
-        let frame = voter_changes::write_response(api, caller.version, caller.correlation, outcome);
-        self.reply_later(api, caller, frame, voter_changes::error_of(api, outcome), out);
+    /// Sends the response to a change of voters.
+    pub(super) fn on_outcome(&mut self, now: Now, ticket: Ticket, outcome: &ChangeOutcome, out: &mut Vec<Output>) {
+        match self.take_waiting(ticket).awaited {
+            Awaited::Maintenance(caller) => {
+                let frame = voter_changes::write_response(caller.api, caller.version, caller.correlation, outcome);
+                self.respond(caller, frame, voter_changes::error_of(caller.api, outcome), out);
+            }
+            Awaited::VoterUpdate(caller) => {
+                let reply = describe::voter_updated(&self.context(now, caller), outcome.error);
+                self.reply(caller, reply, out);
+            }
+            Awaited::Response(caller, _) => unreachable!("a {} changes no voter", caller.api),
+        }
     }
 }

@@ -8,7 +8,8 @@
 use std::collections::BTreeMap;
 
 use crate::ids::ReplicaId;
-use crate::raft::{Input, LinkId, Request, VoterSet};
+use crate::raft::step::Input;
+use crate::raft::{LinkId, Request, VoterSet};
 
 pub use crate::compat::node::peer_duplicate_ids::*;
 
@@ -30,7 +31,7 @@ struct Links {
 
 impl DuplicateIds {
     /// Registers a request, if it is a voter's fetch.
-    pub fn see(&mut self, input: &Input, voters: &VoterSet) {
+    pub(crate) fn on_input(&mut self, input: &Input, voters: &VoterSet) {
         let Input::Request { link, body: Request::Fetch(fetch), .. } = input else { return };
         if let Some(sender) = fetch.replica.filter(|sender| voters.contains(*sender)) {
             self.fetched(sender.id, *link);

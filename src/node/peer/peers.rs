@@ -20,7 +20,7 @@ use kafka_protocol::messages::{ApiVersionsRequest, ApiVersionsResponse};
 use kafka_protocol::protocol::StrBytes;
 
 use crate::ids::Endpoint;
-use crate::node::Output;
+use crate::node::output::Output;
 use crate::node::peer::listener_calls;
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::DecodedFrame;
@@ -28,48 +28,35 @@ use crate::node::wire::translate;
 use crate::node::wire::{answers, fetch_snapshot, voter_changes};
 use crate::protocol::connection::{Common, Outbound};
 use crate::protocol::errors::UNSUPPORTED_VERSION;
-use crate::protocol::later::LaterApi;
+use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{Api, ConnectionId, Frame, codec, schema};
 use crate::raft::message::{ChangeOutcome, FetchSnapshotRequest, FetchSnapshotResponse, VoterChange};
 use crate::raft::{CallError, CallId, Destination, ErrorCode, Request, Response};
 use crate::record::DecodeError;
 
-pub use crate::compat::node::peers::*;
-
 /// A request to another node.
 #[derive(Debug)]
-pub enum Body {
+pub(crate) enum Body {
+    /// A Vote, BeginQuorumEpoch, EndQuorumEpoch or Fetch of the replica.
     Replica(CallId, Request),
+    /// A FetchSnapshot of the replica.
+    Snapshot(CallId, FetchSnapshotRequest),
+    /// The question for a new voter's range of `kraft.version`, which the negotiation of a new connection answers.
+    Probe(CallId),
+    /// A change of voters, for the leader.
+    Change(VoterChange),
     /// About listeners.
     Listeners(listener_calls::ListenerRequest),
 }
 
-/// The outcome of a request.
+/// The outcome of a request, with one variant for each of [`Body`].
 #[derive(Debug)]
-pub enum PeerResponse {
-    /// Of a request from the replica.
+pub(crate) enum PeerResponse {
     Replica(CallId, Result<Response, CallError>),
-    /// Of a request about listeners.
-    Listeners(Result<listener_calls::ListenerResponse, CallError>),
-}
-
-/// Any request. [`Body`] is released, and gets no further variant.
-#[derive(Debug)]
-pub(crate) enum AnyBody {
-    Basic(Body),
-    Snapshot(CallId, FetchSnapshotRequest),
-    /// The question for a new voter's range of `kraft.version`, which the negotiation of a new connection answers.
-    Probe(CallId),
-    Change(VoterChange),
-}
-
-/// The outcome of any request.
-#[derive(Debug)]
-pub(crate) enum AnyResponse {
-    Basic(PeerResponse),
-    Snapshot(CallId, Result<FetchSnapshotResponse, CallError>),
+    Snapshot(CallId, Box<Result<FetchSnapshotResponse, CallError>>),
     Probed(CallId, Result<(i16, i16), CallError>),
     Changed(Result<ChangeOutcome, CallError>),
+    Listeners(Result<listener_calls::ListenerResponse, CallError>),
 }
 
 /// The purpose of a connection. The replica has one to each peer; the others lead to the leader.
@@ -100,7 +87,7 @@ struct Peer {
 
 #[derive(Debug)]
 struct Call {
-    body: AnyBody,
+    body: Body,
     /// The version and the correlation id, once the request is sent.
     sent: Option<(i16, i32)>,
 }
@@ -112,17 +99,17 @@ impl Peers {
     }
 
     /// Sends a request, at once or as soon as its connection is ready.
-    pub(crate) fn send_any(
+    pub(crate) fn request(
         &mut self,
         to: Destination,
-        body: AnyBody,
+        body: Body,
         names: &Names,
         out: &mut Vec<Output>,
-    ) -> Option<AnyResponse> {
+    ) -> Option<PeerResponse> {
         let index = self.find_or_add(&to, body.lane());
         let peer = &mut self.peers[index];
         // A connection that was opened for an earlier request, and is not ready since then, may never be.
-        let is_superseding = peer.call.is_some() || matches!(body, AnyBody::Probe(_));
+        let is_superseding = peer.call.is_some() || matches!(body, Body::Probe(_));
         let is_replaced = |state: &Outbound| is_superseding || !matches!(state, Outbound::Ready(_));
         if let Some((connection, _)) =
             peer.link.take_if(|(_, state)| is_replaced(state) || peer.to.endpoint != to.endpoint)
@@ -148,14 +135,8 @@ impl Peers {
     /// true when the replica emitted them, but may be wrong by the time they would leave.
     pub fn forget_unsent(&mut self, is_awaited: impl Fn(CallId) -> bool) {
         for peer in &mut self.peers {
-            let is_over = |call: &Call| matches!(call.body, AnyBody::Basic(Body::Replica(id, _)) | AnyBody::Snapshot(id, _) | AnyBody::Probe(id) if !is_awaited(id));
-            peer.call.take_if(|call| call.sent.is_none() && is_over(call));
+            peer.call.take_if(|call| call.sent.is_none() && call.body.id().is_some_and(|id| !is_awaited(id)));
         }
-    }
-
-    /// Closes the connection for calls about listeners, if there is one.
-    pub fn leave_listeners(&mut self, out: &mut Vec<Output>) {
-        self.leave(Lane::Listeners, out);
     }
 
     /// Closes the connection to the leader that has this purpose, if there is one.
@@ -168,36 +149,35 @@ impl Peers {
     }
 
     /// A connection is open: asks for the supported versions.
-    pub fn on_opened(&mut self, connection: ConnectionId, names: &Names, out: &mut Vec<Output>) {
+    pub(crate) fn on_connected(&mut self, connection: ConnectionId, names: &Names, out: &mut Vec<Output>) {
         let Some(index) = self.carrier(connection) else { return };
         self.negotiate(index, connection, API_VERSIONS_VERSION, names, out);
     }
 
     /// A connection is lost, and with it the request that it carried or was opened for.
-    pub(crate) fn on_any_closed(&mut self, connection: ConnectionId) -> Option<AnyResponse> {
+    pub(crate) fn on_lost(&mut self, connection: ConnectionId) -> Option<PeerResponse> {
         let index = self.carrier(connection)?;
         self.fail(index)
     }
 
     /// Handles a frame on a connection that this node opened. An unexpected or malformed frame closes the connection.
-    pub(crate) fn on_any_frame(
+    pub(crate) fn receive(
         &mut self,
         connection: ConnectionId,
         frame: Bytes,
         decoded: Option<DecodedFrame>,
         names: &Names,
         out: &mut Vec<Output>,
-    ) -> Option<AnyResponse> {
+    ) -> Option<PeerResponse> {
         let index = self.carrier(connection)?;
         let (_, state) = self.peers[index].link.as_ref()?;
         let understood = match *state {
             Outbound::Connecting => None,
-            Outbound::Negotiating { version, correlation } => {
-                self.on_versions(index, connection, (version, correlation), frame, names, out)
-            }
+            Outbound::Negotiating { version, correlation } => read_versions(&frame, version, correlation)
+                .and_then(|theirs| self.on_versions(index, connection, version, &theirs, names, out)),
             Outbound::Ready(_) => self.on_answer(index, frame, decoded, names).map(Some),
         };
-        if let Some(Some(AnyResponse::Basic(PeerResponse::Replica(_, Ok(response))))) = &understood {
+        if let Some(Some(PeerResponse::Replica(_, Ok(response)))) = &understood {
             out.extend(complaint(&self.peers[index].to.endpoint, names, response.error));
         }
         understood.unwrap_or_else(|| {
@@ -206,23 +186,19 @@ impl Peers {
         })
     }
 
-    /// Handles the ApiVersions response. `None` if the frame is no such response.
+    /// Handles the response to an ApiVersions of this version. `None` if it has an error that no other version avoids.
     fn on_versions(
         &mut self,
         index: usize,
         connection: ConnectionId,
-        asked: (i16, i32),
-        frame: Bytes,
+        version: i16,
+        theirs: &ApiVersionsResponse,
         names: &Names,
         out: &mut Vec<Output>,
-    ) -> Option<Option<AnyResponse>> {
-        let (version, correlation) = asked;
-        let rest = after_correlation(&frame, correlation)?;
-        let shape = &schema::API_VERSIONS_RESPONSE;
-        let theirs: ApiVersionsResponse = codec::decode_response(Api::ApiVersions, shape, version, rest).ok()?;
+    ) -> Option<Option<PeerResponse>> {
         match theirs.error_code {
             0 => {
-                let common = Common::of(&theirs);
+                let common = Common::of(theirs);
                 self.peers[index].link = Some((connection, Outbound::Ready(common)));
                 let is_waiting = self.peers[index].call.is_some();
                 Some(is_waiting.then(|| self.dispatch(index, connection, common, names, out)).flatten())
@@ -244,25 +220,16 @@ impl Peers {
         frame: Bytes,
         decoded: Option<DecodedFrame>,
         names: &Names,
-    ) -> Option<AnyResponse> {
+    ) -> Option<PeerResponse> {
         let peer = &mut self.peers[index];
         let call = peer.call.as_ref()?;
         let (version, correlation) = call.sent?;
         let rest = after_correlation(&frame, correlation)?;
         let outcome = match (&call.body, decoded) {
-            (AnyBody::Basic(Body::Replica(id, _)), Some(DecodedFrame::Response(response))) => {
-                AnyResponse::Basic(PeerResponse::Replica(*id, Ok(Rc::unwrap_or_clone(response))))
+            (Body::Replica(id, _), Some(DecodedFrame::Response(response))) => {
+                PeerResponse::Replica(*id, Ok(Rc::unwrap_or_clone(response)))
             }
-            (AnyBody::Basic(body), _) => AnyResponse::Basic(body.answered(version, rest, names).ok()?),
-            (AnyBody::Snapshot(id, asked), _) => {
-                let response = fetch_snapshot::read_response(rest, version, asked.epoch.unwrap_or_default(), names);
-                AnyResponse::Snapshot(*id, Ok(response.ok()?))
-            }
-            (AnyBody::Change(change), _) => {
-                let outcome = voter_changes::read_response(voter_changes::api_of(change)?, version, rest);
-                AnyResponse::Changed(Ok(outcome.ok()?))
-            }
-            (AnyBody::Probe(_), _) => unreachable!("a probe sends no request of its own"),
+            (body, _) => body.answered(version, rest, names).ok()?,
         };
         peer.call = None;
         Some(outcome)
@@ -296,13 +263,13 @@ impl Peers {
         common: Common,
         names: &Names,
         out: &mut Vec<Output>,
-    ) -> Option<AnyResponse> {
+    ) -> Option<PeerResponse> {
         let correlation = self.next_correlation();
         let peer = &mut self.peers[index];
         let call = peer.call.as_mut().expect("invariant: only a waiting call is dispatched");
-        if let AnyBody::Probe(id) = call.body {
+        if let Body::Probe(id) = call.body {
             peer.call = None;
-            return Some(AnyResponse::Probed(id, Ok(common.kraft_versions)));
+            return Some(PeerResponse::Probed(id, Ok(common.kraft_versions)));
         }
         match call.body.encode(common, correlation, self.kraft_versions, names) {
             Some((version, frame)) => {
@@ -318,7 +285,7 @@ impl Peers {
     }
 
     /// Forgets the connection. Its current request fails.
-    fn fail(&mut self, index: usize) -> Option<AnyResponse> {
+    fn fail(&mut self, index: usize) -> Option<PeerResponse> {
         let peer = &mut self.peers[index];
         peer.link = None;
         peer.call.take().map(|call| call.body.failed(CallError::Disconnected))
@@ -349,58 +316,74 @@ impl Peers {
     }
 }
 
-impl AnyBody {
+impl Body {
+    /// The id that the replica has given the request, if it is the replica's.
+    fn id(&self) -> Option<CallId> {
+        match self {
+            Body::Replica(id, _) | Body::Snapshot(id, _) | Body::Probe(id) => Some(*id),
+            Body::Change(_) | Body::Listeners(_) => None,
+        }
+    }
+
     fn lane(&self) -> Lane {
         match self {
-            AnyBody::Basic(Body::Listeners(_)) => Lane::Listeners,
-            AnyBody::Change(_) => Lane::Changes,
-            AnyBody::Basic(Body::Replica(..)) | AnyBody::Snapshot(..) | AnyBody::Probe(_) => Lane::Replica,
+            Body::Listeners(_) => Lane::Listeners,
+            Body::Change(_) => Lane::Changes,
+            Body::Replica(..) | Body::Snapshot(..) | Body::Probe(_) => Lane::Replica,
         }
     }
 
     /// The request as a frame, with its version; `None` if no common version can express it.
     fn encode(&self, common: Common, correlation: i32, offered: (i16, i16), names: &Names) -> Option<(i16, Frame)> {
         match self {
-            AnyBody::Basic(Body::Replica(_, request)) => {
+            Body::Replica(_, request) => {
                 let version = common.version(translate::api_of(request))?;
                 Some((version, translate::call(request, version, correlation, names)?))
             }
-            AnyBody::Basic(Body::Listeners(call)) => {
+            Body::Listeners(call) => {
                 let version = common.version(call.api())?;
                 Some((version, call.encode_for(version, correlation, offered, names)))
             }
-            AnyBody::Change(change) => {
-                let version = common.later_version(voter_changes::api_of(change)?)?;
+            Body::Change(change) => {
+                let version = common.maintenance_version(voter_changes::api_of(change)?)?;
                 Some((version, voter_changes::write_request(change, version, correlation, names)?))
             }
-            AnyBody::Probe(_) => None,
-            AnyBody::Snapshot(_, request) => {
-                let version = common.later_version(LaterApi::FetchSnapshot)?;
+            Body::Probe(_) => None,
+            Body::Snapshot(_, request) => {
+                let version = common.maintenance_version(MaintenanceApi::FetchSnapshot)?;
                 Some((version, fetch_snapshot::write_request(request, version, correlation, names)))
             }
         }
     }
 
-    fn failed(self, error: CallError) -> AnyResponse {
+    fn failed(self, error: CallError) -> PeerResponse {
         match self {
-            AnyBody::Basic(Body::Replica(id, _)) => AnyResponse::Basic(PeerResponse::Replica(id, Err(error))),
-            AnyBody::Basic(Body::Listeners(_)) => AnyResponse::Basic(PeerResponse::Listeners(Err(error))),
-            AnyBody::Snapshot(id, _) => AnyResponse::Snapshot(id, Err(error)),
-            AnyBody::Probe(id) => AnyResponse::Probed(id, Err(error)),
-            AnyBody::Change(_) => AnyResponse::Changed(Err(error)),
+            Body::Replica(id, _) => PeerResponse::Replica(id, Err(error)),
+            Body::Listeners(_) => PeerResponse::Listeners(Err(error)),
+            Body::Snapshot(id, _) => PeerResponse::Snapshot(id, Box::new(Err(error))),
+            Body::Probe(id) => PeerResponse::Probed(id, Err(error)),
+            Body::Change(_) => PeerResponse::Changed(Err(error)),
         }
     }
-}
 
-impl Body {
+    /// Decodes the response. `rest` begins after the correlation id.
     fn answered(&self, version: i16, rest: Bytes, names: &Names) -> Result<PeerResponse, DecodeError> {
-        match self {
+        Ok(match self {
             Body::Replica(id, request) => {
                 let (api, epoch) = (translate::api_of(request), translate::epoch_of(request));
-                Ok(PeerResponse::Replica(*id, Ok(answers::answer(api, version, rest, epoch, names)?)))
+                PeerResponse::Replica(*id, Ok(answers::answer(api, version, rest, epoch, names)?))
             }
-            Body::Listeners(call) => Ok(PeerResponse::Listeners(Ok(call.read(version, rest)?))),
-        }
+            Body::Snapshot(id, asked) => {
+                let response = fetch_snapshot::read_response(rest, version, asked.epoch.unwrap_or_default(), names)?;
+                PeerResponse::Snapshot(*id, Box::new(Ok(response)))
+            }
+            Body::Probe(_) => unreachable!("a probe sends no request of its own"),
+            Body::Change(change) => {
+                let api = voter_changes::api_of(change).expect("invariant: a change that was sent has an API");
+                PeerResponse::Changed(Ok(voter_changes::read_response(api, version, rest)?))
+            }
+            Body::Listeners(call) => PeerResponse::Listeners(Ok(call.read(version, rest)?)),
+        })
     }
 }
 
@@ -428,6 +411,12 @@ fn complaint(peer: &Endpoint, names: &Names, error: ErrorCode) -> Option<Output>
         _ => return None,
     };
     Some(Output::Complaint { about, line })
+}
+
+/// Decodes the ApiVersions response. `None` if the frame is no such response.
+fn read_versions(frame: &Bytes, version: i16, correlation: i32) -> Option<ApiVersionsResponse> {
+    let rest = after_correlation(frame, correlation)?;
+    codec::decode_response(Api::ApiVersions, &schema::API_VERSIONS_RESPONSE, version, rest).ok()
 }
 
 fn after_correlation(frame: &Bytes, expected: i32) -> Option<Bytes> {

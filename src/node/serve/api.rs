@@ -25,14 +25,15 @@ use crate::node::wire::translate;
 use crate::node::wire::translate::{Fetcher, Refused};
 use crate::plant::Plant;
 use crate::prng::Prng;
-use crate::protocol::later::{KRAFT_VERSION, with_later_apis};
+use crate::protocol::maintenance::{KRAFT_VERSION, with_maintenance_apis};
 use crate::protocol::versions::OFFERS;
 use crate::protocol::{Api, Frame, Software, codec, schema};
-use crate::raft::{Input, LinkId, Request, Response, Ticket, TicketResponse};
+use crate::raft::step::Input;
+use crate::raft::{LinkId, Request, Response, Ticket, TicketResponse};
 use crate::record::DecodeError;
 
 /// Handles one request whose version is offered. An error means that the frame is malformed.
-pub fn serve(
+pub(crate) fn serve(
     cx: &Context<'_>,
     ticket: Ticket,
     frame: &Bytes,
@@ -80,7 +81,7 @@ pub fn serve(
 }
 
 /// Completes the response with the replica's answer. A search in the log asks the replica again, with this ticket.
-pub fn answer(cx: &Context<'_>, ticket: Ticket, pending: PendingResponse, answer: TicketResponse) -> Handled {
+pub(crate) fn answer(cx: &Context<'_>, ticket: Ticket, pending: PendingResponse, answer: TicketResponse) -> Handled {
     Handled::Reply(match pending {
         PendingResponse::Raft => match answer {
             TicketResponse::Response(response) => {
@@ -91,7 +92,7 @@ pub fn answer(cx: &Context<'_>, ticket: Ticket, pending: PendingResponse, answer
         PendingResponse::Produce { is_silent: true, .. } => produce::produced_silently(cx, &answer),
         PendingResponse::Produce { response, place, .. } => produce::produced(cx, response, place, answer),
         PendingResponse::Fetch { response, place } => fetch::fetched(cx, response, place, answer),
-        PendingResponse::ListOffsets(listing) => return listing.on_answer(cx, ticket, answer),
+        PendingResponse::ListOffsets(listing) => return listing.advance(cx, ticket, answer),
     })
 }
 
@@ -110,7 +111,7 @@ fn offered(cx: &Context<'_>) -> ApiVersionsResponse {
         let range = ApiVersion::default().with_api_key(offer.api.key());
         range.with_min_version(offer.min).with_max_version(offer.max)
     });
-    let mut response = ApiVersionsResponse::default().with_api_keys(with_later_apis(ranges));
+    let mut response = ApiVersionsResponse::default().with_api_keys(with_maintenance_apis(ranges));
     let name = || translate::text(KRAFT_VERSION);
     // KAFKA-17011: clients of version 3 fail on a range that begins at 0.
     let from = if cx.config.raft.quirks.contains(Plant::FeatureRangeInV3) { 3 } else { 4 };

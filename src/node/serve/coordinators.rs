@@ -27,7 +27,7 @@ use crate::plant::Plant;
 use crate::prng::Prng;
 
 /// FindCoordinator: one key up to version 3, several from version 4 on.
-pub fn find_coordinator(cx: &Context<'_>, asked: &FindCoordinatorRequest) -> Handled {
+pub(crate) fn find_coordinator(cx: &Context<'_>, asked: &FindCoordinatorRequest) -> Handled {
     let found = coordinator(cx, asked.key_type);
     let error = found.error_code;
     let body = match cx.caller.version {
@@ -68,7 +68,7 @@ fn coordinator(cx: &Context<'_>, key_type: i8) -> Coordinator {
 }
 
 /// OffsetFetch: no group has committed anything.
-pub fn offset_fetch(cx: &Context<'_>, asked: &OffsetFetchRequest) -> Handled {
+pub(crate) fn offset_fetch(cx: &Context<'_>, asked: &OffsetFetchRequest) -> Handled {
     let topics = asked.topics.iter().flatten().map(|topic| {
         let partitions = topic.partition_indexes.iter().map(|&index| {
             OffsetFetchResponsePartition::default().with_partition_index(index).with_committed_offset(-1)
@@ -79,7 +79,7 @@ pub fn offset_fetch(cx: &Context<'_>, asked: &OffsetFetchRequest) -> Handled {
 }
 
 /// InitProducerId: 63 random bits, so that every node can answer without stored state.
-pub fn init_producer_id(cx: &Context<'_>, asked: &InitProducerIdRequest, prng: &mut Prng) -> Handled {
+pub(crate) fn init_producer_id(cx: &Context<'_>, asked: &InitProducerIdRequest, prng: &mut Prng) -> Handled {
     let body = InitProducerIdResponse::default();
     let body = match asked.transactional_id {
         Some(_) => {

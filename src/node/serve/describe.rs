@@ -30,7 +30,7 @@ use crate::raft::{Published, Voter};
 use crate::time::Timestamp;
 
 /// Answers Metadata for all topics, for topics by name or id, or for none.
-pub fn metadata(cx: &Context<'_>, asked: &MetadataRequest) -> Handled {
+pub(crate) fn metadata(cx: &Context<'_>, asked: &MetadataRequest) -> Handled {
     let (version, published) = (cx.caller.version, cx.replica.published());
     let ours = MetadataRequestTopic::default().with_name(Some(cx.names.topic.clone()));
     let topics = match &asked.topics {
@@ -111,7 +111,7 @@ fn members(cx: &Context<'_>, published: &Published<'_>) -> Vec<ReplicaId> {
 
 /// Answers DescribeCluster. Brokers and controllers are the same nodes, so the answer is the same for both endpoint
 /// types.
-pub fn cluster(cx: &Context<'_>, asked: &DescribeClusterRequest) -> Handled {
+pub(crate) fn cluster(cx: &Context<'_>, asked: &DescribeClusterRequest) -> Handled {
     let published = cx.replica.published();
     if !(1..=2).contains(&asked.endpoint_type) {
         let response = DescribeClusterResponse::default().with_error_code(errors::UNSUPPORTED_ENDPOINT_TYPE);
@@ -130,7 +130,7 @@ pub fn cluster(cx: &Context<'_>, asked: &DescribeClusterRequest) -> Handled {
 }
 
 /// Answers DescribeQuorum. Only the leader knows the positions of the other replicas.
-pub fn quorum(cx: &Context<'_>, asked: &DescribeQuorumRequest) -> Handled {
+pub(crate) fn quorum(cx: &Context<'_>, asked: &DescribeQuorumRequest) -> Handled {
     let topics = asked.topics.iter().map(|topic| {
         let partitions = topic.partitions.iter().map(|partition| {
             let is_ours = topic.topic_name == cx.names.topic && partition.partition_index == 0;
@@ -216,7 +216,7 @@ fn quorum_node(cx: &Context<'_>, voter: &Voter) -> quorum_response::Node {
 
 /// Answers UpdateRaftVoter. Only the leader stores the listeners of a voter. It keeps them in memory, as Kafka's leader
 /// does when the voters are configured. The node also passes the request to its replica, for the voter records. (Kafka: `UpdateVoterHandler`.)
-pub fn update_voter(cx: &Context<'_>, asked: &UpdateRaftVoterRequest) -> Handled {
+pub(crate) fn update_voter(cx: &Context<'_>, asked: &UpdateRaftVoterRequest) -> Handled {
     let published = cx.replica.published();
     let voter = ReplicaId::from_i32(asked.voter_id).filter(|id| cx.replica.voters().find(*id).is_some());
     let (epoch, ours) = (Epoch::from_i32(asked.current_leader_epoch), Some(published.epoch));

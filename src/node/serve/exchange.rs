@@ -13,11 +13,10 @@ use crate::node::serve::times::TimeIndex;
 use crate::node::wire::names::{LeaderAt, Names};
 use crate::protocol::connection::Slot;
 use crate::protocol::{Api, ConnectionId, Frame, codec, schema};
-use crate::raft::{Input, Published, Replica};
+use crate::raft::step::Input;
+use crate::raft::{Published, Replica};
 use crate::record::DecodeError;
 use crate::time::{Now, Timestamp};
-
-pub use crate::compat::node::exchange::*;
 
 /// The origin of a request, and what its response needs.
 #[derive(Clone, Copy, Debug)]
@@ -128,7 +127,7 @@ impl OutgoingResponse {
 
 /// The state of a request after the first step.
 #[derive(Debug)]
-pub enum Handled {
+pub(crate) enum Handled {
     /// The request is answered.
     Reply(OutgoingResponse),
     /// The replica must answer this input first.
@@ -176,16 +175,7 @@ impl Context<'_> {
 
     /// The endpoint at which a peer can connect to a replica.
     pub fn quorum_endpoint_of(&self, published: &Published<'_>, id: ReplicaId) -> Option<Endpoint> {
-        let listener = self.config.advertised.get(self.caller.listener);
-        if id == self.config.raft.id {
-            return listener.map(|listener| listener.endpoint.clone());
-        }
-        let voter = published.voters.find(id);
-        let same =
-            voter.and_then(|voter| voter.endpoints.iter().find(|at| listener.is_some_and(|l| l.name == at.name)));
-        let any = voter.and_then(|voter| voter.endpoints.first());
-        let known = same.or(any).map(|at| &at.endpoint);
-        known.or_else(|| published.leader_endpoint.filter(|_| published.leader == Some(id))).cloned()
+        quorum_endpoint(self.config, self.caller.listener, published, id)
     }
 
     /// The durably known leader with its endpoint, if both are known.
@@ -207,6 +197,24 @@ impl Context<'_> {
     ) -> Result<T, DecodeError> {
         codec::decode_request(self.caller.api, shape, self.caller.version, frame)
     }
+}
+
+/// The endpoint at which a peer can connect to a replica, for a request that arrived on the listener with this index.
+pub(crate) fn quorum_endpoint(
+    config: &Config,
+    listener: usize,
+    published: &Published<'_>,
+    id: ReplicaId,
+) -> Option<Endpoint> {
+    let listener = config.advertised.get(listener);
+    if id == config.raft.id {
+        return listener.map(|listener| listener.endpoint.clone());
+    }
+    let voter = published.voters.find(id);
+    let same = voter.and_then(|voter| voter.endpoints.iter().find(|at| listener.is_some_and(|l| l.name == at.name)));
+    let any = voter.and_then(|voter| voter.endpoints.first());
+    let known = same.or(any).map(|at| &at.endpoint);
+    known.or_else(|| published.leader_endpoint.filter(|_| published.leader == Some(id))).cloned()
 }
 
 /// The leader's id on the wire, −1 if there is none.

@@ -10,11 +10,12 @@ use crate::node::wire::translate;
 use crate::plant::Plant;
 use crate::protocol::codec;
 use crate::protocol::special::READ_COMMITTED;
-use crate::raft::{Input, ReadLimits, Refusal, Ticket, TicketResponse};
+use crate::raft::step::Input;
+use crate::raft::{ReadLimits, Refusal, Ticket, TicketResponse};
 use crate::record::Compression;
 
 /// Handles a consumer's Fetch. The requested position in our partition becomes a read.
-pub fn fetch(cx: &Context<'_>, ticket: Ticket, asked: &FetchRequest) -> Handled {
+pub(crate) fn fetch(cx: &Context<'_>, ticket: Ticket, asked: &FetchRequest) -> Handled {
     let respond = |response: &FetchResponse, error: i16| {
         let frame = codec::encode_fetch_response(cx.caller.version, cx.caller.correlation, response, None, &[]);
         Handled::frame(frame, error)

@@ -25,19 +25,20 @@ use uuid::Uuid;
 
 use crate::ids::{Epoch, Offset};
 use crate::node::serve::errors;
-use crate::node::serve::exchange::{Context, Handled, OffsetQuery, OutgoingResponse, PartitionPlace, PendingResponse};
+use crate::node::serve::exchange::{
+    Context, Handled, Listing, OffsetQuery, OutgoingResponse, PartitionPlace, PendingResponse,
+};
 use crate::node::serve::partitions::{PartitionSearch, deadline_after};
 use crate::plant::Plant;
 use crate::protocol::special::{EARLIEST, EARLIEST_LOCAL, LATEST, LATEST_TIERED, NEWEST};
-use crate::raft::{Input, Published, ReadLimits, Refusal, Ticket, TicketResponse};
+use crate::raft::step::Input;
+use crate::raft::{Published, ReadLimits, Refusal, Ticket, TicketResponse};
 use crate::record::RecordBatch;
 use crate::time::Timestamp;
 
-pub use crate::compat::node::serve_offsets::*;
-
 /// Starts to answer a request. The start of the log is returned at once; all other offsets need a confirmation of
 /// leadership first.
-pub fn list_offsets(cx: &Context<'_>, ticket: Ticket, asked: &ListOffsetsRequest) -> Handled {
+pub(crate) fn list_offsets(cx: &Context<'_>, ticket: Ticket, asked: &ListOffsetsRequest) -> Handled {
     let mut search = PartitionSearch::new(cx, i16::MAX);
     let mut position = None;
     let mut topics = Vec::with_capacity(asked.topics.len());
@@ -99,7 +100,7 @@ fn check_leader(published: &Published<'_>, epoch: Option<Epoch>) -> Result<(), R
 
 impl Listing {
     /// Takes the next step after the replica's answer.
-    pub fn on_answer(mut self, cx: &Context<'_>, ticket: Ticket, answer: TicketResponse) -> Handled {
+    pub(crate) fn advance(mut self, cx: &Context<'_>, ticket: Ticket, answer: TicketResponse) -> Handled {
         match answer {
             TicketResponse::Confirmed { offset, epoch } if matches!(self.query, OffsetQuery::Latest) => {
                 self.tell(cx, Some((NO_TIMESTAMP, offset, Some(epoch))))
@@ -201,7 +202,7 @@ impl Listing {
 
 /// Answers OffsetForLeaderEpoch. After a change of leader, consumers ask where the epoch of the last record that they
 /// have read ends, and compare their position with it. (KIP-320.)
-pub fn ends_of_epochs(cx: &Context<'_>, asked: &OffsetForLeaderEpochRequest) -> Handled {
+pub(crate) fn ends_of_epochs(cx: &Context<'_>, asked: &OffsetForLeaderEpochRequest) -> Handled {
     let topics = asked.topics.iter().map(|topic| {
         let partitions = topic.partitions.iter().map(|partition| {
             let end = match topic.topic == cx.names.topic && partition.partition == 0 {

@@ -15,12 +15,13 @@ use crate::node::wire::fetched::detached;
 use crate::node::wire::names::LeaderAt;
 use crate::node::wire::translate;
 use crate::plant::Plant;
-use crate::raft::{Acks, Input, Proposed, Ticket, TicketResponse};
+use crate::raft::step::Input;
+use crate::raft::{Acks, Proposed, Ticket, TicketResponse};
 use crate::record::{ClientLimits, Compression, Fault, INFLATED_BYTES_MAX, RecordBatch, RejectedRecord};
 use crate::time::Timestamp;
 
 /// Handles a Produce. The batch for our partition becomes a proposal.
-pub fn produce(cx: &Context<'_>, ticket: Ticket, asked: ProduceRequest, frame_bytes: usize) -> Handled {
+pub(crate) fn produce(cx: &Context<'_>, ticket: Ticket, asked: ProduceRequest, frame_bytes: usize) -> Handled {
     let is_silent = asked.acks == 0 && !cx.config.raft.quirks.contains(Plant::SilentBatchesAnswered);
     let unless_silent = |served: Handled| if is_silent { served.silenced() } else { served };
     let mut search = PartitionSearch::new(cx, 13);

@@ -10,7 +10,7 @@ use crate::node::wire::names::Names;
 use crate::node::wire::replica_fetch;
 use crate::node::wire::translate::{self, Fetcher};
 use crate::protocol::codec::RequestStart;
-use crate::protocol::later::LaterApi;
+use crate::protocol::maintenance::api_name;
 use crate::protocol::{Api, codec, schema};
 use crate::raft::{Request, Response};
 
@@ -78,7 +78,6 @@ pub fn answer(frame: &Bytes, asked: &PeerRequest, names: &Names) -> Option<Respo
 /// The API, version and correlation id of a request frame, in the form `Fetch v17#5`.
 pub fn describe(frame: &[u8]) -> Option<String> {
     let start = RequestStart::parse(frame).ok()?;
-    let api =
-        Api::find(start.key).map(|api| api.to_string()).or_else(|| Some(LaterApi::find(start.key)?.to_string()))?;
+    let api = api_name(start.key)?;
     Some(format!("{api} v{}#{}", start.version, start.correlation))
 }

@@ -16,7 +16,7 @@ use uuid::Uuid;
 use crate::ids::{Listener, ReplicaKey};
 use crate::node::wire::names::Names;
 use crate::node::wire::translate::{directory_or_nil, listener, replica, text};
-use crate::protocol::later::{self, KRAFT_VERSION, LaterApi};
+use crate::protocol::maintenance::{self, KRAFT_VERSION, MaintenanceApi};
 use crate::protocol::schema::voters as shapes;
 use crate::protocol::{Frame, codec, errors};
 use crate::raft::message::{ChangeError, ChangeOutcome, VoterChange};
@@ -26,24 +26,24 @@ use crate::record::DecodeError;
 pub(crate) const LISTENERS_MAX: usize = 100;
 
 /// The API of a change; `None` for an update, which is a request about listeners.
-pub(crate) fn api_of(change: &VoterChange) -> Option<LaterApi> {
+pub(crate) fn api_of(change: &VoterChange) -> Option<MaintenanceApi> {
     match change {
-        VoterChange::Add { .. } => Some(LaterApi::AddRaftVoter),
-        VoterChange::Remove { .. } => Some(LaterApi::RemoveRaftVoter),
-        VoterChange::Upgrade { .. } => Some(LaterApi::UpdateFeatures),
+        VoterChange::Add { .. } => Some(MaintenanceApi::AddRaftVoter),
+        VoterChange::Remove { .. } => Some(MaintenanceApi::RemoveRaftVoter),
+        VoterChange::Upgrade { .. } => Some(MaintenanceApi::UpdateFeatures),
         VoterChange::Update { .. } => None,
     }
 }
 
 /// Decodes a request, and makes the checks that need no replica.
 pub(crate) fn read_request(
-    api: LaterApi,
+    api: MaintenanceApi,
     version: i16,
     frame: &Bytes,
     names: &Names,
 ) -> Result<Result<VoterChange, ChangeOutcome>, DecodeError> {
     Ok(match api {
-        LaterApi::AddRaftVoter => {
+        MaintenanceApi::AddRaftVoter => {
             let (frame, waits_for_commit) = match (version, &frame[..]) {
                 (0, _) => (frame.clone(), true),
                 (_, [start @ .., waits @ (0 | 1), 0]) => ([start, &[0]].concat().into(), *waits == 1),
@@ -56,18 +56,21 @@ pub(crate) fn read_request(
                     ));
                 }
             };
-            let asked: AddRaftVoterRequest = later::decode_request(&shapes::ADD_RAFT_VOTER_REQUEST, 0, &frame)?;
+            let asked: AddRaftVoterRequest = maintenance::decode_request(&shapes::ADD_RAFT_VOTER_REQUEST, 0, &frame)?;
             let listeners = Vec::from_iter(asked.listeners.iter().map(|at| listener(&at.name, &at.host, at.port)));
             voter(asked.cluster_id, asked.voter_id, asked.voter_directory_id, names)
                 .and_then(|key| add(key, listeners, waits_for_commit))
         }
-        LaterApi::RemoveRaftVoter => {
-            let asked: RemoveRaftVoterRequest = later::decode_request(&shapes::REMOVE_RAFT_VOTER_REQUEST, 0, frame)?;
+        MaintenanceApi::RemoveRaftVoter => {
+            let asked: RemoveRaftVoterRequest =
+                maintenance::decode_request(&shapes::REMOVE_RAFT_VOTER_REQUEST, 0, frame)?;
             voter(asked.cluster_id, asked.voter_id, asked.voter_directory_id, names)
                 .map(|key| VoterChange::Remove { key })
         }
-        LaterApi::UpdateFeatures => upgrade(&later::decode_request(&shapes::UPDATE_FEATURES_REQUEST, version, frame)?),
-        LaterApi::FetchSnapshot => unreachable!("{api} changes no voter"),
+        MaintenanceApi::UpdateFeatures => {
+            upgrade(&maintenance::decode_request(&shapes::UPDATE_FEATURES_REQUEST, version, frame)?)
+        }
+        MaintenanceApi::FetchSnapshot => unreachable!("{api} changes no voter"),
     })
 }
 
@@ -115,34 +118,35 @@ pub(crate) fn write_request(change: &VoterChange, version: i16, correlation: i32
 }
 
 /// The error code of an outcome in the response of this API.
-pub(crate) fn error_of(api: LaterApi, outcome: &ChangeOutcome) -> i16 {
+pub(crate) fn error_of(api: MaintenanceApi, outcome: &ChangeOutcome) -> i16 {
     match (api, outcome.error) {
-        (LaterApi::UpdateFeatures, errors::NOT_LEADER_OR_FOLLOWER) => errors::NOT_CONTROLLER,
+        (MaintenanceApi::UpdateFeatures, errors::NOT_LEADER_OR_FOLLOWER) => errors::NOT_CONTROLLER,
         (_, error) => error,
     }
 }
 
-pub(crate) fn write_response(api: LaterApi, version: i16, correlation: i32, outcome: &ChangeOutcome) -> Frame {
+pub(crate) fn write_response(api: MaintenanceApi, version: i16, correlation: i32, outcome: &ChangeOutcome) -> Frame {
     let (error, message) = (error_of(api, outcome), (outcome.error != errors::NONE).then(|| text(&outcome.message)));
-    if api != LaterApi::UpdateFeatures {
+    if api != MaintenanceApi::UpdateFeatures {
         let body = AddRaftVoterResponse::default().with_error_code(error).with_error_message(message);
-        return later::encode_response(0, correlation, &body);
+        return maintenance::encode_response(0, correlation, &body);
     }
     let mut body = UpdateFeaturesResponse::default().with_error_code(error).with_error_message(message);
     if version <= 1 && error == errors::NONE {
         body.results.push(UpdatableFeatureResult::default().with_feature(text(KRAFT_VERSION)).with_error_message(None));
     }
-    later::encode_response(version, correlation, &body)
+    maintenance::encode_response(version, correlation, &body)
 }
 
 /// Decodes a response. `rest` begins after the correlation id.
-pub(crate) fn read_response(api: LaterApi, version: i16, rest: Bytes) -> Result<ChangeOutcome, DecodeError> {
-    let (error, message) = if api == LaterApi::UpdateFeatures {
-        let body: UpdateFeaturesResponse = later::decode_response(&shapes::UPDATE_FEATURES_RESPONSE, version, rest)?;
+pub(crate) fn read_response(api: MaintenanceApi, version: i16, rest: Bytes) -> Result<ChangeOutcome, DecodeError> {
+    let (error, message) = if api == MaintenanceApi::UpdateFeatures {
+        let body: UpdateFeaturesResponse =
+            maintenance::decode_response(&shapes::UPDATE_FEATURES_RESPONSE, version, rest)?;
         let result = body.results.into_iter().find(|result| result.error_code != errors::NONE);
         result.map_or((body.error_code, body.error_message), |result| (result.error_code, result.error_message))
     } else {
-        let body: AddRaftVoterResponse = later::decode_response(&shapes::VOTER_CHANGE_RESPONSE, 0, rest)?;
+        let body: AddRaftVoterResponse = maintenance::decode_response(&shapes::VOTER_CHANGE_RESPONSE, 0, rest)?;
         (body.error_code, body.error_message)
     };
     Ok(ChangeOutcome { error, message: message.unwrap_or_default().to_string() })

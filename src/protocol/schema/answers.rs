@@ -8,7 +8,7 @@ use crate::protocol::versions::Api;
 
 /// ProduceResponse.
 pub const PRODUCE_RESPONSE: Shape = Shape {
-    api: Api::Produce,
+    flexible_from: Api::Produce.flexible_from(),
     fields: &[
         always("topics", List(&[named(13)[0], named(13)[1], always("partitions", PRODUCED_PARTITIONS)], &[])),
         since(1, "throttle time", Fixed(4)),
@@ -29,7 +29,7 @@ const PRODUCED_PARTITIONS: Kind = List(
 
 /// ListOffsetsResponse, from version 1 on.
 pub const LIST_OFFSETS_RESPONSE: Shape = Shape {
-    api: Api::ListOffsets,
+    flexible_from: Api::ListOffsets.flexible_from(),
     fields: &[
         since(2, "throttle time", Fixed(4)),
         always("topics", List(&[always("name", Text), always("partitions", LISTED_PARTITIONS)], &[])),
@@ -42,7 +42,7 @@ const LISTED_PARTITIONS: Kind =
 
 /// MetadataResponse, up to version 12.
 pub const METADATA_RESPONSE: Shape = Shape {
-    api: Api::Metadata,
+    flexible_from: Api::Metadata.flexible_from(),
     fields: &[
         since(3, "throttle time", Fixed(4)),
         always("brokers", BROKERS),
@@ -83,14 +83,14 @@ const DESCRIBED_PARTITIONS: Kind = List(
 
 /// InitProducerIdResponse, up to version 5.
 pub const INIT_PRODUCER_ID_RESPONSE: Shape = Shape {
-    api: Api::InitProducerId,
+    flexible_from: Api::InitProducerId.flexible_from(),
     fields: &[always("throttle time, error code, producer id and epoch", Fixed(16))],
     tags: &[],
 };
 
 /// DescribeClusterResponse.
 pub const DESCRIBE_CLUSTER_RESPONSE: Shape = Shape {
-    api: Api::DescribeCluster,
+    flexible_from: Api::DescribeCluster.flexible_from(),
     fields: &[
         always("throttle time and error code", Fixed(6)),
         always("error message", Text),
@@ -117,7 +117,7 @@ pub const DESCRIBE_CLUSTER_RESPONSE: Shape = Shape {
 
 /// DescribeQuorumResponse.
 pub const DESCRIBE_QUORUM_RESPONSE: Shape = Shape {
-    api: Api::DescribeQuorum,
+    flexible_from: Api::DescribeQuorum.flexible_from(),
     fields: &[
         always("error code", Fixed(2)),
         since(2, "error message", Text),

@@ -1,11 +1,10 @@
 //! The shapes of FetchSnapshot.
 
-use crate::protocol::later::STAND_IN;
 use crate::protocol::schema::Kind::{Blob, Fixed, List, Struct, Text};
 use crate::protocol::schema::{Field, Kind, LEADER, RAFT_TAGS, Shape, always, tag};
 
 pub(crate) const FETCH_SNAPSHOT_REQUEST: Shape = Shape {
-    api: STAND_IN,
+    flexible_from: 0,
     fields: &[
         always("replica id and max bytes", Fixed(8)),
         always("topics", List(&[always("topic name", Text), always("partitions", REQUESTED)], &[])),
@@ -19,7 +18,7 @@ const REQUESTED: Kind = List(
 );
 
 pub(crate) const FETCH_SNAPSHOT_RESPONSE: Shape = Shape {
-    api: STAND_IN,
+    flexible_from: 0,
     fields: &[
         always("throttle time and error code", Fixed(6)),
         always("topics", List(&[always("topic name", Text), always("partitions", SERVED)], &[])),

@@ -1,12 +1,11 @@
 //! The shapes of AddRaftVoter, RemoveRaftVoter and UpdateFeatures.
 
-use crate::protocol::later::STAND_IN;
 use crate::protocol::schema::Kind::{Fixed, List, Text};
 use crate::protocol::schema::{Field, LISTENERS, Shape, always, since};
 
 /// Version 0.
 pub(crate) const ADD_RAFT_VOTER_REQUEST: Shape = Shape {
-    api: STAND_IN,
+    flexible_from: 0,
     fields: &[
         always("cluster id", Text),
         always("timeout, voter id and directory id", Fixed(24)),
@@ -16,16 +15,16 @@ pub(crate) const ADD_RAFT_VOTER_REQUEST: Shape = Shape {
 };
 
 pub(crate) const REMOVE_RAFT_VOTER_REQUEST: Shape = Shape {
-    api: STAND_IN,
+    flexible_from: 0,
     fields: &[always("cluster id", Text), always("voter id and directory id", Fixed(20))],
     tags: &[],
 };
 
 /// The response to AddRaftVoter and to RemoveRaftVoter.
-pub(crate) const VOTER_CHANGE_RESPONSE: Shape = Shape { api: STAND_IN, fields: &[ERROR_CODE, MESSAGE], tags: &[] };
+pub(crate) const VOTER_CHANGE_RESPONSE: Shape = Shape { flexible_from: 0, fields: &[ERROR_CODE, MESSAGE], tags: &[] };
 
 pub(crate) const UPDATE_FEATURES_REQUEST: Shape = Shape {
-    api: STAND_IN,
+    flexible_from: 0,
     fields: &[
         always("timeout", Fixed(4)),
         always("updates", List(&[always("feature", Text), always("level and kind of update", Fixed(3))], &[])),
@@ -35,7 +34,7 @@ pub(crate) const UPDATE_FEATURES_REQUEST: Shape = Shape {
 };
 
 pub(crate) const UPDATE_FEATURES_RESPONSE: Shape = Shape {
-    api: STAND_IN,
+    flexible_from: 0,
     fields: &[
         ERROR_CODE,
         MESSAGE,

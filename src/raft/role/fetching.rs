@@ -10,7 +10,8 @@ use crate::plant::Plant;
 use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::Context;
 use crate::raft::message::{FetchRequest, FetchSnapshotRequest, SaidHighWatermark};
-use crate::raft::{Destination, Request, SnapshotEffect};
+use crate::raft::step::Effect;
+use crate::raft::{Destination, Request};
 
 /// Fetches records or the next chunk of a snapshot from the leader, or records from another node if the leader does not answer.
 pub(in crate::raft) fn fetch_from_leader(ctx: &mut Context) {
@@ -39,7 +40,7 @@ pub(in crate::raft) fn fetch_from_leader(ctx: &mut Context) {
     let body =
         FetchSnapshotRequest { replica: Some(ctx.key), epoch, id: Some(id), position: Some(position), max_bytes };
     let call = ctx.start_call(peer, SentRequest::FetchSnapshot);
-    ctx.emit(SnapshotEffect::Send { to, call, body });
+    ctx.emit(Effect::SendFetchSnapshot { to, call, body });
 }
 
 /// Fetches from any node that is ready. The answer names the leader.

@@ -20,11 +20,11 @@ use crate::ids::Offset;
 use crate::log::snapshot::Snapshot;
 use crate::log::{Cleanup, FileName, ProducerTable, SnapshotFile, SnapshotId, SnapshotOp};
 use crate::plant::Plant;
-use crate::raft::any::SnapshotEffect;
 use crate::raft::context::Context;
 use crate::raft::message::SnapshotChunk;
 use crate::raft::snapshots::saving;
 use crate::raft::snapshots::state::{Download, Install, Named};
+use crate::raft::step::Effect;
 use crate::raft::{Note, SnapshotNote, recovering};
 
 /// Begins to fetch an offered snapshot. Returns whether the answer has brought the replica further.
@@ -131,7 +131,7 @@ pub(super) fn try_finish(ctx: &mut Context) -> bool {
     snapshots.named = vec![Named { id, bytes, requested: None }];
     (snapshots.is_kafkas, snapshots.saved_at_bytes) = (snapshot.state.is_none(), ctx.applier.applied_bytes());
     ctx.note_snapshot(SnapshotNote::Installed { id, bytes });
-    ctx.emit(SnapshotEffect::Restore(snapshot));
+    ctx.emit(Effect::RestoreSnapshot(Box::new(snapshot)));
     ctx.raise_high_watermark(id.end);
     true
 }

@@ -12,9 +12,9 @@ use crate::ids::Offset;
 use crate::log::{Cleaning, Cleanup, DiskOp, FileName, SnapshotFile, SnapshotId, SnapshotOp};
 use crate::plant::Plant;
 use crate::raft::SnapshotNote;
-use crate::raft::any::SnapshotEffect;
 use crate::raft::context::Context;
 use crate::raft::snapshots::state::{CleaningStep, Named, Saving};
+use crate::raft::step::Effect;
 
 pub(super) fn poll(ctx: &mut Context) {
     let is_done = |step: &mut CleaningStep| matches!(*step, CleaningStep::Removing { done } if done <= ctx.disk_done);
@@ -64,7 +64,7 @@ fn try_begin(ctx: &mut Context) {
     let epoch = ctx.log.epochs().epoch_at(last).expect("invariant: applied records are in the log");
     let is_inside = ctx.plants().contains(Plant::SnapshotEndsInsideBatch) && ctx.log.boundary(last) < last;
     let is_short = is_inside || ctx.plants().contains(Plant::SnapshotEndInclusive);
-    ctx.emit(SnapshotEffect::Take(SnapshotId { end: if is_short { last } else { last + 1 }, epoch }));
+    ctx.emit(Effect::TakeSnapshot(SnapshotId { end: if is_short { last } else { last + 1 }, epoch }));
 }
 
 /// Begins to write the state that the driver has encoded.
@@ -111,10 +111,7 @@ pub(super) fn offer_cleaning(ctx: &mut Context) {
     ctx.snapshots.clean_at = None;
     if let Some(needed) = needed(ctx).filter(|_| !ctx.snapshots.is_kafkas && ctx.snapshots.cleaning.is_none()) {
         ctx.snapshots.cleaning = Some(CleaningStep::Offered);
-        ctx.emit(SnapshotEffect::MayClean {
-            needed,
-            damaged: ctx.snapshots.damaged.filter(|at| *at >= ctx.log.start()),
-        });
+        ctx.emit(Effect::MayClean { needed, damaged: ctx.snapshots.damaged.filter(|at| *at >= ctx.log.start()) });
     }
 }
 

@@ -9,8 +9,9 @@ use std::time::Duration;
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId};
 use crate::log::checkpoint::{read_meta, read_recovery_point};
 use crate::log::{FileName, FileRange, Layout, MetaProperties, QuorumState, Recovered, RecoveryError};
+use crate::node::output::Output;
 use crate::node::settings::{ServerConfig, ServerSettings, VoterSource};
-use crate::node::{Config, Node, Output};
+use crate::node::{Config, Node};
 use crate::plant::Quirk;
 use crate::prng::Prng;
 use crate::raft::{Features, VoterSettings};
@@ -52,20 +53,8 @@ pub enum StartError {
 }
 
 /// Starts a node on a directory. An empty directory is formatted first, with this directory id or with a random one.
-/// The node's first outputs go to `out`. It keeps every record.
-pub fn start(
-    config: ServerConfig,
-    directory_id: Option<DirectoryId>,
-    directory: &mut DataDirectory,
-    console: &Console,
-    clock: &Clock,
-    out: &mut Vec<Output>,
-) -> Result<Node, StartError> {
-    start_with(config.into(), directory_id, directory, console, clock, out)
-}
-
-/// As [`start`], with all settings.
-pub(in crate::server) fn start_with(
+/// The node's first outputs go to `out`.
+pub(crate) fn start(
     ServerSettings { mut config, snapshots, membership }: ServerSettings,
     directory_id: Option<DirectoryId>,
     directory: &mut DataDirectory,
@@ -126,7 +115,7 @@ pub(in crate::server) fn start_with(
     let features =
         Features { found, voters: VoterSettings { is_key_pinned: directory_id.is_some(), ..membership.voters } };
     // Reading the log may take minutes. They must not count for the timers: the node would campaign at once.
-    Ok(Node::start(config, recovered, features, layout, prng, clock.now(), out))
+    Ok(Node::new(config, recovered, Some(features), layout, prng, clock.now(), out))
 }
 
 /// Says why the epoch is large if [`recover`] has made up for a quorum-state that was not among these files.

@@ -55,7 +55,7 @@ pub struct SelfLoad {
 impl SelfLoad {
     /// A load that waits for the node to lead the quorum of that topic.
     pub fn new(plan: Plan, topic: &str, prng: Prng) -> SelfLoad {
-        assert!(plan.throughput > 0, "a load of nothing is none");
+        assert!(plan.throughput > 0, "the throughput of a load is at least one record a second");
         SelfLoad {
             plan,
             topic: topic.to_owned(),

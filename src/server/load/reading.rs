@@ -3,8 +3,9 @@
 use std::io;
 use std::time::Duration;
 
+use crate::client::invocation::Invocation;
 use crate::client::producer::Settings;
-use crate::client::{Completion, Config, Invocation};
+use crate::client::{Completion, Config};
 use crate::ids::Offset;
 use crate::prng::Prng;
 use crate::protocol::errors;
@@ -101,7 +102,7 @@ impl Reader {
 
     /// The end of what is committed.
     pub fn end(&mut self) -> Result<Offset, ReadError> {
-        match self.client.ask(Invocation::Tail)? {
+        match self.client.invoke(Invocation::Tail)? {
             Completion::Tail { end } => Ok(end),
             other => Err(failed(other)),
         }
@@ -109,7 +110,7 @@ impl Reader {
 
     /// The start of the leader's log. A read below it is refused with OFFSET_OUT_OF_RANGE.
     pub(crate) fn start(&mut self) -> Result<Offset, ReadError> {
-        match self.client.earliest()? {
+        match self.client.invoke(Invocation::Earliest)? {
             Completion::Tail { end: start } => Ok(start),
             other => Err(failed(other)),
         }
@@ -117,7 +118,7 @@ impl Reader {
 
     /// The batches of one Fetch; none if no record is committed within its wait.
     pub(crate) fn fetch(&mut self, from: Offset) -> Result<Vec<RecordBatch>, ReadError> {
-        match self.client.ask(Invocation::Fetch { from })? {
+        match self.client.invoke(Invocation::Fetch { from })? {
             Completion::Fetched { batches, .. } => Ok(batches),
             other => Err(failed(other)),
         }

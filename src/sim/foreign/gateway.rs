@@ -25,13 +25,13 @@ use kafka_protocol::messages::{
 use kafka_protocol::protocol::Encodable;
 
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId};
-use crate::node::Output;
+use crate::node::output::Output;
 use crate::node::serve::api;
 use crate::node::serve::errors;
 use crate::node::wire::translate;
 use crate::protocol::codec::RequestStart;
 use crate::protocol::connection::{Inbound, Slot};
-use crate::protocol::later::LaterApi;
+use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::special::EARLIEST;
 use crate::protocol::{Api, ConnectionId, Frame, Software, codec, schema};
 use crate::record::{BatchBuilder, ControlRecord, RecordBatch};
@@ -172,7 +172,7 @@ impl Gateway {
 
     /// Handles a frame of a client. Returns the request for the core, with its number, unless the gateway can answer the
     /// request itself. `leader` is the leader that the node knows. An unsupported request closes its connection.
-    pub fn on_frame(
+    pub(crate) fn serve(
         &mut self,
         connection: ConnectionId,
         frame: &Bytes,
@@ -250,7 +250,7 @@ impl Gateway {
 
     /// Answers the client whose request the core has carried out. Returns false if no request with this number is
     /// under way, or if the result does not fit it.
-    pub fn on_done(&mut self, number: u64, done: Done, out: &mut Vec<Output>) -> bool {
+    pub(crate) fn complete(&mut self, number: u64, done: Done, out: &mut Vec<Output>) -> bool {
         let Some(waiting) = self.waiting.remove(&number) else { return false };
         let Waiting { connection, slot, start, api, from, is_silent, is_earliest } = waiting;
         if is_silent && self.has(connection) {
@@ -323,8 +323,9 @@ fn serves(api: Api, version: i16) -> bool {
 
 /// The requests of the operator, in the versions that Kafka has had since 3.9.
 fn passed_versions() -> impl Iterator<Item = ApiVersion> {
-    let later = [(LaterApi::UpdateFeatures, 1), (LaterApi::AddRaftVoter, 0), (LaterApi::RemoveRaftVoter, 0)];
-    let all = later.into_iter().map(|(api, most)| (api.key(), most)).chain([(Api::DescribeQuorum.key(), 2)]);
+    let changes =
+        [(MaintenanceApi::UpdateFeatures, 1), (MaintenanceApi::AddRaftVoter, 0), (MaintenanceApi::RemoveRaftVoter, 0)];
+    let all = changes.into_iter().map(|(api, most)| (api.key(), most)).chain([(Api::DescribeQuorum.key(), 2)]);
     all.map(|(key, most)| ApiVersion::default().with_api_key(key).with_max_version(most))
 }
 
@@ -493,7 +494,7 @@ mod tests {
         let request = ProduceRequest::default().with_acks(acks).with_topic_data(vec![topic]);
         let frame = codec::encode_request(Api::Produce, 8, 1, &translate::text("client"), &request).into_payload();
         let mut out = Vec::new();
-        (gateway.on_frame(ConnectionId(7), &frame, None, &mut out), out)
+        (gateway.serve(ConnectionId(7), &frame, None, &mut out), out)
     }
 
     #[test]

@@ -2,7 +2,8 @@
 
 use bytes::Bytes;
 
-use crate::node::{self, Input};
+use crate::node::Input;
+use crate::node::output::Output;
 use crate::protocol::{ConnectionId, Frame};
 use crate::sim::HostId;
 use crate::sim::context::context;
@@ -89,7 +90,7 @@ impl World<'_> {
         };
         let is_follower = leader.is_none_or(|(leader, epoch)| leader.0 != host.0 || is_behind(epoch));
         let mut replies = Vec::new();
-        let request = node.gateway.on_frame(connection, frame, leader, &mut replies);
+        let request = node.gateway.serve(connection, frame, leader, &mut replies);
         if let (Some((msg_id, CoreRequest::Read { from, limit })), Some(told)) = (&request, &mut node.told) {
             told.asked(*msg_id, *from, *limit);
         }
@@ -127,7 +128,7 @@ impl World<'_> {
         let node = self.foreign(host).expect("invariant: only a process has outputs");
         let is_served = !matches!(done, Done::Failed { .. });
         let mut replies = Vec::new();
-        if !node.gateway.on_done(number, done, &mut replies) {
+        if !node.gateway.complete(number, done, &mut replies) {
             return Err(not_open(number));
         }
         if is_served {
@@ -163,11 +164,11 @@ impl World<'_> {
         self.network.close(context!(self), host, closed);
     }
 
-    fn reply(&mut self, host: HostId, replies: Vec<node::Output>) {
+    fn reply(&mut self, host: HostId, replies: Vec<Output>) {
         for reply in replies {
             match reply {
-                node::Output::Frame { connection, frame } => self.node_sends(host, connection, frame),
-                node::Output::Close { connection } => self.close_foreign(host, connection),
+                Output::Frame { connection, frame } => self.node_sends(host, connection, frame),
+                Output::Close { connection } => self.close_foreign(host, connection),
                 other => unreachable!("a gateway answers or closes, and does not {other:?}"),
             }
         }

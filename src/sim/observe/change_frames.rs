@@ -7,7 +7,7 @@ use crate::ids::Epoch;
 use crate::node::wire::names::Names;
 use crate::node::wire::voter_changes;
 use crate::protocol::codec::RequestStart;
-use crate::protocol::later::LaterApi;
+use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{ConnectionId, errors};
 use crate::raft::RoleKind;
 use crate::raft::message::VoterChange;
@@ -22,7 +22,7 @@ pub(crate) struct ArrivedChange {
     /// The node, and the number of its starts.
     process: (HostId, u32),
     connection: ConnectionId,
-    api: LaterApi,
+    api: MaintenanceApi,
     start: RequestStart,
     change: VoterChange,
     at: Instant,
@@ -74,7 +74,7 @@ impl World<'_> {
         node: HostId,
         connection: ConnectionId,
         frame: &Bytes,
-    ) -> Option<(LaterApi, i16)> {
+    ) -> Option<(MaintenanceApi, i16)> {
         let is_answered = |arrived: &ArrivedChange| {
             (arrived.process, arrived.connection) == ((node, self.hosts[node.index()].starts), connection)
                 && frame.starts_with(&arrived.start.correlation.to_be_bytes())
@@ -100,12 +100,12 @@ impl PeerRequests {
 }
 
 /// For the trace: `AddRaftVoter done`, or `AddRaftVoter DuplicateVoter`.
-pub(crate) fn describe_outcome(api: LaterApi, error: i16) -> String {
+pub(crate) fn describe_outcome(api: MaintenanceApi, error: i16) -> String {
     format!("{api} {}", if error == errors::NONE { "done".to_owned() } else { errors::name(error) })
 }
 
-fn read(frame: &Bytes, names: &Names) -> Option<(LaterApi, RequestStart, VoterChange)> {
+fn read(frame: &Bytes, names: &Names) -> Option<(MaintenanceApi, RequestStart, VoterChange)> {
     let start = RequestStart::parse(frame).ok()?;
-    let api = LaterApi::find(start.key).filter(|api| *api != LaterApi::FetchSnapshot)?;
+    let api = MaintenanceApi::find(start.key).filter(|api| *api != MaintenanceApi::FetchSnapshot)?;
     Some((api, start, voter_changes::read_request(api, start.version, frame, names).ok()?.ok()?))
 }

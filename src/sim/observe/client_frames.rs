@@ -7,10 +7,9 @@ use std::time::Duration;
 use bytes::Bytes;
 
 use crate::check::{ClientRequest, ClientResponse, ResponseFrame};
-use crate::client::later::Chunk;
-use crate::client::messages::{Hint, Response};
+use crate::client::message::{Hint, Response};
+use crate::client::snapshots::Chunk;
 use crate::client::usual_frames::expect_one_partition;
-use crate::client::wire::{self};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::protocol::Api;
 use crate::protocol::codec::{RequestStart, skip_client_id};
@@ -64,14 +63,14 @@ impl ResponseFrame for ToClient<'_> {
             ClientRequest::ApiVersions | ClientRequest::InitProducerId => return None,
         };
         let hinted = |hint: Option<Hint>| hint.and_then(|hint| named(hint.leader, hint.epoch));
-        let (error, leader, high_watermark) = match wire::decode(api, api.spoken().1, self.0).ok()?.1 {
+        let (error, leader, high_watermark) = match Response::parse(api, api.spoken().1, self.0).ok()?.1 {
             Response::Produce { error, hint, .. } => (error, hinted(hint), None),
             Response::Fetch { error, high_watermark, hint, .. } => {
                 (error, hinted(hint), Offset::from_i64(high_watermark))
             }
             Response::Tail { error, .. } => (error, None, None),
             Response::Metadata { error, leader, epoch, .. } => (error, named(leader, epoch), None),
-            Response::ApiVersions { .. } | Response::InitProducerId { .. } => return None,
+            Response::ApiVersions { .. } | Response::InitProducerId { .. } | Response::FetchSnapshot(_) => return None,
         };
         Some(ClientResponse { error, leader, high_watermark })
     }
@@ -123,11 +122,12 @@ fn millis(count: i32) -> Option<Duration> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::client::messages::Request;
+    use crate::client::codec::batch_bytes;
+    use crate::client::message::Request;
     use crate::record::BatchBuilder;
 
     fn read(asked: &Request) -> Option<ClientRequest> {
-        request(&wire::encode(asked, asked.api().spoken().1, 9, &"a client".into()).into_payload())
+        request(&asked.encode(asked.api()?.spoken().1, 9, &"a client".into()).into_payload())
     }
 
     #[test]
@@ -137,7 +137,7 @@ mod tests {
         builder.push(None, Some(b"value"));
         let batch = builder.build();
         assert_eq!(
-            read(&Request::Produce { topic: topic(), records: wire::batch_bytes(&batch), timeout: time, acks: -1 }),
+            read(&Request::Produce { topic: topic(), records: batch_bytes(&batch), timeout: time, acks: -1 }),
             Some(ClientRequest::Produce {
                 acks: -1,
                 timeout: time,

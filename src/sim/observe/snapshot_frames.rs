@@ -7,14 +7,14 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
-use crate::client::later::Chunk;
+use crate::client::snapshots::Chunk;
 use crate::client::usual_frames::expect_one_partition;
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::SnapshotId;
 use crate::node::wire::peer_request::PeerRequest;
 use crate::protocol::codec::{RequestStart, skip_client_id};
 use crate::protocol::fields::{Fields, NO_TAGS};
-use crate::protocol::later::LaterApi;
+use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{Api, ConnectionId, errors};
 use crate::raft::message::{
     ErrorCode, FetchRequest, FetchResponse, Request, Response, ResponseBody, SaidHighWatermark,
@@ -76,7 +76,7 @@ impl SnapshotFrame {
 impl ChunkRequest {
     /// Reads a request for one partition; `None` for any other frame.
     pub fn parse(frame: &[u8]) -> Option<ChunkRequest> {
-        let start = RequestStart::parse(frame).ok().filter(|start| start.key == LaterApi::FetchSnapshot.key())?;
+        let start = RequestStart::parse(frame).ok().filter(|start| start.key == MaintenanceApi::FetchSnapshot.key())?;
         let mut fields = Fields { rest: frame };
         skip_client_id(&mut fields)?;
         fields.expect(NO_TAGS)?;

@@ -6,7 +6,7 @@ use crate::check::{BatchMark, Report, WrittenVoters};
 use crate::ids::{Offset, ReplicaKey};
 use crate::log::snapshot::Snapshot;
 use crate::log::{FileName, FileOp, FileRange, SnapshotId};
-use crate::node::Output;
+use crate::node::output::Output;
 use crate::raft::VoterSet;
 use crate::record::{Batches, ControlRecord, RecordBatch};
 use crate::sim::HostId;

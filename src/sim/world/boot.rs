@@ -134,7 +134,7 @@ impl World<'_> {
         let outputs = &mut self.outputs;
         let shown = recovered.clone();
         let node =
-            catch_unwind(AssertUnwindSafe(|| Node::start(config, recovered, features, layout, prng, now, outputs)));
+            catch_unwind(AssertUnwindSafe(|| Node::new(config, recovered, Some(features), layout, prng, now, outputs)));
         match node {
             Err(panic) => return self.node_panicked(host, &panic_message(&*panic)),
             Ok(node) => self.hosts[host.index()].state = State::Up(Box::new(node)),
@@ -154,8 +154,7 @@ impl World<'_> {
             let what = ObservedEvent::Started { view, recovered: &shown };
             self.run_judge.see(&self.hosts, self.now, Some(host), what);
         }
-        self.take_snapshot_notes(host);
-        self.take_voter_notes(host);
+        self.execute_leading_notes(host);
         self.roles[host.index()] = None;
         self.execute(host);
         self.notice_role(host);

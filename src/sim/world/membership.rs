@@ -15,7 +15,6 @@ use crate::record::control::VoterRecord;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::Format;
 use crate::sim::HostId;
-use crate::sim::hosts::State;
 use crate::sim::hosts::config::{client_listener, listener, meta_of, node_config_with};
 use crate::sim::observe::coverage::VoterMark;
 use crate::sim::roster::Roster;
@@ -207,30 +206,27 @@ impl World<'_> {
         (member.directory, member.voters_offset) = (meta.directory_id, None);
     }
 
-    /// Handles the notes of a node's last step, or of its start.
-    pub(crate) fn take_voter_notes(&mut self, host: HostId) {
-        let State::Up(node) = &mut self.hosts[host.index()].state else { return };
-        for note in node.take_voter_notes() {
-            let what = voter_phrase::note(&note);
-            match note {
-                VoterNote::Changed { offset, .. } => {
-                    if offset < std::mem::replace(&mut self.membership.members[host.index()].voters_offset, offset) {
-                        self.coverage.voters(VoterMark::Reverted);
-                    }
+    /// Handles a note of kraftbed's own node.
+    pub(crate) fn voters_noted(&mut self, host: HostId, note: VoterNote) {
+        let what = voter_phrase::note(&note);
+        match note {
+            VoterNote::Changed { offset, .. } => {
+                if offset < std::mem::replace(&mut self.membership.members[host.index()].voters_offset, offset) {
+                    self.coverage.voters(VoterMark::Reverted);
                 }
-                VoterNote::NewKey { key, .. } => {
-                    let member = &mut self.membership.members[host.index()];
-                    member.directory = key.directory.expect("invariant: a node knows its own directory id");
-                    (member.has_former_key, member.replaces_key) = (true, true);
-                    self.coverage.voters(VoterMark::NewKey);
-                }
-                VoterNote::Joining { .. } => self.coverage.voters(VoterMark::Joining),
-                VoterNote::NeedsNewKey | VoterNote::JoinRefused { .. } => {}
             }
-            let place = self.place(host);
-            if let Some(what) = what {
-                self.recorder.record(self.now, place, || EventKind::State { what });
+            VoterNote::NewKey { key, .. } => {
+                let member = &mut self.membership.members[host.index()];
+                member.directory = key.directory.expect("invariant: a node knows its own directory id");
+                (member.has_former_key, member.replaces_key) = (true, true);
+                self.coverage.voters(VoterMark::NewKey);
             }
+            VoterNote::Joining { .. } => self.coverage.voters(VoterMark::Joining),
+            VoterNote::NeedsNewKey | VoterNote::JoinRefused { .. } => {}
+        }
+        let place = self.place(host);
+        if let Some(what) = what {
+            self.recorder.record(self.now, place, || EventKind::State { what });
         }
     }
 

@@ -10,7 +10,6 @@ use crate::log::{Cleanup, FileName, FileOp, SnapshotId, SnapshotSettings};
 use crate::raft::SnapshotNote;
 use crate::scenario::script::moment::Task;
 use crate::sim::HostId;
-use crate::sim::hosts::State;
 use crate::sim::world::World;
 use crate::trace::EventKind;
 use crate::trace::phrase::SnapshotEvent;
@@ -30,14 +29,6 @@ impl World<'_> {
             verify_bytes: 8 << 10,
             verify_pause: Duration::from_secs(1),
             plants: self.plan.plants,
-        }
-    }
-
-    /// Handles the notes of a node's last step, or of its start.
-    pub(crate) fn take_snapshot_notes(&mut self, host: HostId) {
-        let State::Up(node) = &mut self.hosts[host.index()].state else { return };
-        for note in node.take_snapshot_notes() {
-            self.snapshot_noted(host, note);
         }
     }
 

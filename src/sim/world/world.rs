@@ -9,8 +9,9 @@ use crate::check::{self, Canary, Detailed, Inbound, NO_BUSY_LOOP, ObservedEvent,
 use crate::digest::Digest;
 use crate::examiner::Examiner;
 use crate::ids::{Epoch, ReplicaKey};
+use crate::node::Input;
+use crate::node::output::{Output, leading_notes};
 use crate::node::wire::names::Names;
-use crate::node::{Input, Output};
 use crate::plant::Plant;
 use crate::prng::Prng;
 use crate::raft::RoleKind;
@@ -320,16 +321,15 @@ impl<'p> World<'p> {
         }
         let State::Up(node) = &mut self.hosts[host.index()].state else { return self.foreign_step(host, input) };
         let outputs = &mut self.outputs;
-        let result = catch_unwind(AssertUnwindSafe(|| node.step(now, input, outputs)));
+        let result = catch_unwind(AssertUnwindSafe(|| node.handle(now, input, outputs)));
         if let Err(panic) = result {
             return self.node_panicked(host, &panic_message(&*panic));
         }
         // Before the replica has adopted its log, these are the records that recovery has read from the files.
         let unflushed = node.replica().unflushed_bytes().filter(|_| node.replica().has_adopted());
         self.hosts[host.index()].effort.holds(unflushed.unwrap_or(0));
-        self.count_step(host, self.outputs.len());
-        self.take_snapshot_notes(host);
-        self.take_voter_notes(host);
+        self.count_step(host, self.outputs.len() - leading_notes(&self.outputs));
+        self.execute_leading_notes(host);
         self.read_queued_voters(host);
         if let Some(view) = self.hosts[host.index()].view() {
             self.script.reached(host, view.high_watermark, view.log_end);
@@ -358,43 +358,58 @@ impl<'p> World<'p> {
     pub(crate) fn execute(&mut self, host: HostId) {
         let mut outputs = std::mem::take(&mut self.outputs);
         for output in outputs.drain(..) {
-            match output {
-                Output::Connect { connection, endpoint } => {
-                    let acceptor = host_at(&endpoint, self.hosts.len());
-                    self.hosts[host.index()].effort.connects();
-                    if let Some(peer) = acceptor {
-                        self.show_outbound(host, connection, Outbound::Opened { peer: peer.index() });
-                    }
-                    self.network.connect(context!(self), host, connection, acceptor);
-                }
-                Output::Frame { connection, frame } => self.node_sends(host, connection, frame),
-                Output::Close { connection } => {
-                    self.peer_requests.closed(host, connection);
-                    self.show_outbound(host, connection, Outbound::Closed);
-                    self.show_inbound(host, connection, Inbound::Closed);
-                    self.network.close(context!(self), host, connection);
-                }
-                Output::Hold { connection } => {
-                    self.show_inbound(host, connection, Inbound::Held);
-                    self.network.hold(context!(self), host, connection, FlowControl::Hold);
-                }
-                Output::Resume { connection } => {
-                    self.show_inbound(host, connection, Inbound::Resumed);
-                    self.network.hold(context!(self), host, connection, FlowControl::Resume);
-                }
-                Output::File(op) => self.hosts[host.index()].disk.push(op, self.recorder.cause()),
-                Output::Load { load, range } => self.begin_load(host, load, range),
-                Output::Applied { batches, end, machine } => {
-                    let what = ObservedEvent::Applied { batches: &batches, end, machine };
-                    self.run_judge.see(&self.hosts, self.now, Some(host), what);
-                }
-                Output::Note(note) => self.noted(host, note),
-                Output::Printed(_) | Output::Complaint { .. } => {}
-                Output::Stopped => self.node_stopped(host),
-            }
+            self.execute_output(host, output);
         }
         self.outputs = outputs;
         self.kick_disk(host);
+    }
+
+    /// Handles the notes about snapshots and voters. The judge needs them before it looks at the node.
+    pub(crate) fn execute_leading_notes(&mut self, host: HostId) {
+        while leading_notes(&self.outputs) > 0 {
+            let note = self.outputs.remove(0);
+            self.execute_output(host, note);
+        }
+    }
+
+    #[inline]
+    fn execute_output(&mut self, host: HostId, output: Output) {
+        match output {
+            Output::Connect { connection, endpoint } => {
+                let acceptor = host_at(&endpoint, self.hosts.len());
+                self.hosts[host.index()].effort.connects();
+                if let Some(peer) = acceptor {
+                    self.show_outbound(host, connection, Outbound::Opened { peer: peer.index() });
+                }
+                self.network.connect(context!(self), host, connection, acceptor);
+            }
+            Output::Frame { connection, frame } => self.node_sends(host, connection, frame),
+            Output::Close { connection } => {
+                self.peer_requests.closed(host, connection);
+                self.show_outbound(host, connection, Outbound::Closed);
+                self.show_inbound(host, connection, Inbound::Closed);
+                self.network.close(context!(self), host, connection);
+            }
+            Output::Hold { connection } => {
+                self.show_inbound(host, connection, Inbound::Held);
+                self.network.hold(context!(self), host, connection, FlowControl::Hold);
+            }
+            Output::Resume { connection } => {
+                self.show_inbound(host, connection, Inbound::Resumed);
+                self.network.hold(context!(self), host, connection, FlowControl::Resume);
+            }
+            Output::File(op) => self.hosts[host.index()].disk.push(op, self.recorder.cause()),
+            Output::Load { load, range } => self.begin_load(host, load, range),
+            Output::Applied { batches, end, machine } => {
+                let what = ObservedEvent::Applied { batches: &batches, end, machine };
+                self.run_judge.see(&self.hosts, self.now, Some(host), what);
+            }
+            Output::Note(note) => self.noted(host, note),
+            Output::SnapshotNote(note) => self.snapshot_noted(host, note),
+            Output::VoterNote(note) => self.voters_noted(host, note),
+            Output::Printed(_) | Output::Complaint { .. } => {}
+            Output::Stopped => self.node_stopped(host),
+        }
     }
 
     fn noted(&mut self, host: HostId, note: Note) {

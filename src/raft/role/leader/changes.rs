@@ -15,7 +15,8 @@ use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::Context;
 use crate::raft::message::{ChangeError, ChangeOutcome, VoterChange};
 use crate::raft::role::leader::{Leader, ReplicaState, check_quorum_timeout};
-use crate::raft::{CallError, Destination, KRAFT_VERSIONS, Ticket, VoterEffect};
+use crate::raft::step::Effect;
+use crate::raft::{CallError, Destination, KRAFT_VERSIONS, Ticket};
 use crate::record::{BatchBuilder, ControlRecord, VoterRecord};
 use crate::time::Instant;
 
@@ -86,14 +87,14 @@ impl Leader {
         if let Awaited::Versions { voter, .. } = awaits {
             ctx.calls.forget(Peer::Replica(voter.id));
         }
-        ctx.emit(VoterEffect::Answer { ticket, outcome });
+        ctx.emit(Effect::AnswerChange { ticket, outcome });
     }
 
     fn go_on(&mut self, ctx: &mut Context, ticket: Ticket, deadline: Instant, step: Step) {
         match step {
             Ok(Some(awaits)) => self.change = Some(PendingChange { ticket, deadline, awaits }),
-            Ok(None) => ctx.emit(VoterEffect::Answer { ticket, outcome: ChangeOutcome::DONE }),
-            Err(outcome) => ctx.emit(VoterEffect::Answer { ticket, outcome }),
+            Ok(None) => ctx.emit(Effect::AnswerChange { ticket, outcome: ChangeOutcome::DONE }),
+            Err(outcome) => ctx.emit(Effect::AnswerChange { ticket, outcome }),
         }
     }
 
@@ -109,7 +110,7 @@ impl Leader {
         ctx.calls.forget(peer);
         let call = ctx.start_call(peer, SentRequest::Versions);
         let to = Destination { replica: Some(key), endpoint: voter.endpoints[0].endpoint.clone() };
-        ctx.emit(VoterEffect::Probe { to, call });
+        ctx.emit(Effect::Probe { to, call });
         Ok(Some(Awaited::Versions { voter, waits_for_commit }))
     }
 

@@ -1,16 +1,44 @@
-//! The state of one operation: waiting, sent, in doubt, ended.
+//! The invocation of an operation, and its state: waiting, sent, in doubt, ended.
 
 use bytes::Bytes;
 
-use crate::client::wire::batch_bytes;
-use crate::client::{Completion, Invocation, OperationId};
+use crate::client::codec::batch_bytes;
+use crate::client::snapshots::Download;
+use crate::client::{Completion, OperationId};
+use crate::history::Outcome;
+use crate::ids::Offset;
+use crate::log::SnapshotId;
 use crate::protocol::{ConnectionId, errors};
 use crate::record::{BatchBuilder, Compression, ProducerStamp};
 use crate::time::{Instant, Timestamp};
 
+/// An operation that a session can carry out.
+#[derive(Clone, Debug)]
+pub(crate) enum Invocation {
+    /// Produce these values (at least one) as one batch; idempotently if the session is configured so.
+    Produce { values: Vec<Bytes> },
+    /// Fetch committed records from this offset on.
+    Fetch { from: Offset },
+    /// Ask for the linearizable end of the log: ListOffsets(latest, committed).
+    Tail,
+    /// Ask for the start of the leader's log. Ends with that offset as a `Completion::Tail`.
+    Earliest,
+    /// Fetch a whole snapshot. Ends with the snapshot's end as a `Completion::Tail`, and with a `Detail::Snapshot`.
+    Snapshot { id: SnapshotId },
+}
+
+/// The next step of an operation on a key, which takes several invocations.
+#[derive(Clone, Debug)]
+pub(crate) enum NextStep {
+    /// Pass this request to the session.
+    Ask(Invocation),
+    /// The operation has ended.
+    End(Outcome),
+}
+
 /// An operation that has not ended.
 #[derive(Clone, Debug)]
-pub struct Operation {
+pub(crate) struct Operation {
     /// Its id.
     pub id: OperationId,
     /// The requested operation.
@@ -27,6 +55,8 @@ pub struct Operation {
     pub error: i16,
     /// The batch of a Produce, made for the first attempt; every retry sends the same bytes.
     pub batch: Option<Batch>,
+    /// The bytes of a snapshot, from the first request on.
+    pub download: Option<Box<Download>>,
 }
 
 /// The state of an operation's request.
@@ -56,7 +86,17 @@ impl Operation {
             assert!(!values.is_empty(), "a batch holds at least one value");
         }
         let (attempt, error) = (Attempt::Waiting, errors::REQUEST_TIMED_OUT);
-        Operation { id, ask, deadline, attempt, is_in_doubt: false, is_for_leader: false, error, batch: None }
+        Operation {
+            id,
+            ask,
+            deadline,
+            attempt,
+            is_in_doubt: false,
+            is_for_leader: false,
+            error,
+            batch: None,
+            download: None,
+        }
     }
 
     /// Whether it writes.

@@ -5,12 +5,14 @@ use std::time::Duration;
 use bytes::Bytes;
 use kafka_protocol::protocol::StrBytes;
 
+use crate::client::snapshots::Chunk;
 use crate::ids::{Endpoint, Offset};
+use crate::log::SnapshotId;
 use crate::protocol::{Api, Software};
 
 /// A request of a session.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Request {
+pub(crate) enum Request {
     /// Ask for the supported versions.
     ApiVersions,
     /// Ask for the leader of this topic.
@@ -23,6 +25,10 @@ pub enum Request {
     Fetch { topic: StrBytes, leader_epoch: i32, from: Offset, wait_max: Duration, bytes_max: usize },
     /// Ask for the end of the committed records.
     Tail { topic: StrBytes, leader_epoch: i32 },
+    /// Ask for the start of the log.
+    Earliest { topic: StrBytes, leader_epoch: i32 },
+    /// Fetch the bytes of a snapshot from this position on.
+    FetchSnapshot { topic: StrBytes, leader_epoch: i32, id: SnapshotId, position: usize, bytes_max: usize },
 }
 
 impl Request {
@@ -31,16 +37,17 @@ impl Request {
         !matches!(self, Request::Produce { acks: 0, .. })
     }
 
-    /// The API that the request uses.
-    pub fn api(&self) -> Api {
-        match self {
+    /// The API that the request uses; `None` for FetchSnapshot, whose version a session does not negotiate.
+    pub fn api(&self) -> Option<Api> {
+        Some(match self {
             Request::ApiVersions => Api::ApiVersions,
             Request::Metadata { .. } => Api::Metadata,
             Request::InitProducerId => Api::InitProducerId,
             Request::Produce { .. } => Api::Produce,
             Request::Fetch { .. } => Api::Fetch,
-            Request::Tail { .. } => Api::ListOffsets,
-        }
+            Request::Tail { .. } | Request::Earliest { .. } => Api::ListOffsets,
+            Request::FetchSnapshot { .. } => return None,
+        })
     }
 }
 
@@ -57,7 +64,7 @@ pub struct Hint {
 
 /// A response to a session.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Response {
+pub(crate) enum Response {
     /// API keys with their least and greatest versions, and the broker's software.
     ApiVersions { error: i16, apis: Vec<(i16, i16, i16)>, software: Software },
     /// Every broker, and the leader of the topic's only partition (−1 for none).
@@ -68,8 +75,10 @@ pub enum Response {
     Produce { error: i16, base: i64, hint: Option<Hint> },
     /// Encoded batches and the high watermark (−1 for unknown).
     Fetch { error: i16, high_watermark: i64, records: Bytes, hint: Option<Hint> },
-    /// The end of the committed records.
+    /// The offset that a ListOffsets has asked for: the end of the committed records, or the start of the log.
     Tail { error: i16, end: i64 },
+    /// A part of a snapshot.
+    FetchSnapshot(Chunk),
 }
 
 pub(super) fn hint(leader: i32, epoch: i32, nodes: &[(i32, Option<Endpoint>)]) -> Option<Hint> {

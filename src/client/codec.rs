@@ -11,18 +11,16 @@ use bytes::Bytes;
 use kafka_protocol::messages as kafka;
 use kafka_protocol::protocol::{Decodable, StrBytes};
 
-use crate::client::messages::{endpoint, hint, millis};
+use crate::client::message::{Request, Response, endpoint, hint, millis};
 use crate::client::usual_frames;
 use crate::ids::Offset;
+use crate::log::SnapshotId;
 use crate::protocol::codec::encode_request;
+use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::schema::{Shape, answers};
-use crate::protocol::special::{LATEST, READ_COMMITTED};
-use crate::protocol::{Frame, Software, codec, schema};
+use crate::protocol::special::{EARLIEST, LATEST, READ_COMMITTED};
+use crate::protocol::{Api, Frame, Software, codec, schema};
 use crate::record::RecordBatch;
-
-pub use crate::client::messages::{Hint, Request, Response};
-
-pub use crate::compat::client::wire::*;
 
 /// A frame that is no valid response.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,25 +39,39 @@ impl fmt::Display for Malformed {
 
 impl std::error::Error for Malformed {}
 
-/// Encodes a request as one frame.
-pub fn encode(request: &Request, version: i16, correlation: i32, client_id: &StrBytes) -> Frame {
-    let usual = usual_frames::write(request, version, correlation, client_id);
-    usual.unwrap_or_else(|| encode_any(request, version, correlation, client_id))
+impl Request {
+    /// Encodes the request as one frame.
+    pub(crate) fn encode(&self, version: i16, correlation: i32, client_id: &StrBytes) -> Frame {
+        let usual = usual_frames::write(self, version, correlation, client_id);
+        usual.unwrap_or_else(|| encode_general(self, version, correlation, client_id))
+    }
+}
+
+impl Response {
+    /// Decodes the response to a request of this API and version. Returns it with its correlation id.
+    pub(crate) fn parse(api: Api, version: i16, frame: &Bytes) -> Result<(i32, Response), Malformed> {
+        usual_frames::read(api, version, frame).map_or_else(|| decode_general(api, version, frame), Ok)
+    }
 }
 
 /// Encodes a request in the general way, which copies the records of a Produce.
-pub(in crate::client) fn encode_any(request: &Request, version: i16, correlation: i32, client_id: &StrBytes) -> Frame {
+pub(in crate::client) fn encode_general(
+    request: &Request,
+    version: i16,
+    correlation: i32,
+    client_id: &StrBytes,
+) -> Frame {
     match request {
         Request::ApiVersions => {
             let body = kafka::ApiVersionsRequest::default()
                 .with_client_software_name(StrBytes::from_static_str("kraftbed"))
                 .with_client_software_version(StrBytes::from_static_str(env!("CARGO_PKG_VERSION")));
-            encode_request(request.api(), version, correlation, client_id, &body)
+            encode_request(Api::ApiVersions, version, correlation, client_id, &body)
         }
         Request::Metadata { topic } => {
             let topic = kafka::metadata_request::MetadataRequestTopic::default().with_name(Some(topic.clone().into()));
             let body = kafka::MetadataRequest::default().with_topics(Some(vec![topic]));
-            encode_request(request.api(), version, correlation, client_id, &body)
+            encode_request(Api::Metadata, version, correlation, client_id, &body)
         }
         Request::InitProducerId => {
             // No transaction and no earlier producer id. (KIP-360: −1 requests a new id.)
@@ -68,19 +80,27 @@ pub(in crate::client) fn encode_any(request: &Request, version: i16, correlation
                 .with_transaction_timeout_ms(i32::MAX)
                 .with_producer_id((-1).into())
                 .with_producer_epoch(-1);
-            encode_request(request.api(), version, correlation, client_id, &body)
+            encode_request(Api::InitProducerId, version, correlation, client_id, &body)
         }
         Request::Produce { topic, records, timeout, acks } => {
             let body = produce(topic, records, *timeout, *acks);
-            encode_request(request.api(), version, correlation, client_id, &body)
+            encode_request(Api::Produce, version, correlation, client_id, &body)
         }
         Request::Fetch { topic, leader_epoch, from, wait_max, bytes_max } => {
             let body = fetch(topic, *leader_epoch, *from, *wait_max, *bytes_max);
-            encode_request(request.api(), version, correlation, client_id, &body)
+            encode_request(Api::Fetch, version, correlation, client_id, &body)
         }
         Request::Tail { topic, leader_epoch } => {
             let body = list_offsets(topic, *leader_epoch, LATEST);
-            encode_request(request.api(), version, correlation, client_id, &body)
+            encode_request(Api::ListOffsets, version, correlation, client_id, &body)
+        }
+        Request::Earliest { topic, leader_epoch } => {
+            let body = list_offsets(topic, *leader_epoch, EARLIEST);
+            encode_request(Api::ListOffsets, version, correlation, client_id, &body)
+        }
+        Request::FetchSnapshot { topic, leader_epoch, id, position, bytes_max } => {
+            let body = fetch_snapshot(topic, *leader_epoch, *id, *position, *bytes_max);
+            MaintenanceApi::FetchSnapshot.encode_request(version, correlation, client_id, &body)
         }
     }
 }
@@ -92,13 +112,8 @@ pub fn batch_bytes(batch: &RecordBatch) -> Bytes {
     parts.concat().into()
 }
 
-/// Decodes the response to a request of this API and version. Returns it with its correlation id.
-pub fn decode(api: Api, version: i16, frame: &Bytes) -> Result<(i32, Response), Malformed> {
-    usual_frames::read(api, version, frame).map_or_else(|| decode_any(api, version, frame), Ok)
-}
-
 /// Decodes a response in the general way.
-pub(in crate::client) fn decode_any(api: Api, version: i16, frame: &Bytes) -> Result<(i32, Response), Malformed> {
+pub(in crate::client) fn decode_general(api: Api, version: i16, frame: &Bytes) -> Result<(i32, Response), Malformed> {
     match api {
         Api::ApiVersions => {
             let (id, body) = read::<kafka::ApiVersionsResponse>(api, &schema::API_VERSIONS_RESPONSE, version, frame)?;
@@ -168,7 +183,7 @@ fn fetch(
         .with_topics(vec![topic])
 }
 
-pub(super) fn list_offsets(topic: &StrBytes, leader_epoch: i32, timestamp: i64) -> kafka::ListOffsetsRequest {
+fn list_offsets(topic: &StrBytes, leader_epoch: i32, timestamp: i64) -> kafka::ListOffsetsRequest {
     let partition = kafka::list_offsets_request::ListOffsetsPartition::default()
         .with_current_leader_epoch(leader_epoch)
         .with_timestamp(timestamp);
@@ -178,6 +193,29 @@ pub(super) fn list_offsets(topic: &StrBytes, leader_epoch: i32, timestamp: i64) 
     kafka::ListOffsetsRequest::default()
         .with_replica_id((-1).into())
         .with_isolation_level(READ_COMMITTED)
+        .with_topics(vec![topic])
+}
+
+fn fetch_snapshot(
+    topic: &StrBytes,
+    leader_epoch: i32,
+    id: SnapshotId,
+    position: usize,
+    bytes_max: usize,
+) -> kafka::FetchSnapshotRequest {
+    let id = kafka::fetch_snapshot_request::SnapshotId::default()
+        .with_end_offset(id.end.as_i64())
+        .with_epoch(id.epoch.as_i32());
+    let partition = kafka::fetch_snapshot_request::PartitionSnapshot::default()
+        .with_current_leader_epoch(leader_epoch)
+        .with_snapshot_id(id)
+        .with_position(position as i64);
+    let topic = kafka::fetch_snapshot_request::TopicSnapshot::default()
+        .with_name(topic.clone().into())
+        .with_partitions(vec![partition]);
+    kafka::FetchSnapshotRequest::default()
+        .with_replica_id((-1).into())
+        .with_max_bytes(i32::try_from(bytes_max).unwrap_or(i32::MAX))
         .with_topics(vec![topic])
 }
 

@@ -1,0 +1,60 @@
+//! The outputs of a node's step.
+//!
+//! **Invariant.** The notes about snapshots come first in the list, then those about voters, then all other outputs.
+//! So a driver knows of a restored state before records are applied to it, and of a voter before it connects to it.
+
+use crate::ids::{Endpoint, Offset};
+use crate::log::{FileRange, LoadId, QueuedOp};
+use crate::protocol::{ConnectionId, Frame};
+use crate::raft::{Note, SnapshotNote, VoterNote};
+use crate::record::RecordBatch;
+
+/// An output of a node. The driver carries them out in order.
+#[derive(Debug)]
+pub(crate) enum Output {
+    /// Open a connection, and report `Opened` or `Closed` with this id.
+    Connect { connection: ConnectionId, endpoint: Endpoint },
+    /// Send a frame.
+    Frame { connection: ConnectionId, frame: Frame },
+    /// Close a connection after all its frames are sent. The driver does not report `Closed` for it.
+    Close { connection: ConnectionId },
+    /// Stop reading from a connection, for backpressure.
+    Hold { connection: ConnectionId },
+    /// Read from the connection again.
+    Resume { connection: ConnectionId },
+    /// Put a file operation into the [`crate::log::FileQueue`].
+    File(QueuedOp),
+    /// Read this range of a file, and report `Loaded`.
+    Load { load: LoadId, range: FileRange },
+    /// Committed batches were applied; `machine` is the machine's digest after them.
+    Applied { batches: Vec<RecordBatch>, end: Offset, machine: u64 },
+    /// A line for the operator: a record that a verbose node prints, or a gap that the machine has found.
+    Printed(String),
+    /// A line for the server's log, such as the reason for refusing a client's records, or the limit that makes a
+    /// client wait. The driver does not print all of them.
+    Complaint { about: &'static str, line: String },
+    /// An event about roles, votes or the log, for the trace.
+    Note(Note),
+    /// The same about a snapshot.
+    SnapshotNote(SnapshotNote),
+    /// The same about the voters.
+    VoterNote(VoterNote),
+    /// The node has stopped. Drop it.
+    Stopped,
+}
+
+/// Adds a note after the other notes about snapshots.
+pub(super) fn note_snapshot(note: SnapshotNote, out: &mut Vec<Output>) {
+    let place = out.iter().take_while(|output| matches!(output, Output::SnapshotNote(_))).count();
+    out.insert(place, Output::SnapshotNote(note));
+}
+
+/// Adds a note after the other notes about snapshots and voters.
+pub(super) fn note_voters(note: VoterNote, out: &mut Vec<Output>) {
+    out.insert(leading_notes(out), Output::VoterNote(note));
+}
+
+/// The number of notes about snapshots and voters, with which the list begins.
+pub(crate) fn leading_notes(out: &[Output]) -> usize {
+    out.iter().take_while(|output| matches!(output, Output::SnapshotNote(_) | Output::VoterNote(_))).count()
+}

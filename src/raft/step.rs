@@ -1,0 +1,122 @@
+//! The input and the effects of a replica's step. The effects form one list, in the order that R1 and the gate need.
+//!
+//! Every step moves these values, so the big payloads of rare variants are boxed.
+
+use bytes::Bytes;
+
+use crate::ids::{DirectoryId, Epoch, Offset};
+use crate::log::snapshot::Snapshot;
+use crate::log::{Cleaning, DiskOp, DiskSeq, Gone, LoadId, MetaProperties, SnapshotId, SnapshotOp, Stored};
+use crate::raft::message::{ChangeOutcome, FetchSnapshotRequest, FetchSnapshotResponse, VoterChange};
+use crate::raft::{
+    Acks, CallError, CallId, Destination, LinkId, Note, ReadLimits, Request, Response, SnapshotNote, Ticket,
+    TicketResponse, VoterNote,
+};
+use crate::record::RecordBatch;
+use crate::time::Instant;
+
+/// An input from the driver to the replica.
+#[derive(Debug)]
+pub(crate) enum Input {
+    /// Time has passed; a deadline may have come.
+    Tick,
+    /// A request from a peer. `link` is the connection on which it arrived.
+    Request { ticket: Ticket, link: LinkId, body: Request },
+    /// The response to a request of this replica, or the reason why there is none.
+    Response { call: CallId, body: Result<Response, CallError> },
+    /// A FetchSnapshot of a replica or a client.
+    FetchSnapshot { ticket: Ticket, body: FetchSnapshotRequest },
+    /// The response to an [`Effect::SendFetchSnapshot`], or the reason why there is none.
+    SnapshotChunk { call: CallId, body: Box<Result<FetchSnapshotResponse, CallError>> },
+    /// A request to change the voters.
+    ChangeVoters { ticket: Ticket, change: VoterChange },
+    /// The range of `kraft.version` that the receiver of an [`Effect::Probe`] supports.
+    Probed { call: CallId, versions: Result<(i16, i16), CallError> },
+    /// A client wants to append these batches; they are validated (`record::RecordBatch::validate_from_client`).
+    Propose { ticket: Ticket, acks: Acks, deadline: Instant, batches: Vec<RecordBatch> },
+    /// A client wants committed records.
+    Read { ticket: Ticket, epoch: Option<Epoch>, from: Offset, limits: ReadLimits },
+    /// A client wants the linearizable high watermark (R10).
+    Confirm { ticket: Ticket, epoch: Option<Epoch>, deadline: Instant },
+    /// This disk operation and all before it are durable.
+    DiskDone { seq: DiskSeq },
+    /// The bytes of a load: batches in order, of which the first begins at or before the requested offset.
+    Loaded { load: LoadId, bytes: Result<Bytes, Gone> },
+    /// The content of the file that [`Effect::TakeSnapshot`] has asked for.
+    SnapshotTaken { id: SnapshotId, bytes: Bytes },
+    /// The driver's choice after each [`Effect::MayClean`]; `None` if all files stay.
+    Clean(Option<Cleaning>),
+    /// Step down as leader, and keep running.
+    Resign,
+    /// Step down as leader, sync the log, and stop, at the deadline at the latest.
+    Shutdown { deadline: Instant },
+}
+
+/// An effect of a step. The driver carries them out in order.
+#[derive(Debug)]
+pub(crate) enum Effect {
+    /// Send a request. It replaces an unanswered request to the same destination.
+    Send { to: Destination, call: CallId, body: Request },
+    /// The same for a FetchSnapshot.
+    SendFetchSnapshot { to: Destination, call: CallId, body: FetchSnapshotRequest },
+    /// Ask a node for its versions, on a new connection.
+    Probe { to: Destination, call: CallId },
+    /// Answer a ticket. Every ticket is answered exactly once, unless the node stops.
+    Answer { ticket: Ticket, body: TicketResponse },
+    /// The same for the ticket of an [`Input::FetchSnapshot`].
+    AnswerFetchSnapshot { ticket: Ticket, body: FetchSnapshotResponse },
+    /// The same for the ticket of an [`Input::ChangeVoters`].
+    AnswerChange { ticket: Ticket, outcome: ChangeOutcome },
+    /// Carry out this disk operation after all earlier ones.
+    Disk { seq: DiskSeq, op: DiskOp },
+    /// The same for an operation on snapshots.
+    SnapshotDisk { seq: DiskSeq, op: SnapshotOp },
+    /// Replace `meta.properties`, as a disk operation with this number.
+    ReplaceKey { seq: DiskSeq, meta: MetaProperties, former: Vec<DirectoryId> },
+    /// Read these bytes from the disk, at any time.
+    Load { load: LoadId, what: Stored },
+    /// Apply committed records. They come in order, once in each incarnation, with the control batches.
+    Apply { batches: Vec<RecordBatch> },
+    /// Encode the state after the records that were applied so far.
+    TakeSnapshot(SnapshotId),
+    /// Replace the applied state by this one. The next records to apply are those after it.
+    RestoreSnapshot(Box<Snapshot>),
+    /// Choose the files to remove, if any. The snapshot `needed` must stay, and the record at `damaged` should go.
+    MayClean { needed: SnapshotId, damaged: Option<Offset> },
+    /// The replica has stopped. Drop it.
+    Stopped,
+    /// An event about roles, votes or the log, for the server's log and for checkers.
+    Note(Note),
+    /// The same about a snapshot.
+    SnapshotNote(SnapshotNote),
+    /// The same about the voters.
+    VoterNote(VoterNote),
+}
+
+impl Effect {
+    /// Whether the effect sends something, and so must pass the gate.
+    pub fn is_frame(&self) -> bool {
+        matches!(self, Effect::Send { .. } | Effect::Answer { .. }) || self.is_maintenance_frame()
+    }
+
+    /// Whether the effect sends something about a snapshot or a change of voters.
+    pub fn is_maintenance_frame(&self) -> bool {
+        matches!(
+            self,
+            Effect::SendFetchSnapshot { .. }
+                | Effect::Probe { .. }
+                | Effect::AnswerFetchSnapshot { .. }
+                | Effect::AnswerChange { .. }
+        )
+    }
+
+    /// The request that the effect sends.
+    pub fn call(&self) -> Option<CallId> {
+        match self {
+            Effect::Send { call, .. } | Effect::SendFetchSnapshot { call, .. } | Effect::Probe { call, .. } => {
+                Some(*call)
+            }
+            _ => None,
+        }
+    }
+}
