@@ -5,15 +5,39 @@ use crate::source::{Breach, Source, begins_with_word, indentation};
 /// All that a plain listing of the repository shows.
 const ROOT: &[&str] = &["Cargo.lock", "Cargo.toml", "LICENSE", "README.md", "scenarios", "sim-results", "src", "tests"];
 
-/// Every [`Note`](../../src/raft/note.rs) happens in a golden script: whoever adds one shows when it comes.
+/// The words with which the scripts of `src/node/cluster_tests.rs` show the notes about snapshots and voters.
+const NOTE_WORDS: &[(&str, &str)] = &[
+    ("saved", "has saved"),
+    ("downloading", "fetches"),
+    ("abandoned", "gives up"),
+    ("installing", "installs"),
+    ("installed", "has installed"),
+    ("restored", "restores its state"),
+    ("cleaned", "cleans below"),
+    ("keeps_log", "refuses"),
+    ("damaged", "finds damage"),
+    ("changed", "has the voters"),
+    ("new_key", "takes the new key"),
+    ("needs_new_key", "needs a new key"),
+    ("joining", "asks to be added"),
+    ("join_refused", "is refused with error"),
+];
+
+/// Every note in [`note.rs`](../../src/raft/note.rs) happens in a golden script, which shows when it comes.
 pub fn notes_are_shown(notes: &Source, scripts: &[(String, String)]) -> Vec<Breach> {
-    const LAW: &str = "every note appears in a golden script, as `note: its_name`";
-    let is_shown = |name: &str| {
-        let begins = |line: &str| line.split_once("note: ").is_some_and(|(_, note)| begins_with_word(note, name));
-        scripts.iter().any(|(_, text)| text.lines().any(begins))
+    const LAW: &str = "every note appears in a golden script, as `note: its_name`, or with its NOTE_WORDS";
+    let follows = |folders: &[&str], mark: &str, words: &str| {
+        let begins = |line: &str| line.split_once(mark).is_some_and(|(_, note)| begins_with_word(note, words));
+        let scripts = scripts.iter().filter(|(path, _)| folders.iter().any(|folder| path.contains(folder)));
+        scripts.flat_map(|(_, text)| text.lines()).any(|line| !line.starts_with('#') && begins(line))
     };
-    let hidden = variants(notes, "pub enum Note {").into_iter().filter(|(_, name)| !is_shown(name));
-    hidden.map(|(line, name)| notes.breach(line, LAW, format!("no script shows {name}"))).collect()
+    let has_words = |name: &str| {
+        NOTE_WORDS.iter().any(|(known, words)| *known == name && follows(&["/snapshots/", "/voters/"], " ", words))
+    };
+    let plain = variants(notes, "pub enum Note {").into_iter().filter(|(_, name)| !follows(&[""], "note: ", name));
+    let heads = ["pub(crate) enum SnapshotNote {", "pub(crate) enum VoterNote {"];
+    let worded = heads.into_iter().flat_map(|head| variants(notes, head)).filter(|(_, name)| !has_words(name));
+    plain.chain(worded).map(|(line, name)| notes.breach(line, LAW, format!("no script shows {name}"))).collect()
 }
 
 /// Every plant has a scenario that switches it on and says what must catch it.
@@ -100,17 +124,21 @@ mod tests {
         files.iter().map(|(path, text)| (path.to_string(), text.to_string())).collect()
     }
 
-    const NOTES: &str =
-        "/// Doc.\npub enum Note {\n    /// Doc.\n    VoteRefused {\n        by: u8,\n    },\n    Voted,\n}\n";
+    const NOTES: &str = "/// Doc.\npub enum Note {\n    /// Doc.\n    VoteRefused {\n        by: u8,\n    },\n    \
+        Voted,\n}\npub(crate) enum SnapshotNote {\n    Saved,\n    Cleaned,\n}\n\
+        pub(crate) enum VoterNote {\n    Unworded,\n}\n";
 
     #[test]
     fn hidden_notes_are_seen() {
         let notes = Source::new("src/raft/note.rs", NOTES);
-        let scripts = texts(&[("a", "n1 note: vote_refused to 3\n# voted\n")]);
+        let scripts = texts(&[
+            ("a", "n1 note: vote_refused to 3\n# voted\n"),
+            ("/snapshots/b", "n1 has saved 7-1\n# cleans below\n"),
+        ]);
         let breaches = notes_are_shown(&notes, &scripts);
         assert_eq!(
             breaches.iter().map(|breach| (breach.line, &breach.what[..])).collect::<Vec<_>>(),
-            [(7, "no script shows voted")]
+            [(7, "no script shows voted"), (11, "no script shows cleaned"), (14, "no script shows unworded")]
         );
     }
 
