@@ -41,6 +41,28 @@ pub struct Arguments {
 /// Joins them; the end is that of one sweep of all their runs.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     warn_of_format("--output", Some(&arguments.output));
+    let (joined, files) = read_and_join(arguments)?;
+    let builds = index::builds_of(&files)?;
+    let written = [index::JSON, index::HTML].map(|file| arguments.output.join(file));
+    written.iter().try_for_each(|file| files::apart(file, &files))?;
+    if let Some(junit) = &arguments.junit {
+        files::apart(junit, &[&files[..], &written].concat())?;
+    }
+    let comparison = arguments.baseline.read(&arguments.output)?.map(|baseline| baseline.compare(&joined));
+    let comparison = comparison.as_ref();
+    let exit = match comparison.map_or_else(|| joined.exit(), |comparison| comparison.report.verdict) {
+        Exit::Passed if arguments.complete && joined.is_partial() => Exit::Missed,
+        exit => exit,
+    };
+    let unwritten = write(arguments, &joined, &builds, comparison, exit).err();
+    let page = arguments.output.join(index::HTML);
+    let said = print(&joined, comparison, exit, unwritten.is_none().then_some(&*page));
+    let exit = show::unless_unwritten(exit, unwritten);
+    Ok(show::unless_unwritten(exit, said.err()))
+}
+
+/// The shards as one index, and the files that they were read from.
+fn read_and_join(arguments: &Arguments) -> Result<(Index, Vec<PathBuf>), Box<dyn Error>> {
     let mut parts = Vec::new();
     let mut files = Vec::new();
     let found: Vec<_> = arguments.shards.iter().map(|shard| (shard, index::find(shard))).collect();
@@ -58,58 +80,14 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         parts.push((shard.display().to_string(), index::read(&file, &arguments.output)?));
         files.push(file);
     }
-    let joined = join(parts)?;
-    let builds = index::builds_of(&files)?;
-    let written = [index::JSON, index::HTML].map(|file| arguments.output.join(file));
-    written.iter().try_for_each(|file| files::apart(file, &files))?;
-    if let Some(junit) = &arguments.junit {
-        files::apart(junit, &[&files[..], &written].concat())?;
-    }
-    let comparison = arguments.baseline.read(&arguments.output)?.map(|baseline| baseline.compare(&joined));
-    let comparison = comparison.as_ref();
-    let exit = match comparison.map_or_else(|| joined.exit(), |comparison| comparison.report.verdict) {
-        Exit::Passed if arguments.complete && joined.is_partial() => Exit::Missed,
-        exit => exit,
-    };
-    let unwritten = write(arguments, &joined, (&builds, comparison), exit).err();
-    let page = arguments.output.join(index::HTML);
-    let said = print((&joined, comparison), exit, unwritten.is_none().then_some(&*page));
-    let exit = show::unless_unwritten(exit, unwritten);
-    Ok(show::unless_unwritten(exit, said.err()))
+    Ok((join(parts)?, files))
 }
 
 /// Prints the result, and where its page is.
-fn print(
-    (joined, comparison): (&Index, Option<&Comparison>),
-    exit: Exit,
-    page: Option<&Path>,
-) -> Result<(), Unwritten> {
-    for way in joined.ways().iter().filter(|way| !way.is_as_expected) {
-        let signature = way.trouble.signature.as_deref().unwrap_or_default();
-        if let Some(old) = baseline::old_text(comparison, signature) {
-            say_lines(old.trim_end())?;
-            continue;
-        }
-        let property = way.trouble.property.as_deref().unwrap_or_default();
-        say(format_args!("FAILED {property}: {}", way.trouble.message))?;
-        let rule = kinds::rule_line(property, way.trouble.details.as_ref());
-        let new = baseline::new_text(comparison, (signature, &way.trouble.replay));
-        say_lines(format!("{rule}replay: {}\n{new}", plain::line(&way.trouble.replay)).trim_end())?;
-    }
-    baseline::say_gone(comparison)?;
+fn print(joined: &Index, comparison: Option<&Comparison>, exit: Exit, page: Option<&Path>) -> Result<(), Unwritten> {
+    say_failures(joined, comparison)?;
     say_undecided(joined)?;
-    for what in joined.never_exercised() {
-        say(format_args!("never exercised: {what}"))?;
-    }
-    for told in joined.escapes() {
-        say(format_args!("not caught: {told}"))?;
-    }
-    if let Some(missing) = joined.missing_words() {
-        say(format_args!("missing: {missing}"))?;
-    }
-    for share in joined.interrupted_shares() {
-        say(format_args!("interrupted: {share}"))?;
-    }
+    say_gaps(joined)?;
     let failed = joined.failed();
     let (runs, passed, undecided) = (counted(joined.runs.len(), "run"), joined.count(Exit::Passed), joined.undecided());
     let caught = show::caught(joined.caught());
@@ -131,7 +109,8 @@ fn print(
 fn write(
     arguments: &Arguments,
     joined: &Index,
-    (builds, comparison): (&[CoreBuild], Option<&Comparison>),
+    builds: &[CoreBuild],
+    comparison: Option<&Comparison>,
     exit: Exit,
 ) -> Result<(), WriteError> {
     let indexed = index::write_with(joined, (builds, comparison), &arguments.output);
@@ -142,6 +121,40 @@ fn write(
             files::put(file, junit::document(&junit::suites_with(joined, exit, comparison)).as_bytes()).and(indexed)
         }
     }
+}
+
+/// Says each unexpected failure, and those of the baseline that are gone.
+fn say_failures(joined: &Index, comparison: Option<&Comparison>) -> Result<(), Unwritten> {
+    for way in joined.ways().iter().filter(|way| !way.is_as_expected) {
+        let signature = way.trouble.signature.as_deref().unwrap_or_default();
+        if let Some(old) = baseline::old_text(comparison, signature) {
+            say_lines(old.trim_end())?;
+            continue;
+        }
+        let property = way.trouble.property.as_deref().unwrap_or_default();
+        say(format_args!("FAILED {property}: {}", way.trouble.message))?;
+        let rule = kinds::rule_line(property, way.trouble.details.as_ref());
+        let new = baseline::new_text(comparison, (signature, &way.trouble.replay));
+        say_lines(format!("{rule}replay: {}\n{new}", plain::line(&way.trouble.replay)).trim_end())?;
+    }
+    baseline::say_gone(comparison)
+}
+
+/// Says what the runs have not exercised or caught, and the shares that are not whole.
+fn say_gaps(joined: &Index) -> Result<(), Unwritten> {
+    for what in joined.never_exercised() {
+        say(format_args!("never exercised: {what}"))?;
+    }
+    for told in joined.escapes() {
+        say(format_args!("not caught: {told}"))?;
+    }
+    if let Some(missing) = joined.missing_words() {
+        say(format_args!("missing: {missing}"))?;
+    }
+    for share in joined.interrupted_shares() {
+        say(format_args!("interrupted: {share}"))?;
+    }
+    Ok(())
 }
 
 /// Says which seeds came out differently the second time, and the smallest one that is undecided.

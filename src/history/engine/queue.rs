@@ -74,7 +74,7 @@ pub fn decide(entries: &[Entry]) -> Option<Queues> {
     let due = due(entries, &ways);
     let conflict = overtaken(entries, &ways)
         .or_else(|| missed(entries, &due, &takes))
-        .or_else(|| never_empty(entries, &ways, &empties, (&due, &takes)));
+        .or_else(|| never_empty(entries, &ways, &empties, &due, &takes));
     Some(conflict.map_or(Queues::Legal, Queues::Conflict))
 }
 
@@ -154,7 +154,8 @@ fn never_empty(
     entries: &[Entry],
     ways: &[ElementLifetime],
     empties: &[u32],
-    (due, takes): (&[OvertakenElement<'_>], &[u32]),
+    due: &[OvertakenElement<'_>],
+    takes: &[u32],
 ) -> Option<Vec<u32>> {
     if empties.is_empty() {
         return None;

@@ -41,13 +41,18 @@ pub enum Subject {
 
 /// The subjects of a violation.
 pub fn of(details: &Details) -> Vec<Subject> {
-    let facts = &details.facts;
+    let special: Vec<Subject> = special(&details.kind, &details.facts).into_iter().flatten().collect();
+    if special.is_empty() { usual(&details.facts) } else { special }
+}
+
+/// The subjects of the kinds that have their own; `None` for a subject whose facts are missing.
+fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
     let number = |name: &str| numbers(facts, name).first().copied();
     let record = |offset: Option<u64>, epoch: Option<u64>| offset.map(|offset| Subject::Record { offset, epoch });
     let on_node = |subject: fn(u64) -> Subject| number("node").map(subject);
     let (loss, unsynced) = (|node| Subject::Loss { node }, |node| Subject::Unsynced { node });
     let fetch = |node| Subject::Fetch { node, offset: None };
-    let special = match details.kind.as_str() {
+    match kind {
         // The candidate lacks the voter's last record.
         "votes_for_shorter_log" | "pre_vote_for_shorter_log" => {
             let (ends, epochs) = (numbers(facts, "end_offsets"), numbers(facts, "last_epochs"));
@@ -105,9 +110,7 @@ pub fn of(details: &Details) -> Vec<Subject> {
             vec![record(number("offset"), number("record_epoch")), election(number("epoch"))]
         }
         _ => Vec::new(),
-    };
-    let special: Vec<Subject> = special.into_iter().flatten().collect();
-    if special.is_empty() { usual(facts) } else { special }
+    }
 }
 
 /// The subjects of all other kinds, by the names of their facts.
