@@ -1,7 +1,8 @@
 //! The build script: puts the scenarios, the sources of other cores and the commit into the program, so that it works without
 //! a checkout.
 //!
-//! `campaign::library`, `foreign::built_in` and `campaign::build` read its output.
+//! `campaign::library`, `foreign::built_in` and `campaign::build` read its output. Markdown pages are no part of
+//! the program: they count neither for its digest nor for the `+` after its commit.
 #![expect(clippy::disallowed_methods, reason = "a build script works on files")]
 
 use std::env;
@@ -28,11 +29,33 @@ fn main() {
     let is_of_core = |path: &Path| path.parent() != Some(&foreign) && !path.starts_with(foreign.join("kafka_build"));
     fs::write(out.join("cores.rs"), included(&foreign, is_of_core)).expect("the folder can be written");
     // A change of any of these decides whether the commit gets a `+`, so it must run this script again.
-    for path in ["Cargo.toml", "Cargo.lock", "scenarios", "src"] {
-        println!("cargo::rerun-if-changed={path}");
-    }
+    INPUTS.iter().for_each(|path| watch(&root, Path::new(path)));
     println!("cargo::rustc-env=KRAFTBED_COMMIT={}", commit(&root).unwrap_or_default());
     println!("cargo::rustc-env=KRAFTBED_SOURCES={}", sources(&root));
+}
+
+/// Makes cargo run this script, and so compile the crate, after a change at or below this path.
+fn watch(root: &Path, path: &Path) {
+    if !FOLDERS_OF_PAGES.iter().any(|folder| path == Path::new(folder)) {
+        return println!("cargo::rerun-if-changed={}", path.display());
+    }
+    let entries = fs::read_dir(root.join(path)).expect("the package has this folder");
+    let names = entries.map(|entry| PathBuf::from(entry.expect("the folder can be read").file_name()));
+    names.filter(|name| !is_left_out(name)).for_each(|name| watch(root, &path.join(name)));
+    // A module may be declared before its file is written. While a watched file is missing, the script always runs.
+    let index = ["lib.rs", "mod.rs"].map(|file| fs::read_to_string(root.join(path).join(file)).unwrap_or_default());
+    let lines = index.iter().flat_map(|text| text.lines());
+    for module in lines.filter_map(|line| line.strip_suffix(';')?.split_once("mod ")).map(|(_, name)| name) {
+        if !module.contains(' ') && !root.join(path).join(module).join("mod.rs").exists() {
+            watch(root, &path.join(module).with_extension("rs"));
+        }
+    }
+}
+
+/// Whether this is a page, a hidden file or a build folder.
+fn is_left_out(path: &Path) -> bool {
+    let name = path.file_name().unwrap_or_default().to_string_lossy();
+    name.ends_with(".md") || name.starts_with('.') || name == "target"
 }
 
 /// A digest of everything that decides what the program does: its sources, its libraries, the compiler and the target.
@@ -60,17 +83,15 @@ fn included(folder: &Path, is_wanted: impl Fn(&Path) -> bool) -> String {
     text + "]\n"
 }
 
-/// The files below a folder, sorted by path, each with its path from that folder. Hidden files and build folders are left
-/// out.
+/// The files below a folder, sorted by path, each with its path from that folder.
 fn files_below(folder: &Path) -> Vec<(String, PathBuf)> {
     let mut files = Vec::new();
     let mut folders = vec![folder.to_owned()];
     while let Some(next) = folders.pop() {
         for entry in fs::read_dir(&next).expect("the package has this folder") {
             let path = entry.expect("the folder can be read").path();
-            let name = path.file_name().unwrap_or_default().to_string_lossy();
             match path.is_dir() {
-                _ if name.starts_with('.') || name == "target" => {}
+                _ if is_left_out(&path) => {}
                 true => folders.push(path),
                 false => files.push(path),
             }
@@ -99,11 +120,8 @@ fn commit(root: &Path) -> Option<String> {
         return None;
     }
     println!("cargo::rerun-if-changed={}", git(root, &["rev-parse", "--git-path", "logs/HEAD"])?);
-    let mark =
-        match git(root, &["status", "--porcelain", "--", "Cargo.toml", "Cargo.lock", "scenarios", "src"])?.is_empty() {
-            true => "",
-            false => "+",
-        };
+    let changed = git(root, &[&["status", "--porcelain", "--"], &INPUTS[..], &[":!*.md"]].concat())?;
+    let mark = if changed.is_empty() { "" } else { "+" };
     Some(format!("{}{mark}", git(root, &["rev-parse", "HEAD"])?))
 }
 
@@ -111,3 +129,10 @@ fn git(root: &Path, arguments: &[&str]) -> Option<String> {
     let output = Command::new("git").arg("-C").arg(root).args(arguments).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }
+
+/// The files and folders that the program is built from.
+const INPUTS: [&str; 4] = ["Cargo.toml", "Cargo.lock", "scenarios", "src"];
+
+/// Cargo watches a folder only with all that is in it, so here the script names each entry but the pages. A new entry
+/// counts only once a watched file names it. `scenarios` is not among them, because no file names a new scenario.
+const FOLDERS_OF_PAGES: [&str; 5] = ["src", "src/compat", "src/foreign", "src/foreign/kafka", "src/server"];

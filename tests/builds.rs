@@ -1,4 +1,5 @@
-//! Other builds of the program than that of the tests: three kinds of installation, and the release build.
+//! Other builds of the program than that of the tests: three kinds of installation, the release build, and the
+//! build after an edit.
 
 #[path = "support/folder.rs"]
 mod folder;
@@ -9,5 +10,7 @@ mod optimized;
 #[expect(dead_code, reason = "these tests call other programs than the built one")]
 #[path = "support/program.rs"]
 mod program;
+#[path = "builds/rebuilt.rs"]
+mod rebuilt;
 #[path = "support/sample.rs"]
 mod sample;

@@ -99,8 +99,8 @@ pub fn with_version(core: &str) -> String {
 /// Path and text of the files that a core is built from.
 pub(super) fn sources(folder: &str) -> Vec<(&'static str, &'static str)> {
     let own = SOURCES.iter().filter_map(|(path, text)| Some((path.strip_prefix(folder)?.strip_prefix('/')?, *text)));
-    // Pages and lists of findings change more often than the program.
-    let own = own.filter(|(path, _)| !path.ends_with(".md") && !path.ends_with(".json"));
+    // Lists of findings change more often than the program.
+    let own = own.filter(|(path, _)| !path.ends_with(".json"));
     // `cargo package` leaves out a folder that has a `Cargo.toml`, so that file has another name here.
     own.map(|(path, text)| (path.trim_end_matches(".in"), text)).collect()
 }

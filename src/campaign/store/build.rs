@@ -5,8 +5,8 @@ use std::sync::LazyLock;
 /// The version of the package.
 pub const VERSION: &str = env!("CARGO_PKG_VERSION");
 
-/// The commit that the program was built from: all forty digits, then a `+` if files differed from it. Empty if
-/// unknown.
+/// The commit that the program was built from: all forty digits, then a `+` if files other than pages
+/// differed from it. Empty if unknown.
 pub const COMMIT: &str = env!("KRAFTBED_COMMIT");
 
 /// The digest of the sources, the libraries and the compiler. Programs with the same one run a seed in the same way.
