@@ -77,7 +77,8 @@ pub struct Searched {
 impl Known {
     /// The findings for these cores: those of a file, none for `none`, or else those that come with kraftbed.
     pub fn choose<'a>(asked: Option<&Path>, cores: impl IntoIterator<Item = &'a str>) -> Result<Known, String> {
-        FindingList::choose(asked, cores).map(Known::from)
+        // The core without a name gets the entries for all versions, so a file has them also where no core plays.
+        FindingList::choose(asked, cores.into_iter().chain([""])).map(Known::from)
     }
 
     /// The lists of all versions of a core that comes with kraftbed, or the list of a file.

@@ -204,6 +204,7 @@ fn the_file_of_one_version_gives_its_findings_to_any_core() {
         let (_, text) = kraftbed::foreign::built_in::known(core).expect(core);
         assert_eq!(entries(Ok(serde_json::from_str(text).expect(core))), shipped(core), "{core}");
     }
+    assert_eq!(entries(Known::choose(Some(&file("4.3.json")), [])), shipped("kafka:4.3.1"));
     let text = std::fs::read_to_string(file("4.3.json")).expect("the file");
     assert_eq!(entries(Ok(serde_json::from_str(&text).expect("a list"))), shipped("kafka:4.3.1"));
 }
