@@ -46,8 +46,8 @@ pub struct Round {
     /// Records a second.
     pub rate: u64,
     pub value_bytes: usize,
-    /// From the fault to the first acknowledgement of something that was sent after it; among strangers the longest wait
-    /// for one.
+    /// From the fault to the first acknowledgement of something that was sent after it; among strangers the longest
+    /// wait for one.
     pub next_ack: Duration,
     /// Records acknowledged, refused, and with an unknown fate.
     pub records: [u64; 3],
