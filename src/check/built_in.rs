@@ -1,12 +1,14 @@
 //! The form of a built-in property: one description, and the checks.
 //!
-//! Everything that other modules know about a property comes from its [`Description`], through `registry.rs`. The judge calls
-//! a built-in property through the public trait [`Property`], like a property of another crate.
+//! Everything that other modules know about a property comes from its [`Description`], through `registry.rs`. The
+//! judge calls a built-in property through the trait [`Property`], like a property of another crate.
 
 use std::fmt;
 
+use crate::check::event::{Observation, Seen};
 use crate::check::kinds::ViolationKind;
-use crate::check::{Detailed, End, Evidence, Interests, Ledger, Observation, Property, Seen};
+use crate::check::property::Property;
+use crate::check::{Detailed, End, Evidence, Interests, Ledger};
 
 /// A property of this crate. The methods that [`Property`] also has mean the same here.
 pub(crate) trait BuiltIn: fmt::Debug + 'static {
@@ -126,20 +128,16 @@ pub(crate) enum ExercisedBy {
 }
 
 /// The property in the form that the judge calls.
-pub(super) fn boxed(property: impl BuiltIn) -> Box<dyn Property<Detailed>> {
+pub(super) fn boxed(property: impl BuiltIn) -> Box<dyn Property> {
     Box::new(AsProperty(property))
 }
 
 #[derive(Debug)]
 struct AsProperty<P>(P);
 
-impl<P: BuiltIn> Property<Detailed> for AsProperty<P> {
+impl<P: BuiltIn> Property for AsProperty<P> {
     fn name(&self) -> &'static str {
         P::DESCRIPTION.name
-    }
-
-    fn statement(&self) -> &'static str {
-        P::DESCRIPTION.statement
     }
 
     fn interests(&self) -> Interests {
@@ -160,10 +158,6 @@ impl<P: BuiltIn> Property<Detailed> for AsProperty<P> {
 
     fn entries(&self) -> usize {
         self.0.entries()
-    }
-
-    fn is_liveness(&self) -> bool {
-        P::DESCRIPTION.is_liveness
     }
 
     fn exercised(&self) -> u64 {

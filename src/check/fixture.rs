@@ -3,10 +3,11 @@
 use std::time::Duration;
 
 use crate::check::built_in::boxed;
+use crate::check::event::{Observation, ObservedEvent};
+use crate::check::step::{ClientRequest, ResponseFrame, Step, StepInput};
 use crate::check::{
-    BatchMark, BuiltIn, ClientRequest, ClientResponse, Damage, DiskView, Drill, DurabilityGap, End, Evidence, Judge,
-    MarkLog, NodeSettings, Observation, ObservedEvent, ResponseFrame, Settle, Step, StepInput, Violation,
-    WrittenVoters,
+    BatchMark, BuiltIn, ClientResponse, Damage, DiskView, Drill, DurabilityGap, End, Evidence, Judge, MarkLog,
+    NodeSettings, Settle, Violation, WrittenVoters,
 };
 use crate::history::{ClientId, Invocation, Operation, Outcome};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
@@ -234,7 +235,7 @@ impl Stage {
     pub fn of<P: BuiltIn>(property: P, voters: u32) -> Stage {
         let member = |id| Voter { key: key(id), endpoints: vec![] };
         Stage {
-            judge: Judge::of_detailed(vec![boxed(property)]),
+            judge: Judge::of_properties(vec![boxed(property)]),
             name: P::DESCRIPTION.name,
             nodes: (0..voters).map(Actor::new).collect(),
             voters: VoterSet::new((0..voters).map(member).collect()),
@@ -293,7 +294,7 @@ impl Stage {
     pub fn step(&mut self, node: usize) -> Result<(), Violation> {
         let actor = self.nodes[node].clone();
         let voters = self.voters.clone();
-        self.see(node, ObservedEvent::Stepped { view: actor.view(&voters) })
+        self.see(node, ObservedEvent::Stepped { view: &actor.view(&voters) })
     }
 
     /// The node starts; recovery found what its files hold.
@@ -309,7 +310,7 @@ impl Stage {
         }
         let actor = self.nodes[node].clone();
         let voters = self.voters.clone();
-        self.see(node, ObservedEvent::Started { view: actor.view(&voters), recovered })
+        self.see(node, ObservedEvent::Started { view: &actor.view(&voters), recovered })
     }
 
     /// The node goes down, and starts next time as another incarnation.
@@ -366,14 +367,7 @@ impl Stage {
         let disks: Vec<DiskView<'_>> = self.nodes.iter().map(Actor::disk).collect();
         let incarnation = self.nodes.get(node).map_or(0, |actor| actor.incarnation);
         let observation = Observation { at: self.at, node, incarnation, disks: &disks, what };
-        self.judge.observe(&observation).map_or(Ok(()), Err)
-    }
-
-    /// The judge gets a report about the snapshots of a node.
-    pub fn report(&mut self, node: usize, report: crate::check::Report) -> Result<(), Violation> {
-        let observation =
-            Observation { at: self.at, node, incarnation: 0, disks: &[], what: ObservedEvent::Progress(&[]) };
-        self.judge.observe_snapshot(&observation, report).map_or(Ok(()), |found| Err(found.violation))
+        self.judge.show(&observation).map_or(Ok(()), |found| Err(found.violation))
     }
 
     /// The run ends with all nodes up.

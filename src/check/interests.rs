@@ -2,6 +2,9 @@
 
 use std::ops::BitOr;
 
+use crate::check::event::ObservedEvent;
+use crate::raft::message::Request;
+
 /// A set of kinds of observation, or of kinds of change that a look at a node can reveal.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Interests(u64);
@@ -66,15 +69,94 @@ impl Interests {
     pub const INBOUND: Interests = Interests(1 << 27);
     /// A leader showed the progress of the replicas.
     pub const PROGRESS: Interests = Interests(1 << 28);
-    /// A node with another core told its application something.
-    pub(crate) const REPORTED: Interests = Interests(1 << 29);
-    /// A report about the snapshots or the `kraft.version` of any node.
-    pub(crate) const SNAPSHOT: Interests = Interests(1 << 30);
+    /// Another core told its application or a client of committed records, or of a leader.
+    pub(crate) const TOLD_LISTENER: Interests = Interests(1 << 29);
+    /// Another core told its voters or its members.
+    pub(crate) const TOLD_VOTERS: Interests = Interests(1 << 30);
     /// The voters in a node's log may have changed.
     pub(crate) const VOTERS: Interests = Interests(1 << 31);
+    /// A request to change the voters arrived, or was answered.
+    pub(crate) const CHANGE: Interests = Interests(1 << 32);
+    /// The start of a log was raised, or found by a recovery.
+    pub(crate) const LOG_START: Interests = Interests(1 << 33);
+
+    // Each of these is the event of its name.
+    pub(crate) const SPOT_CHECK: Interests = Interests(1 << 34);
+    pub(crate) const PRODUCER_ID: Interests = Interests(1 << 35);
+    pub(crate) const MEMORY: Interests = Interests(1 << 36);
+    pub(crate) const OUTAGE_ENDED: Interests = Interests(1 << 37);
+    pub(crate) const SNAPSHOT_NOTED: Interests = Interests(1 << 38);
+    pub(crate) const CHUNK_REQUESTED: Interests = Interests(1 << 39);
+    pub(crate) const SNAPSHOT_NAMED: Interests = Interests(1 << 40);
+    pub(crate) const RESTORED: Interests = Interests(1 << 41);
+    pub(crate) const STORED: Interests = Interests(1 << 42);
+    pub(crate) const HOLE: Interests = Interests(1 << 43);
+    pub(crate) const DISCARDED: Interests = Interests(1 << 44);
+    pub(crate) const SEGMENT_SYNC: Interests = Interests(1 << 45);
+    pub(crate) const KRAFT_VERSION: Interests = Interests(1 << 46);
+    pub(crate) const OPERATOR_ENDED: Interests = Interests(1 << 47);
+    pub(crate) const LABELLED: Interests = Interests(1 << 48);
+    pub(crate) const DIGEST: Interests = Interests(1 << 49);
+    pub(crate) const SNAPSHOT_STORED: Interests = Interests(1 << 50);
 
     /// The number of kinds that a set has room for.
     pub(super) const KINDS_MAX: usize = u64::BITS as usize;
+
+    /// The kinds of an event by itself. The ledger adds the changes that the event reveals.
+    #[inline]
+    pub(super) fn of(event: &ObservedEvent<'_>) -> Interests {
+        use ObservedEvent as E;
+        match event {
+            E::Step(_) => Interests::STEP,
+            E::Started { .. } => Interests::STARTED,
+            E::Stepped { .. } => Interests::NONE,
+            E::Applied { .. } => Interests::APPLIED,
+            E::Asked { request: Request::Fetch(_) } | E::AskedFetchSnapshot { .. } => Interests::ASKED,
+            E::Asked { .. } => Interests::ASKED | Interests::ELECTION_MESSAGE,
+            E::Answered { request: Request::Fetch(_), .. } | E::AnsweredFetchSnapshot { .. } => Interests::ANSWERED,
+            E::Answered { .. } => Interests::ANSWERED | Interests::ELECTION_MESSAGE,
+            E::Outbound { .. } => Interests::OUTBOUND,
+            E::Inbound { .. } => Interests::INBOUND,
+            E::Progress(_) => Interests::PROGRESS,
+            E::Noted(_) => Interests::NOTED,
+            E::Closed => Interests::CLOSED,
+            E::Shelved(_) => Interests::SHELVED,
+            E::Down { .. } => Interests::DOWN,
+            E::Audited { .. } => Interests::AUDITED,
+            E::Panicked { .. } => Interests::PANICKED,
+            E::Invoked { .. } => Interests::INVOKED,
+            E::Returned { .. } => Interests::RETURNED,
+            E::Consumed { .. } => Interests::CONSUMED,
+            E::RefusedUnfairly { .. } => Interests::REFUSED_UNFAIRLY,
+            E::Calm => Interests::CALM,
+            E::HandedOver(_) => Interests::HANDED_OVER,
+            E::Drilled(_) => Interests::DRILLED,
+            E::Examined { .. } => Interests::EXAMINED,
+            E::SpotCheck { .. } => Interests::SPOT_CHECK,
+            E::ProducerId(_) => Interests::PRODUCER_ID,
+            E::Memory { .. } => Interests::MEMORY,
+            E::OutageEnded(_) => Interests::OUTAGE_ENDED,
+            E::SnapshotNoted(_) => Interests::SNAPSHOT_NOTED,
+            E::ChunkRequested { .. } => Interests::CHUNK_REQUESTED,
+            E::SnapshotNamed { .. } => Interests::SNAPSHOT_NAMED,
+            E::Restored { .. } => Interests::RESTORED,
+            E::Stored(_) => Interests::STORED,
+            E::Hole { .. } => Interests::HOLE,
+            E::Discarded(_) => Interests::DISCARDED,
+            E::SegmentSync { .. } => Interests::SEGMENT_SYNC,
+            E::KraftVersion(_) => Interests::KRAFT_VERSION,
+            E::OperatorEnded(_) => Interests::OPERATOR_ENDED,
+            E::Labelled { .. } => Interests::LABELLED,
+            E::Digest { .. } => Interests::DIGEST,
+            E::SnapshotStored { .. } => Interests::SNAPSHOT_STORED,
+            E::LogStart { .. } | E::KeptLogCleaned { .. } => Interests::LOG_START,
+            E::ChangeArrived | E::ChangeAnswered { .. } | E::MembersAnswered { .. } | E::MistakeAnswered { .. } => {
+                Interests::CHANGE
+            }
+            E::ToldApplied { .. } | E::ToldRead { .. } | E::ToldLeadership { .. } => Interests::TOLD_LISTENER,
+            E::ToldVoters { .. } | E::ToldMembers(_) => Interests::TOLD_VOTERS,
+        }
+    }
 
     /// The places of the kinds in the set, in order.
     #[inline]

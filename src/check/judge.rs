@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::{Canary, Detailed, End, Interests, Ledger, Observation, Property, Report, Seen, Violation};
+use crate::check::event::{Observation, Seen};
+use crate::check::property::Property;
+use crate::check::{Canary, Detailed, End, Interests, Ledger, Violation};
 use crate::check::{interests, registry};
 
 /// The options of a judge.
@@ -18,7 +20,7 @@ pub struct Options {
 #[derive(Debug)]
 pub struct Judge {
     ledger: Ledger,
-    properties: Vec<Box<dyn Property<Detailed>>>,
+    properties: Vec<Box<dyn Property>>,
     /// For each group of [`GROUP`] properties and each kind of observation, the subscribers as a set of bits.
     interested: Vec<[u64; Interests::KINDS_MAX]>,
 }
@@ -26,11 +28,11 @@ pub struct Judge {
 impl Judge {
     /// A judge of every property that is not waived.
     pub fn new(options: &Options) -> Judge {
-        Judge::of_detailed(registry::make(&options.waive, options.canary))
+        Judge::of_properties(registry::make(&options.waive, options.canary))
     }
 
-    /// A judge of these properties alone, which report a violation with its data.
-    pub fn of_detailed(properties: Vec<Box<dyn Property<Detailed>>>) -> Judge {
+    /// A judge of these properties alone.
+    pub(crate) fn of_properties(properties: Vec<Box<dyn Property>>) -> Judge {
         let mut interested = vec![[0; Interests::KINDS_MAX]; properties.len().div_ceil(GROUP)];
         for (number, property) in properties.iter().enumerate() {
             property.interests().places().for_each(|kind| interested[number / GROUP][kind] |= 1 << (number % GROUP));
@@ -39,47 +41,13 @@ impl Judge {
     }
 
     /// Judges these properties as well, after the others. Call it before the first observation.
-    pub(crate) fn add(&mut self, more: Vec<Box<dyn Property<Detailed>>>) {
-        *self = Judge::of_detailed(self.properties.drain(..).chain(more).collect());
+    pub(crate) fn add(&mut self, more: Vec<Box<dyn Property>>) {
+        *self = Judge::of_properties(self.properties.drain(..).chain(more).collect());
     }
 
     /// Judges something that happened. After a violation the judge must not be asked again.
-    pub fn observe(&mut self, observation: &Observation<'_>) -> Option<Violation> {
-        self.observe_in_detail(observation).map(|found| found.violation)
-    }
-
-    /// The same, with the data of the violation.
-    pub fn observe_in_detail(&mut self, observation: &Observation<'_>) -> Option<Detailed> {
-        let kinds = self.ledger.enter(observation);
-        self.call(observation, kinds)
-    }
-
-    /// Judges a look at a node with another core, and its report.
-    pub(crate) fn observe_report(&mut self, observation: &Observation<'_>, report: Report) -> Option<Detailed> {
-        if let Some(found) = self.observe_in_detail(observation) {
-            return Some(found);
-        }
-        self.ledger.report = Some(report);
-        let found = self.call(observation, Interests::REPORTED);
-        self.ledger.report = None;
-        found
-    }
-
-    /// Judges a report about snapshots. The observation only says where and when.
-    pub(crate) fn observe_snapshot(&mut self, observation: &Observation<'_>, report: Report) -> Option<Detailed> {
-        self.ledger.enter_snapshot(observation.node, report);
-        let found = self.call(observation, Interests::SNAPSHOT);
-        self.ledger.report = None;
-        found
-    }
-
-    /// Notes that another core plays this node, so that no habit of kraftbed's own node is demanded of it.
-    pub(crate) fn note_foreign(&mut self, node: usize) {
-        self.ledger.mirror(node).is_foreign = true;
-    }
-
-    #[inline]
-    fn call(&mut self, observation: &Observation<'_>, kinds: Interests) -> Option<Detailed> {
+    pub(crate) fn show(&mut self, observation: &Observation<'_>) -> Option<Detailed> {
+        let kinds = self.ledger.record(observation);
         if kinds == Interests::NONE {
             return None;
         }
@@ -92,6 +60,11 @@ impl Judge {
             }
         }
         None
+    }
+
+    /// Notes that another core plays this node, so that no habit of kraftbed's own node is demanded of it.
+    pub(crate) fn note_foreign(&mut self, node: usize) {
+        self.ledger.mirror(node).is_foreign = true;
     }
 
     /// Judges the end of the run.
@@ -107,8 +80,7 @@ impl Judge {
 
     /// The property that could not be decided within its budget, and why.
     pub fn undecided(&self) -> Option<String> {
-        let undecided =
-            |property: &dyn Property<Detailed>| Some(format!("{}: {}", property.name(), property.undecided()?));
+        let undecided = |property: &dyn Property| Some(format!("{}: {}", property.name(), property.undecided()?));
         self.properties.iter().find_map(|property| undecided(property.as_ref()))
     }
 
@@ -139,8 +111,8 @@ const GROUP: usize = u64::BITS as usize;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::ObservedEvent;
     use crate::check::built_in::boxed;
+    use crate::check::event::ObservedEvent;
     use crate::check::liveness::leader_is_stable::LeaderIsStable;
     use crate::check::process::never_panics::NeverPanics;
     use crate::time::Instant;
@@ -149,10 +121,10 @@ mod tests {
     fn a_judge_calls_any_number_of_properties() {
         for others in [GROUP - 1, GROUP, 2 * GROUP + 1] {
             let others = (0..others).map(|_| boxed(LeaderIsStable::default()));
-            let mut judge = Judge::of_detailed(others.chain([boxed(NeverPanics::default())]).collect());
+            let mut judge = Judge::of_properties(others.chain([boxed(NeverPanics::default())]).collect());
             let what = ObservedEvent::Panicked { message: "broken" };
-            let found = judge.observe(&Observation { at: Instant::ZERO, node: 0, incarnation: 0, disks: &[], what });
-            assert_eq!(found.expect("a violation").property, "never_panics");
+            let found = judge.show(&Observation { at: Instant::ZERO, node: 0, incarnation: 0, disks: &[], what });
+            assert_eq!(found.expect("a violation").violation.property, "never_panics");
         }
     }
 

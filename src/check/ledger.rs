@@ -15,10 +15,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::check::event::{Observation, ObservedEvent};
 use crate::check::node_voters::{NodeVoters, WrittenVoters};
-use crate::check::{
-    BatchMark, Damage, DiskView, Evidence, Interests, MarkLog, NodeTime, Observation, ObservedEvent, Report,
-};
+use crate::check::{BatchMark, Damage, DiskView, Evidence, Interests, MarkLog, NodeTime};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{Request, ResponseBody};
 use crate::raft::note::{Note, SnapshotNote};
@@ -38,8 +37,6 @@ pub struct Ledger {
     pub(super) voter_records: Vec<Arc<WrittenVoters>>,
     epoch_max: Epoch,
     epoch_max_before: Epoch,
-    /// The report that comes with the current observation.
-    pub(super) report: Option<Report>,
     /// The evidence that the cores of the run provide; `None` for all of it.
     pub(crate) evidence: Option<Evidence>,
 }
@@ -124,76 +121,54 @@ pub struct State {
 
 impl Ledger {
     /// Enters an observation and says which kinds of change it is.
-    pub fn enter(&mut self, observation: &Observation<'_>) -> Interests {
+    pub(crate) fn record(&mut self, observation: &Observation<'_>) -> Interests {
         self.fresh = self.committed.len();
-        let node = observation.node;
-        if let ObservedEvent::Noted(&Note::HighWatermark { to }) = observation.what {
-            let known = &mut self.mirror(node).known_committed;
-            *known = to.max(*known);
-        }
+        let (node, kinds) = (observation.node, Interests::of(&observation.what));
         match observation.what {
-            ObservedEvent::Step(step) => {
-                self.mirror(node).time.enter(step);
-                Interests::STEP
-            }
-            ObservedEvent::Stepped { view } => self.look(observation, &view),
+            ObservedEvent::Step(step) => self.mirror(node).time.enter(step),
+            ObservedEvent::Stepped { view } => return self.look(observation, view),
             ObservedEvent::Started { view, .. } => {
                 let mirror = self.mirror(node);
                 (mirror.state, mirror.before, mirror.known_committed) = (None, None, Offset::ZERO);
-                Interests::STARTED | self.look(observation, &view)
+                return kinds | self.look(observation, view);
             }
             ObservedEvent::Down { .. } => {
                 let mirror = self.mirror(node);
                 (mirror.state, mirror.before, mirror.is_installing) = (None, None, false);
                 let changes = observation.disks.of(node).map_or(Interests::NONE, |disk| mirror.take_in(&disk));
                 mirror.voters.write(Offset::ZERO, std::iter::empty());
-                Interests::DOWN | changes
+                return kinds | changes;
             }
-            ObservedEvent::Answered { request, response } => {
-                if let (Request::Vote(asked), ResponseBody::Vote { granted: true }) = (request, &response.body)
-                    && let (false, Some(candidate)) = (asked.pre_vote, asked.candidate)
+            ObservedEvent::Answered { request: Request::Vote(asked), response } => {
+                if let (ResponseBody::Vote { granted: true }, false, Some(candidate)) =
+                    (&response.body, asked.pre_vote, asked.candidate)
                 {
                     let grant = (self.node(node).and_then(|mirror| mirror.key), candidate);
                     let grants = self.granted.entry((asked.epoch, node)).or_default();
                     grants.extend((!grants.contains(&grant)).then_some(grant));
                 }
-                Interests::ANSWERED | about_elections(request)
             }
-            ObservedEvent::Applied { .. } => Interests::APPLIED,
-            ObservedEvent::Asked { request } => Interests::ASKED | about_elections(request),
-            // A leader that commits and resigns in one step ends it without a high watermark; only its note tells.
-            ObservedEvent::Noted(&Note::HighWatermark { to }) if to > self.committed_end() => {
-                let epoch = self.mirror(node).state.map_or(Epoch::ZERO, |state| state.epoch);
-                self.commit(observation, to, epoch);
-                Interests::NOTED | Interests::COMMITTED
+            ObservedEvent::Noted(&Note::HighWatermark { to }) => {
+                let mirror = self.mirror(node);
+                mirror.known_committed = mirror.known_committed.max(to);
+                let epoch = mirror.state.map_or(Epoch::ZERO, |state| state.epoch);
+                // A leader that commits and resigns in one step ends it without a high watermark; only its note tells.
+                if to > self.committed_end() {
+                    self.commit(observation, to, epoch);
+                    return kinds | Interests::COMMITTED;
+                }
             }
-            ObservedEvent::Noted(_) => Interests::NOTED,
-            ObservedEvent::Audited { .. } => Interests::AUDITED,
-            ObservedEvent::Panicked { .. } => Interests::PANICKED,
-            ObservedEvent::Invoked { .. } => Interests::INVOKED,
-            ObservedEvent::Returned { .. } => Interests::RETURNED,
-            ObservedEvent::Consumed { .. } => Interests::CONSUMED,
-            ObservedEvent::RefusedUnfairly { .. } => Interests::REFUSED_UNFAIRLY,
-            ObservedEvent::Calm => Interests::CALM,
-            ObservedEvent::HandedOver(_) => Interests::HANDED_OVER,
-            ObservedEvent::Examined { .. } => Interests::EXAMINED,
-            ObservedEvent::Drilled(_) => Interests::DRILLED,
-            ObservedEvent::Closed => Interests::CLOSED,
-            ObservedEvent::Shelved(_) => Interests::SHELVED,
-            ObservedEvent::Outbound { .. } => Interests::OUTBOUND,
-            ObservedEvent::Inbound { .. } => Interests::INBOUND,
-            ObservedEvent::Progress(_) => Interests::PROGRESS,
+            ObservedEvent::SnapshotNoted(note) => self.record_snapshot(node, note),
+            _ => {}
         }
+        kinds
     }
 
-    /// Holds a report about snapshots for the properties.
-    pub(super) fn enter_snapshot(&mut self, node: usize, report: Report) {
-        if let Report::Snapshot(note @ (SnapshotNote::Installing { .. } | SnapshotNote::Installed { .. })) = &report {
+    fn record_snapshot(&mut self, node: usize, note: &SnapshotNote) {
+        if let SnapshotNote::Installing { .. } | SnapshotNote::Installed { .. } = note {
             self.mirror(node).is_installing = matches!(note, SnapshotNote::Installing { .. });
         }
-        if let Report::Snapshot(note @ (SnapshotNote::Installed { id, .. } | SnapshotNote::Restored { id, .. })) =
-            &report
-        {
+        if let SnapshotNote::Installed { id, .. } | SnapshotNote::Restored { id, .. } = note {
             let (mirror, committed) = (of_node(&mut self.nodes, node), &self.committed);
             mirror.known_committed = mirror.known_committed.max(id.end);
             if matches!(note, SnapshotNote::Installed { .. }) && !self.evidence.is_some_and(Evidence::has_entries) {
@@ -202,7 +177,6 @@ impl Ledger {
                 mirror.voters.reread(&self.voter_records, is_covered);
             }
         }
-        self.report = Some(report);
     }
 
     /// Whether a node is replacing its log by a snapshot. Its files may then be ahead of the log that it votes by (R17).
@@ -502,11 +476,6 @@ pub(super) fn of_node<T: Default>(entries: &mut Vec<T>, node: usize) -> &mut T {
 
 /// A leader replaces a dead key long before its node has lost so many more.
 const DEAD_KEYS_MAX: usize = 4;
-
-/// The kind of a message that is not about a fetch.
-fn about_elections(request: &Request) -> Interests {
-    if matches!(request, Request::Fetch(_)) { Interests::NONE } else { Interests::ELECTION_MESSAGE }
-}
 
 /// Whether a durable fault has come since the last look. A node that recovers from rot acknowledges records, and may lose its disk.
 fn is_fresh(damage: Damage, before: Damage) -> bool {

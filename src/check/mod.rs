@@ -47,11 +47,13 @@
 //! 2. Add one line to `registry.rs`. If one step violates two properties, the earlier line is reported.
 //! 3. Add one row for each new kind of violation to the folder's table in `kinds/`, with the rule that it breaks.
 //!
-//! Another crate implements [`Property`], and passes it to [`Judge::of`].
+//! Another crate implements [`Property`], and passes it to [`Judge::of`]. The built-in properties see the private
+//! events of `event.rs`, which also cover snapshots, changes of voters and the outputs of other cores.
 
 mod built_in;
 mod clients;
 mod election;
+pub(crate) mod event;
 mod evidence;
 mod facts;
 #[cfg(test)]
@@ -66,12 +68,11 @@ mod mark_log;
 mod node_voters;
 mod observation;
 mod process;
-mod property;
+pub(crate) mod property;
 mod registry;
 mod replication;
-mod report;
 mod snapshots;
-mod step;
+pub(crate) mod step;
 mod storage;
 mod timing;
 mod voters;
@@ -83,23 +84,19 @@ pub use judge::{Judge, Options};
 pub use ledger::{Ledger, Mirror, State};
 pub use mark_log::{BatchMark, MarkLog};
 pub use observation::{
-    Damage, DiskView, Disks, Drill, DurabilityGap, End, Examined, FilesAtRest, Handover, IdleReason, Observation,
-    ObservedEvent, Settle, WorkDone,
+    Damage, DiskView, Disks, Drill, DurabilityGap, End, Examined, FilesAtRest, Handover, IdleReason, Settle, WorkDone,
 };
 pub use process::canary::Canary;
 pub use process::no_busy_loop::NO_BUSY_LOOP;
 pub(crate) use process::no_busy_loop::steps_max;
-pub use property::{Detailed, Property, Seen, Violation};
+pub use property::{Detailed, Violation};
 pub use registry::{all, is_liveness, missing, unjudged};
 pub(crate) use registry::{by_missing, cannot_apply, inapplicable, judged_words};
-pub use step::{
-    ClientRequest, ClientResponse, Inbound, NodeSettings, NodeTime, Outbound, ResponseFrame, Step, StepInput,
-};
+pub use step::{ClientResponse, NodeSettings, NodeTime};
 
 pub(crate) use built_in::{Description, ExercisedBy, Subject};
 pub(crate) use node_voters::WrittenVoters;
 pub(crate) use registry::{descriptions, judging, not_for_kafka, only_for_ours};
-pub(crate) use report::{ChangeReport, OutageReport, Report, StoredBytes, Unfinished};
 
 use built_in::BuiltIn;
 use ledger::of_node;

@@ -1,18 +1,15 @@
-//! The observations that a driver shows the judge: the events of a run, the disks of the nodes, and the end of the run.
+//! What a driver shows the judge with its events: the disks of the nodes, the drills, and the end of the run.
 
 use std::fmt;
 use std::time::Duration;
 
 use bytes::Bytes;
 
-use crate::check::{BatchMark, Inbound, MarkLog, Outbound, Step};
+use crate::check::{BatchMark, MarkLog};
 use crate::history::Operation;
 use crate::ids::{Epoch, Offset};
-use crate::log::{FileName, QuorumState, Recovered};
-use crate::raft::message::{Request, Response};
-use crate::raft::note::Note;
-use crate::raft::view::{Progress, RoleKind, View};
-use crate::record::RecordBatch;
+use crate::log::{FileName, QuorumState};
+use crate::raft::view::{RoleKind, View};
 use crate::time::Instant;
 
 /// The content of a node's disk, maintained by the driver from the file operations alone.
@@ -91,120 +88,6 @@ impl DiskView<'_> {
     pub fn durable_before(&self, end: Offset) -> Option<BatchMark> {
         self.log.find_end(end).filter(|&index| index < self.durable).map(|index| self.log[index])
     }
-}
-
-/// Something that happened in a run.
-#[derive(Clone, Copy, Debug)]
-pub struct Observation<'a> {
-    /// True time, not any node's clock.
-    pub at: Instant,
-    /// The node it happened on, by dense number; clients use [`Observation::NO_NODE`].
-    pub node: usize,
-    /// How often that node was started before.
-    pub incarnation: u32,
-    /// The disks of all nodes at that moment.
-    pub disks: &'a dyn Disks,
-    pub what: ObservedEvent<'a>,
-}
-
-impl Observation<'_> {
-    /// The `node` of an observation that happened on none.
-    pub const NO_NODE: usize = usize::MAX;
-}
-
-/// An event that the judge sees.
-#[derive(Clone, Copy, Debug)]
-pub enum ObservedEvent<'a> {
-    /// A node is about to start, or to handle an input.
-    Step(&'a Step<'a>),
-    /// A node started; `recovered` is what it read from its disk.
-    Started {
-        view: View<'a>,
-        recovered: &'a Recovered,
-    },
-    /// A node handled an input.
-    Stepped {
-        view: View<'a>,
-    },
-    /// Committed batches reached the machine, whose digest is `machine` at offset `end`.
-    Applied {
-        batches: &'a [RecordBatch],
-        end: Offset,
-        machine: u64,
-    },
-    /// A request to a peer left the node.
-    Asked {
-        request: &'a Request,
-    },
-    /// An answer to a peer left the node.
-    Answered {
-        request: &'a Request,
-        response: &'a Response,
-    },
-    /// Something happened on a connection that the node has opened.
-    Outbound {
-        connection: u64,
-        what: Outbound<'a>,
-    },
-    /// The node did something on a connection that another host has opened.
-    Inbound {
-        connection: u64,
-        what: Inbound<'a>,
-    },
-    /// The progress of the replicas, as this leader would report it now.
-    Progress(&'a [Progress]),
-    /// The replica took note of something.
-    Noted(&'a Note),
-    /// The node has stopped of its own accord, as it was asked to; that it is down comes next.
-    Closed,
-    /// No file operation of the node is on its way, and these are its files.
-    Shelved(&'a FilesAtRest<'a>),
-    /// The node went down; `power` means the cache is gone.
-    Down {
-        power: bool,
-    },
-    /// Recovery has read a copy of the node's disk, as a power loss at this moment could leave it.
-    Audited {
-        recovered: &'a Recovered,
-    },
-    Panicked {
-        message: &'a str,
-    },
-    /// A client asked: operation number `index` of the history was begun.
-    Invoked {
-        index: usize,
-        operation: &'a Operation,
-    },
-    /// A client was told: operation number `index` has ended.
-    Returned {
-        index: usize,
-        operation: &'a Operation,
-    },
-    /// A plain consumer was given committed batches, asked for from `from`.
-    Consumed {
-        from: Offset,
-        batches: &'a [RecordBatch],
-        high_watermark: Offset,
-    },
-    /// A node refused a client something that it had to accept.
-    RefusedUnfairly {
-        client: usize,
-        /// The error in words.
-        error: &'a str,
-    },
-    /// The faults are over, every node follows one leader and has its whole log, and the clients are done. From here on
-    /// nothing changes by itself.
-    Calm,
-    /// The calm is over: the leader of a quiet cluster was asked to resign or to stop.
-    HandedOver(Handover),
-    /// One fault in a quiet cluster, or its end.
-    Drilled(Drill),
-    /// A node has answered a request whose correct answer is known; `finding` is `None` when all such requests are answered.
-    /// `prompt` is the limit for an answer.
-    Examined {
-        finding: Option<&'a Examined>,
-        prompt: Duration,
-    },
 }
 
 /// Why no file operation of a node is on its way.

@@ -7,13 +7,13 @@
 use std::fmt;
 use std::time::Duration;
 
-use crate::ids::{Epoch, Offset, ReplicaId};
-use crate::raft::message::{Request, Response};
+use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
+use crate::raft::message::{ErrorCode, Request, Response};
 use crate::time::{Instant, Now, Timestamp};
 
 /// A node is about to handle an input.
 #[derive(Clone, Copy, Debug)]
-pub struct Step<'a> {
+pub(crate) struct Step<'a> {
     /// The node's own clocks.
     pub now: Now,
     pub input: StepInput<'a>,
@@ -27,7 +27,7 @@ pub struct Step<'a> {
 
 /// The input of a step.
 #[derive(Clone, Copy, Debug)]
-pub enum StepInput<'a> {
+pub(crate) enum StepInput<'a> {
     /// The process starts with these settings.
     Start(&'a NodeSettings),
     /// A timer fires.
@@ -56,6 +56,14 @@ pub enum StepInput<'a> {
         connection: u64,
         response: &'a Response,
     },
+    PeerFetchSnapshot {
+        connection: u64,
+        request: &'a SnapshotFetch,
+    },
+    PeerFetchSnapshotResponse {
+        connection: u64,
+        response: &'a SnapshotAnswer,
+    },
     /// Any other request; `None` if the driver does not read it.
     ClientRequest {
         connection: u64,
@@ -63,6 +71,35 @@ pub enum StepInput<'a> {
     },
     /// An input that no property looks at.
     Other,
+}
+
+/// A FetchSnapshot between nodes, as far as the judge reads it.
+///
+/// It counts for check-quorum and for the fetch timer, and acknowledges no record (R17).
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct SnapshotFetch {
+    /// The sender; `None` if the request names no replica.
+    pub replica: Option<ReplicaKey>,
+    /// The sender's epoch.
+    pub epoch: Epoch,
+}
+
+/// The response to a FetchSnapshot, without its chunk.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct SnapshotAnswer {
+    /// Kafka's error code.
+    pub error: i16,
+    /// The responder's epoch, and the leader of that epoch.
+    pub epoch: Epoch,
+    pub leader: Option<ReplicaId>,
+}
+
+impl SnapshotAnswer {
+    /// The error for the follower's timers. A snapshot that is gone is none: the follower restarts its timer, and
+    /// fetches again at once. (Kafka: `handleFetchSnapshotResponse`.)
+    pub(crate) fn fetch_error(&self) -> ErrorCode {
+        if self.error == SNAPSHOT_NOT_FOUND { ErrorCode::None } else { ErrorCode::from_code(self.error) }
+    }
 }
 
 /// The settings of a node that decide when something is due.
@@ -89,7 +126,7 @@ pub struct NodeSettings {
 
 /// A request of a client, as far as it decides about the time and the error of its response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ClientRequest {
+pub(crate) enum ClientRequest {
     /// `checksum` and `timestamp` are those in the header of the batch, and identify it.
     Produce {
         acks: i16,
@@ -103,6 +140,9 @@ pub enum ClientRequest {
         from: Offset,
         wait_max: Duration,
     },
+    FetchSnapshot {
+        epoch: Option<Epoch>,
+    },
     /// For the end of the log.
     ListOffsets {
         epoch: Option<Epoch>,
@@ -113,22 +153,12 @@ pub enum ClientRequest {
 }
 
 impl ClientRequest {
-    /// A FetchSnapshot, for which this released type has no variant: a Fetch without a wait, at an offset that no frame can name.
-    pub(crate) fn for_snapshot(epoch: Option<Epoch>) -> ClientRequest {
-        ClientRequest::Fetch { epoch, from: IN_SNAPSHOT, wait_max: Duration::ZERO }
-    }
-
-    /// Whether it is a FetchSnapshot.
-    pub(crate) fn is_for_snapshot(&self) -> bool {
-        matches!(self, ClientRequest::Fetch { from: IN_SNAPSHOT, .. })
-    }
-
     /// The name of its API.
     pub fn name(&self) -> &'static str {
         match self {
             ClientRequest::Produce { .. } => "Produce",
-            ClientRequest::Fetch { from: IN_SNAPSHOT, .. } => "FetchSnapshot",
             ClientRequest::Fetch { .. } => "Fetch",
+            ClientRequest::FetchSnapshot { .. } => "FetchSnapshot",
             ClientRequest::ListOffsets { .. } => "ListOffsets",
             ClientRequest::Metadata => "Metadata",
             ClientRequest::ApiVersions => "ApiVersions",
@@ -149,7 +179,7 @@ pub struct ClientResponse {
 }
 
 /// A frame to a client. It does not name its API, so only the request tells how to read it.
-pub trait ResponseFrame: fmt::Debug {
+pub(crate) trait ResponseFrame: fmt::Debug {
     /// The content; `None` if the frame is no response to such a request.
     fn read(&self, request: &ClientRequest) -> Option<ClientResponse>;
 
@@ -161,20 +191,24 @@ pub trait ResponseFrame: fmt::Debug {
 
 /// An event on a connection that a node has opened.
 #[derive(Clone, Copy, Debug)]
-pub enum Outbound<'a> {
+pub(crate) enum Outbound<'a> {
     /// The node connects to this peer.
     Opened { peer: usize },
     /// A request of its replica leaves. `pause` is the shortest correct wait after a refusal, in true time.
     Sent { request: &'a Request, version: i16, pause: Duration },
     /// The response arrives.
     Received { response: &'a Response },
+    /// As `Sent`, for a FetchSnapshot.
+    SentFetchSnapshot { request: &'a SnapshotFetch, version: i16, pause: Duration },
+    /// As `Received`, for a FetchSnapshot.
+    ReceivedFetchSnapshot { response: &'a SnapshotAnswer },
     /// The node closes the connection, or learns that it is lost.
     Closed,
 }
 
 /// An action of a node on a connection that another host has opened.
 #[derive(Clone, Copy, Debug)]
-pub enum Inbound<'a> {
+pub(crate) enum Inbound<'a> {
     /// The response to the oldest unanswered request of a client leaves.
     Responded(&'a dyn ResponseFrame),
     /// The node stops reading from the connection.
@@ -234,8 +268,7 @@ impl NodeTime {
     }
 }
 
-/// See [`ClientRequest::for_snapshot`].
-const IN_SNAPSHOT: Offset = Offset(u64::MAX);
+const SNAPSHOT_NOT_FOUND: i16 = 98;
 
 /// A moment that never comes.
 pub(super) const NEVER: Instant = Instant(u64::MAX);

@@ -1,10 +1,20 @@
 //! Old paths in `check`, and its released items that the crate does not use.
+//!
+//! The observations and `Property` are the public way to write a property, so they are not hidden.
 
+mod conversion;
+mod judges;
+mod observation;
+pub(crate) mod property;
 mod undetailed;
 
 use crate::check::NodeSettings;
 
 pub(crate) mod root {
+    pub use super::observation::{
+        ClientRequest, Inbound, Observation, ObservedEvent, Outbound, ResponseFrame, Step, StepInput,
+    };
+    pub use super::property::{Property, Seen};
     #[doc(hidden)]
     pub use crate::check::{
         DurabilityGap as Lapse, FilesAtRest as Shelf, IdleReason as Rest, ObservedEvent as What, WorkDone as Effort,

@@ -131,7 +131,6 @@ pub(crate) mod world {
     /// The part of a world that its parts share while they act.
     pub mod context {
         pub use crate::compat::plan::network::WorldContext;
-        pub(crate) use crate::sim::context::context;
     }
     pub use crate::sim::faults::hits;
     pub use crate::sim::faults::impaired;

@@ -1,6 +1,6 @@
 //! Runs a plan to its end, or until the caller stops it.
 
-use crate::check::{Detailed, Property};
+use crate::check::property::Property;
 use crate::outcome::Verdict;
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
@@ -28,7 +28,7 @@ pub(crate) struct Runner<'r> {
     /// The run stops when this returns false.
     pub is_wanted: &'r dyn Fn() -> bool,
     /// These are judged after the built-in ones. The first run takes them.
-    pub properties: Vec<Box<dyn Property<Detailed>>>,
+    pub properties: Vec<Box<dyn Property>>,
 }
 
 /// A run that is over.

@@ -10,11 +10,10 @@
 
 use litemap::LiteMap;
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::Value;
 use crate::check::kinds::clients::Kind;
-use crate::check::{
-    BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger, ObservedEvent, Seen,
-};
+use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger};
 use crate::history::{Completion, Invocation, Operation, Outcome, value};
 use crate::ids::Offset;
 use crate::record::{Record, RecordBatch};
@@ -261,9 +260,10 @@ const GAP_MAX: usize = 4096;
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::BatchMark;
     use crate::check::Violation;
+    use crate::check::event::Observation;
     use crate::check::fixture::{Stage, append, batch, settled};
-    use crate::check::{BatchMark, Observation};
 
     /// Value 10 at offset 0, values 11 and 12 at 1 and 2, committed.
     fn committed() -> (Stage, Vec<RecordBatch>) {

@@ -10,10 +10,9 @@
 
 use std::collections::BTreeMap;
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
-use crate::check::{
-    BuiltIn, Description, Detailed, Drill, End, Evidence, Examined, Interests, Ledger, ObservedEvent, Report, Seen,
-};
+use crate::check::{BuiltIn, Description, Detailed, Drill, End, Evidence, Examined, Interests, Ledger};
 use crate::raft::message::{FetchRequest, FetchResponse, Fetched, Request, Response, ResponseBody};
 use crate::record::RecordBatch;
 
@@ -41,23 +40,25 @@ impl BuiltIn for AnswersAreRight {
     };
 
     fn interests(&self) -> Interests {
-        Interests::CALM | Interests::DRILLED | Interests::EXAMINED | Interests::ANSWERED | Interests::SNAPSHOT
+        Interests::CALM
+            | Interests::DRILLED
+            | Interests::EXAMINED
+            | Interests::ANSWERED
+            | Interests::SPOT_CHECK
+            | Interests::PRODUCER_ID
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        match seen.report() {
-            Some(&Report::SpotCheck { question, wrong: Some(ref answer) }) => {
-                return self.violated(seen, Kind::SpotCheckFailed { question, answer: answer.clone() });
+        match seen.observation.what {
+            ObservedEvent::SpotCheck { question, wrong: Some(answer) } => {
+                return self.violated(seen, Kind::SpotCheckFailed { question, answer: answer.to_owned() });
             }
-            Some(Report::SpotCheck { .. }) => self.spot_checks += 1,
-            Some(&Report::ProducerId(id)) => {
+            ObservedEvent::SpotCheck { .. } => self.spot_checks += 1,
+            ObservedEvent::ProducerId(id) => {
                 if let Some(first_node) = self.producers.insert(id, seen.observation.node) {
                     return self.violated(seen, Kind::ProducerIdRepeated { producer: id.to_string(), first_node });
                 }
             }
-            _ => {}
-        }
-        match seen.observation.what {
             ObservedEvent::Calm => self.is_calm = true,
             // Every drill has questions of its own.
             ObservedEvent::Drilled(Drill::FollowerCut { .. } | Drill::LeaderCut { .. } | Drill::Recovered) => {
@@ -115,7 +116,7 @@ mod tests {
     use std::time::Duration;
 
     use super::*;
-    use crate::check::Observation;
+    use crate::check::event::Observation;
     use crate::check::fixture::{Stage, settled};
 
     #[test]
@@ -137,8 +138,8 @@ mod tests {
     #[test]
     fn a_producer_id_that_repeats() {
         let mut stage = Stage::of(AnswersAreRight::default(), 3);
-        stage.report(0, Report::ProducerId(7)).unwrap();
-        stage.report(1, Report::ProducerId(8)).unwrap();
-        assert!(stage.report(1, Report::ProducerId(7)).unwrap_err().message.contains("producer id 7"));
+        stage.see(0, ObservedEvent::ProducerId(7)).unwrap();
+        stage.see(1, ObservedEvent::ProducerId(8)).unwrap();
+        assert!(stage.see(1, ObservedEvent::ProducerId(7)).unwrap_err().message.contains("producer id 7"));
     }
 }

@@ -25,12 +25,10 @@ use std::collections::VecDeque;
 use litemap::LiteMap;
 
 use crate::check::clients::clients_are_answered::content::Unanswered;
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
-use crate::check::step::NEVER;
-use crate::check::{
-    BuiltIn, ClientRequest, Description, Detailed, Evidence, Inbound, Interests, Mirror, NodeTime, ObservedEvent, Seen,
-    State, Step, StepInput, Subject, of_node,
-};
+use crate::check::step::{ClientRequest, Inbound, NEVER, Step, StepInput};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror, NodeTime, State, Subject, of_node};
 use crate::raft::message::Request;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
@@ -146,7 +144,8 @@ impl Served {
                 (Some(first), _) => {
                     let due = first.due.min(first.has_records_since);
                     // A read from the disk that begins after a pause gets its whole timeout.
-                    let is_loading = step.is_reading && matches!(first.request, ClientRequest::Fetch { .. });
+                    let is_loading = step.is_reading
+                        && matches!(first.request, ClientRequest::Fetch { .. } | ClientRequest::FetchSnapshot { .. });
                     let loaded_by =
                         if is_loading { time.running_since + time.settings.load_timeout } else { Instant::ZERO };
                     let owed = if has_excuse { first.due.max(loaded_by) } else { due };
@@ -181,6 +180,11 @@ impl Served {
                 connection.unanswered.clear();
             }
             StepInput::PeerRequest { connection, request } => self.on_peer_request(time, connection, request),
+            // A FetchSnapshot can be the first fetch of a connection, but it confirms no leader (R17).
+            StepInput::PeerFetchSnapshot { connection, .. } => {
+                let Some(connection) = self.connections.get_mut(&connection) else { return Ok(()) };
+                (connection.is_unjudged, connection.has_fetched) = (true, true);
+            }
             _ => {}
         }
         Ok(())
@@ -191,7 +195,6 @@ impl Served {
         connection.is_unjudged = true;
         if let Request::Fetch(fetch) = request
             && std::mem::replace(&mut connection.has_fetched, true)
-            // A FetchSnapshot has no offset, and confirms no leader (R17).
             && let (Some(key), Some(_)) = (fetch.replica, fetch.offset)
         {
             *of_node(&mut self.fetched, key.id.0 as usize) = time.now.monotonic;
@@ -224,7 +227,7 @@ impl Served {
             ClientRequest::Metadata | ClientRequest::ApiVersions | ClientRequest::InitProducerId => now,
             // A refusal that the client takes as final waits up to a fetch timeout, until a majority confirms the leader (R10).
             ClientRequest::Produce { acks: -1, timeout, .. } => now + timeout + settings.fetch_timeout,
-            ClientRequest::Fetch { .. } if request.is_for_snapshot() => {
+            ClientRequest::FetchSnapshot { .. } => {
                 has_records_since = now;
                 now + settings.load_timeout
             }
@@ -274,7 +277,7 @@ impl Served {
                     self.next_due = now;
                 }
                 let Some(response) = frame.read(&asked.request) else { return Ok(()) };
-                return content::judge(mirror, &self.fetched, &asked, (&response, frame.refused_below()));
+                return content::judge(mirror, &self.fetched, &asked, &response, frame.refused_below());
             }
         }
         Ok(())
@@ -361,7 +364,8 @@ mod tests {
 
     use super::*;
     use crate::check::fixture::{BelowStart, Stage, batch, fetch, mark, step};
-    use crate::check::{ClientResponse, ResponseFrame, Violation};
+    use crate::check::step::ResponseFrame;
+    use crate::check::{ClientResponse, Violation};
     use crate::ids::{Epoch, Offset, ReplicaId};
     use crate::record::{BatchBuilder, ProducerStamp};
     use crate::time::Timestamp;
@@ -553,7 +557,7 @@ mod tests {
 
     #[test]
     fn a_chunk_is_due_after_its_read() {
-        let request = ClientRequest::for_snapshot(Some(Epoch(2)));
+        let request = ClientRequest::FetchSnapshot { epoch: Some(Epoch(2)) };
         answers(request, ClientResponse { high_watermark: None, ..FINE }).unwrap();
         let reads = |millis| {
             asked(&[request])?.see(0, ObservedEvent::Step(&Step { is_reading: true, ..step(millis, StepInput::Tick) }))

@@ -14,10 +14,9 @@ use std::ops::Range;
 
 use bytes::Bytes;
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
-use crate::check::{
-    BatchMark, BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, ObservedEvent, Report, Seen,
-};
+use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests};
 use crate::ids::Offset;
 use crate::record::RecordBatch;
 
@@ -103,24 +102,24 @@ impl BuiltIn for ConsumersSeeCommitted {
     };
 
     fn interests(&self) -> Interests {
-        Interests::CONSUMED | Interests::REPORTED
+        Interests::CONSUMED | Interests::TOLD_LISTENER
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        let judged = match (seen.observation.what, seen.report()) {
+        let judged = match seen.observation.what {
             // A client does not know whether a gateway has made its batches.
-            (ObservedEvent::Consumed { .. }, _) if seen.ledger.nodes().iter().any(|node| node.is_foreign) => Ok(()),
-            (ObservedEvent::Consumed { from, batches, high_watermark }, _) => {
+            ObservedEvent::Consumed { .. } if seen.ledger.nodes().iter().any(|node| node.is_foreign) => Ok(()),
+            ObservedEvent::Consumed { from, batches, high_watermark } => {
                 self.judge(seen, from, batches, high_watermark)
             }
-            (_, Some(&Report::Applied { end, .. })) if end > seen.ledger.committed_end() => {
+            ObservedEvent::ToldApplied { end, .. } if end > seen.ledger.committed_end() => {
                 Err(Kind::ApplicationGivenUncommitted {
                     end_offset: end,
                     committed_offset: seen.ledger.committed_end(),
                 })
             }
-            (_, Some(Report::Read { from, end, records, stored })) => {
-                self.judge(seen, *from, stored, *end).and_then(|()| records_are_stored(*from..*end, records, stored))
+            ObservedEvent::ToldRead { from, end, records, stored } => {
+                self.judge(seen, from, stored, end).and_then(|()| records_are_stored(from..end, records, stored))
             }
             _ => Ok(()),
         };
@@ -135,8 +134,8 @@ impl BuiltIn for ConsumersSeeCommitted {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Observation;
     use crate::check::Violation;
+    use crate::check::event::Observation;
     use crate::check::fixture::{Stage, batch};
 
     fn consume(from: u64, batches: &[RecordBatch], high_watermark: u64) -> Result<(), Violation> {

@@ -12,8 +12,10 @@
 //!
 //! Source: KIP-98 (sequence numbers); KAFKA-5793 and KIP-360 (producers that a broker has forgotten).
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Inbound, Interests, ObservedEvent, Seen};
+use crate::check::step::Inbound;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests};
 
 #[derive(Debug, Default)]
 pub struct HonestClientsAreServed {
@@ -62,7 +64,7 @@ impl BuiltIn for HonestClientsAreServed {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Observation;
+    use crate::check::event::Observation;
     use crate::check::fixture::{BelowStart, Stage};
     use crate::ids::Offset;
 

@@ -17,10 +17,9 @@ use std::collections::BTreeMap;
 use litemap::LiteMap;
 
 use crate::check::clients::contradiction::Contradiction;
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
-use crate::check::{
-    BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger, ObservedEvent, Seen, Subject,
-};
+use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger, Subject};
 use crate::history::engine::Budget;
 use crate::history::engine::decide::{self, Part, Verdict, by_witness, decide, earliest};
 use crate::history::explain::explanation::explain;
@@ -306,8 +305,8 @@ const BUDGET: Budget<'static> = Budget { steps_max: 20_000_000, bytes_max: 256 <
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Observation;
     use crate::check::Violation;
+    use crate::check::event::Observation;
     use crate::check::fixture::{Stage, mark, tail};
     use crate::ids::Epoch;
     use crate::raft::note::Note;

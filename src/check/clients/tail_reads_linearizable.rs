@@ -11,8 +11,9 @@
 
 use litemap::LiteMap;
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger};
 use crate::history::{Completion, Invocation, Operation, Outcome};
 
 #[derive(Debug, Default)]
@@ -110,8 +111,8 @@ impl BuiltIn for TailReadsLinearizable {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Observation;
     use crate::check::Violation;
+    use crate::check::event::Observation;
     use crate::check::fixture::{Stage, append, mark, tail};
 
     fn stage() -> Stage {

@@ -9,9 +9,10 @@
 //! Source: Kafka's `MonotonicEpoch`. The plant it is made for: a BeginQuorumEpoch of
 //! the same epoch that erases the recorded vote.
 
+use crate::check::event::Seen;
 use crate::check::kinds::election::Kind;
 use crate::check::ledger::Election;
-use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, Interests, Seen};
+use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, Interests};
 use crate::ids::{Epoch, ReplicaId};
 use crate::raft::view::RoleKind;
 

@@ -8,8 +8,9 @@
 
 use std::collections::BTreeMap;
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Ledger, ObservedEvent, Report, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Ledger};
 use crate::ids::{Epoch, ReplicaId, ReplicaKey};
 use crate::raft::view::RoleKind;
 use crate::record::{ControlRecord, RecordBatch};
@@ -71,13 +72,13 @@ impl BuiltIn for LeaderChangeIsTrue {
     };
 
     fn interests(&self) -> Interests {
-        Interests::ELECTION | Interests::APPLIED | Interests::REPORTED
+        Interests::ELECTION | Interests::APPLIED | Interests::TOLD_LISTENER | Interests::TOLD_VOTERS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        let applied = match (seen.observation.what, seen.report()) {
-            (ObservedEvent::Applied { batches, .. }, _) => Some(batches),
-            (_, Some(Report::Applied { firsts, .. })) => Some(firsts.as_slice()),
+        let applied = match seen.observation.what {
+            ObservedEvent::Applied { batches, .. } => Some(batches),
+            ObservedEvent::ToldApplied { firsts, .. } => Some(firsts),
             _ => None,
         };
         if let Some(batches) = applied {

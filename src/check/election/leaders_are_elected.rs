@@ -7,8 +7,9 @@
 //! Source: Raft §5.2; KIP-595 (candidate); KAFKA-10527 (never resume as leader).
 //! It catches quorums that are off by one, grants counted twice, and grants of another epoch.
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
 use crate::ids::Epoch;
 use crate::raft::view::RoleKind;
 

@@ -5,8 +5,9 @@
 //! ignores the leader's name, would also answer without error, and cost the quorum an election.
 //! Source: Kafka's `KafkaRaftClient.handleBeginQuorumEpochRequest`, which answers after `maybeTransition`.
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
 use crate::raft::message::{ErrorCode, Request};
 
 #[derive(Debug, Default)]

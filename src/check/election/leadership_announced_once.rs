@@ -16,8 +16,9 @@
 
 use std::collections::BTreeMap;
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Report, Seen, of_node};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, of_node};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
@@ -107,14 +108,14 @@ impl BuiltIn for LeadershipAnnouncedOnce {
     };
 
     fn interests(&self) -> Interests {
-        Interests::NOTED | Interests::REPORTED | Interests::DOWN
+        Interests::NOTED | Interests::TOLD_LISTENER | Interests::DOWN
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
-        match seen.report() {
-            Some(&Report::Applied { end, .. }) => of_node(&mut self.listeners, node).applied = end,
-            Some(&Report::Leadership { epoch, leader }) => {
+        match seen.observation.what {
+            ObservedEvent::ToldApplied { end, .. } => of_node(&mut self.listeners, node).applied = end,
+            ObservedEvent::ToldLeadership { epoch, leader } => {
                 return self.on_leadership(seen, epoch, leader).or_else(|kind| self.violated(seen, kind));
             }
             _ => {}

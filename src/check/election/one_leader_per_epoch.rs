@@ -10,8 +10,9 @@
 
 use std::collections::BTreeMap;
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
 use crate::ids::{Epoch, ReplicaId};
 use crate::raft::message::Request;
 use crate::raft::view::RoleKind;
@@ -61,6 +62,9 @@ impl BuiltIn for OneLeaderPerEpoch {
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         match seen.observation.what {
             ObservedEvent::Answered { response, .. } => return self.claim(seen, response.epoch, response.leader),
+            ObservedEvent::AnsweredFetchSnapshot { response, .. } => {
+                return self.claim(seen, response.epoch, response.leader);
+            }
             ObservedEvent::Asked { request: Request::BeginQuorumEpoch(begin) } => {
                 return self.claim(seen, begin.epoch, begin.leader);
             }

@@ -16,8 +16,9 @@
 //!
 //! Source: Kafka's `QuorumState.initialize`; KAFKA-10527.
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror};
 use crate::ids::{Epoch, ReplicaId};
 use crate::log::Recovered;
 use crate::raft::view::{RoleKind, View};

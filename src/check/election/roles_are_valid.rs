@@ -8,8 +8,9 @@
 //! Source: TLA+ `ValidRolesAndStates`, `StatesMatchRoles`; KAFKA-17067 (observers that campaign);
 //! rule R11 of [`crate::raft`].
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror};
 use crate::raft::message::ResponseBody;
 use crate::raft::view::{RoleKind, View};
 

@@ -11,8 +11,9 @@
 
 use litemap::LiteMap;
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{EndQuorumEpochRequest, ErrorCode, FetchRequest, Fetched, Request, Response, ResponseBody};
 use crate::raft::voters::VoterSet;

@@ -9,8 +9,9 @@
 
 use std::collections::BTreeMap;
 
+use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, Interests, Observation, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, Interests};
 use crate::ids::{Epoch, ReplicaId, ReplicaKey};
 use crate::raft::message::{Request, ResponseBody, VoteRequest};
 

@@ -19,10 +19,10 @@
 
 use std::collections::BTreeSet;
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{
-    BuiltIn, Damage, Description, Detailed, Evidence, Interests, MarkLog, ObservedEvent, Outbound, Seen, of_node,
-};
+use crate::check::step::Outbound;
+use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, Interests, MarkLog, of_node};
 use crate::ids::{Epoch, ReplicaKey};
 use crate::log::Recovered;
 use crate::raft::message::{ErrorCode, Request, ResponseBody};
@@ -120,15 +120,14 @@ impl VotesAreEarnedBack {
     fn on_inquiry(&mut self, node: usize, connection: u64, what: Outbound<'_>) {
         let (asked_on, highest) = &mut self.voter(node).inquiry;
         let was_asked = asked_on.extract_if(.., |on| *on == connection).count() > 0;
-        match what {
-            Outbound::Sent { .. } => asked_on.push(connection),
-            Outbound::Received { response }
-                if was_asked
-                    && matches!(response.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch) =>
-            {
-                *highest = response.epoch.max(*highest);
-            }
-            _ => {}
+        let (error, epoch) = match what {
+            Outbound::Sent { .. } | Outbound::SentFetchSnapshot { .. } => return asked_on.push(connection),
+            Outbound::Received { response } => (response.error, response.epoch),
+            Outbound::ReceivedFetchSnapshot { response } => (response.fetch_error(), response.epoch),
+            Outbound::Opened { .. } | Outbound::Closed => return,
+        };
+        if was_asked && matches!(error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch) {
+            *highest = epoch.max(*highest);
         }
     }
 

@@ -20,8 +20,9 @@
 
 use litemap::LiteMap;
 
+use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Observation, ObservedEvent, Seen, State};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, State};
 use crate::ids::{Epoch, ReplicaKey};
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody, VoteRequest};
 use crate::raft::view::RoleKind;

@@ -2,8 +2,9 @@
 
 use std::fmt;
 
+use crate::check::event::Observation;
 use crate::check::facts::{Details, Fact, Facts, Known};
-use crate::check::{Detailed, Observation, Violation};
+use crate::check::{Detailed, Violation};
 use crate::history::value;
 use crate::ids::{Epoch, ReplicaId};
 use crate::raft::view::RoleKind;

@@ -5,8 +5,9 @@
 //!
 //! Source: TLA+ `EventuallyLeaderElected`.
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::liveness::Kind;
-use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger};
 use crate::ids::Epoch;
 use crate::raft::view::{RoleKind, View};
 use crate::time::Instant;

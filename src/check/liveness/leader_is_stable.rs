@@ -5,8 +5,9 @@
 //!
 //! Source: Raft §5.2 (a leader that is heard stays leader); KAFKA-16536 and KAFKA-12158 (timers).
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::liveness::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
 
 #[derive(Debug, Default)]
 pub struct LeaderIsStable {
@@ -52,7 +53,7 @@ impl BuiltIn for LeaderIsStable {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Observation;
+    use crate::check::event::Observation;
     use crate::check::fixture::Stage;
     use crate::raft::view::RoleKind;
 

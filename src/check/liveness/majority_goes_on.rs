@@ -4,8 +4,9 @@
 //!
 //! Source: the Raft paper, section 2: a cluster is available as long as a majority of its servers can communicate.
 
+use crate::check::event::{ObservedEvent, OutageEnd, Seen};
 use crate::check::kinds::liveness::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, OutageReport, Report, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests};
 
 #[derive(Debug, Default)]
 pub(crate) struct MajorityGoesOn {
@@ -23,13 +24,13 @@ impl BuiltIn for MajorityGoesOn {
     };
 
     fn interests(&self) -> Interests {
-        Interests::SNAPSHOT
+        Interests::OUTAGE_ENDED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        let Some(Report::Outage(report)) = seen.report() else { return Ok(()) };
+        let ObservedEvent::OutageEnded(outage) = seen.observation.what else { return Ok(()) };
         self.outages += 1;
-        let OutageReport { fault, waited, leader, goal, is_behind } = report.clone();
+        let OutageEnd { fault, waited, leader, goal, is_behind } = outage.clone();
         let state = seen.ledger.node(seen.observation.node).and_then(|node| node.state);
         match leader.zip(goal) {
             _ if !is_behind => Ok(()),
@@ -54,23 +55,25 @@ mod tests {
     use crate::check::fixture::Stage;
     use crate::ids::{Offset, ReplicaId};
 
-    fn outage(leader: Option<u32>, is_behind: bool) -> Report {
+    fn outage(leader: Option<u32>, is_behind: bool) -> OutageEnd {
         let (fault, waited) = ("n2 stays down".to_owned(), Duration::from_secs(9));
         let (leader, goal) = (leader.map(ReplicaId), leader.map(|_| Offset(7)));
-        Report::Outage(OutageReport { fault, waited, leader, goal, is_behind })
+        OutageEnd { fault, waited, leader, goal, is_behind }
     }
 
     #[test]
     fn a_node_that_waits_for_the_absent_one() {
         let mut stage = Stage::led(MajorityGoesOn::default());
-        stage.report(1, outage(Some(0), false)).unwrap();
-        let message = stage.report(1, outage(Some(0), true)).unwrap_err().message;
+        stage.see(1, ObservedEvent::OutageEnded(&outage(Some(0), false))).unwrap();
+        let message = stage.see(1, ObservedEvent::OutageEnded(&outage(Some(0), true))).unwrap_err().message;
         assert!(message.starts_with("node 1 has not committed the log of leader 0 up to 7 after 9s"), "{message}");
     }
 
     #[test]
     fn a_majority_without_a_leader() {
-        let violation = Stage::of(MajorityGoesOn::default(), 3).report(0, outage(None, true)).unwrap_err();
+        let violation = Stage::of(MajorityGoesOn::default(), 3)
+            .see(0, ObservedEvent::OutageEnded(&outage(None, true)))
+            .unwrap_err();
         assert_eq!(violation.message, "no node leads after 9s, while only n2 stays down");
     }
 }

@@ -7,8 +7,9 @@
 //!
 //! Source: Kafka's `BatchAccumulator`, which gives out memory for batches up to a limit.
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::process::Kind;
-use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger, Report, Seen};
+use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger};
 
 #[derive(Debug, Default)]
 pub struct MemoryIsBounded {
@@ -26,12 +27,12 @@ impl BuiltIn for MemoryIsBounded {
     };
 
     fn interests(&self) -> Interests {
-        Interests::SNAPSHOT
+        Interests::MEMORY
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        match seen.report() {
-            Some(&Report::Memory { structure, size, allowed }) if size > allowed => {
+        match seen.observation.what {
+            ObservedEvent::Memory { structure, size, allowed } if size > allowed => {
                 self.violated(seen, Kind::StructureTooLarge { structure, size, allowed })
             }
             _ => Ok(()),
@@ -91,8 +92,9 @@ mod tests {
     #[test]
     fn a_structure_that_passes_its_limit() {
         let mut stage = Stage::of(MemoryIsBounded::default(), 3);
-        stage.report(1, Report::Memory { structure: "index files", size: 8, allowed: 8 }).unwrap();
-        let violation = stage.report(1, Report::Memory { structure: "index files", size: 9, allowed: 8 }).unwrap_err();
+        stage.see(1, ObservedEvent::Memory { structure: "index files", size: 8, allowed: 8 }).unwrap();
+        let violation =
+            stage.see(1, ObservedEvent::Memory { structure: "index files", size: 9, allowed: 8 }).unwrap_err();
         assert!(violation.message.contains("9 index files"), "{violation}");
     }
 }

@@ -3,8 +3,9 @@
 //! Source: the implicit check of Kafka's `RaftEventSimulationTest` (exceptions in `poll`
 //! fail the test). Every `assert!` of the node is thereby a property of its own.
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::process::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Interests, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Interests};
 
 #[derive(Debug, Default)]
 pub struct NeverPanics {

@@ -9,8 +9,9 @@
 //! Source: Kafka's `MajorityReachedHighWatermark`, which counts unflushed and diverged logs;
 //! TLA+ `CommittedEntriesReachMajority`.
 
+use crate::check::event::Seen;
 use crate::check::kinds::replication::Kind;
-use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Seen};
+use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests};
 use crate::ids::ReplicaKey;
 
 #[derive(Debug, Default)]
@@ -67,7 +68,7 @@ fn holds(seen: &Seen<'_>, voter: ReplicaKey, mark: &BatchMark) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::ObservedEvent;
+    use crate::check::event::ObservedEvent;
     use crate::check::fixture::{Stage, mark};
     use crate::ids::Offset;
     use crate::raft::note::Note;

@@ -10,12 +10,10 @@
 //! Source: Raft, State Machine Safety and Leader Completeness; TLA+ `LeaderHasAllAckedValues`,
 //! `NoLogDivergence`; Kafka's `ConsistentCommittedData`, which looks only at running nodes, only at the end.
 
+use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::facts::Checksum;
 use crate::check::kinds::replication::Kind;
-use crate::check::{
-    BatchMark, BuiltIn, Damage, Description, Detailed, Evidence, Interests, Ledger, Mirror, Observation, ObservedEvent,
-    Seen,
-};
+use crate::check::{BatchMark, BuiltIn, Damage, Description, Detailed, Evidence, Interests, Ledger, Mirror};
 use crate::ids::{Epoch, Offset};
 use crate::raft::view::RoleKind;
 

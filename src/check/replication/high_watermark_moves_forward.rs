@@ -6,8 +6,9 @@
 //!
 //! Source: Kafka's `MonotonicHighWatermark`, which looks at one leader only; KAFKA-16530.
 
+use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Observation, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
 use crate::ids::Offset;
 use crate::raft::message::{Request, ResponseBody, SaidHighWatermark};
 use crate::raft::note::Note;
@@ -94,6 +95,8 @@ impl BuiltIn for HighWatermarkMovesForward {
             ObservedEvent::Asked { .. } | ObservedEvent::Answered { .. } => {
                 said(seen.observation).map_or(Ok(()), |to| self.was_led(seen, to))
             }
+            // These name no high watermark.
+            ObservedEvent::AskedFetchSnapshot { .. } | ObservedEvent::AnsweredFetchSnapshot { .. } => Ok(()),
             ObservedEvent::Noted(note) => {
                 if let Note::HighWatermark { to } = note {
                     self.on_noted(seen, *to);

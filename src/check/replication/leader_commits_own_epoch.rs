@@ -6,8 +6,9 @@
 //!
 //! Source: Raft §5.4.2; KAFKA-12619.
 
+use crate::check::event::Seen;
 use crate::check::kinds::replication::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
 use crate::raft::view::RoleKind;
 
 #[derive(Debug, Default)]

@@ -10,11 +10,10 @@
 //!
 //! Source: Kafka's `LeaderState.maybeUpdateHighWatermark` and `ReplicaState.updateFollowerState`; KIP-836.
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
-use crate::check::{
-    BuiltIn, Description, Detailed, Evidence, Interests, Mirror, ObservedEvent, Seen, State, StepInput, Subject,
-    of_node,
-};
+use crate::check::step::StepInput;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror, State, Subject, of_node};
 use crate::ids::Offset;
 use crate::raft::message::{FetchRequest, Request};
 use crate::raft::view::{Progress, RoleKind};
@@ -72,6 +71,13 @@ impl BuiltIn for LeadersCountFetches {
                     StepInput::PeerRequest { request: Request::Fetch(fetch), .. } if fetch.epoch == state.epoch => {
                         self.fetches += 1;
                         leadership.on_fetch(mirror, state, fetch);
+                    }
+                    // A FetchSnapshot names no offset, so the voter's last fetch is not judged any more.
+                    StepInput::PeerFetchSnapshot { request, .. } if request.epoch == state.epoch => {
+                        self.fetches += 1;
+                        if let Some(voter) = request.replica.filter(|key| mirror.voters().contains(*key)) {
+                            *of_node(&mut leadership.fetches, voter.id.0 as usize) = None;
+                        }
                     }
                     // The examiner sends fetches in the name of voters.
                     StepInput::ClientRequest { request: None, .. } => leadership.fetches.clear(),

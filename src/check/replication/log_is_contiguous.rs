@@ -6,8 +6,9 @@
 //!
 //! Source: Kafka's `MockLog` refuses gaps.
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
-use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Mirror, Report, Seen};
+use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Mirror};
 
 #[derive(Debug, Default)]
 pub struct LogIsContiguous {
@@ -57,16 +58,12 @@ impl BuiltIn for LogIsContiguous {
     };
 
     fn interests(&self) -> Interests {
-        Interests::LOG | Interests::CURSORS | Interests::SNAPSHOT
+        Interests::LOG | Interests::CURSORS | Interests::HOLE
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        match seen.report() {
-            Some(&Report::Hole { end, next }) => {
-                return self.violated(seen, Kind::SegmentsWithHole { end_offset: end, next_offset: next });
-            }
-            Some(_) => return Ok(()),
-            None => {}
+        if let ObservedEvent::Hole { end, next } = seen.observation.what {
+            return self.violated(seen, Kind::SegmentsWithHole { end_offset: end, next_offset: next });
         }
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };

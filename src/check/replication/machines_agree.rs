@@ -10,11 +10,10 @@ use std::time::Duration;
 
 use litemap::LiteMap;
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::facts::Checksum;
 use crate::check::kinds::replication::Kind;
-use crate::check::{
-    BatchMark, BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger, ObservedEvent, Report, Seen,
-};
+use crate::check::{BatchMark, BuiltIn, Description, Detailed, End, Evidence, Interests, Ledger};
 use crate::ids::{Epoch, Offset};
 use crate::raft::view::View;
 use crate::record::RecordBatch;
@@ -109,7 +108,7 @@ impl BuiltIn for MachinesAgree {
     };
 
     fn interests(&self) -> Interests {
-        Interests::APPLIED | Interests::STARTED | Interests::SNAPSHOT
+        Interests::APPLIED | Interests::STARTED | Interests::RESTORED | Interests::DIGEST
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -119,12 +118,12 @@ impl BuiltIn for MachinesAgree {
             self.given_at.resize(node + 1, Instant::ZERO);
             self.incarnations.resize(node + 1, 0);
         }
-        if let Some(&Report::Restored { id, .. }) = seen.report() {
+        if let ObservedEvent::Restored { id, .. } = seen.observation.what {
             let given_offset = std::mem::replace(&mut self.next[node], id.end);
             let kind = Kind::MachineMisplaced { offset: id.end, given_offset };
             return if id.end < given_offset { self.violated(seen, kind) } else { Ok(()) };
         }
-        if let Some(&Report::Digest { end, machine, replayed }) = seen.report() {
+        if let ObservedEvent::Digest { end, machine, replayed } = seen.observation.what {
             let kind = Kind::MachineDiffersFromLog { offset: end, digests: [machine, replayed].map(Checksum) };
             return if machine == replayed { Ok(()) } else { self.violated(seen, kind) };
         }

@@ -10,9 +10,10 @@
 
 use litemap::LiteMap;
 
+use crate::check::event::Seen;
 use crate::check::facts::Checksum;
 use crate::check::kinds::replication::Kind;
-use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Ledger, MarkLog, Seen};
+use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Ledger, MarkLog};
 use crate::ids::{Epoch, Offset};
 
 #[derive(Debug, Default)]

@@ -12,13 +12,14 @@
 //!
 //! Source: Kafka's `RequestManager`; KIP-853 and KIP-1166 (the fields).
 
+use std::time::Duration;
+
 use litemap::LiteMap;
 
+use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
-use crate::check::{
-    BuiltIn, ChangeReport, Description, Detailed, Evidence, Interests, Observation, ObservedEvent, Outbound, Report,
-    Seen,
-};
+use crate::check::step::Outbound;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
 use crate::ids::ReplicaKey;
 use crate::raft::message::{ErrorCode, Request, ResponseBody, SaidHighWatermark};
 use crate::raft::note::SnapshotNote;
@@ -69,27 +70,31 @@ impl BuiltIn for RequestsKeepRules {
     };
 
     fn interests(&self) -> Interests {
-        Interests::OUTBOUND | Interests::STARTED | Interests::SNAPSHOT
+        Interests::OUTBOUND
+            | Interests::STARTED
+            | Interests::CHUNK_REQUESTED
+            | Interests::SNAPSHOT_NOTED
+            | Interests::CHANGE
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let Observation { node, what, .. } = *seen.observation;
-        match (what, seen.report()) {
-            (ObservedEvent::Outbound { connection, what }, _) => {
-                return self.follow(seen, (node, connection), what).or_else(|kind| self.violated(seen, kind));
+        match what {
+            ObservedEvent::Outbound { connection, what } => {
+                return self.follow(seen, connection, what).or_else(|kind| self.violated(seen, kind));
             }
-            (_, Some(&Report::ChunkRequested { position, written_bytes })) if position > written_bytes => {
+            ObservedEvent::ChunkRequested { position, written_bytes } if position > written_bytes => {
                 return self.violated(seen, Kind::ChunkUnwritten { position, written_bytes });
             }
-            (_, Some(Report::Snapshot(SnapshotNote::Installing { .. }))) => self.installing.push(node),
-            (_, Some(Report::Snapshot(SnapshotNote::Installed { .. }))) => self.installing.retain(|&of| of != node),
-            (_, Some(Report::Change(ChangeReport::Arrived))) => self.forwarding.push(node),
-            (_, Some(Report::Change(ChangeReport::Answered { .. }))) => {
+            ObservedEvent::SnapshotNoted(SnapshotNote::Installing { .. }) => self.installing.push(node),
+            ObservedEvent::SnapshotNoted(SnapshotNote::Installed { .. }) => self.installing.retain(|&of| of != node),
+            ObservedEvent::ChangeArrived => self.forwarding.push(node),
+            ObservedEvent::ChangeAnswered { .. } => {
                 if let Some(place) = self.forwarding.iter().position(|&of| of == node) {
                     self.forwarding.remove(place);
                 }
             }
-            (ObservedEvent::Started { .. }, None) => {
+            ObservedEvent::Started { .. } => {
                 self.forwarding.retain(|&of| of != node);
                 self.connections.retain(|&(of, _), _| of != node);
                 self.installing.retain(|&of| of != node);
@@ -105,58 +110,82 @@ impl BuiltIn for RequestsKeepRules {
 }
 
 impl RequestsKeepRules {
-    fn follow(&mut self, seen: &Seen<'_>, key @ (node, _): (usize, u64), what: Outbound<'_>) -> Result<(), Kind> {
-        let at = seen.observation.at;
-        match (what, self.connections.get_mut(&key)) {
-            (Outbound::Opened { peer }, _) => {
-                self.connections.insert(key, Connection { peer, awaits_response: false });
-                let connections =
-                    self.connections.iter().filter(|((of, _), open)| (*of, open.peer) == (node, peer)).count();
-                let is_dynamic = !seen.ledger.voter_records().is_empty();
-                if connections > CONNECTIONS_PER_PEER_MAX + usize::from(is_dynamic || self.forwarding.contains(&node)) {
-                    return Err(Kind::ConnectionsKept { asked_node: peer, connections });
-                }
+    fn follow(&mut self, seen: &Seen<'_>, connection: u64, what: Outbound<'_>) -> Result<(), Kind> {
+        let Observation { at, node, .. } = *seen.observation;
+        let key = (node, connection);
+        if let Outbound::Opened { peer } = what {
+            self.connections.insert(key, Connection { peer, awaits_response: false });
+            return self.judge_connections(seen, peer);
+        }
+        let Some(open) = self.connections.get_mut(&key) else { return Ok(()) };
+        let (asked_node, is_installing) = (open.peer, self.installing.contains(&node));
+        let series = self.series.entry((node, asked_node)).or_default();
+        let is_request = matches!(what, Outbound::Sent { .. } | Outbound::SentFetchSnapshot { .. });
+        self.requests += u64::from(is_request);
+        if std::mem::replace(&mut open.awaits_response, is_request) && is_request {
+            return Err(Kind::RequestBehindAnother { asked_node });
+        }
+        let incomplete =
+            |field: Option<_>| field.map_or(Ok(()), |field| Err(Kind::RequestIncomplete { asked_node, field }));
+        match what {
+            Outbound::Sent { request: Request::Fetch(_), .. } | Outbound::SentFetchSnapshot { .. } if is_installing => {
+                return Err(Kind::FetchDuringInstall { asked_node });
             }
-            (Outbound::Sent { request, version, pause }, Some(connection)) => {
-                self.requests += 1;
-                let asked_node = connection.peer;
-                if std::mem::replace(&mut connection.awaits_response, true) {
-                    return Err(Kind::RequestBehindAnother { asked_node });
-                }
-                if matches!(request, Request::Fetch(_)) && self.installing.contains(&node) {
-                    return Err(Kind::FetchDuringInstall { asked_node });
-                }
-                let series = self.series.entry((node, asked_node)).or_default();
+            Outbound::Sent { request, version, pause } => {
                 let is_notice = series.is_behind && matches!(request, Request::Vote(vote) if vote.pre_vote);
                 let missing =
                     missing_field(request, version, asked_node).or_else(|| missing_directory(seen, request, version));
-                if let Some(field) = missing.filter(|field| !is_notice || !field.starts_with("the receiver's")) {
-                    return Err(Kind::RequestIncomplete { asked_node, field });
-                }
-                let is_hasty = series.needs_pause && at.since(series.asked_at) < pause;
-                *series =
-                    Series { asked_at: at, hasty: if is_hasty { series.hasty + 1 } else { 0 }, ..Series::default() };
-                if series.hasty > HASTY_MAX {
-                    return Err(Kind::RequestsWithoutPause { asked_node, requests: series.hasty });
-                }
+                incomplete(missing.filter(|field| !is_notice || !field.starts_with("the receiver's")))?;
+                series.on_request(at, pause, asked_node)?;
             }
-            (Outbound::Received { response }, Some(connection)) => {
-                connection.awaits_response = false;
-                let needs_pause =
-                    response.error != ErrorCode::None || matches!(response.body, ResponseBody::Vote { .. });
-                let series = self.series.entry((node, connection.peer)).or_default();
-                (series.needs_pause, series.is_behind) = (needs_pause, response.error == ErrorCode::UnknownLeaderEpoch);
+            Outbound::SentFetchSnapshot { request, version, pause } => {
+                incomplete((version >= 1 && lacks_directory(request.replica)).then_some("its directory id"))?;
+                series.on_request(at, pause, asked_node)?;
             }
-            (Outbound::Closed, _) => drop(self.connections.remove(&key)),
-            (Outbound::Sent { .. } | Outbound::Received { .. }, None) => {}
+            Outbound::Received { response } => {
+                series.on_response(response.error);
+                series.needs_pause |= matches!(response.body, ResponseBody::Vote { .. });
+            }
+            Outbound::ReceivedFetchSnapshot { response } => series.on_response(response.fetch_error()),
+            Outbound::Closed => drop(self.connections.remove(&key)),
+            Outbound::Opened { .. } => {}
+        }
+        Ok(())
+    }
+
+    /// Counts the node's connections to a peer.
+    fn judge_connections(&self, seen: &Seen<'_>, peer: usize) -> Result<(), Kind> {
+        let node = seen.observation.node;
+        let connections = self.connections.iter().filter(|((of, _), open)| (*of, open.peer) == (node, peer)).count();
+        let is_dynamic = !seen.ledger.voter_records().is_empty();
+        if connections > CONNECTIONS_PER_PEER_MAX + usize::from(is_dynamic || self.forwarding.contains(&node)) {
+            return Err(Kind::ConnectionsKept { asked_node: peer, connections });
         }
         Ok(())
     }
 }
 
+impl Series {
+    fn on_request(&mut self, at: Instant, pause: Duration, asked_node: usize) -> Result<(), Kind> {
+        let is_hasty = self.needs_pause && at.since(self.asked_at) < pause;
+        *self = Series { asked_at: at, hasty: if is_hasty { self.hasty + 1 } else { 0 }, ..Series::default() };
+        if self.hasty > HASTY_MAX {
+            return Err(Kind::RequestsWithoutPause { asked_node, requests: self.hasty });
+        }
+        Ok(())
+    }
+
+    fn on_response(&mut self, error: ErrorCode) {
+        (self.needs_pause, self.is_behind) = (error != ErrorCode::None, error == ErrorCode::UnknownLeaderEpoch);
+    }
+}
+
+fn lacks_directory(sender: Option<ReplicaKey>) -> bool {
+    sender.is_none_or(|key| key.directory.is_none())
+}
+
 /// The first field that the request lacks, although its version has it.
 fn missing_field(request: &Request, version: i16, receiver: usize) -> Option<&'static str> {
-    let lacks_directory = |sender: Option<ReplicaKey>| sender.is_none_or(|key| key.directory.is_none());
     let lacks_receiver = |voter: Option<ReplicaKey>| voter.is_none_or(|key| key.id.0 as usize != receiver);
     Some(match request {
         Request::Fetch(fetch) if version >= 17 && lacks_directory(fetch.replica) => "its directory id",
@@ -187,11 +216,10 @@ const HASTY_MAX: u64 = 9;
 
 #[cfg(test)]
 mod tests {
-    use std::time::Duration;
-
     use super::*;
     use crate::check::Violation;
-    use crate::check::fixture::{Stage, answer, begin, fetch, keyed, vote};
+    use crate::check::fixture::{Stage, answer, begin, fetch, key, keyed, vote};
+    use crate::check::step::{SnapshotAnswer, SnapshotFetch};
     use crate::ids::{Epoch, Offset};
     use crate::log::SnapshotId;
     use crate::raft::message::{Response, VoteRequest};
@@ -265,17 +293,32 @@ mod tests {
 
     #[test]
     fn a_follower_waits_for_its_disk_during_a_download_and_an_install() {
-        let asks = |written_bytes| connected().report(0, Report::ChunkRequested { position: 64, written_bytes });
+        let asks = |written_bytes| connected().see(0, ObservedEvent::ChunkRequested { position: 64, written_bytes });
         asks(64).unwrap();
         assert!(asks(0).unwrap_err().message.ends_with("has written only 0 bytes of it"));
         let id = SnapshotId { end: Offset(9), epoch: Epoch(2) };
         let fetches_after = |notes: &[SnapshotNote]| {
             let mut stage = connected();
-            notes.iter().try_for_each(|note| stage.report(0, Report::Snapshot(note.clone())))?;
+            notes.iter().try_for_each(|note| stage.see(0, ObservedEvent::SnapshotNoted(note)))?;
             see(&mut stage, 7, Outbound::Sent { request: &fetch(0, 9), version: 16, pause: Duration::ZERO })
         };
         let notes = [SnapshotNote::Installing { id }, SnapshotNote::Installed { id, bytes: 1 }];
         fetches_after(&notes).unwrap();
         assert!(fetches_after(&notes[..1]).unwrap_err().message.ends_with("while it installs a snapshot"));
+    }
+
+    #[test]
+    fn a_fetch_snapshot_is_a_request_like_a_fetch() {
+        let sends = |stage: &mut Stage, replica, version| {
+            let request = &SnapshotFetch { replica: Some(replica), epoch: Epoch(2) };
+            see(stage, 7, Outbound::SentFetchSnapshot { request, version, pause: Duration::ZERO })
+        };
+        let mut stage = connected();
+        sends(&mut stage, key(0), 0).unwrap();
+        let response = &SnapshotAnswer { error: 0, epoch: Epoch(2), leader: None };
+        see(&mut stage, 7, Outbound::ReceivedFetchSnapshot { response }).unwrap();
+        sends(&mut stage, keyed(0), 1).unwrap();
+        assert!(sends(&mut stage, keyed(0), 1).unwrap_err().message.contains("last request has no answer"));
+        assert!(sends(&mut connected(), key(0), 1).unwrap_err().message.contains("its directory id"));
     }
 }

@@ -7,10 +7,10 @@
 //!
 //! Source: KIP-630; KAFKA-12205 (snapshots below the start were never removed).
 
+use crate::check::event::StoredBytes;
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::snapshots::Kind;
-use crate::check::{
-    BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Report, Seen, StoredBytes, of_node,
-};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, of_node};
 use crate::log::FileName;
 
 #[derive(Debug, Default)]
@@ -31,11 +31,11 @@ impl BuiltIn for DiskIsBounded {
     };
 
     fn interests(&self) -> Interests {
-        Interests::SNAPSHOT
+        Interests::STORED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        let Some(Report::Stored(stored)) = seen.report() else { return Ok(()) };
+        let ObservedEvent::Stored(stored) = seen.observation.what else { return Ok(()) };
         let incarnation = seen.observation.incarnation;
         let is_excess = match stored.bytes_max {
             Some(most) => stored.bytes > most && stored.snapshots.len() > 1,
@@ -71,22 +71,23 @@ mod tests {
 
     #[test]
     fn the_oldest_snapshot_goes_unless_it_is_needed() {
-        let stored = |ends: &[u64], needed_until: Option<u64>| {
+        let mut stage = Stage::led(DiskIsBounded::default());
+        let mut stores = |ends: &[u64], needed_until: Option<u64>| {
             let snapshots = ends.iter().map(|&end| SnapshotId { end: Offset(end), epoch: Epoch(2) }).collect();
             let needed_until = needed_until.map(Instant);
-            Report::Stored(StoredBytes {
+            let stored = StoredBytes {
                 snapshots,
                 start: Offset::ZERO,
                 bytes: 200,
                 bytes_max: Some(100),
                 now: Instant(5),
                 needed_until,
-            })
+            };
+            stage.see(0, ObservedEvent::Stored(&stored))
         };
-        let mut stage = Stage::led(DiskIsBounded::default());
-        assert_eq!(stage.report(0, stored(&[1, 2], None)), Ok(()));
-        assert_eq!(stage.report(0, stored(&[2, 3], Some(6))), Ok(()));
-        assert_eq!(stage.report(0, stored(&[2, 3, 4], Some(5))), Ok(()));
-        assert!(stage.report(0, stored(&[2, 3, 4, 5], None)).unwrap_err().message.contains("among 4 snapshots"));
+        assert_eq!(stores(&[1, 2], None), Ok(()));
+        assert_eq!(stores(&[2, 3], Some(6)), Ok(()));
+        assert_eq!(stores(&[2, 3, 4], Some(5)), Ok(()));
+        assert!(stores(&[2, 3, 4, 5], None).unwrap_err().message.contains("among 4 snapshots"));
     }
 }

@@ -5,8 +5,9 @@
 //!
 //! Source: Kafka's `SnapshotAtLogStart`; KAFKA-14238 (retention removed too much), KAFKA-14240 (a start without the snapshot).
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::snapshots::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Report, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests};
 
 #[derive(Debug, Default)]
 pub(crate) struct SnapshotCoversStart {
@@ -23,19 +24,19 @@ impl BuiltIn for SnapshotCoversStart {
     };
 
     fn interests(&self) -> Interests {
-        Interests::SNAPSHOT
+        Interests::LOG_START
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        match seen.report() {
-            Some(&Report::LogStart { start, covered }) if start > covered => {
+        match seen.observation.what {
+            ObservedEvent::LogStart { start, covered } if start > covered => {
                 self.violated(seen, Kind::StartNotCovered { start_offset: start, covered_offset: covered })
             }
-            Some(Report::LogStart { .. }) => {
+            ObservedEvent::LogStart { .. } => {
                 self.starts += 1;
                 Ok(())
             }
-            Some(&Report::KeptLogCleaned { start }) => {
+            ObservedEvent::KeptLogCleaned { start } => {
                 self.violated(seen, Kind::KeptLogCleaned { start_offset: start })
             }
             _ => Ok(()),
@@ -56,9 +57,9 @@ mod tests {
     #[test]
     fn a_log_starts_at_or_below_the_end_of_its_snapshot() {
         let mut stage = Stage::led(SnapshotCoversStart::default());
-        let start = |start| Report::LogStart { start: Offset(start), covered: Offset(3) };
-        assert_eq!(stage.report(1, start(3)), Ok(()));
-        assert_eq!(stage.report(1, start(4)).unwrap_err().property, "snapshot_covers_start");
-        assert!(stage.report(1, Report::KeptLogCleaned { start: Offset(1) }).is_err());
+        let start = |start| ObservedEvent::LogStart { start: Offset(start), covered: Offset(3) };
+        assert_eq!(stage.see(1, start(3)), Ok(()));
+        assert_eq!(stage.see(1, start(4)).unwrap_err().property, "snapshot_covers_start");
+        assert!(stage.see(1, ObservedEvent::KeptLogCleaned { start: Offset(1) }).is_err());
     }
 }

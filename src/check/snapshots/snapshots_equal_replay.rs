@@ -6,9 +6,10 @@
 //!
 //! Source: KIP-630; KAFKA-14618 and KAFKA-14619 (the wrong end), KAFKA-14104 (checksums), KAFKA-15312 (named before it is synced).
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::facts::Checksum;
 use crate::check::kinds::snapshots::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Report, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests};
 use crate::log::snapshot::Snapshot;
 use crate::log::{FileName, SnapshotId};
 use crate::record::ControlRecord;
@@ -28,23 +29,23 @@ impl BuiltIn for SnapshotsEqualReplay {
     };
 
     fn interests(&self) -> Interests {
-        Interests::SNAPSHOT
+        Interests::SNAPSHOT_NAMED | Interests::RESTORED | Interests::SNAPSHOT_STORED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        let found = match seen.report() {
-            Some(Report::SnapshotNamed { id, content: Err(error), .. }) => {
-                let unreadable = Kind::SnapshotUnreadable { file: FileName::Snapshot(*id), error: error.to_string() };
-                misplaced(seen, *id).or(Some(unreadable))
+        let found = match seen.observation.what {
+            ObservedEvent::SnapshotNamed { id, content: Err(error), .. } => {
+                let unreadable = Kind::SnapshotUnreadable { file: FileName::Snapshot(id), error: error.to_string() };
+                misplaced(seen, id).or(Some(unreadable))
             }
-            Some(Report::SnapshotNamed { id, content: Ok(snapshot), replayed }) => {
-                misplaced(seen, *id).or_else(|| difference(snapshot, replayed.as_ref()?))
+            ObservedEvent::SnapshotNamed { id, content: Ok(snapshot), replayed } => {
+                misplaced(seen, id).or_else(|| difference(snapshot, replayed?))
             }
-            Some(&Report::Restored { id, machine, replayed }) => misplaced(seen, id).or_else(|| {
+            ObservedEvent::Restored { id, machine, replayed } => misplaced(seen, id).or_else(|| {
                 let digests = [machine?, replayed?].map(Checksum);
                 (digests[0] != digests[1]).then_some(Kind::RestoredDiffers { end_offset: id.end, digests })
             }),
-            Some(&Report::SnapshotStored { id, machine, replayed }) => misplaced(seen, id).or_else(|| {
+            ObservedEvent::SnapshotStored { id, machine, replayed } => misplaced(seen, id).or_else(|| {
                 (replayed != Some(machine))
                     .then_some(Kind::SnapshotDiffers { end_offset: id.end, part: "state machine" })
             }),
@@ -119,12 +120,9 @@ mod tests {
     #[test]
     fn a_snapshot_ends_with_a_committed_batch_and_has_its_state() {
         let named = |found: Snapshot| {
-            let report = Report::SnapshotNamed {
-                id: found.id,
-                content: Ok(found.into()),
-                replayed: Some(snapshot(3, 2, "a").into()),
-            };
-            Stage::led(SnapshotsEqualReplay::default()).report(1, report).map_err(|violation| violation.message)
+            let owed = snapshot(3, 2, "a");
+            let what = ObservedEvent::SnapshotNamed { id: found.id, content: Ok(&found), replayed: Some(&owed) };
+            Stage::led(SnapshotsEqualReplay::default()).see(1, what).map_err(|violation| violation.message)
         };
         assert_eq!(named(snapshot(3, 2, "a")), Ok(()));
         for (wrong, words) in [

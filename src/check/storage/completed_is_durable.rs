@@ -9,8 +9,9 @@
 //! Source: [`crate::log::DiskOp`] and rule R1 of [`crate::raft`]. Kafka lets removed segments return, and then they
 //! may fit: `LogSegment.deleteIfExists` syncs no directory.
 
+use crate::check::event::Seen;
 use crate::check::kinds::storage::Kind;
-use crate::check::{BuiltIn, Description, Detailed, DurabilityGap, Evidence, Interests, Seen};
+use crate::check::{BuiltIn, Description, Detailed, DurabilityGap, Evidence, Interests};
 
 #[derive(Debug, Default)]
 pub struct CompletedIsDurable {

@@ -26,14 +26,12 @@ mod indexes;
 use bytes::Bytes;
 use litemap::LiteMap;
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::storage::Kind;
 use crate::check::storage::files_are_in_order::indexes::{
     offset_index_is_true, time_index_is_true, time_indexes_are_there,
 };
-use crate::check::{
-    BuiltIn, Damage, Description, Detailed, Evidence, FilesAtRest, IdleReason, Interests, MarkLog, ObservedEvent,
-    Report, Seen,
-};
+use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, FilesAtRest, IdleReason, Interests, MarkLog};
 use crate::ids::Offset;
 use crate::log::FileName;
 use crate::raft::note::{Note, SnapshotNote};
@@ -87,7 +85,11 @@ impl BuiltIn for FilesAreInOrder {
     };
 
     fn interests(&self) -> Interests {
-        Interests::SHELVED | Interests::NOTED | Interests::STARTED | Interests::SNAPSHOT
+        Interests::SHELVED
+            | Interests::NOTED
+            | Interests::STARTED
+            | Interests::SNAPSHOT_NAMED
+            | Interests::SNAPSHOT_NOTED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -95,10 +97,10 @@ impl BuiltIn for FilesAreInOrder {
         let cuts = self.cuts.entry(node).or_default();
         let appended_from = self.appended_from.entry(node).or_default();
         let is_downloading = self.downloads.entry(node).or_default();
-        match seen.report() {
-            Some(Report::SnapshotNamed { .. }) => *cuts += 1,
-            Some(Report::Snapshot(SnapshotNote::Downloading { .. })) => *is_downloading = true,
-            Some(Report::Snapshot(SnapshotNote::Abandoned { .. } | SnapshotNote::Installing { .. })) => {
+        match seen.observation.what {
+            ObservedEvent::SnapshotNamed { .. } => *cuts += 1,
+            ObservedEvent::SnapshotNoted(SnapshotNote::Downloading { .. }) => *is_downloading = true,
+            ObservedEvent::SnapshotNoted(SnapshotNote::Abandoned { .. } | SnapshotNote::Installing { .. }) => {
                 *is_downloading = false
             }
             _ => {}

@@ -5,8 +5,9 @@
 //! Source: rules R1, R7 and R12 of [`crate::raft`]: a completed sync covers a prefix, truncations clip pending syncs, and recovered
 //! bytes do not count before they are synced.
 
+use crate::check::event::Seen;
 use crate::check::kinds::storage::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
 use crate::ids::Offset;
 
 #[derive(Debug, Default)]

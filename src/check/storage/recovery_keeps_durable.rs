@@ -23,11 +23,9 @@
 
 use std::collections::BTreeSet;
 
+use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::storage::Kind;
-use crate::check::{
-    BatchMark, BuiltIn, Damage, Description, Detailed, DiskView, Evidence, Interests, Ledger, Observation,
-    ObservedEvent, Report, Seen,
-};
+use crate::check::{BatchMark, BuiltIn, Damage, Description, Detailed, DiskView, Evidence, Interests, Ledger};
 use crate::ids::{Epoch, Offset};
 use crate::log::{EpochStart, Recovered};
 use crate::record::RecordBatch;
@@ -212,20 +210,24 @@ impl BuiltIn for RecoveryKeepsDurable {
     };
 
     fn interests(&self) -> Interests {
-        Interests::STARTED | Interests::AUDITED | Interests::LOG | Interests::CLOSED | Interests::SNAPSHOT
+        Interests::STARTED
+            | Interests::AUDITED
+            | Interests::LOG
+            | Interests::CLOSED
+            | Interests::DISCARDED
+            | Interests::SNAPSHOT_NAMED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        match seen.report() {
-            Some(Report::Discarded(found)) => {
+        match seen.observation.what {
+            ObservedEvent::Discarded(found) => {
                 return self.violated(seen, Kind::DamageFound { file: found.file, reason: found.reason.clone() });
             }
-            Some(report) => {
-                self.with_snapshot
-                    .extend(matches!(report, Report::SnapshotNamed { .. }).then_some(seen.observation.node));
+            ObservedEvent::SnapshotNamed { .. } => {
+                self.with_snapshot.insert(seen.observation.node);
                 return Ok(());
             }
-            None => {}
+            _ => {}
         }
         let Observation { node, disks, what, .. } = *seen.observation;
         let judged = match (what, disks.of(node)) {

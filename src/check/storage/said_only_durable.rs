@@ -20,10 +20,9 @@
 //! Source: rules R2, R5 and R12 of [`crate::raft`]. Where Kafka is synchronous, this is what an
 //! asynchronous core breaks first.
 
+use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::storage::Kind;
-use crate::check::{
-    BuiltIn, Description, Detailed, DiskView, Evidence, Interests, Mirror, Observation, ObservedEvent, Report, Seen,
-};
+use crate::check::{BuiltIn, Description, Detailed, DiskView, Evidence, Interests, Mirror};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::message::{FetchRequest, Request, Response, ResponseBody, VoteRequest};
 use crate::raft::view::RoleKind;
@@ -86,7 +85,7 @@ impl SaidOnlyDurable {
                 let fetched = &mut self.fetched[node];
                 // Kafka's network client sends while its core is still cutting the log, before any Fetch with the new end.
                 let is_repeated = seen.is_foreign() && fetched.last == claim;
-                // A FetchSnapshot has no offset, and claims nothing.
+                // A Fetch without an offset, such as that of a broker, claims nothing.
                 if fetch.offset.is_some() && !is_repeated && !fetched.cut.contains(&claim) {
                     fetch_is_durable(disk, mirror, fetch)?;
                     fetched.note(claim, seen.is_foreign());
@@ -262,7 +261,7 @@ impl BuiltIn for SaidOnlyDurable {
     };
 
     fn interests(&self) -> Interests {
-        Interests::ASKED | Interests::ANSWERED | Interests::ELECTION | Interests::SNAPSHOT
+        Interests::ASKED | Interests::ANSWERED | Interests::ELECTION | Interests::LABELLED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -271,6 +270,11 @@ impl BuiltIn for SaidOnlyDurable {
         let judged = match what {
             ObservedEvent::Asked { request } => self.on_asked(&disk, seen, request),
             ObservedEvent::Answered { request, response } => self.on_answered(&disk, node, request, response),
+            // A FetchSnapshot and its response name an epoch, and claim no log.
+            ObservedEvent::AskedFetchSnapshot { request } => epoch_is_durable(&disk, request.epoch, None),
+            ObservedEvent::AnsweredFetchSnapshot { response, .. } => {
+                epoch_is_durable(&disk, response.epoch, response.leader)
+            }
             ObservedEvent::Stepped { view } => {
                 if let Some(candidate) = view.vote {
                     let vote = self.vote(&disk, node, (view.epoch, candidate.id));
@@ -281,11 +285,11 @@ impl BuiltIn for SaidOnlyDurable {
                 }
                 return Ok(());
             }
-            _ => {
-                let Some(&Report::Labelled { epoch, acknowledged }) = seen.report() else { return Ok(()) };
+            ObservedEvent::Labelled { epoch, acknowledged } => {
                 let is_true = |acknowledged| acknowledgement_is_true(&disk, seen, epoch, acknowledged);
                 epoch_is_durable(&disk, epoch, None).and_then(|()| acknowledged.map_or(Ok(()), is_true))
             }
+            _ => return Ok(()),
         };
         self.judged += 1;
         judged.or_else(|kind| self.violated(seen, kind))

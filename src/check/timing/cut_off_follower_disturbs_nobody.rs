@@ -6,8 +6,9 @@
 //!
 //! Source: KIP-996 (pre-vote).
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Drill, Evidence, Interests, ObservedEvent, Seen, State};
+use crate::check::{BuiltIn, Description, Detailed, Drill, Evidence, Interests, State};
 use crate::raft::view::RoleKind;
 
 #[derive(Debug, Default)]

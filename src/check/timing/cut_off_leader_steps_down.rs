@@ -7,8 +7,9 @@
 
 use std::time::Duration;
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Drill, Evidence, Interests, ObservedEvent, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Drill, Evidence, Interests};
 use crate::ids::Epoch;
 use crate::raft::view::RoleKind;
 use crate::time::Instant;

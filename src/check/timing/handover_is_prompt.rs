@@ -15,11 +15,9 @@
 
 use std::time::Duration;
 
+use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
-use crate::check::{
-    BuiltIn, Description, Detailed, End, Evidence, Handover, Interests, Ledger, Observation, ObservedEvent, Report,
-    Seen, State,
-};
+use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Handover, Interests, Ledger, State};
 use crate::ids::ReplicaId;
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody};
 use crate::raft::view::RoleKind;
@@ -72,12 +70,12 @@ impl BuiltIn for HandoverIsPrompt {
             | Interests::ELECTION
             | Interests::DOWN
             | Interests::ELECTION_MESSAGE
-            | Interests::SNAPSHOT
+            | Interests::SEGMENT_SYNC
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let Observation { at, node, .. } = *seen.observation;
-        if let ObservedEvent::HandedOver(handover) = seen.observation.what {
+        if let ObservedEvent::HandedOver(&handover) = seen.observation.what {
             self.owed = Some(Owed {
                 since: at,
                 handover,
@@ -95,11 +93,11 @@ impl BuiltIn for HandoverIsPrompt {
             return Ok(());
         }
         let Some(owed) = &mut self.owed else { return Ok(()) };
-        if let Some(report) = seen.report() {
-            owed.upkeep += if let Report::SegmentSync { within } = report { *within } else { Duration::ZERO };
-            return Ok(());
-        }
         match seen.observation.what {
+            ObservedEvent::SegmentSync { within } => {
+                owed.upkeep += within;
+                return Ok(());
+            }
             ObservedEvent::Asked { request } => {
                 owed.hears(request);
                 return Ok(());
@@ -260,7 +258,7 @@ mod tests {
         let asked = |prompt: u64, stops: Option<usize>| {
             let mut stage = Stage::led(HandoverIsPrompt::default());
             let handover = Handover { stops, ..handover(prompt, 3) };
-            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(handover)).unwrap();
+            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(&handover)).unwrap();
             stage.is(1, RoleKind::Prospective, 2).unwrap();
             stage
         };
@@ -283,7 +281,7 @@ mod tests {
     fn a_successor_that_was_told_late_may_need_several_elections() {
         let contested = |hears: usize, waits: usize| {
             let mut stage = Stage::led(HandoverIsPrompt::default());
-            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(handover(18, 1))).unwrap();
+            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(&handover(18, 1))).unwrap();
             let request = end(2, &[1, 2]);
             (0..2).for_each(|_| stage.ask(0, &request).unwrap());
             let told = answer(2, Some(0), ResponseBody::EndQuorumEpoch);
@@ -303,7 +301,7 @@ mod tests {
     fn a_best_successor_that_lost_may_be_followed_by_a_contest() {
         let led_after = |late: &[usize]| {
             let mut stage = Stage::led(HandoverIsPrompt::default());
-            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(handover(18, 5))).unwrap();
+            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(&handover(18, 5))).unwrap();
             (0..2).for_each(|_| stage.ask(0, &end(2, &[1, 2])).unwrap());
             stage.is(1, RoleKind::Prospective, 2).unwrap();
             stage.follows(1, 0, 2).unwrap();
@@ -318,7 +316,7 @@ mod tests {
     fn the_leader_that_resigned_may_win_after_the_epoch_that_it_ended() {
         let led_after = |successors: &[u32]| {
             let mut stage = Stage::led(HandoverIsPrompt::default());
-            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(handover(18, 5))).unwrap();
+            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(&handover(18, 5))).unwrap();
             successors.iter().for_each(|_| stage.ask(0, &end(2, successors)).unwrap());
             stage.is(1, RoleKind::Prospective, 2).unwrap();
             (0..5).for_each(|_| stage.follows(1, 0, 2).unwrap());
@@ -333,7 +331,7 @@ mod tests {
     fn the_second_successor_may_win_when_its_wait_is_over() {
         let led_after = |successors: &[u32], waits: usize| {
             let mut stage = Stage::led(HandoverIsPrompt::default());
-            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(handover(8, 10))).unwrap();
+            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(&handover(8, 10))).unwrap();
             successors.iter().for_each(|_| stage.ask(0, &end(2, successors)).unwrap());
             stage.is(1, RoleKind::Prospective, 2).unwrap();
             (0..waits).for_each(|_| stage.follows(1, 0, 2).unwrap());
@@ -349,9 +347,9 @@ mod tests {
     fn each_cleaned_segment_adds_a_sync_to_the_limit() {
         let led_after = |segments: usize| {
             let mut stage = Stage::led(HandoverIsPrompt::default());
-            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(handover(24, 99))).unwrap();
-            let removal = Report::SegmentSync { within: Duration::from_millis(1) };
-            (0..segments).for_each(|_| stage.report(1, removal.clone()).unwrap());
+            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(&handover(24, 99))).unwrap();
+            let removal = ObservedEvent::SegmentSync { within: Duration::from_millis(1) };
+            (0..segments).for_each(|_| stage.see(1, removal).unwrap());
             (0..25).for_each(|_| stage.follows(2, 0, 2).unwrap());
             stage.leads(1, 3)
         };
@@ -363,7 +361,7 @@ mod tests {
     fn every_successor_is_told() {
         let led_after = |told: usize, waits: usize| {
             let mut stage = Stage::led(HandoverIsPrompt::default());
-            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(handover(18, 9))).unwrap();
+            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(&handover(18, 9))).unwrap();
             (0..told).for_each(|_| stage.ask(0, &end(2, &[1, 2])).unwrap());
             (0..waits).for_each(|_| stage.follows(2, 0, 2).unwrap());
             stage.leads(1, 3)
@@ -377,7 +375,7 @@ mod tests {
     fn the_successor_that_is_named_first_is_the_first_to_campaign() {
         let asked = |named: u32| {
             let mut stage = Stage::led(HandoverIsPrompt::default());
-            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(handover(9, 9))).unwrap();
+            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(&handover(9, 9))).unwrap();
             stage.ask(0, &end(2, &[named, 3 - named])).unwrap();
             stage.is(1, RoleKind::Prospective, 2)
         };

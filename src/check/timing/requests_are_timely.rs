@@ -20,12 +20,13 @@ use std::time::Duration;
 
 use litemap::LiteMap;
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
-use crate::check::step::NEVER;
+use crate::check::step::{NEVER, Outbound, StepInput};
 use crate::check::{
-    BuiltIn, Description, Detailed, Evidence, Interests, Mirror, NodeSettings, NodeTime, ObservedEvent, Outbound, Seen,
-    State, StepInput, Subject, of_node,
+    BuiltIn, Description, Detailed, Evidence, Interests, Mirror, NodeSettings, NodeTime, State, Subject, of_node,
 };
+use crate::ids::ReplicaKey;
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody};
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
@@ -164,7 +165,7 @@ impl Requests {
     }
 
     fn on_input(&mut self, mirror: &Mirror, state: &State, input: StepInput<'_>) {
-        let (time, now) = (&mirror.time, mirror.time.now.monotonic);
+        let now = mirror.time.now.monotonic;
         match input {
             StepInput::Shutdown { .. } => self.is_stopping = true,
             StepInput::Closed { connection } => self.end_wait(connection, now),
@@ -172,15 +173,23 @@ impl Requests {
                 self.end_wait(connection, now);
                 self.on_response(connection, response);
             }
-            StepInput::PeerRequest { request: Request::Fetch(fetch), .. }
-                if state.role == RoleKind::Leader && fetch.epoch == state.epoch =>
-            {
-                let voter = fetch.replica.filter(|key| mirror.voters().contains(*key));
-                if let Some(owed) = voter.and_then(|key| self.owed_to(Some(key.id.0 as usize))) {
-                    owed.needless_until = now + 2 * heartbeat_period(&time.settings);
-                }
+            StepInput::PeerRequest { request: Request::Fetch(fetch), .. } if fetch.epoch == state.epoch => {
+                self.on_fetch(mirror, state, fetch.replica);
+            }
+            // A FetchSnapshot counts as a fetch, for the follower and for the leader.
+            StepInput::PeerFetchSnapshotResponse { connection, .. } => self.end_wait(connection, now),
+            StepInput::PeerFetchSnapshot { request, .. } if request.epoch == state.epoch => {
+                self.on_fetch(mirror, state, request.replica);
             }
             _ => {}
+        }
+    }
+
+    /// A leader need not call a voter that fetches in its epoch.
+    fn on_fetch(&mut self, mirror: &Mirror, state: &State, replica: Option<ReplicaKey>) {
+        let voter = replica.filter(|key| state.role == RoleKind::Leader && mirror.voters().contains(*key));
+        if let Some(owed) = voter.and_then(|key| self.owed_to(Some(key.id.0 as usize))) {
+            owed.needless_until = mirror.time.now.monotonic + 2 * heartbeat_period(&mirror.time.settings);
         }
     }
 
@@ -211,8 +220,8 @@ impl Requests {
                 self.peers.insert(connection, peer);
                 None
             }
-            Outbound::Sent { .. } => Some(connection),
-            Outbound::Received { .. } => return,
+            Outbound::Sent { .. } | Outbound::SentFetchSnapshot { .. } => Some(connection),
+            Outbound::Received { .. } | Outbound::ReceivedFetchSnapshot { .. } => return,
             Outbound::Closed => {
                 self.peers.remove(&connection);
                 return;
@@ -241,8 +250,8 @@ fn heartbeat_period(settings: &NodeSettings) -> Duration {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::Step;
     use crate::check::fixture::{Stage, answer, end, fetch, step};
+    use crate::check::step::Step;
 
     /// Node 0 takes this role, and sends a request to nodes 1 and 2, on the connections with these numbers.
     fn stage(role: RoleKind) -> Stage {

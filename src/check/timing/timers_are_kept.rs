@@ -27,13 +27,13 @@ use std::time::Duration;
 
 use litemap::LiteMap;
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
-use crate::check::step::NEVER;
+use crate::check::step::{NEVER, Outbound, StepInput};
 use crate::check::{
-    BuiltIn, Description, Detailed, Evidence, Interests, Mirror, NodeSettings, NodeTime, ObservedEvent, Outbound,
-    Report, Seen, StepInput, Subject, of_node,
+    BuiltIn, Description, Detailed, Evidence, Interests, Mirror, NodeSettings, NodeTime, Subject, of_node,
 };
-use crate::ids::{Epoch, Offset, ReplicaId};
+use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{BeginQuorumEpochRequest, EndQuorumEpochRequest, ErrorCode, Request};
 use crate::raft::note::{Note, SnapshotNote};
 use crate::raft::view::RoleKind;
@@ -99,17 +99,13 @@ impl BuiltIn for TimersAreKept {
     };
 
     fn interests(&self) -> Interests {
-        Interests::STEP | Interests::NOTED | Interests::OUTBOUND | Interests::SNAPSHOT | Interests::VOTERS
+        Interests::STEP | Interests::NOTED | Interests::OUTBOUND | Interests::SNAPSHOT_NOTED | Interests::VOTERS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node).filter(|mirror| mirror.time.is_known) else { return Ok(()) };
         let timers = of_node(&mut self.nodes, node);
-        if let Some(Report::Snapshot(note)) = seen.report() {
-            timers.on_snapshot(&mirror.time, note);
-            return Ok(());
-        }
         let judged = match seen.observation.what {
             ObservedEvent::Step(step) => timers.on_step(mirror, node, step.input),
             ObservedEvent::Noted(&Note::Became { role, epoch, .. }) => {
@@ -121,6 +117,10 @@ impl BuiltIn for TimersAreKept {
             }
             ObservedEvent::Noted(note) => {
                 timers.on_note(&mirror.time, note);
+                Ok(())
+            }
+            ObservedEvent::SnapshotNoted(note) => {
+                timers.on_snapshot(&mirror.time, note);
                 Ok(())
             }
             ObservedEvent::Outbound { connection, what } => {
@@ -174,7 +174,7 @@ impl Timers {
     }
 
     fn on_input(&mut self, mirror: &Mirror, node: usize, (role, epoch): (RoleKind, Epoch), input: StepInput<'_>) {
-        let (settings, now) = (&mirror.time.settings, mirror.time.now.monotonic);
+        let now = mirror.time.now.monotonic;
         match (role, input) {
             (_, StepInput::Tick) => self.step.must_keep_pre_vote = true,
             (RoleKind::Leader, StepInput::Resign) => self.step.earliest_before = now,
@@ -183,34 +183,44 @@ impl Timers {
                     && mirror.voters().iter().any(|voter| voter.key.id.0 as usize != node);
                 self.stop_by = Some(if has_successors { deadline } else { now });
             }
-            // An answer of the leader postpones the campaign, unless the leader has resigned since.
             (RoleKind::Follower, StepInput::PeerResponse { connection, response }) => {
-                let is_awaited = self.fetching_on.take_if(|on| *on == connection).is_some();
-                if response.error == ErrorCode::None && response.epoch == epoch && !self.is_leader_gone {
-                    self.latest = now + settings.fetch_timeout;
-                    self.earliest = if is_awaited { self.latest } else { self.earliest };
-                    self.step.answered_on = Some(connection);
-                }
+                self.on_fetch_answer(&mirror.time, connection, response.error, response.epoch);
             }
             (_, StepInput::PeerRequest { request, .. }) => self.on_request(mirror, node, (role, epoch), request),
+            // A FetchSnapshot counts as a fetch, for the follower and for the leader.
+            (RoleKind::Follower, StepInput::PeerFetchSnapshotResponse { connection, response }) => {
+                self.on_fetch_answer(&mirror.time, connection, response.fetch_error(), response.epoch);
+            }
+            (RoleKind::Leader, StepInput::PeerFetchSnapshot { request, .. }) if request.epoch == epoch => {
+                self.on_fetch(mirror, request.replica);
+            }
             _ => {}
+        }
+    }
+
+    /// An answer of the leader postpones the campaign of a follower, unless the leader has resigned since.
+    fn on_fetch_answer(&mut self, time: &NodeTime, connection: u64, error: ErrorCode, epoch: Epoch) {
+        let is_awaited = self.fetching_on.take_if(|on| *on == connection).is_some();
+        if error == ErrorCode::None && self.role == Some((RoleKind::Follower, epoch)) && !self.is_leader_gone {
+            self.latest = time.now.monotonic + time.settings.fetch_timeout;
+            self.earliest = if is_awaited { self.latest } else { self.earliest };
+            self.step.answered_on = Some(connection);
+        }
+    }
+
+    /// Fetches of voters keep the leader in office.
+    fn on_fetch(&mut self, mirror: &Mirror, replica: Option<ReplicaKey>) {
+        let voter = replica.filter(|key| mirror.voters().contains(*key));
+        if let Some(fetched) = voter.and_then(|key| self.fetched.get_mut(&key.id)) {
+            *fetched = mirror.time.now.monotonic;
+            self.follow_majority(mirror);
         }
     }
 
     fn on_request(&mut self, mirror: &Mirror, node: usize, (role, epoch): (RoleKind, Epoch), request: &Request) {
         let (settings, now) = (&mirror.time.settings, mirror.time.now.monotonic);
         match (role, request) {
-            // Fetches of voters keep the leader in office.
-            (RoleKind::Leader, Request::Fetch(fetch)) if fetch.epoch == epoch => {
-                if let Some(fetched) = fetch
-                    .replica
-                    .filter(|key| mirror.voters().contains(*key))
-                    .and_then(|key| self.fetched.get_mut(&key.id))
-                {
-                    *fetched = now;
-                    self.follow_majority(mirror);
-                }
-            }
+            (RoleKind::Leader, Request::Fetch(fetch)) if fetch.epoch == epoch => self.on_fetch(mirror, fetch.replica),
             // A message of the leader that was sent before its resignation must not end the campaign of a successor.
             (
                 RoleKind::Prospective,
@@ -324,7 +334,9 @@ impl Timers {
 
     fn on_outbound(&mut self, connection: u64, what: Outbound<'_>) {
         match what {
-            Outbound::Sent { request: Request::Fetch(_), .. } => self.fetching_on = Some(connection),
+            Outbound::Sent { request: Request::Fetch(_), .. } | Outbound::SentFetchSnapshot { .. } => {
+                self.fetching_on = Some(connection)
+            }
             // The answer was a duplicate.
             Outbound::Closed if self.step.answered_on == Some(connection) && self.fetching_on.is_none() => {
                 self.discount_answer();
@@ -396,8 +408,9 @@ fn successor_wait(settings: &NodeSettings, end: &EndQuorumEpochRequest, node: us
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::Violation;
     use crate::check::fixture::{Stage, answer, begin, end, fetch, key, step};
-    use crate::check::{Step, Violation};
+    use crate::check::step::Step;
     use crate::log::SnapshotId;
     use crate::raft::message::{FetchResponse, ResponseBody};
 
@@ -527,14 +540,14 @@ mod tests {
         let id = SnapshotId { end: Offset(9), epoch: Epoch(2) };
         let installs = || {
             let mut stage = answered(stage(RoleKind::Follower), 500);
-            stage.report(1, Report::Snapshot(SnapshotNote::Installing { id })).unwrap();
+            stage.see(1, ObservedEvent::SnapshotNoted(&SnapshotNote::Installing { id })).unwrap();
             stage
         };
         assert!(campaigns_at(installs(), 2500).unwrap_err().message.ends_with("while it installs a snapshot"));
         let campaigns = |millis| {
             let mut stage = installs();
             stage.handle(1, 3000, StepInput::DiskDone)?;
-            stage.report(1, Report::Snapshot(SnapshotNote::Installed { id, bytes: 1 }))?;
+            stage.see(1, ObservedEvent::SnapshotNoted(&SnapshotNote::Installed { id, bytes: 1 }))?;
             campaigns_at(stage, millis)
         };
         campaigns(5000).unwrap();

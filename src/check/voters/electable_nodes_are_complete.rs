@@ -6,8 +6,9 @@
 //!
 //! Source: TLA+ `LeaderCompleteness`; Raft thesis 4.1.
 
+use crate::check::event::Seen;
 use crate::check::kinds::voters::{Kind, nodes};
-use crate::check::{BatchMark, BuiltIn, Damage, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror, Seen};
+use crate::check::{BatchMark, BuiltIn, Damage, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror};
 use crate::ids::ReplicaKey;
 
 #[derive(Debug, Default)]

@@ -5,10 +5,9 @@
 //!
 //! Source: KIP-853, "disk failure recovery".
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::Kind;
-use crate::check::{
-    BuiltIn, Damage, Description, Detailed, Evidence, ExercisedBy, Interests, ObservedEvent, Seen, of_node,
-};
+use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, ExercisedBy, Interests, of_node};
 use crate::ids::{Epoch, ReplicaKey};
 
 #[derive(Debug, Default)]

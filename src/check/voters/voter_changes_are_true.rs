@@ -15,10 +15,10 @@
 //!
 //! Source: KIP-853; Kafka's `AddVoterHandler` and `RemoveVoterHandler`.
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::{Kind, nodes};
-use crate::check::{
-    BuiltIn, ChangeReport, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, Mirror, Report, Seen,
-};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, Mirror};
+use crate::ids::Epoch;
 use crate::raft::message::{ChangeError, VoterChange};
 use crate::raft::view::RoleKind;
 use crate::raft::voters::VoterSet;
@@ -38,46 +38,31 @@ impl BuiltIn for VoterChangesAreTrue {
     };
 
     fn interests(&self) -> Interests {
-        Interests::SNAPSHOT
+        Interests::CHANGE
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        let (change, error, records, alone_in) = match seen.report() {
-            Some(&Report::Change(ChangeReport::Mistake { ref change, expected, error })) if error != expected => {
+        let kind = match seen.observation.what {
+            ObservedEvent::MistakeAnswered { change, expected, error } if error != expected => {
                 let (error, expected) = (error.to_string(), expected.to_string());
-                return self.violated(seen, Kind::MistakeNotRefused { change: in_words(change), error, expected });
+                Some(Kind::MistakeNotRefused { change: in_words(change), error, expected })
             }
-            Some(Report::Change(ChangeReport::Answered { change, error, records, alone_in })) => {
-                (change, *error, *records, *alone_in)
-            }
-            Some(Report::Change(ChangeReport::Set { voters, records, refusal })) => {
+            ObservedEvent::ChangeAnswered { change, error, records, alone_in }
+                if !ChangeError::leaves_outcome_open(error) =>
+            {
                 self.answers += 1;
-                return untrue(seen.ledger, voters, *records, *refusal)
-                    .map_or(Ok(()), |kind| self.violated(seen, kind));
+                if error == 0 && !matches!(change, VoterChange::Upgrade { is_dry_run: true, .. }) {
+                    (!is_done(seen.ledger, change, records))
+                        .then(|| Kind::ChangeNotCommitted { change: in_words(change) })
+                } else {
+                    alone_in.and_then(|epoch| untrue_refusal(seen, change, error, records, epoch))
+                }
             }
-            _ => return Ok(()),
-        };
-        if ChangeError::leaves_outcome_open(error) {
-            return Ok(());
-        }
-        self.answers += 1;
-        let led = seen.state().filter(|state| state.role == RoleKind::Leader).map(|state| state.epoch);
-        let leader = seen.ledger.node(seen.observation.node).filter(|_| led.is_some() && led == alone_in);
-        let mut written = seen.ledger.voter_records()[records..].iter();
-        let kind = match leader {
-            _ if error == 0 && !matches!(change, VoterChange::Upgrade { is_dry_run: true, .. }) => {
-                (!is_done(seen.ledger, change, records)).then(|| Kind::ChangeNotCommitted { change: in_words(change) })
+            ObservedEvent::MembersAnswered { voters, records, refusal } => {
+                self.answers += 1;
+                untrue(seen.ledger, voters, records, refusal)
             }
-            Some(leader) => match written.find(|it| Some(it.epoch) == led && has_effect(change, &it.voters)) {
-                Some(record) => Some(Kind::RefusedChangeMade {
-                    change: in_words(change),
-                    error: error.to_string(),
-                    offset: record.offset,
-                }),
-                None => is_unfounded(leader, change, error)
-                    .then(|| Kind::ChangeRefusedWrongly { change: in_words(change), error: error.to_string() }),
-            },
-            None => None,
+            _ => None,
         };
         kind.map_or(Ok(()), |kind| self.violated(seen, kind))
     }
@@ -85,6 +70,18 @@ impl BuiltIn for VoterChangesAreTrue {
     fn exercised(&self) -> u64 {
         self.answers
     }
+}
+
+/// Judges a refusal or a dry run, if the node still leads the epoch in which the request arrived.
+fn untrue_refusal(seen: &Seen<'_>, change: &VoterChange, error: i16, records: usize, epoch: Epoch) -> Option<Kind> {
+    seen.state().filter(|state| state.role == RoleKind::Leader && state.epoch == epoch)?;
+    let mut written = seen.ledger.voter_records()[records..].iter();
+    if let Some(record) = written.find(|it| it.epoch == epoch && has_effect(change, &it.voters)) {
+        let offset = record.offset;
+        return Some(Kind::RefusedChangeMade { change: in_words(change), error: error.to_string(), offset });
+    }
+    is_unfounded(seen.ledger.node(seen.observation.node)?, change, error)
+        .then(|| Kind::ChangeRefusedWrongly { change: in_words(change), error: error.to_string() })
 }
 
 /// Judges the answer of a core with the feature `members`.
@@ -151,10 +148,9 @@ mod tests {
     use super::*;
     use crate::check::Violation;
     use crate::check::fixture::{Stage, keyed};
-    use crate::ids::Epoch;
 
     fn answers(stage: &mut Stage, change: VoterChange, error: i16) -> Result<(), Violation> {
-        stage.report(0, Report::Change(ChangeReport::Answered { change, error, records: 0, alone_in: Some(Epoch(2)) }))
+        stage.see(0, ObservedEvent::ChangeAnswered { change: &change, error, records: 0, alone_in: Some(Epoch(2)) })
     }
 
     fn add(node: u32, waits_for_commit: bool) -> VoterChange {
@@ -190,8 +186,8 @@ mod tests {
     #[test]
     fn a_mistake_gets_the_error_that_the_scenario_names() {
         let gets = |error| {
-            let report = ChangeReport::Mistake { change: add(2, true), expected: 126, error };
-            Stage::dynamic(VoterChangesAreTrue::default()).report(0, Report::Change(report))
+            let what = ObservedEvent::MistakeAnswered { change: &add(2, true), expected: 126, error };
+            Stage::dynamic(VoterChangesAreTrue::default()).see(0, what)
         };
         gets(126).unwrap();
         assert!(gets(0).is_err());

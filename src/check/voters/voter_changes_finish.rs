@@ -8,11 +8,10 @@
 //!
 //! Source: KIP-853; `ReconfigurationNotStuck` in Vanlightly's TLA+ specification of KRaft.
 
+use crate::check::event::Unfinished;
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::Kind;
-use crate::check::{
-    BuiltIn, ChangeReport, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger, Report, Seen,
-    Unfinished,
-};
+use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger};
 
 #[derive(Debug, Default)]
 pub(crate) struct VoterChangesFinish {
@@ -32,11 +31,11 @@ impl BuiltIn for VoterChangesFinish {
     };
 
     fn interests(&self) -> Interests {
-        Interests::SNAPSHOT
+        Interests::OPERATOR_ENDED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        if let Some(Report::Change(ChangeReport::Ended(left))) = seen.report() {
+        if let ObservedEvent::OperatorEnded(left) = seen.observation.what {
             self.left = Some(left.clone());
         }
         Ok(())
@@ -83,7 +82,7 @@ mod tests {
         stage.writes_voters(0, 3, voters)?;
         let mut left = Unfinished { goal: None, keys: [0, 1, 2].map(keyed).to_vec(), auto_join: false };
         change(&mut left);
-        stage.report(0, Report::Change(ChangeReport::Ended(left)))?;
+        stage.see(0, ObservedEvent::OperatorEnded(&left))?;
         stage.finish(settled())
     }
 

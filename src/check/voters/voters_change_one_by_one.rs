@@ -11,10 +11,9 @@
 
 use std::sync::Arc;
 
+use crate::check::event::Seen;
 use crate::check::kinds::voters::{Kind, nodes};
-use crate::check::{
-    BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, Mirror, Seen, WrittenVoters,
-};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, Mirror, WrittenVoters};
 
 #[derive(Debug, Default)]
 pub(crate) struct VotersChangeOneByOne {

@@ -5,8 +5,9 @@
 //!
 //! Source: KIP-853; Raft thesis 4.1.
 
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::{Kind, nodes};
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, ObservedEvent, Report, Seen};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror};
 use crate::raft::voters::VoterSet;
 
 #[derive(Debug, Default)]
@@ -24,43 +25,62 @@ impl BuiltIn for VotersFollowLog {
     };
 
     fn interests(&self) -> Interests {
-        Interests::VOTERS | Interests::CURSORS | Interests::HIGH_WATERMARK | Interests::SNAPSHOT | Interests::REPORTED
+        Interests::VOTERS
+            | Interests::CURSORS
+            | Interests::HIGH_WATERMARK
+            | Interests::KRAFT_VERSION
+            | Interests::TOLD_VOTERS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node).filter(|mirror| mirror.voters.are_read()) else { return Ok(()) };
-        if let Some(Report::Members(told)) = seen.report() {
-            self.changes += 1;
-            let owed = mirror.majorities();
-            let set = |sets: &[VoterSet], index: usize| sets.get(index).map(nodes).unwrap_or_default();
-            let Some(index) = (0..2).find(|&index| set(told, index) != set(owed, index)) else { return Ok(()) };
-            let voters_offset = mirror.voters.records().last().map(|record| record.offset);
-            let (own_nodes, voter_nodes) = (set(told, index), set(owed, index));
-            let kind = match index {
-                0 => Kind::VotersDiffer { own_nodes, voter_nodes, voters_offset },
-                _ => Kind::OutgoingDiffer { own_nodes, voter_nodes, voters_offset },
-            };
-            return self.violated(seen, kind);
-        }
-        let level = if let Some(&Report::KraftVersion(level)) = seen.report() { Some(level) } else { None };
-        self.changes += u64::from(seen.kinds.overlap(Interests::VOTERS) && mirror.kraft_version() > 0);
-        if let ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. } = seen.observation.what
-            && (level.is_some() || !seen.is_foreign())
-            && !view.voters.keys().eq(mirror.voters().keys())
-        {
-            let voters_offset = mirror.voters.records().last().map(|record| record.offset);
-            let (own_nodes, voter_nodes) = (nodes(view.voters), nodes(mirror.voters()));
-            return self.violated(seen, Kind::VotersDiffer { own_nodes, voter_nodes, voters_offset });
-        }
-        let Some(level) = level.filter(|level| *level != mirror.kraft_version()) else { return Ok(()) };
-        let [own_version, log_version] = [level, mirror.kraft_version()].map(|it| it.unsigned_abs().into());
-        self.violated(seen, Kind::VersionDiffers { own_version, log_version })
+        let found = match seen.observation.what {
+            ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. } => {
+                self.changes += u64::from(seen.kinds.overlap(Interests::VOTERS) && mirror.kraft_version() > 0);
+                if seen.is_foreign() { None } else { other_voters(mirror, view.voters) }
+            }
+            ObservedEvent::KraftVersion(level) => other_version(mirror, level),
+            ObservedEvent::ToldVoters { voters, kraft_version } => {
+                other_voters(mirror, voters).or_else(|| other_version(mirror, kraft_version))
+            }
+            ObservedEvent::ToldMembers(told) => {
+                self.changes += 1;
+                other_members(mirror, told)
+            }
+            _ => None,
+        };
+        found.map_or(Ok(()), |kind| self.violated(seen, kind))
     }
 
     fn exercised(&self) -> u64 {
         self.changes
     }
+}
+
+fn other_voters(mirror: &Mirror, own: &VoterSet) -> Option<Kind> {
+    (!own.keys().eq(mirror.voters().keys())).then(|| Kind::VotersDiffer {
+        own_nodes: nodes(own),
+        voter_nodes: nodes(mirror.voters()),
+        voters_offset: mirror.voters.records().last().map(|record| record.offset),
+    })
+}
+
+fn other_version(mirror: &Mirror, level: i16) -> Option<Kind> {
+    let [own_version, log_version] = [level, mirror.kraft_version()].map(|it| it.unsigned_abs().into());
+    (level != mirror.kraft_version()).then_some(Kind::VersionDiffers { own_version, log_version })
+}
+
+fn other_members(mirror: &Mirror, told: &[VoterSet]) -> Option<Kind> {
+    let owed = mirror.majorities();
+    let set = |sets: &[VoterSet], index: usize| sets.get(index).map(nodes).unwrap_or_default();
+    let index = (0..2).find(|&index| set(told, index) != set(owed, index))?;
+    let voters_offset = mirror.voters.records().last().map(|record| record.offset);
+    let (own_nodes, voter_nodes) = (set(told, index), set(owed, index));
+    Some(match index {
+        0 => Kind::VotersDiffer { own_nodes, voter_nodes, voters_offset },
+        _ => Kind::OutgoingDiffer { own_nodes, voter_nodes, voters_offset },
+    })
 }
 
 #[cfg(test)]
@@ -73,7 +93,7 @@ mod tests {
         let mut stage = Stage::dynamic(VotersFollowLog::default());
         stage.shows_voters(&[0, 1]);
         assert_eq!(stage.writes_voters(1, 3, &[0, 1]), Ok(()));
-        assert!(stage.report(1, Report::KraftVersion(0)).is_err());
+        assert!(stage.see(1, ObservedEvent::KraftVersion(0)).is_err());
         stage.node(1).truncate(1);
         assert!(stage.step(1).unwrap_err().message.contains("has the voters [0, 1], but its log has [0, 1, 2]"));
     }

@@ -8,7 +8,8 @@ use crate::sim::runner::Played;
 
 /// The functions of `sim`, which start no process.
 pub(crate) mod simulated {
-    use crate::check::{Detailed, Property};
+    use crate::check::Detailed;
+    use crate::compat::check::property::{Property, adapted_properties};
     use crate::compat::plan::full_plan::FullPlan;
     use crate::compat::plan::plan::Plan;
     use crate::compat::plan::runs::if_incomplete;
@@ -35,7 +36,7 @@ pub(crate) mod simulated {
         options: RunOptions,
         properties: Vec<Box<dyn Property<Detailed>>>,
     ) -> Finished {
-        with_own_nodes(&plan.live(), Runner { properties, ..Runner::new(options) })
+        with_own_nodes(&plan.live(), Runner { properties: adapted_properties(properties), ..Runner::new(options) })
     }
 
     /// Like [`run_while`], with other cores than ours. The plan is fitted to what they can do: see [`Cores::fit`].

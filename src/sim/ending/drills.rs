@@ -16,7 +16,8 @@
 
 use std::time::Duration;
 
-use crate::check::{Drill, Evidence, Handover, ObservedEvent};
+use crate::check::event::ObservedEvent;
+use crate::check::{Drill, Evidence, Handover};
 use crate::examiner::ProbeSet;
 use crate::ids::Epoch;
 use crate::node::Input;
@@ -200,7 +201,7 @@ impl World<'_> {
             alone_for: by_any_clock(others_wait, Clocks::Fast, &self.plan).saturating_sub(self.rounding()),
             elected_within: self.elected_within(),
         };
-        self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::HandedOver(handover));
+        self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::HandedOver(&handover));
         let drill = if stop_within.is_some() { NodeFault::StopDrill } else { NodeFault::ResignDrill };
         self.fault(None, || drill.on(leader.0));
         match stop_within {
@@ -225,7 +226,7 @@ impl World<'_> {
             }
             return self.drills.reads_slowly;
         }
-        self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Drilled(Drill::Recovered));
+        self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Drilled(Drill::Recovered));
         self.begin_examination(ProbeSet::Recovered);
         true
     }
@@ -239,7 +240,7 @@ impl World<'_> {
             self.fault(None, || format!("the next cut is only between n{} and the leader n{}", node.0, leader.0));
         }
         self.cut_off(node, lasts * 2, None);
-        self.run_judge.see(
+        self.run_judge.show(
             &self.hosts,
             self.now,
             None,
@@ -254,7 +255,7 @@ impl World<'_> {
         let (resigns_within, elected_within) = (notices_within + self.rounding(), self.elected_within());
         let drill = Drill::LeaderCut { node: leader.index(), epoch, resigns_within, elected_within };
         self.cut_off(leader, resigns_within.max(elected_within) + prompt(&self.plan), Some(epoch));
-        self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Drilled(drill));
+        self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Drilled(drill));
         self.begin_examination(ProbeSet::LeaderCut(resigns_within));
     }
 
@@ -284,7 +285,7 @@ impl World<'_> {
             self.heal(from, to);
         }
         self.fault(None, || format!("n{} is reconnected", node.0));
-        self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Drilled(Drill::Healed));
+        self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Drilled(Drill::Healed));
         self.drills.stage = Stage::Over { since: self.now };
         false
     }

@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use crate::check::{Examined, ObservedEvent, Report};
+use crate::check::Examined;
+use crate::check::event::ObservedEvent;
 use crate::client::Input;
 use crate::examiner::truth::{Cleaning, StoredBatch, StoredSnapshot};
 use crate::examiner::{Examiner, Finding, ProbeSet, Truth};
@@ -33,7 +34,7 @@ impl World<'_> {
         let lacks_first = probes != ProbeSet::Calm && self.examiner.is_none();
         if lacks_first || others + CONNECTIONS_TO_LEADER > config.connections_max {
             let what = ObservedEvent::Examined { finding: None, prompt: self.drills.answer_limit(&self.plan) };
-            return self.run_judge.see(&self.hosts, self.now, None, what);
+            return self.run_judge.show(&self.hosts, self.now, None, what);
         }
         let Some(voters) = self.run_judge.judge().ledger().voters(leader.index()) else { return };
         let truth = Truth {
@@ -99,7 +100,7 @@ impl World<'_> {
         }
         if is_done {
             let prompt = self.drills.answer_limit(&self.plan);
-            self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Examined { finding: None, prompt });
+            self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Examined { finding: None, prompt });
         }
     }
 
@@ -115,8 +116,8 @@ impl World<'_> {
         };
         if is_upkeep && self.settle.has_begun() {
             self.settle.segment_syncs.push(self.now);
-            let report = Report::SegmentSync { within: self.plan.settings.sync.1 };
-            self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+            let what = ObservedEvent::SegmentSync { within: self.plan.settings.sync.1 };
+            self.run_judge.show(&self.hosts, self.now, Some(host), what);
         }
     }
 
@@ -164,10 +165,10 @@ impl World<'_> {
         let syncs = self.settle.segment_syncs.iter().rev().take_while(|&&at| self.now.since(at) <= took).count();
         let prompt = prompt + self.plan.settings.sync.1 * syncs as u32;
         let what = ObservedEvent::Examined { finding: Some(&examined), prompt };
-        self.run_judge.see(&self.hosts, self.now, None, what);
+        self.run_judge.show(&self.hosts, self.now, None, what);
         if let Some((from, batches, high_watermark)) = read {
             let what = ObservedEvent::Consumed { from, batches: &batches, high_watermark };
-            self.run_judge.see(&self.hosts, self.now, None, what);
+            self.run_judge.show(&self.hosts, self.now, None, what);
         }
     }
 

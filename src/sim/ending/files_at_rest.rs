@@ -1,6 +1,7 @@
 //! Shows the judge the files of idle nodes.
 
-use crate::check::{FilesAtRest, IdleReason, ObservedEvent};
+use crate::check::event::ObservedEvent;
+use crate::check::{FilesAtRest, IdleReason};
 use crate::ids::{Offset, uuid_to_text};
 use crate::log::{FileName, FileRange};
 use crate::sim::HostId;
@@ -42,6 +43,6 @@ impl World<'_> {
                 (FileName::MetaProperties, format!("cluster.id={}", config.cluster_id)),
             ],
         };
-        self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Shelved(&files_at_rest));
+        self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Shelved(&files_at_rest));
     }
 }

@@ -7,7 +7,8 @@
 //! There is an outage only if the other voters are a sound majority of every voter set that may count. A node with a lost or
 //! damaged disk may need all voters, so nothing is demanded of it.
 
-use crate::check::{Evidence, OutageReport, Report};
+use crate::check::Evidence;
+use crate::check::event::{ObservedEvent, OutageEnd};
 use crate::ids::{Epoch, Offset};
 use crate::raft::{RoleKind, View};
 use crate::scenario::FaultKind;
@@ -149,14 +150,19 @@ impl World<'_> {
             return;
         }
         let (fault, waited) = (outage.fault(), self.now.since(outage.began));
-        let report = OutageReport {
+        let end = OutageEnd {
             fault,
             waited,
             leader: leader.map(|(_, led)| led.key.id),
             goal: outage.goal.map(|goal| goal.1),
             is_behind: behind.is_some(),
         };
-        self.run_judge.see_snapshot(&self.hosts, self.now, behind.unwrap_or(outage.absent), Report::Outage(report));
+        self.run_judge.show(
+            &self.hosts,
+            self.now,
+            Some(behind.unwrap_or(outage.absent)),
+            ObservedEvent::OutageEnded(&end),
+        );
         if !self.run_judge.is_over() {
             self.fault(None, || format!("the outage of n{} is over", outage.absent.0));
             self.heal_all_but(None);

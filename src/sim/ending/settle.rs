@@ -6,9 +6,10 @@ use std::time::Duration;
 use litemap::LiteMap;
 
 use crate::check;
+use crate::check::Evidence;
+use crate::check::event::ObservedEvent;
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::driver::Kind;
-use crate::check::{Evidence, ObservedEvent};
 use crate::examiner::{Examiner, ProbeSet};
 use crate::ids::{Epoch, ReplicaKey};
 use crate::log::SnapshotId;
@@ -334,7 +335,7 @@ impl World<'_> {
         self.settle.calm = Some((self.now, self.now + lasts));
         self.show_files();
         if !lasts.is_zero() {
-            self.run_judge.see(&self.hosts, self.now, None, ObservedEvent::Calm);
+            self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Calm);
             self.begin_examination(ProbeSet::Calm);
             self.ask_calm_cluster();
         }

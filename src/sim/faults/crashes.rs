@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use crate::check::{Damage, IdleReason, ObservedEvent};
+use crate::check::event::ObservedEvent;
+use crate::check::{Damage, IdleReason};
 use crate::scenario::script::Format;
 use crate::sim::HostId;
 use crate::sim::context::context;
@@ -64,7 +65,7 @@ impl World<'_> {
 
     /// Shows the judge the disk after a wipe or rot.
     pub(crate) fn see_damage(&mut self, host: HostId) {
-        self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Down { power: true });
+        self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Down { power: true });
     }
 
     pub(crate) fn went_down(&mut self, host: HostId, presence: HostState) {
@@ -82,11 +83,11 @@ impl World<'_> {
         let power = presence == HostState::Dark;
         let cause = if power { DownCause::PowerLost } else { DownCause::ProcessEnded };
         self.recorder.record(self.now, place, || EventKind::Down { what: cause.text().to_owned() });
-        self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Down { power });
+        self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Down { power });
     }
 
     pub(crate) fn node_stopped(&mut self, host: HostId) {
-        self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Closed);
+        self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Closed);
         self.maybe_show_files_of(host, IdleReason::Closed);
         self.kill(host);
         self.stopped_gracefully(host);

@@ -10,7 +10,8 @@ use bytes::Bytes;
 use flate2::Crc;
 use serde::Deserialize;
 
-use crate::check::{BatchMark, Report, WrittenVoters};
+use crate::check::event::ObservedEvent;
+use crate::check::{BatchMark, WrittenVoters};
 use crate::digest::Digest;
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::{FileName, FileOp, QuorumState};
@@ -141,8 +142,9 @@ impl World<'_> {
         if let Some(start) = stored.start.or(from.filter(|_| file.is_none())).filter(|start| *start > 0) {
             // A node that starts has only the snapshot that it names.
             let of_disk = marks.shown.as_ref().filter(|_| file.is_some()).map(|shown| shown.covered(file));
-            let report = Report::LogStart { start: Offset(start), covered: of_disk.unwrap_or(Offset(snapshot_end)) };
-            self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+            let what =
+                ObservedEvent::LogStart { start: Offset(start), covered: of_disk.unwrap_or(Offset(snapshot_end)) };
+            self.run_judge.show(&self.hosts, self.now, Some(host), what);
         }
         self.show_foreign(host);
         Ok(())
@@ -186,8 +188,8 @@ impl World<'_> {
 
     fn store_snapshot(&mut self, host: HostId, file: Option<FileName>, told: &StoredSnapshot) -> Result<(), Breach> {
         let id = self.checked_id(told.end, told.epoch)?;
-        let report = Report::SnapshotStored { id, machine: told.digest, replayed: self.replayed_digest(id.end) };
-        self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+        let what = ObservedEvent::SnapshotStored { id, machine: told.digest, replayed: self.replayed_digest(id.end) };
+        self.run_judge.show(&self.hosts, self.now, Some(host), what);
         let (state, committed) = (&mut self.hosts[host.index()], self.run_judge.judge().ledger().committed());
         let holder = Holder { file, disk: &state.disk };
         state.marks.shown.iter_mut().for_each(|shown| shown.snapshot(id.end, committed, holder));

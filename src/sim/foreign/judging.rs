@@ -2,9 +2,10 @@
 
 use bytes::Bytes;
 
+use crate::check::event::ObservedEvent;
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::driver::Kind;
-use crate::check::{CORE, Evidence, ObservedEvent};
+use crate::check::{CORE, Evidence};
 use crate::ids::Offset;
 use crate::log::checkpoint::read_epochs;
 use crate::log::epochs::EpochIndex;
@@ -76,10 +77,10 @@ impl World<'_> {
         }
         match recovered {
             Some(recovered) => {
-                let what = ObservedEvent::Started { view, recovered: &recovered };
-                self.run_judge.see(&self.hosts, self.now, Some(host), what);
+                let what = ObservedEvent::Started { view: &view, recovered: &recovered };
+                self.run_judge.show(&self.hosts, self.now, Some(host), what);
             }
-            None => self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Stepped { view }),
+            None => self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Stepped { view: &view }),
         }
         self.notice_role(host);
     }

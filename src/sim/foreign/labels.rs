@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 use bytes::Bytes;
 use serde::Deserialize;
 
-use crate::check::{Evidence, ObservedEvent, Report};
+use crate::check::Evidence;
+use crate::check::event::ObservedEvent;
 use crate::digest::Digest;
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody, VoteRequest};
@@ -102,7 +103,7 @@ impl World<'_> {
                 let log = (last_epoch, Offset(label.require("end", label.end)?));
                 self.labels.claims.insert((host, epoch), log);
                 let what = ObservedEvent::Asked { request: &vote_request(host, epoch, log) };
-                self.run_judge.see(&self.hosts, self.now, Some(host), what);
+                self.run_judge.show(&self.hosts, self.now, Some(host), what);
                 return Ok(());
             }
             "vote_response" => {
@@ -111,7 +112,7 @@ impl World<'_> {
                 let body = ResponseBody::Vote { granted: label.require("ok", label.ok)? };
                 let response = &Response { error: ErrorCode::None, epoch, leader: None, endpoint: None, body };
                 let what = ObservedEvent::Answered { request: &vote_request(to, epoch, log), response };
-                self.run_judge.see(&self.hosts, self.now, Some(host), what);
+                self.run_judge.show(&self.hosts, self.now, Some(host), what);
                 return Ok(());
             }
             "append_response" if label.require("ok", label.ok)? => {
@@ -119,7 +120,7 @@ impl World<'_> {
             }
             _ => None,
         };
-        self.run_judge.see_snapshot(&self.hosts, self.now, host, Report::Labelled { epoch, acknowledged });
+        self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Labelled { epoch, acknowledged });
         Ok(())
     }
 }

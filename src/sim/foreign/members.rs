@@ -5,7 +5,7 @@
 
 use serde::Deserialize;
 
-use crate::check::{BatchMark, Report, WrittenVoters};
+use crate::check::{BatchMark, WrittenVoters};
 use crate::digest::Digest;
 use crate::ids::{Offset, ReplicaId, ReplicaKey};
 use crate::raft::{Voter, VoterSet};
@@ -64,11 +64,6 @@ impl World<'_> {
         if let Some(node) = self.foreign(host) {
             node.has_unjudged_voters = true;
         }
-    }
-
-    /// The report on a node's members at the end of a step.
-    pub(super) fn members_report(&mut self, host: HostId) -> Option<Report> {
-        self.members_may_change().then(|| self.foreign(host).map(|node| Report::Members(node.members.clone())))?
     }
 
     /// All voters, and the two sets of a joint change.

@@ -3,7 +3,7 @@
 
 use bytes::Bytes;
 
-use crate::check::{ChangeReport, Report};
+use crate::check::event::ObservedEvent;
 use crate::history::value;
 use crate::ids::Offset;
 use crate::sim::HostId;
@@ -70,8 +70,8 @@ impl World<'_> {
                 let is_last = self.change_is_answered_by_core(host, &voters, error) == call;
                 // A later request may ask for the same voters.
                 if error.is_none_or(|code| is_last && DEFINITE.contains(&code)) {
-                    let report = Report::Change(ChangeReport::Set { voters, records, refusal: error });
-                    self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+                    let what = ObservedEvent::MembersAnswered { voters: &voters, records, refusal: error };
+                    self.run_judge.show(&self.hosts, self.now, Some(host), what);
                 }
             }
             (request @ OwnRequest::Read, Some(Done::Read { .. } | Done::Failed { .. }))

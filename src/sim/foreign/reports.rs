@@ -4,7 +4,8 @@ use std::ops::Range;
 
 use bytes::Bytes;
 
-use crate::check::{Evidence, Report};
+use crate::check::Evidence;
+use crate::check::event::ObservedEvent;
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::sim::HostId;
 use crate::sim::foreign::node::Foreign;
@@ -20,8 +21,13 @@ impl World<'_> {
         let log = state.marks.view().log;
         let begins_epoch = |&index: &usize| index == 0 || log[index - 1].epoch != log[index].epoch;
         let firsts = state.marks.indexes(offsets).filter(begins_epoch);
-        let firsts = firsts.filter_map(|index| state.marks.batch(&state.disk, index)).collect();
-        self.run_judge.see_report(&self.hosts, self.now, host, Report::Applied { end, firsts });
+        let firsts: Vec<_> = firsts.filter_map(|index| state.marks.batch(&state.disk, index)).collect();
+        self.run_judge.show_after_look(
+            &self.hosts,
+            self.now,
+            host,
+            ObservedEvent::ToldApplied { end, firsts: &firsts },
+        );
     }
 
     /// The core answers the read of this number. A read for the end of the log alone is not reported.
@@ -30,8 +36,8 @@ impl World<'_> {
             return;
         };
         let stored = self.stored_batches(host, range.clone());
-        let report = Report::Read { from: range.start, end: range.end, records: records.to_vec(), stored };
-        self.run_judge.see_report(&self.hosts, self.now, host, report);
+        let what = ObservedEvent::ToldRead { from: range.start, end: range.end, records, stored: &stored };
+        self.run_judge.show_after_look(&self.hosts, self.now, host, what);
     }
 
     pub(super) fn report_leadership(&mut self, host: HostId, epoch: Epoch, leader: Option<ReplicaId>) {
@@ -39,7 +45,12 @@ impl World<'_> {
             node.leads_in = Some(epoch);
         }
         if self.reporting(host).is_some() {
-            self.run_judge.see_report(&self.hosts, self.now, host, Report::Leadership { epoch, leader });
+            self.run_judge.show_after_look(
+                &self.hosts,
+                self.now,
+                host,
+                ObservedEvent::ToldLeadership { epoch, leader },
+            );
         }
     }
 

@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 
-use crate::check::{Evidence, ObservedEvent, Report};
+use crate::check::Evidence;
+use crate::check::event::ObservedEvent;
 use crate::ids::{Epoch, Offset};
 use crate::log::snapshot::{Snapshot, SnapshotState};
 use crate::log::{Cleanup, SnapshotId, SnapshotSettings};
@@ -102,9 +103,9 @@ impl World<'_> {
         // The judge can hold the batches against the committed ones only if the node's view is up to date.
         let is_judged = self.foreign_nodes.evidence.has(Evidence::LISTENER | Evidence::LOG | Evidence::HIGH_WATERMARK);
         let what = ObservedEvent::Applied { batches: if is_judged { &batches } else { &[] }, end, machine };
-        self.run_judge.see(&self.hosts, self.now, Some(host), what);
+        self.run_judge.show(&self.hosts, self.now, Some(host), what);
         if let Some(replayed) = Some(end).filter(|_| has_entries).and_then(|end| self.replayed_digest(end)) {
-            self.run_judge.see_snapshot(&self.hosts, self.now, host, Report::Digest { end, machine, replayed });
+            self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Digest { end, machine, replayed });
         }
     }
 

@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 
 use bytes::Bytes;
 
-use crate::check::{Evidence, Report};
+use crate::check::Evidence;
+use crate::check::event::ObservedEvent;
 use crate::ids::{DirectoryId, ReplicaId, ReplicaKey};
 use crate::log::Layout;
 use crate::node::Input;
@@ -24,6 +25,7 @@ use crate::sim::foreign::core::Rule;
 use crate::sim::foreign::features::{Feature, ToldKeys};
 use crate::sim::foreign::host::{Breach, number_of};
 use crate::sim::foreign::messages::{Fields, Format, Hello, Setting};
+use crate::sim::hosts::State;
 use crate::sim::hosts::config::listener;
 use crate::sim::world::World;
 
@@ -134,13 +136,17 @@ impl World<'_> {
 
     /// Shows the judge the voters of a node at the end of a step. Within a step, a core may write records before it reads them.
     pub(super) fn report_voters(&mut self, host: HostId) {
-        let may_change = self.voters_may_change();
+        let (may_change, has_members) = (self.voters_may_change(), self.members_may_change());
         let Some(node) = self.foreign(host).filter(|node| may_change && node.is_announced) else { return };
-        if std::mem::take(&mut node.has_unjudged_voters) {
-            let level = node.keys.kraft_version;
-            let report = self.members_report(host).unwrap_or(Report::KraftVersion(level));
-            self.run_judge.see_report(&self.hosts, self.now, host, report);
+        if !std::mem::take(&mut node.has_unjudged_voters) {
+            return;
         }
+        let State::Foreign(node) = &self.hosts[host.index()].state else { return };
+        let what = match has_members {
+            true => ObservedEvent::ToldMembers(&node.members),
+            false => ObservedEvent::ToldVoters { voters: node.view().voters, kraft_version: node.keys.kraft_version },
+        };
+        self.run_judge.show_after_look(&self.hosts, self.now, host, what);
     }
 
     /// Gives the core a request of the operator. The core hears of a connection only before its first such request.

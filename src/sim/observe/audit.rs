@@ -13,7 +13,7 @@
 use std::iter;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use crate::check::ObservedEvent;
+use crate::check::event::ObservedEvent;
 use crate::ids::Offset;
 use crate::log::checkpoint::{read_epochs, write_epochs};
 use crate::log::recovery::{Demand, RecoveryOptions};
@@ -44,7 +44,7 @@ impl World<'_> {
             Ok((recovered, discarded)) => {
                 self.show_recovered(host, Offset::ZERO, &discarded);
                 let what = ObservedEvent::Audited { recovered: &recovered };
-                self.run_judge.see(&self.hosts, self.now, Some(host), what);
+                self.run_judge.show(&self.hosts, self.now, Some(host), what);
                 self.hosts[host.index()].marks.on_audited();
             }
             Err(message) => self.node_panicked(host, &message),

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 
-use crate::check::{ChangeReport, Report};
+use crate::check::event::ObservedEvent;
 use crate::ids::Epoch;
 use crate::node::wire::names::Names;
 use crate::node::wire::voter_changes;
@@ -65,7 +65,7 @@ impl World<'_> {
         let (process, records) = ((node, host.starts), self.run_judge.judge().ledger().voter_records().len());
         open.push(ArrivedChange { process, connection, api, start, change, at: self.now, records, alone_in });
         self.arrived_changes = open;
-        self.run_judge.see_snapshot(&self.hosts, self.now, node, Report::Change(ChangeReport::Arrived));
+        self.run_judge.show(&self.hosts, self.now, Some(node), ObservedEvent::ChangeArrived);
     }
 
     /// Shows the judge a frame that leaves a node, if it answers such a request. Returns its API and its error.
@@ -82,8 +82,8 @@ impl World<'_> {
         let place = self.arrived_changes.iter().position(is_answered)?;
         let ArrivedChange { api, start, change, records, alone_in, .. } = self.arrived_changes.remove(place);
         let error = voter_changes::read_response(api, start.version, frame.slice(4..)).ok()?.error;
-        let report = ChangeReport::Answered { change, error, records, alone_in };
-        self.run_judge.see_snapshot(&self.hosts, self.now, node, Report::Change(report));
+        let what = ObservedEvent::ChangeAnswered { change: &change, error, records, alone_in };
+        self.run_judge.show(&self.hosts, self.now, Some(node), what);
         Some((api, error))
     }
 }

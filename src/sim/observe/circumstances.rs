@@ -5,11 +5,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::check::{Details, Fact, ObservedEvent};
+use crate::check::event::ObservedEvent;
+use crate::check::{Details, Fact};
 use crate::ids::{Epoch, Offset, ReplicaKey};
+use crate::raft::SnapshotNote;
 use crate::raft::message::{ErrorCode, Request, ResponseBody};
 use crate::raft::view::{RoleKind, View};
-use crate::sim::host::Host;
+use crate::sim::hosts::Host;
 use crate::sim::roster::Roster;
 
 /// The name of the fact.
@@ -108,6 +110,7 @@ impl Circumstances {
                 self.elections.is_pre_vote_refused |= vote.pre_vote && is_refused;
                 self.elections.is_dead_key_asked |= response.error == ErrorCode::InvalidVoterKey;
             }
+            ObservedEvent::SnapshotNoted(SnapshotNote::Installed { .. }) => node.has_truncated = true,
             ObservedEvent::Closed => node.is_shutting_down = true,
             ObservedEvent::Down { power } => {
                 self.is_power_lost_after_kill |= *power && node.was_killed;
@@ -130,10 +133,6 @@ impl Circumstances {
 
     pub(crate) fn on_upgrade(&mut self, index: usize) {
         self.nodes[index].is_upgraded = true;
-    }
-
-    pub(crate) fn on_install(&mut self, index: usize) {
-        self.nodes[index].has_truncated = true;
     }
 
     fn on_view(&mut self, index: usize, view: &View<'_>) {

@@ -6,7 +6,8 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
-use crate::check::{ClientRequest, ClientResponse, ResponseFrame};
+use crate::check::ClientResponse;
+use crate::check::step::{ClientRequest, ResponseFrame};
 use crate::client::message::{Hint, Response};
 use crate::client::snapshots::Chunk;
 use crate::client::usual_frames::expect_one_partition;
@@ -22,7 +23,7 @@ use crate::time::Timestamp;
 pub fn request(frame: &[u8]) -> Option<ClientRequest> {
     let RequestStart { key, version, .. } = RequestStart::parse(frame).ok()?;
     let Some(api) = Api::find(key) else {
-        return ChunkRequest::parse(frame).map(|asked| ClientRequest::for_snapshot(Some(asked.epoch)));
+        return ChunkRequest::parse(frame).map(|asked| ClientRequest::FetchSnapshot { epoch: Some(asked.epoch) });
     };
     let mut fields = Fields { rest: frame };
     skip_client_id(&mut fields)?;
@@ -51,7 +52,7 @@ impl ResponseFrame for ToClient<'_> {
     fn read(&self, request: &ClientRequest) -> Option<ClientResponse> {
         let named = |leader, epoch| Some((Epoch::from_i32(epoch)?, ReplicaId::from_i32(leader)));
         let api = match request {
-            _ if request.is_for_snapshot() => {
+            ClientRequest::FetchSnapshot { .. } => {
                 let (_, Chunk { error, leader, .. }) = Chunk::parse(self.0)?;
                 let leader = leader.and_then(|(leader, epoch)| named(leader, epoch));
                 return Some(ClientResponse { error, leader, high_watermark: None });

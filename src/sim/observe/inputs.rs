@@ -1,9 +1,10 @@
 //! Shows the judge the input of each step of kraftbed's own node, with the node's clock and the state of its disk.
 
-use std::rc::Rc;
 use std::time::Duration;
 
-use crate::check::{Inbound, NodeSettings, ObservedEvent, Step, StepInput};
+use crate::check::NodeSettings;
+use crate::check::event::ObservedEvent;
+use crate::check::step::{Inbound, Step, StepInput};
 use crate::examiner::flood::FLOOD_CLIENT;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::node::{self, Input};
@@ -12,7 +13,7 @@ use crate::protocol::codec::client_id;
 use crate::raft::RoleKind;
 use crate::sim::HostId;
 use crate::sim::observe::client_frames;
-use crate::sim::observe::snapshot_frames::{SnapshotFrame, as_fetch_response};
+use crate::sim::observe::snapshot_frames::{SnapshotFrame, answer_of};
 use crate::sim::world::World;
 use crate::time::Now;
 
@@ -36,25 +37,36 @@ impl World<'_> {
         };
         let step =
             Step { now, input: StepInput::Start(&settings), was_paused: false, is_writing: true, is_reading: false };
-        self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Step(&step));
+        self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Step(&step));
     }
 
     /// Shows the input that a node is about to handle.
     pub(crate) fn show_input(&mut self, host: HostId, now: Now, input: &Input) {
         let state = &self.hosts[host.index()];
-        let as_fetch = self.as_fetch(host, input);
+        let (request, response);
+        let shown = match self.snapshot_frame(host, input) {
+            Some((connection, SnapshotFrame::Request(asked))) if asked.fetch().replica.is_some() => {
+                request = asked.fetch();
+                self.if_served(host, StepInput::PeerFetchSnapshot { connection, request: &request })
+            }
+            Some((connection, SnapshotFrame::Response { chunk, .. })) => {
+                response = answer_of(&chunk);
+                StepInput::PeerFetchSnapshotResponse { connection, response: &response }
+            }
+            _ => self.read_input(host, input),
+        };
         let step = Step {
             now,
-            input: self.read_input(host, as_fetch.as_ref().unwrap_or(input)),
+            input: shown,
             was_paused: state.is_paused || state.effort.has_just_continued(self.now),
             is_writing: !state.disk.is_idle(),
             is_reading: state.loads.count() > 0 || matches!(input, Input::Loaded { .. }),
         };
-        self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Step(&step));
+        self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Step(&step));
         let shows_progress = matches!(input, Input::Tick) && self.events.is_multiple_of(TICKS_BETWEEN_LOOKS);
         if let Some(leader) = state.node().filter(|node| shows_progress && node.replica().role() == RoleKind::Leader) {
             let rows = leader.replica().progress();
-            self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Progress(&rows));
+            self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Progress(&rows));
         }
     }
 
@@ -62,7 +74,7 @@ impl World<'_> {
     pub(crate) fn show_inbound(&mut self, host: HostId, connection: ConnectionId, what: Inbound<'_>) {
         if !connection.is_outbound() {
             let what = ObservedEvent::Inbound { connection: connection.0, what };
-            self.run_judge.see(&self.hosts, self.now, Some(host), what);
+            self.run_judge.show(&self.hosts, self.now, Some(host), what);
         }
     }
 
@@ -75,17 +87,18 @@ impl World<'_> {
         client < self.clients.len() || client_id(frame) == FLOOD_CLIENT
     }
 
-    /// The Fetch that stands for this input, if it is a FetchSnapshot between nodes or its response.
-    fn as_fetch(&self, host: HostId, input: &Input) -> Option<Input> {
+    /// The connection and the frame of this input, if it is a FetchSnapshot between nodes or its response.
+    fn snapshot_frame(&self, host: HostId, input: &Input) -> Option<(u64, SnapshotFrame)> {
         let &Input::Frame { connection, ref frame } = input else { return None };
-        let decoded = match SnapshotFrame::received(connection, frame)? {
-            SnapshotFrame::Request(asked) => {
-                DecodedFrame::Request(Rc::new(asked.is_of_replica().then(|| asked.as_fetch())?))
-            }
-            SnapshotFrame::Response { chunk, .. } => DecodedFrame::Response(Rc::new(as_fetch_response(&chunk))),
-        };
+        let frame = SnapshotFrame::received(connection, frame)?;
         let is_client = self.network.peer(host, connection).is_some_and(|peer| peer.index() >= self.hosts.len());
-        (!is_client).then(|| Input::PeerFrame { connection, frame: frame.clone(), decoded })
+        (!is_client).then_some((connection.0, frame))
+    }
+
+    /// A datagram may bring a peer's request to a node that does not serve yet. The node drops it.
+    fn if_served<'a>(&self, host: HostId, request: StepInput<'a>) -> StepInput<'a> {
+        let is_served = self.hosts[host.index()].node().is_some_and(|node| node.replica().has_adopted());
+        if is_served { request } else { StepInput::Other }
     }
 
     fn read_input<'a>(&self, host: HostId, input: &'a Input) -> StepInput<'a> {
@@ -98,12 +111,8 @@ impl World<'_> {
             Input::PeerFrame { connection, decoded: DecodedFrame::Response(ref response), .. } => {
                 StepInput::PeerResponse { connection: connection.0, response }
             }
-            // A datagram may reach a node that does not serve yet. The node drops it.
             Input::PeerFrame { connection, decoded: DecodedFrame::Request(ref asked), .. } => {
-                match self.hosts[host.index()].node().is_some_and(|node| node.replica().has_adopted()) {
-                    true => StepInput::PeerRequest { connection: connection.0, request: &asked.request },
-                    false => StepInput::Other,
-                }
+                self.if_served(host, StepInput::PeerRequest { connection: connection.0, request: &asked.request })
             }
             Input::Opened { connection, .. } if !connection.is_outbound() => {
                 StepInput::Accepted { connection: connection.0 }

@@ -1,6 +1,6 @@
 //! Shows the judge the size of the structures in the memory of kraftbed's own nodes.
 
-use crate::check::Report;
+use crate::check::event::ObservedEvent;
 use crate::sim::HostId;
 use crate::sim::world::World;
 
@@ -12,12 +12,12 @@ impl World<'_> {
         let mut found = None;
         let mut tell = |structure, size: usize, allowed: usize| {
             if size > allowed {
-                found.get_or_insert(Report::Memory { structure, size: size as u64, allowed: allowed as u64 });
+                found.get_or_insert(ObservedEvent::Memory { structure, size: size as u64, allowed: allowed as u64 });
             }
         };
         node.measure(self.network.open_at(host), state.loads.count(), &mut tell);
-        if let Some(report) = found {
-            self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+        if let Some(what) = found {
+            self.run_judge.show(&self.hosts, self.now, Some(host), what);
         }
     }
 }

@@ -6,12 +6,13 @@ use std::rc::Rc;
 use bytes::Bytes;
 use litemap::LiteMap;
 
+use crate::check::step::SnapshotFetch;
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::{self, DecodedFrame, PeerRequest};
 use crate::protocol::ConnectionId;
 use crate::raft::message::Response;
 use crate::sim::HostId;
-use crate::sim::observe::snapshot_frames::{SnapshotFrame, as_fetch_response};
+use crate::sim::observe::snapshot_frames::ChunkRequest;
 use crate::trace::phrase;
 
 pub use crate::compat::sim::peer_requests::*;
@@ -20,7 +21,22 @@ pub use crate::compat::sim::peer_requests::*;
 #[derive(Debug)]
 pub struct PeerRequests {
     pub(super) names: Names,
-    waiting: LiteMap<(HostId, ConnectionId), VecDeque<Rc<PeerRequest>>>,
+    waiting: LiteMap<(HostId, ConnectionId), VecDeque<Waiting>>,
+}
+
+#[derive(Debug)]
+enum Waiting {
+    Request(Rc<PeerRequest>),
+    FetchSnapshot(Box<ChunkRequest>),
+}
+
+impl Waiting {
+    fn correlation(&self) -> i32 {
+        match self {
+            Waiting::Request(asked) => asked.correlation,
+            Waiting::FetchSnapshot(asked) => asked.start.correlation,
+        }
+    }
 }
 
 /// The content of a frame that leaves a node.
@@ -44,40 +60,38 @@ impl PeerRequests {
             return peer_request::request(frame, &self.names)
                 .map_or(PeerMessage::Nothing, |asked| PeerMessage::Asked(Rc::new(asked)));
         }
-        let Some(waiting) = self.waiting.get_mut(&(host, connection)) else { return PeerMessage::Nothing };
-        let Some(asked) = waiting.front().cloned() else { return PeerMessage::Nothing };
-        // An answer that cannot be read ends its request, too. Otherwise no later answer on this connection would be read.
-        if frame.starts_with(&asked.correlation.to_be_bytes()) {
-            waiting.pop_front();
-        }
+        // An answer that cannot be read ends its request, too. Otherwise no later answer would be read.
+        let ended = frame.first_chunk().and_then(|number| self.end(host, connection, i32::from_be_bytes(*number)));
+        let Some(Waiting::Request(asked)) = ended else { return PeerMessage::Nothing };
         let response = peer_request::answer(frame, &asked, &self.names);
         response.map_or(PeerMessage::Nothing, |response| PeerMessage::Answered(asked, Rc::new(response)))
     }
 
-    /// A FetchSnapshot or its response leaves a node. Returns the Fetch that stands for it.
-    pub(crate) fn hear_snapshot(
+    /// The response to a FetchSnapshot leaves a node. Returns its request.
+    pub(crate) fn snapshot_answered(
         &mut self,
         host: HostId,
         connection: ConnectionId,
-        frame: &SnapshotFrame,
-    ) -> PeerMessage {
-        match frame {
-            SnapshotFrame::Request(asked) => PeerMessage::Asked(Rc::new(asked.as_fetch())),
-            SnapshotFrame::Response { correlation, chunk } => {
-                let is_next = |waiting: &&mut VecDeque<Rc<PeerRequest>>| {
-                    waiting.front().is_some_and(|asked| asked.correlation == *correlation)
-                };
-                let asked = self.waiting.get_mut(&(host, connection)).filter(is_next).and_then(VecDeque::pop_front);
-                asked.map_or(PeerMessage::Nothing, |asked| {
-                    PeerMessage::Answered(asked, Rc::new(as_fetch_response(chunk)))
-                })
-            }
-        }
+        correlation: i32,
+    ) -> Option<SnapshotFetch> {
+        let Waiting::FetchSnapshot(asked) = self.end(host, connection, correlation)? else { return None };
+        Some(asked.fetch())
+    }
+
+    /// Removes the oldest request of a connection, if it has this correlation id.
+    fn end(&mut self, host: HostId, connection: ConnectionId, correlation: i32) -> Option<Waiting> {
+        let waiting = self.waiting.get_mut(&(host, connection))?;
+        if waiting.front()?.correlation() == correlation { waiting.pop_front() } else { None }
     }
 
     /// A request of a replica reaches a node.
     pub fn delivered(&mut self, host: HostId, connection: ConnectionId, asked: Rc<PeerRequest>) {
-        self.waiting.entry((host, connection)).or_default().push_back(asked);
+        self.waiting.entry((host, connection)).or_default().push_back(Waiting::Request(asked));
+    }
+
+    /// A FetchSnapshot of another node reaches a node.
+    pub(crate) fn snapshot_delivered(&mut self, host: HostId, connection: ConnectionId, asked: ChunkRequest) {
+        self.waiting.entry((host, connection)).or_default().push_back(Waiting::FetchSnapshot(Box::new(asked)));
     }
 
     /// The number of requests that wait for their answers.

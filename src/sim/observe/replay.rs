@@ -4,7 +4,8 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::{BatchMark, Damage, MarkLog, Report, StoredBytes};
+use crate::check::event::{ObservedEvent, StoredBytes};
+use crate::check::{BatchMark, Damage, MarkLog};
 use crate::ids::Offset;
 use crate::log::snapshot::Snapshot;
 use crate::log::{Cleanup, Discarded, FileName, SnapshotId};
@@ -69,35 +70,40 @@ impl World<'_> {
     /// Shows the judge what has changed about the snapshots in a node's files.
     pub(crate) fn show_snapshot_files(&mut self, host: HostId) {
         for finding in self.hosts[host.index()].marks.take_findings() {
-            let report = match finding {
-                Finding::Named(id, content) => Report::SnapshotNamed {
-                    id,
-                    content,
-                    replayed: self.replayed(host, id.end).map(|(state, _)| Box::new(state)),
-                },
+            let replayed;
+            let what = match finding {
+                Finding::Named(id, ref content) => {
+                    replayed = self.replayed(host, id.end).map(|(state, _)| state);
+                    ObservedEvent::SnapshotNamed { id, content: content.as_deref(), replayed: replayed.as_ref() }
+                }
                 // A node that has lost its snapshot removes its log.
                 Finding::Start { .. } if self.hosts[host.index()].marks.damage != Damage::None => continue,
-                Finding::Start { start, covered } => Report::LogStart { start, covered },
-                Finding::Hole { end, next } => Report::Hole { end, next },
+                Finding::Start { start, covered } => ObservedEvent::LogStart { start, covered },
+                Finding::Hole { end, next } => ObservedEvent::Hole { end, next },
             };
-            self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+            self.run_judge.show(&self.hosts, self.now, Some(host), what);
         }
     }
 
     /// Shows the judge a note of any core.
     pub(crate) fn show_snapshot_note(&mut self, host: HostId, note: &SnapshotNote) {
-        let report = match *note {
+        let stored;
+        let state = match *note {
             SnapshotNote::Restored { id, machine } => {
-                Some(Report::Restored { id, machine, replayed: self.replayed(host, id.end).map(|(_, digest)| digest) })
+                let replayed = self.replayed(host, id.end).map(|(_, digest)| digest);
+                Some(ObservedEvent::Restored { id, machine, replayed })
             }
             SnapshotNote::Cleaned { start } if self.snapshot_settings().cleanup == Cleanup::Keep => {
-                Some(Report::KeptLogCleaned { start })
+                Some(ObservedEvent::KeptLogCleaned { start })
             }
-            SnapshotNote::Saved { .. } => self.stored_bytes(host).map(Report::Stored),
+            SnapshotNote::Saved { .. } => {
+                stored = self.stored_bytes(host);
+                stored.as_ref().map(ObservedEvent::Stored)
+            }
             _ => None,
         };
-        for report in report.into_iter().chain([Report::Snapshot(note.clone())]) {
-            self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+        for what in state.into_iter().chain([ObservedEvent::SnapshotNoted(note)]) {
+            self.run_judge.show(&self.hosts, self.now, Some(host), what);
         }
     }
 
@@ -106,11 +112,10 @@ impl World<'_> {
         self.show_snapshot_files(host);
         let marks = &self.hosts[host.index()].marks;
         let is_sound = marks.damage == Damage::None && !marks.has_rot;
-        let damaged =
-            discarded.iter().find(|discarded| discarded.is_damaged && is_sound).cloned().map(Report::Discarded);
-        let start = (start > Offset::ZERO).then(|| Report::LogStart { start, covered: marks.covered() });
-        for report in damaged.into_iter().chain(start) {
-            self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
+        let damaged = discarded.iter().find(|discarded| discarded.is_damaged && is_sound).map(ObservedEvent::Discarded);
+        let start = (start > Offset::ZERO).then(|| ObservedEvent::LogStart { start, covered: marks.covered() });
+        for what in damaged.into_iter().chain(start) {
+            self.run_judge.show(&self.hosts, self.now, Some(host), what);
         }
     }
 

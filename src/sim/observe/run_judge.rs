@@ -1,12 +1,13 @@
 //! Passes the events of a run to the judge, with the state of the disks at that time.
 
-use crate::check::{
-    Detailed, Details, DiskView, Disks, End, Judge, Observation, ObservedEvent, Options, Report, Violation,
-};
+use std::borrow::Borrow;
+use std::fmt;
+
+use crate::check::event::{Observation, ObservedEvent};
+use crate::check::{Detailed, Details, DiskView, Disks, End, Judge, Options, Violation};
 use crate::outcome::Verdict;
-use crate::raft::SnapshotNote;
 use crate::sim::HostId;
-use crate::sim::host::Host;
+use crate::sim::hosts::Host;
 use crate::sim::observe::circumstances::{self, Circumstances};
 use crate::time::Instant;
 
@@ -40,48 +41,39 @@ impl RunJudge {
     }
 
     /// Shows the judge what happened on a host, or on none.
-    pub fn see(&mut self, hosts: &[Host], at: Instant, host: Option<HostId>, what: ObservedEvent<'_>) {
+    pub(crate) fn show(
+        &mut self,
+        hosts: &[impl HoldsHost],
+        at: Instant,
+        host: Option<HostId>,
+        what: ObservedEvent<'_>,
+    ) {
         if self.found.is_some() {
             return;
         }
         let node = host.map_or(Observation::NO_NODE, HostId::index);
-        let incarnation = hosts.get(node).map_or(0, |host| host.starts.saturating_sub(1));
-        if let (Some(circumstances), Some(host)) = (&mut self.circumstances, hosts.get(node)) {
+        let host: Option<&Host> = hosts.get(node).map(Borrow::borrow);
+        let incarnation = host.map_or(0, |host| host.starts.saturating_sub(1));
+        if let (Some(circumstances), Some(host)) = (&mut self.circumstances, host) {
             circumstances.on_event(host, &what);
         }
         let observation = Observation { at, node, incarnation, disks: &HostDisks(hosts), what };
-        if let Some(found) = self.judge.observe_in_detail(&observation) {
+        if let Some(found) = self.judge.show(&observation) {
             self.accuse(found);
         }
     }
 
-    /// Shows the judge what a node with another core has told its application. A node without a view is not shown.
-    pub(crate) fn see_report(&mut self, hosts: &[Host], at: Instant, host: HostId, report: Report) {
-        let node = host.index();
-        let Some(view) = hosts[node].view().filter(|_| self.found.is_none()) else { return };
-        let (incarnation, what) = (hosts[node].starts.saturating_sub(1), ObservedEvent::Stepped { view });
-        let observation = Observation { at, node, incarnation, disks: &HostDisks(hosts), what };
-        if let Some(found) = self.judge.observe_report(&observation, report) {
-            self.accuse(found);
-        }
-    }
-
-    /// Shows the judge a report about the snapshots of a node, which may be down. It is no look at the node.
-    pub(crate) fn see_snapshot(&mut self, hosts: &[Host], at: Instant, host: HostId, report: Report) {
-        if self.found.is_some() {
-            return;
-        }
-        if let (Some(circumstances), Report::Snapshot(SnapshotNote::Installed { .. })) =
-            (&mut self.circumstances, &report)
-        {
-            circumstances.on_install(host.index());
-        }
-        let (node, incarnation) = (host.index(), hosts[host.index()].starts.saturating_sub(1));
-        let observation =
-            Observation { at, node, incarnation, disks: &HostDisks(hosts), what: ObservedEvent::Progress(&[]) };
-        if let Some(found) = self.judge.observe_snapshot(&observation, report) {
-            self.accuse(found);
-        }
+    /// Shows the judge a look at a node, and then an output of its core. A node without a view is not shown.
+    pub(crate) fn show_after_look(
+        &mut self,
+        hosts: &[impl HoldsHost],
+        at: Instant,
+        host: HostId,
+        what: ObservedEvent<'_>,
+    ) {
+        let Some(view) = &Host::view(hosts[host.index()].borrow()) else { return };
+        self.show(hosts, at, Some(host), ObservedEvent::Stepped { view });
+        self.show(hosts, at, Some(host), what);
     }
 
     /// Reports a violation that the simulator itself has found.
@@ -137,12 +129,17 @@ impl RunJudge {
     }
 }
 
+/// A [`Host`], or the state of a node that contains one.
+pub(crate) trait HoldsHost: Borrow<Host> + fmt::Debug {}
+
+impl<H: Borrow<Host> + fmt::Debug> HoldsHost for H {}
+
 /// The disks of the hosts, as the judge sees them.
 #[derive(Debug)]
-struct HostDisks<'a>(&'a [Host]);
+struct HostDisks<'a, H>(&'a [H]);
 
-impl Disks for HostDisks<'_> {
+impl<H: HoldsHost> Disks for HostDisks<'_, H> {
     fn of(&self, node: usize) -> Option<DiskView<'_>> {
-        self.0.get(node).map(|host| host.marks.view())
+        self.0.get(node).map(|host| host.borrow().marks.view())
     }
 }

@@ -1,24 +1,18 @@
 //! Reads FetchSnapshot from the wire, for the judge and the trace.
 //!
-//! The released events of the judge have no variant for it, so they show it as a Fetch without an offset. That is its meaning for
-//! the quorum: it counts for check-quorum and the fetch timer, and acknowledges no record (R17). The receiver decodes the frame itself.
-
-use std::time::Duration;
+//! The receiver decodes the frame itself.
 
 use bytes::Bytes;
 
+use crate::check::step::{SnapshotAnswer, SnapshotFetch};
 use crate::client::snapshots::Chunk;
 use crate::client::usual_frames::expect_one_partition;
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::SnapshotId;
-use crate::node::wire::peer_request::PeerRequest;
 use crate::protocol::codec::{RequestStart, skip_client_id};
 use crate::protocol::fields::{Fields, NO_TAGS};
 use crate::protocol::maintenance::MaintenanceApi;
-use crate::protocol::{Api, ConnectionId, errors};
-use crate::raft::message::{
-    ErrorCode, FetchRequest, FetchResponse, Request, Response, ResponseBody, SaidHighWatermark,
-};
+use crate::protocol::{ConnectionId, errors};
 use crate::trace::phrase;
 
 /// A FetchSnapshot request or its response.
@@ -31,7 +25,7 @@ pub(crate) enum SnapshotFrame {
 /// A request for the bytes of a snapshot from a position on.
 #[derive(Debug)]
 pub(crate) struct ChunkRequest {
-    start: RequestStart,
+    pub start: RequestStart,
     replica: Option<ReplicaKey>,
     pub epoch: Epoch,
     id: SnapshotId,
@@ -67,7 +61,7 @@ impl SnapshotFrame {
                 let bytes = chunk.position..chunk.position + chunk.bytes.len() as i64;
                 let found =
                     if chunk.error == errors::NONE { Ok((bytes, chunk.size)) } else { Err(errors::name(chunk.error)) };
-                phrase::snapshot_response(as_fetch_response(chunk).epoch, found)
+                phrase::snapshot_response(answer_of(chunk).epoch, found)
             }
         }
     }
@@ -90,45 +84,20 @@ impl ChunkRequest {
         Some(ChunkRequest { start, replica: replica.map(|id| ReplicaKey { id, directory }), epoch, id, position })
     }
 
-    /// Whether the sender is a replica, and no client.
-    pub fn is_of_replica(&self) -> bool {
-        self.replica.is_some()
-    }
-
     /// How far the sender has come.
     pub fn place(&self) -> (SnapshotId, i64) {
         (self.id, self.position)
     }
 
-    /// The Fetch that stands for the request. Its version has a directory id if the request's version has one.
-    pub fn as_fetch(&self) -> PeerRequest {
-        let request = Request::Fetch(FetchRequest {
-            replica: self.replica,
-            epoch: self.epoch,
-            offset: None,
-            last_epoch: None,
-            high_watermark: SaidHighWatermark::Unsaid,
-            max_wait: Duration::ZERO,
-            max_bytes: 0,
-        });
-        let version = if self.start.version >= 1 { 17 } else { 16 };
-        PeerRequest { api: Api::Fetch, version, correlation: self.start.correlation, request }
+    /// The part that the judge reads.
+    pub fn fetch(&self) -> SnapshotFetch {
+        SnapshotFetch { replica: self.replica, epoch: self.epoch }
     }
 }
 
-/// The Fetch response that stands for a chunk. A snapshot that is gone is no error of the fetch: the follower restarts its timer,
-/// and fetches again at once. (Kafka: `handleFetchSnapshotResponse`.)
-pub(crate) fn as_fetch_response(chunk: &Chunk) -> Response {
+/// The part of a response that the judge reads.
+pub(crate) fn answer_of(chunk: &Chunk) -> SnapshotAnswer {
     let (leader, epoch) = chunk.leader.unwrap_or((-1, -1));
-    Response {
-        error: if chunk.error == errors::SNAPSHOT_NOT_FOUND {
-            ErrorCode::None
-        } else {
-            ErrorCode::from_code(chunk.error)
-        },
-        epoch: Epoch::from_i32(epoch).unwrap_or(Epoch::ZERO),
-        leader: ReplicaId::from_i32(leader),
-        endpoint: None,
-        body: ResponseBody::Fetch(FetchResponse::without_result(Offset::ZERO)),
-    }
+    let (leader, epoch) = (ReplicaId::from_i32(leader), Epoch::from_i32(epoch).unwrap_or(Epoch::ZERO));
+    SnapshotAnswer { error: chunk.error, epoch, leader }
 }

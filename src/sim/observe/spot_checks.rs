@@ -6,7 +6,7 @@
 use bytes::Bytes;
 use litemap::LiteMap;
 
-use crate::check::Report;
+use crate::check::event::ObservedEvent;
 use crate::client::Output;
 use crate::examiner::spot_check::{NodeState, Question, Receiver};
 use crate::ids::{Epoch, Offset};
@@ -73,11 +73,13 @@ impl World<'_> {
         let (Some(question), Some(running)) = (Question::answered_by(frame), self.hosts[node.index()].node()) else {
             return;
         };
-        let report = match question.judge(frame.clone(), &state_of(running.replica(), asked)) {
-            Ok(Some(id)) => Report::ProducerId(id),
-            judged => Report::SpotCheck { question: question.words(), wrong: judged.err() },
+        let judged = question.judge(frame.clone(), &state_of(running.replica(), asked));
+        let what = match &judged {
+            Ok(Some(id)) => ObservedEvent::ProducerId(*id),
+            Ok(None) => ObservedEvent::SpotCheck { question: question.words(), wrong: None },
+            Err(wrong) => ObservedEvent::SpotCheck { question: question.words(), wrong: Some(wrong) },
         };
-        self.run_judge.see_snapshot(&self.hosts, self.now, node, report);
+        self.run_judge.show(&self.hosts, self.now, Some(node), what);
     }
 
     /// Closes the connection to a node. A node that has lost power would never close it.

@@ -2,7 +2,8 @@
 
 use bytes::Bytes;
 
-use crate::check::{BatchMark, Report, WrittenVoters};
+use crate::check::event::ObservedEvent;
+use crate::check::{BatchMark, WrittenVoters};
 use crate::ids::{Offset, ReplicaKey};
 use crate::log::snapshot::Snapshot;
 use crate::log::{FileName, FileOp, FileRange, SnapshotId};
@@ -73,7 +74,7 @@ impl World<'_> {
         let place = self.place(host);
         self.recorder.record(self.now, place, || EventKind::State { what });
         if let Some(level) = self.hosts[host.index()].node().map(|node| node.replica().kraft_version()) {
-            self.run_judge.see_snapshot(&self.hosts, self.now, host, Report::KraftVersion(level));
+            self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::KraftVersion(level));
         }
     }
 }

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
-use crate::check::{ChangeReport, Report};
+use crate::check::event::ObservedEvent;
 use crate::client::Output;
 use crate::client::quorum_info::{self, QuorumInfo, Versions};
 use crate::client::voter_changes::{ChangeRequest, ChangeResponse};
@@ -238,8 +238,8 @@ impl World<'_> {
         match (wish.refusal, wish.goal, request) {
             (Some(REQUEST_TIMED_OUT), ..) if is_unknown => self.end_wish(place),
             (Some(expected), ..) if !is_unknown || error == expected => {
-                let report = ChangeReport::Mistake { change: change_of(request), expected, error };
-                self.run_judge.see_snapshot(&self.hosts, self.now, from, Report::Change(report));
+                let what = ObservedEvent::MistakeAnswered { change: &change_of(request), expected, error };
+                self.run_judge.show(&self.hosts, self.now, Some(from), what);
                 self.end_wish(place);
             }
             // Kafka answers an upgrade before it is committed, so only the next description ends that goal.

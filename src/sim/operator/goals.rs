@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 use std::fmt;
 use std::time::Duration;
 
-use crate::check::{ChangeReport, Report, Unfinished};
+use crate::check::event::{ObservedEvent, Unfinished};
 use crate::ids::ReplicaKey;
 use crate::log::FileName;
 use crate::protocol::errors;
@@ -157,8 +157,8 @@ impl World<'_> {
             .front()
             .map(|wish| (wish.goal.to_string(), wish.last_error.map_or("none".into(), errors::describe)));
         let keys = self.roster.nodes().map(|node| self.key_of(node)).collect();
-        let report = ChangeReport::Ended(Unfinished { goal, keys, auto_join: self.plan.quorum.auto_join });
-        self.run_judge.see_snapshot(&self.hosts, self.now, HostId(0), Report::Change(report));
+        let unfinished = Unfinished { goal, keys, auto_join: self.plan.quorum.auto_join };
+        self.run_judge.show(&self.hosts, self.now, Some(HostId(0)), ObservedEvent::OperatorEnded(&unfinished));
     }
 }
 

@@ -4,7 +4,8 @@
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use crate::check::{Damage, ObservedEvent};
+use crate::check::Damage;
+use crate::check::event::ObservedEvent;
 use crate::log::recovery::Demand;
 use crate::log::{Cleanup, FileOp, QueuedOp, Recovery};
 use crate::node::Node;
@@ -151,8 +152,8 @@ impl World<'_> {
         self.read_initial_voters(host);
         self.read_queued_voters(host);
         if let Some(view) = self.hosts[host.index()].view() {
-            let what = ObservedEvent::Started { view, recovered: &shown };
-            self.run_judge.see(&self.hosts, self.now, Some(host), what);
+            let what = ObservedEvent::Started { view: &view, recovered: &shown };
+            self.run_judge.show(&self.hosts, self.now, Some(host), what);
         }
         self.execute_leading_notes(host);
         self.roles[host.index()] = None;

@@ -4,7 +4,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use std::time::Duration;
 
-use crate::check::{Evidence, ObservedEvent};
+use crate::check::Evidence;
+use crate::check::event::ObservedEvent;
 use crate::client::{self, Audit, Client, ClientWork, Config, Delivery, Event, Output};
 use crate::digest::Digest;
 use crate::history::{ClientId, Operation, Outcome, Recorder};
@@ -213,14 +214,14 @@ impl World<'_> {
         let client = ClientId(index as u32);
         if let Event::Consumed { from, batches, high_watermark } = &event {
             let what = ObservedEvent::Consumed { from: *from, batches, high_watermark: *high_watermark };
-            return self.run_judge.see(&self.hosts, self.now, None, what);
+            return self.run_judge.show(&self.hosts, self.now, None, what);
         }
         if let Event::RefusedUnfairly { error } = event {
             if error == errors::OFFSET_OUT_OF_RANGE && !self.keeps_offsets() {
                 return;
             }
             let what = ObservedEvent::RefusedUnfairly { client: index, error: &errors::describe(error) };
-            return self.run_judge.see(&self.hosts, self.now, None, what);
+            return self.run_judge.show(&self.hosts, self.now, None, what);
         }
         if let Event::Returned { outcome: Outcome::Ok(_), .. } = &event {
             self.clients.answered = self.now;
@@ -231,7 +232,7 @@ impl World<'_> {
             Event::Invoked { .. } => ObservedEvent::Invoked { index: number, operation },
             _ => ObservedEvent::Returned { index: number, operation },
         };
-        self.run_judge.see(&self.hosts, self.now, None, what);
+        self.run_judge.show(&self.hosts, self.now, None, what);
         self.recorder.record(self.now, Place::Client(index as u32), || EventKind::Operation {
             index: number,
             operation: operation.clone(),

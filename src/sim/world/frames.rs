@@ -7,21 +7,22 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
-use crate::check::{Inbound, ObservedEvent, Outbound, Report};
+use crate::check::event::ObservedEvent;
+use crate::check::step::{Inbound, Outbound};
 use crate::log::FileName;
 use crate::node::Input;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::protocol::{ConnectionId, Frame, old_voters};
 use crate::raft::message::{ErrorCode, FetchRequest, Request};
-use crate::scenario::plan::Settings;
+use crate::scenario::drawn::Settings;
 use crate::sim::HostId;
-use crate::sim::network::{Arrival, Packet};
+use crate::sim::context::context;
+use crate::sim::net::{Arrival, Packet};
 use crate::sim::observe::change_frames::describe_outcome;
 use crate::sim::observe::client_frames::ToClient;
 use crate::sim::observe::peer_requests::{PeerMessage, describe_answer};
-use crate::sim::observe::snapshot_frames::{SnapshotFrame, as_fetch_response};
+use crate::sim::observe::snapshot_frames::{ChunkRequest, SnapshotFrame, answer_of};
 use crate::sim::world::World;
-use crate::sim::world::context::context;
 use crate::trace::{EventKind, Place, phrase};
 
 impl World<'_> {
@@ -44,7 +45,7 @@ impl World<'_> {
                 _ => self.labels.text(bytes).unwrap_or_else(|| self.peer_requests.describe_request(bytes)),
             };
             self.recorder.begin(self.now, to, || EventKind::Received { from, what: described() });
-            if let Some(frame) = &of_snapshot {
+            if let Some(frame) = of_snapshot {
                 self.snapshot_frame_arrives(&arrival, frame);
             }
             match decoded {
@@ -84,15 +85,15 @@ impl World<'_> {
         self.node_step(arrival.host, input);
     }
 
-    fn snapshot_frame_arrives(&mut self, arrival: &Arrival, frame: &SnapshotFrame) {
+    fn snapshot_frame_arrives(&mut self, arrival: &Arrival, frame: SnapshotFrame) {
         let Arrival { host, connection, .. } = *arrival;
         match frame {
             SnapshotFrame::Request(asked) => {
                 self.settle.follow_download(arrival.from, asked.place(), self.now);
-                self.peer_requests.delivered(host, connection, Rc::new(asked.as_fetch()));
+                self.peer_requests.snapshot_delivered(host, connection, asked);
             }
             SnapshotFrame::Response { chunk, .. } => {
-                self.show_outbound(host, connection, Outbound::Received { response: &as_fetch_response(chunk) });
+                self.show_outbound(host, connection, Outbound::ReceivedFetchSnapshot { response: &answer_of(&chunk) });
             }
         }
     }
@@ -104,18 +105,14 @@ impl World<'_> {
         let is_to_client = peer.is_some_and(|peer| peer.index() >= self.hosts.len());
         let of_snapshot = (!is_to_client).then(|| SnapshotFrame::sent(connection, &bytes)).flatten();
         let heard = match &of_snapshot {
-            Some(frame) => self.peer_requests.hear_snapshot(host, connection, frame),
+            Some(frame) => {
+                self.show_snapshot_frame(host, connection, frame);
+                PeerMessage::Nothing
+            }
             None => self.peer_requests.hear(host, connection, &bytes),
         };
         self.show_message(host, connection, &heard);
         let outcome = self.change_is_answered(host, connection, &bytes);
-        if let (Some(SnapshotFrame::Request(asked)), Some(_)) = (&of_snapshot, self.hosts[host.index()].node()) {
-            let mut files = self.hosts[host.index()].disk.listing().into_iter();
-            let written_bytes =
-                files.find(|(file, _)| *file == FileName::FETCHED_SNAPSHOT).map_or(0, |(_, length)| length);
-            let report = Report::ChunkRequested { position: asked.place().1.unsigned_abs(), written_bytes };
-            self.run_judge.see_snapshot(&self.hosts, self.now, host, report);
-        }
         match peer {
             Some(client) if is_to_client => {
                 self.show_inbound(host, connection, Inbound::Responded(&ToClient(&bytes)));
@@ -134,8 +131,53 @@ impl World<'_> {
             _ => heard.describe(&bytes),
         };
         let sent = self.recorder.record(self.now, place, || EventKind::Sent { to, what: described() });
-        let decoded = heard.into_decoded().filter(|_| of_snapshot.is_none());
+        let decoded = heard.into_decoded();
         self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded });
+    }
+
+    /// Shows the judge a FetchSnapshot to a node, or its response. The exceptions are those of [`World::show_message`].
+    fn show_snapshot_frame(&mut self, host: HostId, connection: ConnectionId, frame: &SnapshotFrame) {
+        let is_to_other = self.network.peer(host, connection) != Some(host);
+        match frame {
+            SnapshotFrame::Request(asked) => {
+                let (request, pause) = (&asked.fetch(), shortest_pause(&self.plan.settings));
+                if is_to_other {
+                    self.run_judge.show(
+                        &self.hosts,
+                        self.now,
+                        Some(host),
+                        ObservedEvent::AskedFetchSnapshot { request },
+                    );
+                }
+                let sent = Outbound::SentFetchSnapshot { request, version: asked.start.version, pause };
+                self.show_outbound(host, connection, sent);
+                self.show_download(host, asked);
+            }
+            SnapshotFrame::Response { correlation, chunk } => {
+                let Some(request) = &self.peer_requests.snapshot_answered(host, connection, *correlation) else {
+                    return;
+                };
+                let response = &answer_of(chunk);
+                if is_to_other {
+                    let what = ObservedEvent::AnsweredFetchSnapshot { request, response };
+                    self.run_judge.show(&self.hosts, self.now, Some(host), what);
+                }
+                if response.fetch_error() == ErrorCode::NotLeaderOrFollower {
+                    self.end_exchange(host);
+                }
+            }
+        }
+    }
+
+    /// Shows the judge how much of a snapshot kraftbed's own node has written when it asks for more.
+    fn show_download(&mut self, host: HostId, asked: &ChunkRequest) {
+        let state = &self.hosts[host.index()];
+        if state.node().is_some() {
+            let file = state.disk.listing().into_iter().find(|(file, _)| *file == FileName::FETCHED_SNAPSHOT);
+            let (position, written_bytes) = (asked.place().1.unsigned_abs(), file.map_or(0, |(_, length)| length));
+            let what = ObservedEvent::ChunkRequested { position, written_bytes };
+            self.run_judge.show(&self.hosts, self.now, Some(host), what);
+        }
     }
 
     /// Shows the judge a message to a replica.
@@ -158,7 +200,7 @@ impl World<'_> {
             PeerMessage::Nothing => None,
         };
         if let Some(what) = what {
-            self.run_judge.see(&self.hosts, self.now, Some(host), what);
+            self.run_judge.show(&self.hosts, self.now, Some(host), what);
         }
         if let PeerMessage::Asked(asked) = heard {
             let pause = shortest_pause(&self.plan.settings);
@@ -191,7 +233,7 @@ impl World<'_> {
     pub(crate) fn show_outbound(&mut self, host: HostId, connection: ConnectionId, what: Outbound<'_>) {
         if connection.is_outbound() && host.index() < self.hosts.len() {
             let what = ObservedEvent::Outbound { connection: connection.0, what };
-            self.run_judge.see(&self.hosts, self.now, Some(host), what);
+            self.run_judge.show(&self.hosts, self.now, Some(host), what);
         }
     }
 }
@@ -207,7 +249,7 @@ mod tests {
     use crate::raft::{Note, RoleKind};
     use crate::scenario::Scenario;
     use crate::sim::observe::recorder::Trace;
-    use crate::sim::{RunOptions, run};
+    use crate::sim::runner::{RunOptions, run};
     use crate::trace::EventKind;
 
     #[test]
@@ -218,7 +260,7 @@ mod tests {
                     "settings": {{ "old_voters": 3, "old_fetch_version": {version} }},
                     "workload": [{{ "clients": 1, "kind": "append", "rate": "10/s" }}] }}"#
             );
-            let plan = Scenario::parse("old.json", &text, &[]).expect("a scenario").draw(1, "old");
+            let plan = Scenario::parse("old.json", &text, &[]).expect("a scenario").plan(1, "old");
             let outcome = run(&plan, RunOptions { trace: Trace::Recorded, ..RunOptions::default() }).outcome;
             assert_eq!(outcome.verdict, Verdict::Passed, "Fetch {version}");
             let has = |is_it: fn(&EventKind) -> bool| outcome.trace.iter().any(|event| is_it(&event.kind));

@@ -3,9 +3,11 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::rc::Rc;
 
+use crate::check::event::ObservedEvent;
 use crate::check::kinds::ViolationKind;
 use crate::check::kinds::process::Kind;
-use crate::check::{self, Canary, Detailed, Inbound, NO_BUSY_LOOP, ObservedEvent, Outbound};
+use crate::check::step::{Inbound, Outbound};
+use crate::check::{self, Canary, Detailed, NO_BUSY_LOOP};
 use crate::digest::Digest;
 use crate::examiner::Examiner;
 use crate::ids::{Epoch, ReplicaKey};
@@ -333,7 +335,7 @@ impl<'p> World<'p> {
         self.read_queued_voters(host);
         if let Some(view) = self.hosts[host.index()].view() {
             self.script.reached(host, view.high_watermark, view.log_end);
-            self.run_judge.see(&self.hosts, self.now, Some(host), ObservedEvent::Stepped { view });
+            self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Stepped { view: &view });
         }
         self.execute(host);
         self.notice_role(host);
@@ -344,7 +346,7 @@ impl<'p> World<'p> {
     pub(crate) fn node_panicked(&mut self, host: HostId, message: &str) {
         self.outputs.clear();
         let what = ObservedEvent::Panicked { message };
-        self.run_judge.see(&self.hosts, self.now, Some(host), what);
+        self.run_judge.show(&self.hosts, self.now, Some(host), what);
         if !self.run_judge.is_over() {
             // The scenario waives the panic, and the run goes on. The kernel closes the connections of the process.
             // The node starts again as after any other crash. After the faults, nothing else would start it.
@@ -402,7 +404,7 @@ impl<'p> World<'p> {
             Output::Load { load, range } => self.begin_load(host, load, range),
             Output::Applied { batches, end, machine } => {
                 let what = ObservedEvent::Applied { batches: &batches, end, machine };
-                self.run_judge.see(&self.hosts, self.now, Some(host), what);
+                self.run_judge.show(&self.hosts, self.now, Some(host), what);
             }
             Output::Note(note) => self.noted(host, note),
             Output::SnapshotNote(note) => self.snapshot_noted(host, note),
@@ -415,7 +417,7 @@ impl<'p> World<'p> {
     fn noted(&mut self, host: HostId, note: Note) {
         self.coverage.noted(note.name());
         let what = ObservedEvent::Noted(&note);
-        self.run_judge.see(&self.hosts, self.now, Some(host), what);
+        self.run_judge.show(&self.hosts, self.now, Some(host), what);
         if let Note::HighWatermark { .. } = note {
             self.maybe_audit(host, COMMITS_BETWEEN_AUDITS);
         }

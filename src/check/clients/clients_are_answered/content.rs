@@ -12,7 +12,8 @@
 use std::cmp::Ordering;
 
 use crate::check::kinds::clients::Kind;
-use crate::check::{ClientRequest, ClientResponse, Mirror, State};
+use crate::check::step::ClientRequest;
+use crate::check::{ClientResponse, Mirror, State};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::message::ErrorCode;
 use crate::raft::view::RoleKind;
@@ -41,7 +42,8 @@ pub(super) fn judge(
     node: &Mirror,
     fetched: &[Instant],
     asked: &Unanswered,
-    (response, start): (&ClientResponse, Option<Offset>),
+    response: &ClientResponse,
+    start: Option<Offset>,
 ) -> Result<(), Kind> {
     let of_leader = || {
         let leader = asked.state.filter(|state| state.role == RoleKind::Leader)?;
@@ -85,14 +87,14 @@ fn untrue_of_leader(node: &Mirror, leader: &State, asked: &Unanswered, response:
         ClientRequest::Produce { timeout, .. } if error == REQUEST_TIMED_OUT => {
             node.time.early_by(asked.arrived + timeout).map(|_| "waits until the client's timeout is over")?
         }
-        ClientRequest::Fetch { epoch, .. } | ClientRequest::ListOffsets { epoch }
+        ClientRequest::Fetch { epoch, .. }
+        | ClientRequest::FetchSnapshot { epoch }
+        | ClientRequest::ListOffsets { epoch }
             if !fits_epoch(leader, epoch, error) =>
         {
             "refuses an older epoch as fenced, a later one as unknown, and not its own"
         }
-        ClientRequest::Fetch { .. }
-            if error == 0 && response.high_watermark < leader.high_watermark && !asked.request.is_for_snapshot() =>
-        {
+        ClientRequest::Fetch { .. } if error == 0 && response.high_watermark < leader.high_watermark => {
             let told = response.high_watermark.map_or("no high watermark".into(), |to| format!("high watermark {to}"));
             return Some(("reports no lower high watermark than it has", told));
         }
