@@ -350,7 +350,7 @@ mod tests {
             stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(&handover(24, 99))).unwrap();
             let removal = ObservedEvent::SegmentSync { within: Duration::from_millis(1) };
             (0..segments).for_each(|_| stage.see(1, removal).unwrap());
-            (0..25).for_each(|_| stage.follows(2, 0, 2).unwrap());
+            (segments..25).for_each(|_| stage.follows(2, 0, 2).unwrap());
             stage.leads(1, 3)
         };
         led_after(2).unwrap();
