@@ -11,14 +11,14 @@ mod undetailed;
 use crate::check::NodeSettings;
 
 pub(crate) mod root {
-    pub use super::observation::{
+    pub use crate::compat::check::observation::{
         ClientRequest, Inbound, Observation, ObservedEvent, Outbound, ResponseFrame, Step, StepInput,
     };
-    pub use super::property::{Property, Seen};
-    #[doc(hidden)]
     pub use crate::check::{
         DurabilityGap as Lapse, FilesAtRest as Shelf, IdleReason as Rest, ObservedEvent as What, WorkDone as Effort,
     };
+    pub(crate) use crate::compat::check::property::adapted_properties;
+    pub use crate::compat::check::property::{Property, Seen};
 
     /// The name of the property that judges the operations on keys.
     pub const KV_LINEARIZABLE: &str = "kv_linearizable";
