@@ -8,8 +8,9 @@
 //! | any other error, or a dry run | the leader has appended nothing for it |
 //! | DUPLICATE_VOTER, VOTER_NOT_FOUND, UNSUPPORTED_VERSION | the leader's voters give that reason |
 //!
-//! The last two rows are judged at a leader that has had no other such request meanwhile. Kafka answers an upgrade, and a node that
-//! joins by itself, before it writes the record. So these successes are not judged in a run with another core.
+//! The last two rows are judged at a leader that has had no other such request meanwhile. Kafka answers an upgrade, and
+//! a node that joins by itself, before it writes the record. So these successes are not judged at a node with another
+//! core, nor at kraftbed's own node when it has forwarded the request and passes on such a success.
 //!
 //! A scenario may also name the error with which an operator's mistake must be refused.
 //!
@@ -26,6 +27,8 @@ use crate::raft::voters::VoterSet;
 #[derive(Debug, Default)]
 pub(crate) struct VoterChangesAreTrue {
     answers: u64,
+    /// The successes that another core has answered early, each with the number of voter records before its request.
+    early: Vec<(VoterChange, usize)>,
 }
 
 impl BuiltIn for VoterChangesAreTrue {
@@ -52,7 +55,7 @@ impl BuiltIn for VoterChangesAreTrue {
             {
                 self.answers += 1;
                 if error == 0 && !matches!(change, VoterChange::Upgrade { is_dry_run: true, .. }) {
-                    (!is_done(seen.ledger, change, records))
+                    (!is_done(seen.ledger, change, records) && !self.is_excused(seen, change, records))
                         .then(|| Kind::ChangeNotCommitted { change: in_words(change) })
                 } else {
                     alone_in.and_then(|epoch| untrue_refusal(seen, change, error, records, epoch))
@@ -69,6 +72,19 @@ impl BuiltIn for VoterChangesAreTrue {
 
     fn exercised(&self) -> u64 {
         self.answers
+    }
+}
+
+impl VoterChangesAreTrue {
+    /// Whether this node may answer a success before the change is done.
+    fn is_excused(&mut self, seen: &Seen<'_>, change: &VoterChange, records: usize) -> bool {
+        let may_be_early =
+            matches!(change, VoterChange::Upgrade { .. } | VoterChange::Add { waits_for_commit: false, .. });
+        if may_be_early && seen.is_foreign() {
+            self.early.push((change.clone(), records));
+            return true;
+        }
+        self.early.iter().any(|(early, before)| early == change && *before >= records)
     }
 }
 
@@ -100,12 +116,11 @@ fn untrue(ledger: &Ledger, voters: &[usize], records: usize, refusal: Option<u32
 
 /// Whether the change has come as far as its success says. The judge knew so many voter records before the request.
 fn is_done(ledger: &Ledger, change: &VoterChange, records: usize) -> bool {
-    let has_foreign = ledger.nodes().iter().any(|node| node.is_foreign);
     let mut written = ledger.voter_records()[records..].iter().filter(|record| has_effect(change, &record.voters));
     match change {
         VoterChange::Upgrade { level: 0, .. } | VoterChange::Update { .. } => true,
-        VoterChange::Upgrade { .. } => has_foreign || ledger.voter_records().iter().any(|it| ledger.is_committed(it)),
-        VoterChange::Add { waits_for_commit: false, .. } => has_foreign || written.next().is_some(),
+        VoterChange::Upgrade { .. } => ledger.voter_records().iter().any(|it| ledger.is_committed(it)),
+        VoterChange::Add { waits_for_commit: false, .. } => written.next().is_some(),
         VoterChange::Add { .. } | VoterChange::Remove { .. } => written.any(|record| ledger.is_committed(record)),
     }
 }
@@ -168,6 +183,19 @@ mod tests {
         stage.step(0).unwrap();
         answers(&mut stage, add(3, true), 0).unwrap();
         assert!(answers(&mut stage, VoterChange::Remove { key: keyed(1) }, 0).is_err());
+    }
+
+    #[test]
+    fn only_another_core_answers_early_and_a_follower_passes_that_on() {
+        for change in [&add(3, false), &VoterChange::Upgrade { level: 1, is_dry_run: false }] {
+            let mut stage = Stage::dynamic(VoterChangesAreTrue::default());
+            stage.has_other_core(1);
+            let success = ObservedEvent::ChangeAnswered { change, error: 0, records: 0, alone_in: None };
+            assert!(stage.see(0, success).is_err(), "node 0 is kraftbed's own");
+            stage.see(1, success).unwrap();
+            stage.see(2, success).unwrap();
+            assert!(answers(&mut stage, add(4, false), 0).is_err(), "node 1 has answered another change");
+        }
     }
 
     #[test]
