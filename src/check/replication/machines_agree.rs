@@ -136,8 +136,8 @@ impl BuiltIn for MachinesAgree {
             _ => return Ok(()),
         };
         self.given_at[node] = seen.observation.at;
-        // Another core than ours tells how far its machine is, and not what it was given.
-        let is_foreign = batches.is_empty();
+        // Another core than ours may tell how far its machine is, and not what it was given.
+        let is_foreign = seen.is_foreign() && batches.is_empty();
         if is_foreign {
             let given_offset = std::mem::replace(&mut self.next[node], end);
             let incarnation = seen.observation.incarnation;
@@ -206,6 +206,7 @@ mod tests {
     #[test]
     fn machines_that_only_tell_how_far_they_are() {
         let mut stage = Stage::of(MachinesAgree::default(), 3);
+        (0..3).for_each(|node| stage.has_other_core(node));
         let mut tell = |node: usize, end: u64, machine: u64| {
             stage.see(node, ObservedEvent::Applied { batches: &[], end: Offset(end), machine })
         };
@@ -213,6 +214,15 @@ mod tests {
         tell(1, 3, 7).unwrap();
         assert!(tell(1, 2, 7).is_err(), "a machine does not go back");
         assert!(tell(2, 3, 8).is_err(), "two machines differ at one offset");
+    }
+
+    #[test]
+    fn our_own_machine_does_not_move_without_batches() {
+        let (mut stage, _) = committed();
+        stage.has_other_core(1);
+        let jump = ObservedEvent::Applied { batches: &[], end: Offset(3), machine: 7 };
+        stage.see(1, jump).unwrap();
+        assert_eq!(stage.see(0, jump).unwrap_err().property, "machines_agree");
     }
 
     #[test]
