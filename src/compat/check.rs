@@ -11,11 +11,11 @@ mod undetailed;
 use crate::check::NodeSettings;
 
 pub(crate) mod root {
-    pub use crate::compat::check::observation::{
-        ClientRequest, Inbound, Observation, ObservedEvent, Outbound, ResponseFrame, Step, StepInput,
-    };
     pub use crate::check::{
         DurabilityGap as Lapse, FilesAtRest as Shelf, IdleReason as Rest, ObservedEvent as What, WorkDone as Effort,
+    };
+    pub use crate::compat::check::observation::{
+        ClientRequest, Inbound, Observation, ObservedEvent, Outbound, ResponseFrame, Step, StepInput,
     };
     pub(crate) use crate::compat::check::property::adapted_properties;
     pub use crate::compat::check::property::{Property, Seen};

@@ -1,5 +1,7 @@
 //! Old paths and names in `sim`.
 
+pub(crate) mod answers;
+
 use crate::compat::plan::network::{Network, WorldContext};
 use crate::compat::plan::plan::Plan;
 use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
@@ -163,6 +165,14 @@ pub(crate) mod foreign_assignment {
 pub(crate) mod foreign_core {
     #[doc(hidden)]
     pub use crate::sim::foreign::core::CoreError as Trouble;
+}
+
+pub(crate) mod foreign_messages {
+    pub use crate::compat::sim::answers::{Answer, Output};
+}
+
+pub(crate) mod foreign_reader {
+    pub use crate::compat::sim::answers::answer;
 }
 
 pub(crate) mod foreign_gateway {

@@ -38,7 +38,7 @@ pub const MODULES: &[(&str, &str)] = &[
     (
         "sim",
         "time prng plant record log protocol raft machine node history client examiner check scenario trace outcome \
-         compat::plan",
+         compat::plan compat::sim",
     ),
     ("server", "time prng plant record log protocol raft machine node client history"),
     // Processes, which the simulator asks through a function from bytes to bytes.
@@ -86,7 +86,7 @@ pub const CRATES: &[(&str, &str)] = &[
     // Results are types, and a broken file is told by the place of the error; the messages of other cores are types too.
     (
         "serde",
-        "compat/known report trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign",
+        "compat/known compat/sim/answers report trace/timeline outcome check/facts recorded campaign cli/servers/verifiable_producer sim/foreign",
     ),
     ("serde_path_to_error", "report/schema/read"),
     // The bytes in those messages.

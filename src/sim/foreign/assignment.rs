@@ -8,11 +8,11 @@ use crate::scenario::FaultKind;
 use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::foreign::answer::Answer;
 use crate::sim::foreign::core::{Core, CoreError, Rule};
 use crate::sim::foreign::evidence::{all_evidence_of, evidence_of, has_facts};
 use crate::sim::foreign::features::Feature;
-use crate::sim::foreign::messages::{Address, Answer, Fact, Fields, Format, Hello, Message, Setting};
-use crate::sim::foreign::reply::Reply;
+use crate::sim::foreign::messages::{Address, Fact, Fields, Format, Hello, Message, Setting};
 use crate::sim::foreign::upgrade;
 
 pub use crate::compat::sim::foreign_assignment::*;
@@ -116,7 +116,7 @@ impl Cores {
         self.of.get(node).copied().flatten().is_some_and(|first| first == core || self.upgrade == Some(core))
     }
 
-    async fn ask(&mut self, core: usize, line: Vec<u8>) -> Result<Reply, CoreError> {
+    async fn ask(&mut self, core: usize, line: Vec<u8>) -> Result<Answer, CoreError> {
         if let Some(error) = &self.error {
             return Err(error.clone());
         }
@@ -258,13 +258,8 @@ impl<'c> ForeignNodes<'c> {
         !self.questions.is_empty()
     }
 
-    /// The first question that has no answer yet, with the answer and its checksum, as [`Core::ask`] gives them.
-    pub async fn next_answer(&mut self) -> Option<(Question, Result<(Answer, u32), CoreError>)> {
-        self.next_reply().await.map(|(question, reply)| (question, reply.map(Reply::into_basic)))
-    }
-
     /// The first question that has no answer yet, with the answer.
-    pub(crate) async fn next_reply(&mut self) -> Option<(Question, Result<Reply, CoreError>)> {
+    pub(crate) async fn next_reply(&mut self) -> Option<(Question, Result<Answer, CoreError>)> {
         let mut question = self.questions.pop_front()?;
         let cores = self.cores.as_mut().expect("invariant: only foreign nodes ask");
         let answer = cores.ask(question.core, std::mem::take(&mut question.line)).await;

@@ -6,11 +6,11 @@ use std::task::Poll;
 
 use serde::de::DeserializeOwned;
 
+use crate::sim::foreign::answer::Answer;
 use crate::sim::foreign::declared::Declared;
 use crate::sim::foreign::features::Feature;
-use crate::sim::foreign::messages::{Answer, Fields, Hello, Message, PROTOCOL};
+use crate::sim::foreign::messages::{Fields, Hello, Message, PROTOCOL};
 use crate::sim::foreign::reader;
-use crate::sim::foreign::reply::Reply;
 use crate::sim::foreign::turns::wait;
 
 pub use crate::compat::sim::foreign_core::*;
@@ -139,13 +139,8 @@ impl Core {
         self.declared.features.contains(&feature)
     }
 
-    /// Asks, and returns the answer with its checksum. Outputs that belong to a feature, such as `log`, are left out.
-    pub async fn ask(&mut self, line: Vec<u8>) -> Result<(Answer, u32), CoreError> {
-        self.reply(line).await.map(Reply::into_basic)
-    }
-
     /// Asks, and returns the answer with all its outputs.
-    pub(crate) async fn reply(&mut self, line: Vec<u8>) -> Result<Reply, CoreError> {
+    pub(crate) async fn reply(&mut self, line: Vec<u8>) -> Result<Answer, CoreError> {
         self.line = line;
         let line = poll_fn(|_| (self.pipe)(&self.line)).await?;
         let answer = reader::reply(&line).map_or_else(|| read(&self.line, &line), Ok)?;

@@ -13,16 +13,17 @@ use crate::protocol::{ConnectionId, Frame};
 use crate::scenario::FaultKind;
 use crate::sim::HostId;
 use crate::sim::context::context;
+use crate::sim::foreign::answer::Answer;
+use crate::sim::foreign::answer::Output;
 use crate::sim::foreign::assignment::{Question, WORLD, settings_for};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::{CoreError, Rule};
-use crate::sim::foreign::features::{Feature, FeatureOutput};
+use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::gateway::{Done, Gateway};
 use crate::sim::foreign::judging::content;
-use crate::sim::foreign::messages::{Address, Fields, Format, Message, Output, Records, Setting, Start};
+use crate::sim::foreign::messages::{Address, Fields, Format, Message, Records, Setting, Start};
 use crate::sim::foreign::node::{Foreign, ToldRecords};
 use crate::sim::foreign::order;
-use crate::sim::foreign::reply::{AnyOutput, Reply};
 use crate::sim::foreign::traffic::not_open;
 use crate::sim::hosts::config::{host_at, listener};
 use crate::sim::hosts::{Host, State};
@@ -199,7 +200,7 @@ impl World<'_> {
         self.record_faults();
     }
 
-    fn on_answer(&mut self, question: Question, answer: Result<Reply, CoreError>) {
+    fn on_answer(&mut self, question: Question, answer: Result<Answer, CoreError>) {
         let Question { host, incarnation, kind, now, .. } = question;
         let answer = match answer {
             Ok(answer) => answer,
@@ -220,11 +221,7 @@ impl World<'_> {
             return self.breaks_rule(host, rule, &what);
         }
         let Some(node) = self.foreign(host) else { return };
-        let is_effect = |output: &&AnyOutput| match output {
-            AnyOutput::Basic(output) => node.is_effect(output),
-            AnyOutput::Feature(output) => output.is_effect(),
-        };
-        let effects = answer.outputs.iter().filter(is_effect).count();
+        let effects = answer.outputs.iter().filter(|output| node.is_news(output)).count();
         self.count_step(host, effects);
         // After any other message, a `next` in the past is fine, because the node may have waited for its disk.
         let is_spinning = kind == "tick" && answer.next.is_some_and(|next| next <= now);
@@ -243,13 +240,9 @@ impl World<'_> {
     }
 
     /// Carries outputs out, in order, up to the next sync.
-    fn execute_foreign(&mut self, host: HostId, mut outputs: VecDeque<AnyOutput>) {
+    fn execute_foreign(&mut self, host: HostId, mut outputs: VecDeque<Output>) {
         while let Some(output) = outputs.pop_front() {
-            let next = match output {
-                AnyOutput::Basic(output) => self.carry_out_foreign(host, output),
-                AnyOutput::Feature(output) => self.carry_out_feature(host, output).map(|()| Next::Output),
-            };
-            match next {
+            match self.carry_out_foreign(host, output) {
                 Ok(Next::Output) => {}
                 Ok(Next::Disk) => {
                     self.show_foreign(host);
@@ -273,15 +266,7 @@ impl World<'_> {
     fn carry_out_foreign(&mut self, host: HostId, output: Output) -> Result<Next, Breach> {
         match output {
             Output::Send { dest, bytes } => self.send_to(host, HostId(dest), bytes.0)?,
-            Output::Connect { connection: number, address } => {
-                let connection = outbound(number)?;
-                if self.network.peer(host, connection).is_some() {
-                    return Err((Rule::ReferencesExist, format!("connection {number} is already open")));
-                }
-                let acceptor = Endpoint::parse(&address).and_then(|endpoint| host_at(&endpoint, self.hosts.len()));
-                self.hosts[host.index()].effort.connects();
-                self.network.connect(context!(self), host, connection, acceptor);
-            }
+            Output::Connect { connection, address } => self.core_connects(host, connection, &address)?,
             Output::Frame { connection, bytes } => self.core_sends(host, connection_of(connection), framed(&bytes.0)),
             Output::Close { connection } => {
                 self.peer_requests.closed(host, connection_of(connection));
@@ -296,18 +281,35 @@ impl World<'_> {
             Output::AppendOk { in_reply_to, offset } => {
                 self.client_told(host, in_reply_to, Done::Appended { at: Offset(offset) })?;
             }
-            Output::ReadOk { in_reply_to, records, end } => {
-                let records = records.into_iter().map(|(at, value)| (Offset(at), value.0)).collect();
-                let node = self.foreign(host).expect("invariant: only a process has outputs");
-                let records = match &mut node.told {
-                    Some(told) => told.answer(in_reply_to, records).map_err(|what| (Rule::ValidJson, what))?,
-                    None => records,
-                };
-                self.client_told(host, in_reply_to, Done::Read { records, end: Offset(end) })?;
-            }
+            Output::ReadOk { in_reply_to, records, end } => self.on_read_ok(host, in_reply_to, records, Offset(end))?,
             Output::Error { in_reply_to, code, .. } => self.client_told(host, in_reply_to, Done::Failed { code })?,
             Output::Applied { end, digest } => self.on_applied(host, Offset(end), digest),
             Output::View(facts) => self.learn(host, facts)?,
+            Output::Leadership { epoch, leader } => self.report_leadership(host, Epoch(epoch), leader.map(ReplicaId)),
+            Output::Log { level, text } => self.recorder.log(self.now, host.0, level, text),
+            Output::Snapshot { event, end, epoch, size } => {
+                self.on_snapshot_event(host, event, self.checked_id(end, epoch)?, size);
+            }
+            Output::Restored { end, epoch, values } => {
+                self.on_restored(host, self.checked_id(end, epoch)?, values);
+            }
+            Output::Cleaned { start } => self.on_cleaned(host, self.checked_id(start, 0)?.end),
+            Output::Keys(keys) => self.on_keys(host, &keys)?,
+            Output::Stored(stored) => {
+                let name = stored.file.as_ref().ok_or((Rule::ValidJson, "`stored` lacks its `file`".to_owned()))?;
+                let file = self.file_named(host, name)?;
+                self.on_stored(host, Some(file), &stored)?;
+            }
+            Output::Recovered(found) => self.on_stored(host, None, &found)?,
+            Output::Label(label) => {
+                self.foreign(host).expect("invariant: only a process has outputs").label = Some(label);
+            }
+            Output::Members(members) => self.on_members(host, &members)?,
+            Output::ChangeOk { in_reply_to } => {
+                if !self.own_request_is_done(host, in_reply_to, None) {
+                    return Err(not_open(in_reply_to));
+                }
+            }
             Output::Stopped {} => {
                 self.node_stopped(host);
                 return Ok(Next::Nothing);
@@ -320,37 +322,25 @@ impl World<'_> {
         Ok(Next::Output)
     }
 
-    fn carry_out_feature(&mut self, host: HostId, output: FeatureOutput) -> Result<(), Breach> {
-        match output {
-            FeatureOutput::Leadership { epoch, leader } => {
-                self.report_leadership(host, Epoch(epoch), leader.map(ReplicaId))
-            }
-            FeatureOutput::Log { level, text } => self.recorder.log(self.now, host.0, level, text),
-            FeatureOutput::Snapshot { event, end, epoch, size } => {
-                self.on_snapshot_event(host, event, self.checked_id(end, epoch)?, size);
-            }
-            FeatureOutput::Restored { end, epoch, values } => {
-                self.on_restored(host, self.checked_id(end, epoch)?, values);
-            }
-            FeatureOutput::Cleaned { start } => self.on_cleaned(host, self.checked_id(start, 0)?.end),
-            FeatureOutput::Keys(keys) => self.on_keys(host, &keys)?,
-            FeatureOutput::Stored(stored) => {
-                let name = stored.file.as_ref().ok_or((Rule::ValidJson, "`stored` lacks its `file`".to_owned()))?;
-                let file = self.file_named(host, name)?;
-                self.on_stored(host, Some(file), &stored)?;
-            }
-            FeatureOutput::Recovered(found) => self.on_stored(host, None, &found)?,
-            FeatureOutput::Label(label) => {
-                self.foreign(host).expect("invariant: only a process has outputs").label = Some(label);
-            }
-            FeatureOutput::Members(members) => self.on_members(host, &members)?,
-            FeatureOutput::ChangeOk { in_reply_to } => {
-                if !self.own_request_is_done(host, in_reply_to, None) {
-                    return Err(not_open(in_reply_to));
-                }
-            }
+    fn core_connects(&mut self, host: HostId, number: i64, address: &str) -> Result<(), Breach> {
+        let connection = outbound(number)?;
+        if self.network.peer(host, connection).is_some() {
+            return Err((Rule::ReferencesExist, format!("connection {number} is already open")));
         }
+        let acceptor = Endpoint::parse(address).and_then(|endpoint| host_at(&endpoint, self.hosts.len()));
+        self.hosts[host.index()].effort.connects();
+        self.network.connect(context!(self), host, connection, acceptor);
         Ok(())
+    }
+
+    fn on_read_ok(&mut self, host: HostId, number: u64, records: Vec<(u64, Blob)>, end: Offset) -> Result<(), Breach> {
+        let records = records.into_iter().map(|(at, value)| (Offset(at), value.0)).collect();
+        let node = self.foreign(host).expect("invariant: only a process has outputs");
+        let records = match &mut node.told {
+            Some(told) => told.answer(number, records).map_err(|what| (Rule::ValidJson, what))?,
+            None => records,
+        };
+        self.client_told(host, number, Done::Read { records, end })
     }
 
     /// Writes are in the operating system's hands at once; a sync takes its time, and the process waits for it.

@@ -15,6 +15,8 @@ use crate::scenario::FaultKind;
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::features::Feature;
 
+pub use crate::compat::sim::foreign_messages::*;
+
 /// The version of the protocol that the simulator speaks.
 pub const PROTOCOL: u32 = 1;
 
@@ -328,75 +330,6 @@ impl Fact {
             Fact::Voters => "voters",
         }
     }
-}
-
-/// The answer to one message.
-#[derive(Clone, Debug, Default, Deserialize)]
-pub struct Answer {
-    /// `error`, when the adapter did not understand the message.
-    #[serde(rename = "type", default)]
-    pub kind: Option<String>,
-    /// Why not.
-    #[serde(default)]
-    pub text: Option<String>,
-    /// When the node wants a tick.
-    #[serde(default)]
-    pub next: Option<u64>,
-    /// The node's actions, in order.
-    #[serde(default)]
-    pub outputs: Vec<Output>,
-}
-
-impl Answer {
-    /// Whether it is `{}`.
-    pub fn is_empty(&self) -> bool {
-        self.next.is_none() && self.outputs.is_empty()
-    }
-}
-
-/// Something that a node does.
-#[derive(Clone, Debug, Deserialize)]
-#[serde(tag = "type", rename_all = "snake_case")]
-pub enum Output {
-    /// A message to another node.
-    Send { dest: u32, bytes: Blob },
-    /// Open a connection.
-    Connect { connection: i64, address: String },
-    /// A frame on a connection.
-    Frame { connection: i64, bytes: Blob },
-    /// Close a connection.
-    Close { connection: i64 },
-    /// Write bytes at a place of a file.
-    Write { file: String, at: u64, bytes: Blob },
-    /// Cut a file.
-    Truncate { file: String, length: u64 },
-    /// Give a file another name.
-    Rename { file: String, to: String },
-    /// Remove a file.
-    Remove { file: String },
-    /// Make a file's bytes durable.
-    Sync { file: String },
-    /// Make names durable.
-    SyncNames {},
-    /// A client's record is committed.
-    AppendOk { in_reply_to: u64, offset: u64 },
-    /// Committed records, and the end of what is committed.
-    ReadOk { in_reply_to: u64, records: Vec<(u64, Blob)>, end: u64 },
-    /// A client's operation failed.
-    Error {
-        in_reply_to: u64,
-        code: u32,
-        #[serde(default)]
-        text: String,
-    },
-    /// How far the state machine is.
-    Applied { end: u64, digest: u64 },
-    /// The node's view of the cluster.
-    View(Facts),
-    /// It has stopped as it was asked to.
-    Stopped {},
-    /// It has failed.
-    Crashed { text: String },
 }
 
 /// The facts of a view that are there. `Some(None)` is a fact that the node does not know.

@@ -11,7 +11,7 @@
 //! ```
 //!
 //! - [`messages`] are the protocol as types; a [`Core`] asks, and finds out whether an answer keeps the rules.
-//! - The protocol grows by `features`. A `reply` is an answer with their outputs among the others.
+//! - The protocol grows by `features`. An `answer` has their outputs among the others.
 //! - The answer comes when the event that asked is over. Until then other runs may have their [`turns`], so that the
 //!   questions of several worlds can travel together.
 //! - A [`Foreign`] node keeps the facts that the core told, and the inputs and outputs that wait for the disk. Outputs
@@ -26,8 +26,10 @@
 //!   not judged.
 
 pub(crate) mod aimed_reads;
+pub(crate) mod answer;
 pub mod assignment;
 pub mod blob;
+mod checksum;
 pub mod core;
 pub(crate) mod declared;
 pub(crate) mod entries;
@@ -45,7 +47,6 @@ pub mod node;
 mod order;
 pub(crate) mod own_requests;
 pub mod reader;
-pub(crate) mod reply;
 mod reports;
 mod snapshots;
 mod traffic;

@@ -5,18 +5,19 @@ use std::collections::{BTreeMap, VecDeque};
 
 use bytes::Bytes;
 
+use crate::compat::sim::answers::Output as ReleasedOutput;
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::QuorumState;
 use crate::node::{Config, Input};
 use crate::protocol::ConnectionId;
 use crate::raft::{Note, RoleKind, View, VoterSet};
 use crate::sim::HostId;
+use crate::sim::foreign::answer::Output;
 use crate::sim::foreign::entries::checked_epoch;
 use crate::sim::foreign::gateway::Gateway;
 use crate::sim::foreign::labels::Label;
-use crate::sim::foreign::messages::{Fact, Facts, Output};
+use crate::sim::foreign::messages::{Fact, Facts};
 use crate::sim::foreign::own_requests::OwnRequest;
-use crate::sim::foreign::reply::AnyOutput;
 use crate::sim::foreign::snapshots::Application;
 use crate::sim::foreign::voters::Keys;
 use crate::time::Instant;
@@ -56,10 +57,10 @@ pub struct Foreign {
     pub is_blocked: bool,
     /// Whether its core has not answered the last message yet.
     pub is_asked: bool,
-    /// Always empty: it cannot hold the outputs of features, so the outputs behind a sync wait in a private field.
-    pub behind: VecDeque<Output>,
+    /// Always empty. It stays because it is released, and its type cannot hold the outputs of features.
+    pub behind: VecDeque<ReleasedOutput>,
     /// Outputs that happen after the sync.
-    pub(crate) after_sync: VecDeque<AnyOutput>,
+    pub(crate) after_sync: VecDeque<Output>,
     /// The end of the records that its state machine has.
     pub(crate) applied: Offset,
     /// The last epoch that its application was told to lead.
@@ -203,8 +204,8 @@ impl Foreign {
     }
 
     /// Whether an output does something, or tells something new. A core may tell all its facts in every view.
-    pub fn is_effect(&self, output: &Output) -> bool {
-        let Output::View(facts) = output else { return true };
+    pub(crate) fn is_news(&self, output: &Output) -> bool {
+        let Output::View(facts) = output else { return !matches!(output, Output::Log { .. }) };
         let leader = facts.leader.flatten().map(ReplicaId);
         !self.has_facts
             || facts.role.is_some_and(|role| role != self.role)

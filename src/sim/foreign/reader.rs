@@ -1,26 +1,22 @@
 //! Reads an answer as most cores write it: with the fields of the protocol, and names without escapes.
 //!
-//! [`answer`] returns `None` for any other line. Serde then reads that line again: it takes several times as long, and
+//! `reply` returns `None` for any other line. Serde then reads that line again: it takes several times as long, and
 //! says what is wrong.
 
 use memchr::memchr;
 
 use crate::raft::RoleKind;
+use crate::sim::foreign::answer::Answer;
+use crate::sim::foreign::answer::Output;
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::entries::{Entry, Stored};
-use crate::sim::foreign::features::FeatureOutput;
 use crate::sim::foreign::labels::Label;
-use crate::sim::foreign::messages::{Answer, Facts, Output};
-use crate::sim::foreign::reply::{AnyOutput, Reply};
+use crate::sim::foreign::messages::Facts;
+
+pub use crate::compat::sim::foreign_reader::*;
 
 /// Reads a line that holds one answer.
-pub fn answer(line: &[u8]) -> Option<Answer> {
-    let is_basic = |reply: &Reply| reply.outputs.iter().all(|output| matches!(output, AnyOutput::Basic(_)));
-    reply(line).filter(is_basic).map(|reply| reply.into_basic().0)
-}
-
-/// The same, with the frequent outputs of features.
-pub(super) fn reply(line: &[u8]) -> Option<Reply> {
+pub(crate) fn reply(line: &[u8]) -> Option<Answer> {
     let mut text = Text(line);
     text.take(b'[')?;
     let answer = text.answer()?;
@@ -57,8 +53,8 @@ struct Given<'l> {
 }
 
 impl<'l> Text<'l> {
-    fn answer(&mut self) -> Option<Reply> {
-        let mut answer = Reply::default();
+    fn answer(&mut self) -> Option<Answer> {
+        let mut answer = Answer::default();
         self.object(|text, name| {
             match name {
                 b"next" => answer.next = Some(text.number()?),
@@ -70,26 +66,19 @@ impl<'l> Text<'l> {
         Some(answer)
     }
 
-    fn output(&mut self) -> Option<AnyOutput> {
+    fn output(&mut self) -> Option<Output> {
         let mut given = Given::default();
         self.object(|text, name| text.field(name, &mut given))?;
         let Given { from, end, ok, last_epoch, facts: Facts { epoch, vote, high_watermark, .. }, .. } = given;
-        let feature = match given.kind {
+        Some(match given.kind {
             b"label" => {
                 let (kind, high_watermark) = (text(given.label)?, high_watermark.flatten());
-                FeatureOutput::Label(Box::new(Label { kind, epoch, ok, from, end, last_epoch, high_watermark }))
+                Output::Label(Box::new(Label { kind, epoch, ok, from, end, last_epoch, high_watermark }))
             }
             b"stored" => {
                 let (file, vote, entries) = (Some(text(given.file)?), vote.flatten(), given.entries);
-                FeatureOutput::Stored(Box::new(Stored { file, epoch, vote, from, entries, ..Stored::default() }))
+                Output::Stored(Box::new(Stored { file, epoch, vote, from, entries, ..Stored::default() }))
             }
-            _ => return Text::basic_output(given).map(AnyOutput::Basic),
-        };
-        Some(AnyOutput::Feature(feature))
-    }
-
-    fn basic_output(given: Given<'_>) -> Option<Output> {
-        Some(match given.kind {
             b"send" => Output::Send { dest: given.dest?.try_into().ok()?, bytes: given.bytes? },
             b"connect" => Output::Connect { connection: given.connection?, address: text(given.address)? },
             b"frame" => Output::Frame { connection: given.connection?, bytes: given.bytes? },
@@ -268,7 +257,7 @@ mod tests {
         let line = format!("[{answer}]");
         let slow: Vec<Answer> = serde_json::from_str(&line).map_err(|error| error.to_string())?;
         let slow = format!("{:?}", slow[0]);
-        let fast = super::answer(line.as_bytes()).map(|answer| format!("{answer:?}"));
+        let fast = reply(line.as_bytes()).map(|answer| format!("{answer:?}"));
         assert!(fast.iter().all(|fast| *fast == slow), "{fast:?} is not {slow}");
         Ok((slow, fast.is_some()))
     }
@@ -306,7 +295,7 @@ mod tests {
             r#"{"type":"label","kind":"any","ok":false,"from":1,"last_epoch":2,"high_watermark":null}"#,
         ] {
             let line = format!(r#"[{{"outputs":[{output}]}}]"#);
-            let slow: Vec<Reply> = serde_json::from_str(&line).expect("an answer");
+            let slow: Vec<Answer> = serde_json::from_str(&line).expect("an answer");
             assert_eq!(format!("{:?}", reply(line.as_bytes())), format!("{:?}", slow.first()));
         }
     }
@@ -322,7 +311,7 @@ mod tests {
             (r#"{"next":1.5}"#, "invalid type"),
         ];
         for (answer, expected) in wrong {
-            assert!(super::answer(format!("[{answer}]").as_bytes()).is_none(), "{answer}");
+            assert!(reply(format!("[{answer}]").as_bytes()).is_none(), "{answer}");
             let told = read(answer).expect_err("no answer");
             assert!(told.contains(expected), "{told}");
         }

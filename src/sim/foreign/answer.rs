@@ -1,0 +1,186 @@
+//! The answer of a core to one message: its outputs, in the order in which the core wrote them.
+
+use serde::de::Error;
+use serde::{Deserialize, Deserializer};
+use serde_json::Value;
+
+use crate::sim::foreign::blob::Blob;
+use crate::sim::foreign::entries::Stored;
+use crate::sim::foreign::labels::Label;
+use crate::sim::foreign::members::Members;
+use crate::sim::foreign::messages::Facts;
+
+/// The answer to one message.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(expecting = "an answer")]
+pub(crate) struct Answer {
+    /// `error`, when the adapter did not understand the message.
+    #[serde(rename = "type", default)]
+    pub kind: Option<String>,
+    /// The reason of that error.
+    #[serde(default)]
+    pub text: Option<String>,
+    /// When the node wants a tick.
+    #[serde(default)]
+    pub next: Option<u64>,
+    #[serde(default, deserialize_with = "outputs")]
+    pub outputs: Vec<Output>,
+}
+
+/// Something that a node does or tells. The outputs from `Log` on belong to features.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(tag = "type", rename_all = "snake_case")]
+pub(crate) enum Output {
+    /// A message to another node.
+    Send {
+        dest: u32,
+        bytes: Blob,
+    },
+    /// Open a connection.
+    Connect {
+        connection: i64,
+        address: String,
+    },
+    /// A frame on a connection.
+    Frame {
+        connection: i64,
+        bytes: Blob,
+    },
+    /// Close a connection.
+    Close {
+        connection: i64,
+    },
+    /// Write bytes at a place of a file.
+    Write {
+        file: String,
+        at: u64,
+        bytes: Blob,
+    },
+    /// Cut a file.
+    Truncate {
+        file: String,
+        length: u64,
+    },
+    /// Give a file another name.
+    Rename {
+        file: String,
+        to: String,
+    },
+    /// Remove a file.
+    Remove {
+        file: String,
+    },
+    /// Make a file's bytes durable.
+    Sync {
+        file: String,
+    },
+    /// Make names durable.
+    SyncNames {},
+    /// A client's record is committed.
+    AppendOk {
+        in_reply_to: u64,
+        offset: u64,
+    },
+    /// Committed records, and the end of what is committed.
+    ReadOk {
+        in_reply_to: u64,
+        records: Vec<(u64, Blob)>,
+        end: u64,
+    },
+    /// A client's operation failed.
+    Error {
+        in_reply_to: u64,
+        code: u32,
+        #[serde(default)]
+        text: String,
+    },
+    /// How far the state machine is.
+    Applied {
+        end: u64,
+        digest: u64,
+    },
+    /// The node's view of the cluster.
+    View(Facts),
+    /// It has stopped as it was asked to.
+    Stopped {},
+    /// It has failed.
+    Crashed {
+        text: String,
+    },
+    /// A line of the core's own log. A run is the same with and without it.
+    Log {
+        #[serde(default)]
+        level: Option<String>,
+        text: String,
+    },
+    /// The core tells its application the leader of an epoch, or that it knows none.
+    Leadership {
+        epoch: u32,
+        #[serde(default)]
+        leader: Option<u32>,
+    },
+    /// A step in the life of a snapshot, which has `size` bytes by then.
+    Snapshot {
+        event: SnapshotEvent,
+        end: u64,
+        epoch: u32,
+        #[serde(default)]
+        size: u64,
+    },
+    /// The state machine is replaced by that of a snapshot.
+    Restored {
+        end: u64,
+        epoch: u32,
+        #[serde(default)]
+        values: Vec<Blob>,
+    },
+    /// The log begins at this offset from now on.
+    Cleaned {
+        start: u64,
+    },
+    Keys(ToldKeys),
+    /// The last operation on a file has stored this.
+    Stored(Box<Stored>),
+    /// A process has found this in its files.
+    Recovered(Box<Stored>),
+    /// The meaning of the next `send`.
+    Label(Box<Label>),
+    /// The members in force.
+    Members(Members),
+    ChangeOk {
+        in_reply_to: u64,
+    },
+}
+
+/// The voters in force and the node's vote, with their directory ids.
+#[derive(Clone, Debug, Deserialize)]
+pub(crate) struct ToldKeys {
+    pub voters: Vec<(u32, Option<String>)>,
+    pub kraft_version: i16,
+    #[serde(default)]
+    pub vote: Option<String>,
+}
+
+/// The `event` of the output `snapshot`.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum SnapshotEvent {
+    Saved,
+    Downloading,
+    Abandoned,
+    Installing,
+    Installed,
+}
+
+impl Answer {
+    /// Whether it is `{}`, apart from log lines.
+    pub fn is_empty(&self) -> bool {
+        self.next.is_none() && self.outputs.iter().all(|output| matches!(output, Output::Log { .. }))
+    }
+}
+
+/// Reads each output through a [`Value`], so that the last of two fields with one name counts.
+fn outputs<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Output>, D::Error> {
+    let values = Vec::<Value>::deserialize(deserializer)?;
+    values.into_iter().map(|value| Output::deserialize(value).map_err(D::Error::custom)).collect()
+}

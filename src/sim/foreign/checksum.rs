@@ -1,0 +1,87 @@
+//! The checksum of an answer, for the digest of a run.
+//!
+//! It comes from the values of the answer and not from its line, so that the digest depends neither on log lines nor on how
+//! an adapter writes its JSON.
+
+use crate::digest::Digest;
+use crate::sim::foreign::answer::{Answer, Output};
+use crate::sim::foreign::messages::Facts;
+
+impl Answer {
+    /// A checksum of all that it says, apart from log lines.
+    pub fn checksum(&self) -> u64 {
+        let mut digest = Digest::new();
+        digest.word(known(self.next));
+        self.outputs.iter().for_each(|output| fold(output, &mut digest));
+        digest.value()
+    }
+}
+
+/// Adds an output to a checksum: a number or a name for its type, then its fields.
+fn fold(output: &Output, digest: &mut Digest) {
+    match output {
+        Output::Send { dest, bytes } => add(digest, &[1, u64::from(*dest)], &[&bytes.0]),
+        Output::Connect { connection, address } => add(digest, &[2, *connection as u64], &[address.as_bytes()]),
+        Output::Frame { connection, bytes } => add(digest, &[3, *connection as u64], &[&bytes.0]),
+        Output::Close { connection } => add(digest, &[4, *connection as u64], &[]),
+        Output::Write { file, at, bytes } => add(digest, &[5, *at], &[file.as_bytes(), &bytes.0]),
+        Output::Truncate { file, length } => add(digest, &[6, *length], &[file.as_bytes()]),
+        Output::Rename { file, to } => add(digest, &[7], &[file.as_bytes(), to.as_bytes()]),
+        Output::Remove { file } => add(digest, &[8], &[file.as_bytes()]),
+        Output::Sync { file } => add(digest, &[9], &[file.as_bytes()]),
+        Output::SyncNames {} => add(digest, &[10], &[]),
+        Output::AppendOk { in_reply_to, offset } => add(digest, &[11, *in_reply_to, *offset], &[]),
+        Output::ReadOk { in_reply_to, records, end } => {
+            add(digest, &[12, *in_reply_to, *end, records.len() as u64], &[]);
+            records.iter().for_each(|(offset, value)| add(digest, &[*offset], &[&value.0]));
+        }
+        Output::Error { in_reply_to, code, text } => {
+            add(digest, &[13, *in_reply_to, u64::from(*code)], &[text.as_bytes()])
+        }
+        Output::Applied { end, digest: machine } => add(digest, &[14, *end, *machine], &[]),
+        Output::View(Facts { role, epoch, leader, vote, high_watermark, log_end, voters }) => {
+            add(digest, &[15, known(role.map(|role| role as u64)), known(*epoch), known(*log_end)], &[]);
+            add(digest, &[known(leader.map(known)), known(vote.map(known)), known(high_watermark.map(known))], &[]);
+            voters.iter().flatten().for_each(|voter| add(digest, &[u64::from(*voter)], &[]));
+        }
+        Output::Stopped {} => add(digest, &[16], &[]),
+        Output::Crashed { text } => add(digest, &[17], &[text.as_bytes()]),
+        Output::Log { .. } => {}
+        Output::Leadership { epoch, leader } => {
+            add_named(digest, b"leadership", &[u64::from(*epoch), leader.map_or(u64::MAX, u64::from)]);
+        }
+        Output::Snapshot { event, end, epoch, size } => {
+            add_named(digest, b"snapshot", &[*event as u64, *end, u64::from(*epoch), *size]);
+        }
+        Output::Restored { end, epoch, values } => {
+            add_named(digest, b"restored", &[*end, u64::from(*epoch)]);
+            values.iter().for_each(|value| digest.bytes(&value.0));
+        }
+        Output::Cleaned { start } => add_named(digest, b"cleaned", &[*start]),
+        Output::Keys(keys) => {
+            add_named(digest, b"keys", &[keys.kraft_version as u64]);
+            keys.voters.iter().for_each(|(id, _)| digest.word(u64::from(*id)));
+            let directories = keys.voters.iter().map(|(_, directory)| directory).chain([&keys.vote]);
+            directories.for_each(|text| digest.bytes(text.as_deref().unwrap_or_default().as_bytes()));
+        }
+        Output::Stored(stored) | Output::Recovered(stored) => stored.fold(digest),
+        Output::Label(label) => label.fold(digest),
+        Output::Members(members) => members.fold(digest),
+        Output::ChangeOk { in_reply_to } => digest.word(*in_reply_to),
+    }
+}
+
+fn add(digest: &mut Digest, numbers: &[u64], texts: &[&[u8]]) {
+    numbers.iter().for_each(|number| digest.word(*number));
+    texts.iter().for_each(|text| digest.bytes(text));
+}
+
+fn add_named(digest: &mut Digest, name: &[u8], numbers: &[u64]) {
+    digest.bytes(name);
+    add(digest, numbers, &[]);
+}
+
+/// 0 for a number that is not there.
+fn known(number: Option<impl Into<u64>>) -> u64 {
+    number.map_or(0, |number| number.into().wrapping_add(1))
+}
