@@ -16,7 +16,7 @@ use crate::client::work::Reads;
 use crate::client::workload::Acks;
 use crate::plant::{Plant, Plants};
 use crate::raft::RoleKind;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::{Plan, Work};
 
 pub use crate::compat::campaign::coverage::*;
@@ -39,16 +39,16 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
         }
         // With the default size, most runs end before a node writes a recovery point, and only bytes below one can rot.
         if !drawn.iter().any(|plan| plan.settings.recovery_point_bytes <= RECOVERY_POINT_BYTES_SMALL)
-            && !drawn.iter().all(|plan| plan.faults.contains_key(&FaultKind::Rot))
+            && !drawn.iter().all(|plan| plan.faults.contains_key(&Fault::Rot))
         {
-            faults.remove(&FaultKind::Rot);
+            faults.remove(&Fault::Rot);
         }
-        let is_rough = [FaultKind::Isolate, FaultKind::Stall, FaultKind::Kill].iter().all(|kind| faults.contains(kind));
+        let is_rough = [Fault::Isolate, Fault::Stall, Fault::Kill].iter().all(|kind| faults.contains(kind));
         // Foreign cores take no notes, and may lack some roles.
         let first = named.scenario.plan(seed_base, &named.name);
-        let is_certain = |kind: &&FaultKind| first.cores.is_empty() || !OF_FILES.contains(*kind);
+        let is_certain = |kind: &&Fault| first.cores.is_empty() || !OF_FILES.contains(*kind);
         expected.extend(faults.iter().filter(is_certain).map(|kind| format!("fault:{}", kind.name())));
-        if first.cores.is_empty() && (faults.contains(&FaultKind::Rot) || faults.contains(&FaultKind::Wipe)) {
+        if first.cores.is_empty() && (faults.contains(&Fault::Rot) || faults.contains(&Fault::Wipe)) {
             expected.extend(["note:recovering", "note:recovered"].map(String::from));
         }
         // Other clusters cannot reach every property: a single voter has no successor, and with datagrams there is no calm.
@@ -58,9 +58,8 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
         if is_rough && first.voters >= 3 && first.cores.is_empty() {
             expected.extend(NOTES.iter().map(|note| format!("note:{note}")));
             expected.extend(RoleKind::ALL.iter().map(|role| format!("left:{}", role.name())));
-            let has_all = FaultKind::ALL
-                .iter()
-                .all(|kind| !kind.is_in_swarms() || kind.needs_datagrams() || faults.contains(kind));
+            let has_all =
+                Fault::ALL.iter().all(|kind| !kind.is_in_swarms() || kind.needs_datagrams() || faults.contains(kind));
             let is_examined = !is_waived(&first.waive, "answers_are_right") && !first.workload.is_empty();
             if has_all && is_examined && drawn.iter().any(|plan| fills_files_and_memory(plan)) {
                 let of_cleaning = if drawn.iter().any(cleans_often) { DEMANDED_WITH_CLEANING } else { &[] };
@@ -150,8 +149,7 @@ fn exercises(plan: &Plan, needed: ExercisedBy) -> bool {
 
 /// Faults that hit only what a node has written and not synced, or the repairs of its recovery. Another core may leave no room for
 /// them: one that creates its only file at its first start can lose no name later.
-const OF_FILES: [FaultKind; 4] =
-    [FaultKind::Torn, FaultKind::LostSectors, FaultKind::LostEntries, FaultKind::KillInRecovery];
+const OF_FILES: [Fault; 4] = [Fault::Torn, Fault::LostSectors, Fault::LostEntries, Fault::KillInRecovery];
 
 /// The number of seeds whose plans show which faults a scenario may switch on.
 const DRAWS: u64 = 64;

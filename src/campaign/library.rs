@@ -16,7 +16,7 @@ use crate::encoding;
 use crate::foreign;
 use crate::foreign::runner;
 use crate::scenario::drawn::Plan;
-use crate::scenario::{FaultKind, Scenario, ScenarioError};
+use crate::scenario::{Fault, Scenario, ScenarioError};
 use crate::sim::foreign::CoreError;
 use crate::sim::foreign::faults::without_effect;
 
@@ -62,12 +62,12 @@ pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str))
         without_observers += u32::from(fitted.observers < most);
         left_out.extend(plan.faults.keys().copied().filter(|kind| !fitted.faults.contains_key(kind)));
         // Datagrams overtake each other even without a fault.
-        left_out.extend((plan.datagram && !fitted.datagram).then_some(FaultKind::Reorder));
+        left_out.extend((plan.datagram && !fitted.datagram).then_some(Fault::Reorder));
         true
     });
     let (idle, refused): (Vec<_>, Vec<_>) = left_out.into_iter().partition(|&kind| without_effect(kind).is_some());
     for (kinds, why) in [(refused, "the core cannot take them"), (idle, "they cannot affect the core")] {
-        let names: Vec<&str> = kinds.into_iter().map(FaultKind::name).collect();
+        let names: Vec<&str> = kinds.into_iter().map(Fault::name).collect();
         if !names.is_empty() {
             tell(&format!("random faults are left out, because {why}: {}", names.join(", ")));
         }

@@ -1,6 +1,8 @@
 //! Old paths and names in `sim`.
 
 pub(crate) mod answers;
+mod faults;
+pub(crate) mod host;
 
 use crate::compat::plan::network::{Network, WorldContext};
 use crate::compat::plan::plan::Plan;
@@ -42,12 +44,13 @@ pub(crate) mod root {
         #[doc(hidden)]
         pub use crate::compat::plan::parts::crash_model as liberties;
         pub use crate::compat::plan::parts::{client_listener, connects_max, crash_model, node_config};
-        pub use crate::sim::hosts::config::{host_at, listener};
-        pub use crate::sim::hosts::host::{
-            Boot, CrashMoment, Deferred, Host, Loads, PlannedCrash, PlannedRestart, State,
-        };
         #[doc(hidden)]
-        pub use crate::sim::hosts::host::{CrashMoment as Moment, Deferred as Waiting, PlannedCrash as Fall};
+        pub use crate::compat::sim::host::PlannedCrash as Fall;
+        pub use crate::compat::sim::host::{Host, PlannedCrash};
+        pub use crate::sim::hosts::config::{host_at, listener};
+        pub use crate::sim::hosts::host::{Boot, CrashMoment, Deferred, Loads, PlannedRestart, State};
+        #[doc(hidden)]
+        pub use crate::sim::hosts::host::{CrashMoment as Moment, Deferred as Waiting};
         pub use crate::sim::hosts::work::WorkCounter;
         #[doc(hidden)]
         pub use crate::sim::hosts::work::WorkCounter as Toil;
@@ -178,14 +181,6 @@ pub(crate) mod foreign_reader {
 pub(crate) mod foreign_gateway {
     #[doc(hidden)]
     pub use crate::sim::foreign::gateway::CoreRequest as Errand;
-}
-
-impl crate::sim::faults::fault_counts::FaultCounts {
-    /// The former name of [`Self::count`].
-    #[doc(hidden)]
-    pub fn give(&mut self, kind: crate::scenario::FaultKind) {
-        self.count(kind);
-    }
 }
 
 impl Network {

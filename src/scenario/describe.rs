@@ -17,9 +17,8 @@ use crate::scenario::write::{action, condition};
 impl Plan {
     /// The kinds of fault that are on, with their strengths, on one line: `cut weak, power strong`; `none`.
     pub fn planned_faults(&self) -> String {
-        let fault = |(kind, on): (&crate::scenario::FaultKind, &u8)| {
-            format!("{} {}", kind.name(), STRENGTHS[usize::from(*on) - 1])
-        };
+        let fault =
+            |(kind, on): (&crate::scenario::Fault, &u8)| format!("{} {}", kind.name(), STRENGTHS[usize::from(*on) - 1]);
         let faults: Vec<String> = self.faults.iter().map(fault).collect();
         if faults.is_empty() { "none".into() } else { faults.join(", ") }
     }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use crate::client::work::{Kind, Reads};
 use crate::client::workload::Acks;
 use crate::plant::Plants;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
@@ -40,7 +40,7 @@ pub(crate) struct Plan {
     pub workload: Vec<Work>,
     pub operator: Option<OperatorKeys>,
     /// The kinds of fault that are on, with their strength: 1 weak, 2 medium, 3 strong.
-    pub faults: BTreeMap<FaultKind, u8>,
+    pub faults: BTreeMap<Fault, u8>,
     pub dense: DenseKeys,
     pub power_loss: PowerLoss,
     /// The script.

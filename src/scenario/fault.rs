@@ -1,15 +1,14 @@
 //! The kinds of fault, their families, and their names.
 //!
-//! One table describes all kinds. [`FaultKind`] has the released ones and never grows; inside the crate, `AnyFault` has
-//! all of them. To add a kind:
-//! 1. Add a row under `added`. No swarm draws it, because that would change the faults of all seeds.
-//! 2. Inject it: at random times in `sim/faults/nemesis.rs`, or with a message or disk operation in `sim/network.rs` or
+//! One table describes all kinds. Plans and the simulator use `Fault`. [`FaultKind`] has the released kinds and never
+//! grows; results, traces and the greetings of other cores name those. To add a kind:
+//! 1. Add a row under `unreleased`. No swarm draws it, because that would change the faults of all seeds.
+//! 2. Inject it: at random times in `sim/faults/nemesis.rs`, or with a message or disk operation in `sim/net.rs` or
 //!    `sim/world/storage.rs`. Count it with `FaultCounts::add`.
 //! 3. Describe it in `scenarios/README.md` and `scenarios/schema.json`.
 //!
-//! `Plan` and `Action` name only released kinds, so the strength or step of an added kind travels in a private type that
-//! wraps the plan; `swarm::read_faults` reads such strengths. An added kind is traced as `EventKind::Fault` without a
-//! kind, and its count is the entry `fault:NAME` of `Outcome::exercised`.
+//! Such a kind is traced as `EventKind::Fault` without a kind, and its count is the entry `fault:NAME` of
+//! `Outcome::exercised`.
 
 /// A family of faults, as scenarios name them under `"faults": {"swarm": […]}`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -77,11 +76,11 @@ pub(crate) struct Row {
     pub(crate) about: &'static str,
 }
 
-/// Makes `FaultKind` from the released rows, and `AnyFault` from all rows.
+/// Makes `FaultKind` from the released rows, and `Fault` from all rows.
 macro_rules! faults {
-    (released { $($released:tt)* } added { $($added:tt)* }) => {
+    (released { $($released:tt)* } unreleased { $($unreleased:tt)* }) => {
         faults!(@released $($released)*);
-        faults!(@all $($released)* $($added)*);
+        faults!(@all $($released)* $($unreleased)*);
     };
     (@released $($kind:ident: $name:literal, $family:ident, $source:ident, $needs:ident, $about:literal;)*) => {
         /// A kind of fault.
@@ -97,15 +96,15 @@ macro_rules! faults {
         }
     };
     (@all $($kind:ident: $name:literal, $family:ident, $source:ident, $needs:ident, $about:literal;)*) => {
-        /// A kind of fault, released or added. A released kind has the same number as in [`FaultKind`].
+        /// A kind of fault. A released kind has the same number as in [`FaultKind`].
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        pub(crate) enum AnyFault {
+        pub(crate) enum Fault {
             $($kind,)*
         }
 
-        impl AnyFault {
+        impl Fault {
             /// All kinds, in the order of the table.
-            pub(crate) const ALL: &[AnyFault] = &[$(AnyFault::$kind),*];
+            pub(crate) const ALL: &[Fault] = &[$(Fault::$kind),*];
         }
 
         const ROWS: &[Row] = &[$(
@@ -147,28 +146,43 @@ faults! {
         DiskFull: "disk_full", Disk, Nemesis, Nothing,
             "a disk has no space left and the node must stop (no swarm draws it)";
     }
-    added {}
+    unreleased {}
 }
 
-impl AnyFault {
+impl Fault {
     pub(crate) fn row(self) -> &'static Row {
         &ROWS[self as usize]
     }
 
-    /// The same kind for public types; `None` for an added kind.
+    /// The name used in scenarios, counts and reports.
+    pub(crate) fn name(self) -> &'static str {
+        self.row().name
+    }
+
+    /// Whether it needs datagram mode, in which frames are lost one by one.
+    pub(crate) fn needs_datagrams(self) -> bool {
+        self.row().needs == Needs::Datagrams
+    }
+
+    /// Whether it destroys synced data, which a quorum of fewer than three voters cannot survive.
+    pub(crate) fn is_durable(self) -> bool {
+        self.row().needs == Needs::ThreeVoters
+    }
+
+    /// The same kind for public types; `None` for an unreleased kind.
     pub(crate) fn released(self) -> Option<FaultKind> {
         FaultKind::ALL.get(self as usize).copied()
     }
 
     /// Whether a swarm may turn it on. An additional kind in swarms would change the faults of all seeds.
     pub(crate) fn is_in_swarms(self) -> bool {
-        self < AnyFault::DiskFull
+        self < Fault::DiskFull
     }
 }
 
-impl From<FaultKind> for AnyFault {
-    fn from(kind: FaultKind) -> AnyFault {
-        AnyFault::ALL[kind as usize]
+impl From<FaultKind> for Fault {
+    fn from(kind: FaultKind) -> Fault {
+        Fault::ALL[kind as usize]
     }
 }
 
@@ -180,32 +194,32 @@ impl FaultKind {
 
     /// The name used in scenarios, counts and reports.
     pub fn name(self) -> &'static str {
-        AnyFault::from(self).row().name
+        Fault::from(self).row().name
     }
 
     /// One line for `kraftbed list faults`.
     pub fn about(self) -> &'static str {
-        AnyFault::from(self).row().about
+        Fault::from(self).row().about
     }
 
     /// The family that it is drawn with.
     pub fn family(self) -> Family {
-        AnyFault::from(self).row().family
+        Fault::from(self).row().family
     }
 
     /// Whether a swarm may turn it on.
     pub fn is_in_swarms(self) -> bool {
-        AnyFault::from(self).is_in_swarms()
+        Fault::from(self).is_in_swarms()
     }
 
     /// Whether it needs datagram mode, in which frames are lost one by one.
     pub fn needs_datagrams(self) -> bool {
-        AnyFault::from(self).row().needs == Needs::Datagrams
+        Fault::from(self).needs_datagrams()
     }
 
     /// Whether it destroys synced data, which a quorum of fewer than three voters cannot survive.
     pub fn is_durable(self) -> bool {
-        AnyFault::from(self).row().needs == Needs::ThreeVoters
+        Fault::from(self).is_durable()
     }
 }
 

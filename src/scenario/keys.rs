@@ -5,7 +5,8 @@
 
 use crate::client::work::{Kind, Reads};
 use crate::client::workload::Acks;
-use crate::scenario::fault::{AnyFault, Family, FaultKind};
+use crate::scenario::Fault;
+use crate::scenario::fault::Family;
 use crate::scenario::quorum_keys::{AUTO_JOIN, NEW_VOTERS};
 use crate::scenario::script::Format;
 use crate::scenario::settings::SETTINGS;
@@ -194,22 +195,12 @@ pub fn settings() -> Vec<&'static str> {
 
 /// The keys of `faults`.
 pub fn faults() -> Vec<&'static str> {
-    faults_of(&FaultKind::ALL.map(AnyFault::from))
-}
-
-/// The keys of `faults`, where only these kinds are allowed.
-pub(crate) fn faults_of(kinds: &[AnyFault]) -> Vec<&'static str> {
-    SWARM.iter().copied().chain(kinds.iter().map(|kind| kind.row().name)).collect()
+    SWARM.iter().copied().chain(Fault::ALL.iter().map(|kind| kind.name())).collect()
 }
 
 /// The action that brings a kind of fault about in a step, if there is one.
-pub fn action_of(kind: FaultKind) -> Option<&'static str> {
-    action_of_any(kind.into())
-}
-
-/// The same for released and added kinds.
-pub(crate) fn action_of_any(kind: AnyFault) -> Option<&'static str> {
-    let name = if kind == AnyFault::Power { "crash" } else { kind.row().name };
+pub(crate) fn action_for(kind: Fault) -> Option<&'static str> {
+    let name = if kind == Fault::Power { "crash" } else { kind.name() };
     ACTIONS.contains(&name).then_some(name)
 }
 

@@ -25,7 +25,6 @@ pub mod draw;
 pub(crate) mod drawn;
 pub mod error;
 pub mod fault;
-pub mod impairment;
 pub mod json;
 pub mod keys;
 pub(crate) mod power_loss;
@@ -45,6 +44,7 @@ mod workload;
 pub mod write;
 
 pub use error::{ScenarioError, nearest};
+pub(crate) use fault::Fault;
 pub use fault::{Family, FaultKind};
 pub use scenario::Scenario;
 

@@ -19,7 +19,7 @@ use crate::scenario::reader::{DAY, Node, Object, Reader, optional};
 use crate::scenario::settings::{SETTINGS, Unit};
 use crate::scenario::snapshot_keys::SnapshotKeys;
 use crate::scenario::steps::ScriptReader;
-use crate::scenario::swarm::{ClusterTraits, faults};
+use crate::scenario::swarm::{ClusterTraits, read_faults};
 use crate::scenario::upgrade::{Upgrade, WrittenUpgrade};
 use crate::scenario::voter_rules;
 use crate::scenario::workload::read_workload;
@@ -322,7 +322,7 @@ fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioError> {
         upgrade: None,
         workload,
         operator: OperatorKeys::read(reader, &object)?,
-        faults: optional(&object, "faults", BTreeMap::new(), |node| faults(reader, node, cluster))?,
+        faults: optional(&object, "faults", BTreeMap::new(), |node| read_faults(reader, node, cluster))?,
         dense: section("faults")?.map(|it| DenseKeys::read(reader, &it)).transpose()?.unwrap_or_default(),
         power_loss: optional(&object, "power_loss", PowerLoss::default(), |node| PowerLoss::read(reader, node))?,
         steps: optional(&object, "steps", Vec::new(), |node| script.read_steps(node))?,

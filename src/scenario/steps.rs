@@ -6,14 +6,14 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use crate::scenario::Fault;
 use crate::scenario::draw::Draws;
 use crate::scenario::error::{ScenarioError, either, nearest};
-use crate::scenario::fault::FaultKind;
-use crate::scenario::impairment::{Entry, Receiver};
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
 use crate::scenario::reader::{self, Node, Object, Reader};
 use crate::scenario::repeats;
+use crate::scenario::script::impairment::{Entry, Receiver};
 use crate::scenario::script::{Action, Condition, Format, LeaderIs, Moment, Step, Target, Trigger, WatermarkScope};
 use crate::scenario::swarm::ClusterTraits;
 
@@ -288,8 +288,8 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
             "shutdown" => Action::Shutdown { target: target()?, within: duration("within")?.unwrap_or(GRACE) },
             "pause" => Action::Pause { target: target()?, lasting: duration("lasting")? },
             "restart" => Action::Restart(target()?),
-            "wipe" => Action::Wipe(self.victim(&value, FaultKind::Wipe)?),
-            "rot" => Action::Rot(self.victim(&value, FaultKind::Rot)?),
+            "wipe" => Action::Wipe(self.victim(&value, Fault::Wipe)?),
+            "rot" => Action::Rot(self.victim(&value, Fault::Rot)?),
             "resign" => Action::Resign(target()?),
             "isolate" => Action::Isolate(target()?),
             "partition" => Action::Partition(self.groups(&value)?),
@@ -350,7 +350,7 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
     }
 
     fn impair(&self, entry: &Entry, action: &Object<'a>, value: &Node<'a>) -> Result<Action, ScenarioError> {
-        if let Some(expected) = self.cluster.forbids(entry.kind) {
+        if let Some(expected) = self.cluster.lacks(entry.kind) {
             return Err(self.reader.refuse(value, "a fault that cannot happen here", expected));
         }
         if entry.on == Receiver::Nodes && is_list_of_lists(value) {
@@ -365,9 +365,9 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
     }
 
     /// The victim of a durable fault. Voters are no victims where they are too few to restore the data from one another.
-    fn victim(&self, node: &Node<'a>, kind: FaultKind) -> Result<Target, ScenarioError> {
+    fn victim(&self, node: &Node<'a>, kind: Fault) -> Result<Target, ScenarioError> {
         let target = self.target(node, Place::Action)?;
-        match self.cluster.forbids(kind) {
+        match self.cluster.lacks(kind) {
             Some(expected) if self.is_voter(&target) => {
                 Err(self.reader.refuse(node, "a fault that cannot happen here", expected))
             }

@@ -5,9 +5,10 @@
 
 use std::collections::BTreeMap;
 
+use crate::scenario::Fault;
 use crate::scenario::draw::Draws;
 use crate::scenario::error::ScenarioError;
-use crate::scenario::fault::{AnyFault, Family, FaultKind, Needs, STRENGTHS};
+use crate::scenario::fault::{Family, Needs, STRENGTHS};
 use crate::scenario::keys;
 use crate::scenario::reader::{Node, Reader};
 
@@ -30,11 +31,7 @@ pub struct ClusterTraits {
 
 impl ClusterTraits {
     /// The condition that this kind of fault needs and the cluster does not fulfil, in words that complete "expected".
-    pub fn forbids(self, kind: FaultKind) -> Option<&'static str> {
-        self.lacks(kind.into())
-    }
-
-    fn lacks(self, kind: AnyFault) -> Option<&'static str> {
+    pub(crate) fn lacks(self, kind: Fault) -> Option<&'static str> {
         match kind.row().needs {
             Needs::Datagrams if !self.datagram => {
                 Some(r#"it together with "datagram": true; a stream loses nothing but its connection"#)
@@ -48,26 +45,15 @@ impl ClusterTraits {
 }
 
 /// Reads `faults`: kinds with their strength as listed, and those that the swarm turned on.
-pub fn faults(
-    reader: &Reader<'_>,
-    node: &Node<'_>,
-    cluster: ClusterTraits,
-) -> Result<BTreeMap<FaultKind, u8>, ScenarioError> {
-    let on = read_faults(reader, node, cluster, &FaultKind::ALL.map(AnyFault::from))?;
-    Ok(on.into_iter().filter_map(|(kind, strength)| Some((kind.released()?, strength))).collect())
-}
-
-/// The same for any list of kinds. Other kinds are refused as unknown keys.
 pub(crate) fn read_faults(
     reader: &Reader<'_>,
     node: &Node<'_>,
     cluster: ClusterTraits,
-    allowed: &[AnyFault],
-) -> Result<BTreeMap<AnyFault, u8>, ScenarioError> {
-    let object = reader.object(node, &keys::faults_of(allowed))?;
+) -> Result<BTreeMap<Fault, u8>, ScenarioError> {
+    let object = reader.object(node, &keys::faults())?;
     let mut on = BTreeMap::new();
-    for &kind in allowed {
-        let Some(node) = object.get(kind.row().name) else { continue };
+    for &kind in Fault::ALL {
+        let Some(node) = object.get(kind.name()) else { continue };
         if let Some(expected) = cluster.lacks(kind) {
             return Err(reader.refuse(&node, "a fault that cannot happen here", expected));
         }
@@ -81,19 +67,19 @@ pub(crate) fn read_faults(
         };
     };
     let families = families(reader, &swarm)?;
-    let is_drawn = |kind: &AnyFault| kind.is_in_swarms() && families.contains(&kind.row().family);
-    let kinds = allowed.iter().copied().filter(|kind| is_drawn(kind) && !on.contains_key(kind));
-    let possible: Vec<AnyFault> = kinds.filter(|&kind| cluster.lacks(kind).is_none()).collect();
+    let is_drawn = |kind: &Fault| kind.is_in_swarms() && families.contains(&kind.row().family);
+    let kinds = Fault::ALL.iter().copied().filter(|kind| is_drawn(kind) && !on.contains_key(kind));
+    let possible: Vec<Fault> = kinds.filter(|&kind| cluster.lacks(kind).is_none()).collect();
     on.extend(draw(reader.draws, &possible, odds.unwrap_or((1, 2))));
     Ok(on)
 }
 
 /// Turns each kind on with these odds, but at least one.
-fn draw(draws: Draws, possible: &[AnyFault], (numerator, denominator): (u64, u64)) -> BTreeMap<AnyFault, u8> {
-    let path = |kind: AnyFault, what: &str| format!("faults.{} {what}", kind.row().name);
+fn draw(draws: Draws, possible: &[Fault], (numerator, denominator): (u64, u64)) -> BTreeMap<Fault, u8> {
+    let path = |kind: Fault, what: &str| format!("faults.{} {what}", kind.name());
     let strength = |kind| draws.between(&path(kind, "strength"), 1, STRENGTHS.len() as u64) as u8;
     let is_on = |kind| draws.between(&path(kind, "on"), 0, denominator - 1) < numerator;
-    let on: BTreeMap<AnyFault, u8> =
+    let on: BTreeMap<Fault, u8> =
         possible.iter().filter(|&&kind| is_on(kind)).map(|&kind| (kind, strength(kind))).collect();
     if !on.is_empty() || possible.is_empty() {
         return on;

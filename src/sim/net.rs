@@ -14,7 +14,7 @@ use std::time::Duration;
 use litemap::LiteMap;
 
 use crate::protocol::ConnectionId;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::connections::{Connections, End};
@@ -126,12 +126,12 @@ impl Network {
             releases: LiteMap::new(),
             latency: plan.settings.latency,
             faults: FaultStrengths {
-                reset: strength(FaultKind::Reset),
-                stall: strength(FaultKind::Stall),
-                jitter: strength(FaultKind::Jitter),
-                drop: strength(FaultKind::Drop),
-                duplicate: strength(FaultKind::Duplicate),
-                reorder: strength(FaultKind::Reorder),
+                reset: strength(Fault::Reset),
+                stall: strength(Fault::Stall),
+                jitter: strength(Fault::Jitter),
+                drop: strength(Fault::Drop),
+                duplicate: strength(Fault::Duplicate),
+                reorder: strength(Fault::Reorder),
             },
             holds: None,
             impaired: Impaired::default(),
@@ -393,8 +393,8 @@ impl Network {
         let delay = self.delay(world, from, to);
         let faults = self.faults;
         let is_reset = faults.reset > 0 && self.stream(from, to).chance(faults.reset, 4_000);
-        if is_reset || self.impairment_hits(FaultKind::Reset, from, to) {
-            world.fault_counts.count_and_tell(FaultKind::Reset, || {
+        if is_reset || self.impairment_hits(Fault::Reset, from, to) {
+            world.fault_counts.add_described(Fault::Reset, || {
                 format!("the connection of {} is reset", link_name(self.nodes, from, to))
             });
             return self.reset(world, number);
@@ -425,10 +425,10 @@ impl Network {
     fn delay(&mut self, world: &mut Context<'_>, from: HostId, to: HostId) -> Duration {
         let (least, most) = (nanos(self.latency.0), nanos(self.latency.1));
         let (faults, nodes) = (self.faults, self.nodes);
-        let late = |fault_counts: &mut FaultCounts, kind: FaultKind, nanos: u64| {
+        let late = |fault_counts: &mut FaultCounts, kind: Fault, nanos: u64| {
             let more = Duration::from_nanos(nanos);
             fault_counts
-                .count_and_tell(kind, || format!("a frame of {} takes {more:?} longer", link_name(nodes, from, to)));
+                .add_described(kind, || format!("a frame of {} takes {more:?} longer", link_name(nodes, from, to)));
         };
         let stream = self.stream(from, to);
         let mut delay = stream.between(least, most);
@@ -436,19 +436,19 @@ impl Network {
             && let Some(more) = stream.maybe((faults.jitter, 12), 0, most * 10 * faults.jitter)
         {
             delay += more;
-            late(world.fault_counts, FaultKind::Jitter, more);
+            late(world.fault_counts, Fault::Jitter, more);
         }
         if faults.stall > 0
             && let Some(more) = stream.maybe((faults.stall, 1_500), 10_000_000, 1_500_000_000)
         {
             delay += more;
-            late(world.fault_counts, FaultKind::Stall, more);
+            late(world.fault_counts, Fault::Stall, more);
         }
         if let Some(more) = self.draw_hold(world.now, from, to) {
             delay += more;
-            late(world.fault_counts, FaultKind::Stall, more);
+            late(world.fault_counts, Fault::Stall, more);
         }
-        for kind in [FaultKind::Jitter, FaultKind::Stall] {
+        for kind in [Fault::Jitter, Fault::Stall] {
             if let Some(more) = self.impairment_delays(kind, from, to) {
                 delay += more;
                 late(world.fault_counts, kind, more);

@@ -7,7 +7,7 @@ use std::time::Duration;
 use crate::campaign::shrinker::trials::Failed;
 use crate::client::Kind;
 use crate::client::work::Reads;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::{Decisions, DefaultDraw, Plan, Settings};
 use crate::scenario::quorum_keys::QuorumKeys;
 use crate::scenario::script::{Action, Moment, Step, Target, Trigger};
@@ -78,8 +78,8 @@ pub(crate) fn as_steps(plan: &Plan, actions: &[TimedAction], failed: &Failed) ->
 }
 
 /// Whether links and disks draw this fault for themselves, so that no step stands for it.
-fn is_ambient(kind: FaultKind) -> bool {
-    use FaultKind as F;
+fn is_ambient(kind: Fault) -> bool {
+    use Fault as F;
     matches!(
         kind,
         F::Stall
@@ -139,7 +139,7 @@ fn shorter(plan: &Plan, failed: &Failed) -> Vec<Plan> {
 
 fn fewer_faults(plan: &Plan, _: &Failed) -> Vec<Plan> {
     let none = changed(plan, |plan| plan.faults.clear());
-    let without = |kind: &FaultKind| changed(plan, |plan| _ = plan.faults.remove(kind));
+    let without = |kind: &Fault| changed(plan, |plan| _ = plan.faults.remove(kind));
     none.into_iter().chain(plan.faults.keys().filter_map(without)).collect()
 }
 

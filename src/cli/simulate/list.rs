@@ -13,7 +13,7 @@ use crate::plain::counted;
 use crate::plant::Plant;
 use crate::report::schema;
 use crate::report::schema::list::ListEntry;
-use crate::scenario::fault::AnyFault;
+use crate::scenario::Fault;
 use crate::scenario::keys;
 
 /// Arguments of `list`.
@@ -51,7 +51,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             let all = Library::choose(arguments.library.as_deref()).all()?;
             ("scenarios", 70, all.iter().map(|named| entry(&named.path, named.scenario.about())).collect())
         }
-        What::Faults => ("faults", 20, AnyFault::ALL.iter().copied().map(fault).collect()),
+        What::Faults => ("faults", 20, Fault::ALL.iter().copied().map(fault).collect()),
         What::Properties => {
             let all = check::all().into_iter().chain(check::OF_SCENARIOS);
             ("properties", 36, all.map(property).collect())
@@ -80,8 +80,8 @@ fn property((name, statement): (&str, &str)) -> ListEntry {
     ListEntry { not_for_kafka: check::not_for_kafka(name).map(str::to_owned), ..entry(name, statement) }
 }
 
-fn fault(kind: AnyFault) -> ListEntry {
-    ListEntry { step: keys::action_of_any(kind).map(str::to_owned), ..entry(kind.row().name, kind.row().about) }
+fn fault(kind: Fault) -> ListEntry {
+    ListEntry { step: keys::action_for(kind).map(str::to_owned), ..entry(kind.name(), kind.row().about) }
 }
 
 /// Builds and starts nothing. Of Kafka, it lists the versions that have a list of known findings.

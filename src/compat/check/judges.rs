@@ -1,12 +1,8 @@
 //! The released methods that show an observation to a judge or a ledger.
 
-use crate::check::{Detailed, Interests, Judge, Ledger, Observation, ObservedEvent, Property, Violation};
-use crate::compat::check::conversion::{as_event, as_observation};
+use crate::check::{Detailed, Interests, Judge, Ledger, Observation, Property, Violation};
+use crate::compat::check::conversion::as_observation;
 use crate::compat::check::property::adapted_properties;
-use crate::sim::HostId;
-use crate::sim::host::Host;
-use crate::sim::observe::run_judge::RunJudge;
-use crate::time::Instant;
 
 impl Judge {
     /// A judge of these properties alone, which report a violation with its data.
@@ -29,12 +25,5 @@ impl Ledger {
     /// Enters an observation and says which kinds of change it is.
     pub fn enter(&mut self, observation: &Observation<'_>) -> Interests {
         as_observation(observation, |observation| self.record(observation))
-    }
-}
-
-impl RunJudge {
-    /// Shows the judge what happened on a host, or on none.
-    pub fn see(&mut self, hosts: &[Host], at: Instant, host: Option<HostId>, what: ObservedEvent<'_>) {
-        as_event(&what, |what| self.show(hosts, at, host, what));
     }
 }

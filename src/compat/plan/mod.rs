@@ -3,6 +3,7 @@
 //! Each function converts its plan, and calls the live one.
 
 pub(crate) mod full_plan;
+pub(crate) mod impairment;
 pub(crate) mod network;
 pub(crate) mod parts;
 pub(crate) mod plan;

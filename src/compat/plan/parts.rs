@@ -8,10 +8,7 @@ use crate::compat::plan::full_plan::FullPlan;
 use crate::compat::plan::plan::{KEYS_MISSING, Plan, is_incomplete};
 use crate::compat::plan::script::{Condition, EnactedAction, Step, all};
 use crate::ids::Listener;
-use crate::log::MetaProperties;
-use crate::log::recovery::RecoveryOptions;
 use crate::node;
-use crate::prng::Prng;
 use crate::scenario::reader::Node;
 use crate::scenario::steps::ScriptReader;
 use crate::scenario::{ScenarioError, drawn as live};
@@ -25,8 +22,8 @@ use crate::sim::faults::script::Script;
 use crate::sim::foreign::assignment::settings_for;
 use crate::sim::foreign::messages::Setting;
 use crate::sim::foreign::{Cores, ForeignNodes};
+use crate::sim::hosts::config;
 use crate::sim::hosts::work::WorkCounter;
-use crate::sim::hosts::{Host, config};
 use crate::sim::image::CrashModel;
 use crate::sim::observe::recorder::Trace;
 use crate::sim::world::clients::Clients;
@@ -123,33 +120,6 @@ impl WorkCounter {
     /// The result, with the limits of this plan.
     pub fn done(&self, plan: &Plan) -> WorkDone {
         self.with_limits(&plan.live())
-    }
-}
-
-impl Host {
-    /// A machine with an empty disk, not started.
-    pub fn new(plan: &Plan, decider: &Decider, id: HostId) -> Host {
-        Host::of(&plan.live(), decider, id)
-    }
-
-    /// Begins a start. An empty directory is formatted first.
-    pub fn begin_boot(&mut self, plan: &Plan) {
-        self.boot(&plan.live());
-    }
-
-    /// Options of this host's recovery.
-    pub fn recovery_options(&self, plan: &Plan) -> RecoveryOptions {
-        self.recovery_options_with(&plan.live(), &plan.settings)
-    }
-
-    /// The random numbers of the incarnation that starts.
-    pub fn incarnation_prng(&self, plan: &Plan) -> Prng {
-        self.prng(&plan.live())
-    }
-
-    /// The identity of this machine's disk. Each disk has an id of its own.
-    pub fn meta(&self, plan: &Plan) -> MetaProperties {
-        self.identity(&plan.live())
     }
 }
 

@@ -9,7 +9,6 @@ use std::time::Duration;
 
 use crate::compat::plan::script::{Condition, Step, all};
 use crate::plant::Plants;
-use crate::scenario::FaultKind;
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::drawn::{self as live, Decisions, DefaultDraw, Expect, Settings, Work};
 use crate::scenario::power_loss::PowerLoss;
@@ -17,6 +16,7 @@ use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
 use crate::scenario::script::Action;
 use crate::scenario::snapshot_keys::SnapshotKeys;
 use crate::scenario::upgrade::Upgrade;
+use crate::scenario::{Fault, FaultKind};
 
 /// The plan of one run, without some keys of its scenario. [`Run`](crate::campaign::Run) runs every scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -139,7 +139,7 @@ impl Plan {
             cores: plan.cores,
             settings: plan.settings,
             workload: plan.workload,
-            faults: plan.faults,
+            faults: released_faults(plan.faults),
             duration: plan.duration,
             waive: plan.waive,
             expect: plan.expect,
@@ -168,7 +168,7 @@ impl Plan {
             cores: self.cores,
             settings: self.settings,
             workload: self.workload,
-            faults: self.faults,
+            faults: self.faults.into_iter().map(|(kind, strength)| (kind.into(), strength)).collect(),
             duration: self.duration,
             waive: self.waive,
             expect: self.expect,
@@ -208,6 +208,11 @@ impl fmt::Display for Plan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.live().describe_run(f)
     }
+}
+
+/// The released kinds among these, with their strengths.
+pub(crate) fn released_faults(faults: BTreeMap<Fault, u8>) -> BTreeMap<FaultKind, u8> {
+    faults.into_iter().filter_map(|(kind, strength)| Some((kind.released()?, strength))).collect()
 }
 
 /// Whether this plan was converted from one that had lost keys of its scenario.

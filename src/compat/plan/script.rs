@@ -13,7 +13,7 @@
 
 use std::time::Duration;
 
-use crate::scenario::impairment::Impairment;
+use crate::compat::plan::impairment::Impairment;
 use crate::scenario::keys::{FORMATS, word_for};
 use crate::scenario::script::moment::{FileMoment, OPERATIONS, SIDES};
 use crate::scenario::script::{self as live, LeaderIs, Target, WatermarkScope};
@@ -224,8 +224,10 @@ impl From<live::Action> for Action {
             Live::Partition(groups) => Action::Partition(groups),
             Live::Cut(pairs) => Action::Cut(pairs),
             Live::CutOneWay(pairs) => Action::CutOneWay(pairs),
-            Live::Impair { impairment, nodes } => Action::Impair { impairment, nodes },
-            Live::ImpairLinks { impairment, links } => Action::ImpairLinks { impairment, links },
+            Live::Impair { impairment, nodes } => Action::Impair { impairment: Impairment::of(impairment), nodes },
+            Live::ImpairLinks { impairment, links } => {
+                Action::ImpairLinks { impairment: Impairment::of(impairment), links }
+            }
             Live::Heal => Action::Heal,
             Live::OneOf(actions) => Action::OneOf(all(actions)),
         }
@@ -261,8 +263,8 @@ impl From<Action> for live::Action {
             Action::Partition(groups) => Live::Partition(groups),
             Action::Cut(pairs) => Live::Cut(pairs),
             Action::CutOneWay(pairs) => Live::CutOneWay(pairs),
-            Action::Impair { impairment, nodes } => Live::Impair { impairment, nodes },
-            Action::ImpairLinks { impairment, links } => Live::ImpairLinks { impairment, links },
+            Action::Impair { impairment, nodes } => Live::Impair { impairment: impairment.live(), nodes },
+            Action::ImpairLinks { impairment, links } => Live::ImpairLinks { impairment: impairment.live(), links },
             Action::Heal => Live::Heal,
             Action::OneOf(actions) => Live::OneOf(all(actions)),
         }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::scenario::impairment::Impairment;
+use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::{Moment, Target};
 
 /// Something to do.

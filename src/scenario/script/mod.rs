@@ -3,6 +3,7 @@
 //! `steps` reads them from a scenario, `write` writes them back, and `sim::faults::script` carries them out.
 
 mod action;
+pub(crate) mod impairment;
 pub(crate) mod moment;
 
 use std::time::Duration;

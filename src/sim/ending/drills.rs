@@ -22,7 +22,7 @@ use crate::examiner::ProbeSet;
 use crate::ids::Epoch;
 use crate::node::Input;
 use crate::raft::RoleKind;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
@@ -133,10 +133,10 @@ impl World<'_> {
     /// Whether the cores of all nodes can take this drill.
     fn can_drill(&self, kind: Kind) -> bool {
         let (fault, promise) = match kind {
-            Kind::Resign => (FaultKind::Resign, Promise::PromptHandover),
-            Kind::Stop => (FaultKind::Shutdown, Promise::PromptHandover),
-            Kind::CutFollower => (FaultKind::Isolate, Promise::HarmlessIsolation),
-            Kind::CutLeader => (FaultKind::Isolate, Promise::LeaderStepsDown),
+            Kind::Resign => (Fault::Resign, Promise::PromptHandover),
+            Kind::Stop => (Fault::Shutdown, Promise::PromptHandover),
+            Kind::CutFollower => (Fault::Isolate, Promise::HarmlessIsolation),
+            Kind::CutLeader => (Fault::Isolate, Promise::LeaderStepsDown),
         };
         let core = |host| self.foreign_nodes.hello(host).map(|hello| (&hello.name, &hello.version));
         let is_promised = |host| self.keeps_kafkas_timers() || self.promises(host, promise);

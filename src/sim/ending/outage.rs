@@ -11,7 +11,7 @@ use crate::check::Evidence;
 use crate::check::event::{ObservedEvent, OutageEnd};
 use crate::ids::{Epoch, Offset};
 use crate::raft::{RoleKind, View};
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::foreign::declared::Promise;
 use crate::sim::world::World;
@@ -113,7 +113,7 @@ impl World<'_> {
 
     /// Without power a node does not even refuse connections, which is the harder case. Not every core takes a power loss.
     fn power_off_or_kill(&mut self, host: HostId) {
-        match self.plan.faults.contains_key(&FaultKind::Power) {
+        match self.plan.faults.contains_key(&Fault::Power) {
             true => self.power_off(host),
             false => self.kill(host),
         }

@@ -10,7 +10,7 @@
 use std::time::Duration;
 
 use crate::raft::RoleKind;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::decide::Stream;
 use crate::sim::faults::hits::HITS;
@@ -23,15 +23,15 @@ use crate::sim::world::World;
 pub struct WaitingFault {
     /// The turn of the nemesis in which it was drawn.
     turn: u64,
-    kind: FaultKind,
+    kind: Fault,
     /// `None` if it waits for a moment.
     role: Option<RoleKind>,
 }
 
 impl WaitingFault {
     /// Decides whether the fault of this turn waits, and for which role: one decision, 0 for a fault that hits at once.
-    pub fn draw(turn: u64, kind: FaultKind, stream: &mut Stream) -> Option<WaitingFault> {
-        let (_, hits) = HITS.iter().find(|(known, _)| *known == kind)?;
+    pub(crate) fn for_role(turn: u64, kind: Fault, stream: &mut Stream) -> Option<WaitingFault> {
+        let (_, hits) = HITS.iter().find(|(known, _)| Fault::from(*known) == kind)?;
         let weights = hits.map(|hits| HITS_MAX / (hits + 1) + 1);
         let total: u64 = weights.iter().sum();
         stream.turn_to(|| format!("role {turn}"));
@@ -55,8 +55,8 @@ impl WaitingFault {
 
 impl World<'_> {
     /// Decides whether the fault of this turn waits for a moment: one decision, 0 if it does not. Returns whether it does.
-    pub(super) fn try_aim(&mut self, turn: u64, kind: FaultKind) -> bool {
-        let hits_one_node = kind == FaultKind::Wipe || HITS.iter().any(|(known, _)| *known == kind);
+    pub(super) fn try_aim(&mut self, turn: u64, kind: Fault) -> bool {
+        let hits_one_node = kind == Fault::Wipe || HITS.iter().any(|(known, _)| Fault::from(*known) == kind);
         let Some(odds) = self.plan.dense.aimed.filter(|_| hits_one_node) else { return false };
         let stream = &mut self.nemesis.stream;
         stream.turn_to(|| format!("role {turn}"));
@@ -93,7 +93,7 @@ impl World<'_> {
     pub(crate) fn hit(&mut self, host: HostId, fault: WaitingFault) {
         self.nemesis.stream.turn_to(|| format!("fault {}", fault.turn));
         self.nemesis.chosen = Some(host);
-        self.inject(fault.kind.into());
+        self.inject(fault.kind);
         self.nemesis.chosen = None;
         self.nemesis.return_to_last_turn();
     }

@@ -36,7 +36,7 @@ impl World<'_> {
         state.marks.shown.iter_mut().for_each(|shown| shown.lose_power());
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
         for kind in loss.kinds {
-            self.fault_counts.count_and_tell(kind, || NodeFault::UnorderedLoss.on(host.0));
+            self.fault_counts.add_described(kind.into(), || NodeFault::UnorderedLoss.on(host.0));
         }
         self.went_down(host, HostState::Dark);
     }

@@ -2,25 +2,24 @@
 
 use std::time::Duration;
 
-use crate::scenario::FaultKind;
-use crate::scenario::fault::AnyFault;
+use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::context::context;
 use crate::sim::faults::nemesis::FaultEnd;
 use crate::sim::world::World;
 
 impl World<'_> {
-    pub(super) fn inject_cut(&mut self, kind: FaultKind) {
+    pub(super) fn inject_cut(&mut self, kind: Fault) {
         let hosts = self.hosts.len() + self.clients.len();
         let sides = self.draw_sides(kind, hosts);
         let mut links = Vec::new();
         for from in 0..hosts {
             for to in 0..hosts {
                 let crosses = match kind {
-                    FaultKind::CutOneWay => sides[from] && !sides[to],
+                    Fault::CutOneWay => sides[from] && !sides[to],
                     _ => sides[from] != sides[to],
                 };
-                let is_client_pair = from.max(to) >= self.hosts.len() && kind == FaultKind::CutOneWay;
+                let is_client_pair = from.max(to) >= self.hosts.len() && kind == Fault::CutOneWay;
                 if crosses && !is_client_pair {
                     links.push((HostId(from as u32), HostId(to as u32)));
                 }
@@ -32,9 +31,9 @@ impl World<'_> {
     /// Divides the nodes for a cut. A cut in one direction often separates one node from all others: a leader that
     /// receives nothing still believes that it leads, and a leader that sends nothing is replaced while it still
     /// receives every fetch.
-    fn draw_sides(&mut self, kind: FaultKind, hosts: usize) -> Vec<bool> {
-        let is_lone = kind == FaultKind::CutOneWay && self.nemesis.stream.chance(1, 2);
-        let lone = if is_lone { self.victim(kind.into()) } else { None };
+    fn draw_sides(&mut self, kind: Fault, hosts: usize) -> Vec<bool> {
+        let is_lone = kind == Fault::CutOneWay && self.nemesis.stream.chance(1, 2);
+        let lone = if is_lone { self.victim(kind) } else { None };
         let Some(lone) = lone else {
             return (0..hosts).map(|_| self.nemesis.stream.chance(1, 2)).collect();
         };
@@ -43,17 +42,17 @@ impl World<'_> {
     }
 
     pub(super) fn inject_isolation(&mut self) {
-        let Some(victim) = self.victim(AnyFault::Isolate) else { return };
+        let Some(victim) = self.victim(Fault::Isolate) else { return };
         let others = self.roster.nodes().filter(|&other| other != victim);
         let links = others.flat_map(|other| [(victim, other), (other, victim)]).collect();
-        self.cut_and_heal(FaultKind::Isolate, links);
+        self.cut_and_heal(Fault::Isolate, links);
     }
 
-    fn cut_and_heal(&mut self, kind: FaultKind, links: Vec<(HostId, HostId)>) {
+    fn cut_and_heal(&mut self, kind: Fault, links: Vec<(HostId, HostId)>) {
         if links.is_empty() {
             return;
         }
-        self.fault_counts.count(kind);
+        self.fault_counts.add(kind);
         // Most cuts last about as long as check-quorum takes. Some are much longer, to reveal a node that never
         // notices.
         let is_dense = self.plan.dense.every.is_some();

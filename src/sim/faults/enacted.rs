@@ -5,8 +5,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use crate::scenario::FaultKind;
-use crate::scenario::impairment::Impairment;
+use crate::scenario::Fault;
+use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::{Action, Moment, Target};
 use crate::sim::HostId;
 use crate::sim::observe::recorder::Trace;
@@ -82,13 +82,13 @@ impl World<'_> {
 }
 
 /// A kill or a power loss.
-pub(crate) fn of_crash(kind: FaultKind, host: HostId, lasting: Option<Duration>) -> Action {
+pub(crate) fn of_crash(kind: Fault, host: HostId, lasting: Option<Duration>) -> Action {
     let target = Target::Id(host.0);
-    timed(if kind == FaultKind::Power { Action::Crash(target) } else { Action::Kill(target) }, lasting)
+    timed(if kind == Fault::Power { Action::Crash(target) } else { Action::Kill(target) }, lasting)
 }
 
 /// The death of a node in its next recovery.
-pub(crate) fn dies_in_recovery(kind: FaultKind, host: HostId) -> Action {
+pub(crate) fn dies_in_recovery(kind: Fault, host: HostId) -> Action {
     let action = Box::new(of_crash(kind, host, None));
     Action::Timed { action, during: Some(Moment::Recovery), lasting: None }
 }
@@ -102,7 +102,7 @@ pub(crate) fn timed(action: Action, lasting: Option<Duration>) -> Action {
 }
 
 /// A wrong clock: by how many milliseconds, or parts per million.
-pub(crate) fn of_clock(kind: FaultKind, host: usize, by: i64) -> Action {
+pub(crate) fn of_clock(kind: Fault, host: usize, by: i64) -> Action {
     let impairment = Impairment { kind, by: (by, by), odds: (1, 1), lasting: None };
     Action::Impair { impairment, nodes: Target::Id(host as u32) }
 }

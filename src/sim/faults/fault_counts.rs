@@ -2,17 +2,17 @@
 
 use std::collections::BTreeMap;
 
+use crate::scenario::Fault;
 use crate::scenario::FaultKind;
-use crate::scenario::fault::AnyFault;
 
 pub use crate::compat::sim::fault_counts::*;
 
 /// How many faults of each kind happened in one run.
 #[derive(Clone, Debug)]
 pub struct FaultCounts {
-    counts: [u64; AnyFault::ALL.len()],
+    counts: [u64; Fault::ALL.len()],
     /// Descriptions of the faults of this step, if the run is recorded.
-    told: Option<Vec<(FaultKind, String)>>,
+    told: Option<Vec<(Fault, String)>>,
 }
 
 impl Default for FaultCounts {
@@ -24,12 +24,12 @@ impl Default for FaultCounts {
 impl FaultCounts {
     /// No faults so far. `is_recorded` says whether descriptions are kept.
     pub fn new(is_recorded: bool) -> FaultCounts {
-        FaultCounts { counts: [0; AnyFault::ALL.len()], told: is_recorded.then(Vec::new) }
+        FaultCounts { counts: [0; Fault::ALL.len()], told: is_recorded.then(Vec::new) }
     }
 
     /// Counts a fault that no other event of the trace shows, and describes it.
-    pub fn count_and_tell(&mut self, kind: FaultKind, what: impl FnOnce() -> String) {
-        self.count(kind);
+    pub(crate) fn add_described(&mut self, kind: Fault, what: impl FnOnce() -> String) {
+        self.add(kind);
         if self.told.is_some() {
             self.tell(kind, what);
         }
@@ -38,39 +38,29 @@ impl FaultCounts {
     /// Cold, so that descriptions take no room in the code of runs that are not recorded.
     #[cold]
     #[inline(never)]
-    fn tell(&mut self, kind: FaultKind, what: impl FnOnce() -> String) {
+    fn tell(&mut self, kind: Fault, what: impl FnOnce() -> String) {
         self.told.get_or_insert_default().push((kind, what()));
     }
 
     /// The descriptions since the last call.
-    pub fn take_told(&mut self) -> Vec<(FaultKind, String)> {
+    pub(crate) fn take_descriptions(&mut self) -> Vec<(Fault, String)> {
         self.told.as_mut().map(std::mem::take).unwrap_or_default()
     }
 
     /// Counts a fault of this kind.
-    pub fn count(&mut self, kind: FaultKind) {
-        self.add(kind.into());
-    }
-
-    /// The same for released and added kinds.
-    pub(crate) fn add(&mut self, kind: AnyFault) {
+    pub(crate) fn add(&mut self, kind: Fault) {
         self.counts[kind as usize] += 1;
-    }
-
-    /// The number of faults of this kind.
-    pub fn of(&self, kind: FaultKind) -> u64 {
-        self.counts[kind as usize]
     }
 
     /// All kinds that took effect, with their numbers.
     pub fn to_map(&self) -> BTreeMap<FaultKind, u64> {
-        FaultKind::ALL.into_iter().map(|kind| (kind, self.of(kind))).filter(|&(_, count)| count > 0).collect()
+        FaultKind::ALL.into_iter().zip(self.counts).filter(|&(_, count)| count > 0).collect()
     }
 
     /// The kinds that took effect and that [`Self::to_map`] cannot name, as `fault:NAME`, with their numbers.
-    pub(crate) fn added(&self) -> impl Iterator<Item = (String, u64)> {
-        let counts = AnyFault::ALL.iter().zip(self.counts);
-        let added = counts.filter(|(kind, count)| kind.released().is_none() && *count > 0);
-        added.map(|(kind, count)| (format!("fault:{}", kind.row().name), count))
+    pub(crate) fn unreleased(&self) -> impl Iterator<Item = (String, u64)> {
+        let counts = Fault::ALL.iter().zip(self.counts);
+        let others = counts.filter(|(kind, count)| kind.released().is_none() && *count > 0);
+        others.map(|(kind, count)| (format!("fault:{}", kind.name()), count))
     }
 }

@@ -1,7 +1,7 @@
 //! The impairments that are in force, on nodes or on links.
 
-use crate::scenario::FaultKind;
-use crate::scenario::impairment::Impairment;
+use crate::scenario::Fault;
+use crate::scenario::script::impairment::Impairment;
 use crate::sim::HostId;
 
 /// The impairments of one world, or of its network.
@@ -32,7 +32,7 @@ impl<T> Default for Impaired<T> {
 
 impl<T: Copy + PartialEq> Impaired<T> {
     /// The impairment of that kind on a node or link.
-    pub(super) fn of(&self, kind: FaultKind, on: T) -> Option<Impairment> {
+    pub(super) fn of(&self, kind: Fault, on: T) -> Option<Impairment> {
         let held = self.all.iter().find(|held| held.impairment.kind == kind && held.on == on);
         held.map(|held| held.impairment)
     }

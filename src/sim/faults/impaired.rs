@@ -9,8 +9,8 @@
 use std::time::Duration;
 
 use crate::log::FileOp;
-use crate::scenario::FaultKind;
-use crate::scenario::impairment::Impairment;
+use crate::scenario::Fault;
+use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::{Action, Target};
 use crate::scenario::text::show_duration;
 use crate::sim::HostId;
@@ -62,11 +62,11 @@ impl World<'_> {
             self.impaired.all.push(Held { number, on: host, impairment: *impairment, drift_ppm_before });
             self.fault(Some(kind), || in_words(impairment, &format!("n{}", host.0)));
             match kind {
-                FaultKind::Drift => self.drift(host, impairment.by.0),
-                FaultKind::Jump => self.hosts[host.index()].clock.jump(impairment.by.0),
+                Fault::Drift => self.drift(host, impairment.by.0),
+                Fault::Jump => self.hosts[host.index()].clock.jump(impairment.by.0),
                 _ => continue,
             }
-            self.fault_counts.count(kind);
+            self.fault_counts.add(kind);
         }
     }
 
@@ -120,9 +120,9 @@ impl World<'_> {
     fn end_on_nodes(&mut self, ends: impl Fn(&Held<HostId>) -> bool) {
         for Held { on: host, impairment, drift_ppm_before, .. } in self.impaired.take(ends) {
             match impairment.kind {
-                FaultKind::Drift => self.drift(host, drift_ppm_before),
-                FaultKind::Jump => self.hosts[host.index()].clock.jump(-impairment.by.0),
-                FaultKind::SlowSync => self.end_slow_sync(host),
+                Fault::Drift => self.drift(host, drift_ppm_before),
+                Fault::Jump => self.hosts[host.index()].clock.jump(-impairment.by.0),
+                Fault::SlowSync => self.end_slow_sync(host),
                 _ => {}
             }
             self.fault(None, || format!("{} on n{} ends", impairment.kind.name(), host.0));
@@ -166,7 +166,7 @@ impl World<'_> {
     }
 
     /// The node's impairment of this kind, if it hits the next file operation.
-    fn impairment_hits(&mut self, kind: FaultKind, host: HostId) -> Option<Impairment> {
+    fn impairment_hits(&mut self, kind: Fault, host: HostId) -> Option<Impairment> {
         let impairment = self.impaired.of(kind, host)?;
         let (some, all) = impairment.odds;
         (some == all || self.hosts[host.index()].stream.chance(some, all)).then_some(impairment)
@@ -174,24 +174,24 @@ impl World<'_> {
 
     /// The nanoseconds by which an impairment prolongs a sync of this node.
     pub(crate) fn impairment_slows_sync(&mut self, host: HostId) -> u64 {
-        let Some(Impairment { by: (least, most), .. }) = self.impairment_hits(FaultKind::SlowSync, host) else {
+        let Some(Impairment { by: (least, most), .. }) = self.impairment_hits(Fault::SlowSync, host) else {
             return 0;
         };
         let more = self.hosts[host.index()].stream.between(least as u64, most as u64);
         let what = || format!("a sync of n{} takes {:?} longer", host.0, Duration::from_nanos(more));
-        self.fault_counts.count_and_tell(FaultKind::SlowSync, what);
+        self.fault_counts.add_described(Fault::SlowSync, what);
         more
     }
 
     /// Whether an impairment of its disk makes this operation fail. Then the node stops, as a real one does (R9).
     pub(crate) fn impairment_fails(&mut self, host: HostId, op: &FileOp) -> bool {
         let is_full =
-            self.impaired.of(FaultKind::DiskFull, host).is_some() && self.hosts[host.index()].disk.needs_space(op);
-        if is_full && self.impairment_hits(FaultKind::DiskFull, host).is_some() {
-            self.fault_counts.count(FaultKind::DiskFull);
-            self.fault(Some(FaultKind::DiskFull), || format!("n{} stops: its disk is full", host.0));
+            self.impaired.of(Fault::DiskFull, host).is_some() && self.hosts[host.index()].disk.needs_space(op);
+        if is_full && self.impairment_hits(Fault::DiskFull, host).is_some() {
+            self.fault_counts.add(Fault::DiskFull);
+            self.fault(Some(Fault::DiskFull), || format!("n{} stops: its disk is full", host.0));
             self.kill(host);
-        } else if is_sync(op) && self.impairment_hits(FaultKind::FailedSync, host).is_some() {
+        } else if is_sync(op) && self.impairment_hits(Fault::FailedSync, host).is_some() {
             self.fail_sync(host);
         } else {
             return false;
@@ -206,24 +206,24 @@ impl World<'_> {
 
 impl Network {
     /// The nanoseconds by which an impairment of this kind delays a frame.
-    pub(in crate::sim) fn impairment_delays(&mut self, kind: FaultKind, from: HostId, to: HostId) -> Option<u64> {
+    pub(in crate::sim) fn impairment_delays(&mut self, kind: Fault, from: HostId, to: HostId) -> Option<u64> {
         let Impairment { by: (least, most), odds, .. } = self.impaired.of(kind, (from.min(to), from.max(to)))?;
         let (least, most) = (least as u64, most as u64);
         let stream = self.stream(from, to);
         match kind {
-            FaultKind::Jitter if odds.0 == odds.1 => Some(stream.between(least, most)).filter(|&more| more > 0),
+            Fault::Jitter if odds.0 == odds.1 => Some(stream.between(least, most)).filter(|&more| more > 0),
             _ => stream.maybe(odds, least, most),
         }
     }
 
     /// The most by which a step delays each frame of this link.
     pub(in crate::sim) fn longest_jitter(&self, from: HostId, to: HostId) -> Duration {
-        let jitter = self.impaired.of(FaultKind::Jitter, (from.min(to), from.max(to)));
+        let jitter = self.impaired.of(Fault::Jitter, (from.min(to), from.max(to)));
         jitter.map_or(Duration::ZERO, |jitter| Duration::from_nanos(jitter.by.1 as u64))
     }
 
     /// Whether an impairment of that kind hits a frame.
-    pub(in crate::sim) fn impairment_hits(&mut self, kind: FaultKind, from: HostId, to: HostId) -> bool {
+    pub(in crate::sim) fn impairment_hits(&mut self, kind: Fault, from: HostId, to: HostId) -> bool {
         let Some(Impairment { odds, .. }) = self.impaired.of(kind, (from.min(to), from.max(to))) else { return false };
         self.stream(from, to).chance(odds.0, odds.1)
     }
@@ -234,20 +234,20 @@ fn in_words(impairment: &Impairment, victim: &str) -> String {
     let (size, (hit, all)) = (impairment.size(), impairment.odds);
     let some_frames = format!("{hit} in {all} frames between {victim}");
     let what = match impairment.kind {
-        FaultKind::SlowSync if hit < all => format!("{hit} in {all} syncs of {victim} take {size} longer"),
-        FaultKind::FailedSync if hit < all => format!("{hit} in {all} syncs of {victim} fail"),
-        FaultKind::DiskFull if hit < all => format!("the disk of {victim} is full for {hit} in {all} writes"),
-        FaultKind::SlowSync => format!("each sync of {victim} takes {size} longer"),
-        FaultKind::FailedSync => format!("each sync of {victim} fails"),
-        FaultKind::DiskFull => format!("the disk of {victim} is full"),
-        FaultKind::Drift => format!("the clocks of {victim} drift by {size}"),
-        FaultKind::Jump => format!("the wall clock of {victim} jumps by {size}"),
-        FaultKind::Jitter if hit == all => format!("each frame between {victim} takes {size} longer"),
-        FaultKind::Jitter | FaultKind::Stall => format!("{some_frames} take {size} longer"),
-        FaultKind::Reset => format!("{some_frames} reset their connection"),
-        FaultKind::Drop => format!("{some_frames} are lost"),
-        FaultKind::Duplicate => format!("{some_frames} arrive twice"),
-        FaultKind::Reorder => format!("{some_frames} are overtaken"),
+        Fault::SlowSync if hit < all => format!("{hit} in {all} syncs of {victim} take {size} longer"),
+        Fault::FailedSync if hit < all => format!("{hit} in {all} syncs of {victim} fail"),
+        Fault::DiskFull if hit < all => format!("the disk of {victim} is full for {hit} in {all} writes"),
+        Fault::SlowSync => format!("each sync of {victim} takes {size} longer"),
+        Fault::FailedSync => format!("each sync of {victim} fails"),
+        Fault::DiskFull => format!("the disk of {victim} is full"),
+        Fault::Drift => format!("the clocks of {victim} drift by {size}"),
+        Fault::Jump => format!("the wall clock of {victim} jumps by {size}"),
+        Fault::Jitter if hit == all => format!("each frame between {victim} takes {size} longer"),
+        Fault::Jitter | Fault::Stall => format!("{some_frames} take {size} longer"),
+        Fault::Reset => format!("{some_frames} reset their connection"),
+        Fault::Drop => format!("{some_frames} are lost"),
+        Fault::Duplicate => format!("{some_frames} arrive twice"),
+        Fault::Reorder => format!("{some_frames} are overtaken"),
         other => unreachable!("{other:?} does not last"),
     };
     let lasting = impairment.lasting.map(|lasting| format!(", for {}", show_duration(lasting)));

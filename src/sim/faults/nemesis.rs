@@ -13,10 +13,10 @@ use std::time::Duration;
 
 use crate::check::Damage;
 use crate::node::Input;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
-use crate::scenario::fault::{AnyFault, Source};
-use crate::scenario::impairment::Impairment;
+use crate::scenario::fault::Source;
+use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::{Action, Target};
 use crate::sim::HostId;
 use crate::sim::context::context;
@@ -35,7 +35,7 @@ pub struct Nemesis {
     pub(super) stream: Stream,
     turns: u64,
     /// The kinds that are injected here, each as often as it is strong.
-    kinds: Vec<AnyFault>,
+    kinds: Vec<Fault>,
     /// Mean time between two faults.
     period: Duration,
     /// The ends and consequences of the faults under way, by number.
@@ -62,16 +62,15 @@ pub(super) enum FaultEnd {
     /// A fault that has waited for the role of this node, if the process is still the same.
     Hit { host: HostId, incarnation: u32, fault: WaitingFault },
     /// A crash during a sync, if the process is still the same.
-    Crash { host: HostId, incarnation: u32, kind: FaultKind, restart: PlannedRestart },
+    Crash { host: HostId, incarnation: u32, kind: Fault, restart: PlannedRestart },
 }
 
 impl Nemesis {
     /// The nemesis of a plan.
     pub(crate) fn of(plan: &Plan, decider: &Decider) -> Nemesis {
         let mut stream = decider.stream("nemesis");
-        let on = plan.faults.iter().map(|(&kind, &strength)| (AnyFault::from(kind), strength));
-        let injected = on.filter(|&(kind, _)| is_injected_here(plan, kind));
-        let kinds: Vec<AnyFault> = injected.flat_map(|(kind, strength)| vec![kind; usize::from(strength)]).collect();
+        let injected = plan.faults.iter().filter(|(kind, _)| is_injected_here(plan, **kind));
+        let kinds: Vec<Fault> = injected.flat_map(|(&kind, &strength)| vec![kind; usize::from(strength)]).collect();
         let timeout = plan.settings.fetch_timeout.as_nanos() as u64;
         let period = Duration::from_nanos(stream.pause(timeout / 2, timeout * 4));
         let (ends, waiting, chosen) = (BTreeMap::new(), None, None);
@@ -133,13 +132,13 @@ impl World<'_> {
     pub(crate) fn begin_nemesis(&mut self) {
         for host in 0..self.hosts.len() {
             if self.hosts[host].clock.drifts() {
-                self.fault_counts.count_and_tell(FaultKind::Drift, || format!("the clock of n{host} drifts"));
+                self.fault_counts.add_described(Fault::Drift, || format!("the clock of n{host} drifts"));
                 let ppm = self.hosts[host].clock.drift_ppm();
-                self.enact(|| of_clock(FaultKind::Drift, host, ppm));
+                self.enact(|| of_clock(Fault::Drift, host, ppm));
             }
-            if self.plan.faults.contains_key(&FaultKind::Offset) {
+            if self.plan.faults.contains_key(&Fault::Offset) {
                 let offset = self.nemesis.stream.around_zero(OFFSET_MS_MAX);
-                self.move_wall_clock(FaultKind::Offset, host, offset);
+                self.move_wall_clock(Fault::Offset, host, offset);
             }
         }
         if let Some(odds) = self.plan.dense.held {
@@ -163,8 +162,8 @@ impl World<'_> {
         let drawn = nemesis.stream.some_index(nemesis.kinds.len());
         nemesis.stream.turn_to(|| format!("fault {turn}"));
         let drawn = drawn.map(|index| nemesis.kinds[index]);
-        if let Some(kind) = drawn.filter(|kind| !kind.released().is_some_and(|kind| self.try_aim(turn, kind))) {
-            match kind.released().and_then(|kind| WaitingFault::draw(turn, kind, &mut self.nemesis.stream)) {
+        if let Some(kind) = drawn.filter(|&kind| !self.try_aim(turn, kind)) {
+            match WaitingFault::for_role(turn, kind, &mut self.nemesis.stream) {
                 Some(waiting) => self.nemesis.waiting = Some(waiting),
                 None => self.inject(kind),
             }
@@ -191,7 +190,7 @@ impl World<'_> {
                 if self.hosts[host.index()].incarnation == incarnation && !self.nemesis.is_over =>
             {
                 match (restart, kind) {
-                    (PlannedRestart::Drawn, FaultKind::Power) => self.inject_power_loss(&[host]),
+                    (PlannedRestart::Drawn, Fault::Power) => self.inject_power_loss(&[host]),
                     (PlannedRestart::Drawn, _) => self.kill_and_restart(host),
                     (PlannedRestart::ByStep, _) => self.step_crashes(kind, host, None),
                     (PlannedRestart::After(lasting), _) => self.step_crashes(kind, host, Some(lasting)),
@@ -207,35 +206,35 @@ impl World<'_> {
         }
     }
 
-    pub(super) fn inject(&mut self, kind: AnyFault) {
+    pub(super) fn inject(&mut self, kind: Fault) {
         match kind {
-            AnyFault::Cut => self.inject_cut(FaultKind::Cut),
-            AnyFault::CutOneWay => self.inject_cut(FaultKind::CutOneWay),
-            AnyFault::Isolate => self.inject_isolation(),
-            AnyFault::Reset => self.inject_reset(),
-            AnyFault::Kill => self.inject_crash(FaultKind::Kill),
-            AnyFault::Torn | AnyFault::LostSectors => self.inject_torn_write(),
-            AnyFault::Power => {
+            Fault::Cut => self.inject_cut(Fault::Cut),
+            Fault::CutOneWay => self.inject_cut(Fault::CutOneWay),
+            Fault::Isolate => self.inject_isolation(),
+            Fault::Reset => self.inject_reset(),
+            Fault::Kill => self.inject_crash(Fault::Kill),
+            Fault::Torn | Fault::LostSectors => self.inject_torn_write(),
+            Fault::Power => {
                 let all: Vec<HostId> = self.roster.nodes().collect();
                 match self.nemesis.stream.chance(1, 6) {
                     true => self.inject_power_loss(&all),
-                    false => self.inject_crash(FaultKind::Power),
+                    false => self.inject_crash(Fault::Power),
                 }
             }
-            AnyFault::KillInRecovery => self.inject_kill_in_recovery(),
-            AnyFault::Pause => self.inject_pause(),
-            AnyFault::Wipe => self.inject_wipe(),
-            AnyFault::Rot => self.inject_rot(),
-            AnyFault::Shutdown => self.inject_shutdown(),
-            AnyFault::Resign => self.inject_resignation(),
-            AnyFault::Jump => self.inject_jump(),
-            AnyFault::DiskFull => self.inject_full_disk(),
+            Fault::KillInRecovery => self.inject_kill_in_recovery(),
+            Fault::Pause => self.inject_pause(),
+            Fault::Wipe => self.inject_wipe(),
+            Fault::Rot => self.inject_rot(),
+            Fault::Shutdown => self.inject_shutdown(),
+            Fault::Resign => self.inject_resignation(),
+            Fault::Jump => self.inject_jump(),
+            Fault::DiskFull => self.inject_full_disk(),
             ambient => unreachable!("{ambient:?} is not injected by the nemesis"),
         }
     }
 
     /// The node that a fault hits: a running one, and in half of the cases the leader.
-    pub(super) fn victim(&mut self, kind: AnyFault) -> Option<HostId> {
+    pub(super) fn victim(&mut self, kind: Fault) -> Option<HostId> {
         let victim = self.nemesis.chosen.take().or_else(|| self.draw_victim())?;
         if let Some(role) = self.hosts[victim.index()].role() {
             self.coverage.hit_by(kind, role);
@@ -259,15 +258,15 @@ impl World<'_> {
     fn inject_reset(&mut self) {
         let stream = &mut self.nemesis.stream;
         if self.network.reset_one(context!(self), |standing| stream.index(standing)) {
-            self.fault_counts.count(FaultKind::Reset);
-            self.fault(Some(FaultKind::Reset), || "a connection is reset".to_owned());
+            self.fault_counts.add(Fault::Reset);
+            self.fault(Some(Fault::Reset), || "a connection is reset".to_owned());
         }
     }
 
     /// Kills a node or cuts its power, at once, between two file operations, or during its next sync. Bugs in recovery concern
     /// bytes that are written but not synced, and mostly there are few.
-    fn inject_crash(&mut self, kind: FaultKind) {
-        let Some(host) = self.victim(kind.into()) else { return };
+    fn inject_crash(&mut self, kind: Fault) {
+        let Some(host) = self.victim(kind) else { return };
         if self.try_plan_random_stop(host, kind) {
             return;
         }
@@ -278,7 +277,7 @@ impl World<'_> {
             return;
         }
         match kind {
-            FaultKind::Power => self.inject_power_loss(&[host]),
+            Fault::Power => self.inject_power_loss(&[host]),
             _ => self.kill_and_restart(host),
         }
     }
@@ -286,13 +285,13 @@ impl World<'_> {
     /// Cuts a node's power during a sync of several sectors. At a random time a power loss hardly ever tears a batch,
     /// because the unsynced bytes mostly lie in one sector.
     fn inject_torn_write(&mut self) {
-        let Some(host) = self.victim(AnyFault::Torn) else { return };
+        let Some(host) = self.victim(Fault::Torn) else { return };
         // Two sectors may be one batch. More are unsynced only if batches have gathered behind a slow sync.
         let sectors = self.nemesis.stream.between(2, TORN_SECTORS_MAX) as usize;
         let state = &mut self.hosts[host.index()];
         if state.is_up() {
             let (moment, restart) = (CrashMoment::Tearing { sectors }, PlannedRestart::Drawn);
-            state.falls_in_sync = Some(PlannedCrash { kind: FaultKind::Power, moment, restart });
+            state.falls_in_sync = Some(PlannedCrash { kind: Fault::Power, moment, restart });
         }
     }
 
@@ -310,17 +309,17 @@ impl World<'_> {
     }
 
     fn kill_and_restart(&mut self, victim: HostId) {
-        self.fault_counts.count(FaultKind::Kill);
-        self.fault(Some(FaultKind::Kill), || format!("n{} killed", victim.0));
+        self.fault_counts.add(Fault::Kill);
+        self.fault(Some(Fault::Kill), || format!("n{} killed", victim.0));
         self.kill(victim);
         let lasting = self.restart_later(victim);
-        self.enact(|| of_crash(FaultKind::Kill, victim, Some(lasting)));
+        self.enact(|| of_crash(Fault::Kill, victim, Some(lasting)));
         self.maybe_lose_power_soon(victim);
     }
 
     /// Lets a power loss follow half of the kills, while the cache may still hold bytes of the killed process.
     pub(super) fn maybe_lose_power_soon(&mut self, victim: HostId) {
-        if self.plan.faults.contains_key(&FaultKind::Power) && self.nemesis.stream.chance(1, 2) {
+        if self.plan.faults.contains_key(&Fault::Power) && self.nemesis.stream.chance(1, 2) {
             let soon = self.nemesis.random_duration(&self.plan, 1);
             self.end_after(soon, FaultEnd::PowerLoss(victim));
         }
@@ -329,34 +328,34 @@ impl World<'_> {
     fn inject_power_loss(&mut self, hosts: &[HostId]) {
         for &host in hosts {
             if self.hosts[host.index()].is_started() {
-                self.fault_counts.count(FaultKind::Power);
-                self.fault(Some(FaultKind::Power), || NodeFault::PowerLoss.on(host.0));
+                self.fault_counts.add(Fault::Power);
+                self.fault(Some(Fault::Power), || NodeFault::PowerLoss.on(host.0));
                 self.power_off(host);
                 let lasting = self.restart_later(host);
-                self.enact(|| of_crash(FaultKind::Power, host, Some(lasting)));
+                self.enact(|| of_crash(Fault::Power, host, Some(lasting)));
             }
         }
     }
 
     fn inject_kill_in_recovery(&mut self) {
-        let Some(victim) = self.victim(AnyFault::KillInRecovery) else { return };
+        let Some(victim) = self.victim(Fault::KillInRecovery) else { return };
         let after = self.nemesis.stream.between(0, 6);
-        self.fault(Some(FaultKind::KillInRecovery), || format!("n{} killed, and again while it recovers", victim.0));
+        self.fault(Some(Fault::KillInRecovery), || format!("n{} killed, and again while it recovers", victim.0));
         self.kill(victim);
-        self.hosts[victim.index()].dies_in_boot_after = Some((after, FaultKind::Kill));
+        self.hosts[victim.index()].dies_in_boot_after = Some((after, Fault::Kill));
         let lasting = self.restart_later(victim);
-        self.enact(|| dies_in_recovery(FaultKind::Kill, victim));
-        self.enact(|| of_crash(FaultKind::Kill, victim, Some(lasting)));
+        self.enact(|| dies_in_recovery(Fault::Kill, victim));
+        self.enact(|| of_crash(Fault::Kill, victim, Some(lasting)));
     }
 
     fn inject_pause(&mut self) {
-        let Some(victim) = self.victim(AnyFault::Pause) else { return };
+        let Some(victim) = self.victim(Fault::Pause) else { return };
         if self.hosts[victim.index()].is_paused || !self.hosts[victim.index()].is_up() {
             return;
         }
-        self.fault_counts.count(FaultKind::Pause);
+        self.fault_counts.add(Fault::Pause);
         let lasts = self.nemesis.random_duration(&self.plan, 3);
-        self.fault(Some(FaultKind::Pause), || NodeFault::Pause.lasting(victim.0, lasts));
+        self.fault(Some(Fault::Pause), || NodeFault::Pause.lasting(victim.0, lasts));
         self.enact(|| Action::Pause { target: Target::Id(victim.0), lasting: Some(lasts) });
         self.pause(victim, Some(lasts));
     }
@@ -380,7 +379,7 @@ impl World<'_> {
 
     /// Damages synced bytes of a node, unless that could lose committed records.
     fn inject_rot(&mut self) {
-        let Some(victim) = self.victim(AnyFault::Rot) else { return };
+        let Some(victim) = self.victim(Fault::Rot) else { return };
         let Some(records) = self.affordable_loss(victim) else { return };
         if self.rot(victim) {
             self.nemesis.records_hit += records;
@@ -409,12 +408,12 @@ impl World<'_> {
     }
 
     fn inject_shutdown(&mut self) {
-        let Some(victim) = self.victim(AnyFault::Shutdown) else { return };
+        let Some(victim) = self.victim(Fault::Shutdown) else { return };
         if !self.hosts[victim.index()].is_up() || self.hosts[victim.index()].is_paused {
             return;
         }
-        self.fault_counts.count(FaultKind::Shutdown);
-        self.fault(Some(FaultKind::Shutdown), || format!("n{} is asked to stop", victim.0));
+        self.fault_counts.add(Fault::Shutdown);
+        self.fault(Some(Fault::Shutdown), || format!("n{} is asked to stop", victim.0));
         let within = Duration::from_millis(500);
         self.enact(|| Action::Shutdown { target: Target::Id(victim.0), within });
         self.shut_down(victim, within);
@@ -435,29 +434,29 @@ impl World<'_> {
 
     fn inject_resignation(&mut self) {
         let Some(leader) = self.leader().filter(|leader| !self.hosts[leader.index()].is_paused) else { return };
-        self.fault_counts.count(FaultKind::Resign);
-        self.fault(Some(FaultKind::Resign), || format!("n{} is asked to resign", leader.0));
+        self.fault_counts.add(Fault::Resign);
+        self.fault(Some(Fault::Resign), || format!("n{} is asked to resign", leader.0));
         self.enact(|| Action::Resign(Target::Id(leader.0)));
         self.node_step(leader, Input::Resign);
     }
 
     fn inject_full_disk(&mut self) {
-        let Some(victim) = self.victim(AnyFault::DiskFull) else { return };
+        let Some(victim) = self.victim(Fault::DiskFull) else { return };
         let lasting = Some(self.nemesis.random_duration(&self.plan, 3));
-        self.impair(&Impairment { kind: FaultKind::DiskFull, by: (0, 0), odds: (1, 1), lasting }, &[victim]);
+        self.impair(&Impairment { kind: Fault::DiskFull, by: (0, 0), odds: (1, 1), lasting }, &[victim]);
     }
 
     fn inject_jump(&mut self) {
         let host = self.nemesis.stream.index(self.hosts.len());
         let by = self.nemesis.stream.around_zero(JUMP_MS_MAX);
-        self.move_wall_clock(FaultKind::Jump, host, by);
+        self.move_wall_clock(Fault::Jump, host, by);
     }
 
-    fn move_wall_clock(&mut self, kind: FaultKind, host: usize, by: i64) {
+    fn move_wall_clock(&mut self, kind: Fault, host: usize, by: i64) {
         if by != 0 {
-            self.fault_counts.count(kind);
+            self.fault_counts.add(kind);
             self.fault(Some(kind), || format!("the wall clock of n{host} moves by {by} ms"));
-            self.enact(|| of_clock(FaultKind::Jump, host, by));
+            self.enact(|| of_clock(Fault::Jump, host, by));
             self.hosts[host].clock.jump(by);
         }
     }
@@ -504,10 +503,10 @@ impl World<'_> {
 
 /// Whether the nemesis injects this kind of fault. Torn batches need power losses, and a scenario with steps decides
 /// itself when these happen, unless it allows them at any time.
-fn is_injected_here(plan: &Plan, kind: AnyFault) -> bool {
+fn is_injected_here(plan: &Plan, kind: Fault) -> bool {
     match kind.row().source {
         Source::Nemesis => true,
-        Source::PowerLoss => plan.steps.is_empty() || plan.faults.contains_key(&FaultKind::Power),
+        Source::PowerLoss => plan.steps.is_empty() || plan.faults.contains_key(&Fault::Power),
         Source::Ambient => false,
     }
 }

@@ -12,7 +12,7 @@ use crate::ids::Offset;
 use crate::log::snapshot::Snapshot;
 use crate::log::{FileName, SnapshotId, checkpoint};
 use crate::record::Batches;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::decide::Stream;
 use crate::sim::disk::Disk;
@@ -80,8 +80,8 @@ impl World<'_> {
             // writes a marker. So the damage ends as after a wipe: when the node has a quorum-state again.
             state.marks.damage = Damage::Wiped;
         }
-        self.fault_counts.count(FaultKind::Rot);
-        self.fault(Some(FaultKind::Rot), || NodeFault::Corruption.detailed(victim.0, format!("{corruption:?}")));
+        self.fault_counts.add(Fault::Rot);
+        self.fault(Some(Fault::Rot), || NodeFault::Corruption.detailed(victim.0, format!("{corruption:?}")));
         self.see_damage(victim);
         true
     }

@@ -6,7 +6,7 @@ use std::time::Duration;
 use crate::check::kinds::driver::Kind;
 use crate::ids::{Epoch, Offset};
 use crate::node::Input;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::{Action, Condition, LeaderIs, Moment, Step, Target, Trigger, WatermarkScope};
 use crate::sim::HostId;
@@ -311,8 +311,8 @@ impl World<'_> {
     fn act_on(&mut self, action: &Action, host: HostId) {
         let is_started = self.hosts[host.index()].is_started();
         match action {
-            Action::Crash(_) => self.step_crashes(FaultKind::Power, host, None),
-            Action::Kill(_) => self.step_crashes(FaultKind::Kill, host, None),
+            Action::Crash(_) => self.step_crashes(Fault::Power, host, None),
+            Action::Kill(_) => self.step_crashes(Fault::Kill, host, None),
             Action::Restart(_) => {
                 self.enact(|| Action::Restart(Target::Id(host.0)));
                 self.script.down.retain(|&down| down != host);
@@ -325,8 +325,8 @@ impl World<'_> {
             Action::Wipe(_) => _ = self.try_wipe(host, Action::Wipe(Target::Id(host.0))),
             Action::Rot(_) => self.step_rots(host, None),
             Action::Resign(_) if self.leader() == Some(host) && !self.hosts[host.index()].is_paused => {
-                self.fault_counts.count(FaultKind::Resign);
-                self.fault(Some(FaultKind::Resign), || format!("n{} is asked to resign", host.0));
+                self.fault_counts.add(Fault::Resign);
+                self.fault(Some(Fault::Resign), || format!("n{} is asked to resign", host.0));
                 self.enact(|| Action::Resign(Target::Id(host.0)));
                 self.node_step(host, Input::Resign);
             }
@@ -335,18 +335,18 @@ impl World<'_> {
     }
 
     /// Ends the process of a node, by a kill or a power loss. It starts again after this time, or when a step starts it.
-    pub(crate) fn step_crashes(&mut self, kind: FaultKind, host: HostId, lasting: Option<Duration>) {
+    pub(crate) fn step_crashes(&mut self, kind: Fault, host: HostId, lasting: Option<Duration>) {
         self.enact(|| of_crash(kind, host, lasting));
         let state = &mut self.hosts[host.index()];
         // A power loss also takes what a killed process has left in the cache.
-        if !state.is_started() && (kind != FaultKind::Power || matches!(state.state, State::Dark)) {
+        if !state.is_started() && (kind != Fault::Power || matches!(state.state, State::Dark)) {
             // The node is down already. This step decides when it starts, so the start that is scheduled is cancelled.
             state.incarnation += 1;
             return self.stays_down(host, lasting);
         }
-        self.fault_counts.count(kind);
+        self.fault_counts.add(kind);
         match kind {
-            FaultKind::Power => {
+            Fault::Power => {
                 self.fault(Some(kind), || NodeFault::PowerLoss.on(host.0));
                 self.power_off(host);
             }
@@ -364,8 +364,8 @@ impl World<'_> {
             self.fault(None, || format!("n{} keeps its disk: no more durable faults are allowed", host.0));
             return false;
         }
-        self.fault_counts.count(FaultKind::Wipe);
-        self.fault(Some(FaultKind::Wipe), || NodeFault::DiskLoss.on(host.0));
+        self.fault_counts.add(Fault::Wipe);
+        self.fault(Some(Fault::Wipe), || NodeFault::DiskLoss.on(host.0));
         self.enact(|| action);
         self.wipe(host);
         true
@@ -401,8 +401,8 @@ impl World<'_> {
     fn act_timed(&mut self, action: &Action, during: Option<&Moment>, lasting: Option<Duration>) {
         let restart = lasting.map_or(PlannedRestart::ByStep, PlannedRestart::After);
         let (target, kind) = match action {
-            Action::Kill(target) => (target, FaultKind::Kill),
-            Action::Crash(target) => (target, FaultKind::Power),
+            Action::Kill(target) => (target, Fault::Kill),
+            Action::Crash(target) => (target, Fault::Power),
             Action::Rot(target) => {
                 return self.resolve(target, &[]).into_iter().for_each(|host| self.step_rots(host, lasting));
             }
@@ -439,9 +439,9 @@ impl World<'_> {
             self.stays_down(host, None);
             return;
         }
-        self.fault_counts.count(FaultKind::Shutdown);
+        self.fault_counts.add(Fault::Shutdown);
         self.script.down.push(host);
-        self.fault(Some(FaultKind::Shutdown), || format!("n{} is asked to stop", host.0));
+        self.fault(Some(Fault::Shutdown), || format!("n{} is asked to stop", host.0));
         match self.hosts[host.index()].state {
             // The process still reads its log, and ends at once.
             State::Booting(_) => self.kill(host),
@@ -453,8 +453,8 @@ impl World<'_> {
         if !self.hosts[host.index()].is_started() {
             return self.fault(None, || format!("n{} is not paused: it is down", host.0));
         }
-        self.fault_counts.count(FaultKind::Pause);
-        self.fault(Some(FaultKind::Pause), || NodeFault::Pause.on(host.0));
+        self.fault_counts.add(Fault::Pause);
+        self.fault(Some(Fault::Pause), || NodeFault::Pause.on(host.0));
         self.enact(|| Action::Pause { target: Target::Id(host.0), lasting });
         self.pause(host, lasting);
     }
@@ -467,7 +467,7 @@ impl World<'_> {
                 let (mut links, mut named) = (Vec::new(), Vec::new());
                 for pair in pairs {
                     let [some, others] = self.resolve_pair(pair, &mut named);
-                    links.extend(self.cut_between(FaultKind::Cut, &some, &others));
+                    links.extend(self.cut_between(Fault::Cut, &some, &others));
                 }
                 links
             }
@@ -484,7 +484,7 @@ impl World<'_> {
                 for host in self.resolve(target, &[]) {
                     let others: Vec<HostId> =
                         self.hosts.iter().map(|other| other.id).filter(|&other| other != host).collect();
-                    links.extend(self.cut_between(FaultKind::Isolate, &[host], &others));
+                    links.extend(self.cut_between(Fault::Isolate, &[host], &others));
                 }
                 links
             }
@@ -504,7 +504,7 @@ impl World<'_> {
         let mut links = Vec::new();
         for (index, group) in resolved.iter().enumerate() {
             for other in &resolved[index + 1..] {
-                links.extend(self.cut_between(FaultKind::Cut, group, other));
+                links.extend(self.cut_between(Fault::Cut, group, other));
             }
         }
         links
@@ -516,7 +516,7 @@ impl World<'_> {
         if names.is_empty() { "no node".to_owned() } else { names.join(" ") }
     }
 
-    fn cut_between(&mut self, kind: FaultKind, some: &[HostId], others: &[HostId]) -> Vec<(HostId, HostId)> {
+    fn cut_between(&mut self, kind: Fault, some: &[HostId], others: &[HostId]) -> Vec<(HostId, HostId)> {
         let (these, those) = (self.named(some), self.named(others));
         let pairs = some.iter().flat_map(|&one| others.iter().map(move |&other| (one, other)));
         let links = pairs.flat_map(|(one, other)| [(one, other), (other, one)]).collect();
@@ -526,18 +526,18 @@ impl World<'_> {
     fn cut_one_way(&mut self, from: &[HostId], to: &[HostId]) -> Vec<(HostId, HostId)> {
         let (these, those) = (self.named(from), self.named(to));
         let links = from.iter().flat_map(|&from| to.iter().map(move |&to| (from, to))).collect();
-        self.cut(FaultKind::CutOneWay, links, format!("cut one way: {these} to {those}"))
+        self.cut(Fault::CutOneWay, links, format!("cut one way: {these} to {those}"))
     }
 
     /// Cuts links, and returns them. If a target is no node, there may be no link. Then no fault is counted.
-    fn cut(&mut self, kind: FaultKind, mut links: Vec<(HostId, HostId)>, what: String) -> Vec<(HostId, HostId)> {
+    fn cut(&mut self, kind: Fault, mut links: Vec<(HostId, HostId)>, what: String) -> Vec<(HostId, HostId)> {
         // Clients have no links with each other, and no host has one with itself.
         links.retain(|(from, to)| from != to && from.index().min(to.index()) < self.hosts.len());
         if links.is_empty() {
             self.fault(None, || format!("{what}: there is no such link"));
             return links;
         }
-        self.fault_counts.count(kind);
+        self.fault_counts.add(kind);
         self.fault(Some(kind), || what);
         links.iter().for_each(|&(from, to)| self.network.cut(from, to));
         links

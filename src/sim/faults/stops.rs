@@ -12,7 +12,7 @@
 //! - a random stop never replaces that of a step.
 
 use crate::log::{FileName, FileOp};
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::script::moment::{FileMoment, Operation, Side, Task};
 use crate::scenario::script::{Action, Moment};
 use crate::sim::HostId;
@@ -37,7 +37,7 @@ pub(crate) struct Stops {
 /// A kill or a power loss that waits for a moment.
 #[derive(Debug)]
 pub(crate) struct Stop {
-    kind: FaultKind,
+    kind: Fault,
     moment: FileMoment,
     restart: PlannedRestart,
     planned_at: Instant,
@@ -76,13 +76,13 @@ impl Stops {
 
 impl World<'_> {
     /// Lets a kill or a power loss wait for a moment.
-    pub(super) fn plan_stop(&mut self, host: HostId, kind: FaultKind, moment: FileMoment, restart: PlannedRestart) {
+    pub(super) fn plan_stop(&mut self, host: HostId, kind: Fault, moment: FileMoment, restart: PlannedRestart) {
         let stop = Stop { kind, moment, restart, planned_at: self.now, fitted: 0, last: None };
         self.stops.planned[host.index()] = Some(stop);
     }
 
     /// Draws whether a random kill or power loss waits for a moment, and returns whether it does.
-    pub(super) fn try_plan_random_stop(&mut self, host: HostId, kind: FaultKind) -> bool {
+    pub(super) fn try_plan_random_stop(&mut self, host: HostId, kind: Fault) -> bool {
         if self.has_stop_of_step(host) {
             return false;
         }
@@ -96,7 +96,7 @@ impl World<'_> {
     /// Draws whether a random kill or power loss hits the download that begins, or its install.
     #[cold]
     fn maybe_stop_install(&mut self, host: HostId) {
-        let mut kinds = vec![FaultKind::Kill, FaultKind::Power];
+        let mut kinds = vec![Fault::Kill, Fault::Power];
         kinds.retain(|kind| self.plan.faults.contains_key(kind));
         if kinds.is_empty() || self.settle.has_begun() || self.has_stop_of_step(host) {
             return;
@@ -155,8 +155,8 @@ impl World<'_> {
     fn carry_out_stop(&mut self, host: HostId, Stop { kind, moment, restart, planned_at, .. }: Stop, words: &str) {
         // The judge has not yet seen what another core has reported in this step.
         self.show_foreign(host);
-        self.fault_counts.count(kind);
-        if kind == FaultKind::Power {
+        self.fault_counts.add(kind);
+        if kind == Fault::Power {
             self.fault(Some(kind), || phrase::NodeFault::PowerLoss.detailed(host.0, words));
             self.power_off(host);
         } else {
@@ -169,7 +169,7 @@ impl World<'_> {
             PlannedRestart::ByStep => None,
         };
         match restart {
-            PlannedRestart::Drawn if kind == FaultKind::Kill => self.maybe_lose_power_soon(host),
+            PlannedRestart::Drawn if kind == Fault::Kill => self.maybe_lose_power_soon(host),
             PlannedRestart::Drawn => {}
             PlannedRestart::After(_) | PlannedRestart::ByStep => self.stays_down(host, lasting),
         }

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use crate::check::Evidence;
 use crate::log::FileName;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
@@ -207,8 +207,8 @@ impl<'c> ForeignNodes<'c> {
     }
 
     /// Whether the core of this foreign node can take this kind of fault.
-    pub(crate) fn can_take(&self, host: HostId, kind: FaultKind) -> bool {
-        self.hello(host).is_some_and(|hello| hello.faults.contains(&kind))
+    pub(crate) fn can_take(&self, host: HostId, kind: Fault) -> bool {
+        self.hello(host).is_some_and(|hello| hello.lists(kind))
     }
 
     /// A node has served a client, or shown a fact.

@@ -3,34 +3,39 @@
 //! A fault that never happens proves nothing, and a scenario that waits for its effect would blame the core. So a random fault that
 //! does not fit the core is taken out of the plan, and a scenario with such a step is refused.
 
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
-use crate::scenario::fault::{AnyFault, Source};
+use crate::scenario::fault::Source;
 use crate::scenario::script::{Action, Moment, Target};
 use crate::sim::foreign::messages::{Format, Hello};
 use crate::sim::roster::Roster;
 
+impl Hello {
+    /// Whether the core lists this kind of fault.
+    pub(super) fn lists(&self, kind: Fault) -> bool {
+        kind.released().is_some_and(|kind| self.faults.contains(&kind))
+    }
+}
+
 /// Why a kind of fault has no effect on any other core than kraftbed's, even if the core lists it.
-pub(crate) fn without_effect(kind: FaultKind) -> Option<&'static str> {
+pub(crate) fn without_effect(kind: Fault) -> Option<&'static str> {
     match kind {
-        FaultKind::Offset | FaultKind::Jump => Some("it sees no wall clock"),
-        FaultKind::DiskFull => Some("its writes never fail"),
-        FaultKind::Rot => Some("its files have no recovery point of kraftbed's"),
+        Fault::Offset | Fault::Jump => Some("it sees no wall clock"),
+        Fault::DiskFull => Some("its writes never fail"),
+        Fault::Rot => Some("its files have no recovery point of kraftbed's"),
         _ => None,
     }
 }
 
 /// Whether a core gets random faults of this kind.
-pub(super) fn takes(hello: &Hello, kind: FaultKind) -> bool {
-    hello.faults.contains(&kind)
-        && without_effect(kind).is_none()
-        && (!kind.needs_datagrams() || takes_datagrams(hello))
+pub(super) fn takes(hello: &Hello, kind: Fault) -> bool {
+    hello.lists(kind) && without_effect(kind).is_none() && (!kind.needs_datagrams() || takes_datagrams(hello))
 }
 
 /// Whether the messages of a core may travel one by one, outside the order of their connection.
 pub(super) fn takes_datagrams(hello: &Hello) -> bool {
-    let mut kinds = FaultKind::ALL.into_iter().filter(|kind| kind.needs_datagrams());
-    hello.wire == Format::Opaque && kinds.all(|kind| hello.faults.contains(&kind))
+    let mut kinds = Fault::ALL.iter().copied().filter(|kind| kind.needs_datagrams());
+    hello.wire == Format::Opaque && kinds.all(|kind| hello.lists(kind))
 }
 
 /// Why a core cannot play a plan because of its faults. `plays` says whether the core plays a node.
@@ -45,7 +50,7 @@ pub(super) fn refuse(hello: &Hello, plan: &Plan, plays: &dyn Fn(u32) -> bool) ->
                 return Some(format!("the scenario asks for the fault `{fault}`, which cannot affect {name}: {why}"));
             }
             // The step hits one of kraftbed's own nodes. The loss of its data concerns the other nodes too.
-            Some(_) => !kind.is_durable() || hello.faults.contains(&kind),
+            Some(_) => !kind.is_durable() || hello.lists(kind),
             None => takes(hello, kind),
         };
         if !is_taken {
@@ -53,10 +58,10 @@ pub(super) fn refuse(hello: &Hello, plan: &Plan, plays: &dyn Fn(u32) -> bool) ->
         }
     }
     let expects_change = plan.expect.leader_changes.is_some_and(|(least, _)| least > 0);
-    let deposes = |kind: &FaultKind| match kind {
-        FaultKind::Jump => false,
-        FaultKind::FailedSync => true,
-        _ => AnyFault::from(*kind).row().source != Source::Ambient,
+    let deposes = |kind: &Fault| match kind {
+        Fault::Jump => false,
+        Fault::FailedSync => true,
+        _ => kind.row().source != Source::Ambient,
     };
     let (taken, left_out): (Vec<_>, Vec<_>) =
         plan.faults.keys().copied().filter(deposes).partition(|&kind| takes(hello, kind));
@@ -65,20 +70,18 @@ pub(super) fn refuse(hello: &Hello, plan: &Plan, plays: &dyn Fn(u32) -> bool) ->
 }
 
 /// The faults of an action that not every core gets, each with the nodes that it hits if these matter.
-fn asked_for<'p>(action: &'p Action, asked: &mut Vec<(FaultKind, Option<&'p Target>)>) {
+fn asked_for<'p>(action: &'p Action, asked: &mut Vec<(Fault, Option<&'p Target>)>) {
     match action {
-        Action::Crash(_) => asked.push((FaultKind::Power, None)),
-        Action::Wipe(_) | Action::Reformat { .. } => asked.push((FaultKind::Wipe, None)),
-        Action::Rot(nodes) => asked.push((FaultKind::Rot, Some(nodes))),
-        Action::Resign(_) => asked.push((FaultKind::Resign, None)),
+        Action::Crash(_) => asked.push((Fault::Power, None)),
+        Action::Wipe(_) | Action::Reformat { .. } => asked.push((Fault::Wipe, None)),
+        Action::Rot(nodes) => asked.push((Fault::Rot, Some(nodes))),
+        Action::Resign(_) => asked.push((Fault::Resign, None)),
         Action::OneOf(actions) => actions.iter().for_each(|action| asked_for(action, asked)),
-        Action::Timed { during: Some(Moment::Recovery), .. } => asked.push((FaultKind::KillInRecovery, None)),
+        Action::Timed { during: Some(Moment::Recovery), .. } => asked.push((Fault::KillInRecovery, None)),
         Action::Timed { action, .. } => asked_for(action, asked),
         Action::Impair { impairment, nodes } => {
             let kind = impairment.kind;
-            asked.extend(
-                (kind == FaultKind::FailedSync || without_effect(kind).is_some()).then_some((kind, Some(nodes))),
-            );
+            asked.extend((kind == Fault::FailedSync || without_effect(kind).is_some()).then_some((kind, Some(nodes))));
         }
         Action::ImpairLinks { impairment, .. } => {
             asked.extend(impairment.kind.needs_datagrams().then_some((impairment.kind, None)));

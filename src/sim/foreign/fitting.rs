@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::check::{self, Evidence};
 use crate::client::{Kind, Reads};
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::{Plan, Work};
 use crate::scenario::script::{Action, Condition, Target};
 use crate::sim::HostId;
@@ -22,7 +22,7 @@ impl Cores {
         let roster = Roster::initial(&plan);
         let hellos: Vec<&Hello> = self.hellos().collect();
         plan.faults.retain(|&kind, _| {
-            hellos.iter().all(|hello| faults::takes(hello, kind)) || (kind == FaultKind::Wipe && replaces_disks)
+            hellos.iter().all(|hello| faults::takes(hello, kind)) || (kind == Fault::Wipe && replaces_disks)
         });
         if !hellos.iter().all(|hello| hello.observers) {
             plan.observers = 0;

@@ -10,7 +10,7 @@ use crate::log::file::Directory;
 use crate::log::{DiskSeq, FileName, FileOp, QueuedOp, QuorumState};
 use crate::node::Input;
 use crate::protocol::{ConnectionId, Frame};
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::context::context;
 use crate::sim::foreign::answer::Answer;
@@ -53,7 +53,7 @@ impl World<'_> {
         let (plan, config, key) = (&Rc::clone(&self.plan), self.config_of(host), self.key_of(host));
         self.format_foreign(host);
         let state = &mut self.hosts[host.index()];
-        state.boot(plan);
+        state.begin_boot(plan);
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
         let nodes: Vec<Endpoint> = self.roster.nodes().map(|node| listener(node).endpoint).collect();
         let mut gateway = Gateway::new(config.raft.id, nodes, &config.topic);
@@ -79,7 +79,7 @@ impl World<'_> {
             (self.foreign_nodes.name(host, file), Blob(Bytes::copy_from_slice(&state.disk.files[number].cache)))
         });
         let mut start = Start {
-            seed: state.prng(plan).word() >> 11,
+            seed: state.incarnation_prng(plan).word() >> 11,
             voters: &voters,
             observers: &observers,
             settings,
@@ -169,7 +169,7 @@ impl World<'_> {
             }
             Input::Closed { connection } => node.peers.retain(|_, peer| peer.connection != connection),
             Input::Resign => self.send_to_core(host, "resign", Fields::Nothing {}),
-            Input::Shutdown { .. } if self.foreign_nodes.can_take(host, FaultKind::Shutdown) => {
+            Input::Shutdown { .. } if self.foreign_nodes.can_take(host, Fault::Shutdown) => {
                 self.send_to_core(host, "shutdown", Fields::Nothing {});
             }
             // A process that does not handle the signal dies of it.
@@ -422,9 +422,9 @@ impl World<'_> {
 
 impl Host {
     /// The fault that ends this process before its next file operation, if one does. It permits a few of them during recovery.
-    fn dies_in_recovery(&mut self) -> Option<FaultKind> {
+    fn dies_in_recovery(&mut self) -> Option<Fault> {
         let State::Foreign(node) = &self.state else { return None };
-        let is_last = |(left, _): &mut (u64, FaultKind)| std::mem::replace(left, left.saturating_sub(1)) == 0;
+        let is_last = |(left, _): &mut (u64, Fault)| std::mem::replace(left, left.saturating_sub(1)) == 0;
         let fault = if node.is_recovering { self.dies_in_boot_after.take_if(is_last) } else { None };
         fault.map(|(_, kind)| kind)
     }

@@ -88,7 +88,7 @@ impl World<'_> {
     /// The result of a recovery, as the node's files and its first view show it. From here on the judge sees the log that the
     /// node has. Without the feature `recovery`, the node may not have made its repairs yet.
     fn recovered_by(&mut self, host: HostId) -> Recovered {
-        let nothing = nothing_recovered(self.hosts[host.index()].identity(&self.plan));
+        let nothing = nothing_recovered(self.hosts[host.index()].meta(&self.plan));
         let evidence = self.foreign_nodes.evidence;
         if evidence.has_entries() {
             let state = &self.hosts[host.index()];

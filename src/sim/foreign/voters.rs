@@ -14,6 +14,7 @@ use crate::log::Layout;
 use crate::node::Input;
 use crate::protocol::ConnectionId;
 use crate::raft::{Voter, VoterSet};
+use crate::scenario::Fault;
 use crate::scenario::FaultKind;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::Action;
@@ -59,7 +60,7 @@ impl Cores {
         let changes = counts || plan.actions().any(Action::is_about_voters);
         let has_former_key = |action: &Action| matches!(action, Action::Reformat { format: InitialControllers, .. });
         let reuses_key = !plan.beyond_budget && plan.actions().any(has_former_key);
-        let forgetful = self.hellos().find(|hello| !hello.faults.contains(&FaultKind::Wipe));
+        let forgetful = self.hellos().find(|hello| !hello.lists(Fault::Wipe));
         let of_kafka = plan.actions().any(|it| it.refused().is_some() || matches!(it, Action::Reformat { .. }));
         let needs = [
             (changes && !self.changes_members(), self.with_fixed_voters(), "changes voters"),

@@ -6,7 +6,7 @@ use crate::node;
 use crate::node::config::MachineKind;
 use crate::prng::Prng;
 use crate::raft::{self, Voter, VoterSet};
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::{Plan, Settings};
 use crate::sim::HostId;
 use crate::sim::image::CrashModel;
@@ -123,11 +123,7 @@ pub fn host_at(endpoint: &Endpoint, hosts: usize) -> Option<HostId> {
 /// The effects that a power loss may have under this plan's faults.
 pub(crate) fn crash_model(plan: &Plan) -> CrashModel {
     let is_on = |kind| plan.faults.contains_key(&kind);
-    CrashModel {
-        torn: is_on(FaultKind::Torn),
-        sectors: is_on(FaultKind::LostSectors),
-        entries: is_on(FaultKind::LostEntries),
-    }
+    CrashModel { torn: is_on(Fault::Torn), sectors: is_on(Fault::LostSectors), entries: is_on(Fault::LostEntries) }
 }
 
 const PORT: u16 = 9092;

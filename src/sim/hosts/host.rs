@@ -12,7 +12,7 @@ use crate::log::{CLUSTER_METADATA_ID, FileName, FileOp, FileRange, Gone, Layout,
 use crate::node::Node;
 use crate::prng::Prng;
 use crate::raft::{RoleKind, View};
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::{Plan, Settings};
 use crate::sim::HostId;
 use crate::sim::clock::Clock;
@@ -28,7 +28,7 @@ use crate::time::Instant;
 
 /// A machine with a node on it.
 #[derive(Debug)]
-pub struct Host {
+pub(crate) struct Host {
     /// Its number; also its node id.
     pub id: HostId,
     pub clock: Clock,
@@ -58,7 +58,7 @@ pub struct Host {
     /// The disk operation under way has shortened the log.
     pub has_cut_log: bool,
     /// The number of repairs in recovery after which the process dies, and how: by a kill or a power loss.
-    pub dies_in_boot_after: Option<(u64, FaultKind)>,
+    pub dies_in_boot_after: Option<(u64, Fault)>,
     /// The crash that is planned for a sync of this process.
     pub falls_in_sync: Option<PlannedCrash>,
     /// The reads of the running process.
@@ -69,9 +69,9 @@ pub struct Host {
 
 /// A crash that waits for a sync.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PlannedCrash {
+pub(crate) struct PlannedCrash {
     /// The kind of fault: a kill or a power loss.
-    pub kind: FaultKind,
+    pub kind: Fault,
     /// The sync for which it waits.
     pub moment: CrashMoment,
     /// When the node starts again.
@@ -191,7 +191,7 @@ impl fmt::Debug for State {
 
 impl Host {
     /// A machine with an empty disk, not started.
-    pub(crate) fn of(plan: &Plan, decider: &Decider, id: HostId) -> Host {
+    pub fn new(plan: &Plan, decider: &Decider, id: HostId) -> Host {
         let mut clock_stream = decider.stream(&format!("clock {}", id.0));
         Host {
             id,
@@ -271,7 +271,7 @@ impl Host {
     }
 
     /// Begins a start. An empty directory is formatted first.
-    pub(crate) fn boot(&mut self, plan: &Plan) {
+    pub fn begin_boot(&mut self, plan: &Plan) {
         self.incarnation += 1;
         self.starts += 1;
         self.is_paused = false;
@@ -284,7 +284,7 @@ impl Host {
             // The first disk is formatted as that of a new voter. A replacement is not, because the voter may have
             // voted before.
             let format = if self.wipes == 0 { Layout::format_new_voter } else { Layout::format };
-            boot.format = format(&self.identity(plan), CLUSTER_METADATA_ID).into();
+            boot.format = format(&self.meta(plan), CLUSTER_METADATA_ID).into();
         }
         self.state = State::Booting(Box::new(boot));
     }
@@ -302,19 +302,20 @@ impl Host {
     }
 
     /// The random numbers of the incarnation that starts.
-    pub(crate) fn prng(&self, plan: &Plan) -> Prng {
+    pub fn incarnation_prng(&self, plan: &Plan) -> Prng {
         let name = format!("node {} incarnation {}", self.id.0, self.incarnation);
         Prng::new(plan.seed, crate::digest::Digest::of(name.as_bytes()))
     }
 
     /// The identity of this machine's disk. Each disk has an id of its own.
-    pub(crate) fn identity(&self, plan: &Plan) -> MetaProperties {
+    pub fn meta(&self, plan: &Plan) -> MetaProperties {
         meta_of(plan, self.id, self.wipes)
     }
 }
 
-fn drift(plan: &Plan, stream: &mut Stream) -> i64 {
-    match plan.faults.contains_key(&FaultKind::Drift) {
+/// The drift of a machine's clocks, in parts per million.
+pub(crate) fn drift(plan: &Plan, stream: &mut Stream) -> i64 {
+    match plan.faults.contains_key(&Fault::Drift) {
         true => stream.around_zero(plan.settings.drift_ppm),
         false => 0,
     }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::context::Context;
 use crate::sim::net::{Arrival, HostState, Network, Packet, link_name, nanos};
@@ -46,16 +46,16 @@ impl Network {
         let (from, to) = self.hosts_of(number, lane);
         let faults = self.faults;
         let is_lost = faults.drop > 0 && self.stream(from, to).chance(faults.drop * 3, 100);
-        if is_lost || self.impairment_hits(FaultKind::Drop, from, to) {
+        if is_lost || self.impairment_hits(Fault::Drop, from, to) {
             world
                 .fault_counts
-                .count_and_tell(FaultKind::Drop, || format!("a frame of {} is lost", link_name(self.nodes, from, to)));
+                .add_described(Fault::Drop, || format!("a frame of {} is lost", link_name(self.nodes, from, to)));
             return;
         }
         let mut copies = 1;
         let is_doubled = faults.duplicate > 0 && self.stream(from, to).chance(faults.duplicate * 3, 100);
-        if is_doubled || self.impairment_hits(FaultKind::Duplicate, from, to) {
-            world.fault_counts.count_and_tell(FaultKind::Duplicate, || {
+        if is_doubled || self.impairment_hits(Fault::Duplicate, from, to) {
+            world.fault_counts.add_described(Fault::Duplicate, || {
                 format!("a frame of {} comes twice", link_name(self.nodes, from, to))
             });
             copies = 2;
@@ -63,12 +63,12 @@ impl Network {
         for copy in 0..copies {
             let mut delay = self.delay(world, from, to);
             let is_overtaken = faults.reorder > 0 && self.stream(from, to).chance(faults.reorder * 5, 100);
-            if is_overtaken || self.impairment_hits(FaultKind::Reorder, from, to) {
+            if is_overtaken || self.impairment_hits(Fault::Reorder, from, to) {
                 delay += delay * 20;
                 let what = || {
                     format!("a frame of {} takes {delay:?}, and others overtake it", link_name(self.nodes, from, to))
                 };
-                world.fault_counts.count_and_tell(FaultKind::Reorder, what);
+                world.fault_counts.add_described(Fault::Reorder, what);
             }
             let slot = self.free_slots.pop().unwrap_or(self.datagrams.len() as u32);
             if copy > 0

@@ -9,8 +9,7 @@ use crate::log::{Cut, FileName, FileOp};
 use crate::node::Node;
 use crate::protocol::{Api, errors};
 use crate::raft::RoleKind;
-use crate::scenario::FaultKind;
-use crate::scenario::fault::AnyFault;
+use crate::scenario::Fault;
 use crate::scenario::script::moment::{Operation, Task};
 use crate::sim::disk::Disk;
 use crate::trace::phrase::SnapshotEvent;
@@ -65,7 +64,7 @@ pub struct Coverage {
     /// The changes of roles.
     changes: LiteMap<(RoleKind, RoleKind), u64>,
     /// The roles of the nodes that faults have hit.
-    hits: LiteMap<(AnyFault, RoleKind), u64>,
+    hits: LiteMap<(Fault, RoleKind), u64>,
 }
 
 impl Coverage {
@@ -81,12 +80,7 @@ impl Coverage {
     }
 
     /// Counts a fault by the role of the node that it hits.
-    pub fn hit(&mut self, kind: FaultKind, role: RoleKind) {
-        self.hit_by(kind.into(), role);
-    }
-
-    /// The same for released and added kinds.
-    pub(crate) fn hit_by(&mut self, kind: AnyFault, role: RoleKind) {
+    pub(crate) fn hit_by(&mut self, kind: Fault, role: RoleKind) {
         *self.hits.entry((kind, role)).or_default() += 1;
     }
 
@@ -157,7 +151,7 @@ impl Coverage {
         let answers = self.answers.iter().filter(|((_, error), _)| *error != errors::NONE);
         let answers =
             answers.map(|((api, error), &count)| (format!("answered:{api:?}_{}", errors::name(*error)), count));
-        let hit = |(kind, role): &(AnyFault, RoleKind)| format!("hit:{}_{}", kind.row().name, role.name());
+        let hit = |(kind, role): &(Fault, RoleKind)| format!("hit:{}_{}", kind.name(), role.name());
         let hits = self.hits.iter().map(move |(pair, &count)| (hit(pair), count));
         let has = |event: SnapshotEvent| self.counts.contains_key(&(SNAPSHOT, event.name()));
         // After a crash in an install, recovery finishes it without a note.

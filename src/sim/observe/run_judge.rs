@@ -1,8 +1,5 @@
 //! Passes the events of a run to the judge, with the state of the disks at that time.
 
-use std::borrow::Borrow;
-use std::fmt;
-
 use crate::check::event::{Observation, ObservedEvent};
 use crate::check::{Detailed, Details, DiskView, Disks, End, Judge, Options, Violation};
 use crate::outcome::Verdict;
@@ -41,18 +38,12 @@ impl RunJudge {
     }
 
     /// Shows the judge what happened on a host, or on none.
-    pub(crate) fn show(
-        &mut self,
-        hosts: &[impl HoldsHost],
-        at: Instant,
-        host: Option<HostId>,
-        what: ObservedEvent<'_>,
-    ) {
+    pub(crate) fn show(&mut self, hosts: &[Host], at: Instant, host: Option<HostId>, what: ObservedEvent<'_>) {
         if self.found.is_some() {
             return;
         }
         let node = host.map_or(Observation::NO_NODE, HostId::index);
-        let host: Option<&Host> = hosts.get(node).map(Borrow::borrow);
+        let host = hosts.get(node);
         let incarnation = host.map_or(0, |host| host.starts.saturating_sub(1));
         if let (Some(circumstances), Some(host)) = (&mut self.circumstances, host) {
             circumstances.on_event(host, &what);
@@ -64,14 +55,8 @@ impl RunJudge {
     }
 
     /// Shows the judge a look at a node, and then an output of its core. A node without a view is not shown.
-    pub(crate) fn show_after_look(
-        &mut self,
-        hosts: &[impl HoldsHost],
-        at: Instant,
-        host: HostId,
-        what: ObservedEvent<'_>,
-    ) {
-        let Some(view) = &Host::view(hosts[host.index()].borrow()) else { return };
+    pub(crate) fn show_after_look(&mut self, hosts: &[Host], at: Instant, host: HostId, what: ObservedEvent<'_>) {
+        let Some(view) = &hosts[host.index()].view() else { return };
         self.show(hosts, at, Some(host), ObservedEvent::Stepped { view });
         self.show(hosts, at, Some(host), what);
     }
@@ -129,17 +114,12 @@ impl RunJudge {
     }
 }
 
-/// A [`Host`], or the state of a node that contains one.
-pub(crate) trait HoldsHost: Borrow<Host> + fmt::Debug {}
-
-impl<H: Borrow<Host> + fmt::Debug> HoldsHost for H {}
-
 /// The disks of the hosts, as the judge sees them.
 #[derive(Debug)]
-struct HostDisks<'a, H>(&'a [H]);
+struct HostDisks<'a>(&'a [Host]);
 
-impl<H: HoldsHost> Disks for HostDisks<'_, H> {
+impl Disks for HostDisks<'_> {
     fn of(&self, node: usize) -> Option<DiskView<'_>> {
-        self.0.get(node).map(|host| host.borrow().marks.view())
+        self.0.get(node).map(|host| host.marks.view())
     }
 }

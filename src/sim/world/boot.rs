@@ -10,7 +10,7 @@ use crate::log::recovery::Demand;
 use crate::log::{Cleanup, FileOp, QueuedOp, Recovery};
 use crate::node::Node;
 use crate::raft::Features;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::hosts::{Deferred, State};
 use crate::sim::world::{ScheduledEvent, World, panic_message};
@@ -26,7 +26,7 @@ impl World<'_> {
         if is_foreign {
             return self.start_foreign(host);
         }
-        self.hosts[host.index()].boot(&self.plan);
+        self.hosts[host.index()].begin_boot(&self.plan);
         let format = self.format_without_list(host);
         if let (State::Booting(boot), Some(format)) = (&mut self.hosts[host.index()].state, format)
             && !boot.format.is_empty()
@@ -72,8 +72,8 @@ impl World<'_> {
         if !is_right {
             return self.node_panicked(host, &format!("the node refuses to start: {why}"));
         }
-        self.fault_counts.count(FaultKind::Wipe);
-        self.fault(Some(FaultKind::Wipe), || format!("n{} refuses to start and gets a new disk: {why}", host.0));
+        self.fault_counts.add(Fault::Wipe);
+        self.fault(Some(Fault::Wipe), || format!("n{} refuses to start and gets a new disk: {why}", host.0));
         self.wipe(host);
     }
 
@@ -109,11 +109,11 @@ impl World<'_> {
         self.boot_step(host);
     }
 
-    pub(crate) fn die_in_boot(&mut self, host: HostId, kind: FaultKind) {
-        self.fault_counts.count(FaultKind::KillInRecovery);
-        self.fault(Some(FaultKind::KillInRecovery), || format!("n{} dies while it recovers", host.0));
+    pub(crate) fn die_in_boot(&mut self, host: HostId, kind: Fault) {
+        self.fault_counts.add(Fault::KillInRecovery);
+        self.fault(Some(Fault::KillInRecovery), || format!("n{} dies while it recovers", host.0));
         match kind {
-            FaultKind::Power => self.power_off(host),
+            Fault::Power => self.power_off(host),
             _ => self.kill(host),
         }
         self.restart_later(host);
@@ -122,7 +122,7 @@ impl World<'_> {
     pub(crate) fn boot_finished(&mut self, host: HostId) {
         let now = self.hosts[host.index()].clock.read(self.now);
         let state = &mut self.hosts[host.index()];
-        let prng = state.prng(&self.plan);
+        let prng = state.incarnation_prng(&self.plan);
         let State::Booting(boot) = std::mem::replace(&mut state.state, State::Down) else { return };
         let recovery = boot.recovery.expect("invariant: recovery has finished");
         let discarded = recovery.discarded().to_vec();

@@ -12,7 +12,7 @@ use crate::history::{ClientId, Operation, Outcome, Recorder};
 use crate::prng::Prng;
 use crate::protocol::errors;
 use crate::record::Compression;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::{Plan, Work};
 use crate::sim::HostId;
 use crate::sim::context::context;
@@ -147,7 +147,7 @@ impl World<'_> {
             // The connection is reset while the answer is on its way, so the client cannot know the outcome.
             self.network.close(context!(self), arrival.host, connection);
             let what = || format!("the connection of c{client} is reset, and an answer is lost with it");
-            self.fault_counts.count_and_tell(FaultKind::Reset, what);
+            self.fault_counts.add_described(Fault::Reset, what);
             parcel = Packet::Closed;
         }
         if client == self.clients.clients.len() {
@@ -164,7 +164,7 @@ impl World<'_> {
 
     /// Whether a connection is reset just before it delivers an answer to a client.
     fn answer_is_lost(&mut self) -> bool {
-        let strength = u64::from(self.plan.faults.get(&FaultKind::Reset).copied().unwrap_or(0));
+        let strength = u64::from(self.plan.faults.get(&Fault::Reset).copied().unwrap_or(0));
         strength > 0 && !self.settle.has_begun() && self.clients.losses.chance(strength, 60)
     }
 

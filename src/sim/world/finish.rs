@@ -113,7 +113,7 @@ impl World<'_> {
             .map(|(name, count)| (format!("property:{name}"), count))
             .collect();
         exercised.extend(self.coverage.by_name());
-        exercised.extend(self.fault_counts.added());
+        exercised.extend(self.fault_counts.unreleased());
         exercised
     }
 }

@@ -132,7 +132,7 @@ impl World<'_> {
         let voter = |&node: &HostId| VoterRecord {
             id: ReplicaId(node.0),
             directory: match member.format {
-                Format::Standalone => self.hosts[node.index()].identity(&self.plan).directory_id,
+                Format::Standalone => self.hosts[node.index()].meta(&self.plan).directory_id,
                 _ => meta_of(&self.plan, node, 0).directory_id,
             },
             endpoints: self.listeners_of(node),
@@ -150,7 +150,7 @@ impl World<'_> {
     /// The operations that format the empty disk of a node without a static list; `None` for a node with one.
     pub(super) fn format_without_list(&self, host: HostId) -> Option<Vec<FileOp>> {
         let member = Some(&self.membership.members[host.index()]).filter(|member| !member.has_list)?;
-        let meta = MetaProperties { directory_id: member.directory, ..self.hosts[host.index()].identity(&self.plan) };
+        let meta = MetaProperties { directory_id: member.directory, ..self.hosts[host.index()].meta(&self.plan) };
         let voters = self.initial_controllers(host);
         let mut ops = if voters.is_empty() { Vec::new() } else { Layout::bootstrap(&voters) };
         let format =

@@ -6,7 +6,7 @@ use crate::check::{Damage, IdleReason};
 use crate::digest::Digest;
 use crate::log::{DiskSeq, FileName, FileOp, FileRange, LoadId, QueuedOp};
 use crate::node::Input;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::ending::limits::{SLOW_READ, delay_max};
 use crate::sim::hosts::Deferred;
@@ -36,7 +36,7 @@ impl World<'_> {
     pub(crate) fn disk_takes(&mut self, host: HostId, op: &FileOp) -> Duration {
         let (least, most) = self.plan.settings.sync;
         let is_calm = self.settle.has_begun();
-        let slow = u64::from(self.plan.faults.get(&FaultKind::SlowSync).copied().unwrap_or(0));
+        let slow = u64::from(self.plan.faults.get(&Fault::SlowSync).copied().unwrap_or(0));
         let stream = &mut self.hosts[host.index()].stream;
         let takes = match op {
             FileOp::Sync { .. } | FileOp::SyncDirectory(_) => {
@@ -51,7 +51,7 @@ impl World<'_> {
                 {
                     takes += more;
                     let what = || format!("a sync of n{} takes {:?}", host.0, Duration::from_nanos(takes));
-                    self.fault_counts.count_and_tell(FaultKind::SlowSync, what);
+                    self.fault_counts.add_described(Fault::SlowSync, what);
                 }
                 takes + self.impairment_slows_sync(host)
             }
@@ -137,7 +137,7 @@ impl World<'_> {
     }
 
     pub(crate) fn sync_fails(&mut self, host: HostId, op: &FileOp) -> bool {
-        let strength = u64::from(self.plan.faults.get(&FaultKind::FailedSync).copied().unwrap_or(0));
+        let strength = u64::from(self.plan.faults.get(&Fault::FailedSync).copied().unwrap_or(0));
         if strength == 0 || !is_sync(op) || self.settle.has_begun() {
             return false;
         }
@@ -146,8 +146,8 @@ impl World<'_> {
 
     /// A sync failed: its data must be considered lost, and the node stops (R9).
     pub(crate) fn fail_sync(&mut self, host: HostId) {
-        self.fault_counts.count(FaultKind::FailedSync);
-        self.fault(Some(FaultKind::FailedSync), || format!("sync fails on n{}", host.0));
+        self.fault_counts.add(Fault::FailedSync);
+        self.fault(Some(Fault::FailedSync), || format!("sync fails on n{}", host.0));
         self.power_off(host);
     }
 

@@ -18,7 +18,7 @@ use crate::plant::Plant;
 use crate::prng::Prng;
 use crate::raft::RoleKind;
 use crate::raft::note::Note;
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 use crate::scenario::drawn::{Plan, Settings};
 use crate::scenario::script::moment::Task;
 use crate::sim::context::context;
@@ -132,7 +132,7 @@ impl<'p> World<'p> {
         let mut clients = Clients::of(plan, &decider, nodes);
         let operator = plan.may_change_voters().then(|| Operator::new(clients.add_operator(nodes), &decider));
         let circumstances = (!plan.cores.is_empty()).then(|| Circumstances::new(&roster));
-        let host = |id| Host::of(plan, &decider, id);
+        let host = |id| Host::new(plan, &decider, id);
         let mut world = World {
             plan: Rc::clone(plan),
             settings: mixed_settings::of_nodes(plan, plan.dense.mixed_settings && !foreign_nodes.has_any()),
@@ -216,8 +216,8 @@ impl<'p> World<'p> {
 
     /// Records the faults that took effect in the last event.
     pub(crate) fn record_faults(&mut self) {
-        for (kind, what) in self.fault_counts.take_told() {
-            self.recorder.record(self.now, Place::World, || EventKind::Fault { kind: Some(kind), what });
+        for (kind, what) in self.fault_counts.take_descriptions() {
+            self.recorder.record(self.now, Place::World, || EventKind::Fault { kind: kind.released(), what });
         }
     }
 
@@ -466,8 +466,9 @@ impl<'p> World<'p> {
         !is_waived
     }
 
-    pub(crate) fn fault(&mut self, kind: Option<FaultKind>, what: impl FnOnce() -> String) {
-        self.recorder.begin(self.now, Place::World, || EventKind::Fault { kind, what: what() });
+    pub(crate) fn fault(&mut self, kind: Option<Fault>, what: impl FnOnce() -> String) {
+        self.recorder
+            .begin(self.now, Place::World, || EventKind::Fault { kind: kind.and_then(Fault::released), what: what() });
     }
 
     pub(crate) fn place(&self, host: HostId) -> Place {

@@ -5,16 +5,16 @@
 
 use std::time::Duration;
 
+use crate::scenario::Fault;
 use crate::scenario::error::ScenarioError;
-use crate::scenario::fault::FaultKind;
 use crate::scenario::json::Value;
 use crate::scenario::reader::{DAY, Node, Object, Reader};
 use crate::scenario::text::{parse_signed, show_duration, show_signed};
 
 /// A fault that a step puts on nodes or links. It lasts until its time is over, a step heals it, or faults are over.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Impairment {
-    pub kind: FaultKind,
+pub(crate) struct Impairment {
+    pub kind: Fault,
     /// The range of its size, in the unit of [`Size`]; 0 if it has none.
     pub by: (i64, i64),
     /// The share of the frames or file operations that it hits.
@@ -25,9 +25,9 @@ pub struct Impairment {
 
 /// The description of one kind of impairment.
 #[derive(Clone, Copy, Debug)]
-pub struct Entry {
+pub(crate) struct Entry {
     /// The kind; its name is the action's.
-    pub kind: FaultKind,
+    pub kind: Fault,
     /// The target: a node or a link.
     pub on: Receiver,
     /// The meaning of `by`.
@@ -60,27 +60,27 @@ pub enum Size {
 }
 
 /// Every impairment, in the order in which the language lists them.
-pub const IMPAIRMENTS: &[Entry] = &[
-    Entry { size: Size::Longer, by: (100_000_000, 100_000_000), odds: ALL, ..node(FaultKind::SlowSync) },
-    Entry { odds: ALL, ..node(FaultKind::FailedSync) },
-    Entry { odds: ALL, ..node(FaultKind::DiskFull) },
-    Entry { size: Size::Drift, by: (10_000, 10_000), ..node(FaultKind::Drift) },
-    Entry { size: Size::Shift, by: (60_000, 60_000), ..node(FaultKind::Jump) },
-    Entry { size: Size::Longer, by: (0, 50_000_000), odds: ALL, ..link(FaultKind::Jitter) },
-    Entry { size: Size::Longer, by: (500_000_000, 500_000_000), ..link(FaultKind::Stall) },
-    link(FaultKind::Reset),
-    link(FaultKind::Drop),
-    link(FaultKind::Duplicate),
-    link(FaultKind::Reorder),
+pub(crate) const IMPAIRMENTS: &[Entry] = &[
+    Entry { size: Size::Longer, by: (100_000_000, 100_000_000), odds: ALL, ..node(Fault::SlowSync) },
+    Entry { odds: ALL, ..node(Fault::FailedSync) },
+    Entry { odds: ALL, ..node(Fault::DiskFull) },
+    Entry { size: Size::Drift, by: (10_000, 10_000), ..node(Fault::Drift) },
+    Entry { size: Size::Shift, by: (60_000, 60_000), ..node(Fault::Jump) },
+    Entry { size: Size::Longer, by: (0, 50_000_000), odds: ALL, ..link(Fault::Jitter) },
+    Entry { size: Size::Longer, by: (500_000_000, 500_000_000), ..link(Fault::Stall) },
+    link(Fault::Reset),
+    link(Fault::Drop),
+    link(Fault::Duplicate),
+    link(Fault::Reorder),
 ];
 
 const ALL: Option<(u64, u64)> = Some((1, 1));
 
-const fn node(kind: FaultKind) -> Entry {
+const fn node(kind: Fault) -> Entry {
     Entry { kind, on: Receiver::Nodes, size: Size::None, by: (0, 0), odds: None }
 }
 
-const fn link(kind: FaultKind) -> Entry {
+const fn link(kind: Fault) -> Entry {
     Entry { kind, on: Receiver::Links, size: Size::None, by: (0, 0), odds: Some((1, 10)) }
 }
 
