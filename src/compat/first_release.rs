@@ -161,7 +161,7 @@ impl WorkCounter {
     /// The counts so far.
     #[doc(hidden)]
     pub fn effort(&self) -> WorkDone {
-        self.effort
+        self.done
     }
 }
 

@@ -5,12 +5,11 @@
 
 use crate::client::work::{Kind, Reads};
 use crate::client::workload::Acks;
-use crate::scenario::Fault;
 use crate::scenario::fault::Family;
 use crate::scenario::quorum_keys::{AUTO_JOIN, NEW_VOTERS};
 use crate::scenario::script::Format;
 use crate::scenario::settings::SETTINGS;
-use crate::scenario::snapshot_keys;
+use crate::scenario::{Fault, snapshot_keys};
 
 pub use crate::compat::scenario::keys::*;
 

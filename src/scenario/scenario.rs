@@ -5,14 +5,12 @@ use std::time::Duration;
 
 use crate::digest::Digest;
 use crate::plant::{Plant, Plants};
-use crate::scenario::core_settings;
 use crate::scenario::decisions::read_decisions;
 use crate::scenario::dense_keys::DenseKeys;
 use crate::scenario::draw::Draws;
 use crate::scenario::drawn::{COVERS_WITHIN, Decisions, DefaultDraw, Expect, Plan, Settings};
 use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::json::{Shape, Value};
-use crate::scenario::keys;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
 use crate::scenario::reader::{DAY, Node, Object, Reader, optional};
@@ -21,8 +19,8 @@ use crate::scenario::snapshot_keys::SnapshotKeys;
 use crate::scenario::steps::ScriptReader;
 use crate::scenario::swarm::{ClusterTraits, read_faults};
 use crate::scenario::upgrade::{Upgrade, WrittenUpgrade};
-use crate::scenario::voter_rules;
 use crate::scenario::workload::read_workload;
+use crate::scenario::{core_settings, keys, voter_rules};
 
 pub use crate::scenario::workload::{CLIENTS_MAX, OPERATIONS_MAX, VALUE_BYTES_MAX};
 

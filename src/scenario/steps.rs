@@ -6,16 +6,14 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use crate::scenario::Fault;
 use crate::scenario::draw::Draws;
 use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::json::{Shape, Value};
-use crate::scenario::keys;
 use crate::scenario::reader::{self, Node, Object, Reader};
-use crate::scenario::repeats;
 use crate::scenario::script::impairment::{Entry, Receiver};
 use crate::scenario::script::{Action, Condition, Format, LeaderIs, Moment, Step, Target, Trigger, WatermarkScope};
 use crate::scenario::swarm::ClusterTraits;
+use crate::scenario::{Fault, keys, repeats};
 
 pub use crate::compat::scenario::steps::*;
 

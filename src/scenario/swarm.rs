@@ -5,12 +5,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::scenario::Fault;
 use crate::scenario::draw::Draws;
 use crate::scenario::error::ScenarioError;
 use crate::scenario::fault::{Family, Needs, STRENGTHS};
-use crate::scenario::keys;
 use crate::scenario::reader::{Node, Reader};
+use crate::scenario::{Fault, keys};
 
 pub use crate::compat::scenario::swarm::*;
 

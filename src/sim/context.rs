@@ -21,7 +21,7 @@ macro_rules! context {
         &mut $crate::sim::context::Context {
             now: $world.now,
             queue: &mut $world.queue,
-            fault_counts: &mut $world.fault_counts,
+            fault_counts: &mut $world.faults.counts,
         }
     };
 }

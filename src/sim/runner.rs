@@ -71,13 +71,13 @@ impl<'r> Runner<'r> {
             if world.foreign_nodes.have_questions() {
                 world.await_answers().await;
             }
-            let is_wanted = !world.events.is_multiple_of(EVENTS_BETWEEN_CALLS) || (self.is_wanted)();
-            if world.events >= most || !is_wanted || !world.step(self.options.until) {
+            let is_wanted = !world.digest.events.is_multiple_of(EVENTS_BETWEEN_CALLS) || (self.is_wanted)();
+            if world.digest.events >= most || !is_wanted || !world.step(self.options.until) {
                 break;
             }
         }
         world.end_foreign().await;
-        let (is_spent, actions) = (world.events >= most, world.enacted.actions().to_vec());
+        let (is_spent, actions) = (world.digest.events >= most, world.faults.enacted.actions().to_vec());
         let mut finished = world.finish();
         if is_spent && finished.outcome.is_stopped {
             finished.outcome.verdict = Verdict::Undecided(format!("after {most} events it is not over"));
@@ -90,7 +90,7 @@ impl Played {
     /// The result of a run that could not begin because of its cores.
     pub fn not_begun(plan: &Plan, error: CoreError) -> Played {
         let mut world = World::of(plan, Trace::Digest, ForeignNodes::none());
-        world.accuse_core(None, error);
+        world.run_judge.accuse_core(world.now, None, error);
         Played { finished: world.finish(), actions: Vec::new() }
     }
 }

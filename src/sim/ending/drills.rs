@@ -27,6 +27,7 @@ use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::ending::limits::{Clocks, SLOW_READ, by_any_clock, prompt};
+use crate::sim::foreign::ForeignNodes;
 use crate::sim::foreign::declared::Promise;
 use crate::sim::foreign::own_requests::OwnRequest;
 use crate::sim::world::World;
@@ -100,11 +101,34 @@ impl Drills {
     }
 }
 
+impl ForeignNodes<'_> {
+    /// Whether all nodes hold their elections as KIP-595 says. Other cores count only with the election timeout.
+    fn keeps_kafkas_timers(&self) -> bool {
+        self.evidence.has(Evidence::ELECTIONS | Evidence::WIRE)
+    }
+
+    /// The time that another core may need on top of each limit, or be early by: its clock counts milliseconds.
+    fn rounding(&self) -> Duration {
+        if self.has_any() { ROUNDING } else { Duration::ZERO }
+    }
+
+    /// The limit for a new leader, if the followers must notice the loss of the old one by themselves.
+    fn elected_within(&self, plan: &Plan) -> Duration {
+        let settings = &plan.settings;
+        let rounds = match self.has_any() {
+            // KIP-595 lets a candidate that has lost back off. Without a pre-vote, votes are also split more often.
+            true => (settings.election_timeout * 2 + settings.election_backoff_max) * ELECTIONS * 2,
+            false => settings.election_timeout * 2 * ELECTIONS,
+        };
+        by_any_clock(settings.fetch_timeout + rounds, Clocks::Slow, plan) + prompt(plan)
+    }
+}
+
 impl World<'_> {
     /// Draws a drill and begins it. A single voter has no other node to cut off or to lead next.
     pub(crate) fn begin_drill(&mut self, leader: HostId) {
-        self.drills.stage = Stage::Over { since: self.now };
-        let Some(epoch) = self.hosts[leader.index()].view().map(|view| view.epoch) else { return };
+        self.ending.drills.stage = Stage::Over { since: self.now };
+        let Some(epoch) = self.hosts[leader].view().map(|view| view.epoch) else { return };
         if !self.foreign_nodes.evidence.has(Evidence::VIEW) {
             return;
         }
@@ -119,7 +143,7 @@ impl World<'_> {
         if kinds.is_empty() {
             return;
         }
-        match kinds[self.drills.stream.index(kinds.len())] {
+        match kinds[self.ending.drills.stream.index(kinds.len())] {
             Kind::Resign => {
                 self.maybe_leave_followers_behind(leader);
                 self.hand_over(leader, epoch, None);
@@ -139,44 +163,22 @@ impl World<'_> {
             Kind::CutLeader => (Fault::Isolate, Promise::LeaderStepsDown),
         };
         let core = |host| self.foreign_nodes.hello(host).map(|hello| (&hello.name, &hello.version));
-        let is_promised = |host| self.keeps_kafkas_timers() || self.promises(host, promise);
+        let is_promised =
+            |host| self.foreign_nodes.keeps_kafkas_timers() || self.foreign_nodes.promises(&self.plan, host, promise);
         let takes = |host| core(host).is_none() || self.foreign_nodes.can_take(host, fault) && is_promised(host);
         // KIP-996 lets a follower campaign without a pre-vote when it meets a voter of an older version.
         let is_uniform = self.roster.nodes().all(|host| core(host) == core(HostId(0)));
         self.roster.nodes().all(takes) && (is_uniform || kind != Kind::CutFollower)
     }
 
-    /// Whether all nodes hold their elections as KIP-595 says. Other cores count only with the election timeout.
-    fn keeps_kafkas_timers(&self) -> bool {
-        self.foreign_nodes.evidence.has(Evidence::ELECTIONS | Evidence::WIRE)
-    }
-
-    /// The time within which a node with its own timers notices that it is cut off.
-    fn notices_within(&self) -> Duration {
-        by_any_clock(self.plan.settings.election_timeout * 3, Clocks::Slow, &self.plan) + prompt(&self.plan)
-    }
-
-    /// The time that another core may need on top of each limit, or be early by: its clock counts milliseconds.
-    fn rounding(&self) -> Duration {
-        if self.foreign_nodes.has_any() { ROUNDING } else { Duration::ZERO }
-    }
-
-    /// The limit for a new leader, if the followers must notice the loss of the old one by themselves.
-    fn elected_within(&self) -> Duration {
-        let (plan, settings) = (&self.plan, &self.plan.settings);
-        let rounds = match self.foreign_nodes.has_any() {
-            // KIP-595 lets a candidate that has lost back off. Without a pre-vote, votes are also split more often.
-            true => (settings.election_timeout * 2 + settings.election_backoff_max) * ELECTIONS * 2,
-            false => settings.election_timeout * 2 * ELECTIONS,
-        };
-        by_any_clock(settings.fetch_timeout + rounds, Clocks::Slow, plan) + prompt(plan)
-    }
-
     /// In half of the cases, gives an append to a leader that promises a prompt handover. Its successor must then get that record first.
     fn maybe_leave_followers_behind(&mut self, leader: HostId) {
         let has_clients = self.foreign_nodes.evidence.has(Evidence::CLIENTS);
-        if has_clients && self.promises(leader, Promise::PromptHandover) && self.drills.stream.chance(1, 2) {
-            self.fault(None, || format!("n{} gets an append, just before it resigns", leader.0));
+        if has_clients
+            && self.foreign_nodes.promises(&self.plan, leader, Promise::PromptHandover)
+            && self.ending.drills.stream.chance(1, 2)
+        {
+            self.recorder.fault(self.now, None, || format!("n{} gets an append, just before it resigns", leader.0));
             self.request_of_core(leader, OwnRequest::Append);
         }
     }
@@ -189,7 +191,7 @@ impl World<'_> {
         // A leader that resigns and does not stop ends its epoch after an election timeout, and campaigns as well.
         let others_wait = match stop_within {
             Some(_) => second_waits,
-            None => second_waits.min(self.settings[leader.index()].election_timeout),
+            None => second_waits.min(self.hosts[leader].settings.election_timeout),
         };
         // A successor may have restarted since the leader last sent it a request. The first message on the old connection
         // then fails, and the leader sends the second one after its back-off.
@@ -197,13 +199,14 @@ impl World<'_> {
         let handover = Handover {
             epoch,
             stops: stop_within.map(|_| leader.index()),
-            prompt: prompt(&self.plan) * 2 + told_again_after + self.rounding(),
-            alone_for: by_any_clock(others_wait, Clocks::Fast, &self.plan).saturating_sub(self.rounding()),
-            elected_within: self.elected_within(),
+            prompt: prompt(&self.plan) * 2 + told_again_after + self.foreign_nodes.rounding(),
+            alone_for: by_any_clock(others_wait, Clocks::Fast, &self.plan)
+                .saturating_sub(self.foreign_nodes.rounding()),
+            elected_within: self.foreign_nodes.elected_within(&self.plan),
         };
         self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::HandedOver(&handover));
         let drill = if stop_within.is_some() { NodeFault::StopDrill } else { NodeFault::ResignDrill };
-        self.fault(None, || drill.on(leader.0));
+        self.recorder.fault(self.now, None, || drill.on(leader.0));
         match stop_within {
             Some(within) => self.shut_down(leader, within),
             None => self.node_step(leader, Input::Resign),
@@ -214,17 +217,17 @@ impl World<'_> {
     /// Returns false if no set is left.
     pub(crate) fn begin_last_examination(&mut self) -> bool {
         if self.foreign_nodes.has_any() {
-            return !std::mem::replace(&mut self.drills.is_examined, true) && self.ask_calm_cluster();
+            return !std::mem::replace(&mut self.ending.drills.is_examined, true) && self.ask_calm_cluster();
         }
-        if self.drills.reads_slowly {
+        if self.ending.drills.reads_slowly {
             return false;
         }
-        if std::mem::replace(&mut self.drills.is_examined, true) {
-            self.drills.reads_slowly = self.plan.settings.read.1 >= SLOW_READ;
-            if self.drills.reads_slowly {
+        if std::mem::replace(&mut self.ending.drills.is_examined, true) {
+            self.ending.drills.reads_slowly = self.plan.settings.read.1 >= SLOW_READ;
+            if self.ending.drills.reads_slowly {
                 self.begin_examination(ProbeSet::SlowReads);
             }
-            return self.drills.reads_slowly;
+            return self.ending.drills.reads_slowly;
         }
         self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Drilled(Drill::Recovered));
         self.begin_examination(ProbeSet::Recovered);
@@ -233,11 +236,17 @@ impl World<'_> {
 
     fn cut_off_follower(&mut self, leader: HostId) {
         let others: Vec<HostId> = self.roster.voters().iter().copied().filter(|&voter| voter != leader).collect();
-        let node = others[self.drills.stream.index(others.len())];
-        let lasts = if self.keeps_kafkas_timers() { self.plan.settings.fetch_timeout } else { self.notices_within() };
-        if !self.keeps_kafkas_timers() && self.drills.stream.index(2) == 1 {
-            self.drills.cut_only_from = Some(leader);
-            self.fault(None, || format!("the next cut is only between n{} and the leader n{}", node.0, leader.0));
+        let node = others[self.ending.drills.stream.index(others.len())];
+        let lasts = if self.foreign_nodes.keeps_kafkas_timers() {
+            self.plan.settings.fetch_timeout
+        } else {
+            notices_within(&self.plan)
+        };
+        if !self.foreign_nodes.keeps_kafkas_timers() && self.ending.drills.stream.index(2) == 1 {
+            self.ending.drills.cut_only_from = Some(leader);
+            self.recorder.fault(self.now, None, || {
+                format!("the next cut is only between n{} and the leader n{}", node.0, leader.0)
+            });
         }
         self.cut_off(node, lasts * 2, None);
         self.run_judge.show(
@@ -250,9 +259,13 @@ impl World<'_> {
     }
 
     fn cut_off_leader(&mut self, leader: HostId, epoch: Epoch) {
-        let notices_within =
-            if self.keeps_kafkas_timers() { resigns_within(&self.plan) } else { self.notices_within() };
-        let (resigns_within, elected_within) = (notices_within + self.rounding(), self.elected_within());
+        let notices_within = if self.foreign_nodes.keeps_kafkas_timers() {
+            resigns_within(&self.plan)
+        } else {
+            notices_within(&self.plan)
+        };
+        let (resigns_within, elected_within) =
+            (notices_within + self.foreign_nodes.rounding(), self.foreign_nodes.elected_within(&self.plan));
         let drill = Drill::LeaderCut { node: leader.index(), epoch, resigns_within, elected_within };
         self.cut_off(leader, resigns_within.max(elected_within) + prompt(&self.plan), Some(epoch));
         self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Drilled(drill));
@@ -260,33 +273,33 @@ impl World<'_> {
     }
 
     fn cut_off(&mut self, node: HostId, at_most: Duration, led: Option<Epoch>) {
-        self.fault(None, || NodeFault::IsolationDrill.on(node.0));
+        self.recorder.fault(self.now, None, || NodeFault::IsolationDrill.on(node.0));
         for (from, to) in self.cut_links(node, led) {
             self.network.cut(from, to);
         }
-        self.drills.stage = Stage::Cut { node, until: self.now + at_most, led };
+        self.ending.drills.stage = Stage::Cut { node, until: self.now + at_most, led };
     }
 
     /// Whether a node is still cut off. It is reconnected when its time is over. A leader is reconnected earlier, when
     /// it has resigned and another node leads.
     pub(crate) fn drill_lasts(&mut self) -> bool {
-        let Stage::Cut { node, until, led } = self.drills.stage else { return false };
+        let Stage::Cut { node, until, led } = self.ending.drills.stage else { return false };
         let has_another = led.is_some_and(|before| {
             let leads = |view: &crate::raft::View<'_>| view.role == RoleKind::Leader;
             let is_succeeded = |view: &crate::raft::View<'_>| leads(view) && view.epoch > before;
             self.hosts.iter().filter_map(|host| host.view()).any(|view| is_succeeded(&view))
-                && !self.hosts[node.index()].view().is_some_and(|view| leads(&view))
+                && !self.hosts[node].view().is_some_and(|view| leads(&view))
         });
-        let has_answers = self.examiner.as_ref().is_none_or(|examiner| examiner.is_done());
+        let has_answers = self.ending.examiner.as_ref().is_none_or(|examiner| examiner.is_done());
         if self.now < until && !(has_another && has_answers) {
             return true;
         }
         for (from, to) in self.cut_links(node, led) {
             self.heal(from, to);
         }
-        self.fault(None, || format!("n{} is reconnected", node.0));
+        self.recorder.fault(self.now, None, || format!("n{} is reconnected", node.0));
         self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Drilled(Drill::Healed));
-        self.drills.stage = Stage::Over { since: self.now };
+        self.ending.drills.stage = Stage::Over { since: self.now };
         false
     }
 
@@ -294,8 +307,11 @@ impl World<'_> {
     /// office.
     fn cut_links(&self, node: HostId, led: Option<Epoch>) -> Vec<(HostId, HostId)> {
         let is_cut = |other: &HostId| *other != node && (led.is_none() || self.roster.is_voter(*other));
-        let others =
-            self.roster.nodes().filter(is_cut).filter(|other| self.drills.cut_only_from.is_none_or(|it| it == *other));
+        let others = self
+            .roster
+            .nodes()
+            .filter(is_cut)
+            .filter(|other| self.ending.drills.cut_only_from.is_none_or(|it| it == *other));
         others.flat_map(|other| [(node, other), (other, node)]).collect()
     }
 }
@@ -304,6 +320,11 @@ impl World<'_> {
 /// `LeaderState.CHECK_QUORUM_TIMEOUT_FACTOR`.)
 fn resigns_within(plan: &Plan) -> Duration {
     by_any_clock(plan.settings.fetch_timeout * 3 / 2, Clocks::Slow, plan) + prompt(plan)
+}
+
+/// The time within which a node with its own timers notices that it is cut off.
+fn notices_within(plan: &Plan) -> Duration {
+    by_any_clock(plan.settings.election_timeout * 3, Clocks::Slow, plan) + prompt(plan)
 }
 
 /// A millisecond for each step and each sync of an election.

@@ -22,18 +22,18 @@ use crate::sim::world::storage::FAST_READ;
 impl World<'_> {
     /// Lets the examiner send a set of requests. It knows the leader and the committed records.
     pub(crate) fn begin_examination(&mut self, probes: ProbeSet) {
-        let Some(leader) = self.leader().filter(|_| !self.foreign_nodes.has_any()) else { return };
-        let Some(view) = self.hosts[leader.index()].view() else { return };
-        let Some(config) = self.hosts[leader.index()].node().map(|node| node.config()) else { return };
+        let Some(leader) = self.hosts.leader().filter(|_| !self.foreign_nodes.has_any()) else { return };
+        let Some(view) = self.hosts[leader].view() else { return };
+        let Some(config) = self.hosts[leader].node().map(|node| node.config()) else { return };
         // The limit also counts the examiner's connections. Without room, its requests would wait behind those of clients.
         // Hosts that have lost power send no close, so other nodes still count their old connections.
         let half_open = self.roster.nodes().map(|node| self.network.connections.half_open(node)).max();
         // With a second listener, each node keeps another connection for its calls about listeners.
         let others = self.clients.len() + self.hosts.len() * self.plan.settings.listeners + half_open.unwrap_or(0);
         // Later probes ask about batches of the first ones. If there was no room for those, there may be room now.
-        let lacks_first = probes != ProbeSet::Calm && self.examiner.is_none();
+        let lacks_first = probes != ProbeSet::Calm && self.ending.examiner.is_none();
         if lacks_first || others + CONNECTIONS_TO_LEADER > config.connections_max {
-            let what = ObservedEvent::Examined { finding: None, prompt: self.drills.answer_limit(&self.plan) };
+            let what = ObservedEvent::Examined { finding: None, prompt: self.ending.drills.answer_limit(&self.plan) };
             return self.run_judge.show(&self.hosts, self.now, None, what);
         }
         let Some(voters) = self.run_judge.judge().ledger().voters(leader.index()) else { return };
@@ -53,23 +53,19 @@ impl World<'_> {
             connections_max: config.connections_max,
             producers_max: config.raft.producers_max,
             // Only the first probes ask about the log.
-            log: if probes == ProbeSet::Calm {
-                stored_batches(&self.hosts[leader.index()].disk)
-            } else {
-                Arc::default()
-            },
-            now: self.hosts[leader.index()].clock.read(self.now).wall,
+            log: if probes == ProbeSet::Calm { stored_batches(&self.hosts[leader].disk) } else { Arc::default() },
+            now: self.hosts[leader].clock.read(self.now).wall,
             variant: self.plan.seed,
             cleaning: self.cleaning_of(leader).unwrap_or_default(),
         };
         let mut outputs = Vec::new();
-        let examiner = self.examiner.get_or_insert_with(|| Examiner::of(truth.clone()));
+        let examiner = self.ending.examiner.get_or_insert_with(|| Examiner::of(truth.clone()));
         if !examiner.is_done() {
             // An answer is missing, which the judge reports.
             return;
         }
         examiner.begin_set(self.now, truth, probes, &mut outputs);
-        self.settle.examined_at = self.now;
+        self.ending.settle.examined_at = self.now;
         let host = self.examiner_host();
         outputs.into_iter().for_each(|output| self.client_output(host, output));
     }
@@ -86,8 +82,8 @@ impl World<'_> {
             Packet::Frame { bytes, .. } => Input::Frame { connection, frame: bytes },
             Packet::Closed => Input::Closed { connection },
         };
-        let cleaning = self.examiner.as_ref().and_then(|examiner| self.changed_cleaning(examiner.truth()));
-        let Some(examiner) = &mut self.examiner else { return };
+        let cleaning = self.ending.examiner.as_ref().and_then(|examiner| self.changed_cleaning(examiner.truth()));
+        let Some(examiner) = &mut self.ending.examiner else { return };
         cleaning.into_iter().for_each(|cleaning| examiner.on_cleaning(cleaning));
         let mut outputs = Vec::new();
         let finding = examiner.step(self.now, input, &mut outputs);
@@ -95,11 +91,11 @@ impl World<'_> {
         let host = self.examiner_host();
         outputs.into_iter().for_each(|output| self.client_output(host, output));
         if let Some(finding) = finding {
-            self.settle.examined_at = self.now;
+            self.ending.settle.examined_at = self.now;
             self.found(finding);
         }
         if is_done {
-            let prompt = self.drills.answer_limit(&self.plan);
+            let prompt = self.ending.drills.answer_limit(&self.plan);
             self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Examined { finding: None, prompt });
         }
     }
@@ -109,13 +105,13 @@ impl World<'_> {
     pub(crate) fn follow_segment_syncs(&mut self, host: HostId, op: &FileOp) {
         let is_upkeep = match op {
             FileOp::Sync { file: FileName::Index(_) | FileName::TimeIndex(_) } => {
-                self.hosts[host.index()].disk.names.contains_key(&FileName::TAKEN_SNAPSHOT)
+                self.hosts[host].disk.names.contains_key(&FileName::TAKEN_SNAPSHOT)
             }
-            FileOp::Remove { file: FileName::Segment(_) } => self.tasks[host.index()] == Some(Task::Cleaning),
+            FileOp::Remove { file: FileName::Segment(_) } => self.hosts[host].task == Some(Task::Cleaning),
             _ => false,
         };
-        if is_upkeep && self.settle.has_begun() {
-            self.settle.segment_syncs.push(self.now);
+        if is_upkeep && self.ending.settle.has_begun() {
+            self.ending.settle.segment_syncs.push(self.now);
             let what = ObservedEvent::SegmentSync { within: self.plan.settings.sync.1 };
             self.run_judge.show(&self.hosts, self.now, Some(host), what);
         }
@@ -123,7 +119,7 @@ impl World<'_> {
 
     /// The leader's start and snapshots, if they differ from those that the examiner knows.
     fn changed_cleaning(&self, truth: &Truth) -> Option<Cleaning> {
-        let replica = self.hosts[truth.leader].node()?.replica();
+        let replica = self.hosts[HostId(truth.leader as u32)].node()?.replica();
         let known = truth.cleaning.snapshots.iter().map(|snapshot| snapshot.id);
         let is_same =
             replica.view().log_start == truth.cleaning.start && replica.snapshots().map(|(id, _)| id).eq(known);
@@ -132,7 +128,7 @@ impl World<'_> {
 
     /// The start and the snapshots that a node serves. The properties of storage compare them with its files.
     fn cleaning_of(&self, node: HostId) -> Option<Cleaning> {
-        let (host, settings) = (&self.hosts[node.index()], self.snapshot_settings());
+        let (host, settings) = (&self.hosts[node], self.snapshots);
         let replica = host.node()?.replica();
         let start = replica.view().log_start;
         let before = start.0.checked_sub(1).and_then(|last| self.run_judge.judge().ledger().committed_at(Offset(last)));
@@ -153,7 +149,7 @@ impl World<'_> {
 
     fn found(&mut self, finding: Finding) {
         let Finding { question, node, took, lie, read, flushed, may_wait } = finding;
-        let host = &self.hosts[node];
+        let host = &self.hosts[HostId(node as u32)];
         let durable = host.marks.view().durable_end();
         let is_early = flushed.is_some_and(|end| end > durable);
         let lie =
@@ -161,8 +157,8 @@ impl World<'_> {
         let examined = Examined { question, node, took, lie };
         // A search by time may read all segments one after another.
         let reads = FAST_READ * host.disk.names.len() as u32;
-        let prompt = if may_wait { self.drills.answer_limit(&self.plan) } else { prompt(&self.plan) + reads };
-        let syncs = self.settle.segment_syncs.iter().rev().take_while(|&&at| self.now.since(at) <= took).count();
+        let prompt = if may_wait { self.ending.drills.answer_limit(&self.plan) } else { prompt(&self.plan) + reads };
+        let syncs = self.ending.settle.segment_syncs.iter().rev().take_while(|&&at| self.now.since(at) <= took).count();
         let prompt = prompt + self.plan.settings.sync.1 * syncs as u32;
         let what = ObservedEvent::Examined { finding: Some(&examined), prompt };
         self.run_judge.show(&self.hosts, self.now, None, what);

@@ -18,14 +18,14 @@ impl World<'_> {
     /// Shows the files of a node that is up and has no file operation under way. Of a log that is kept, the segments before the
     /// one in which the oldest snapshot ends are left to the end of the run, so that the cost does not grow with the log.
     pub(crate) fn show_files_of(&mut self, host: HostId, rest: IdleReason) {
-        let marks = &self.hosts[host.index()].marks;
+        let marks = &self.hosts[host].marks;
         let oldest = marks.valid_snapshots().into_iter().next().filter(|_| marks.keeps_log && marks.cleaned() == 0);
         let last = oldest.and_then(|id| marks.view().log.find_end(id.end));
         self.show_files_from(host, rest, last.map_or(Offset::ZERO, |last| marks.place(last).0));
     }
 
     fn show_files_from(&mut self, host: HostId, rest: IdleReason, from: Offset) {
-        let state = &self.hosts[host.index()];
+        let state = &self.hosts[host];
         let (Some(node), true) = (state.node(), state.disk.is_idle()) else { return };
         let whole = |(file, length)| (file, state.disk.read(FileRange { file, at: 0, length }));
         let is_shown = |(file, _): &(FileName, u64)| !matches!(*file, FileName::Segment(base) | FileName::Index(base) | FileName::TimeIndex(base) if base < from);
@@ -34,9 +34,9 @@ impl World<'_> {
         let files_at_rest = FilesAtRest {
             files: &files,
             rest,
-            segment_bytes: self.settings[host.index()].segment_bytes,
-            preallocate_bytes: self.settings[host.index()].preallocate_bytes,
-            recovery_point_bytes: self.settings[host.index()].recovery_point_bytes as u64,
+            segment_bytes: self.hosts[host].settings.segment_bytes,
+            preallocate_bytes: self.hosts[host].settings.preallocate_bytes,
+            recovery_point_bytes: self.hosts[host].settings.recovery_point_bytes as u64,
             owed: &[
                 (FileName::PartitionMetadata, format!("topic_id: {}", uuid_to_text(config.topic_id))),
                 (FileName::MetaProperties, format!("node.id={}", host.0)),

@@ -19,3 +19,24 @@ pub mod files_at_rest;
 pub(crate) mod limits;
 pub(crate) mod outage;
 pub mod settle;
+
+use crate::examiner::Examiner;
+use crate::scenario::drawn::Plan;
+use crate::sim::decide::Decider;
+
+/// The progress of the phases after the faults.
+#[derive(Debug)]
+pub(crate) struct Ending {
+    pub outage: Option<outage::Outage>,
+    pub settle: settle::Settle,
+    /// `None` before the first examination.
+    pub examiner: Option<Examiner>,
+    pub drills: drills::Drills,
+}
+
+impl Ending {
+    /// No phase has begun.
+    pub fn new(plan: &Plan, decider: &Decider) -> Ending {
+        Ending { outage: None, settle: settle::Settle::of(plan), examiner: None, drills: drills::Drills::new(decider) }
+    }
+}

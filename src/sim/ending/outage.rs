@@ -67,22 +67,24 @@ impl World<'_> {
     pub(super) fn draw_outage(&self) -> Option<Outage> {
         let evidence = self.foreign_nodes.evidence;
         // A core that counts a change when it applies it may need a majority of any earlier set.
-        let knows_sets = !self.voters_may_change() || evidence.has(Evidence::WIRE);
-        let is_judged = evidence.has(Evidence::VIEW) && knows_sets && self.settle.is_restful;
+        let knows_sets = !self.membership.may_change() || evidence.has(Evidence::WIRE);
+        let is_judged = evidence.has(Evidence::VIEW) && knows_sets && self.ending.settle.is_restful;
         if !self.plan.dense.outage || !is_judged || self.plan.beyond_budget {
             return None;
         }
-        let (mut stream, leader) = (self.decider.stream("outage"), self.leader());
+        let (mut stream, leader) = (self.decider.stream("outage"), self.hosts.leader());
         let dispensable: Vec<HostId> = self.roster.nodes().filter(|&node| self.may_stay_away(node)).collect();
         let first = leader.filter(|leader| dispensable.contains(leader) && !stream.chance(1, 2));
         let absent = first.or_else(|| dispensable.get(stream.index(dispensable.len().max(1))).copied())?;
         let mut kinds = vec![Kind::Down, Kind::Isolated];
-        kinds.extend(self.hosts[absent.index()].is_up().then_some(Kind::Paused));
+        kinds.extend(self.hosts[absent].is_up().then_some(Kind::Paused));
         // Without pre-votes, the node at the cut link deposes every leader that it cannot hear.
-        let is_harmless =
-            |node| self.foreign_nodes.hello(node).is_none() || self.promises(node, Promise::HarmlessIsolation);
+        let is_harmless = |node| {
+            self.foreign_nodes.hello(node).is_none()
+                || self.foreign_nodes.promises(&self.plan, node, Promise::HarmlessIsolation)
+        };
         let may_cut =
-            self.plan.settings.old_voters == 0 && !self.voters_may_change() && self.roster.nodes().all(is_harmless);
+            self.plan.settings.old_voters == 0 && !self.membership.may_change() && self.roster.nodes().all(is_harmless);
         kinds.extend(
             leader.filter(|leader| may_cut && *leader != absent && dispensable.contains(leader)).map(Kind::CutFrom),
         );
@@ -94,13 +96,13 @@ impl World<'_> {
 
     /// Injects the fault of the outage, after all others have ended.
     pub(super) fn begin_outage(&mut self, outage: Outage) {
-        self.fault(None, || outage.fault());
+        self.recorder.fault(self.now, None, || outage.fault());
         let absent = outage.absent;
         match outage.kind {
-            Kind::Down if self.hosts[absent.index()].is_started() => self.power_off_or_kill(absent),
+            Kind::Down if self.hosts[absent].is_started() => self.power_off_or_kill(absent),
             // A start may be scheduled.
-            Kind::Down => self.hosts[absent.index()].incarnation += 1,
-            Kind::Paused => self.pause(absent, None),
+            Kind::Down => self.hosts[absent].incarnation += 1,
+            Kind::Paused => self.hosts[absent].pause(&mut self.queue, self.now, None),
             Kind::Isolated | Kind::CutFrom(_) => {
                 for other in self.roster.nodes().filter(|&other| outage.is_cut(absent, other)) {
                     self.network.cut(absent, other);
@@ -108,7 +110,7 @@ impl World<'_> {
                 }
             }
         }
-        self.outage = Some(outage);
+        self.ending.outage = Some(outage);
     }
 
     /// Without power a node does not even refuse connections, which is the harder case. Not every core takes a power loss.
@@ -121,8 +123,8 @@ impl World<'_> {
 
     /// Ends the outage when the sound nodes have reached their goal, or when their time is over.
     pub(crate) fn follow_outage(&mut self) {
-        let Some(mut outage) = self.outage.take() else { return };
-        let view = |node: HostId| self.hosts[node.index()].view();
+        let Some(mut outage) = self.ending.outage.take() else { return };
+        let view = |node: HostId| self.hosts[node].view();
         // A node that has recovered meanwhile may lead, too.
         let others = self.roster.nodes().filter(|node| *node != outage.absent || outage.sound.contains(node));
         let leaders = others.filter_map(|node| Some((node, view(node)?)));
@@ -145,8 +147,8 @@ impl World<'_> {
         if slowest > outage.slowest.0 {
             outage.slowest = (slowest, self.now);
         }
-        if behind.is_some() && !self.settle.is_outage_overdue(self.now, outage.began, outage.slowest.1) {
-            self.outage = Some(outage);
+        if behind.is_some() && !self.ending.settle.is_outage_overdue(self.now, outage.began, outage.slowest.1) {
+            self.ending.outage = Some(outage);
             return;
         }
         let (fault, waited) = (outage.fault(), self.now.since(outage.began));
@@ -164,7 +166,7 @@ impl World<'_> {
             ObservedEvent::OutageEnded(&end),
         );
         if !self.run_judge.is_over() {
-            self.fault(None, || format!("the outage of n{} is over", outage.absent.0));
+            self.recorder.fault(self.now, None, || format!("the outage of n{} is over", outage.absent.0));
             self.heal_all_but(None);
         }
     }

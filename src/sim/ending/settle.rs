@@ -247,15 +247,15 @@ impl World<'_> {
             }
             let at_most = self.plan.until.as_ref().and_then(|until| until.at_most).unwrap_or(self.plan.duration);
             if elapsed >= at_most {
-                let kind = Kind::UntilNotTrue { owed: at_most, status: self.script.status() };
-                return !self.violate(kind.violation(check::UNTIL, self.now, None));
+                let kind = Kind::UntilNotTrue { owed: at_most, status: self.faults.script.status() };
+                return !self.run_judge.violate(kind.violation(check::UNTIL, self.now, None));
             }
             return false;
         }
-        if let Some(stuck) = self.script.stuck_step(&self.plan, self.now) {
-            return !self.violate(stuck.violation(check::UNTIL, self.now, None));
+        if let Some(stuck) = self.faults.script.stuck_step(&self.plan, self.now) {
+            return !self.run_judge.violate(stuck.violation(check::UNTIL, self.now, None));
         }
-        elapsed >= self.plan.duration && self.script.is_done()
+        elapsed >= self.plan.duration && self.faults.script.is_done()
     }
 
     /// Compares the number of leader changes with the limits of the scenario.
@@ -264,22 +264,22 @@ impl World<'_> {
         // A leader that is replaced before any record is committed belongs to the first election.
         let ledger = self.run_judge.judge().ledger();
         let first = match ledger.committed().is_empty() {
-            true => self.script.first_commit().unwrap_or(Epoch::ZERO),
+            true => self.faults.script.first_commit().unwrap_or(Epoch::ZERO),
             false => ledger.committed_in(0),
         };
         let changes = self.leader_changes();
-        if changes < least || self.leader_changes_since(first) > most {
+        if changes < least || self.observers.leaders.changes_since(first) > most {
             let most = Some(most).filter(|&most| most != u64::MAX);
             let kind = Kind::LeaderChangesUnexpected { changes, least, most };
-            self.violate(kind.violation(check::LEADER_CHANGES, self.now, None));
+            self.run_judge.violate(kind.violation(check::LEADER_CHANGES, self.now, None));
         }
     }
 
     /// Ends all faults: heals the links, makes links and disks fast, starts all nodes, and lets the clients finish.
     pub(crate) fn heal_cluster(&mut self) {
-        self.fault(None, || "the faults are over".to_owned());
+        self.recorder.fault(self.now, None, || "the faults are over".to_owned());
         self.judge_leader_changes();
-        self.nemesis.stop();
+        self.faults.nemesis.stop();
         self.roster.nodes().for_each(|node| self.close_spot_check(node));
         let outage = self.draw_outage();
         self.heal_all_but(outage);
@@ -287,23 +287,23 @@ impl World<'_> {
 
     /// Ends all faults but this one. The time after the faults counts from the last call.
     pub(super) fn heal_all_but(&mut self, outage: Option<Outage>) {
-        self.settle.began = Some(self.now);
-        self.stops.clear();
-        self.script.keep_none_down();
+        self.ending.settle.began = Some(self.now);
+        self.hosts.iter_mut().for_each(|host| host.stop = None);
+        self.faults.script.keep_none_down();
         self.network.calm(timely(&self.plan));
         self.network.heal_all(context!(self), |_, _| true);
         self.end_impairments();
         for host in self.roster.nodes() {
-            self.hosts[host.index()].dies_in_boot_after = None;
+            self.hosts[host].dies_in_boot_after = None;
             self.go_on(host);
             self.reconnect_peers(host);
-            if !self.hosts[host.index()].is_started() && !outage.as_ref().is_some_and(|it| it.keeps_down(host)) {
+            if !self.hosts[host].is_started() && !outage.as_ref().is_some_and(|it| it.keeps_down(host)) {
                 self.start(host);
             }
         }
         // Faults may have delayed some packets for minutes.
         let last_arrival = self.network.connections.last_arrival().unwrap_or_default();
-        self.settle.late_until = last_arrival.max(self.settle.read_until);
+        self.ending.settle.late_until = last_arrival.max(self.ending.settle.read_until);
         match outage {
             Some(outage) => self.begin_outage(outage),
             None => self.finish_clients(),
@@ -314,25 +314,25 @@ impl World<'_> {
     pub(crate) fn stays_quiet(&mut self) -> bool {
         self.replace_dead_keys();
         // A node may change the voters between two of these checks.
-        let has_same_voters = self.settle.voters == self.membership.committed;
-        self.settle.voters.clone_from(&self.membership.committed);
+        let has_same_voters = self.ending.settle.voters == self.membership.committed;
+        self.ending.settle.voters.clone_from(&self.membership.committed);
         let (agrees, now) =
             (self.agrees() && self.voters_are_settled() && (has_same_voters || self.operator.is_none()), self.now);
-        let settle = &mut self.settle;
+        let settle = &mut self.ending.settle;
         settle.agreed_since = agrees.then(|| settle.agreed_since.unwrap_or(now));
         let is_quiet = agrees && settle.is_informed(&self.hosts, now, &self.plan);
         let before = settle.quiet_since;
         settle.quiet_since = is_quiet.then(|| before.unwrap_or(now));
         // After a drill no late effects of faults can follow.
-        let quiet_for = if self.drills.have_begun() { QUIET_FOR } else { settle.quiet_for };
+        let quiet_for = if self.ending.drills.have_begun() { QUIET_FOR } else { settle.quiet_for };
         is_quiet && before.is_some_and(|since| now.since(since) >= quiet_for)
     }
 
     /// Begins the calm period. The examiner sends its requests, and then nothing may happen for longer than any timer
     /// runs: any later activity is a bug.
     pub(crate) fn begin_calm(&mut self) {
-        let lasts = self.settle.calm_for;
-        self.settle.calm = Some((self.now, self.now + lasts));
+        let lasts = self.ending.settle.calm_for;
+        self.ending.settle.calm = Some((self.now, self.now + lasts));
         self.show_files();
         if !lasts.is_zero() {
             self.run_judge.show(&self.hosts, self.now, None, ObservedEvent::Calm);
@@ -344,20 +344,23 @@ impl World<'_> {
     /// Shows the judge the files for the last time, and ends the run.
     pub(crate) fn end_run(&mut self) {
         self.show_files();
-        self.settle.ended = Some(self.now);
+        self.ending.settle.ended = Some(self.now);
     }
 
     /// Whether all nodes follow one leader and have its whole log, no client waits, no request can still arrive that
     /// was sent during the faults, and no slow read is under way.
     fn agrees(&self) -> bool {
-        if !self.clients.are_done() || self.network.has_late_packets(self.now) || self.now < self.settle.read_until {
+        if !self.clients.are_done()
+            || self.network.has_late_packets(self.now)
+            || self.now < self.ending.settle.read_until
+        {
             return false;
         }
         let evidence = self.foreign_nodes.evidence;
         if !evidence.has(Evidence::ROLE | Evidence::EPOCH | Evidence::LEADER) {
             return self.hosts.iter().all(Host::is_up);
         }
-        let Some(leader) = self.leader().and_then(|leader| self.hosts[leader.index()].view()) else { return false };
+        let Some(leader) = self.hosts.leader().and_then(|leader| self.hosts[leader].view()) else { return false };
         self.hosts.iter().all(|host| match host.view() {
             Some(view) => {
                 let follows = view.epoch == leader.epoch && view.leader == Some(leader.key.id);

@@ -11,11 +11,12 @@ use std::time::Duration;
 
 use crate::raft::RoleKind;
 use crate::scenario::Fault;
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::decide::Stream;
 use crate::sim::faults::hits::HITS;
-use crate::sim::faults::moments::CriticalMoment;
-use crate::sim::faults::nemesis::FaultEnd;
+use crate::sim::faults::moments::{CriticalMoment, reaction_time};
+use crate::sim::faults::nemesis::{FaultEnd, Nemesis};
 use crate::sim::world::World;
 
 /// A fault that hits the next node that gets a role, or comes to a moment.
@@ -53,49 +54,56 @@ impl WaitingFault {
     }
 }
 
-impl World<'_> {
+impl Nemesis {
     /// Decides whether the fault of this turn waits for a moment: one decision, 0 if it does not. Returns whether it does.
-    pub(super) fn try_aim(&mut self, turn: u64, kind: Fault) -> bool {
+    pub(super) fn try_aim(&mut self, plan: &Plan, turn: u64, kind: Fault) -> bool {
         let hits_one_node = kind == Fault::Wipe || HITS.iter().any(|(known, _)| Fault::from(*known) == kind);
-        let Some(odds) = self.plan.dense.aimed.filter(|_| hits_one_node) else { return false };
-        let stream = &mut self.nemesis.stream;
+        let Some(odds) = plan.dense.aimed.filter(|_| hits_one_node) else { return false };
+        let stream = &mut self.stream;
         stream.turn_to(|| format!("role {turn}"));
         let aim = stream.maybe(odds, 1, CriticalMoment::AIMS.len() as u64);
         stream.turn_to(|| format!("fault {turn}"));
         let Some(aim) = aim else { return false };
         // The earlier fault for this moment keeps its place, and this one hits at once.
-        let waiting = self.nemesis.aimed.entry(CriticalMoment::AIMS[aim as usize - 1]);
+        let waiting = self.aimed.entry(CriticalMoment::AIMS[aim as usize - 1]);
         waiting.or_insert(WaitingFault { turn, kind, role: None }).turn == turn
     }
+}
 
+impl World<'_> {
     /// Lets the fault that waits for this moment hit the node: at once, before any other node hears of it, or a few round trips later.
     pub(super) fn hit_at_moment(&mut self, host: HostId, moment: CriticalMoment) {
-        if let Some(fault) = self.nemesis.aimed.remove(&moment) {
-            self.hit_within(host, fault, self.reaction_time() * [0, 1, 0, 4][fault.turn as usize % 4]);
+        if let Some(fault) = self.faults.nemesis.aimed.remove(&moment) {
+            self.hit_within(host, fault, reaction_time(&self.plan) * [0, 1, 0, 4][fault.turn as usize % 4]);
         }
     }
 
     /// Lets the waiting fault hit this node soon, if it waits for this role.
     pub(crate) fn hit_in_role(&mut self, host: HostId, role: RoleKind) {
-        let Some(fault) = self.nemesis.waiting.take_if(|waiting| waiting.role == Some(role)) else { return };
+        let Some(fault) = self.faults.nemesis.waiting.take_if(|waiting| waiting.role == Some(role)) else { return };
         self.hit_within(host, fault, self.plan.settings.latency.1.max(SOON_MIN));
     }
 
     fn hit_within(&mut self, host: HostId, fault: WaitingFault, most: Duration) {
-        self.nemesis.stream.turn_to(|| format!("role {}", fault.turn));
-        let after = self.nemesis.stream.between(0, most.as_nanos() as u64);
-        self.nemesis.return_to_last_turn();
-        let incarnation = self.hosts[host.index()].incarnation;
-        self.end_after(Duration::from_nanos(after), FaultEnd::Hit { host, incarnation, fault });
+        self.faults.nemesis.stream.turn_to(|| format!("role {}", fault.turn));
+        let after = self.faults.nemesis.stream.between(0, most.as_nanos() as u64);
+        self.faults.nemesis.return_to_last_turn();
+        let incarnation = self.hosts[host].incarnation;
+        self.faults.nemesis.end_after(
+            &mut self.queue,
+            self.now,
+            Duration::from_nanos(after),
+            FaultEnd::Hit { host, incarnation, fault },
+        );
     }
 
     /// Injects a fault that has waited, into the node that it has waited for.
     pub(crate) fn hit(&mut self, host: HostId, fault: WaitingFault) {
-        self.nemesis.stream.turn_to(|| format!("fault {}", fault.turn));
-        self.nemesis.chosen = Some(host);
+        self.faults.nemesis.stream.turn_to(|| format!("fault {}", fault.turn));
+        self.faults.nemesis.chosen = Some(host);
         self.inject(fault.kind);
-        self.nemesis.chosen = None;
-        self.nemesis.return_to_last_turn();
+        self.faults.nemesis.chosen = None;
+        self.faults.nemesis.return_to_last_turn();
     }
 }
 

@@ -11,14 +11,23 @@ use crate::check::Damage;
 use crate::ids::{Epoch, ReplicaKey};
 use crate::raft::message::VoterChange;
 use crate::sim::HostId;
+use crate::sim::hosts::Hosts;
 use crate::sim::roster::Roster;
 use crate::sim::world::World;
+
+impl Hosts {
+    fn damages(&self, list: &Roster) -> impl Iterator<Item = Damage> {
+        list.voters().iter().map(|&voter| self[voter].marks.damage)
+    }
+}
 
 impl World<'_> {
     /// Whether this node may lose its disk. In a static quorum, an observer always may. A voter may if there are three voters
     /// or more, and none of them is wiped or recovering.
     pub(crate) fn may_wipe(&self, victim: HostId) -> bool {
-        self.may_harm(victim, |list| list.minority() > 0 && self.damages(list).all(|damage| damage == Damage::None))
+        self.may_harm(victim, |list| {
+            list.minority() > 0 && self.hosts.damages(list).all(|damage| damage == Damage::None)
+        })
     }
 
     /// Whether synced bytes of this node may rot. In a static quorum no voter may be wiped, and the damaged voters must stay a
@@ -26,14 +35,14 @@ impl World<'_> {
     /// voter with each majority that elects.
     pub(super) fn may_rot(&self, victim: HostId) -> bool {
         self.may_harm(victim, |list| {
-            self.damages(list).all(|damage| damage != Damage::Wiped)
-                && self.damages(list).filter(|&damage| damage != Damage::None).count() < list.minority()
+            self.hosts.damages(list).all(|damage| damage != Damage::Wiped)
+                && self.hosts.damages(list).filter(|&damage| damage != Damage::None).count() < list.minority()
         })
     }
 
     /// Whether the operator may send this request. A sound voter more, or a dead one less, costs no majority.
     pub(crate) fn may_change_voters(&self, change: &VoterChange) -> bool {
-        let is_present = |key: ReplicaKey| key == self.key_of(HostId(key.id.0));
+        let is_present = |key: ReplicaKey| key == self.hosts.present_key(key);
         let is_repair = match *change {
             VoterChange::Add { key, .. } => is_present(key) && self.can_vote(HostId(key.id.0)),
             VoterChange::Remove { key } => !is_present(key),
@@ -49,13 +58,9 @@ impl World<'_> {
 
     fn may_harm(&self, victim: HostId, list_survives: impl Fn(&Roster) -> bool) -> bool {
         let list = Roster::initial(&self.plan);
-        let is_listed = list.is_voter(victim) && self.membership.members.iter().any(|member| member.has_list);
-        let survives = || !self.voters_may_change() || self.keeps_majorities(Some(victim), None);
+        let is_listed = list.is_voter(victim) && self.hosts.iter().any(|host| host.identity.has_list);
+        let survives = || !self.membership.may_change() || self.keeps_majorities(Some(victim), None);
         self.plan.beyond_budget || ((!is_listed || list_survives(&list)) && survives())
-    }
-
-    fn damages(&self, list: &Roster) -> impl Iterator<Item = Damage> {
-        list.voters().iter().map(|voter| self.hosts[voter.index()].marks.damage)
     }
 
     /// Whether every possible set keeps its majority, with this further victim or this further request.
@@ -63,16 +68,16 @@ impl World<'_> {
         let requests: Vec<VoterChange> = self.open_changes().into_iter().chain(request.cloned()).collect();
         // An upgrade records the key that each node has last reported. Until some time after the faults, that may be a former one.
         let timeouts = self.plan.settings.fetch_timeout + self.plan.settings.request_timeout;
-        let all_have_reported = self.outage.is_none()
-            && self.settle.for_judge().is_some_and(|settle| self.now.since(settle.began) > timeouts * 3);
+        let all_have_reported = self.ending.outage.is_none()
+            && self.ending.settle.for_judge().is_some_and(|settle| self.now.since(settle.began) > timeouts * 3);
         let may_record_former =
             !all_have_reported && requests.iter().any(|it| matches!(it, VoterChange::Upgrade { .. }));
-        let member = |host: HostId| &self.membership.members[host.index()];
+        let member = |host: HostId| &self.hosts[host].identity;
         let is_sound = |host: HostId| Some(host) != victim && self.can_vote(host);
         let is_whole = |key: &&ReplicaKey| {
             let host = HostId(key.id.0);
             let may_be_former = key.directory.is_none() && may_record_former && member(host).has_former_key;
-            is_sound(host) && key.admits(self.key_of(host)) && !may_be_former
+            is_sound(host) && key.admits(self.hosts[host].key()) && !may_be_former
         };
         // A node that joins by itself does not ask the budget.
         let may_join_harmed =
@@ -85,8 +90,8 @@ impl World<'_> {
 
     /// Whether the node's disk is sound, and no outage keeps it away. Kraftbed's node without a quorum-state may yet give up its key (R24).
     pub(crate) fn can_vote(&self, host: HostId) -> bool {
-        let disk = self.hosts[host.index()].marks.view();
-        self.outage.as_ref().is_none_or(|outage| outage.absent != host)
+        let disk = self.hosts[host].marks.view();
+        self.ending.outage.as_ref().is_none_or(|outage| outage.absent != host)
             && disk.damage == Damage::None
             && (disk.quorum.is_some() || self.foreign_nodes.hello(host).is_some())
     }

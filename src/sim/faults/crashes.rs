@@ -1,7 +1,5 @@
 //! Crashes, wipes and pauses of nodes.
 
-use std::time::Duration;
-
 use crate::check::event::ObservedEvent;
 use crate::check::{Damage, IdleReason};
 use crate::scenario::script::Format;
@@ -12,6 +10,7 @@ use crate::sim::hosts::config::crash_model;
 use crate::sim::hosts::{Deferred, State};
 use crate::sim::image::lose_power;
 use crate::sim::net::HostState;
+use crate::sim::observe::run_digest::EventClass;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::trace::EventKind;
 use crate::trace::phrase::{DownCause, NodeFault};
@@ -20,7 +19,7 @@ impl World<'_> {
     /// Kills the process. Its files keep everything that it wrote.
     pub(crate) fn kill(&mut self, host: HostId) {
         self.count_process(host);
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         state.disk.forget_queue();
         state.state = State::Down;
         self.went_down(host, HostState::Down);
@@ -30,36 +29,36 @@ impl World<'_> {
     pub(crate) fn power_off(&mut self, host: HostId) {
         self.count_process(host);
         let crash_model = crash_model(&self.plan);
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         state.state = State::Dark;
         let loss = lose_power(&mut state.disk, crash_model, &mut state.stream);
         state.marks.shown.iter_mut().for_each(|shown| shown.lose_power());
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
         for kind in loss.kinds {
-            self.fault_counts.add_described(kind.into(), || NodeFault::UnorderedLoss.on(host.0));
+            self.faults.counts.add_described(kind.into(), || NodeFault::UnorderedLoss.on(host.0));
         }
         self.went_down(host, HostState::Dark);
     }
 
     /// Counts what a process has reached before it ends.
     pub(crate) fn count_process(&mut self, host: HostId) {
-        let task = self.tasks[host.index()].take();
-        self.coverage.stopped_in(task.filter(|_| !self.hosts[host.index()].disk.is_idle()));
-        if let Some(node) = self.hosts[host.index()].node() {
-            self.coverage.ended(node);
+        let task = self.hosts[host].task.take();
+        self.observers.coverage.stopped_in(task.filter(|_| !self.hosts[host].disk.is_idle()));
+        if let Some(node) = self.hosts[host].node() {
+            self.observers.coverage.ended(node);
         }
     }
 
     /// Replaces the disk by an empty one. The process must be down.
     pub(crate) fn wipe_disk(&mut self, host: HostId) {
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         assert!(!state.is_started(), "a disk was replaced under a running process");
         state.disk = Disk::new(self.plan.power_loss);
         state.wipes += 1;
         state.marks.shown = None;
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
         state.marks.damage = Damage::Wiped;
-        self.choose_format(host, Format::NoInitialControllers, None);
+        self.hosts[host].choose_format(&self.plan, Format::NoInitialControllers, None);
         self.see_damage(host);
     }
 
@@ -70,16 +69,16 @@ impl World<'_> {
 
     pub(crate) fn went_down(&mut self, host: HostId, presence: HostState) {
         self.network.host_down(context!(self), host, presence);
-        self.peer_requests.forget(host);
+        self.observers.peer_requests.forget(host);
         self.forget_foreign(host);
         self.close_spot_check(host);
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         state.is_paused = false;
         state.falls_in_sync = None;
         state.incarnation += 1;
-        self.roles[host.index()] = None;
-        self.mark(u64::from(host.0), 6, presence as u64);
-        let place = self.place(host);
+        self.hosts[host].last_role = None;
+        self.digest.mark(self.now, u64::from(host.0), EventClass::Down, presence as u64);
+        let place = self.hosts.place(host);
         let power = presence == HostState::Dark;
         let cause = if power { DownCause::PowerLost } else { DownCause::ProcessEnded };
         self.recorder.record(self.now, place, || EventKind::Down { what: cause.text().to_owned() });
@@ -93,26 +92,16 @@ impl World<'_> {
         self.stopped_gracefully(host);
     }
 
-    /// Pauses the process, for this time if one is given. A later pause takes the place of an earlier one.
-    pub(crate) fn pause(&mut self, host: HostId, lasting: Option<Duration>) {
-        let state = &mut self.hosts[host.index()];
-        state.is_paused = true;
-        state.continues_at = lasting.map(|lasting| self.now + lasting);
-        if let Some(at) = state.continues_at {
-            self.queue.push(at, ScheduledEvent::Continue { host, incarnation: state.incarnation });
-        }
-    }
-
     /// Continues a paused process, and delivers what has arrived for it.
     pub(crate) fn go_on(&mut self, host: HostId) {
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         if !std::mem::replace(&mut state.is_paused, false) {
             return;
         }
         let incarnation = state.incarnation;
-        self.fault(None, || NodeFault::PauseEnd.on(host.0));
-        let state = &mut self.hosts[host.index()];
-        state.effort.continues(self.now);
+        self.recorder.fault(self.now, None, || NodeFault::PauseEnd.on(host.0));
+        let state = &mut self.hosts[host];
+        state.work.continues(self.now);
         for waiting in std::mem::take(&mut state.waiting) {
             let event = match waiting {
                 Deferred::Disk => ScheduledEvent::Disk { host, incarnation },
@@ -121,9 +110,9 @@ impl World<'_> {
             };
             self.queue.push(self.now, event);
         }
-        self.hosts[host.index()].timer = None;
+        self.hosts[host].timer = None;
         self.network.host_continues(context!(self), host);
-        self.arm_timer(host);
+        self.hosts[host].arm_timer(&mut self.queue, self.now);
         self.kick_disk(host);
     }
 }

@@ -5,8 +5,23 @@ use std::time::Duration;
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::context::context;
-use crate::sim::faults::nemesis::FaultEnd;
-use crate::sim::world::World;
+use crate::sim::faults::nemesis::{FaultEnd, Nemesis};
+use crate::sim::queue::Queue;
+use crate::sim::world::{ScheduledEvent, World};
+use crate::time::Instant;
+
+impl Nemesis {
+    /// Schedules the end of a cut.
+    pub(crate) fn heal_after(
+        &mut self,
+        queue: &mut Queue<ScheduledEvent>,
+        now: Instant,
+        wait: Duration,
+        links: Vec<(HostId, HostId)>,
+    ) {
+        self.end_after(queue, now, wait, FaultEnd::Heal(links));
+    }
+}
 
 impl World<'_> {
     pub(super) fn inject_cut(&mut self, kind: Fault) {
@@ -32,12 +47,12 @@ impl World<'_> {
     /// receives nothing still believes that it leads, and a leader that sends nothing is replaced while it still
     /// receives every fetch.
     fn draw_sides(&mut self, kind: Fault, hosts: usize) -> Vec<bool> {
-        let is_lone = kind == Fault::CutOneWay && self.nemesis.stream.chance(1, 2);
+        let is_lone = kind == Fault::CutOneWay && self.faults.nemesis.stream.chance(1, 2);
         let lone = if is_lone { self.victim(kind) } else { None };
         let Some(lone) = lone else {
-            return (0..hosts).map(|_| self.nemesis.stream.chance(1, 2)).collect();
+            return (0..hosts).map(|_| self.faults.nemesis.stream.chance(1, 2)).collect();
         };
-        let is_mute = self.nemesis.stream.chance(1, 3);
+        let is_mute = self.faults.nemesis.stream.chance(1, 3);
         (0..hosts).map(|host| (host == lone.index()) == is_mute).collect()
     }
 
@@ -52,31 +67,27 @@ impl World<'_> {
         if links.is_empty() {
             return;
         }
-        self.fault_counts.add(kind);
+        self.faults.counts.add(kind);
         // Most cuts last about as long as check-quorum takes. Some are much longer, to reveal a node that never
         // notices.
         let is_dense = self.plan.dense.every.is_some();
-        let halves = if self.nemesis.stream.chance(1, 4) != is_dense { 16 } else { 3 };
+        let halves = if self.faults.nemesis.stream.chance(1, 4) != is_dense { 16 } else { 3 };
         // Frequent cuts would pile up until no majority is connected. So most of them are long, and end at the next cut.
-        if is_dense && !self.nemesis.stream.chance(1, 8) {
-            self.nemesis.cuts().into_iter().for_each(|number| self.nemesis_ends(number));
+        if is_dense && !self.faults.nemesis.stream.chance(1, 8) {
+            self.faults.nemesis.cuts().into_iter().for_each(|number| self.nemesis_ends(number));
         }
-        let lasts = self.nemesis.random_duration(&self.plan, halves);
-        self.fault(Some(kind), || format!("{} links cut for {lasts:?}: {}", links.len(), list(&links)));
+        let lasts = self.faults.nemesis.random_duration(&self.plan, halves);
+        self.recorder
+            .fault(self.now, Some(kind), || format!("{} links cut for {lasts:?}: {}", links.len(), list(&links)));
         for &(from, to) in &links {
             self.network.cut(from, to);
         }
         self.enact_cut(&links, Some(lasts));
-        self.heal_after(lasts, links);
-    }
-
-    /// Schedules the end of a cut.
-    pub(crate) fn heal_after(&mut self, wait: Duration, links: Vec<(HostId, HostId)>) {
-        self.end_after(wait, FaultEnd::Heal(links));
+        self.faults.nemesis.heal_after(&mut self.queue, self.now, lasts, links);
     }
 
     pub(super) fn end_cut(&mut self, links: Vec<(HostId, HostId)>) {
-        self.fault(None, || format!("{} links healed: {}", links.len(), list(&links)));
+        self.recorder.fault(self.now, None, || format!("{} links healed: {}", links.len(), list(&links)));
         for (from, to) in links {
             self.heal(from, to);
         }

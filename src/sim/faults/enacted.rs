@@ -34,30 +34,37 @@ impl Enacted {
     pub(crate) fn actions(&self) -> &[TimedAction] {
         self.actions.as_deref().unwrap_or_default()
     }
-}
 
-impl World<'_> {
     /// Records an action.
-    pub(crate) fn enact(&mut self, action: impl FnOnce() -> Action) {
-        let Some(actions) = &mut self.enacted.actions else { return };
+    pub(crate) fn record(&mut self, now: Instant, action: impl FnOnce() -> Action) {
+        let Some(actions) = &mut self.actions else { return };
         let action = action();
         match action {
-            Action::Shutdown { target: Target::Id(id), .. } => _ = self.enacted.stopped.insert(id),
-            Action::Restart(Target::Id(id)) => _ = self.enacted.stopped.remove(&id),
+            Action::Shutdown { target: Target::Id(id), .. } => _ = self.stopped.insert(id),
+            Action::Restart(Target::Id(id)) => _ = self.stopped.remove(&id),
             _ => {}
         }
-        actions.push((self.now, action));
+        actions.push((now, action));
     }
 
     /// Records an action that has waited since `at`, and has taken effect.
-    pub(crate) fn enact_earlier(&mut self, at: Instant, action: impl FnOnce() -> Action) {
-        let Some(actions) = &mut self.enacted.actions else { return };
+    pub(crate) fn record_earlier(&mut self, at: Instant, action: impl FnOnce() -> Action) {
+        let Some(actions) = &mut self.actions else { return };
         actions.insert(actions.partition_point(|(earlier, _)| *earlier <= at), (at, action()));
     }
 
+    /// Records the start of a node that was asked to stop. After other faults the actions themselves say when nodes start.
+    pub(crate) fn record_restart(&mut self, now: Instant, host: HostId) {
+        if self.stopped.contains(&host.0) {
+            self.record(now, || Action::Restart(Target::Id(host.0)));
+        }
+    }
+}
+
+impl World<'_> {
     /// Records a cut of these links: one action for those between nodes, and one for those between nodes and clients.
     pub(crate) fn enact_cut(&mut self, links: &[(HostId, HostId)], lasting: Option<Duration>) {
-        if self.enacted.actions.is_none() {
+        if self.faults.enacted.actions.is_none() {
             return;
         }
         let (nodes, clients) = (self.hosts.len() as u32, self.plan.workload.iter().map(|work| work.clients).sum());
@@ -66,17 +73,10 @@ impl World<'_> {
         let (between_nodes, of_clients): (BTreeSet<_>, BTreeSet<_>) =
             links.partition(|(from, to)| *from.max(to) < nodes);
         if !between_nodes.is_empty() {
-            self.enact(|| of_cut(&between_nodes, nodes, lasting));
+            self.faults.enacted.record(self.now, || of_cut(&between_nodes, nodes, lasting));
         }
         if !of_clients.is_empty() {
-            self.enact(|| of_clients_cut(&of_clients, nodes, clients, lasting));
-        }
-    }
-
-    /// Records the start of a node that was asked to stop. After other faults the actions themselves say when nodes start.
-    pub(crate) fn enact_restart(&mut self, host: HostId) {
-        if self.enacted.stopped.contains(&host.0) {
-            self.enact(|| Action::Restart(Target::Id(host.0)));
+            self.faults.enacted.record(self.now, || of_clients_cut(&of_clients, nodes, clients, lasting));
         }
     }
 }
@@ -102,9 +102,9 @@ pub(crate) fn timed(action: Action, lasting: Option<Duration>) -> Action {
 }
 
 /// A wrong clock: by how many milliseconds, or parts per million.
-pub(crate) fn of_clock(kind: Fault, host: usize, by: i64) -> Action {
+pub(crate) fn of_clock(kind: Fault, host: HostId, by: i64) -> Action {
     let impairment = Impairment { kind, by: (by, by), odds: (1, 1), lasting: None };
-    Action::Impair { impairment, nodes: Target::Id(host as u32) }
+    Action::Impair { impairment, nodes: Target::Id(host.0) }
 }
 
 /// A cut of these links, in the fewest words.

@@ -2,8 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::scenario::Fault;
-use crate::scenario::FaultKind;
+use crate::scenario::{Fault, FaultKind};
 
 pub use crate::compat::sim::fault_counts::*;
 

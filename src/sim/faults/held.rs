@@ -8,6 +8,8 @@ use crate::sim::HostId;
 #[derive(Debug)]
 pub struct Impaired<T> {
     pub(super) all: Vec<Held<T>>,
+    /// The number of actions that have begun impairments. Only the list of the nodes counts them, for links too.
+    pub(super) begun: u32,
 }
 
 /// An impairment of one node or link.
@@ -26,7 +28,7 @@ pub type Link = (HostId, HostId);
 
 impl<T> Default for Impaired<T> {
     fn default() -> Impaired<T> {
-        Impaired { all: Vec::new() }
+        Impaired { all: Vec::new(), begun: 0 }
     }
 }
 

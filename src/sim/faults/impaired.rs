@@ -10,18 +10,58 @@ use std::time::Duration;
 
 use crate::log::FileOp;
 use crate::scenario::Fault;
+use crate::scenario::drawn::Plan;
 use crate::scenario::script::impairment::Impairment;
 use crate::scenario::script::{Action, Target};
 use crate::scenario::text::show_duration;
 use crate::sim::HostId;
 use crate::sim::context::context;
 use crate::sim::faults::enacted::nodes;
-use crate::sim::hosts::State;
+use crate::sim::hosts::{Host, State};
 use crate::sim::net::Network;
+use crate::sim::queue::Queue;
 use crate::sim::world::storage::is_sync;
 use crate::sim::world::{ScheduledEvent, World};
+use crate::time::Instant;
 
 pub use crate::sim::faults::held::{Held, Impaired, Link};
+
+impl Host {
+    /// Changes the drift of a node's clocks, and its timer with it.
+    fn drift(&mut self, queue: &mut Queue<ScheduledEvent>, now: Instant, ppm: i64) {
+        self.clock.drift(now, ppm);
+        self.timer = None;
+        self.arm_timer(queue, now);
+    }
+
+    /// Completes the sync under way, unless it ends soon. Otherwise a disk that hangs for minutes would go on hanging
+    /// after the end of its fault.
+    fn end_slow_sync(&mut self, queue: &mut Queue<ScheduledEvent>, plan: &Plan, now: Instant) {
+        let soon = now + plan.settings.election_timeout;
+        if self.disk.current.is_none() || self.disk_due <= soon {
+            return;
+        }
+        self.disk_due = now;
+        let incarnation = self.incarnation;
+        let event = match self.state {
+            State::Booting(_) => ScheduledEvent::Boot { host: self.id, incarnation },
+            _ => ScheduledEvent::Disk { host: self.id, incarnation },
+        };
+        queue.push(now, event);
+    }
+}
+
+impl Impaired<HostId> {
+    /// Numbers an impairment and schedules its end.
+    fn begin(&mut self, queue: &mut Queue<ScheduledEvent>, now: Instant, impairment: &Impairment) -> u32 {
+        let number = self.begun;
+        self.begun += 1;
+        if let Some(lasting) = impairment.lasting {
+            queue.push(now + lasting, ScheduledEvent::Lasted { number });
+        }
+        number
+    }
+}
 
 impl World<'_> {
     /// Carries out an action that impairs or heals.
@@ -33,16 +73,16 @@ impl World<'_> {
             }
             Action::ImpairLinks { impairment, links } => self.impair_links(impairment, links),
             Action::Heal => {
-                self.fault(None, || "all links healed".to_owned());
-                self.enact(|| Action::Heal);
+                self.recorder.fault(self.now, None, || "all links healed".to_owned());
+                self.faults.enacted.record(self.now, || Action::Heal);
                 self.heal_links(|_| true);
                 self.end_impairments();
             }
             Action::HealNodes(target) => {
                 let hosts = self.resolve(target, &[]);
-                let named = self.named(&hosts);
-                self.fault(None, || format!("all links of {named} healed"));
-                self.enact(|| Action::HealNodes(nodes(&hosts)));
+                let named = self.hosts.named(&hosts);
+                self.recorder.fault(self.now, None, || format!("all links of {named} healed"));
+                self.faults.enacted.record(self.now, || Action::HealNodes(nodes(&hosts)));
                 self.heal_links(|host| hosts.contains(&host));
                 self.end_on_nodes(|held| hosts.contains(&held.on));
                 self.end_on_links(|held| hosts.contains(&held.on.0) || hosts.contains(&held.on.1));
@@ -53,25 +93,25 @@ impl World<'_> {
 
     /// Puts a fault on nodes.
     pub(crate) fn impair(&mut self, impairment: &Impairment, hosts: &[HostId]) {
-        let number = self.begin_impairment(impairment);
+        let number = self.faults.impaired.begin(&mut self.queue, self.now, impairment);
         let kind = impairment.kind;
-        self.enact(|| Action::Impair { impairment: *impairment, nodes: nodes(hosts) });
+        self.faults.enacted.record(self.now, || Action::Impair { impairment: *impairment, nodes: nodes(hosts) });
         for &host in hosts {
             self.end_on_nodes(|held| held.on == host && held.impairment.kind == kind);
-            let drift_ppm_before = self.hosts[host.index()].clock.drift_ppm();
-            self.impaired.all.push(Held { number, on: host, impairment: *impairment, drift_ppm_before });
-            self.fault(Some(kind), || in_words(impairment, &format!("n{}", host.0)));
+            let drift_ppm_before = self.hosts[host].clock.drift_ppm();
+            self.faults.impaired.all.push(Held { number, on: host, impairment: *impairment, drift_ppm_before });
+            self.recorder.fault(self.now, Some(kind), || in_words(impairment, &format!("n{}", host.0)));
             match kind {
-                Fault::Drift => self.drift(host, impairment.by.0),
-                Fault::Jump => self.hosts[host.index()].clock.jump(impairment.by.0),
+                Fault::Drift => self.hosts[host].drift(&mut self.queue, self.now, impairment.by.0),
+                Fault::Jump => self.hosts[host].clock.jump(impairment.by.0),
                 _ => continue,
             }
-            self.fault_counts.add(kind);
+            self.faults.counts.add(kind);
         }
     }
 
     fn impair_links(&mut self, impairment: &Impairment, links: &[(Target, Target)]) {
-        let number = self.begin_impairment(impairment);
+        let number = self.faults.impaired.begin(&mut self.queue, self.now, impairment);
         let kind = impairment.kind;
         let mut named = Vec::new();
         for pair in links {
@@ -79,30 +119,20 @@ impl World<'_> {
             let pairs = some.iter().flat_map(|&one| others.iter().map(move |&other| (one.min(other), one.max(other))));
             let pairs: Vec<Link> = pairs.filter(|(one, other)| one != other).collect();
             self.end_on_links(|held| held.impairment.kind == kind && pairs.contains(&held.on));
-            let (these, those) = (self.named(&some), self.named(&others));
+            let (these, those) = (self.hosts.named(&some), self.hosts.named(&others));
             if pairs.is_empty() {
                 let what = format!("{} between {these} and {those}: there is no such link", kind.name());
-                self.fault(None, || what);
+                self.recorder.fault(self.now, None, || what);
                 continue;
             }
             let links = || vec![(nodes(&some), nodes(&others))];
-            self.enact(|| Action::ImpairLinks { impairment: *impairment, links: links() });
-            self.fault(Some(kind), || in_words(impairment, &format!("{these} and {those}")));
+            self.faults.enacted.record(self.now, || Action::ImpairLinks { impairment: *impairment, links: links() });
+            self.recorder.fault(self.now, Some(kind), || in_words(impairment, &format!("{these} and {those}")));
             for on in pairs {
                 self.network.impaired.take(|held| held.impairment.kind == kind && held.on == on);
                 self.network.impaired.all.push(Held { number, on, impairment: *impairment, drift_ppm_before: 0 });
             }
         }
-    }
-
-    /// Numbers an impairment and schedules its end.
-    fn begin_impairment(&mut self, impairment: &Impairment) -> u32 {
-        let number = self.impairments;
-        self.impairments += 1;
-        if let Some(lasting) = impairment.lasting {
-            self.queue.push(self.now + lasting, ScheduledEvent::Lasted { number });
-        }
-        number
     }
 
     /// The time of an impairment is over, unless it was healed before.
@@ -118,58 +148,35 @@ impl World<'_> {
     }
 
     fn end_on_nodes(&mut self, ends: impl Fn(&Held<HostId>) -> bool) {
-        for Held { on: host, impairment, drift_ppm_before, .. } in self.impaired.take(ends) {
+        for Held { on: host, impairment, drift_ppm_before, .. } in self.faults.impaired.take(ends) {
             match impairment.kind {
-                Fault::Drift => self.drift(host, drift_ppm_before),
-                Fault::Jump => self.hosts[host.index()].clock.jump(-impairment.by.0),
-                Fault::SlowSync => self.end_slow_sync(host),
+                Fault::Drift => self.hosts[host].drift(&mut self.queue, self.now, drift_ppm_before),
+                Fault::Jump => self.hosts[host].clock.jump(-impairment.by.0),
+                Fault::SlowSync => self.hosts[host].end_slow_sync(&mut self.queue, &self.plan, self.now),
                 _ => {}
             }
-            self.fault(None, || format!("{} on n{} ends", impairment.kind.name(), host.0));
+            self.recorder.fault(self.now, None, || format!("{} on n{} ends", impairment.kind.name(), host.0));
         }
     }
 
     fn end_on_links(&mut self, ends: impl Fn(&Held<Link>) -> bool) {
         for Held { on: (one, other), impairment, .. } in self.network.impaired.take(ends) {
-            self.fault(None, || format!("{} between n{} and n{} ends", impairment.kind.name(), one.0, other.0));
+            self.recorder.fault(self.now, None, || {
+                format!("{} between n{} and n{} ends", impairment.kind.name(), one.0, other.0)
+            });
         }
-    }
-
-    /// Changes the drift of a node's clocks, and its timer with it.
-    fn drift(&mut self, host: HostId, ppm: i64) {
-        let state = &mut self.hosts[host.index()];
-        state.clock.drift(self.now, ppm);
-        state.timer = None;
-        self.arm_timer(host);
-    }
-
-    /// Completes the sync under way, unless it ends soon. Otherwise a disk that hangs for minutes would go on hanging
-    /// after the end of its fault.
-    fn end_slow_sync(&mut self, host: HostId) {
-        let soon = self.now + self.plan.settings.election_timeout;
-        let state = &mut self.hosts[host.index()];
-        if state.disk.current.is_none() || state.disk_due <= soon {
-            return;
-        }
-        state.disk_due = self.now;
-        let incarnation = state.incarnation;
-        let event = match state.state {
-            State::Booting(_) => ScheduledEvent::Boot { host, incarnation },
-            _ => ScheduledEvent::Disk { host, incarnation },
-        };
-        self.queue.push(self.now, event);
     }
 
     fn heal_links(&mut self, is_healed: impl Fn(HostId) -> bool) {
-        self.nemesis.forget_cuts(&is_healed);
+        self.faults.nemesis.forget_cuts(&is_healed);
         self.network.heal_all(context!(self), |from, to| is_healed(from) || is_healed(to));
     }
 
     /// The node's impairment of this kind, if it hits the next file operation.
     fn impairment_hits(&mut self, kind: Fault, host: HostId) -> Option<Impairment> {
-        let impairment = self.impaired.of(kind, host)?;
+        let impairment = self.faults.impaired.of(kind, host)?;
         let (some, all) = impairment.odds;
-        (some == all || self.hosts[host.index()].stream.chance(some, all)).then_some(impairment)
+        (some == all || self.hosts[host].stream.chance(some, all)).then_some(impairment)
     }
 
     /// The nanoseconds by which an impairment prolongs a sync of this node.
@@ -177,19 +184,18 @@ impl World<'_> {
         let Some(Impairment { by: (least, most), .. }) = self.impairment_hits(Fault::SlowSync, host) else {
             return 0;
         };
-        let more = self.hosts[host.index()].stream.between(least as u64, most as u64);
+        let more = self.hosts[host].stream.between(least as u64, most as u64);
         let what = || format!("a sync of n{} takes {:?} longer", host.0, Duration::from_nanos(more));
-        self.fault_counts.add_described(Fault::SlowSync, what);
+        self.faults.counts.add_described(Fault::SlowSync, what);
         more
     }
 
     /// Whether an impairment of its disk makes this operation fail. Then the node stops, as a real one does (R9).
     pub(crate) fn impairment_fails(&mut self, host: HostId, op: &FileOp) -> bool {
-        let is_full =
-            self.impaired.of(Fault::DiskFull, host).is_some() && self.hosts[host.index()].disk.needs_space(op);
+        let is_full = self.faults.impaired.of(Fault::DiskFull, host).is_some() && self.hosts[host].disk.needs_space(op);
         if is_full && self.impairment_hits(Fault::DiskFull, host).is_some() {
-            self.fault_counts.add(Fault::DiskFull);
-            self.fault(Some(Fault::DiskFull), || format!("n{} stops: its disk is full", host.0));
+            self.faults.counts.add(Fault::DiskFull);
+            self.recorder.fault(self.now, Some(Fault::DiskFull), || format!("n{} stops: its disk is full", host.0));
             self.kill(host);
         } else if is_sync(op) && self.impairment_hits(Fault::FailedSync, host).is_some() {
             self.fail_sync(host);
@@ -197,7 +203,7 @@ impl World<'_> {
             return false;
         }
         // The node may have been asked to stop by a step, which keeps it down.
-        if !self.script.keeps_down(host) {
+        if !self.faults.script.keeps_down(host) {
             self.restart_later(host);
         }
         true

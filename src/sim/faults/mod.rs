@@ -6,6 +6,7 @@
 //! | [`awaited_role`], [`hits`] | faults that wait until a node has a certain role, or for a critical moment |
 //! | `moments` | the critical moments of a node: after a start, a vote, an election, a truncation or a change of voters |
 //! | [`script`], [`targets`] | the steps of a scenario, and the nodes that they mean |
+//! | `conditions` | the conditions for which steps wait |
 //! | `voter_steps` | the steps that change voters or format a disk anew |
 //! | [`impaired`], [`held`] | faults that a step puts on single nodes and links, and the list of those in force |
 //! | [`crashes`] | crashes, wipes and pauses of nodes |
@@ -19,6 +20,7 @@
 
 pub mod awaited_role;
 mod budget;
+mod conditions;
 pub mod crashes;
 mod cuts;
 pub mod enacted;
@@ -33,3 +35,34 @@ pub mod script;
 pub(crate) mod stops;
 pub mod targets;
 mod voter_steps;
+
+use crate::scenario::drawn::Plan;
+use crate::sim::HostId;
+use crate::sim::decide::Decider;
+use crate::sim::observe::recorder::Trace;
+
+/// The sources of faults in a world, the faults in force, and the record of those that took effect.
+#[derive(Debug)]
+pub(crate) struct Faults {
+    pub nemesis: nemesis::Nemesis,
+    pub script: script::Script,
+    pub stops: stops::Stops,
+    /// Those of links are in the network.
+    pub impaired: held::Impaired<HostId>,
+    pub enacted: enacted::Enacted,
+    pub counts: fault_counts::FaultCounts,
+}
+
+impl Faults {
+    /// No fault has begun.
+    pub fn new(plan: &Plan, decider: &Decider, trace: Trace) -> Faults {
+        Faults {
+            nemesis: nemesis::Nemesis::of(plan, decider),
+            script: script::Script::of(plan, decider),
+            stops: stops::Stops::new(decider),
+            impaired: held::Impaired::default(),
+            enacted: enacted::Enacted::new(trace),
+            counts: fault_counts::FaultCounts::new(trace == Trace::Recorded),
+        }
+    }
+}

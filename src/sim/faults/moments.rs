@@ -7,6 +7,7 @@ use std::time::Duration;
 use crate::ids::{Epoch, Offset};
 use crate::raft::{RoleKind, View};
 use crate::scenario::dense_keys::DenseKeys;
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::world::World;
 
@@ -62,21 +63,21 @@ impl World<'_> {
     /// Looks for a critical moment in the last step of a node.
     pub(crate) fn notice_moment(&mut self, host: HostId) {
         let DenseKeys { aimed, held, spot_checks, .. } = self.plan.dense;
-        if aimed.or(held).or(spot_checks).is_none() || self.settle.has_begun() {
+        if aimed.or(held).or(spot_checks).is_none() || self.ending.settle.has_begun() {
             return;
         }
-        let state = &self.hosts[host.index()];
+        let state = &self.hosts[host];
         let Some(View { role, epoch, vote, log_end, voters, .. }) = state.view() else { return };
         let (incarnation, has_voted, voters) = (state.incarnation, vote.is_some(), voters.len());
         let now = LastView { incarnation, role, epoch, has_voted, log_end, voters };
-        let Some(moment) = CriticalMoment::between(self.last_views[host.index()].replace(now), now) else { return };
-        self.network.expose(host, self.now + self.reaction_time());
+        let Some(moment) = CriticalMoment::between(self.hosts[host].last_view.replace(now), now) else { return };
+        self.network.expose(host, self.now + reaction_time(&self.plan));
         self.hit_at_moment(host, moment);
         self.maybe_spot_check(Some(host));
     }
+}
 
-    /// The time in which a node writes a change to its disk, tells another node of it, and gets the answer.
-    pub(super) fn reaction_time(&self) -> Duration {
-        (self.plan.settings.latency.1 + self.plan.settings.sync.1) * 2
-    }
+/// The time in which a node writes a change to its disk, tells another node of it, and gets the answer.
+pub(super) fn reaction_time(plan: &Plan) -> Duration {
+    (plan.settings.latency.1 + plan.settings.sync.1) * 2
 }

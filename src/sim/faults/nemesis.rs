@@ -26,7 +26,9 @@ use crate::sim::faults::enacted::{dies_in_recovery, of_clock, of_crash, timed};
 use crate::sim::faults::moments::CriticalMoment;
 use crate::sim::hosts::{CrashMoment, PlannedCrash, PlannedRestart};
 use crate::sim::image::unsynced_sectors;
+use crate::sim::queue::Queue;
 use crate::sim::world::{ScheduledEvent, World};
+use crate::time::Instant;
 use crate::trace::phrase::NodeFault;
 
 /// The state of the nemesis.
@@ -125,51 +127,72 @@ impl Nemesis {
         let most = plan.settings.fetch_timeout * halves / 2;
         Duration::from_nanos(self.stream.between(DURATION_NANOS_MIN, most.as_nanos() as u64))
     }
+
+    pub(super) fn end_after(&mut self, queue: &mut Queue<ScheduledEvent>, now: Instant, wait: Duration, end: FaultEnd) {
+        let number = self.ends_scheduled;
+        self.ends_scheduled += 1;
+        self.ends.insert(number, end);
+        queue.push(now + wait, ScheduledEvent::Relief { number });
+    }
+
+    /// Lets a power loss follow half of the kills, while the cache may still hold bytes of the killed process.
+    pub(super) fn maybe_lose_power_soon(
+        &mut self,
+        queue: &mut Queue<ScheduledEvent>,
+        plan: &Plan,
+        now: Instant,
+        victim: HostId,
+    ) {
+        if plan.faults.contains_key(&Fault::Power) && self.stream.chance(1, 2) {
+            let soon = self.random_duration(plan, 1);
+            self.end_after(queue, now, soon, FaultEnd::PowerLoss(victim));
+        }
+    }
 }
 
 impl World<'_> {
     /// Injects the faults that last for the whole run, and schedules the first of the others.
     pub(crate) fn begin_nemesis(&mut self) {
-        for host in 0..self.hosts.len() {
+        for host in self.roster.nodes() {
             if self.hosts[host].clock.drifts() {
-                self.fault_counts.add_described(Fault::Drift, || format!("the clock of n{host} drifts"));
+                self.faults.counts.add_described(Fault::Drift, || format!("the clock of n{} drifts", host.0));
                 let ppm = self.hosts[host].clock.drift_ppm();
-                self.enact(|| of_clock(Fault::Drift, host, ppm));
+                self.faults.enacted.record(self.now, || of_clock(Fault::Drift, host, ppm));
             }
             if self.plan.faults.contains_key(&Fault::Offset) {
-                let offset = self.nemesis.stream.around_zero(OFFSET_MS_MAX);
+                let offset = self.faults.nemesis.stream.around_zero(OFFSET_MS_MAX);
                 self.move_wall_clock(Fault::Offset, host, offset);
             }
         }
         if let Some(odds) = self.plan.dense.held {
             self.network.hold_packets(odds, self.plan.settings.election_timeout);
         }
-        self.nemesis.period = self.plan.dense.every.unwrap_or(self.nemesis.period);
-        if !self.nemesis.kinds.is_empty() {
-            self.queue.push(self.now + self.nemesis.period, ScheduledEvent::Nemesis);
+        self.faults.nemesis.period = self.plan.dense.every.unwrap_or(self.faults.nemesis.period);
+        if !self.faults.nemesis.kinds.is_empty() {
+            self.queue.push(self.now + self.faults.nemesis.period, ScheduledEvent::Nemesis);
         }
     }
 
     /// Injects one fault, and schedules the next.
     pub(crate) fn nemesis_acts(&mut self) {
-        if self.nemesis.is_over {
+        if self.faults.nemesis.is_over {
             return;
         }
-        let nemesis = &mut self.nemesis;
+        let nemesis = &mut self.faults.nemesis;
         let turn = nemesis.turns;
         nemesis.turns += 1;
         nemesis.stream.turn_to(|| "nemesis".to_owned());
         let drawn = nemesis.stream.some_index(nemesis.kinds.len());
         nemesis.stream.turn_to(|| format!("fault {turn}"));
         let drawn = drawn.map(|index| nemesis.kinds[index]);
-        if let Some(kind) = drawn.filter(|&kind| !self.try_aim(turn, kind)) {
-            match WaitingFault::for_role(turn, kind, &mut self.nemesis.stream) {
-                Some(waiting) => self.nemesis.waiting = Some(waiting),
+        if let Some(kind) = drawn.filter(|&kind| !self.faults.nemesis.try_aim(&self.plan, turn, kind)) {
+            match WaitingFault::for_role(turn, kind, &mut self.faults.nemesis.stream) {
+                Some(waiting) => self.faults.nemesis.waiting = Some(waiting),
                 None => self.inject(kind),
             }
         }
         self.maybe_spot_check(None);
-        let nemesis = &mut self.nemesis;
+        let nemesis = &mut self.faults.nemesis;
         nemesis.stream.turn_to(|| "nemesis".to_owned());
         let wait = Duration::from_nanos(nemesis.stream.pause(1_000_000, 2 * nemesis.period.as_nanos() as u64));
         nemesis.stream.turn_to(|| format!("fault {turn}"));
@@ -178,16 +201,16 @@ impl World<'_> {
 
     /// Carries out what was scheduled for the end of a fault.
     pub(crate) fn nemesis_ends(&mut self, number: u32) {
-        match self.nemesis.ends.remove(&number) {
+        match self.faults.nemesis.ends.remove(&number) {
             // After the faults all links are healed already, and later cuts belong to a drill.
-            Some(FaultEnd::Heal(links)) if !self.nemesis.is_over && !links.is_empty() => {
+            Some(FaultEnd::Heal(links)) if !self.faults.nemesis.is_over && !links.is_empty() => {
                 self.end_cut(links);
             }
-            Some(FaultEnd::PowerLoss(host)) if self.hosts[host.index()].is_started() && !self.nemesis.is_over => {
+            Some(FaultEnd::PowerLoss(host)) if self.hosts[host].is_started() && !self.faults.nemesis.is_over => {
                 self.inject_power_loss(&[host]);
             }
             Some(FaultEnd::Crash { host, incarnation, kind, restart })
-                if self.hosts[host.index()].incarnation == incarnation && !self.nemesis.is_over =>
+                if self.hosts[host].incarnation == incarnation && !self.faults.nemesis.is_over =>
             {
                 match (restart, kind) {
                     (PlannedRestart::Drawn, Fault::Power) => self.inject_power_loss(&[host]),
@@ -197,7 +220,7 @@ impl World<'_> {
                 }
             }
             Some(FaultEnd::Hit { host, incarnation, fault })
-                if self.hosts[host.index()].incarnation == incarnation && !self.nemesis.is_over =>
+                if self.hosts[host].incarnation == incarnation && !self.faults.nemesis.is_over =>
             {
                 self.hit(host, fault);
             }
@@ -216,7 +239,7 @@ impl World<'_> {
             Fault::Torn | Fault::LostSectors => self.inject_torn_write(),
             Fault::Power => {
                 let all: Vec<HostId> = self.roster.nodes().collect();
-                match self.nemesis.stream.chance(1, 6) {
+                match self.faults.nemesis.stream.chance(1, 6) {
                     true => self.inject_power_loss(&all),
                     false => self.inject_crash(Fault::Power),
                 }
@@ -235,31 +258,31 @@ impl World<'_> {
 
     /// The node that a fault hits: a running one, and in half of the cases the leader.
     pub(super) fn victim(&mut self, kind: Fault) -> Option<HostId> {
-        let victim = self.nemesis.chosen.take().or_else(|| self.draw_victim())?;
-        if let Some(role) = self.hosts[victim.index()].role() {
-            self.coverage.hit_by(kind, role);
+        let victim = self.faults.nemesis.chosen.take().or_else(|| self.draw_victim())?;
+        if let Some(role) = self.hosts[victim].role() {
+            self.observers.coverage.hit_by(kind, role);
         }
         Some(victim)
     }
 
     fn draw_victim(&mut self) -> Option<HostId> {
-        let leader = self.leader();
-        if self.nemesis.stream.chance(1, 2) && leader.is_some() {
+        let leader = self.hosts.leader();
+        if self.faults.nemesis.stream.chance(1, 2) && leader.is_some() {
             return leader;
         }
         let running: Vec<HostId> = self.hosts.iter().filter(|host| host.is_started()).map(|host| host.id).collect();
         let down = self.hosts.len() - running.len();
-        if running.is_empty() || (down > self.roster.minority() && !self.nemesis.stream.chance(1, 5)) {
+        if running.is_empty() || (down > self.roster.minority() && !self.faults.nemesis.stream.chance(1, 5)) {
             return None;
         }
-        Some(running[self.nemesis.stream.index(running.len())])
+        Some(running[self.faults.nemesis.stream.index(running.len())])
     }
 
     fn inject_reset(&mut self) {
-        let stream = &mut self.nemesis.stream;
+        let stream = &mut self.faults.nemesis.stream;
         if self.network.reset_one(context!(self), |standing| stream.index(standing)) {
-            self.fault_counts.add(Fault::Reset);
-            self.fault(Some(Fault::Reset), || "a connection is reset".to_owned());
+            self.faults.counts.add(Fault::Reset);
+            self.recorder.fault(self.now, Some(Fault::Reset), || "a connection is reset".to_owned());
         }
     }
 
@@ -270,8 +293,8 @@ impl World<'_> {
         if self.try_plan_random_stop(host, kind) {
             return;
         }
-        let state = &mut self.hosts[host.index()];
-        if state.is_up() && !state.is_paused && self.nemesis.stream.chance(1, 2) {
+        let state = &mut self.hosts[host];
+        if state.is_up() && !state.is_paused && self.faults.nemesis.stream.chance(1, 2) {
             let (moment, restart) = (CrashMoment::AnySync, PlannedRestart::Drawn);
             state.falls_in_sync = Some(PlannedCrash { kind, moment, restart });
             return;
@@ -287,8 +310,8 @@ impl World<'_> {
     fn inject_torn_write(&mut self) {
         let Some(host) = self.victim(Fault::Torn) else { return };
         // Two sectors may be one batch. More are unsynced only if batches have gathered behind a slow sync.
-        let sectors = self.nemesis.stream.between(2, TORN_SECTORS_MAX) as usize;
-        let state = &mut self.hosts[host.index()];
+        let sectors = self.faults.nemesis.stream.between(2, TORN_SECTORS_MAX) as usize;
+        let state = &mut self.hosts[host];
         if state.is_up() {
             let (moment, restart) = (CrashMoment::Tearing { sectors }, PlannedRestart::Drawn);
             state.falls_in_sync = Some(PlannedCrash { kind: Fault::Power, moment, restart });
@@ -297,83 +320,84 @@ impl World<'_> {
 
     /// A sync has begun, and will take this long. A planned crash may have waited for it.
     pub(crate) fn sync_begins(&mut self, host: HostId, takes: Duration) {
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         let is_moment = |planned: &mut PlannedCrash| match planned.moment {
             CrashMoment::AnySync => true,
             CrashMoment::Tearing { sectors } => unsynced_sectors(&state.disk) >= sectors,
         };
         let Some(PlannedCrash { kind, restart, .. }) = state.falls_in_sync.take_if(is_moment) else { return };
         let incarnation = state.incarnation;
-        let within = Duration::from_nanos(self.nemesis.stream.between(0, takes.as_nanos() as u64));
-        self.end_after(within, FaultEnd::Crash { host, incarnation, kind, restart });
+        let within = Duration::from_nanos(self.faults.nemesis.stream.between(0, takes.as_nanos() as u64));
+        self.faults.nemesis.end_after(
+            &mut self.queue,
+            self.now,
+            within,
+            FaultEnd::Crash { host, incarnation, kind, restart },
+        );
     }
 
     fn kill_and_restart(&mut self, victim: HostId) {
-        self.fault_counts.add(Fault::Kill);
-        self.fault(Some(Fault::Kill), || format!("n{} killed", victim.0));
+        self.faults.counts.add(Fault::Kill);
+        self.recorder.fault(self.now, Some(Fault::Kill), || format!("n{} killed", victim.0));
         self.kill(victim);
         let lasting = self.restart_later(victim);
-        self.enact(|| of_crash(Fault::Kill, victim, Some(lasting)));
-        self.maybe_lose_power_soon(victim);
-    }
-
-    /// Lets a power loss follow half of the kills, while the cache may still hold bytes of the killed process.
-    pub(super) fn maybe_lose_power_soon(&mut self, victim: HostId) {
-        if self.plan.faults.contains_key(&Fault::Power) && self.nemesis.stream.chance(1, 2) {
-            let soon = self.nemesis.random_duration(&self.plan, 1);
-            self.end_after(soon, FaultEnd::PowerLoss(victim));
-        }
+        self.faults.enacted.record(self.now, || of_crash(Fault::Kill, victim, Some(lasting)));
+        self.faults.nemesis.maybe_lose_power_soon(&mut self.queue, &self.plan, self.now, victim);
     }
 
     fn inject_power_loss(&mut self, hosts: &[HostId]) {
         for &host in hosts {
-            if self.hosts[host.index()].is_started() {
-                self.fault_counts.add(Fault::Power);
-                self.fault(Some(Fault::Power), || NodeFault::PowerLoss.on(host.0));
+            if self.hosts[host].is_started() {
+                self.faults.counts.add(Fault::Power);
+                self.recorder.fault(self.now, Some(Fault::Power), || NodeFault::PowerLoss.on(host.0));
                 self.power_off(host);
                 let lasting = self.restart_later(host);
-                self.enact(|| of_crash(Fault::Power, host, Some(lasting)));
+                self.faults.enacted.record(self.now, || of_crash(Fault::Power, host, Some(lasting)));
             }
         }
     }
 
     fn inject_kill_in_recovery(&mut self) {
         let Some(victim) = self.victim(Fault::KillInRecovery) else { return };
-        let after = self.nemesis.stream.between(0, 6);
-        self.fault(Some(Fault::KillInRecovery), || format!("n{} killed, and again while it recovers", victim.0));
+        let after = self.faults.nemesis.stream.between(0, 6);
+        self.recorder.fault(self.now, Some(Fault::KillInRecovery), || {
+            format!("n{} killed, and again while it recovers", victim.0)
+        });
         self.kill(victim);
-        self.hosts[victim.index()].dies_in_boot_after = Some((after, Fault::Kill));
+        self.hosts[victim].dies_in_boot_after = Some((after, Fault::Kill));
         let lasting = self.restart_later(victim);
-        self.enact(|| dies_in_recovery(Fault::Kill, victim));
-        self.enact(|| of_crash(Fault::Kill, victim, Some(lasting)));
+        self.faults.enacted.record(self.now, || dies_in_recovery(Fault::Kill, victim));
+        self.faults.enacted.record(self.now, || of_crash(Fault::Kill, victim, Some(lasting)));
     }
 
     fn inject_pause(&mut self) {
         let Some(victim) = self.victim(Fault::Pause) else { return };
-        if self.hosts[victim.index()].is_paused || !self.hosts[victim.index()].is_up() {
+        if self.hosts[victim].is_paused || !self.hosts[victim].is_up() {
             return;
         }
-        self.fault_counts.add(Fault::Pause);
-        let lasts = self.nemesis.random_duration(&self.plan, 3);
-        self.fault(Some(Fault::Pause), || NodeFault::Pause.lasting(victim.0, lasts));
-        self.enact(|| Action::Pause { target: Target::Id(victim.0), lasting: Some(lasts) });
-        self.pause(victim, Some(lasts));
+        self.faults.counts.add(Fault::Pause);
+        let lasts = self.faults.nemesis.random_duration(&self.plan, 3);
+        self.recorder.fault(self.now, Some(Fault::Pause), || NodeFault::Pause.lasting(victim.0, lasts));
+        self.faults.enacted.record(self.now, || Action::Pause { target: Target::Id(victim.0), lasting: Some(lasts) });
+        self.hosts[victim].pause(&mut self.queue, self.now, Some(lasts));
     }
 
     /// Replaces the disk of a voter, or of any node if the voters may change, unless that could lose committed records.
     fn inject_wipe(&mut self) {
         let all_up = self.hosts.iter().all(|host| host.is_up() && host.marks.damage == Damage::None);
-        let mut victims: Vec<HostId> = match self.voters_may_change() {
+        let mut victims: Vec<HostId> = match self.membership.may_change() {
             true => self.roster.nodes().collect(),
             false => self.roster.voters().iter().copied().filter(|_| all_up).collect(),
         };
-        victims.retain(|&victim| self.nemesis.chosen.is_none_or(|chosen| chosen == victim) && self.may_wipe(victim));
+        victims.retain(|&victim| {
+            self.faults.nemesis.chosen.is_none_or(|chosen| chosen == victim) && self.may_wipe(victim)
+        });
         if victims.is_empty() {
             return;
         }
-        let victim = victims[self.nemesis.stream.index(victims.len())];
+        let victim = victims[self.faults.nemesis.stream.index(victims.len())];
         let Some(records) = self.affordable_loss(victim) else { return };
-        self.nemesis.records_hit += records;
+        self.faults.nemesis.records_hit += records;
         self.try_wipe(victim, Action::Wipe(Target::Id(victim.0)));
     }
 
@@ -382,9 +406,9 @@ impl World<'_> {
         let Some(victim) = self.victim(Fault::Rot) else { return };
         let Some(records) = self.affordable_loss(victim) else { return };
         if self.rot(victim) {
-            self.nemesis.records_hit += records;
+            self.faults.nemesis.records_hit += records;
             let lasting = self.restart_later(victim);
-            self.enact(|| timed(Action::Rot(Target::Id(victim.0)), Some(lasting)));
+            self.faults.enacted.record(self.now, || timed(Action::Rot(Target::Id(victim.0)), Some(lasting)));
         }
     }
 
@@ -393,14 +417,14 @@ impl World<'_> {
     fn affordable_loss(&self, victim: HostId) -> Option<u64> {
         let committed = self.run_judge.judge().ledger().committed_end().0;
         // A snapshot replaces the cleaned records, but the judge compares them again.
-        let cleaned = self.hosts[victim.index()].disk.log_start().0.min(committed);
+        let cleaned = self.hosts[victim].disk.log_start().0.min(committed);
         let records = committed - cleaned + cleaned / 4;
-        (self.nemesis.records_hit + records <= RECORDS_HIT_FREELY + COPIES_MAX * committed).then_some(records)
+        (self.faults.nemesis.records_hit + records <= RECORDS_HIT_FREELY + COPIES_MAX * committed).then_some(records)
     }
 
     /// Kills a node, replaces its disk by an empty one, and starts it again later.
     pub(crate) fn wipe(&mut self, victim: HostId) {
-        if self.hosts[victim.index()].is_started() {
+        if self.hosts[victim].is_started() {
             self.kill(victim);
         }
         self.wipe_disk(victim);
@@ -409,54 +433,54 @@ impl World<'_> {
 
     fn inject_shutdown(&mut self) {
         let Some(victim) = self.victim(Fault::Shutdown) else { return };
-        if !self.hosts[victim.index()].is_up() || self.hosts[victim.index()].is_paused {
+        if !self.hosts[victim].is_up() || self.hosts[victim].is_paused {
             return;
         }
-        self.fault_counts.add(Fault::Shutdown);
-        self.fault(Some(Fault::Shutdown), || format!("n{} is asked to stop", victim.0));
+        self.faults.counts.add(Fault::Shutdown);
+        self.recorder.fault(self.now, Some(Fault::Shutdown), || format!("n{} is asked to stop", victim.0));
         let within = Duration::from_millis(500);
-        self.enact(|| Action::Shutdown { target: Target::Id(victim.0), within });
+        self.faults.enacted.record(self.now, || Action::Shutdown { target: Target::Id(victim.0), within });
         self.shut_down(victim, within);
     }
 
     /// Asks a node to stop.
     pub(crate) fn shut_down(&mut self, host: HostId, within: Duration) {
-        let deadline = self.hosts[host.index()].clock.read(self.now).monotonic + within;
+        let deadline = self.hosts[host].clock.read(self.now).monotonic + within;
         self.node_step(host, Input::Shutdown { deadline });
     }
 
     /// A node has stopped. It starts again later, unless a step keeps it down.
     pub(crate) fn stopped_gracefully(&mut self, host: HostId) {
-        if !self.script.keeps_down(host) {
+        if !self.faults.script.keeps_down(host) {
             self.restart_later(host);
         }
     }
 
     fn inject_resignation(&mut self) {
-        let Some(leader) = self.leader().filter(|leader| !self.hosts[leader.index()].is_paused) else { return };
-        self.fault_counts.add(Fault::Resign);
-        self.fault(Some(Fault::Resign), || format!("n{} is asked to resign", leader.0));
-        self.enact(|| Action::Resign(Target::Id(leader.0)));
+        let Some(leader) = self.hosts.leader().filter(|&leader| !self.hosts[leader].is_paused) else { return };
+        self.faults.counts.add(Fault::Resign);
+        self.recorder.fault(self.now, Some(Fault::Resign), || format!("n{} is asked to resign", leader.0));
+        self.faults.enacted.record(self.now, || Action::Resign(Target::Id(leader.0)));
         self.node_step(leader, Input::Resign);
     }
 
     fn inject_full_disk(&mut self) {
         let Some(victim) = self.victim(Fault::DiskFull) else { return };
-        let lasting = Some(self.nemesis.random_duration(&self.plan, 3));
+        let lasting = Some(self.faults.nemesis.random_duration(&self.plan, 3));
         self.impair(&Impairment { kind: Fault::DiskFull, by: (0, 0), odds: (1, 1), lasting }, &[victim]);
     }
 
     fn inject_jump(&mut self) {
-        let host = self.nemesis.stream.index(self.hosts.len());
-        let by = self.nemesis.stream.around_zero(JUMP_MS_MAX);
+        let host = HostId(self.faults.nemesis.stream.index(self.hosts.len()) as u32);
+        let by = self.faults.nemesis.stream.around_zero(JUMP_MS_MAX);
         self.move_wall_clock(Fault::Jump, host, by);
     }
 
-    fn move_wall_clock(&mut self, kind: Fault, host: usize, by: i64) {
+    fn move_wall_clock(&mut self, kind: Fault, host: HostId, by: i64) {
         if by != 0 {
-            self.fault_counts.add(kind);
-            self.fault(Some(kind), || format!("the wall clock of n{host} moves by {by} ms"));
-            self.enact(|| of_clock(Fault::Jump, host, by));
+            self.faults.counts.add(kind);
+            self.recorder.fault(self.now, Some(kind), || format!("the wall clock of n{} moves by {by} ms", host.0));
+            self.faults.enacted.record(self.now, || of_clock(Fault::Jump, host, by));
             self.hosts[host].clock.jump(by);
         }
     }
@@ -465,39 +489,32 @@ impl World<'_> {
     pub(crate) fn restart_later(&mut self, host: HostId) -> Duration {
         let soon = 50_000_000;
         let late = self.plan.settings.fetch_timeout.as_nanos() as u64;
-        let stream = &mut self.nemesis.stream;
+        let stream = &mut self.faults.nemesis.stream;
         stream.turn_to(|| format!("restart {}", host.0));
         let after = stream.decide(DURATION_NANOS_MIN, |prng| match prng.chance(1, 2) {
             true => pick(prng, DURATION_NANOS_MIN, soon),
             false => pick(prng, DURATION_NANOS_MIN, late),
         });
         let after = Duration::from_nanos(after.clamp(DURATION_NANOS_MIN, late.max(soon)));
-        self.nemesis.return_to_last_turn();
-        let incarnation = self.hosts[host.index()].incarnation;
+        self.faults.nemesis.return_to_last_turn();
+        let incarnation = self.hosts[host].incarnation;
         self.queue.push(self.now + after, ScheduledEvent::Restart { host, incarnation });
         after
     }
 
     pub(crate) fn restart(&mut self, host: HostId, incarnation: u32) {
-        let state = &self.hosts[host.index()];
+        let state = &self.hosts[host];
         if state.incarnation == incarnation && !state.is_started() {
-            self.enact_restart(host);
+            self.faults.enacted.record_restart(self.now, host);
             self.start(host);
         }
     }
 
     pub(crate) fn continue_if(&mut self, host: HostId, incarnation: u32) {
-        let state = &self.hosts[host.index()];
+        let state = &self.hosts[host];
         if state.incarnation == incarnation && state.continues_at == Some(self.now) {
             self.go_on(host);
         }
-    }
-
-    pub(super) fn end_after(&mut self, wait: Duration, end: FaultEnd) {
-        let number = self.nemesis.ends_scheduled;
-        self.nemesis.ends_scheduled += 1;
-        self.nemesis.ends.insert(number, end);
-        self.queue.push(self.now + wait, ScheduledEvent::Relief { number });
     }
 }
 

@@ -48,7 +48,7 @@ impl World<'_> {
     /// Cuts the power of a node and damages its synced bytes, unless that could lose committed records. Returns
     /// whether it did.
     pub(crate) fn rot(&mut self, victim: HostId) -> bool {
-        let state = &self.hosts[victim.index()];
+        let state = &self.hosts[victim];
         let is_sound = state.marks.damage == Damage::None && !state.marks.has_rot;
         if !self.may_vote_later(victim) || !state.is_started() || !is_sound {
             return false;
@@ -56,9 +56,9 @@ impl World<'_> {
         if !self.may_rot(victim) || !can_rot(&state.marks, &state.disk) {
             return false;
         }
-        let writes_no_marker = self.roster.is_only_voter(victim) || self.voters_may_change();
+        let writes_no_marker = self.roster.is_only_voter(victim) || self.membership.may_change();
         self.power_off(victim);
-        let state = &mut self.hosts[victim.index()];
+        let state = &mut self.hosts[victim];
         // The power loss may have finished a step of cleaning or of an install.
         if !can_rot(&state.marks, &state.disk) {
             return true;
@@ -80,8 +80,9 @@ impl World<'_> {
             // writes a marker. So the damage ends as after a wipe: when the node has a quorum-state again.
             state.marks.damage = Damage::Wiped;
         }
-        self.fault_counts.add(Fault::Rot);
-        self.fault(Some(Fault::Rot), || NodeFault::Corruption.detailed(victim.0, format!("{corruption:?}")));
+        self.faults.counts.add(Fault::Rot);
+        self.recorder
+            .fault(self.now, Some(Fault::Rot), || NodeFault::Corruption.detailed(victim.0, format!("{corruption:?}")));
         self.see_damage(victim);
         true
     }

@@ -8,7 +8,7 @@ use crate::ids::{Epoch, Offset};
 use crate::node::Input;
 use crate::scenario::Fault;
 use crate::scenario::drawn::Plan;
-use crate::scenario::script::{Action, Condition, LeaderIs, Moment, Step, Target, Trigger, WatermarkScope};
+use crate::scenario::script::{Action, Moment, Target, Trigger};
 use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::faults::enacted::{dies_in_recovery, of_crash, timed};
@@ -19,7 +19,6 @@ use crate::sim::roster::Roster;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::time::Instant;
 use crate::trace::phrase::NodeFault;
-use crate::trace::words;
 
 /// The progress of the steps.
 #[derive(Debug)]
@@ -28,15 +27,15 @@ pub struct Script {
     /// The next step.
     next: usize,
     steps: usize,
-    armed: Armed,
+    pub(super) armed: Armed,
     /// The nodes that steps have named.
     pub(super) names: Vec<(String, Vec<HostId>)>,
     /// Nodes that stay down until a step starts them.
     down: Vec<HostId>,
     /// The largest high watermark that each node has reached.
-    high_watermarks: Vec<Offset>,
+    pub(super) high_watermarks: Vec<Offset>,
     /// The last log end of each node.
-    log_ends: Vec<Offset>,
+    pub(super) log_ends: Vec<Offset>,
     /// The largest log end that any node has reached.
     log_end: Offset,
     /// The epoch in which a node with another core first knew a committed record. The judge may not be able to read its log.
@@ -45,10 +44,10 @@ pub struct Script {
 
 /// The values at the time of the previous step, with which conditions are compared.
 #[derive(Clone, Copy, Debug, Default)]
-struct Armed {
-    at: Instant,
-    high_watermark: Offset,
-    log_end: Offset,
+pub(super) struct Armed {
+    pub at: Instant,
+    pub high_watermark: Offset,
+    pub log_end: Offset,
 }
 
 impl Script {
@@ -116,7 +115,7 @@ impl Script {
         self.first_commit
     }
 
-    fn largest(&self) -> Offset {
+    pub(super) fn largest(&self) -> Offset {
         self.high_watermarks.iter().copied().max().unwrap_or_default()
     }
 
@@ -135,7 +134,7 @@ impl Script {
     }
 
     /// The time for which a step waits, if it waits for one.
-    fn time_of(&self, trigger: &Trigger) -> Instant {
+    pub(super) fn time_of(&self, trigger: &Trigger) -> Instant {
         let after = self.armed.at + trigger.after.unwrap_or_default();
         after.max(Instant::ZERO + trigger.at.unwrap_or_default())
     }
@@ -144,133 +143,48 @@ impl Script {
 impl World<'_> {
     /// Carries out every step that is due.
     pub(crate) fn script_acts(&mut self) {
-        if self.settle.has_begun() {
+        if self.ending.settle.has_begun() {
             return;
         }
         let plan = Rc::clone(&self.plan);
-        while let Some(step) = plan.steps.get(self.script.next) {
-            if !self.is_due(step) {
+        while let Some(step) = plan.steps.get(self.faults.script.next) {
+            if !self.cluster().is_due(step) {
                 // A step can be late by the interval of the checks, and the runs of stored seeds depend on that. Only a time
                 // with a fraction of a millisecond, and without a condition, is met exactly.
-                let time = self.script.time_of(&step.trigger);
+                let time = self.faults.script.time_of(&step.trigger);
                 let is_exact = step.trigger.when.is_none() && !time.0.is_multiple_of(1_000_000);
                 let next = if is_exact { time } else { self.now + SCRIPT_POLL };
                 self.queue.push(next, ScheduledEvent::Script);
                 return;
             }
-            let first = self.script.names.len();
+            let first = self.faults.script.names.len();
             // `any` and `rest` leave out the nodes that have another name, so their turn comes last.
             let mut bind: Vec<(usize, &(String, Target))> = step.bind.iter().enumerate().collect();
             bind.sort_by_key(|(index, (_, target))| leaves_out_named(target, &step.bind[..*index]));
             for (_, (name, target)) in bind {
                 let taken: Vec<HostId> =
-                    self.script.names[first..].iter().flat_map(|(_, hosts)| hosts.clone()).collect();
+                    self.faults.script.names[first..].iter().flat_map(|(_, hosts)| hosts.clone()).collect();
                 let hosts = self.resolve(target, &taken);
-                self.script.names.push((name.clone(), hosts));
+                self.faults.script.names.push((name.clone(), hosts));
             }
             for action in &step.actions {
                 self.act(action);
             }
-            self.script.next += 1;
-            self.script.armed = self.script.arm(self.now);
+            self.faults.script.next += 1;
+            self.faults.script.armed = self.faults.script.arm(self.now);
         }
     }
 
     /// Whether `until` holds; `None` if the plan has none. It counts from the last step on.
     pub(crate) fn until_holds(&self) -> Option<bool> {
         let until = self.plan.until.as_ref()?;
-        Some(self.script.is_done() && self.holds(until, self.script.armed))
-    }
-
-    fn is_due(&self, step: &Step) -> bool {
-        let armed = self.script.armed;
-        let trigger = &step.trigger;
-        self.now >= self.script.time_of(trigger)
-            && trigger.when.as_ref().is_none_or(|condition| self.holds(condition, armed))
-    }
-
-    fn holds(&self, condition: &Condition, armed: Armed) -> bool {
-        let over = |least: Offset| self.high_watermark_is(&condition.on, |high_watermark| high_watermark > least);
-        let at_least = |least: Offset| self.high_watermark_is(&condition.on, |high_watermark| high_watermark >= least);
-        let starts_over = |least: Offset| self.holds_on(&condition.on, |host| self.log_start_of(host) > least);
-        condition.high_watermark_over.is_none_or(|least| over(Offset(least)))
-            && condition.high_watermark_gains.is_none_or(|gain| at_least(armed.high_watermark + gain))
-            && condition.high_watermark_times.is_none_or(|times| at_least(Offset(armed.log_end.0 * times)))
-            && condition.high_watermark_ahead_of.as_ref().is_none_or(|target| {
-                let hosts = self.resolve_exactly(target);
-                let ahead_of = hosts.iter().map(|host| self.high_watermark_of(*host)).max().unwrap_or_default();
-                over(ahead_of)
-            })
-            && condition.log_start_over.is_none_or(|least| starts_over(Offset(least)))
-            && condition.log_start_ahead_of.as_ref().is_none_or(|target| {
-                let ends = self.resolve_exactly(target).into_iter().map(|host| self.script.log_ends[host.index()]);
-                starts_over(ends.max().unwrap_or_default())
-            })
-            && condition.voters.is_none_or(|voters| self.roster.voters().len() as u64 == voters)
-            && condition.leader.as_ref().is_none_or(|leader| self.leader_is(leader))
-            && condition.elapsed.is_none_or(|elapsed| self.now.since(armed.at) >= elapsed)
-    }
-
-    fn high_watermark_is(&self, on: &WatermarkScope, holds: impl Fn(Offset) -> bool) -> bool {
-        match on {
-            WatermarkScope::Any => holds(self.script.largest()),
-            _ => self.holds_on(on, |host| holds(self.high_watermark_of(host))),
-        }
-    }
-
-    fn holds_on(&self, on: &WatermarkScope, holds: impl Fn(HostId) -> bool) -> bool {
-        match on {
-            WatermarkScope::Any => self.roster.nodes().any(holds),
-            // If all nodes are down, or none leads, the condition would hold for none, and so at once.
-            WatermarkScope::All => {
-                let mut started = self.roster.nodes().filter(|host| self.hosts[host.index()].is_started()).peekable();
-                started.peek().is_some() && started.all(holds)
-            }
-            WatermarkScope::Target(Target::Leader) => self.leader().is_some_and(holds),
-            WatermarkScope::Majority => {
-                self.roster.voters().iter().filter(|&&host| holds(host)).count() >= self.roster.majority()
-            }
-            WatermarkScope::Target(target) => self.resolve_exactly(target).into_iter().all(holds),
-        }
-    }
-
-    /// The log start of a node. Its files tell it also while the node is down, and for a core that does not report it.
-    fn log_start_of(&self, host: HostId) -> Offset {
-        let host = &self.hosts[host.index()];
-        host.disk.log_start().max(host.view().map_or(Offset::ZERO, |view| view.log_start))
-    }
-
-    /// The high watermark of a node; if it is down, the last one.
-    fn high_watermark_of(&self, host: HostId) -> Offset {
-        match self.hosts[host.index()].view() {
-            Some(view) => view.high_watermark.unwrap_or_default(),
-            None => self.script.high_watermarks[host.index()],
-        }
-    }
-
-    fn leader_is(&self, leader: &LeaderIs) -> bool {
-        match leader {
-            LeaderIs::Agreed => {
-                let Some(agreed) = self.leader() else { return false };
-                let mut views = self.hosts.iter().filter_map(|host| host.view());
-                let epoch = self.hosts[agreed.index()].view().map(|view| view.epoch);
-                views.all(|view| view.leader.map(|id| id.0) == Some(agreed.0) && Some(view.epoch) == epoch)
-            }
-            LeaderIs::One(target) => {
-                let hosts = self.resolve_exactly(target);
-                self.leader().is_some_and(|leader| hosts.contains(&leader))
-            }
-            LeaderIs::Not(target) => {
-                let hosts = self.resolve_exactly(target);
-                self.leader().is_some_and(|leader| !hosts.contains(&leader))
-            }
-        }
+        Some(self.faults.script.is_done() && self.cluster().holds(until, self.faults.script.armed))
     }
 
     fn act(&mut self, action: &Action) {
         match action {
             Action::OneOf(actions) => {
-                let drawn = self.script.stream.index(actions.len());
+                let drawn = self.faults.script.stream.index(actions.len());
                 self.act(&actions[drawn]);
             }
             Action::Impair { .. } | Action::ImpairLinks { .. } | Action::Heal | Action::HealNodes(_) => {
@@ -309,25 +223,25 @@ impl World<'_> {
     }
 
     fn act_on(&mut self, action: &Action, host: HostId) {
-        let is_started = self.hosts[host.index()].is_started();
+        let is_started = self.hosts[host].is_started();
         match action {
             Action::Crash(_) => self.step_crashes(Fault::Power, host, None),
             Action::Kill(_) => self.step_crashes(Fault::Kill, host, None),
             Action::Restart(_) => {
-                self.enact(|| Action::Restart(Target::Id(host.0)));
-                self.script.down.retain(|&down| down != host);
+                self.faults.enacted.record(self.now, || Action::Restart(Target::Id(host.0)));
+                self.faults.script.down.retain(|&down| down != host);
                 self.go_on(host);
                 if !is_started {
-                    self.fault(None, || format!("n{} started", host.0));
+                    self.recorder.fault(self.now, None, || format!("n{} started", host.0));
                     self.start(host);
                 }
             }
             Action::Wipe(_) => _ = self.try_wipe(host, Action::Wipe(Target::Id(host.0))),
             Action::Rot(_) => self.step_rots(host, None),
-            Action::Resign(_) if self.leader() == Some(host) && !self.hosts[host.index()].is_paused => {
-                self.fault_counts.add(Fault::Resign);
-                self.fault(Some(Fault::Resign), || format!("n{} is asked to resign", host.0));
-                self.enact(|| Action::Resign(Target::Id(host.0)));
+            Action::Resign(_) if self.hosts.leader() == Some(host) && !self.hosts[host].is_paused => {
+                self.faults.counts.add(Fault::Resign);
+                self.recorder.fault(self.now, Some(Fault::Resign), || format!("n{} is asked to resign", host.0));
+                self.faults.enacted.record(self.now, || Action::Resign(Target::Id(host.0)));
                 self.node_step(host, Input::Resign);
             }
             _ => {}
@@ -336,22 +250,22 @@ impl World<'_> {
 
     /// Ends the process of a node, by a kill or a power loss. It starts again after this time, or when a step starts it.
     pub(crate) fn step_crashes(&mut self, kind: Fault, host: HostId, lasting: Option<Duration>) {
-        self.enact(|| of_crash(kind, host, lasting));
-        let state = &mut self.hosts[host.index()];
+        self.faults.enacted.record(self.now, || of_crash(kind, host, lasting));
+        let state = &mut self.hosts[host];
         // A power loss also takes what a killed process has left in the cache.
         if !state.is_started() && (kind != Fault::Power || matches!(state.state, State::Dark)) {
             // The node is down already. This step decides when it starts, so the start that is scheduled is cancelled.
             state.incarnation += 1;
             return self.stays_down(host, lasting);
         }
-        self.fault_counts.add(kind);
+        self.faults.counts.add(kind);
         match kind {
             Fault::Power => {
-                self.fault(Some(kind), || NodeFault::PowerLoss.on(host.0));
+                self.recorder.fault(self.now, Some(kind), || NodeFault::PowerLoss.on(host.0));
                 self.power_off(host);
             }
             _ => {
-                self.fault(Some(kind), || format!("n{} killed", host.0));
+                self.recorder.fault(self.now, Some(kind), || format!("n{} killed", host.0));
                 self.kill(host);
             }
         }
@@ -361,12 +275,13 @@ impl World<'_> {
     /// Replaces the disk of a node for this action, if the budget allows it.
     pub(super) fn try_wipe(&mut self, host: HostId, action: Action) -> bool {
         if !self.may_wipe(host) {
-            self.fault(None, || format!("n{} keeps its disk: no more durable faults are allowed", host.0));
+            self.recorder
+                .fault(self.now, None, || format!("n{} keeps its disk: no more durable faults are allowed", host.0));
             return false;
         }
-        self.fault_counts.add(Fault::Wipe);
-        self.fault(Some(Fault::Wipe), || NodeFault::DiskLoss.on(host.0));
-        self.enact(|| action);
+        self.faults.counts.add(Fault::Wipe);
+        self.recorder.fault(self.now, Some(Fault::Wipe), || NodeFault::DiskLoss.on(host.0));
+        self.faults.enacted.record(self.now, || action);
         self.wipe(host);
         true
     }
@@ -374,24 +289,24 @@ impl World<'_> {
     fn step_rots(&mut self, host: HostId, lasting: Option<Duration>) {
         if !self.rot(host) {
             let is_voter = self.may_vote_later(host);
-            let why = match self.hosts[host.index()].is_started() {
+            let why = match self.hosts[host].is_started() {
                 false => "it is down",
                 true if !is_voter => "it is no voter",
                 true => "no more durable faults are allowed, or there is no recovery point",
             };
-            return self.fault(None, || format!("n{} keeps its data: {why}", host.0));
+            return self.recorder.fault(self.now, None, || format!("n{} keeps its data: {why}", host.0));
         }
-        self.enact(|| timed(Action::Rot(Target::Id(host.0)), lasting));
+        self.faults.enacted.record(self.now, || timed(Action::Rot(Target::Id(host.0)), lasting));
         self.stays_down(host, lasting);
     }
 
     /// A node that has just gone down starts again after this time, or when a step starts it.
     pub(super) fn stays_down(&mut self, host: HostId, lasting: Option<Duration>) {
-        self.script.down.retain(|&down| down != host);
+        self.faults.script.down.retain(|&down| down != host);
         match lasting {
-            None => self.script.down.push(host),
+            None => self.faults.script.down.push(host),
             Some(lasting) => {
-                let incarnation = self.hosts[host.index()].incarnation;
+                let incarnation = self.hosts[host].incarnation;
                 self.queue.push(self.now + lasting, ScheduledEvent::Restart { host, incarnation });
             }
         }
@@ -409,40 +324,40 @@ impl World<'_> {
             cut => {
                 let links = self.act_cut(cut);
                 self.enact_cut(&links, lasting);
-                return self.heal_after(lasting.unwrap_or_default(), links);
+                return self.faults.nemesis.heal_after(&mut self.queue, self.now, lasting.unwrap_or_default(), links);
             }
         };
         for host in self.resolve(target, &[]) {
             match during {
-                Some(Moment::File(moment)) => self.plan_stop(host, kind, moment.clone(), restart),
+                Some(Moment::File(moment)) => self.hosts[host].plan_stop(self.now, kind, moment.clone(), restart),
                 None => self.step_crashes(kind, host, lasting),
                 Some(Moment::Sync) => {
                     let planned = PlannedCrash { kind, moment: CrashMoment::AnySync, restart };
-                    self.hosts[host.index()].falls_in_sync = Some(planned);
+                    self.hosts[host].falls_in_sync = Some(planned);
                 }
                 Some(Moment::Recovery) => {
-                    self.enact(|| dies_in_recovery(kind, host));
-                    self.hosts[host.index()].dies_in_boot_after = Some((0, kind));
+                    self.faults.enacted.record(self.now, || dies_in_recovery(kind, host));
+                    self.hosts[host].dies_in_boot_after = Some((0, kind));
                 }
             }
         }
     }
 
     fn act_shutdown(&mut self, host: HostId, within: Duration) {
-        if self.hosts[host.index()].is_paused {
+        if self.hosts[host].is_paused {
             return;
         }
-        self.enact(|| Action::Shutdown { target: Target::Id(host.0), within });
-        if !self.hosts[host.index()].is_started() {
+        self.faults.enacted.record(self.now, || Action::Shutdown { target: Target::Id(host.0), within });
+        if !self.hosts[host].is_started() {
             // As after a second kill, this step decides when the node starts.
-            self.hosts[host.index()].incarnation += 1;
+            self.hosts[host].incarnation += 1;
             self.stays_down(host, None);
             return;
         }
-        self.fault_counts.add(Fault::Shutdown);
-        self.script.down.push(host);
-        self.fault(Some(Fault::Shutdown), || format!("n{} is asked to stop", host.0));
-        match self.hosts[host.index()].state {
+        self.faults.counts.add(Fault::Shutdown);
+        self.faults.script.down.push(host);
+        self.recorder.fault(self.now, Some(Fault::Shutdown), || format!("n{} is asked to stop", host.0));
+        match self.hosts[host].state {
             // The process still reads its log, and ends at once.
             State::Booting(_) => self.kill(host),
             _ => self.shut_down(host, within),
@@ -450,13 +365,13 @@ impl World<'_> {
     }
 
     fn act_pause(&mut self, host: HostId, lasting: Option<Duration>) {
-        if !self.hosts[host.index()].is_started() {
-            return self.fault(None, || format!("n{} is not paused: it is down", host.0));
+        if !self.hosts[host].is_started() {
+            return self.recorder.fault(self.now, None, || format!("n{} is not paused: it is down", host.0));
         }
-        self.fault_counts.add(Fault::Pause);
-        self.fault(Some(Fault::Pause), || NodeFault::Pause.on(host.0));
-        self.enact(|| Action::Pause { target: Target::Id(host.0), lasting });
-        self.pause(host, lasting);
+        self.faults.counts.add(Fault::Pause);
+        self.recorder.fault(self.now, Some(Fault::Pause), || NodeFault::Pause.on(host.0));
+        self.faults.enacted.record(self.now, || Action::Pause { target: Target::Id(host.0), lasting });
+        self.hosts[host].pause(&mut self.queue, self.now, lasting);
     }
 
     /// Cuts links, and returns them.
@@ -510,21 +425,15 @@ impl World<'_> {
         links
     }
 
-    /// The names of hosts in the trace.
-    pub(crate) fn named(&self, hosts: &[HostId]) -> String {
-        let names: Vec<String> = hosts.iter().map(|&host| words::place(self.place(host))).collect();
-        if names.is_empty() { "no node".to_owned() } else { names.join(" ") }
-    }
-
     fn cut_between(&mut self, kind: Fault, some: &[HostId], others: &[HostId]) -> Vec<(HostId, HostId)> {
-        let (these, those) = (self.named(some), self.named(others));
+        let (these, those) = (self.hosts.named(some), self.hosts.named(others));
         let pairs = some.iter().flat_map(|&one| others.iter().map(move |&other| (one, other)));
         let links = pairs.flat_map(|(one, other)| [(one, other), (other, one)]).collect();
         self.cut(kind, links, format!("cut between {these} and {those}"))
     }
 
     fn cut_one_way(&mut self, from: &[HostId], to: &[HostId]) -> Vec<(HostId, HostId)> {
-        let (these, those) = (self.named(from), self.named(to));
+        let (these, those) = (self.hosts.named(from), self.hosts.named(to));
         let links = from.iter().flat_map(|&from| to.iter().map(move |&to| (from, to))).collect();
         self.cut(Fault::CutOneWay, links, format!("cut one way: {these} to {those}"))
     }
@@ -534,11 +443,11 @@ impl World<'_> {
         // Clients have no links with each other, and no host has one with itself.
         links.retain(|(from, to)| from != to && from.index().min(to.index()) < self.hosts.len());
         if links.is_empty() {
-            self.fault(None, || format!("{what}: there is no such link"));
+            self.recorder.fault(self.now, None, || format!("{what}: there is no such link"));
             return links;
         }
-        self.fault_counts.add(kind);
-        self.fault(Some(kind), || what);
+        self.faults.counts.add(kind);
+        self.recorder.fault(self.now, Some(kind), || what);
         links.iter().for_each(|&(from, to)| self.network.cut(from, to));
         links
     }

@@ -19,19 +19,17 @@ use crate::sim::HostId;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::disk::Disk;
 use crate::sim::faults::enacted::of_crash;
-use crate::sim::hosts::PlannedRestart;
+use crate::sim::hosts::{Host, PlannedRestart};
 use crate::sim::world::World;
 use crate::time::Instant;
 use crate::trace::phrase;
 
-/// The stops that wait for their moments.
+/// Draws the random stops.
 #[derive(Debug)]
 pub(crate) struct Stops {
     stream: Stream,
     /// Whether random faults of this run become stops. It is drawn at the first kill or power loss.
     are_drawn: Option<bool>,
-    /// By node.
-    planned: Vec<Option<Stop>>,
 }
 
 /// A kill or a power loss that waits for a moment.
@@ -48,14 +46,9 @@ pub(crate) struct Stop {
 }
 
 impl Stops {
-    /// No stop is planned for any of so many nodes.
-    pub fn new(decider: &Decider, nodes: usize) -> Stops {
-        Stops { stream: decider.stream("stops"), are_drawn: None, planned: (0..nodes).map(|_| None).collect() }
-    }
-
-    /// Forgets all planned stops.
-    pub fn clear(&mut self) {
-        self.planned.fill_with(|| None);
+    /// Nothing is drawn yet.
+    pub fn new(decider: &Decider) -> Stops {
+        Stops { stream: decider.stream("stops"), are_drawn: None }
     }
 
     fn draw_moment(&mut self) -> Option<FileMoment> {
@@ -74,22 +67,27 @@ impl Stops {
     }
 }
 
-impl World<'_> {
-    /// Lets a kill or a power loss wait for a moment.
-    pub(super) fn plan_stop(&mut self, host: HostId, kind: Fault, moment: FileMoment, restart: PlannedRestart) {
-        let stop = Stop { kind, moment, restart, planned_at: self.now, fitted: 0, last: None };
-        self.stops.planned[host.index()] = Some(stop);
+impl Host {
+    fn has_stop_of_step(&self) -> bool {
+        self.stop.as_ref().is_some_and(|stop| stop.restart != PlannedRestart::Drawn)
     }
 
+    /// Lets a kill or a power loss wait for a moment.
+    pub(super) fn plan_stop(&mut self, now: Instant, kind: Fault, moment: FileMoment, restart: PlannedRestart) {
+        self.stop = Some(Stop { kind, moment, restart, planned_at: now, fitted: 0, last: None });
+    }
+}
+
+impl World<'_> {
     /// Draws whether a random kill or power loss waits for a moment, and returns whether it does.
     pub(super) fn try_plan_random_stop(&mut self, host: HostId, kind: Fault) -> bool {
-        if self.has_stop_of_step(host) {
+        if self.hosts[host].has_stop_of_step() {
             return false;
         }
         let has_snapshots = self.plan.snapshots.are_set();
-        let in_task = has_snapshots.then(|| self.stops.draw_moment_in(&[Task::Snapshot, Task::Cleaning], 3));
-        let Some(moment) = in_task.flatten().or_else(|| self.stops.draw_moment()) else { return false };
-        self.plan_stop(host, kind, moment, PlannedRestart::Drawn);
+        let in_task = has_snapshots.then(|| self.faults.stops.draw_moment_in(&[Task::Snapshot, Task::Cleaning], 3));
+        let Some(moment) = in_task.flatten().or_else(|| self.faults.stops.draw_moment()) else { return false };
+        self.hosts[host].plan_stop(self.now, kind, moment, PlannedRestart::Drawn);
         true
     }
 
@@ -98,17 +96,13 @@ impl World<'_> {
     fn maybe_stop_install(&mut self, host: HostId) {
         let mut kinds = vec![Fault::Kill, Fault::Power];
         kinds.retain(|kind| self.plan.faults.contains_key(kind));
-        if kinds.is_empty() || self.settle.has_begun() || self.has_stop_of_step(host) {
+        if kinds.is_empty() || self.ending.settle.has_begun() || self.hosts[host].has_stop_of_step() {
             return;
         }
         let tasks = [Task::Install, Task::Install, Task::Install, Task::Download];
-        let Some(moment) = self.stops.draw_moment_in(&tasks, 2) else { return };
-        let kind = kinds[self.stops.stream.index(kinds.len())];
-        self.plan_stop(host, kind, moment, PlannedRestart::Drawn);
-    }
-
-    fn has_stop_of_step(&self, host: HostId) -> bool {
-        self.stops.planned[host.index()].as_ref().is_some_and(|stop| stop.restart != PlannedRestart::Drawn)
+        let Some(moment) = self.faults.stops.draw_moment_in(&tasks, 2) else { return };
+        let kind = kinds[self.faults.stops.stream.index(kinds.len())];
+        self.hosts[host].plan_stop(self.now, kind, moment, PlannedRestart::Drawn);
     }
 
     /// Stops the node if its moment has come before this operation, and returns whether it did. Every operation passes here
@@ -116,17 +110,17 @@ impl World<'_> {
     #[inline]
     pub(crate) fn stops_before(&mut self, host: HostId, op: &FileOp) -> bool {
         let task = self.follow_task(host, op);
-        if task == Some(Task::Download) && kind_of(op, &self.hosts[host.index()].disk) == Some(Operation::Create) {
+        if task == Some(Task::Download) && kind_of(op, &self.hosts[host].disk) == Some(Operation::Create) {
             self.maybe_stop_install(host);
         }
-        self.stops.planned[host.index()].is_some() && self.follow_stop(host, op, task)
+        self.hosts[host].stop.is_some() && self.follow_stop(host, op, task)
     }
 
     #[cold]
     fn follow_stop(&mut self, host: HostId, op: &FileOp, task: Option<Task>) -> bool {
-        let state = &self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         let Some(next) = kind_of(op, &state.disk) else { return false };
-        let stop = self.stops.planned[host.index()].as_mut().expect("invariant: the caller has seen the stop");
+        let stop = state.stop.as_mut().expect("invariant: the caller has seen the stop");
         let last = stop.last.replace((state.incarnation, next, task, op.clone()));
         let last = last.filter(|(incarnation, ..)| *incarnation == state.incarnation);
         let path = |file| self.foreign_nodes.path(host, file);
@@ -140,14 +134,14 @@ impl World<'_> {
         };
         stop.fitted += u64::from(has_fitted);
         let is_due = |stop: &mut Stop| stop.fitted == stop.moment.nth;
-        let Some(stop) = self.stops.planned[host.index()].take_if(is_due) else { return false };
+        let Some(stop) = self.hosts[host].stop.take_if(is_due) else { return false };
         let words = |kind: Operation, op: &FileOp| match (kind, files_of(op).next()) {
             (Operation::Create, Some(file)) => format!("create {}", path(file)),
             _ => phrase::file_op(op, path),
         };
         let moment = phrase::stop(last.map(|(_, kind, _, op)| words(kind, &op)), &words(next, op));
-        self.coverage.stopped_before(next.name());
-        self.coverage.stopped_in(self.tasks[host.index()].take());
+        self.observers.coverage.stopped_before(next.name());
+        self.observers.coverage.stopped_in(self.hosts[host].task.take());
         self.carry_out_stop(host, stop, &moment);
         true
     }
@@ -155,12 +149,12 @@ impl World<'_> {
     fn carry_out_stop(&mut self, host: HostId, Stop { kind, moment, restart, planned_at, .. }: Stop, words: &str) {
         // The judge has not yet seen what another core has reported in this step.
         self.show_foreign(host);
-        self.fault_counts.add(kind);
+        self.faults.counts.add(kind);
         if kind == Fault::Power {
-            self.fault(Some(kind), || phrase::NodeFault::PowerLoss.detailed(host.0, words));
+            self.recorder.fault(self.now, Some(kind), || phrase::NodeFault::PowerLoss.detailed(host.0, words));
             self.power_off(host);
         } else {
-            self.fault(Some(kind), || format!("n{} killed: {words}", host.0));
+            self.recorder.fault(self.now, Some(kind), || format!("n{} killed: {words}", host.0));
             self.kill(host);
         }
         let lasting = match restart {
@@ -169,12 +163,18 @@ impl World<'_> {
             PlannedRestart::ByStep => None,
         };
         match restart {
-            PlannedRestart::Drawn if kind == Fault::Kill => self.maybe_lose_power_soon(host),
+            PlannedRestart::Drawn if kind == Fault::Kill => {
+                self.faults.nemesis.maybe_lose_power_soon(&mut self.queue, &self.plan, self.now, host)
+            }
             PlannedRestart::Drawn => {}
             PlannedRestart::After(_) | PlannedRestart::ByStep => self.stays_down(host, lasting),
         }
         let action = Box::new(of_crash(kind, host, None));
-        self.enact_earlier(planned_at, || Action::Timed { action, during: Some(Moment::File(moment)), lasting });
+        self.faults.enacted.record_earlier(planned_at, || Action::Timed {
+            action,
+            during: Some(Moment::File(moment)),
+            lasting,
+        });
     }
 }
 

@@ -39,7 +39,7 @@ impl World<'_> {
                 hosts.retain(|host| !named.contains(host));
                 match hosts.is_empty() {
                     true => hosts,
-                    false => vec![hosts[self.script.stream.index(hosts.len())]],
+                    false => vec![hosts[self.faults.script.stream.index(hosts.len())]],
                 }
             }
             Target::Rest => self.hosts.iter().map(|host| host.id).filter(|host| !named.contains(host)).collect(),
@@ -53,43 +53,11 @@ impl World<'_> {
                 hosts.dedup();
                 hosts
             }
-            Target::Leader if self.leader().is_none() => {
-                self.fault(None, || "the step finds no leader, because no node leads".to_owned());
+            Target::Leader if self.hosts.leader().is_none() => {
+                self.recorder.fault(self.now, None, || "the step finds no leader, because no node leads".to_owned());
                 Vec::new()
             }
-            exact => self.resolve_exactly(exact),
-        }
-    }
-
-    /// The nodes of a target that needs no draw.
-    pub(super) fn resolve_exactly(&self, target: &Target) -> Vec<HostId> {
-        let voters = self.roster.voters().iter().copied();
-        let nodes = 0..self.hosts.len() as u32;
-        match target {
-            Target::Leader => self.leader().into_iter().collect(),
-            Target::Voters => voters.collect(),
-            Target::Followers => {
-                let leader = self.leader();
-                voters.filter(|&host| Some(host) != leader).collect()
-            }
-            Target::Observers => self.roster.observers().collect(),
-            Target::All | Target::Rest => nodes.map(HostId).collect(),
-            Target::Majority => voters.take(self.roster.majority()).collect(),
-            Target::Id(id) => nodes.contains(id).then_some(HostId(*id)).into_iter().collect(),
-            Target::Name(name) => self
-                .script
-                .names
-                .iter()
-                .rev()
-                .find(|(known, _)| known == name)
-                .map(|(_, hosts)| hosts.clone())
-                .unwrap_or_default(),
-            Target::List(targets) => targets.iter().flat_map(|target| self.resolve_exactly(target)).collect(),
-            Target::Clients(numbers) => {
-                let is_meant = |number: &u32| numbers.is_empty() || numbers.contains(number);
-                (0..self.clients.len() as u32).filter(is_meant).map(|number| HostId(nodes.end + number)).collect()
-            }
-            Target::Any(from) => self.resolve_exactly(from),
+            exact => self.cluster().resolve_exactly(exact),
         }
     }
 }

@@ -16,7 +16,7 @@ impl World<'_> {
 
     /// Gives the operator a goal, and records it as a step.
     pub(crate) fn give_goal(&mut self, goal: Goal, refused: Option<i16>) {
-        self.enact(|| match goal {
+        self.faults.enacted.record(self.now, || match goal {
             Goal::Add(node) => Action::AddVoter { nodes: Target::Id(node.0), refused },
             Goal::Remove(node) => Action::RemoveVoter { nodes: Target::Id(node.0), refused },
             Goal::Upgrade => Action::UpgradeQuorum { refused },
@@ -34,7 +34,7 @@ impl World<'_> {
             let done =
                 Action::Reformat { nodes: Target::Id(host.0), format, controllers: controllers.as_deref().map(nodes) };
             if self.try_wipe(host, done) {
-                self.choose_format(host, format, controllers.clone());
+                self.hosts[host].choose_format(&self.plan, format, controllers.clone());
             }
         }
     }

@@ -8,10 +8,13 @@ use crate::scenario::Fault;
 use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::foreign::aimed_reads::Acknowledged;
 use crate::sim::foreign::answer::Answer;
 use crate::sim::foreign::core::{Core, CoreError, Rule};
+use crate::sim::foreign::entries::Contents;
 use crate::sim::foreign::evidence::{all_evidence_of, evidence_of, has_facts};
 use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::labels::Labels;
 use crate::sim::foreign::messages::{Address, Fact, Fields, Format, Hello, Message, Setting};
 use crate::sim::foreign::upgrade;
 
@@ -44,6 +47,9 @@ pub struct ForeignNodes<'c> {
     questions: VecDeque<Question>,
     /// The cores that play a node, and have neither served a client nor shown a fact so far.
     unjudged: BTreeSet<usize>,
+    pub(super) contents: Contents,
+    pub(crate) labels: Labels,
+    pub(super) acknowledged: Acknowledged,
 }
 
 /// A message to a node's core that waits for its answer.
@@ -137,6 +143,9 @@ impl<'c> ForeignNodes<'c> {
             upgraded: BTreeSet::new(),
             questions: VecDeque::new(),
             unjudged: BTreeSet::new(),
+            contents: Contents::default(),
+            labels: Labels::default(),
+            acknowledged: Acknowledged::default(),
         }
     }
 

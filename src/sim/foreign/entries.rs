@@ -21,6 +21,7 @@ use crate::sim::HostId;
 use crate::sim::foreign::core::Rule;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::members::Members;
+use crate::sim::foreign::snapshots::checked_id;
 use crate::sim::observe::marks::Holder;
 use crate::sim::world::World;
 use crate::time::Timestamp;
@@ -112,7 +113,8 @@ impl Contents {
 impl World<'_> {
     /// Handles the output `stored`, or without a file `recovered`.
     pub(super) fn on_stored(&mut self, host: HostId, file: Option<FileName>, stored: &Stored) -> Result<(), Breach> {
-        let has_recovered = self.foreign(host).is_some_and(|node| std::mem::replace(&mut node.has_recovered, true));
+        let has_recovered =
+            self.hosts[host].foreign_mut().is_some_and(|node| std::mem::replace(&mut node.has_recovered, true));
         if has_recovered == file.is_none() {
             let found = if has_recovered { "a second `recovered`" } else { "`stored` before `recovered`" };
             return Err((Rule::ValidJson, format!("{found}; expected one `recovered` before all `stored`")));
@@ -120,7 +122,7 @@ impl World<'_> {
         if !self.foreign_nodes.evidence.has_entries() {
             return Ok(());
         }
-        self.hosts[host.index()].marks.shown.get_or_insert_default();
+        self.hosts[host].marks.shown.get_or_insert_default();
         if let Some(snapshot) = &stored.snapshot {
             self.store_snapshot(host, file, snapshot)?;
         }
@@ -135,7 +137,7 @@ impl World<'_> {
         if let Some(epoch) = stored.epoch {
             self.store_vote(host, file, (checked_epoch(epoch)?, stored.vote.map(ReplicaId)));
         }
-        let (ledger, marks) = (self.run_judge.judge.ledger_mut(), &self.hosts[host.index()].marks);
+        let (ledger, marks) = (self.run_judge.judge.ledger_mut(), &self.hosts[host].marks);
         if !records.is_empty() || !ledger.voter_records().is_empty() {
             ledger.enter_entries(host.index(), marks.view().log, records);
         }
@@ -152,18 +154,21 @@ impl World<'_> {
 
     /// The batches of a node's log that have a record in this range, from its segments or from its entries.
     pub(super) fn stored_batches(&self, host: HostId, offsets: Range<Offset>) -> Vec<RecordBatch> {
-        let state = &self.hosts[host.index()];
+        let state = &self.hosts[host];
         if state.marks.shown.is_none() {
             return state.marks.indexes(offsets).filter_map(|index| state.marks.batch(&state.disk, index)).collect();
         }
         let log = state.marks.view().log;
         let marks = log.iter_from(log.partition_point(|mark| mark.base < offsets.start));
-        marks.take_while(|mark| mark.base < offsets.end).map(|mark| self.contents.of(mark).1.clone()).collect()
+        marks
+            .take_while(|mark| mark.base < offsets.end)
+            .map(|mark| self.foreign_nodes.contents.of(mark).1.clone())
+            .collect()
     }
 
     /// The digest of a state machine that has applied the entries below this offset; `None` unless they are committed.
     pub(super) fn replayed_digest(&mut self, end: Offset) -> Option<u64> {
-        let (contents, committed) = (&mut self.contents, self.run_judge.judge().ledger().committed());
+        let (contents, committed) = (&mut self.foreign_nodes.contents, self.run_judge.judge().ledger().committed());
         for mark in committed.iter_from(contents.digests.len()) {
             let value = contents.of(mark).0.clone();
             contents.machine.update(&value.unwrap_or_default());
@@ -175,7 +180,7 @@ impl World<'_> {
 
     /// Follows a file operation of a node that shows its entries.
     pub(crate) fn follow_entries(&mut self, host: HostId, op: &FileOp) {
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         let Some(shown) = &mut state.marks.shown else { return };
         let before = shown.view(state.marks.damage).durable_end();
         shown.follow(op, &state.disk);
@@ -187,10 +192,10 @@ impl World<'_> {
     }
 
     fn store_snapshot(&mut self, host: HostId, file: Option<FileName>, told: &StoredSnapshot) -> Result<(), Breach> {
-        let id = self.checked_id(told.end, told.epoch)?;
+        let id = checked_id(&self.snapshots, told.end, told.epoch)?;
         let what = ObservedEvent::SnapshotStored { id, machine: told.digest, replayed: self.replayed_digest(id.end) };
         self.run_judge.show(&self.hosts, self.now, Some(host), what);
-        let (state, committed) = (&mut self.hosts[host.index()], self.run_judge.judge().ledger().committed());
+        let (state, committed) = (&mut self.hosts[host], self.run_judge.judge().ledger().committed());
         let holder = Holder { file, disk: &state.disk };
         state.marks.shown.iter_mut().for_each(|shown| shown.snapshot(id.end, committed, holder));
         Ok(())
@@ -210,23 +215,23 @@ impl World<'_> {
         let (mut marks, mut records) = (Vec::with_capacity(entries.len()), Vec::new());
         for (at, Entry(epoch, crc, members)) in (from..).zip(entries) {
             let mark = BatchMark { base: Offset(at), end: Offset(at + 1), epoch: checked_epoch(*epoch)?, crc: *crc };
-            if *crc != 0 && !self.contents.values.contains_key(crc) {
+            if *crc != 0 && !self.foreign_nodes.contents.values.contains_key(crc) {
                 let what = format!(
                     "the entry at offset {at} has the checksum {crc}; expected the CRC-32 of a value that a client has sent, \
                      without base64, or 0 for an entry of the core's own"
                 );
                 return Err((Rule::ReferencesExist, what));
             }
-            self.contents.learn(&mark);
+            self.foreign_nodes.contents.learn(&mark);
             records.extend(members.as_ref().map(|members| self.written_members(members, mark)).transpose()?);
-            if mark.epoch > self.contents.newest_epoch {
-                self.contents.newest_epoch = mark.epoch;
-                let (place, note) = (self.place(host), Note::Leads { epoch: mark.epoch, start: mark.base });
+            if mark.epoch > self.foreign_nodes.contents.newest_epoch {
+                self.foreign_nodes.contents.newest_epoch = mark.epoch;
+                let (place, note) = (self.hosts.place(host), Note::Leads { epoch: mark.epoch, start: mark.base });
                 self.recorder.record(self.now, place, || EventKind::Note(note));
             }
             marks.push(mark);
         }
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         let holder = Holder { file, disk: &state.disk };
         if let Some(cut) = state.marks.shown.as_mut().and_then(|shown| shown.write(Offset(from), &marks, holder)) {
             self.run_judge.judge.ledger_mut().enter_replaced(host.index(), cut);
@@ -239,7 +244,7 @@ impl World<'_> {
     }
 
     fn store_vote(&mut self, host: HostId, file: Option<FileName>, (epoch, candidate): (Epoch, Option<ReplicaId>)) {
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         let durable = state.marks.view().quorum.map(|quorum| (quorum.epoch, quorum.vote.is_some()));
         // The judge holds the view of a start against the durable vote, so a start that finds an earlier one leaves that.
         if file.is_none() && durable >= Some((epoch, candidate.is_some())) {
@@ -253,7 +258,7 @@ impl World<'_> {
     }
 
     fn record_text(&mut self, host: HostId, what: impl FnOnce() -> String) {
-        let place = self.place(host);
+        let place = self.hosts.place(host);
         self.recorder.record(self.now, place, || EventKind::State { what: what() });
     }
 }

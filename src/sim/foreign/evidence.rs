@@ -1,12 +1,24 @@
 //! The evidence that another core provides to the judge, and the parts of a world that depend on it.
 
 use crate::check::Evidence;
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::foreign::ForeignNodes;
 use crate::sim::foreign::core::Core;
 use crate::sim::foreign::declared::Promise;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Fact, Format, Hello, Operation, Reads};
 use crate::sim::world::World;
+
+impl ForeignNodes<'_> {
+    /// Whether the node has another core, which makes this promise with the settings of this run. An upgrade must keep it.
+    pub(crate) fn promises(&self, plan: &Plan, host: HostId, promise: Promise) -> bool {
+        let first = plan.cores.get(&host.0).map_or("", String::as_str);
+        let texts = [first, plan.upgrade.as_ref().map_or("", |upgrade| &upgrade.to)];
+        let mut cores = self.cores_of(host).zip(texts).peekable();
+        cores.peek().is_some() && cores.all(|(core, text)| core.declared.promises(promise, plan, text))
+    }
+}
 
 impl World<'_> {
     /// Prepares the judge, the clients and the network of a new world for its cores.
@@ -17,18 +29,11 @@ impl World<'_> {
             return;
         }
         self.network.hold_copies(self.plan.settings.election_timeout * ELECTIONS_HELD);
-        if evidence.has(Evidence::READS) && self.roster.nodes().all(|host| self.promises(host, Promise::DatagramReads))
+        if evidence.has(Evidence::READS)
+            && self.roster.nodes().all(|host| self.foreign_nodes.promises(&self.plan, host, Promise::DatagramReads))
         {
             self.clients.read_tails();
         }
-    }
-
-    /// Whether the node has another core, which makes this promise with the settings of this run. An upgrade must keep it.
-    pub(crate) fn promises(&self, host: HostId, promise: Promise) -> bool {
-        let first = self.plan.cores.get(&host.0).map_or("", String::as_str);
-        let texts = [first, self.plan.upgrade.as_ref().map_or("", |upgrade| &upgrade.to)];
-        let mut cores = self.foreign_nodes.cores_of(host).zip(texts).peekable();
-        cores.peek().is_some() && cores.all(|(core, text)| core.declared.promises(promise, &self.plan, text))
     }
 }
 

@@ -26,8 +26,7 @@ use kafka_protocol::protocol::Encodable;
 
 use crate::ids::{Endpoint, Epoch, Offset, ReplicaId};
 use crate::node::output::Output;
-use crate::node::serve::api;
-use crate::node::serve::errors;
+use crate::node::serve::{api, errors};
 use crate::node::wire::translate;
 use crate::protocol::codec::RequestStart;
 use crate::protocol::connection::{Inbound, Slot};

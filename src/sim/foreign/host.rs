@@ -13,8 +13,7 @@ use crate::protocol::{ConnectionId, Frame};
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::context::context;
-use crate::sim::foreign::answer::Answer;
-use crate::sim::foreign::answer::Output;
+use crate::sim::foreign::answer::{Answer, Output};
 use crate::sim::foreign::assignment::{Question, WORLD, settings_for};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::{CoreError, Rule};
@@ -23,10 +22,12 @@ use crate::sim::foreign::gateway::{Done, Gateway};
 use crate::sim::foreign::judging::content;
 use crate::sim::foreign::messages::{Address, Fields, Format, Message, Records, Setting, Start};
 use crate::sim::foreign::node::{Foreign, ToldRecords};
-use crate::sim::foreign::order;
+use crate::sim::foreign::snapshots::{add_snapshot_settings, checked_id};
 use crate::sim::foreign::traffic::not_open;
+use crate::sim::foreign::{ForeignNodes, order};
 use crate::sim::hosts::config::{host_at, listener};
 use crate::sim::hosts::{Host, State};
+use crate::sim::observe::run_digest::EventClass;
 use crate::sim::world::World;
 use crate::time::Instant;
 use crate::trace::EventKind;
@@ -45,30 +46,43 @@ enum Next {
     Nothing,
 }
 
+impl ForeignNodes<'_> {
+    fn file_named(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {
+        let is_wrong = name.is_empty() || name.len() > NAME_BYTES_MAX || name.contains(['/', '\0']);
+        match is_wrong || matches!(name, "." | "..") {
+            true => Err((
+                Rule::ReferencesExist,
+                format!("no file can be called {name:?}: a name has 1 to {NAME_BYTES_MAX} bytes without `/`"),
+            )),
+            false => Ok(self.file(host, name)),
+        }
+    }
+}
+
 impl World<'_> {
     /// Starts a process. The core gets its files, and recovers from them by itself.
     pub(crate) fn start_foreign(&mut self, host: HostId) {
-        self.forget_activity(host);
-        let (core_words, core) = (self.choose_core(host), self.core_text(host).to_owned());
-        let (plan, config, key) = (&Rc::clone(&self.plan), self.config_of(host), self.key_of(host));
-        self.format_foreign(host);
-        let state = &mut self.hosts[host.index()];
+        self.hosts[host].activity.forget();
+        let (core_words, core) = (self.choose_core(host), self.foreign_nodes.core_text(&self.plan, host).to_owned());
+        let (plan, config, key) = (&Rc::clone(&self.plan), self.hosts[host].config(&self.plan), self.hosts[host].key());
+        self.hosts[host].format_for_core(plan);
+        let state = &mut self.hosts[host];
         state.begin_boot(plan);
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
         let nodes: Vec<Endpoint> = self.roster.nodes().map(|node| listener(node).endpoint).collect();
         let mut gateway = Gateway::new(config.raft.id, nodes, &config.topic);
-        gateway.changes_voters = self.voters_may_change();
+        gateway.changes_voters = self.membership.may_change();
         let mut node = Foreign::new(&config, gateway);
         node.application = self.new_application(host, &config);
         let drawn = self.foreign_nodes.core(host).map(|it| it.declared.draw(plan, &core)).unwrap_or_default();
         let mut settings = settings_for(plan, &core, &drawn);
-        self.add_snapshot_settings(&mut settings);
+        add_snapshot_settings(&self.snapshots, &mut settings);
         self.add_voter_settings(&mut settings);
-        node.directory = key.directory.filter(|_| self.voters_may_change() && !self.members_may_change());
+        node.directory = key.directory.filter(|_| self.membership.may_change() && !self.membership.changes_members());
         self.members_follow(host, Offset::ZERO);
         let is_listed = |node: &u32| config.raft.voters.find(ReplicaId(*node)).is_some();
         let (voters, observers): (Vec<u32>, Vec<u32>) = self.roster.nodes().map(|node| node.0).partition(is_listed);
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         let hello = self.foreign_nodes.hello(host);
         node.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
         node.told = hello.filter(|hello| hello.records == Records::New).map(|_| ToldRecords::default());
@@ -85,16 +99,16 @@ impl World<'_> {
             settings,
             files: contents.collect(),
             cluster_id: config.cluster_id.to_string(),
-            directory_id: uuid_to_text(self.membership.members[host.index()].directory.0),
+            directory_id: uuid_to_text(state.identity.directory.0),
         };
         if self.recorder.is_on() && self.foreign_nodes.has_feature(host, Feature::Log) {
             start.settings.insert(Feature::Log.name(), Setting::Switch(true));
         }
         let what = format!("{core_words}{} files", start.files.len());
         let incarnation = state.starts - 1;
-        self.roles[host.index()] = None;
-        self.mark(u64::from(host.0), 5, u64::from(incarnation));
-        let place = self.place(host);
+        self.hosts[host].last_role = None;
+        self.digest.mark(self.now, u64::from(host.0), EventClass::Start, u64::from(incarnation));
+        let place = self.hosts.place(host);
         self.recorder.begin(self.now, place, || EventKind::Started { incarnation, what });
         self.send_to_core(host, "start", Fields::Start(Box::new(start)));
     }
@@ -106,7 +120,7 @@ impl World<'_> {
             Input::DiskDone { .. } => return self.foreign_resumes(host),
             _ => None,
         };
-        match self.foreign(host) {
+        match self.hosts[host].foreign_mut() {
             Some(node) if node.is_busy() => node.inbox.push_back((input, from)),
             Some(_) => self.on_foreign_input(host, input, from),
             None => {}
@@ -115,7 +129,7 @@ impl World<'_> {
 
     /// The disk is done: outputs behind the sync are carried out, then the inputs that arrived meanwhile.
     fn foreign_resumes(&mut self, host: HostId) {
-        let Some(node) = self.foreign(host) else { return };
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
         node.is_blocked = false;
         let behind = std::mem::take(&mut node.after_sync);
         self.execute_foreign(host, behind);
@@ -125,7 +139,7 @@ impl World<'_> {
     fn drain_inbox(&mut self, host: HostId) {
         self.ask_for_snapshot(host);
         self.send_own_request(host);
-        while let Some(node) = self.foreign(host).filter(|node| !node.is_busy())
+        while let Some(node) = self.hosts[host].foreign_mut().filter(|node| !node.is_busy())
             && let Some((input, from)) = node.inbox.pop_front()
         {
             self.on_foreign_input(host, input, from);
@@ -133,10 +147,10 @@ impl World<'_> {
     }
 
     fn on_foreign_input(&mut self, host: HostId, input: Input, from: Option<HostId>) {
-        self.follow_exchange(host, &input);
+        self.hosts[host].activity.follow_exchange(&input);
         let is_client = from.is_some_and(|from| from.index() >= self.hosts.len());
         let is_kafka = self.foreign_nodes.hello(host).is_some_and(|hello| hello.wire == Format::Kafka);
-        let Some(node) = self.foreign(host) else { return };
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
         match input {
             Input::Tick => self.send_to_core(host, "tick", Fields::Nothing {}),
             Input::PeerFrame { .. } => unreachable!("only kraftbed's own node gets decoded frames"),
@@ -183,11 +197,11 @@ impl World<'_> {
 
     /// Asks the node's core. The answer comes when the current event is over, before the next one.
     pub(super) fn send_to_core(&mut self, host: HostId, kind: &'static str, fields: Fields<'_>) {
-        let state = &self.hosts[host.index()];
+        let state = &self.hosts[host];
         let (now, incarnation) = (state.clock.read(self.now).monotonic.0 / NANOS_PER_MILLI, state.incarnation);
         let to = Some(Address { world: WORLD, node: Some(host.0), now: Some(now) });
         self.foreign_nodes.ask((host, incarnation), now, &Message { kind, to, fields });
-        if let Some(node) = self.foreign(host) {
+        if let Some(node) = self.hosts[host].foreign_mut() {
             node.is_asked = true;
         }
     }
@@ -204,35 +218,35 @@ impl World<'_> {
         let Question { host, incarnation, kind, now, .. } = question;
         let answer = match answer {
             Ok(answer) => answer,
-            Err(error) => return self.accuse_core(Some(host), error),
+            Err(error) => return self.run_judge.accuse_core(self.now, Some(host), error),
         };
-        self.mark(u64::from(host.0), 8, answer.checksum());
+        self.digest.mark(self.now, u64::from(host.0), EventClass::AnswerOfCore, answer.checksum());
         if kind == "kill" {
             if !answer.is_empty() {
                 self.breaks_rule(host, Rule::ValidJson, "the answer to `kill` must be {}");
             }
             return;
         }
-        if self.hosts[host.index()].incarnation != incarnation {
+        if self.hosts[host].incarnation != incarnation {
             return;
         }
         if let Err((rule, what)) = order::check(&answer.outputs, self.foreign_nodes.has_feature(host, Feature::Labels))
         {
             return self.breaks_rule(host, rule, &what);
         }
-        let Some(node) = self.foreign(host) else { return };
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
         let effects = answer.outputs.iter().filter(|output| node.is_news(output)).count();
         self.count_step(host, effects);
         // After any other message, a `next` in the past is fine, because the node may have waited for its disk.
         let is_spinning = kind == "tick" && answer.next.is_some_and(|next| next <= now);
         match is_spinning {
-            true if effects == 0 => self.hosts[host.index()].effort.spins(),
+            true if effects == 0 => self.hosts[host].work.spins(),
             true => self.count_spin(host),
-            false if kind == "tick" => self.end_spins(host),
+            false if kind == "tick" => self.hosts[host].activity.end_spins(),
             false => {}
         }
         let earliest = now + u64::from(is_spinning);
-        let Some(node) = self.foreign(host) else { return };
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
         node.is_asked = false;
         node.next = answer.next.map(|next| Instant(next.max(earliest).saturating_mul(NANOS_PER_MILLI)));
         self.execute_foreign(host, answer.outputs.into());
@@ -246,7 +260,7 @@ impl World<'_> {
                 Ok(Next::Output) => {}
                 Ok(Next::Disk) => {
                     self.show_foreign(host);
-                    if let Some(node) = self.foreign(host) {
+                    if let Some(node) = self.hosts[host].foreign_mut() {
                         node.after_sync = outputs;
                     }
                     return self.kick_disk(host);
@@ -255,12 +269,12 @@ impl World<'_> {
                 Err((rule, what)) => return self.breaks_rule(host, rule, &what),
             }
         }
-        if let Some(node) = self.foreign(host) {
+        if let Some(node) = self.hosts[host].foreign_mut() {
             node.is_recovering = false;
         }
         self.show_foreign(host);
         self.report_voters(host);
-        self.arm_timer(host);
+        self.hosts[host].arm_timer(&mut self.queue, self.now);
     }
 
     fn carry_out_foreign(&mut self, host: HostId, output: Output) -> Result<Next, Breach> {
@@ -269,7 +283,7 @@ impl World<'_> {
             Output::Connect { connection, address } => self.core_connects(host, connection, &address)?,
             Output::Frame { connection, bytes } => self.core_sends(host, connection_of(connection), framed(&bytes.0)),
             Output::Close { connection } => {
-                self.peer_requests.closed(host, connection_of(connection));
+                self.observers.peer_requests.closed(host, connection_of(connection));
                 self.close_foreign(host, connection_of(connection));
             }
             Output::Write { .. }
@@ -288,21 +302,21 @@ impl World<'_> {
             Output::Leadership { epoch, leader } => self.report_leadership(host, Epoch(epoch), leader.map(ReplicaId)),
             Output::Log { level, text } => self.recorder.log(self.now, host.0, level, text),
             Output::Snapshot { event, end, epoch, size } => {
-                self.on_snapshot_event(host, event, self.checked_id(end, epoch)?, size);
+                self.on_snapshot_event(host, event, checked_id(&self.snapshots, end, epoch)?, size);
             }
             Output::Restored { end, epoch, values } => {
-                self.on_restored(host, self.checked_id(end, epoch)?, values);
+                self.on_restored(host, checked_id(&self.snapshots, end, epoch)?, values);
             }
-            Output::Cleaned { start } => self.on_cleaned(host, self.checked_id(start, 0)?.end),
+            Output::Cleaned { start } => self.on_cleaned(host, checked_id(&self.snapshots, start, 0)?.end),
             Output::Keys(keys) => self.on_keys(host, &keys)?,
             Output::Stored(stored) => {
                 let name = stored.file.as_ref().ok_or((Rule::ValidJson, "`stored` lacks its `file`".to_owned()))?;
-                let file = self.file_named(host, name)?;
+                let file = self.foreign_nodes.file_named(host, name)?;
                 self.on_stored(host, Some(file), &stored)?;
             }
             Output::Recovered(found) => self.on_stored(host, None, &found)?,
             Output::Label(label) => {
-                self.foreign(host).expect("invariant: only a process has outputs").label = Some(label);
+                self.hosts[host].foreign_mut().expect("invariant: only a process has outputs").label = Some(label);
             }
             Output::Members(members) => self.on_members(host, &members)?,
             Output::ChangeOk { in_reply_to } => {
@@ -328,14 +342,14 @@ impl World<'_> {
             return Err((Rule::ReferencesExist, format!("connection {number} is already open")));
         }
         let acceptor = Endpoint::parse(address).and_then(|endpoint| host_at(&endpoint, self.hosts.len()));
-        self.hosts[host.index()].effort.connects();
+        self.hosts[host].work.connects();
         self.network.connect(context!(self), host, connection, acceptor);
         Ok(())
     }
 
     fn on_read_ok(&mut self, host: HostId, number: u64, records: Vec<(u64, Blob)>, end: Offset) -> Result<(), Breach> {
         let records = records.into_iter().map(|(at, value)| (Offset(at), value.0)).collect();
-        let node = self.foreign(host).expect("invariant: only a process has outputs");
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         let records = match &mut node.told {
             Some(told) => told.answer(number, records).map_err(|what| (Rule::ValidJson, what))?,
             None => records,
@@ -348,20 +362,20 @@ impl World<'_> {
         let op = match output {
             Output::Write { file, at, bytes } => {
                 check_length(at.saturating_add(bytes.0.len() as u64))?;
-                FileOp::Write { file: self.file_named(host, &file)?, at, bytes: vec![bytes.0] }
+                FileOp::Write { file: self.foreign_nodes.file_named(host, &file)?, at, bytes: vec![bytes.0] }
             }
             Output::Truncate { file, length } => {
                 check_length(length)?;
                 FileOp::Truncate { file: self.file_there(host, &file)?, length }
             }
             Output::Rename { file, to } => {
-                FileOp::Rename { from: self.file_there(host, &file)?, to: self.file_named(host, &to)? }
+                FileOp::Rename { from: self.file_there(host, &file)?, to: self.foreign_nodes.file_named(host, &to)? }
             }
-            Output::Remove { file } => FileOp::Remove { file: self.file_named(host, &file)? },
+            Output::Remove { file } => FileOp::Remove { file: self.foreign_nodes.file_named(host, &file)? },
             Output::Sync { file } => FileOp::Sync { file: self.file_there(host, &file)? },
             _ => FileOp::SyncDirectory(Directory::Partition),
         };
-        if let Some(kind) = self.hosts[host.index()].dies_in_recovery() {
+        if let Some(kind) = self.hosts[host].dies_in_recovery() {
             self.die_in_boot(host, kind);
             return Ok(Next::Nothing);
         }
@@ -373,28 +387,17 @@ impl World<'_> {
             self.carry_out(host, &op);
             return Ok(Next::Output);
         }
-        let node = self.foreign(host).expect("invariant: only a process has outputs");
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         node.is_blocked = true;
         node.syncs += 1;
         let completes = Some(DiskSeq(node.syncs));
-        self.hosts[host.index()].disk.push(QueuedOp { op, completes }, self.recorder.cause());
+        self.hosts[host].disk.push(QueuedOp { op, completes }, self.recorder.cause());
         Ok(Next::Disk)
     }
 
-    fn file_named(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {
-        let is_wrong = name.is_empty() || name.len() > NAME_BYTES_MAX || name.contains(['/', '\0']);
-        match is_wrong || matches!(name, "." | "..") {
-            true => Err((
-                Rule::ReferencesExist,
-                format!("no file can be called {name:?}: a name has 1 to {NAME_BYTES_MAX} bytes without `/`"),
-            )),
-            false => Ok(self.foreign_nodes.file(host, name)),
-        }
-    }
-
     fn file_there(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {
-        let file = self.file_named(host, name)?;
-        let is_there = self.hosts[host.index()].disk.names.contains_key(&file);
+        let file = self.foreign_nodes.file_named(host, name)?;
+        let is_there = self.hosts[host].disk.names.contains_key(&file);
         is_there.then_some(file).ok_or_else(|| (Rule::ReferencesExist, format!("the node has no file {name:?}")))
     }
 
@@ -408,14 +411,7 @@ impl World<'_> {
     /// Tells all cores that the run is over.
     pub(crate) async fn end_foreign(&mut self) {
         if let Err(error) = self.foreign_nodes.end().await {
-            self.accuse_core(None, error);
-        }
-    }
-
-    pub(crate) fn foreign(&mut self, host: HostId) -> Option<&mut Foreign> {
-        match &mut self.hosts[host.index()].state {
-            State::Foreign(node) => Some(node),
-            _ => None,
+            self.run_judge.accuse_core(self.now, None, error);
         }
     }
 }

@@ -19,12 +19,27 @@ use crate::sim::foreign::entries::election;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::Facts;
+use crate::sim::observe::run_judge::RunJudge;
 use crate::sim::world::World;
+use crate::time::Instant;
 use crate::trace::{EventKind, phrase};
+
+impl RunJudge {
+    /// Ends the run because of a core.
+    pub(crate) fn accuse_core(&mut self, now: Instant, host: Option<HostId>, error: CoreError) {
+        match &error {
+            CoreError::Silent(why) => self.give_up(why.clone()),
+            CoreError::Broken(rule, _) => {
+                let kind = Kind::CoreBroken { rule: rule.demand(), trouble: error.to_string() };
+                self.accuse(kind.violation(CORE, now, host.map(HostId::index)));
+            }
+        }
+    }
+}
 
 impl World<'_> {
     pub(super) fn learn(&mut self, host: HostId, facts: Facts) -> Result<(), Breach> {
-        let node = self.foreign(host).expect("invariant: only a process has outputs");
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         if !node.has_facts
             && let Some(hello) = self.foreign_nodes.hello(host)
             && let Some(missing) = hello.view.iter().find(|fact| !facts.tell(**fact))
@@ -35,7 +50,7 @@ impl World<'_> {
             ));
         }
         let has_entries = self.foreign_nodes.evidence.has_entries();
-        let node = self.foreign(host).expect("invariant: only a process has outputs");
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         if has_entries && !node.has_recovered {
             return Err((
                 Rule::ValidJson,
@@ -50,8 +65,8 @@ impl World<'_> {
             self.record_state(host);
         }
         self.foreign_nodes.tells_view(host);
-        self.follow_progress(host);
-        let place = self.place(host);
+        self.hosts[host].follow_progress();
+        let place = self.hosts.place(host);
         for note in notes {
             self.recorder.record(self.now, place, || EventKind::Note(note));
         }
@@ -64,16 +79,16 @@ impl World<'_> {
 
     /// Shows the judge and the script how the node looks. A process that has told nothing yet is not shown.
     pub(crate) fn show_foreign(&mut self, host: HostId) {
-        let Some(node) = self.foreign(host).filter(|node| node.has_facts) else { return };
+        let Some(node) = self.hosts[host].foreign_mut().filter(|node| node.has_facts) else { return };
         let is_first = !std::mem::replace(&mut node.is_announced, true);
         let recovered = is_first.then(|| self.recovered_by(host));
         if is_first {
             self.read_initial_voters(host);
         }
-        let Some(view) = self.hosts[host.index()].view() else { return };
-        self.script.reached(host, view.high_watermark, view.log_end);
+        let Some(view) = self.hosts[host].view() else { return };
+        self.faults.script.reached(host, view.high_watermark, view.log_end);
         if view.high_watermark > Some(Offset::ZERO) {
-            self.script.knows_commit(view.epoch);
+            self.faults.script.knows_commit(view.epoch);
         }
         match recovered {
             Some(recovered) => {
@@ -88,10 +103,10 @@ impl World<'_> {
     /// The result of a recovery, as the node's files and its first view show it. From here on the judge sees the log that the
     /// node has. Without the feature `recovery`, the node may not have made its repairs yet.
     fn recovered_by(&mut self, host: HostId) -> Recovered {
-        let nothing = nothing_recovered(self.hosts[host.index()].meta(&self.plan));
+        let nothing = nothing_recovered(self.hosts[host].meta(&self.plan));
         let evidence = self.foreign_nodes.evidence;
         if evidence.has_entries() {
-            let state = &self.hosts[host.index()];
+            let state = &self.hosts[host];
             let Some(view) = state.view() else { return nothing };
             // The core itself may drop a vote that its files have, so the view counts.
             let told = evidence
@@ -104,9 +119,9 @@ impl World<'_> {
             };
         }
         let is_complete = self.foreign_nodes.has_feature(host, Feature::Recovery);
-        let Some(node) = self.foreign(host).filter(|_| is_complete) else { return nothing };
+        let Some(node) = self.hosts[host].foreign_mut().filter(|_| is_complete) else { return nothing };
         let (quorum, end) = (node.quorum_at_start.take(), node.view().log_end);
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         state.marks.read_all(&state.disk);
         let mut epochs = read_epochs(&content(&state.disk, FileName::LeaderEpochCheckpoint)).unwrap_or_default();
         epochs.truncate_from(end);
@@ -117,8 +132,8 @@ impl World<'_> {
 
     /// Records a node's role and epoch, and the end of its log if the node tells it.
     pub(crate) fn record_state(&mut self, host: HostId) {
-        let (place, is_end_told) = (self.place(host), self.foreign_nodes.is_log_end_told(host));
-        let Some(view) = self.hosts[host.index()].view() else { return };
+        let (place, is_end_told) = (self.hosts.place(host), self.foreign_nodes.is_log_end_told(host));
+        let Some(view) = self.hosts[host].view() else { return };
         self.recorder.record(self.now, place, || EventKind::State {
             what: phrase::state(view.role, view.epoch, is_end_told.then_some(view.log_end)),
         });
@@ -126,18 +141,7 @@ impl World<'_> {
 
     pub(super) fn breaks_rule(&mut self, host: HostId, rule: Rule, what: &str) {
         let error = self.foreign_nodes.breaks(host, rule, what);
-        self.accuse_core(Some(host), error);
-    }
-
-    /// Ends the run because of a core.
-    pub(crate) fn accuse_core(&mut self, host: Option<HostId>, error: CoreError) {
-        match &error {
-            CoreError::Silent(why) => self.run_judge.give_up(why.clone()),
-            CoreError::Broken(rule, _) => {
-                let kind = Kind::CoreBroken { rule: rule.demand(), trouble: error.to_string() };
-                self.run_judge.accuse(kind.violation(CORE, self.now, host.map(HostId::index)));
-            }
-        }
+        self.run_judge.accuse_core(self.now, Some(host), error);
     }
 }
 

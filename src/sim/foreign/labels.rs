@@ -90,7 +90,7 @@ impl World<'_> {
         bytes: &Bytes,
     ) -> Result<(), Breach> {
         if self.recorder.is_on() {
-            self.labels.texts.insert(bytes.clone(), label.text());
+            self.foreign_nodes.labels.texts.insert(bytes.clone(), label.text());
         }
         let is_judged = ["vote_request", "vote_response", "append_request", "append_response"].contains(&&*label.kind);
         if !is_judged || !self.foreign_nodes.evidence.has(Evidence::MESSAGES) {
@@ -101,14 +101,15 @@ impl World<'_> {
             "vote_request" => {
                 let last_epoch = checked_epoch(label.require("last_epoch", label.last_epoch)?)?;
                 let log = (last_epoch, Offset(label.require("end", label.end)?));
-                self.labels.claims.insert((host, epoch), log);
+                self.foreign_nodes.labels.claims.insert((host, epoch), log);
                 let what = ObservedEvent::Asked { request: &vote_request(host, epoch, log) };
                 self.run_judge.show(&self.hosts, self.now, Some(host), what);
                 return Ok(());
             }
             "vote_response" => {
                 // Without a label on the request, the candidate's log is not known, and counts as long enough.
-                let log = self.labels.claims.get(&(to, epoch)).copied().unwrap_or((epoch, Offset(u64::MAX)));
+                let log =
+                    self.foreign_nodes.labels.claims.get(&(to, epoch)).copied().unwrap_or((epoch, Offset(u64::MAX)));
                 let body = ResponseBody::Vote { granted: label.require("ok", label.ok)? };
                 let response = &Response { error: ErrorCode::None, epoch, leader: None, endpoint: None, body };
                 let what = ObservedEvent::Answered { request: &vote_request(to, epoch, log), response };

@@ -33,15 +33,10 @@ impl Members {
 }
 
 impl World<'_> {
-    /// Whether the voters may change, by the feature `members`.
-    pub(crate) fn members_may_change(&self) -> bool {
-        self.voters_may_change() && self.foreign_nodes.evidence.has_entries()
-    }
-
     /// Handles the output `members`.
     pub(super) fn on_members(&mut self, host: HostId, members: &Members) -> Result<(), Breach> {
         let (all, joint) = self.checked_members(members)?;
-        if let Some(node) = self.foreign(host) {
+        if let Some(node) = self.hosts[host].foreign_mut() {
             node.members = joint.map_or_else(|| vec![all.clone()], Vec::from);
             (node.keys.voters, node.has_unjudged_voters) = (all, true);
         }
@@ -57,18 +52,18 @@ impl World<'_> {
 
     /// Tells the judge how far a node has applied its log, if its voters follow that.
     pub(super) fn members_follow(&mut self, host: HostId, applied: Offset) {
-        if !self.members_may_change() || !self.foreign_nodes.has_feature(host, Feature::MembersWhenApplied) {
+        if !self.membership.changes_members() || !self.foreign_nodes.has_feature(host, Feature::MembersWhenApplied) {
             return;
         }
         self.run_judge.judge.ledger_mut().enter_applied(host.index(), applied);
-        if let Some(node) = self.foreign(host) {
+        if let Some(node) = self.hosts[host].foreign_mut() {
             node.has_unjudged_voters = true;
         }
     }
 
     /// All voters, and the two sets of a joint change.
     fn checked_members(&self, members: &Members) -> Result<(VoterSet, Option<[VoterSet; 2]>), Breach> {
-        if !self.members_may_change() {
+        if !self.membership.changes_members() {
             return Err((Rule::ValidJson, "an output names members, but `start` has no setting `members`".to_owned()));
         }
         let (Members { voters, outgoing }, nodes) = (members, self.hosts.len());

@@ -31,7 +31,7 @@ pub(crate) enum OwnRequest {
 impl World<'_> {
     /// Gives a node a request, now or when it is idle. A node that is down gets none.
     pub(crate) fn request_of_core(&mut self, host: HostId, request: OwnRequest) {
-        if let Some(node) = self.foreign(host) {
+        if let Some(node) = self.hosts[host].foreign_mut() {
             node.unsent.push_back(request);
         }
         self.send_own_request(host);
@@ -39,8 +39,8 @@ impl World<'_> {
 
     /// Sends the next request that waits, if the node is idle.
     pub(super) fn send_own_request(&mut self, host: HostId) {
-        let is_paused = self.hosts[host.index()].is_paused;
-        let Some(node) = self.foreign(host).filter(|node| !node.is_busy() && !is_paused) else { return };
+        let is_paused = self.hosts[host].is_paused;
+        let Some(node) = self.hosts[host].foreign_mut().filter(|node| !node.is_busy() && !is_paused) else { return };
         let Some(request) = node.unsent.pop_front() else { return };
         let msg_id = node.gateway.next_number();
         node.unanswered.insert(msg_id, request.clone());
@@ -49,8 +49,9 @@ impl World<'_> {
                 self.send_to_core(host, "read", Fields::Read { msg_id, offset: 0, limit: 0 })
             }
             OwnRequest::Append => {
-                let value = Bytes::copy_from_slice(&value::foreign(self.events << 8 | u64::from(host.0)).to_be_bytes());
-                self.contents.offer(&value);
+                let value =
+                    Bytes::copy_from_slice(&value::foreign(self.digest.events << 8 | u64::from(host.0)).to_be_bytes());
+                self.foreign_nodes.contents.offer(&value);
                 self.send_to_core(host, "append", Fields::Append { msg_id, value: Blob(value) });
             }
             OwnRequest::Change { voters, .. } => {
@@ -63,7 +64,9 @@ impl World<'_> {
 
     /// Handles the result of a request; `None` stands for `change_ok`. Returns false unless it fits one of the simulator's own.
     pub(super) fn own_request_is_done(&mut self, host: HostId, number: u64, done: Option<&Done>) -> bool {
-        let Some(request) = self.foreign(host).and_then(|node| node.unanswered.remove(&number)) else { return false };
+        let Some(request) = self.hosts[host].foreign_mut().and_then(|node| node.unanswered.remove(&number)) else {
+            return false;
+        };
         let error = if let Some(&Done::Failed { code }) = done { Some(code) } else { None };
         match (request, done) {
             (OwnRequest::Change { voters, records, call }, None | Some(Done::Failed { .. })) => {
@@ -79,10 +82,10 @@ impl World<'_> {
                 self.calm_request_is_done(host, &request, error);
             }
             (OwnRequest::AimedRead { known }, Some(&Done::Read { end, .. })) => {
-                self.first_answer_is_given(host);
-                self.aimed_read_is_done(host, known, end);
+                self.ending.settle.first_answer_is_given(host);
+                self.run_judge.aimed_read_is_done(self.now, host, known, end);
             }
-            (OwnRequest::AimedRead { .. }, Some(Done::Failed { .. })) => self.first_answer_is_given(host),
+            (OwnRequest::AimedRead { .. }, Some(Done::Failed { .. })) => self.ending.settle.first_answer_is_given(host),
             _ => return false,
         }
         true

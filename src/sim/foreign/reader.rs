@@ -6,8 +6,7 @@
 use memchr::memchr;
 
 use crate::raft::RoleKind;
-use crate::sim::foreign::answer::Answer;
-use crate::sim::foreign::answer::Output;
+use crate::sim::foreign::answer::{Answer, Output};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::entries::{Entry, Stored};
 use crate::sim::foreign::labels::Label;

@@ -17,7 +17,7 @@ impl World<'_> {
         if self.reporting(host).is_none() {
             return;
         }
-        let (state, end) = (&self.hosts[host.index()], offsets.end);
+        let (state, end) = (&self.hosts[host], offsets.end);
         let log = state.marks.view().log;
         let begins_epoch = |&index: &usize| index == 0 || log[index - 1].epoch != log[index].epoch;
         let firsts = state.marks.indexes(offsets).filter(begins_epoch);
@@ -41,7 +41,7 @@ impl World<'_> {
     }
 
     pub(super) fn report_leadership(&mut self, host: HostId, epoch: Epoch, leader: Option<ReplicaId>) {
-        if let Some(node) = self.foreign(host).filter(|_| leader == Some(ReplicaId(host.0))) {
+        if let Some(node) = self.hosts[host].foreign_mut().filter(|_| leader == Some(ReplicaId(host.0))) {
             node.leads_in = Some(epoch);
         }
         if self.reporting(host).is_some() {
@@ -57,6 +57,6 @@ impl World<'_> {
     /// The node, if the judge can use its reports.
     fn reporting(&mut self, host: HostId) -> Option<&mut Foreign> {
         let is_judged = self.foreign_nodes.evidence.has(Evidence::LISTENER | Evidence::LOG);
-        self.foreign(host).filter(|node| is_judged && node.is_announced)
+        self.hosts[host].foreign_mut().filter(|node| is_judged && node.is_announced)
     }
 }

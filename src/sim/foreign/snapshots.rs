@@ -24,6 +24,7 @@ use crate::sim::foreign::core::Rule;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::{Fields, Format, Setting, snapshot_fields};
+use crate::sim::hosts::Host;
 use crate::sim::world::World;
 use crate::time::{Instant, Timestamp};
 
@@ -63,44 +64,33 @@ impl Application {
     }
 }
 
+impl Host {
+    fn application(&mut self) -> Option<&mut Application> {
+        self.foreign_mut()?.application.as_deref_mut()
+    }
+}
+
 impl World<'_> {
     /// The state machine of a process that starts, if the simulator plays it.
     pub(super) fn new_application(&self, host: HostId, config: &Config) -> Option<Box<Application>> {
         let has_kafkas_files = self.foreign_nodes.hello(host).is_some_and(|hello| hello.files == Format::Kafka);
-        let settings = self.snapshot_settings();
+        let settings = self.snapshots;
         (has_kafkas_files && settings.cleanup == Cleanup::Delete).then(|| {
             let state = AppliedState::new(config.machine, config.raft.producers_max, Plants::NONE);
             Box::new(Application { state, settings, unsaved_bytes: 0, saved_at: self.now, due: None })
         })
     }
 
-    /// Adds the settings of the feature to those of a `start`, if the run cleans its logs.
-    pub(super) fn add_snapshot_settings(&self, all: &mut BTreeMap<&str, Setting>) {
-        let settings = self.snapshot_settings();
-        if settings.cleanup != Cleanup::Delete {
-            return;
-        }
-        let numbers = [
-            ("snapshot_bytes", Some(settings.snapshot_bytes)),
-            ("snapshot_interval_ms", settings.snapshot_interval.map(|time| time.as_millis() as u64)),
-            ("retention_bytes", settings.retention_bytes),
-            ("retention_ms", settings.retention.map(|time| time.as_millis() as u64)),
-            ("snapshot_chunk_bytes", Some(settings.chunk_bytes as u64)),
-        ];
-        all.extend(numbers.into_iter().filter_map(|(name, number)| Some((name, Setting::Time(number?)))));
-        all.insert(Feature::Snapshots.name(), Setting::Switch(true));
-    }
-
     /// Handles the output `applied`. An application gets the new batches from the node's segments.
     pub(super) fn on_applied(&mut self, host: HostId, end: Offset, digest: u64) {
-        let Some(node) = self.foreign(host) else { return };
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
         let (from, has_application) = (std::mem::replace(&mut node.applied, end), node.application.is_some());
         self.report_applied(host, from..end);
         self.members_follow(host, end);
         let has_entries = self.foreign_nodes.evidence.has_entries();
         let batches = if has_application || has_entries { self.stored_batches(host, from..end) } else { Vec::new() };
         let now = self.now;
-        let machine = self.application(host).map_or(digest, |application| application.apply(&batches, now));
+        let machine = self.hosts[host].application().map_or(digest, |application| application.apply(&batches, now));
         // The judge can hold the batches against the committed ones only if the node's view is up to date.
         let is_judged = self.foreign_nodes.evidence.has(Evidence::LISTENER | Evidence::LOG | Evidence::HIGH_WATERMARK);
         let what = ObservedEvent::Applied { batches: if is_judged { &batches } else { &[] }, end, machine };
@@ -112,7 +102,7 @@ impl World<'_> {
 
     /// Gives the core a snapshot that is due.
     pub(super) fn ask_for_snapshot(&mut self, host: HostId) {
-        let idle = self.foreign(host).filter(|node| !node.is_busy());
+        let idle = self.hosts[host].foreign_mut().filter(|node| !node.is_busy());
         let Some(snapshot) = idle.and_then(|node| node.application.as_mut()?.due.take()) else { return };
         self.send_to_core(host, "snapshot", Fields::Nothing {});
         self.foreign_nodes.extend_question(&snapshot_fields(snapshot.id, snapshot.values()));
@@ -121,8 +111,8 @@ impl World<'_> {
     /// Handles the output `restored`.
     pub(super) fn on_restored(&mut self, host: HostId, id: SnapshotId, values: Vec<Blob>) {
         let (values, now): (Vec<Bytes>, _) = (values.into_iter().map(|value| value.0).collect(), self.now);
-        let machine = self.application(host).map(|application| application.restore(id, &values, now));
-        if let Some(node) = self.foreign(host) {
+        let machine = self.hosts[host].application().map(|application| application.restore(id, &values, now));
+        if let Some(node) = self.hosts[host].foreign_mut() {
             node.applied = id.end;
         }
         self.members_follow(host, id.end);
@@ -145,35 +135,44 @@ impl World<'_> {
             SnapshotEvent::Abandoned => SnapshotNote::Abandoned { id, why: format!("it had {bytes} bytes") },
             SnapshotEvent::Installing => SnapshotNote::Installing { id },
             SnapshotEvent::Installed => {
-                self.excuse_calm_append(host);
+                self.ending.settle.excuse_calm_append(host);
                 SnapshotNote::Installed { id, bytes }
             }
         };
         self.snapshot_noted(host, note);
     }
 
-    /// Checks that the core may write an output of the feature, with this offset and epoch.
-    pub(super) fn checked_id(&self, end: u64, epoch: u32) -> Result<SnapshotId, Breach> {
-        if self.snapshot_settings().cleanup != Cleanup::Delete {
-            return Err((
-                Rule::ValidJson,
-                "an output about snapshots, but `start` has no setting `snapshots`".to_owned(),
-            ));
-        }
-        match end < 1 << 53 && i32::try_from(epoch).is_ok() {
-            true => Ok(SnapshotId { end: Offset(end), epoch: Epoch(epoch) }),
-            false => Err((Rule::ValidJson, format!("no log has the offset {end} in epoch {epoch}"))),
-        }
-    }
-
     fn raise_start(&mut self, host: HostId, to: Offset) {
-        if let Some(node) = self.foreign(host) {
+        if let Some(node) = self.hosts[host].foreign_mut() {
             node.gateway.raise_start(to);
         }
         self.show_foreign(host);
     }
+}
 
-    fn application(&mut self, host: HostId) -> Option<&mut Application> {
-        self.foreign(host)?.application.as_deref_mut()
+/// Adds the settings of the feature to those of a `start`, if the run cleans its logs.
+pub(super) fn add_snapshot_settings(settings: &SnapshotSettings, all: &mut BTreeMap<&str, Setting>) {
+    if settings.cleanup != Cleanup::Delete {
+        return;
+    }
+    let numbers = [
+        ("snapshot_bytes", Some(settings.snapshot_bytes)),
+        ("snapshot_interval_ms", settings.snapshot_interval.map(|time| time.as_millis() as u64)),
+        ("retention_bytes", settings.retention_bytes),
+        ("retention_ms", settings.retention.map(|time| time.as_millis() as u64)),
+        ("snapshot_chunk_bytes", Some(settings.chunk_bytes as u64)),
+    ];
+    all.extend(numbers.into_iter().filter_map(|(name, number)| Some((name, Setting::Time(number?)))));
+    all.insert(Feature::Snapshots.name(), Setting::Switch(true));
+}
+
+/// Checks that the core may write an output of the feature, with this offset and epoch.
+pub(super) fn checked_id(settings: &SnapshotSettings, end: u64, epoch: u32) -> Result<SnapshotId, Breach> {
+    if settings.cleanup != Cleanup::Delete {
+        return Err((Rule::ValidJson, "an output about snapshots, but `start` has no setting `snapshots`".to_owned()));
+    }
+    match end < 1 << 53 && i32::try_from(epoch).is_ok() {
+        true => Ok(SnapshotId { end: Offset(end), epoch: Epoch(epoch) }),
+        false => Err((Rule::ValidJson, format!("no log has the offset {end} in epoch {epoch}"))),
     }
 }

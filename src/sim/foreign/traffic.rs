@@ -29,10 +29,10 @@ impl World<'_> {
             ));
         }
         self.continue_exchange(host, to, &bytes);
-        if let Some(label) = self.foreign(host).and_then(|node| node.label.take()) {
+        if let Some(label) = self.hosts[host].foreign_mut().and_then(|node| node.label.take()) {
             self.on_label((host, to), &label, &bytes)?;
         }
-        let node = self.foreign(host).expect("invariant: only a process has outputs");
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         if let Some(peer) = node.peers.get_mut(&to) {
             match peer.is_open {
                 true => {
@@ -55,13 +55,13 @@ impl World<'_> {
     /// Closes the connections that carry such messages, at the end of the faults. A core cannot see that one is stalled, or that
     /// its peer has lost power, and would lose a message long after the fault.
     pub(crate) fn reconnect_peers(&mut self, host: HostId) {
-        let peers = self.foreign(host).map(|node| std::mem::take(&mut node.peers)).unwrap_or_default();
+        let peers = self.hosts[host].foreign_mut().map(|node| std::mem::take(&mut node.peers)).unwrap_or_default();
         peers.into_values().for_each(|peer| self.close_foreign(host, peer.connection));
     }
 
     /// A connection to another node is open: messages that waited for it leave.
     pub(super) fn peer_opened(&mut self, host: HostId, connection: ConnectionId) {
-        let Some(node) = self.foreign(host) else { return };
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
         let Some((&to, peer)) = node.peers.iter_mut().find(|(_, peer)| peer.connection == connection) else { return };
         peer.is_open = true;
         for bytes in std::mem::take(&mut peer.waiting) {
@@ -70,8 +70,8 @@ impl World<'_> {
     }
 
     fn post(&mut self, host: HostId, connection: ConnectionId, to: HostId, bytes: Bytes) {
-        let (from, to) = (self.place(host), self.place(to));
-        let what = || self.labels.text(&bytes).unwrap_or_else(|| PeerMessage::Nothing.describe(&bytes));
+        let (from, to) = (self.hosts.place(host), self.hosts.place(to));
+        let what = || self.foreign_nodes.labels.text(&bytes).unwrap_or_else(|| PeerMessage::Nothing.describe(&bytes));
         let sent = self.recorder.record(self.now, from, || EventKind::Sent { to, what: what() });
         self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded: None });
     }
@@ -81,7 +81,7 @@ impl World<'_> {
         let (told, reads) = (hello.view.clone(), hello.reads);
         let has_listener = self.foreign_nodes.has_feature(host, Feature::Listener);
         let committed = self.run_judge.judge().ledger().committed_end();
-        let Some(node) = self.foreign(host) else { return };
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
         let leader = node.leader(&told);
         // A new leader tells its application when that has all records of earlier epochs. Without a listener, its view shows it.
         let is_behind = |epoch| match has_listener {
@@ -98,7 +98,7 @@ impl World<'_> {
         match request {
             Some((msg_id, CoreRequest::Append { value })) => {
                 if self.foreign_nodes.evidence.has_entries() {
-                    self.contents.offer(&value);
+                    self.foreign_nodes.contents.offer(&value);
                 }
                 self.send_to_core(host, "append", Fields::Append { msg_id, value: Blob(value) });
             }
@@ -118,14 +118,14 @@ impl World<'_> {
         if self.own_request_is_done(host, number, Some(&done)) {
             return Ok(());
         }
-        let node = self.foreign(host).expect("invariant: only a process has outputs");
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         node.gateway.check(number, &done).map_err(|what| (Rule::ValidJson, what))?;
         match &done {
             Done::Read { records, end } => self.report_read(host, number, records, *end),
             Done::Appended { at } => self.aim_at_former_epochs(host, *at),
             Done::Failed { .. } => {}
         }
-        let node = self.foreign(host).expect("invariant: only a process has outputs");
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         let is_served = !matches!(done, Done::Failed { .. });
         let mut replies = Vec::new();
         if !node.gateway.complete(number, done, &mut replies) {
@@ -133,7 +133,7 @@ impl World<'_> {
         }
         if is_served {
             self.foreign_nodes.note_judged(host);
-            self.makes_progress(host);
+            self.hosts[host].activity.makes_progress();
         }
         self.reply(host, replies);
         Ok(())
@@ -141,7 +141,7 @@ impl World<'_> {
 
     /// A frame of the core goes to a peer, or through the gateway to the operator.
     pub(super) fn core_sends(&mut self, host: HostId, connection: ConnectionId, frame: Frame) {
-        let Some(node) = self.foreign(host).filter(|node| node.gateway.has(connection)) else {
+        let Some(node) = self.hosts[host].foreign_mut().filter(|node| node.gateway.has(connection)) else {
             return self.node_sends(host, connection, frame);
         };
         let mut replies = Vec::new();
@@ -152,7 +152,7 @@ impl World<'_> {
     /// Closes a connection, and drops its inputs that wait for the node's disk. The node no longer knows the connection, and
     /// would take a client's frame for a message of a peer.
     pub(super) fn close_foreign(&mut self, host: HostId, closed: ConnectionId) {
-        if let Some(node) = self.foreign(host) {
+        if let Some(node) = self.hosts[host].foreign_mut() {
             node.gateway.on_closed(closed);
             node.inbox.retain(|(input, _)| match input {
                 Input::Opened { connection, .. } | Input::Frame { connection, .. } | Input::Closed { connection } => {

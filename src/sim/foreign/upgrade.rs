@@ -2,16 +2,26 @@
 //!
 //! A node never goes back. Evidence and faults are those that both cores have, for the whole run.
 
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::foreign::ForeignNodes;
 use crate::sim::foreign::messages::{Format, Hello};
 use crate::sim::world::World;
 use crate::time::Instant;
+
+impl ForeignNodes<'_> {
+    /// The text of the core that a node has at present, with its settings.
+    pub(super) fn core_text<'p>(&self, plan: &'p Plan, host: HostId) -> &'p str {
+        let later = plan.upgrade.as_ref().filter(|_| self.is_upgraded(host));
+        later.map(|upgrade| &upgrade.to).or(plan.cores.get(&host.0)).map_or("", String::as_str)
+    }
+}
 
 impl World<'_> {
     /// Gives a node that is about to start the later core, if that is due. Returns the words with which the trace
     /// names the node's core; they are empty if the run has only one.
     pub(super) fn choose_core(&mut self, host: HostId) -> String {
-        let is_restart = self.hosts[host.index()].starts > 0;
+        let is_restart = self.hosts[host].starts > 0;
         let is_due = self.plan.upgrade.as_ref().is_some_and(|upgrade| self.now >= Instant::ZERO + upgrade.after);
         let is_new = is_restart && is_due && self.foreign_nodes.upgrade(host);
         if is_new {
@@ -24,12 +34,6 @@ impl World<'_> {
             }
             _ => String::new(),
         }
-    }
-
-    /// The text of the core that a node has at present, with its settings.
-    pub(super) fn core_text(&self, host: HostId) -> &str {
-        let later = self.plan.upgrade.as_ref().filter(|_| self.foreign_nodes.is_upgraded(host));
-        later.map(|upgrade| &upgrade.to).or(self.plan.cores.get(&host.0)).map_or("", String::as_str)
     }
 }
 

@@ -10,15 +10,13 @@ use bytes::Bytes;
 use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
 use crate::ids::{DirectoryId, ReplicaId, ReplicaKey};
-use crate::log::Layout;
 use crate::node::Input;
 use crate::protocol::ConnectionId;
 use crate::raft::{Voter, VoterSet};
-use crate::scenario::Fault;
-use crate::scenario::FaultKind;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::Action;
 use crate::scenario::script::Format::InitialControllers;
+use crate::scenario::{Fault, FaultKind};
 use crate::sim::HostId;
 use crate::sim::foreign::answer::ToldKeys;
 use crate::sim::foreign::assignment::Cores;
@@ -105,32 +103,23 @@ impl Cores {
 impl World<'_> {
     /// Whether the node has another core, and can never become a voter.
     pub(crate) fn is_broker(&self, host: HostId) -> bool {
-        self.foreign_nodes.hello(host).is_some() && !self.roster.is_voter(host) && !self.voters_may_change()
-    }
-
-    /// Gives the empty disk of an initial voter its bootstrap checkpoint.
-    pub(super) fn format_foreign(&mut self, host: HostId) {
-        let voters = self.initial_controllers(host);
-        let disk = &mut self.hosts[host.index()].disk;
-        if disk.names.is_empty() && !voters.is_empty() {
-            Layout::bootstrap(&voters).iter().for_each(|op| disk.carry_out(op));
-        }
+        self.foreign_nodes.hello(host).is_some() && !self.roster.is_voter(host) && !self.membership.may_change()
     }
 
     /// Adds the settings of the features to those of a `start`.
     pub(super) fn add_voter_settings(&self, all: &mut BTreeMap<&str, Setting>) {
-        let changes = if self.members_may_change() { Feature::Members } else { Feature::Voters };
-        let switches = [(changes, self.voters_may_change()), (Feature::AutoJoin, self.plan.quorum.auto_join)];
+        let changes = if self.membership.changes_members() { Feature::Members } else { Feature::Voters };
+        let switches = [(changes, self.membership.may_change()), (Feature::AutoJoin, self.plan.quorum.auto_join)];
         all.extend(switches.into_iter().filter(|(_, is_on)| *is_on).map(|(it, _)| (it.name(), Setting::Switch(true))));
     }
 
     /// Handles the output `keys`, which counts from the next view on.
     pub(super) fn on_keys(&mut self, host: HostId, told: &ToldKeys) -> Result<(), Breach> {
-        if !self.voters_may_change() {
+        if !self.membership.may_change() {
             return Err((Rule::ValidJson, "the output `keys`, but `start` has no setting `voters`".to_owned()));
         }
         let keys = Keys::parse(told, self.hosts.len()).map_err(|what| (Rule::ValidJson, what))?;
-        if let Some(node) = self.foreign(host) {
+        if let Some(node) = self.hosts[host].foreign_mut() {
             node.next_keys = Some(keys);
         }
         Ok(())
@@ -138,12 +127,12 @@ impl World<'_> {
 
     /// Shows the judge the voters of a node at the end of a step. Within a step, a core may write records before it reads them.
     pub(super) fn report_voters(&mut self, host: HostId) {
-        let (may_change, has_members) = (self.voters_may_change(), self.members_may_change());
-        let Some(node) = self.foreign(host).filter(|node| may_change && node.is_announced) else { return };
+        let (may_change, has_members) = (self.membership.may_change(), self.membership.changes_members());
+        let Some(node) = self.hosts[host].foreign_mut().filter(|node| may_change && node.is_announced) else { return };
         if !std::mem::take(&mut node.has_unjudged_voters) {
             return;
         }
-        let State::Foreign(node) = &self.hosts[host.index()].state else { return };
+        let State::Foreign(node) = &self.hosts[host].state else { return };
         let what = match has_members {
             true => ObservedEvent::ToldMembers(&node.members),
             false => ObservedEvent::ToldVoters { voters: node.view().voters, kraft_version: node.keys.kraft_version },
@@ -153,7 +142,7 @@ impl World<'_> {
 
     /// Gives the core a request of the operator. The core hears of a connection only before its first such request.
     pub(super) fn pass_to_core(&mut self, host: HostId, connection: ConnectionId, frame: Bytes) {
-        let Some(node) = self.foreign(host) else { return };
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
         let number = number_of(connection);
         if node.gateway.pass(connection) {
             return self.send_to_core(host, "frame", Fields::Frame { connection: number, bytes: Blob(frame) });

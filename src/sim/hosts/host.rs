@@ -7,64 +7,89 @@ use std::time::Duration;
 use bytes::Bytes;
 use litemap::LiteMap;
 
-use crate::log::recovery::RecoveryOptions;
-use crate::log::{CLUSTER_METADATA_ID, FileName, FileOp, FileRange, Gone, Layout, LoadId, MetaProperties, Recovery};
+use crate::ids::ReplicaKey;
+use crate::log::{FileName, FileOp, FileRange, Gone, LoadId, Recovery};
 use crate::node::Node;
 use crate::prng::Prng;
 use crate::raft::{RoleKind, View};
 use crate::scenario::Fault;
 use crate::scenario::drawn::{Plan, Settings};
+use crate::scenario::script::moment::Task;
 use crate::sim::HostId;
 use crate::sim::clock::Clock;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::disk::Disk;
+use crate::sim::faults::moments::LastView;
+use crate::sim::faults::stops::Stop;
 use crate::sim::foreign::Foreign;
-use crate::sim::hosts::config::meta_of;
+use crate::sim::hosts::identity::Identity;
 use crate::sim::hosts::work::WorkCounter;
 use crate::sim::net::HostState;
+use crate::sim::observe::busy_loops::Activity;
 use crate::sim::observe::marks::Marks;
-use crate::sim::roster::Roster;
+use crate::sim::queue::Queue;
+use crate::sim::world::ScheduledEvent;
 use crate::time::Instant;
 
-/// A machine with a node on it.
+/// A machine with a node on it: all the state that a world has of one node.
 #[derive(Debug)]
 pub(crate) struct Host {
     /// Its number; also its node id.
     pub id: HostId,
+    /// Another core gets those of the plan instead.
+    pub settings: Settings,
+    pub identity: Identity,
     pub clock: Clock,
-    pub disk: Disk,
-    /// The batches in its log files.
-    pub marks: Marks,
-    /// The state of its process.
+
+    // The process.
     pub state: State,
     /// Increases with every start and every crash. Events of earlier incarnations are ignored.
     pub incarnation: u32,
     /// The number of starts.
     pub starts: u32,
-    /// Whether the process is paused.
     pub is_paused: bool,
     /// When it continues by itself.
     pub continues_at: Option<Instant>,
+    /// Events that arrived while the process was paused.
+    pub waiting: VecDeque<Deferred>,
     /// The earliest timer that is scheduled, in true time.
     pub timer: Option<Instant>,
+
+    // The disk.
+    pub disk: Disk,
     /// Draws of this disk.
     pub stream: Stream,
     /// The number of times that the disk was replaced.
     pub wipes: u64,
-    /// The work of the node, for the check against busy loops.
-    pub effort: WorkCounter,
     /// When the disk operation under way is complete.
     pub disk_due: Instant,
     /// The disk operation under way has shortened the log.
     pub has_cut_log: bool,
+    /// The task to which the last file operation belongs.
+    pub task: Option<Task>,
+    /// The reads of the running process.
+    pub loads: Loads,
+
+    // The faults that wait for their moment.
     /// The number of repairs in recovery after which the process dies, and how: by a kill or a power loss.
     pub dies_in_boot_after: Option<(u64, Fault)>,
     /// The crash that is planned for a sync of this process.
     pub falls_in_sync: Option<PlannedCrash>,
-    /// The reads of the running process.
-    pub loads: Loads,
-    /// Events that arrived while the process was paused.
-    pub waiting: VecDeque<Deferred>,
+    pub stop: Option<Stop>,
+
+    // The knowledge of the observers.
+    /// The batches in its log files.
+    pub marks: Marks,
+    pub work: WorkCounter,
+    pub activity: Activity,
+    /// The role of the process at the last look.
+    pub last_role: Option<RoleKind>,
+    /// Only in a dense run.
+    pub last_view: Option<LastView>,
+    /// The voters that the trace shows for the process.
+    pub shown_voters: Option<Vec<ReplicaKey>>,
+    /// The bytes of files that the next look at them may read.
+    pub look_bytes: u64,
 }
 
 /// A crash that waits for a sync.
@@ -191,7 +216,7 @@ impl fmt::Debug for State {
 
 impl Host {
     /// A machine with an empty disk, not started.
-    pub fn new(plan: &Plan, decider: &Decider, id: HostId) -> Host {
+    pub fn new(plan: &Plan, decider: &Decider, id: HostId, settings: Settings) -> Host {
         let mut clock_stream = decider.stream(&format!("clock {}", id.0));
         Host {
             id,
@@ -206,7 +231,16 @@ impl Host {
             timer: None,
             stream: decider.stream(&format!("disk {}", id.0)),
             wipes: 0,
-            effort: WorkCounter::default(),
+            work: WorkCounter::default(),
+            settings,
+            identity: Identity::new(plan, id),
+            task: None,
+            stop: None,
+            activity: Activity::default(),
+            last_role: None,
+            last_view: None,
+            shown_voters: None,
+            look_bytes: 0,
             disk_due: Instant::ZERO,
             has_cut_log: false,
             dies_in_boot_after: None,
@@ -281,24 +315,9 @@ impl Host {
         self.disk.forget_queue();
         let mut boot = Boot::default();
         if !self.disk.names.contains_key(&FileName::MetaProperties) {
-            // The first disk is formatted as that of a new voter. A replacement is not, because the voter may have
-            // voted before.
-            let format = if self.wipes == 0 { Layout::format_new_voter } else { Layout::format };
-            boot.format = format(&self.meta(plan), CLUSTER_METADATA_ID).into();
+            boot.format = self.format(plan).into();
         }
         self.state = State::Booting(Box::new(boot));
-    }
-
-    /// Options of this host's recovery.
-    pub(crate) fn recovery_options_with(&self, plan: &Plan, settings: &Settings) -> RecoveryOptions {
-        RecoveryOptions {
-            topic_id: CLUSTER_METADATA_ID,
-            tail_bytes_max: settings.log_tail_bytes,
-            producers_max: settings.producers_max,
-            segment_bytes: settings.segment_bytes,
-            preallocate_bytes: settings.preallocate_bytes,
-            is_only_voter: Roster::initial(plan).is_only_voter(self.id),
-        }
     }
 
     /// The random numbers of the incarnation that starts.
@@ -307,9 +326,31 @@ impl Host {
         Prng::new(plan.seed, crate::digest::Digest::of(name.as_bytes()))
     }
 
-    /// The identity of this machine's disk. Each disk has an id of its own.
-    pub fn meta(&self, plan: &Plan) -> MetaProperties {
-        meta_of(plan, self.id, self.wipes)
+    /// The process, if it has another core.
+    pub(crate) fn foreign_mut(&mut self) -> Option<&mut Foreign> {
+        match &mut self.state {
+            State::Foreign(node) => Some(node),
+            _ => None,
+        }
+    }
+
+    /// Pauses the process, for this time if one is given. A later pause takes the place of an earlier one.
+    pub(crate) fn pause(&mut self, queue: &mut Queue<ScheduledEvent>, now: Instant, lasting: Option<Duration>) {
+        self.is_paused = true;
+        self.continues_at = lasting.map(|lasting| now + lasting);
+        if let Some(at) = self.continues_at {
+            queue.push(at, ScheduledEvent::Continue { host: self.id, incarnation: self.incarnation });
+        }
+    }
+
+    /// Schedules a tick for the node's deadline, unless an earlier one is scheduled.
+    pub(crate) fn arm_timer(&mut self, queue: &mut Queue<ScheduledEvent>, now: Instant) {
+        let Some(deadline) = self.deadline() else { return };
+        let at = self.clock.true_time(deadline).max(now);
+        if self.timer.is_none_or(|scheduled| at < scheduled) {
+            self.timer = Some(at);
+            queue.push(at, ScheduledEvent::Timer { host: self.id });
+        }
     }
 }
 

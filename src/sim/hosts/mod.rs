@@ -2,12 +2,19 @@
 //!
 //! | file | job |
 //! |---|---|
+//! | `hosts` | all machines, by their numbers |
 //! | `host` | one machine: its disk, its clocks and its process |
 //! | `config` | the addresses, identities and configurations that a plan gives its nodes |
+//! | `identity` | the key of a node, the format of its disk, and the configuration with which it starts |
+//! | `mixed_settings` | timeouts and sizes that differ from node to node |
 //! | `work` | counts the work of a node, for the check against busy loops |
 
 pub(crate) mod config;
 pub(crate) mod host;
+mod hosts;
+mod identity;
+mod mixed_settings;
 pub(crate) mod work;
 
 pub(crate) use host::{CrashMoment, Deferred, Host, PlannedCrash, PlannedRestart, State};
+pub(crate) use hosts::Hosts;

@@ -15,7 +15,7 @@ pub struct WorkCounter {
     continued_at: Option<Instant>,
     last_tick: Option<Instant>,
     was_idle: bool,
-    pub(crate) effort: WorkDone,
+    pub(crate) done: WorkDone,
 }
 
 impl WorkCounter {
@@ -23,9 +23,9 @@ impl WorkCounter {
     pub fn ticks(&mut self, at: Instant) -> u64 {
         let is_repeated = self.last_tick.replace(at) == Some(at);
         if is_repeated && self.was_idle {
-            self.effort.idle_ticks += 1;
+            self.done.idle_ticks += 1;
         }
-        self.effort.idle_ticks
+        self.done.idle_ticks
     }
 
     /// An input was handled, with this many outputs.
@@ -38,7 +38,7 @@ impl WorkCounter {
         // A process that continues handles the requests of its whole pause at this instant.
         self.steps += u64::from(!self.has_just_continued(at));
         self.was_idle = outputs == 0;
-        self.effort.steps_in_busiest_second = self.effort.steps_in_busiest_second.max(self.steps);
+        self.done.steps_in_busiest_second = self.done.steps_in_busiest_second.max(self.steps);
     }
 
     /// The process continues after a pause.
@@ -53,18 +53,18 @@ impl WorkCounter {
 
     /// A leader has so many bytes of records in memory that are not durable yet.
     pub fn holds(&mut self, unflushed_bytes: usize) {
-        self.effort.unflushed_bytes_most = self.effort.unflushed_bytes_most.max(unflushed_bytes as u64);
+        self.done.unflushed_bytes_most = self.done.unflushed_bytes_most.max(unflushed_bytes as u64);
     }
 
     /// The last step asked for a tick at once.
     pub fn spins(&mut self) {
-        self.effort.idle_ticks += u64::from(self.was_idle);
+        self.done.idle_ticks += u64::from(self.was_idle);
     }
 
     /// The last step asked for a connection.
     pub fn connects(&mut self) {
         self.connects += 1;
-        self.effort.connects_in_busiest_second = self.effort.connects_in_busiest_second.max(self.connects);
+        self.done.connects_in_busiest_second = self.done.connects_in_busiest_second.max(self.connects);
     }
 
     /// The result, with the limits of this plan.
@@ -72,7 +72,7 @@ impl WorkCounter {
         WorkDone {
             connects_max: connects_max(plan),
             unflushed_bytes_allowed: unflushed_bytes_allowed(plan),
-            ..self.effort
+            ..self.done
         }
     }
 }
@@ -87,6 +87,6 @@ mod tests {
         counter.continues(Instant(5));
         (0..100_000).for_each(|_| counter.stepped(Instant(5), 1));
         counter.stepped(Instant(6), 1);
-        assert_eq!(counter.effort.steps_in_busiest_second, 1);
+        assert_eq!(counter.done.steps_in_busiest_second, 1);
     }
 }

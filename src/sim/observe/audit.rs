@@ -27,25 +27,25 @@ use crate::sim::world::{World, panic_message};
 impl World<'_> {
     /// Audits the disk of a node, once in so many calls.
     pub(crate) fn maybe_audit(&mut self, host: HostId, once_in: u64) {
-        if !self.audits.chance(1, once_in) {
+        if !self.observers.audits.chance(1, once_in) {
             return;
         }
-        let state = &self.hosts[host.index()];
-        let settings = Some(self.snapshot_settings()).filter(|settings| settings.cleanup == Cleanup::Delete);
+        let state = &self.hosts[host];
+        let settings = Some(self.snapshots).filter(|settings| settings.cleanup == Cleanup::Delete);
         let from = if settings.is_some() { Offset::ZERO } else { state.marks.audit_from() };
-        let mut image = imagine(&state.disk, from, crash_model(&self.plan), &mut self.audits);
+        let mut image = imagine(&state.disk, from, crash_model(&self.plan), &mut self.observers.audits);
         if !image.names.contains_key(&FileName::MetaProperties) {
             return;
         }
         if from > Offset::ZERO {
             trim_epochs(&mut image, from);
         }
-        match recover_copy(image, self.recovery_options(host), settings) {
+        match recover_copy(image, self.hosts[host].recovery_options(&self.plan), settings) {
             Ok((recovered, discarded)) => {
                 self.show_recovered(host, Offset::ZERO, &discarded);
                 let what = ObservedEvent::Audited { recovered: &recovered };
                 self.run_judge.show(&self.hosts, self.now, Some(host), what);
-                self.hosts[host.index()].marks.on_audited();
+                self.hosts[host].marks.on_audited();
             }
             Err(message) => self.node_panicked(host, &message),
         }
@@ -54,7 +54,7 @@ impl World<'_> {
     /// Sometimes audits a running node of ours between two file operations, where real power losses seldom fall: after a removal
     /// by cleaning, and in a dense run, whose logs are short, after any change of names.
     pub(crate) fn maybe_audit_after(&mut self, host: HostId, op: &FileOp) {
-        let (state, is_dense) = (&self.hosts[host.index()], self.plan.dense.every.is_some());
+        let (state, is_dense) = (&self.hosts[host], self.plan.dense.every.is_some());
         let once_in = match op {
             _ if state.node().is_none() => return,
             FileOp::Remove { file: FileName::Segment(_) } if is_dense => 1,
@@ -138,14 +138,12 @@ mod tests {
         let mut world = World::of(&plan, Trace::Digest, crate::sim::foreign::ForeignNodes::none());
         world.begin();
         while world.step(Some(Instant(60_000_000_000))) {}
-        for host in &world.hosts {
+        for host in world.hosts.iter() {
             let from = host.marks.audit_from();
             let mut recover = |from: Offset| {
-                let mut image = imagine(&host.disk, from, CrashModel::default(), &mut world.audits);
+                let mut image = imagine(&host.disk, from, CrashModel::default(), &mut world.observers.audits);
                 trim_epochs(&mut image, from);
-                recover_copy(image, host.recovery_options_with(&plan, &plan.settings), None)
-                    .expect("the directory is sound")
-                    .0
+                recover_copy(image, host.recovery_options(&plan), None).expect("the directory is sound").0
             };
             let (whole, newest) = (recover(Offset::ZERO), recover(from));
             assert!(newest.tail.len() * 4 < whole.tail.len(), "{} of {}", newest.tail.len(), whole.tail.len());

@@ -20,7 +20,10 @@ use crate::check::{Evidence, NO_BUSY_LOOP, steps_max};
 use crate::ids::Offset;
 use crate::node::Input;
 use crate::sim::HostId;
+use crate::sim::hosts::Host;
+use crate::sim::observe::run_judge::RunJudge;
 use crate::sim::world::World;
+use crate::time::Instant;
 
 /// The state of one node in the search for busy loops.
 #[derive(Clone, Debug, Default)]
@@ -59,36 +62,68 @@ impl Exchange {
     }
 }
 
-impl World<'_> {
-    /// A new process of a node begins without an exchange, and with nothing reached.
-    pub(crate) fn forget_activity(&mut self, host: HostId) {
-        let activity = &mut self.activity[host.index()];
-        *activity = Activity { incoming: std::mem::take(&mut activity.incoming), ..Activity::default() };
+impl Activity {
+    /// The next message of the node's current step begins a new exchange.
+    pub(crate) fn end_exchange(&mut self) {
+        self.exchange = None;
+    }
+
+    /// A tick asked for the next one at a later time.
+    pub(crate) fn end_spins(&mut self) {
+        self.spins = 0;
     }
 
     /// A node begins a step with this input.
-    pub(crate) fn follow_exchange(&mut self, host: HostId, input: &Input) {
-        let activity = &mut self.activity[host.index()];
-        activity.exchange = match input {
+    pub(crate) fn follow_exchange(&mut self, input: &Input) {
+        self.exchange = match input {
             Input::DiskDone { .. } | Input::Loaded { .. } => return,
             // The network passes on the sender's buffer. Its address tells equal messages of different exchanges apart.
             Input::Frame { frame, .. } | Input::PeerFrame { frame, .. } => {
-                let at = activity.incoming.iter().rposition(|(sent, _)| sent.as_ptr() == frame.as_ptr());
-                at.and_then(|at| activity.incoming.remove(at)).map(|(_, exchange)| exchange)
+                let at = self.incoming.iter().rposition(|(sent, _)| sent.as_ptr() == frame.as_ptr());
+                at.and_then(|at| self.incoming.remove(at)).map(|(_, exchange)| exchange)
             }
             _ => None,
         };
     }
 
-    /// The next message of the node's current step begins a new exchange.
-    pub(crate) fn end_exchange(&mut self, host: HostId) {
-        self.activity[host.index()].exchange = None;
+    /// A new process of a node begins without an exchange, and with nothing reached.
+    pub(crate) fn forget(&mut self) {
+        *self = Activity { incoming: std::mem::take(&mut self.incoming), ..Activity::default() };
     }
 
+    /// The current step of a node has served a client, or its log has come further than before.
+    pub(crate) fn makes_progress(&mut self) {
+        self.spins = 0;
+        if let Some(exchange) = &self.exchange {
+            exchange.messages.set(0);
+            exchange.repeats.set(0);
+        }
+    }
+}
+
+impl Host {
+    /// Notes how far a node's log is, after its core has told a view.
+    pub(crate) fn follow_progress(&mut self) {
+        let Some(view) = self.view() else { return };
+        let before = self.activity.reached;
+        self.activity.reached = (before.0.max(view.log_end), before.1.max(view.high_watermark));
+        if self.activity.reached != before {
+            self.activity.makes_progress();
+        }
+    }
+}
+
+impl RunJudge {
+    fn accuse_of_loop(&mut self, now: Instant, host: HostId, kind: &Kind) {
+        self.violate(kind.violation(NO_BUSY_LOOP, now, Some(host.index())));
+    }
+}
+
+impl World<'_> {
     /// A node sends a message to a node, which may be itself.
     pub(crate) fn continue_exchange(&mut self, from: HostId, to: HostId, message: &Bytes) {
-        let exchange = Rc::clone(self.activity[from.index()].exchange.get_or_insert_default());
-        let incoming = &mut self.activity[to.index()].incoming;
+        let exchange = Rc::clone(self.hosts[from].activity.exchange.get_or_insert_default());
+        let incoming = &mut self.hosts[to].activity.incoming;
         if incoming.len() == INCOMING_MAX {
             incoming.pop_front();
         }
@@ -110,58 +145,33 @@ impl World<'_> {
         let nodes = self.hosts.len() as u64;
         let allowed = MESSAGES_MAX.saturating_add(records.saturating_add(nodes).saturating_mul(2 * nodes));
         if messages > allowed || exchange.repeats_too_often((from, to), message) {
-            self.accuse_of_loop(from, &Kind::MessagesWithoutProgress { messages, peer: to.index() });
-        }
-    }
-
-    /// Notes how far a node's log is, after its core has told a view.
-    pub(crate) fn follow_progress(&mut self, host: HostId) {
-        let Some(view) = self.hosts[host.index()].view() else { return };
-        let reached = &mut self.activity[host.index()].reached;
-        let now = (reached.0.max(view.log_end), reached.1.max(view.high_watermark));
-        if std::mem::replace(reached, now) != now {
-            self.makes_progress(host);
-        }
-    }
-
-    /// The current step of a node has served a client, or its log has come further than before.
-    pub(crate) fn makes_progress(&mut self, host: HostId) {
-        let activity = &mut self.activity[host.index()];
-        activity.spins = 0;
-        if let Some(exchange) = &activity.exchange {
-            exchange.messages.set(0);
-            exchange.repeats.set(0);
+            self.run_judge.accuse_of_loop(
+                self.now,
+                from,
+                &Kind::MessagesWithoutProgress { messages, peer: to.index() },
+            );
         }
     }
 
     /// A tick had outputs and asked for the next tick at once. `WorkCounter` counts those without outputs.
     pub(crate) fn count_spin(&mut self, host: HostId) {
-        self.activity[host.index()].spins += 1;
-        let ticks = self.activity[host.index()].spins;
+        self.hosts[host].activity.spins += 1;
+        let ticks = self.hosts[host].activity.spins;
         if ticks > SPINS_MAX {
-            self.accuse_of_loop(host, &Kind::TicksWithoutProgress { ticks });
+            self.run_judge.accuse_of_loop(self.now, host, &Kind::TicksWithoutProgress { ticks });
         }
-    }
-
-    /// A tick asked for the next one at a later time.
-    pub(crate) fn end_spins(&mut self, host: HostId) {
-        self.activity[host.index()].spins = 0;
     }
 
     /// Counts a step of a node with this many outputs. Ends the run if the node has taken more steps within a second than all
     /// work so far explains.
     pub(crate) fn count_step(&mut self, host: HostId, outputs: usize) {
-        let counter = &mut self.hosts[host.index()].effort;
+        let counter = &mut self.hosts[host].work;
         counter.stepped(self.now, outputs);
-        let steps = counter.effort.steps_in_busiest_second;
+        let steps = counter.done.steps_in_busiest_second;
         let work = || self.clients.history().len() + self.run_judge.judge().ledger().committed().len();
         if steps > steps_max(0, 0) && steps > steps_max(work() as u64, self.hosts.len()) {
-            self.accuse_of_loop(host, &Kind::TooManySteps { steps });
+            self.run_judge.accuse_of_loop(self.now, host, &Kind::TooManySteps { steps });
         }
-    }
-
-    fn accuse_of_loop(&mut self, host: HostId, kind: &Kind) {
-        self.violate(kind.violation(NO_BUSY_LOOP, self.now, Some(host.index())));
     }
 }
 

@@ -13,6 +13,7 @@ use crate::raft::RoleKind;
 use crate::raft::message::VoterChange;
 use crate::sim::HostId;
 use crate::sim::observe::peer_requests::{PeerMessage, PeerRequests};
+use crate::sim::operator::Operator;
 use crate::sim::world::World;
 use crate::time::Instant;
 
@@ -35,16 +36,19 @@ pub(crate) struct ArrivedChange {
 impl World<'_> {
     /// The requests that may still append a voter record.
     pub(crate) fn open_changes(&self) -> Vec<VoterChange> {
-        let names = &self.peer_requests.names;
+        let names = &self.observers.peer_requests.names;
         let under_way = self.network.requests_under_way().filter_map(|frame| Some(read(frame, names)?.2));
-        let arrived = self.arrived_changes.iter().filter(|arrived| self.is_open(arrived));
-        under_way.chain(arrived.map(|arrived| arrived.change.clone())).chain(self.operator_asks()).collect()
+        let arrived = self.observers.arrived_changes.iter().filter(|arrived| self.is_open(arrived));
+        under_way
+            .chain(arrived.map(|arrived| arrived.change.clone()))
+            .chain(self.operator.as_ref().and_then(Operator::asked_change))
+            .collect()
     }
 
     /// A node still works on a request for a while after its connection is lost.
     fn is_open(&self, arrived: &ArrivedChange) -> bool {
         let (node, starts) = arrived.process;
-        let host = &self.hosts[node.index()];
+        let host = &self.hosts[node];
         let is_recent = self.now.since(arrived.at) < self.plan.settings.request_timeout * 3;
         host.is_up()
             && host.starts == starts
@@ -54,17 +58,19 @@ impl World<'_> {
     /// Notes a frame that reaches a node, if it asks for a change.
     pub(crate) fn change_arrives(&mut self, node: HostId, connection: ConnectionId, frame: &Bytes) {
         let is_request = !connection.is_outbound();
-        let Some((api, start, change)) = read(frame, &self.peer_requests.names).filter(|_| is_request) else { return };
-        let mut open = std::mem::take(&mut self.arrived_changes);
+        let Some((api, start, change)) = read(frame, &self.observers.peer_requests.names).filter(|_| is_request) else {
+            return;
+        };
+        let mut open = std::mem::take(&mut self.observers.arrived_changes);
         open.retain(|arrived| self.is_open(arrived));
-        let host = &self.hosts[node.index()];
+        let host = &self.hosts[node];
         let mut alone_in = host.view().filter(|view| view.role == RoleKind::Leader).map(|view| view.epoch);
         for other in open.iter_mut().filter(|other| other.process.0 == node) {
             (other.alone_in, alone_in) = (None, None);
         }
         let (process, records) = ((node, host.starts), self.run_judge.judge().ledger().voter_records().len());
         open.push(ArrivedChange { process, connection, api, start, change, at: self.now, records, alone_in });
-        self.arrived_changes = open;
+        self.observers.arrived_changes = open;
         self.run_judge.show(&self.hosts, self.now, Some(node), ObservedEvent::ChangeArrived);
     }
 
@@ -76,11 +82,11 @@ impl World<'_> {
         frame: &Bytes,
     ) -> Option<(MaintenanceApi, i16)> {
         let is_answered = |arrived: &ArrivedChange| {
-            (arrived.process, arrived.connection) == ((node, self.hosts[node.index()].starts), connection)
+            (arrived.process, arrived.connection) == ((node, self.hosts[node].starts), connection)
                 && frame.starts_with(&arrived.start.correlation.to_be_bytes())
         };
-        let place = self.arrived_changes.iter().position(is_answered)?;
-        let ArrivedChange { api, start, change, records, alone_in, .. } = self.arrived_changes.remove(place);
+        let place = self.observers.arrived_changes.iter().position(is_answered)?;
+        let ArrivedChange { api, start, change, records, alone_in, .. } = self.observers.arrived_changes.remove(place);
         let error = voter_changes::read_response(api, start.version, frame.slice(4..)).ok()?.error;
         let what = ObservedEvent::ChangeAnswered { change: &change, error, records, alone_in };
         self.run_judge.show(&self.hosts, self.now, Some(node), what);

@@ -93,7 +93,7 @@ impl Circumstances {
     }
 
     pub(crate) fn on_event(&mut self, host: &Host, event: &ObservedEvent<'_>) {
-        let (index, idle_ticks) = (host.id.index(), host.effort.effort.idle_ticks);
+        let (index, idle_ticks) = (host.id.index(), host.work.done.idle_ticks);
         let node = &mut self.nodes[index];
         if node.idle.0 != idle_ticks {
             node.idle = (idle_ticks, node.state.map(|(role, _)| role), node.is_voter);

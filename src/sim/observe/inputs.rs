@@ -12,10 +12,19 @@ use crate::protocol::ConnectionId;
 use crate::protocol::codec::client_id;
 use crate::raft::RoleKind;
 use crate::sim::HostId;
+use crate::sim::hosts::Host;
 use crate::sim::observe::client_frames;
 use crate::sim::observe::snapshot_frames::{SnapshotFrame, answer_of};
 use crate::sim::world::World;
 use crate::time::Now;
+
+impl Host {
+    /// A datagram may bring a peer's request to a node that does not serve yet. The node drops it.
+    fn if_served<'a>(&self, request: StepInput<'a>) -> StepInput<'a> {
+        let is_served = self.node().is_some_and(|node| node.replica().has_adopted());
+        if is_served { request } else { StepInput::Other }
+    }
+}
 
 impl World<'_> {
     /// Shows that a process starts with this configuration.
@@ -42,12 +51,12 @@ impl World<'_> {
 
     /// Shows the input that a node is about to handle.
     pub(crate) fn show_input(&mut self, host: HostId, now: Now, input: &Input) {
-        let state = &self.hosts[host.index()];
+        let state = &self.hosts[host];
         let (request, response);
         let shown = match self.snapshot_frame(host, input) {
             Some((connection, SnapshotFrame::Request(asked))) if asked.fetch().replica.is_some() => {
                 request = asked.fetch();
-                self.if_served(host, StepInput::PeerFetchSnapshot { connection, request: &request })
+                self.hosts[host].if_served(StepInput::PeerFetchSnapshot { connection, request: &request })
             }
             Some((connection, SnapshotFrame::Response { chunk, .. })) => {
                 response = answer_of(&chunk);
@@ -58,12 +67,12 @@ impl World<'_> {
         let step = Step {
             now,
             input: shown,
-            was_paused: state.is_paused || state.effort.has_just_continued(self.now),
+            was_paused: state.is_paused || state.work.has_just_continued(self.now),
             is_writing: !state.disk.is_idle(),
             is_reading: state.loads.count() > 0 || matches!(input, Input::Loaded { .. }),
         };
         self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Step(&step));
-        let shows_progress = matches!(input, Input::Tick) && self.events.is_multiple_of(TICKS_BETWEEN_LOOKS);
+        let shows_progress = matches!(input, Input::Tick) && self.digest.events.is_multiple_of(TICKS_BETWEEN_LOOKS);
         if let Some(leader) = state.node().filter(|node| shows_progress && node.replica().role() == RoleKind::Leader) {
             let rows = leader.replica().progress();
             self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Progress(&rows));
@@ -95,12 +104,6 @@ impl World<'_> {
         (!is_client).then_some((connection.0, frame))
     }
 
-    /// A datagram may bring a peer's request to a node that does not serve yet. The node drops it.
-    fn if_served<'a>(&self, host: HostId, request: StepInput<'a>) -> StepInput<'a> {
-        let is_served = self.hosts[host.index()].node().is_some_and(|node| node.replica().has_adopted());
-        if is_served { request } else { StepInput::Other }
-    }
-
     fn read_input<'a>(&self, host: HostId, input: &'a Input) -> StepInput<'a> {
         match *input {
             Input::Tick => StepInput::Tick,
@@ -112,7 +115,7 @@ impl World<'_> {
                 StepInput::PeerResponse { connection: connection.0, response }
             }
             Input::PeerFrame { connection, decoded: DecodedFrame::Request(ref asked), .. } => {
-                self.if_served(host, StepInput::PeerRequest { connection: connection.0, request: &asked.request })
+                self.hosts[host].if_served(StepInput::PeerRequest { connection: connection.0, request: &asked.request })
             }
             Input::Opened { connection, .. } if !connection.is_outbound() => {
                 StepInput::Accepted { connection: connection.0 }

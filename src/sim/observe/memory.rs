@@ -7,8 +7,10 @@ use crate::sim::world::World;
 impl World<'_> {
     /// Measures a node after some of its steps. The judge gets the first structure that is too large.
     pub(crate) fn maybe_show_memory(&mut self, host: HostId) {
-        let state = &self.hosts[host.index()];
-        let Some(node) = state.node().filter(|_| self.events.is_multiple_of(EVENTS_BETWEEN_LOOKS)) else { return };
+        let state = &self.hosts[host];
+        let Some(node) = state.node().filter(|_| self.digest.events.is_multiple_of(EVENTS_BETWEEN_LOOKS)) else {
+            return;
+        };
         let mut found = None;
         let mut tell = |structure, size: usize, allowed: usize| {
             if size > allowed {

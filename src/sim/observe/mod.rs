@@ -16,7 +16,8 @@
 //! | [`busy_loops`] | the messages, ticks and steps that make no progress |
 //! | [`coverage`] | the situations that a run reached |
 //! | [`circumstances`] | what was true when another core violated a property |
-//! | [`recorder`] | the trace |
+//! | `leaders` | the elections of a run |
+//! | [`recorder`], `run_digest` | the trace, and the digest of all events |
 
 pub mod audit;
 pub(crate) mod busy_loops;
@@ -25,12 +26,48 @@ pub(crate) mod circumstances;
 pub(crate) mod client_frames;
 pub mod coverage;
 pub(crate) mod inputs;
+mod leaders;
 pub mod marks;
 mod memory;
 pub mod peer_requests;
 pub mod recorder;
 pub(crate) mod replay;
+pub(crate) mod run_digest;
 pub mod run_judge;
 pub(crate) mod snapshot_frames;
 pub(crate) mod spot_checks;
 mod voters;
+
+use crate::node::wire::names::Names;
+use crate::scenario::drawn::Plan;
+use crate::sim::HostId;
+use crate::sim::decide::{Decider, Stream};
+use crate::sim::hosts::config::node_config;
+
+/// The state of the observers that concerns no single node.
+#[derive(Debug)]
+pub(crate) struct Observers {
+    pub peer_requests: peer_requests::PeerRequests,
+    pub arrived_changes: Vec<change_frames::ArrivedChange>,
+    pub replay: replay::Replay,
+    pub spot_checks: spot_checks::SpotChecks,
+    /// Draws the audits, and the looks at files.
+    pub audits: Stream,
+    pub leaders: leaders::Leaders,
+    pub coverage: coverage::Coverage,
+}
+
+impl Observers {
+    /// Nothing has been seen.
+    pub fn new(plan: &Plan, decider: &Decider) -> Observers {
+        Observers {
+            peer_requests: peer_requests::PeerRequests::new(Names::of(&node_config(plan, HostId(0)))),
+            arrived_changes: Vec::new(),
+            replay: replay::Replay::default(),
+            spot_checks: spot_checks::SpotChecks::new(decider),
+            audits: decider.stream("audit"),
+            leaders: leaders::Leaders::default(),
+            coverage: coverage::Coverage::default(),
+        }
+    }
+}

@@ -2,6 +2,7 @@
 //!
 //! Recording never changes a run: it draws nothing and schedules nothing. Descriptions are made only while recording.
 
+use crate::scenario::Fault;
 use crate::time::Instant;
 use crate::trace::core_log::{CoreLog, LogLine};
 use crate::trace::{Event, EventId, EventKind, Place};
@@ -77,6 +78,11 @@ impl Recorder {
     /// The events recorded so far.
     pub fn events(&self) -> &[Event] {
         self.events.as_deref().unwrap_or_default()
+    }
+
+    /// Records a fault, or with no kind another act of the simulator, as the cause of the next events.
+    pub(crate) fn fault(&mut self, now: Instant, kind: Option<Fault>, what: impl FnOnce() -> String) {
+        self.begin(now, Place::World, || EventKind::Fault { kind: kind.and_then(Fault::released), what: what() });
     }
 }
 

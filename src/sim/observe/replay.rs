@@ -57,19 +57,22 @@ impl Replay {
 impl World<'_> {
     /// The committed log from offset 0 on, also the part that every node has removed.
     pub(crate) fn committed_batches(&mut self) -> &[RecordBatch] {
-        self.replay.copy(self.run_judge.judge().ledger().committed(), &self.hosts);
-        &self.replay.batches
+        self.observers.replay.copy(self.run_judge.judge().ledger().committed(), &self.hosts);
+        &self.observers.replay.batches
     }
 
     fn replayed(&mut self, host: HostId, end: Offset) -> Option<(Snapshot, u64)> {
         self.committed_batches();
         let config = node_config(&self.plan, host);
-        self.replay.state_at(end, AppliedState::new(config.machine, config.raft.producers_max, Plants::NONE)).cloned()
+        self.observers
+            .replay
+            .state_at(end, AppliedState::new(config.machine, config.raft.producers_max, Plants::NONE))
+            .cloned()
     }
 
     /// Shows the judge what has changed about the snapshots in a node's files.
     pub(crate) fn show_snapshot_files(&mut self, host: HostId) {
-        for finding in self.hosts[host.index()].marks.take_findings() {
+        for finding in self.hosts[host].marks.take_findings() {
             let replayed;
             let what = match finding {
                 Finding::Named(id, ref content) => {
@@ -77,7 +80,7 @@ impl World<'_> {
                     ObservedEvent::SnapshotNamed { id, content: content.as_deref(), replayed: replayed.as_ref() }
                 }
                 // A node that has lost its snapshot removes its log.
-                Finding::Start { .. } if self.hosts[host.index()].marks.damage != Damage::None => continue,
+                Finding::Start { .. } if self.hosts[host].marks.damage != Damage::None => continue,
                 Finding::Start { start, covered } => ObservedEvent::LogStart { start, covered },
                 Finding::Hole { end, next } => ObservedEvent::Hole { end, next },
             };
@@ -93,7 +96,7 @@ impl World<'_> {
                 let replayed = self.replayed(host, id.end).map(|(_, digest)| digest);
                 Some(ObservedEvent::Restored { id, machine, replayed })
             }
-            SnapshotNote::Cleaned { start } if self.snapshot_settings().cleanup == Cleanup::Keep => {
+            SnapshotNote::Cleaned { start } if self.snapshots.cleanup == Cleanup::Keep => {
                 Some(ObservedEvent::KeptLogCleaned { start })
             }
             SnapshotNote::Saved { .. } => {
@@ -110,7 +113,7 @@ impl World<'_> {
     /// Shows the judge a recovery's result: the start of the log, and damage that no fault has caused.
     pub(crate) fn show_recovered(&mut self, host: HostId, start: Offset, discarded: &[Discarded]) {
         self.show_snapshot_files(host);
-        let marks = &self.hosts[host.index()].marks;
+        let marks = &self.hosts[host].marks;
         let is_sound = marks.damage == Damage::None && !marks.has_rot;
         let damaged = discarded.iter().find(|discarded| discarded.is_damaged && is_sound).map(ObservedEvent::Discarded);
         let start = (start > Offset::ZERO).then(|| ObservedEvent::LogStart { start, covered: marks.covered() });
@@ -120,7 +123,7 @@ impl World<'_> {
     }
 
     fn stored_bytes(&self, host: HostId) -> Option<StoredBytes> {
-        let (state, settings) = (&self.hosts[host.index()], self.snapshot_settings());
+        let (state, settings) = (&self.hosts[host], self.snapshots);
         let node = state.node()?;
         let covered = state.marks.covered();
         let (mut snapshots, mut bytes, mut segment_bytes) = (Vec::new(), 0, 0);

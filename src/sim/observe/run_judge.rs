@@ -1,11 +1,16 @@
 //! Passes the events of a run to the judge, with the state of the disks at that time.
 
 use crate::check::event::{Observation, ObservedEvent};
-use crate::check::{Detailed, Details, DiskView, Disks, End, Judge, Options, Violation};
+use crate::check::{self, Canary, Detailed, Details, DiskView, Disks, End, Judge, Options, Violation};
+use crate::digest::Digest;
 use crate::outcome::Verdict;
+use crate::plant::Plant;
+use crate::prng::Prng;
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
 use crate::sim::observe::circumstances::{self, Circumstances};
+use crate::sim::roster::Roster;
 use crate::time::Instant;
 
 pub use crate::compat::sim::run_judge::*;
@@ -17,6 +22,8 @@ pub struct RunJudge {
     found: Option<Detailed>,
     /// Why the run is undecided, if it is.
     undecided: Option<String>,
+    /// The properties that the scenario waives.
+    waived: Vec<String>,
     /// Only in a run with another core.
     circumstances: Option<Circumstances>,
 }
@@ -24,12 +31,13 @@ pub struct RunJudge {
 impl RunJudge {
     /// A judge that has seen no event.
     pub fn new(options: &Options) -> RunJudge {
-        RunJudge { judge: Judge::new(options), found: None, undecided: None, circumstances: None }
+        RunJudge { judge: Judge::new(options), found: None, undecided: None, waived: Vec::new(), circumstances: None }
     }
 
-    /// The same judge, which adds these circumstances to the facts of a violation.
-    pub(crate) fn with_circumstances(self, circumstances: Option<Circumstances>) -> RunJudge {
-        RunJudge { circumstances, ..self }
+    /// The judge of a plan.
+    pub(crate) fn of(plan: &Plan) -> RunJudge {
+        let circumstances = (!plan.cores.is_empty()).then(|| Circumstances::new(&Roster::initial(plan)));
+        RunJudge { waived: plan.waive.clone(), circumstances, ..RunJudge::new(&judge_options(plan)) }
     }
 
     /// A node has the core of the upgrade from now on.
@@ -59,6 +67,15 @@ impl RunJudge {
         let Some(view) = &hosts[host.index()].view() else { return };
         self.show(hosts, at, Some(host), ObservedEvent::Stepped { view });
         self.show(hosts, at, Some(host), what);
+    }
+
+    /// Like [`Self::accuse`], unless the scenario waives the property. Returns whether the violation counts.
+    pub(crate) fn violate(&mut self, found: Detailed) -> bool {
+        let is_waived = self.waived.iter().any(|name| name == found.violation.property);
+        if !is_waived {
+            self.accuse(found);
+        }
+        !is_waived
     }
 
     /// Reports a violation that the simulator itself has found.
@@ -112,6 +129,14 @@ impl RunJudge {
     pub fn judge(&self) -> &Judge {
         &self.judge
     }
+}
+
+fn judge_options(plan: &Plan) -> Options {
+    let sings = plan.plants.contains(Plant::Canary) && Prng::new(plan.seed, Digest::of(b"canary")).chance(1, 100);
+    let is_in_the_way = |name: &&str| plan.expect.violates.as_deref().is_some_and(|expected| expected != *name);
+    let of_steps = check::judging(check::Subject::Steps);
+    let waive = plan.waive.iter().cloned().chain(of_steps.filter(is_in_the_way).map(str::to_owned));
+    Options { waive: waive.collect(), canary: if sings { Canary::Sings } else { Canary::Silent } }
 }
 
 /// The disks of the hosts, as the judge sees them.

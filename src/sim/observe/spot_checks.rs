@@ -38,24 +38,27 @@ impl World<'_> {
     /// Draws whether this node gets a spot check; without a node, the leader or any other.
     pub(crate) fn maybe_spot_check(&mut self, node: Option<HostId>) {
         let Some((some, all)) = self.plan.dense.spot_checks.filter(|_| !self.foreign_nodes.has_any()) else { return };
-        if !self.spot_checks.stream.chance(some, all) {
+        if !self.observers.spot_checks.stream.chance(some, all) {
             return;
         }
-        let drawn = self.spot_checks.stream.index(2 * self.hosts.len());
-        let Some(node) = node.or(self.hosts.get(drawn).map(|host| host.id)).or_else(|| self.leader()) else { return };
-        if self.spot_checks.open.contains_key(&node) || !self.hosts[node.index()].is_up() {
+        let drawn = self.observers.spot_checks.stream.index(2 * self.hosts.len());
+        let Some(node) = node.or(self.hosts.get(drawn).map(|host| host.id)).or_else(|| self.hosts.leader()) else {
+            return;
+        };
+        if self.observers.spot_checks.open.contains_key(&node) || !self.hosts[node].is_up() {
             return;
         }
-        self.spot_checks.begun += 1;
-        let (connection, host) = (ConnectionId(FIRST_CONNECTION + self.spot_checks.begun), self.examiner_host());
-        self.spot_checks.open.insert(node, (connection, Epoch::ZERO));
+        self.observers.spot_checks.begun += 1;
+        let (connection, host) =
+            (ConnectionId(FIRST_CONNECTION + self.observers.spot_checks.begun), self.examiner_host());
+        self.observers.spot_checks.open.insert(node, (connection, Epoch::ZERO));
         self.network.connect(context!(self), host, connection, Some(node));
     }
 
     /// Handles a packet for the examiner's host if it belongs to a spot check, and returns whether it does.
     pub(crate) fn try_deliver_to_spot_check(&mut self, arrival: &Arrival) -> bool {
         let Arrival { from: node, connection, .. } = *arrival;
-        if self.spot_checks.open.get(&node).is_none_or(|open| open.0 != connection) {
+        if self.observers.spot_checks.open.get(&node).is_none_or(|open| open.0 != connection) {
             return false;
         }
         match &arrival.parcel {
@@ -69,8 +72,11 @@ impl World<'_> {
 
     /// Judges a frame that a node sends, if it answers a spot check.
     pub(crate) fn judge_spot_check(&mut self, node: HostId, to: HostId, frame: &Bytes) {
-        let Some(&(_, asked)) = self.spot_checks.open.get(&node).filter(|_| to == self.examiner_host()) else { return };
-        let (Some(question), Some(running)) = (Question::answered_by(frame), self.hosts[node.index()].node()) else {
+        let Some(&(_, asked)) = self.observers.spot_checks.open.get(&node).filter(|_| to == self.examiner_host())
+        else {
+            return;
+        };
+        let (Some(question), Some(running)) = (Question::answered_by(frame), self.hosts[node].node()) else {
             return;
         };
         let judged = question.judge(frame.clone(), &state_of(running.replica(), asked));
@@ -84,13 +90,14 @@ impl World<'_> {
 
     /// Closes the connection to a node. A node that has lost power would never close it.
     pub(crate) fn close_spot_check(&mut self, node: HostId) {
-        let Some((connection, _)) = self.spot_checks.open.remove(&node) else { return };
+        let Some((connection, _)) = self.observers.spot_checks.open.remove(&node) else { return };
         self.client_output(self.examiner_host(), Output::Close { connection });
     }
 
     fn send_spot_check(&mut self, node: HostId, connection: ConnectionId) {
-        let Some(running) = self.hosts[node.index()].node() else { return };
-        let (config, epoch, stream) = (running.config(), running.replica().view().epoch, &mut self.spot_checks.stream);
+        let Some(running) = self.hosts[node].node() else { return };
+        let (config, epoch, stream) =
+            (running.config(), running.replica().view().epoch, &mut self.observers.spot_checks.stream);
         let to =
             Receiver { id: node.0 as i32, epoch: epoch.as_i32(), cluster: &config.cluster_id, topic: &config.topic };
         let asked = Epoch(epoch.0.saturating_sub(stream.index(4) as u32));
@@ -98,7 +105,7 @@ impl World<'_> {
         let last = Question::LAST[stream.index(2 * Question::LAST.len() - 2).saturating_sub(Question::LAST.len() - 2)];
         let frames: Vec<_> =
             Question::FIRST.into_iter().chain([last]).map(|it| it.encode(to, asked.as_i32())).collect();
-        self.spot_checks.open.insert(node, (connection, asked));
+        self.observers.spot_checks.open.insert(node, (connection, asked));
         for frame in frames {
             self.client_output(self.examiner_host(), Output::Frame { connection, frame });
         }

@@ -13,27 +13,26 @@ use crate::record::{Batches, ControlRecord, RecordBatch};
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
 use crate::sim::world::World;
-use crate::trace::{EventKind, voter_phrase};
+use crate::trace::{EventKind, Place, voter_phrase};
 
 impl World<'_> {
     /// Reads the bootstrap checkpoint of a node, before the first look at its process.
     pub(crate) fn read_initial_voters(&mut self, host: HostId) {
-        if !self.voters_may_change() {
+        if !self.membership.may_change() {
             return;
         }
-        self.shown_voters[host.index()] = None;
+        self.hosts[host].shown_voters = None;
         let id = SnapshotId::BOOTSTRAP;
-        let bytes =
-            self.hosts[host.index()].disk.read(FileRange { file: FileName::Snapshot(id), at: 0, length: 1 << 20 });
+        let bytes = self.hosts[host].disk.read(FileRange { file: FileName::Snapshot(id), at: 0, length: 1 << 20 });
         let controls = Snapshot::parse(id, &bytes).map(|checkpoint| checkpoint.controls).unwrap_or_default();
         let (voters, level) = voters_in(&controls)
-            .map_or_else(|| (self.config_of(host).raft.voters, 0), |(_, voters, level)| (voters, level));
+            .map_or_else(|| (self.hosts[host].config(&self.plan).raft.voters, 0), |(_, voters, level)| (voters, level));
         self.run_judge.judge.ledger_mut().enter_initial_voters(host.index(), voters, level);
     }
 
     /// Reads the writes of a step of our node, before the judge looks at the node.
     pub(crate) fn read_queued_voters(&mut self, host: HostId) {
-        if !self.voters_may_change() {
+        if !self.membership.may_change() {
             return;
         }
         let outputs = std::mem::take(&mut self.outputs);
@@ -47,7 +46,7 @@ impl World<'_> {
 
     /// Reads the voter records in an operation that a node of any core queues.
     pub(crate) fn read_voters(&mut self, host: HostId, op: &FileOp) {
-        let (true, FileOp::Write { file: FileName::Segment(_), bytes, .. }) = (self.voters_may_change(), op) else {
+        let (true, FileOp::Write { file: FileName::Segment(_), bytes, .. }) = (self.membership.may_change(), op) else {
             return;
         };
         let bytes = Bytes::from(bytes.concat());
@@ -59,21 +58,19 @@ impl World<'_> {
 
     /// Records the voters in a node's view if they have changed, after a look at it.
     pub(crate) fn record_voters(&mut self, host: HostId) {
-        let Some(view) = Some(&self.hosts[host.index()]).filter(|_| self.voters_may_change()).and_then(Host::view)
-        else {
+        let Some(view) = Some(&self.hosts[host]).filter(|_| self.membership.may_change()).and_then(Host::view) else {
             return;
         };
-        let shown = &mut self.shown_voters[host.index()];
+        let shown = &self.hosts[host].shown_voters;
         if shown.as_ref().is_some_and(|shown| view.voters.keys().eq(shown.iter().copied())) {
             return;
         }
-        *shown = Some(view.voters.keys().collect());
         let offset = self.run_judge.judge().ledger().offset_of(host.index(), view.voters);
-        let is_former = |key: ReplicaKey| !key.admits(self.key_of(HostId(key.id.0)));
+        let is_former = |key: ReplicaKey| !key.admits(self.hosts.present_key(key));
         let what = voter_phrase::voters(view.voters.keys().map(|key| (key.id, is_former(key))), offset);
-        let place = self.place(host);
-        self.recorder.record(self.now, place, || EventKind::State { what });
-        if let Some(level) = self.hosts[host.index()].node().map(|node| node.replica().kraft_version()) {
+        self.hosts[host].shown_voters = Some(view.voters.keys().collect());
+        self.recorder.record(self.now, Place::Node(host.0), || EventKind::State { what });
+        if let Some(level) = self.hosts[host].node().map(|node| node.replica().kraft_version()) {
             self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::KraftVersion(level));
         }
     }

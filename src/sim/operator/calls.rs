@@ -12,10 +12,12 @@ use crate::ids::{DirectoryId, ReplicaId, ReplicaKey};
 use crate::protocol::errors::{self, NONE, REQUEST_TIMED_OUT};
 use crate::protocol::{ConnectionId, Frame};
 use crate::raft::message::{ChangeError, VoterChange};
+use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
+use crate::sim::hosts::Hosts;
 use crate::sim::hosts::config::{client_listener, node_config};
 use crate::sim::net::{Arrival, Packet};
-use crate::sim::operator::{Call, Goal, Wish};
+use crate::sim::operator::{Call, Goal, Operator, Wish};
 use crate::sim::world::{ScheduledEvent, World};
 use crate::time::Instant;
 
@@ -28,17 +30,19 @@ enum Need {
     Request(ChangeRequest),
 }
 
-impl World<'_> {
-    /// The change of the operator's request under way.
-    pub(crate) fn operator_asks(&self) -> Option<VoterChange> {
-        let (request, _) = self.operator.as_ref()?.call.as_ref()?.change.as_ref()?;
+impl Operator {
+    /// The change of the request under way.
+    pub(crate) fn asked_change(&self) -> Option<VoterChange> {
+        let (request, _) = self.call.as_ref()?.change.as_ref()?;
         Some(change_of(request))
     }
+}
 
+impl World<'_> {
     /// Draws a goal, gives up the call under way, or begins the next one, whichever is due.
     pub(crate) fn operator_timer(&mut self) {
         self.draw_goal();
-        let (now, leader, changes_members) = (self.now, self.leader(), self.members_may_change());
+        let (now, leader, changes_members) = (self.now, self.hosts.leader(), self.membership.changes_members());
         let Some(operator) = self.operator.as_mut().filter(|operator| operator.due == Some(now)) else { return };
         operator.due = None;
         if changes_members {
@@ -76,10 +80,6 @@ impl World<'_> {
         self.schedule_operator(at);
     }
 
-    pub(super) fn pause_between_calls(&self) -> Duration {
-        (self.plan.settings.fetch_timeout / 16).max(PAUSE_MIN)
-    }
-
     pub(super) fn schedule_operator(&mut self, at: Instant) {
         self.queue.push(at, ScheduledEvent::ClientTimer { client: self.clients.len() as u32 - 1 });
     }
@@ -111,7 +111,7 @@ impl World<'_> {
             (_, None) => operator.next_node = Some(other),
         }
         self.client_output(host, Output::Close { connection });
-        self.wake_operator(self.now + self.pause_between_calls());
+        self.wake_operator(self.now + pause_between_calls(&self.plan));
         match (change, response) {
             (Some((request, place)), response) if is_sent => {
                 self.on_outcome(to, (&request, place), response.and_then(|frame| request.read(&frame).ok()));
@@ -133,7 +133,7 @@ impl World<'_> {
     /// A new leader describes nothing before its first commit. So that changes reach it then, the operator sometimes goes by the
     /// last description.
     fn on_not_described(&mut self, from: HostId, other: HostId) {
-        let (leader, is_ours) = (self.leader(), self.foreign_nodes.hello(from).is_none());
+        let (leader, is_ours) = (self.hosts.leader(), self.foreign_nodes.hello(from).is_none());
         let Some(operator) = &mut self.operator else { return };
         // A leader that has resigned may still name itself. Kafka's error always names node 0.
         operator.next_node = operator.next_node.filter(|next| is_ours && *next != from).or(Some(other));
@@ -150,12 +150,14 @@ impl World<'_> {
         let (Some(first), second) = (wishes.front().copied(), wishes.get(1).copied()) else { return };
         match self.need(first, quorum) {
             Need::Nothing => {
-                self.fault(None, || format!("the operator has reached its goal to {}", first.goal));
+                self.recorder.fault(self.now, None, || format!("the operator has reached its goal to {}", first.goal));
                 self.end_wish(0);
             }
             Need::Request(request) if self.may_ask(first, &request, quorum) => self.ask_for(leader, request, 0),
             Need::Request(_) if matches!(first.goal, Goal::Remove(_)) => {
-                self.fault(None, || format!("the operator does not {}: too few sound voters would remain", first.goal));
+                self.recorder.fault(self.now, None, || {
+                    format!("the operator does not {}: too few sound voters would remain", first.goal)
+                });
                 self.end_wish(0);
             }
             Need::Request(_) => {}
@@ -176,7 +178,7 @@ impl World<'_> {
             let is_reached = wish.refusal.is_none() && self.membership.is_dynamic();
             return if is_reached { Need::Nothing } else { Need::Request(UPGRADE) };
         };
-        let (id, key) = (ReplicaId(node.0), self.key_of(node));
+        let (id, key) = (ReplicaId(node.0), self.hosts[node].key());
         let row = quorum.voters.iter().find(|row| row.id == id.as_i32());
         let shown = row.map(|row| match row.directory {
             directory if directory == [0; 16] => key,
@@ -211,8 +213,8 @@ impl World<'_> {
         let forwards =
             !others.is_empty() && operator.wishes[place].refusal.is_none() && operator.receivers.chance(1, 3);
         let to = if forwards { others[operator.receivers.index(others.len())] } else { leader };
-        let what = self.in_words(&request);
-        self.fault(None, || format!("the operator asks n{} to {what}", to.0));
+        let what = in_words(&request, &self.hosts);
+        self.recorder.fault(self.now, None, || format!("the operator asks n{} to {what}", to.0));
         self.begin_call(to, Some((request, place)));
     }
 
@@ -222,8 +224,8 @@ impl World<'_> {
         (request, place): (&ChangeRequest, usize),
         response: Option<ChangeResponse>,
     ) {
-        let (what, node) = (self.in_words(request), from.0);
-        self.fault(None, || match &response {
+        let (what, node) = (in_words(request, &self.hosts), from.0);
+        self.recorder.fault(self.now, None, || match &response {
             None => format!("the operator gets no answer from n{node} to its request to {what}"),
             Some(ChangeResponse { error: NONE, .. }) => format!("the operator's request to {what} succeeds at n{node}"),
             Some(ChangeResponse { error, message }) => {
@@ -257,16 +259,14 @@ impl World<'_> {
         self.clients.note_progress(self.now);
         self.wake_operator(self.now);
     }
+}
 
-    fn in_words(&self, request: &ChangeRequest) -> String {
-        match request {
-            ChangeRequest::Add { key, .. } => Goal::Add(HostId(key.id.0)).to_string(),
-            ChangeRequest::Remove { key } if *key == self.key_of(HostId(key.id.0)) => {
-                Goal::Remove(HostId(key.id.0)).to_string()
-            }
-            ChangeRequest::Remove { key } => format!("remove the dead key of n{}", key.id),
-            ChangeRequest::Upgrade { .. } => Goal::Upgrade.to_string(),
-        }
+fn in_words(request: &ChangeRequest, hosts: &Hosts) -> String {
+    match request {
+        ChangeRequest::Add { key, .. } => Goal::Add(HostId(key.id.0)).to_string(),
+        ChangeRequest::Remove { key } if *key == hosts.present_key(*key) => Goal::Remove(HostId(key.id.0)).to_string(),
+        ChangeRequest::Remove { key } => format!("remove the dead key of n{}", key.id),
+        ChangeRequest::Upgrade { .. } => Goal::Upgrade.to_string(),
     }
 }
 
@@ -276,6 +276,10 @@ fn change_of(request: &ChangeRequest) -> VoterChange {
         ChangeRequest::Remove { key } => VoterChange::Remove { key },
         ChangeRequest::Upgrade { level, is_dry_run } => VoterChange::Upgrade { level, is_dry_run },
     }
+}
+
+pub(super) fn pause_between_calls(plan: &Plan) -> Duration {
+    (plan.settings.fetch_timeout / 16).max(PAUSE_MIN)
 }
 
 const UPGRADE: ChangeRequest = ChangeRequest::Upgrade { level: 1, is_dry_run: false };

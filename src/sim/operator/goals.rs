@@ -62,12 +62,12 @@ impl World<'_> {
             operator.next_node = None;
             self.wake_operator(self.now);
         }
-        self.fault(None, || format!("the operator wants to {goal}"));
+        self.recorder.fault(self.now, None, || format!("the operator wants to {goal}"));
     }
 
     /// Adds a random goal if one is due. The second goal is the last one that waits.
     pub(super) fn draw_goal(&mut self) {
-        let (now, is_over) = (self.now, self.settle.has_begun());
+        let (now, is_over) = (self.now, self.ending.settle.has_begun());
         let Some(pause) = self.plan.operator.as_ref().map(|keys| keys.pause) else { return };
         let Some(operator) = self.operator.as_mut().filter(|operator| operator.next_goal_at <= Some(now)) else {
             return;
@@ -80,7 +80,7 @@ impl World<'_> {
         }
         let mut last = first;
         // Two goals at once make a joint change, or tempt a leader to make two changes at a time.
-        for _ in 0..if self.members_may_change() && waiting == 0 { 2 } else { 1 } {
+        for _ in 0..if self.membership.changes_members() && waiting == 0 { 2 } else { 1 } {
             if let Some(goal) = self.random_goal().filter(|goal| last != Some(goal.node())) {
                 self.give_goal(goal, None);
                 last = Some(goal.node());
@@ -91,12 +91,13 @@ impl World<'_> {
 
     fn wake_for_goal(&mut self) {
         let at = self.operator.as_ref().and_then(|operator| operator.next_goal_at);
-        at.filter(|_| !self.settle.has_begun()).into_iter().for_each(|at| self.schedule_operator(at));
+        at.filter(|_| !self.ending.settle.has_begun()).into_iter().for_each(|at| self.schedule_operator(at));
     }
 
     /// Small quorums grow more often than they shrink, and a third of the removals hit the leader.
     fn random_goal(&mut self) -> Option<Goal> {
-        let (leader, is_dynamic) = (self.leader(), self.membership.is_dynamic() || self.members_may_change());
+        let (leader, is_dynamic) =
+            (self.hosts.leader(), self.membership.is_dynamic() || self.membership.changes_members());
         let dead: Vec<HostId> = self.dead_keys().map(|key| HostId(key.id.0)).collect();
         let (voters, observers) = (self.roster.voters(), self.roster.observers().collect::<Vec<_>>());
         let draws = &mut self.operator.as_mut()?.goals;
@@ -116,7 +117,7 @@ impl World<'_> {
     }
 
     fn dead_keys(&self) -> impl Iterator<Item = ReplicaKey> {
-        self.membership.committed.iter().copied().filter(|key| !key.admits(self.key_of(HostId(key.id.0))))
+        self.membership.committed.iter().copied().filter(|&key| !key.admits(self.hosts.present_key(key)))
     }
 
     /// After the faults, gives the operator the next dead key that the node itself does not replace (R24).
@@ -125,11 +126,11 @@ impl World<'_> {
             return;
         }
         let is_former = |key: &ReplicaKey| {
-            let disk = &self.hosts[key.id.0 as usize].disk;
+            let disk = &self.hosts[HostId(key.id.0)].disk;
             let meta = disk.names.get(&FileName::MetaProperties).map_or(&[][..], |&file| &disk.files[file].cache);
             key.directory.is_some_and(|directory| String::from_utf8_lossy(meta).contains(&directory.to_text()))
         };
-        let is_settled = |key: &ReplicaKey| self.hosts[key.id.0 as usize].view().is_some_and(|view| !view.is_unsure);
+        let is_settled = |key: &ReplicaKey| self.hosts[HostId(key.id.0)].view().is_some_and(|view| !view.is_unsure);
         let left = self.dead_keys().find(|key| is_settled(key) && !is_former(key));
         left.into_iter().for_each(|key| self.operator_wants(Goal::Add(HostId(key.id.0)), None));
     }
@@ -139,7 +140,7 @@ impl World<'_> {
         let Some(operator) = &self.operator else { return true };
         let joins = self.plan.quorum.auto_join && self.membership.is_dynamic();
         // A removed leader must resign first.
-        let is_led_by_voter = self.leader().is_none_or(|leader| self.roster.is_voter(leader));
+        let is_led_by_voter = self.hosts.leader().is_none_or(|leader| self.roster.is_voter(leader));
         let all_vote = is_led_by_voter && (!joins || self.roster.observers().next().is_none());
         let is_joint = self.run_judge.judge().ledger().committed_voter_record().is_some_and(|it| it.joint.is_some());
         operator.wishes.is_empty()
@@ -156,7 +157,7 @@ impl World<'_> {
             .wishes
             .front()
             .map(|wish| (wish.goal.to_string(), wish.last_error.map_or("none".into(), errors::describe)));
-        let keys = self.roster.nodes().map(|node| self.key_of(node)).collect();
+        let keys = self.roster.nodes().map(|node| self.hosts[node].key()).collect();
         let unfinished = Unfinished { goal, keys, auto_join: self.plan.quorum.auto_join };
         self.run_judge.show(&self.hosts, self.now, Some(HostId(0)), ObservedEvent::OperatorEnded(&unfinished));
     }
@@ -178,7 +179,7 @@ mod tests {
         let mut world = World::of(&plan, Trace::Recorded, crate::sim::foreign::ForeignNodes::none());
         world.begin();
         while world.step(None) {}
-        let (actions, finished) = (world.enacted.actions().to_vec(), world.finish());
+        let (actions, finished) = (world.faults.enacted.actions().to_vec(), world.finish());
         assert_eq!(finished.outcome.verdict, Verdict::Passed);
         let lines = finished.outcome.trace.iter().filter_map(|event| match &event.kind {
             EventKind::Fault { what, .. } => what.strip_prefix("the operator").map(str::to_owned),

@@ -8,6 +8,7 @@ use crate::sim::HostId;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::own_requests::OwnRequest;
 use crate::sim::operator::Goal;
+use crate::sim::operator::calls::pause_between_calls;
 use crate::sim::world::World;
 
 impl World<'_> {
@@ -22,14 +23,14 @@ impl World<'_> {
         };
         match with_goals(&committed, [first]) {
             wanted if wanted == committed => {
-                self.fault(None, || format!("the operator has reached its goal to {first}"))
+                self.recorder.fault(self.now, None, || format!("the operator has reached its goal to {first}"))
             }
             wanted if wanted.is_empty() => {
-                self.fault(None, || format!("the operator does not {first}, the last voter"))
+                self.recorder.fault(self.now, None, || format!("the operator does not {first}, the last voter"))
             }
             _ => {
-                self.leader().into_iter().for_each(|leader| self.ask_leader(leader, first, second));
-                return self.wake_operator(self.now + self.pause_between_calls());
+                self.hosts.leader().into_iter().for_each(|leader| self.ask_leader(leader, first, second));
+                return self.wake_operator(self.now + pause_between_calls(&self.plan));
             }
         }
         self.end_wish(0);
@@ -38,21 +39,23 @@ impl World<'_> {
     /// Records a core's answer to a request for these voters. Returns the number of the operator's last request.
     pub(crate) fn change_is_answered_by_core(&mut self, from: HostId, voters: &[usize], error: Option<u32>) -> u64 {
         let outcome = error.map_or("succeeds".to_owned(), |code| format!("ends with error {code}"));
-        self.fault(None, || {
+        self.recorder.fault(self.now, None, || {
             format!("the operator's request for the voters {} {outcome} at n{}", names(voters), from.0)
         });
         self.operator.as_ref().map_or(0, |operator| operator.calls)
     }
 
     fn ask_leader(&mut self, leader: HostId, first: Goal, second: Option<Goal>) {
-        let (ledger, state) = (self.run_judge.judge().ledger(), &self.hosts[leader.index()]);
+        let (ledger, state) = (self.run_judge.judge().ledger(), &self.hosts[leader]);
         let log = state.marks.view().log;
         let mut uncommitted = ledger.voter_records().iter().filter(|record| !ledger.is_committed(record));
         let is_changing = uncommitted.any(|record| log.at(record.offset) == Some(record.batch));
         let (records, is_joint) =
             (ledger.voter_records().len(), self.foreign_nodes.has_feature(leader, Feature::JointChanges));
         let is_paused = state.is_paused;
-        let Some(node) = self.foreign(leader).filter(|node| node.unsent.is_empty() && !is_paused) else { return };
+        let Some(node) = self.hosts[leader].foreign_mut().filter(|node| node.unsent.is_empty() && !is_paused) else {
+            return;
+        };
         let present = nodes(&node.members[0]);
         let voters = match with_goals(&present, [first].into_iter().chain(second)) {
             _ if is_changing => with_goals(&present, second),
@@ -62,7 +65,8 @@ impl World<'_> {
         if voters == present || voters.is_empty() {
             return;
         }
-        self.fault(None, || format!("the operator asks n{} for the voters {}", leader.0, names(&voters)));
+        self.recorder
+            .fault(self.now, None, || format!("the operator asks n{} for the voters {}", leader.0, names(&voters)));
         let Some(operator) = &mut self.operator else { return };
         operator.calls += 1;
         let call = operator.calls;

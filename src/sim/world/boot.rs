@@ -9,38 +9,33 @@ use crate::check::event::ObservedEvent;
 use crate::log::recovery::Demand;
 use crate::log::{Cleanup, FileOp, QueuedOp, Recovery};
 use crate::node::Node;
-use crate::raft::Features;
+use crate::raft::{Features, VoterSettings};
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::hosts::{Deferred, State};
+use crate::sim::observe::run_digest::EventClass;
 use crate::sim::world::{ScheduledEvent, World, panic_message};
 use crate::trace::{EventKind, phrase};
 
 impl World<'_> {
     /// Starts the process of a node.
     pub(crate) fn start(&mut self, host: HostId) {
-        self.script.on_started(host);
+        self.faults.script.on_started(host);
         self.maybe_remove_list(host);
         let is_foreign = self.foreign_nodes.hello(host).is_some();
-        self.hosts[host.index()].marks.keeps_log = !is_foreign && self.snapshot_settings().cleanup == Cleanup::Keep;
+        self.hosts[host].marks.keeps_log = !is_foreign && self.snapshots.cleanup == Cleanup::Keep;
         if is_foreign {
             return self.start_foreign(host);
         }
-        self.hosts[host.index()].begin_boot(&self.plan);
-        let format = self.format_without_list(host);
-        if let (State::Booting(boot), Some(format)) = (&mut self.hosts[host.index()].state, format)
-            && !boot.format.is_empty()
-        {
-            boot.format = format.into();
-        }
+        self.hosts[host].begin_boot(&self.plan);
         self.boot_step(host);
     }
 
     pub(crate) fn boot_step(&mut self, host: HostId) {
         loop {
-            let options = self.recovery_options(host);
-            let (is_only_voter, snapshots) = (options.is_only_voter, self.snapshot_settings());
-            let state = &mut self.hosts[host.index()];
+            let options = self.hosts[host].recovery_options(&self.plan);
+            let (is_only_voter, snapshots) = (options.is_only_voter, self.snapshots);
+            let state = &mut self.hosts[host];
             let State::Booting(boot) = &mut state.state else { return };
             if let Some(op) = boot.format.pop_front() {
                 return self.boot_op(host, op);
@@ -54,7 +49,7 @@ impl World<'_> {
                 Ok(Ok(Demand::File(op))) => return self.boot_op(host, op),
                 Ok(Ok(Demand::Finished)) => {
                     // Most recoveries need fewer repairs than a random death waits for. It then comes after the last one.
-                    let death = self.hosts[host.index()].dies_in_boot_after.take_if(|(after, _)| *after > 0);
+                    let death = self.hosts[host].dies_in_boot_after.take_if(|(after, _)| *after > 0);
                     return match death {
                         Some((_, kind)) => self.die_in_boot(host, kind),
                         None => self.boot_finished(host),
@@ -68,18 +63,19 @@ impl World<'_> {
     /// A single voter that has lost synced bytes must refuse to start (R11), because no other replica can restore them.
     /// It gets a new disk. No other node may refuse to start.
     fn refuses_to_start(&mut self, host: HostId, is_only_voter: bool, why: &str) {
-        let is_right = is_only_voter && self.hosts[host.index()].marks.damage == Damage::Rotten;
+        let is_right = is_only_voter && self.hosts[host].marks.damage == Damage::Rotten;
         if !is_right {
             return self.node_panicked(host, &format!("the node refuses to start: {why}"));
         }
-        self.fault_counts.add(Fault::Wipe);
-        self.fault(Some(Fault::Wipe), || format!("n{} refuses to start and gets a new disk: {why}", host.0));
+        self.faults.counts.add(Fault::Wipe);
+        self.recorder
+            .fault(self.now, Some(Fault::Wipe), || format!("n{} refuses to start and gets a new disk: {why}", host.0));
         self.wipe(host);
     }
 
     pub(crate) fn boot_op(&mut self, host: HostId, op: FileOp) {
         let takes = self.disk_takes(host, &op);
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         state.disk.current = Some(QueuedOp { op, completes: None });
         state.disk_due = self.now + takes;
         let incarnation = state.incarnation;
@@ -87,11 +83,11 @@ impl World<'_> {
     }
 
     pub(crate) fn boot_done(&mut self, host: HostId, incarnation: u32) {
-        let state = &self.hosts[host.index()];
+        let state = &self.hosts[host];
         if state.incarnation != incarnation || state.is_up() || self.now < state.disk_due {
             return;
         }
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         if state.is_paused {
             return state.waiting.push_back(Deferred::Boot);
         }
@@ -110,8 +106,8 @@ impl World<'_> {
     }
 
     pub(crate) fn die_in_boot(&mut self, host: HostId, kind: Fault) {
-        self.fault_counts.add(Fault::KillInRecovery);
-        self.fault(Some(Fault::KillInRecovery), || format!("n{} dies while it recovers", host.0));
+        self.faults.counts.add(Fault::KillInRecovery);
+        self.recorder.fault(self.now, Some(Fault::KillInRecovery), || format!("n{} dies while it recovers", host.0));
         match kind {
             Fault::Power => self.power_off(host),
             _ => self.kill(host),
@@ -120,45 +116,48 @@ impl World<'_> {
     }
 
     pub(crate) fn boot_finished(&mut self, host: HostId) {
-        let now = self.hosts[host.index()].clock.read(self.now);
-        let state = &mut self.hosts[host.index()];
+        let now = self.hosts[host].clock.read(self.now);
+        let state = &mut self.hosts[host];
         let prng = state.incarnation_prng(&self.plan);
         let State::Booting(boot) = std::mem::replace(&mut state.state, State::Down) else { return };
         let recovery = boot.recovery.expect("invariant: recovery has finished");
         let discarded = recovery.discarded().to_vec();
         let (recovered, found, layout) = recovery.finish_with_snapshots();
-        self.coverage.recovered(&recovered.cuts);
-        self.starts_with(host, &recovered.meta);
-        let config = self.config_of(host);
+        self.observers.coverage.recovered(&recovered.cuts);
+        self.hosts[host].identity.starts_with(&recovered.meta);
+        let config = self.hosts[host].config(&self.plan);
         self.show_start(host, now, &config);
-        let features = Features { found, voters: self.voter_settings() };
+        let features = Features {
+            found,
+            voters: VoterSettings { auto_join: self.plan.quorum.auto_join, ..VoterSettings::default() },
+        };
         let outputs = &mut self.outputs;
         let shown = recovered.clone();
         let node =
             catch_unwind(AssertUnwindSafe(|| Node::new(config, recovered, Some(features), layout, prng, now, outputs)));
         match node {
             Err(panic) => return self.node_panicked(host, &panic_message(&*panic)),
-            Ok(node) => self.hosts[host.index()].state = State::Up(Box::new(node)),
+            Ok(node) => self.hosts[host].state = State::Up(Box::new(node)),
         }
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
         self.show_recovered(host, shown.start, &discarded);
-        self.hosts[host.index()].marks.has_rot = false;
-        self.mark(u64::from(host.0), 5, shown.end.0);
-        let place = self.place(host);
-        let incarnation = self.hosts[host.index()].starts - 1;
+        self.hosts[host].marks.has_rot = false;
+        self.digest.mark(self.now, u64::from(host.0), EventClass::Start, shown.end.0);
+        let place = self.hosts.place(host);
+        let incarnation = self.hosts[host].starts - 1;
         let end = shown.end;
         self.recorder.begin(self.now, place, || EventKind::Started { incarnation, what: phrase::start(end) });
         self.read_initial_voters(host);
         self.read_queued_voters(host);
-        if let Some(view) = self.hosts[host.index()].view() {
+        if let Some(view) = self.hosts[host].view() {
             let what = ObservedEvent::Started { view: &view, recovered: &shown };
             self.run_judge.show(&self.hosts, self.now, Some(host), what);
         }
         self.execute_leading_notes(host);
-        self.roles[host.index()] = None;
+        self.hosts[host].last_role = None;
         self.execute(host);
         self.notice_role(host);
-        self.arm_timer(host);
+        self.hosts[host].arm_timer(&mut self.queue, self.now);
     }
 }

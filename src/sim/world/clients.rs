@@ -17,8 +17,12 @@ use crate::scenario::drawn::{Plan, Work};
 use crate::sim::HostId;
 use crate::sim::context::context;
 use crate::sim::decide::{Decider, Stream};
+use crate::sim::foreign::ForeignNodes;
+use crate::sim::hosts::Hosts;
 use crate::sim::hosts::config::{client_listener, host_at};
 use crate::sim::net::{Arrival, Packet};
+use crate::sim::observe::run_digest::EventClass;
+use crate::sim::queue::Queue;
 use crate::sim::world::{CLIENTS_MAX, ScheduledEvent, World};
 use crate::time::Instant;
 use crate::trace::{EventKind, Place};
@@ -134,6 +138,30 @@ impl Clients {
     pub fn into_history(self) -> Vec<Operation> {
         self.history.into_operations()
     }
+
+    fn arm(&mut self, queue: &mut Queue<ScheduledEvent>, now: Instant, index: usize) {
+        let Some(deadline) = self.clients[index].deadline() else { return };
+        let at = deadline.max(now);
+        if self.timers[index].is_none_or(|scheduled| at < scheduled) {
+            self.timers[index] = Some(at);
+            queue.push(at, ScheduledEvent::ClientTimer { client: index as u32 });
+        }
+    }
+}
+
+impl Hosts {
+    /// The listener of a node to which this host connects. Clients use the last one.
+    pub(crate) fn listener_for(&self, plan: &Plan, from: HostId) -> usize {
+        if from.index() >= self.len() { plan.settings.listeners - 1 } else { 0 }
+    }
+}
+
+impl ForeignNodes<'_> {
+    /// Whether an offset that a consumer has reached is never out of range. Faults beyond the budget may destroy its record, and a
+    /// leader with another core may answer before it learns that it was replaced.
+    fn keeps_offsets(&self, plan: &Plan) -> bool {
+        !plan.beyond_budget && !self.has_any()
+    }
 }
 
 impl World<'_> {
@@ -147,7 +175,7 @@ impl World<'_> {
             // The connection is reset while the answer is on its way, so the client cannot know the outcome.
             self.network.close(context!(self), arrival.host, connection);
             let what = || format!("the connection of c{client} is reset, and an answer is lost with it");
-            self.fault_counts.add_described(Fault::Reset, what);
+            self.faults.counts.add_described(Fault::Reset, what);
             parcel = Packet::Closed;
         }
         if client == self.clients.clients.len() {
@@ -165,7 +193,7 @@ impl World<'_> {
     /// Whether a connection is reset just before it delivers an answer to a client.
     fn answer_is_lost(&mut self) -> bool {
         let strength = u64::from(self.plan.faults.get(&Fault::Reset).copied().unwrap_or(0));
-        strength > 0 && !self.settle.has_begun() && self.clients.losses.chance(strength, 60)
+        strength > 0 && !self.ending.settle.has_begun() && self.clients.losses.chance(strength, 60)
     }
 
     pub(crate) fn client_timer(&mut self, client: u32) {
@@ -177,7 +205,7 @@ impl World<'_> {
             return;
         }
         self.clients.timers[index] = None;
-        self.mark(CLIENT_PLACE + u64::from(client), 2, 0);
+        self.digest.mark(self.now, CLIENT_PLACE + u64::from(client), EventClass::Tick, 0);
         self.client_step(index, client::Input::Tick);
     }
 
@@ -207,7 +235,7 @@ impl World<'_> {
             self.client_output(host, output);
         }
         self.clients.outputs = outputs;
-        self.arm_client(index);
+        self.clients.arm(&mut self.queue, self.now, index);
     }
 
     fn client_event(&mut self, index: usize, event: Event) {
@@ -217,7 +245,7 @@ impl World<'_> {
             return self.run_judge.show(&self.hosts, self.now, None, what);
         }
         if let Event::RefusedUnfairly { error } = event {
-            if error == errors::OFFSET_OUT_OF_RANGE && !self.keeps_offsets() {
+            if error == errors::OFFSET_OUT_OF_RANGE && !self.foreign_nodes.keeps_offsets(&self.plan) {
                 return;
             }
             let what = ObservedEvent::RefusedUnfairly { client: index, error: &errors::describe(error) };
@@ -239,11 +267,6 @@ impl World<'_> {
         });
     }
 
-    /// The listener of a node to which this host connects. Clients use the last one.
-    pub(crate) fn listener_for(&self, from: HostId) -> usize {
-        if from.index() >= self.hosts.len() { self.plan.settings.listeners - 1 } else { 0 }
-    }
-
     pub(crate) fn client_output(&mut self, host: HostId, output: Output) {
         match output {
             Output::Connect { connection, endpoint } => {
@@ -252,32 +275,17 @@ impl World<'_> {
             }
             Output::Frame { connection, frame } => {
                 let bytes = frame.into_payload();
-                let to = self.network.peer(host, connection).map_or(Place::World, |peer| self.place(peer));
-                let place = self.place(host);
+                let to = self.network.peer(host, connection).map_or(Place::World, |peer| self.hosts.place(peer));
+                let place = self.hosts.place(host);
                 let sent = self.recorder.record(self.now, place, || EventKind::Sent {
                     to,
-                    what: self.peer_requests.describe_request(&bytes),
+                    what: self.observers.peer_requests.describe_request(&bytes),
                 });
                 self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded: None });
             }
             Output::Close { connection } => self.network.close(context!(self), host, connection),
             Output::Told { .. } => unreachable!("a client handles the completions of its session itself"),
         }
-    }
-
-    fn arm_client(&mut self, index: usize) {
-        let Some(deadline) = self.clients.clients[index].deadline() else { return };
-        let at = deadline.max(self.now);
-        if self.clients.timers[index].is_none_or(|scheduled| at < scheduled) {
-            self.clients.timers[index] = Some(at);
-            self.queue.push(at, ScheduledEvent::ClientTimer { client: index as u32 });
-        }
-    }
-
-    /// Whether an offset that a consumer has reached is never out of range. Faults beyond the budget may destroy its record, and a
-    /// leader with another core may answer before it learns that it was replaced.
-    fn keeps_offsets(&self) -> bool {
-        !self.plan.beyond_budget && !self.foreign_nodes.has_any()
     }
 }
 

@@ -34,8 +34,8 @@ pub struct Finished {
 impl World<'_> {
     /// Judges the end of the run, and returns its results.
     pub fn finish(mut self) -> Finished {
-        let is_stopped = self.run_judge.violation().is_none() && !self.settle.is_over();
-        if self.run_judge.violation().is_none() && self.settle.is_over() {
+        let is_stopped = self.run_judge.violation().is_none() && !self.ending.settle.is_over();
+        if self.run_judge.violation().is_none() && self.ending.settle.is_over() {
             self.judge_end();
         }
         if let Some(violation) = self.run_judge.violation() {
@@ -43,12 +43,12 @@ impl World<'_> {
             let (property, message) = (violation.property, violation.message.clone());
             self.recorder.record(self.now, place, || EventKind::Violated { property, message });
         }
-        self.hosts.iter().filter_map(Host::node).for_each(|node| self.coverage.ended(node));
+        self.hosts.iter().filter_map(Host::node).for_each(|node| self.observers.coverage.ended(node));
         let foreign_nodes = &self.foreign_nodes;
         let contents = |Host { id, disk, .. }: Host| {
             disk.into_files().into_iter().map(|(file, bytes)| (foreign_nodes.path(id, file), bytes)).collect()
         };
-        let disks = std::mem::take(&mut self.hosts).into_iter().map(contents).collect();
+        let disks = self.hosts.take().into_iter().map(contents).collect();
         let (mut verdict, mut exercised) = (self.run_judge.verdict(), self.exercised());
         if verdict == Verdict::Passed && foreign_nodes.has_unjudged_core() {
             verdict = Verdict::Undecided(NOTHING_JUDGED.to_owned());
@@ -61,14 +61,14 @@ impl World<'_> {
             verdict,
             details: self.run_judge.details().cloned(),
             digest: self.digest.value(),
-            events: self.events,
+            events: self.digest.events,
             messages: self.network.delivered,
             operations: self.clients.ended(),
             virtual_time: Duration::from_nanos(self.now.0),
-            doses: self.fault_counts.to_map(),
+            doses: self.faults.counts.to_map(),
             exercised,
             leader_changes: self.leader_changes(),
-            settled_in: self.settle.took(),
+            settled_in: self.ending.settle.took(),
             is_stopped,
             trace: self.recorder.into_events(),
         };
@@ -77,7 +77,7 @@ impl World<'_> {
             history: self.clients.into_history(),
             disks,
             decisions: self.decider.decisions(),
-            actions: self.enacted.actions().iter().map(|(at, action)| (*at, action.clone().into())).collect(),
+            actions: self.faults.enacted.actions().iter().map(|(at, action)| (*at, action.clone().into())).collect(),
             core_log,
         }
     }
@@ -87,8 +87,8 @@ impl World<'_> {
         let views: Vec<_> = self.hosts.iter().map(Host::view).collect();
         let disks: Vec<DiskView<'_>> = self.hosts.iter().map(|host| host.marks.view()).collect();
         let done = |host: &Host| WorkDone {
-            forgotten: self.settle.forgotten_request(host, self.now, &self.plan),
-            ..host.effort.with_limits(&self.plan)
+            forgotten: self.ending.settle.forgotten_request(host, self.now, &self.plan),
+            ..host.work.with_limits(&self.plan)
         };
         let efforts: Vec<WorkDone> = self.hosts.iter().map(done).collect();
         let end = End {
@@ -96,10 +96,10 @@ impl World<'_> {
             views: &views,
             disks: if self.foreign_nodes.evidence.has(check::Evidence::LOG) { &disks } else { &[] },
             history: self.clients.history(),
-            settle: self.settle.for_judge(),
+            settle: self.ending.settle.for_judge(),
             unfinished: self.clients.unfinished(),
             efforts: &efforts,
-            unanswered: self.examiner.as_ref().and_then(Examiner::unanswered),
+            unanswered: self.ending.examiner.as_ref().and_then(Examiner::unanswered),
         };
         self.run_judge.close(&end);
     }
@@ -112,8 +112,8 @@ impl World<'_> {
             .into_iter()
             .map(|(name, count)| (format!("property:{name}"), count))
             .collect();
-        exercised.extend(self.coverage.by_name());
-        exercised.extend(self.fault_counts.unreleased());
+        exercised.extend(self.observers.coverage.by_name());
+        exercised.extend(self.faults.counts.unreleased());
         exercised
     }
 }

@@ -21,6 +21,7 @@ use crate::sim::net::{Arrival, Packet};
 use crate::sim::observe::change_frames::describe_outcome;
 use crate::sim::observe::client_frames::ToClient;
 use crate::sim::observe::peer_requests::{PeerMessage, describe_answer};
+use crate::sim::observe::run_digest::EventClass;
 use crate::sim::observe::snapshot_frames::{ChunkRequest, SnapshotFrame, answer_of};
 use crate::sim::world::World;
 use crate::trace::{EventKind, Place, phrase};
@@ -32,8 +33,8 @@ impl World<'_> {
             Packet::Frame { bytes, .. } => u64::from(crc32c::crc32c(bytes)),
             _ => 0,
         };
-        self.mark(u64::from(arrival.host.0), 1, checksum);
-        let (to, from) = (self.place(arrival.host), self.place(arrival.from));
+        self.digest.mark(self.now, u64::from(arrival.host.0), EventClass::Packet, checksum);
+        let (to, from) = (self.hosts.place(arrival.host), self.hosts.place(arrival.from));
         if let Packet::Frame { bytes, sent, decoded } = &arrival.parcel {
             self.recorder.caused_by(*sent);
             let is_unread = decoded.is_none() && arrival.from.max(arrival.host).index() < self.hosts.len();
@@ -42,7 +43,11 @@ impl World<'_> {
                 (Some(DecodedFrame::Request(asked)), _) => phrase::request(&asked.request),
                 (_, Some(frame @ SnapshotFrame::Request(_))) => frame.describe(),
                 _ if arrival.connection.is_outbound() => describe_answer(bytes),
-                _ => self.labels.text(bytes).unwrap_or_else(|| self.peer_requests.describe_request(bytes)),
+                _ => self
+                    .foreign_nodes
+                    .labels
+                    .text(bytes)
+                    .unwrap_or_else(|| self.observers.peer_requests.describe_request(bytes)),
             };
             self.recorder.begin(self.now, to, || EventKind::Received { from, what: described() });
             if let Some(frame) = of_snapshot {
@@ -50,7 +55,7 @@ impl World<'_> {
             }
             match decoded {
                 Some(DecodedFrame::Request(asked)) => {
-                    self.peer_requests.delivered(arrival.host, arrival.connection, Rc::clone(asked));
+                    self.observers.peer_requests.delivered(arrival.host, arrival.connection, Rc::clone(asked));
                 }
                 Some(DecodedFrame::Response(response)) => {
                     self.show_outbound(arrival.host, arrival.connection, Outbound::Received { response })
@@ -68,16 +73,14 @@ impl World<'_> {
         }
         let connection = arrival.connection;
         let input = match arrival.parcel {
-            Packet::Syn => Input::Opened { connection, listener: self.listener_for(arrival.from) },
+            Packet::Syn => Input::Opened { connection, listener: self.hosts.listener_for(&self.plan, arrival.from) },
             Packet::Accepted => Input::Opened { connection, listener: 0 },
-            Packet::Frame { bytes, decoded: Some(decoded), .. }
-                if self.hosts[arrival.host.index()].node().is_some() =>
-            {
+            Packet::Frame { bytes, decoded: Some(decoded), .. } if self.hosts[arrival.host].node().is_some() => {
                 Input::PeerFrame { connection, frame: bytes, decoded }
             }
             Packet::Frame { bytes, .. } => Input::Frame { connection, frame: bytes },
             Packet::Closed => {
-                self.peer_requests.closed(arrival.host, connection);
+                self.observers.peer_requests.closed(arrival.host, connection);
                 self.show_outbound(arrival.host, connection, Outbound::Closed);
                 Input::Closed { connection }
             }
@@ -89,8 +92,8 @@ impl World<'_> {
         let Arrival { host, connection, .. } = *arrival;
         match frame {
             SnapshotFrame::Request(asked) => {
-                self.settle.follow_download(arrival.from, asked.place(), self.now);
-                self.peer_requests.snapshot_delivered(host, connection, asked);
+                self.ending.settle.follow_download(arrival.from, asked.place(), self.now);
+                self.observers.peer_requests.snapshot_delivered(host, connection, asked);
             }
             SnapshotFrame::Response { chunk, .. } => {
                 self.show_outbound(host, connection, Outbound::ReceivedFetchSnapshot { response: &answer_of(&chunk) });
@@ -109,7 +112,7 @@ impl World<'_> {
                 self.show_snapshot_frame(host, connection, frame);
                 PeerMessage::Nothing
             }
-            None => self.peer_requests.hear(host, connection, &bytes),
+            None => self.observers.peer_requests.hear(host, connection, &bytes),
         };
         self.show_message(host, connection, &heard);
         let outcome = self.change_is_answered(host, connection, &bytes);
@@ -121,13 +124,13 @@ impl World<'_> {
             Some(peer) if self.foreign_nodes.has_any() => self.continue_exchange(host, peer, &bytes),
             _ => {}
         }
-        let to = peer.map_or(Place::World, |peer| self.place(peer));
-        let place = self.place(host);
+        let to = peer.map_or(Place::World, |peer| self.hosts.place(peer));
+        let place = self.hosts.place(host);
         let described = || match (&of_snapshot, outcome, &heard) {
             (Some(frame), ..) => frame.describe(),
             (_, Some((api, error)), _) => describe_outcome(api, error),
             (.., PeerMessage::Nothing) if !connection.is_outbound() => describe_answer(&bytes),
-            (.., PeerMessage::Nothing) => self.peer_requests.describe_request(&bytes),
+            (.., PeerMessage::Nothing) => self.observers.peer_requests.describe_request(&bytes),
             _ => heard.describe(&bytes),
         };
         let sent = self.recorder.record(self.now, place, || EventKind::Sent { to, what: described() });
@@ -154,7 +157,8 @@ impl World<'_> {
                 self.show_download(host, asked);
             }
             SnapshotFrame::Response { correlation, chunk } => {
-                let Some(request) = &self.peer_requests.snapshot_answered(host, connection, *correlation) else {
+                let Some(request) = &self.observers.peer_requests.snapshot_answered(host, connection, *correlation)
+                else {
                     return;
                 };
                 let response = &answer_of(chunk);
@@ -163,7 +167,7 @@ impl World<'_> {
                     self.run_judge.show(&self.hosts, self.now, Some(host), what);
                 }
                 if response.fetch_error() == ErrorCode::NotLeaderOrFollower {
-                    self.end_exchange(host);
+                    self.hosts[host].activity.end_exchange();
                 }
             }
         }
@@ -171,7 +175,7 @@ impl World<'_> {
 
     /// Shows the judge how much of a snapshot kraftbed's own node has written when it asks for more.
     fn show_download(&mut self, host: HostId, asked: &ChunkRequest) {
-        let state = &self.hosts[host.index()];
+        let state = &self.hosts[host];
         if state.node().is_some() {
             let file = state.disk.listing().into_iter().find(|(file, _)| *file == FileName::FETCHED_SNAPSHOT);
             let (position, written_bytes) = (asked.place().1.unsigned_abs(), file.map_or(0, |(_, length)| length));
@@ -215,7 +219,7 @@ impl World<'_> {
             && response.error == ErrorCode::NotLeaderOrFollower
         {
             // Kafka fetches again without a backoff until a leader is elected. The limit of steps bounds that search.
-            self.end_exchange(host);
+            self.hosts[host].activity.end_exchange();
         }
     }
 
@@ -224,7 +228,7 @@ impl World<'_> {
     fn old_versions(&self, arrival: &Arrival, frame: &Bytes) -> Option<Frame> {
         let (settings, to) = (&self.plan.settings, arrival.host);
         let mut old = self.roster.voters().iter().take(settings.old_voters);
-        let is_old = old.any(|&voter| voter == to) && self.hosts[to.index()].node().is_some();
+        let is_old = old.any(|&voter| voter == to) && self.hosts[to].node().is_some();
         let is_from_node = arrival.from.index() < self.hosts.len() && !arrival.connection.is_outbound();
         (is_old && is_from_node).then(|| old_voters::api_versions(frame, settings.old_fetch_version as i16))?
     }

@@ -14,8 +14,7 @@
 //! | `frames` | packets that reach a host, and frames that leave a node |
 //! | [`storage`] | disk operations, syncs that are slow or fail, reads |
 //! | `snapshots` | the settings and notes of snapshots, and the file operations that belong to them |
-//! | `membership` | the keys, formats and configurations of nodes, and the committed voters |
-//! | `mixed_settings` | timeouts and sizes that differ from node to node |
+//! | `membership` | the committed voters, and the notes of nodes about them |
 //! | `finish` | the judgement of the final state, and the results |
 //! | [`size`] | counts of objects that must not accumulate |
 //!
@@ -27,7 +26,6 @@ mod event;
 pub(crate) mod finish;
 mod frames;
 pub(crate) mod membership;
-mod mixed_settings;
 mod phases;
 pub mod size;
 mod snapshots;

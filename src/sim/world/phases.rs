@@ -25,26 +25,26 @@ impl World<'_> {
 
     /// Begins the next phase if the current one is over, and schedules the next check.
     pub(crate) fn advance_phase(&mut self) {
-        if !self.settle.has_begun() {
+        if !self.ending.settle.has_begun() {
             // Faults: the nemesis and the script act while the clients work.
             if self.faults_are_over() {
                 // Healing.
                 self.heal_cluster();
             }
-        } else if self.outage.is_some() {
+        } else if self.ending.outage.is_some() {
             // Outage: one fault stays, and the other nodes must go on.
             self.follow_outage();
         } else if !self.drill_lasts() && !self.waits_for_calm_answers() {
             // Settling, after the faults and again after the drill: all nodes must get one leader and one log.
             if self.stays_quiet() {
-                match self.settle.calm(self.now, self.examiner.as_ref()) {
+                match self.ending.settle.calm(self.now, self.ending.examiner.as_ref()) {
                     // Examination: the examiner checks the answers of the quiet cluster.
                     Calm::NotBegun => self.begin_calm(),
                     Calm::Lasts => {}
-                    Calm::Over => match self.leader().filter(|_| !self.drills.have_begun()) {
+                    Calm::Over => match self.hosts.leader().filter(|_| !self.ending.drills.have_begun()) {
                         // Drill: one fault or request with a known correct reaction.
                         Some(leader) => {
-                            self.settle.forget_quiet();
+                            self.ending.settle.forget_quiet();
                             self.begin_drill(leader);
                         }
                         // Last examination: the leader must still know what happened before the drill.
@@ -56,10 +56,10 @@ impl World<'_> {
                 }
             }
             // A cluster that makes no progress ends early.
-            self.settle.follow_copies(&self.hosts, self.now);
-            self.settle.end_if_overdue(self.now, &self.drills, &self.clients);
+            self.ending.settle.follow_copies(&self.hosts, self.now);
+            self.ending.settle.end_if_overdue(self.now, &self.ending.drills, &self.clients);
         }
-        if !self.settle.is_over() {
+        if !self.ending.settle.is_over() {
             self.queue.push(self.now + PHASE_POLL, ScheduledEvent::Phase);
         }
     }

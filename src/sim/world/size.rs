@@ -45,10 +45,10 @@ impl World<'_> {
         WorldSize {
             happenings: self.queue.len(),
             connections: self.network.connections(),
-            requests: self.peer_requests.waiting(),
+            requests: self.observers.peer_requests.waiting(),
             loads: self.hosts.iter().map(|host| host.loads.count()).sum(),
             nameless_files: disks.map(|disk| disk.files.count().saturating_sub(disk.names.len())).sum(),
-            faults: self.nemesis.under_way(),
+            faults: self.faults.nemesis.under_way(),
             marks: self.hosts.iter().map(|host| host.marks.unshared()).sum::<usize>() + judge.ledger().unshared(),
             entries: judge.entries(),
         }

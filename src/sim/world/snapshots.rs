@@ -8,30 +8,15 @@ use crate::ids::Offset;
 use crate::log::file::Replaced;
 use crate::log::{Cleanup, FileName, FileOp, SnapshotId, SnapshotSettings};
 use crate::raft::SnapshotNote;
+use crate::scenario::drawn::Plan;
 use crate::scenario::script::moment::Task;
 use crate::sim::HostId;
+use crate::sim::foreign::ForeignNodes;
 use crate::sim::world::World;
 use crate::trace::EventKind;
 use crate::trace::phrase::SnapshotEvent;
 
 impl World<'_> {
-    /// The settings with which every node starts.
-    pub(crate) fn snapshot_settings(&self) -> SnapshotSettings {
-        let keys = &self.plan.snapshots;
-        let cleans = keys.cleans && self.foreign_nodes.all_have_snapshots();
-        SnapshotSettings {
-            cleanup: if cleans { Cleanup::Delete } else { Cleanup::Keep },
-            snapshot_bytes: keys.snapshot_bytes(self.plan.duration),
-            snapshot_interval: Some(keys.snapshot_interval),
-            retention_bytes: Some(keys.retention_bytes),
-            retention: Some(keys.retention),
-            chunk_bytes: keys.chunk_bytes as usize,
-            verify_bytes: 8 << 10,
-            verify_pause: Duration::from_secs(1),
-            plants: self.plan.plants,
-        }
-    }
-
     /// Handles a note of any core, before the outputs of its step are carried out.
     pub(crate) fn snapshot_noted(&mut self, host: HostId, note: SnapshotNote) {
         use SnapshotEvent as E;
@@ -46,14 +31,14 @@ impl World<'_> {
             SnapshotNote::KeepsLog { id } => (E::KeepsLog, named(*id)),
             SnapshotNote::Damaged { from } => (E::Damaged, from.to_string()),
         };
-        self.coverage.snapshot_event(event);
+        self.observers.coverage.snapshot_event(event);
         match event {
             // Our node notes this while its last chunk is still to be written.
-            E::Installing if self.foreign_nodes.hello(host).is_some() => self.tasks[host.index()] = Some(Task::Install),
-            E::Installed | E::Abandoned => self.tasks[host.index()] = None,
+            E::Installing if self.foreign_nodes.hello(host).is_some() => self.hosts[host].task = Some(Task::Install),
+            E::Installed | E::Abandoned => self.hosts[host].task = None,
             _ => {}
         }
-        let place = self.place(host);
+        let place = self.hosts.place(host);
         self.recorder.record(self.now, place, || EventKind::State { what: event.text(&details) });
         self.show_snapshot_note(host, &note);
     }
@@ -62,7 +47,7 @@ impl World<'_> {
     /// the task before them, until the node appends records or votes.
     #[inline]
     pub(crate) fn follow_task(&mut self, host: HostId, op: &FileOp) -> Option<Task> {
-        let (state, before) = (&self.hosts[host.index()], self.tasks[host.index()]);
+        let (state, before) = (&self.hosts[host], self.hosts[host].task);
         let is_install = before == Some(Task::Install);
         let task = match *op {
             FileOp::Write { file: FileName::Segment(_), ref bytes, .. }
@@ -85,7 +70,7 @@ impl World<'_> {
             _ if !is_install && state.disk.is_cleaning(op) => Some(Task::Cleaning),
             _ => before,
         };
-        self.tasks[host.index()] = task;
+        self.hosts[host].task = task;
         task
     }
 
@@ -98,8 +83,25 @@ impl World<'_> {
         // Kafka has one kind of name for both. A node can take a snapshot only of records that it has.
         let name = self.foreign_nodes.name(host, file);
         let end = Offset(name.strip_suffix(".checkpoint.part")?.split('-').next()?.parse().ok()?);
-        let log_end = self.hosts[host.index()].marks.view().log.last().map_or(Offset::ZERO, |mark| mark.end);
+        let log_end = self.hosts[host].marks.view().log.last().map_or(Offset::ZERO, |mark| mark.end);
         Some(if end > log_end { Task::Download } else { Task::Snapshot })
+    }
+}
+
+/// The settings with which every node starts.
+pub(super) fn snapshot_settings(plan: &Plan, cores: &ForeignNodes<'_>) -> SnapshotSettings {
+    let keys = &plan.snapshots;
+    let cleans = keys.cleans && cores.all_have_snapshots();
+    SnapshotSettings {
+        cleanup: if cleans { Cleanup::Delete } else { Cleanup::Keep },
+        snapshot_bytes: keys.snapshot_bytes(plan.duration),
+        snapshot_interval: Some(keys.snapshot_interval),
+        retention_bytes: Some(keys.retention_bytes),
+        retention: Some(keys.retention),
+        chunk_bytes: keys.chunk_bytes as usize,
+        verify_bytes: 8 << 10,
+        verify_pause: Duration::from_secs(1),
+        plants: plan.plants,
     }
 }
 

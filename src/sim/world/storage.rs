@@ -11,12 +11,13 @@ use crate::sim::HostId;
 use crate::sim::ending::limits::{SLOW_READ, delay_max};
 use crate::sim::hosts::Deferred;
 use crate::sim::observe::audit::TRUNCATIONS_BETWEEN_AUDITS;
+use crate::sim::observe::run_digest::EventClass;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::trace::{EventKind, phrase};
 
 impl World<'_> {
     pub(crate) fn kick_disk(&mut self, host: HostId) {
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         if state.disk.current.is_some() || state.is_paused {
             return;
         }
@@ -25,7 +26,7 @@ impl World<'_> {
         if is_sync(&next.op) {
             self.sync_begins(host, takes);
         }
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         state.disk.current = Some(next);
         state.disk_due = self.now + takes;
         let incarnation = state.incarnation;
@@ -35,9 +36,9 @@ impl World<'_> {
     /// The duration of a disk operation.
     pub(crate) fn disk_takes(&mut self, host: HostId, op: &FileOp) -> Duration {
         let (least, most) = self.plan.settings.sync;
-        let is_calm = self.settle.has_begun();
+        let is_calm = self.ending.settle.has_begun();
         let slow = u64::from(self.plan.faults.get(&Fault::SlowSync).copied().unwrap_or(0));
-        let stream = &mut self.hosts[host.index()].stream;
+        let stream = &mut self.hosts[host].stream;
         let takes = match op {
             FileOp::Sync { .. } | FileOp::SyncDirectory(_) => {
                 let mut takes = stream.between(least.as_nanos() as u64, most.as_nanos() as u64);
@@ -51,7 +52,7 @@ impl World<'_> {
                 {
                     takes += more;
                     let what = || format!("a sync of n{} takes {:?}", host.0, Duration::from_nanos(takes));
-                    self.fault_counts.add_described(Fault::SlowSync, what);
+                    self.faults.counts.add_described(Fault::SlowSync, what);
                 }
                 takes + self.impairment_slows_sync(host)
             }
@@ -61,7 +62,7 @@ impl World<'_> {
     }
 
     pub(crate) fn disk_done(&mut self, host: HostId, incarnation: u32) {
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         // A sync that ended early, with its fault, still has the event of its planned end in the queue.
         if state.incarnation != incarnation || self.now < state.disk_due {
             return;
@@ -78,14 +79,14 @@ impl World<'_> {
             self.stopped_gracefully(host);
             return;
         }
-        self.recorder.caused_by(self.hosts[host.index()].disk.cause());
-        let was_damaged = self.hosts[host.index()].marks.damage != Damage::None;
-        let state = &mut self.hosts[host.index()];
+        self.recorder.caused_by(self.hosts[host].disk.cause());
+        let was_damaged = self.hosts[host].marks.damage != Damage::None;
+        let state = &mut self.hosts[host];
         state.has_cut_log |= cuts_log(&op) && !state.disk.is_cleaning(&op);
         self.carry_out(host, &op);
         match completes {
             Some(seq) => {
-                let state = &mut self.hosts[host.index()];
+                let state = &mut self.hosts[host];
                 state.disk.complete(seq);
                 state.marks.complete(&state.disk);
                 let has_recovered = was_damaged && state.marks.damage == Damage::None;
@@ -97,7 +98,7 @@ impl World<'_> {
                 self.node_step(host, Input::DiskDone { seq });
                 // The judge sees the files now, because later appends would overwrite the mistakes of a truncation or a recovery.
                 // Operation 1 is the sync of the recovered log.
-                if has_cut_log || (seq == DiskSeq(1) && self.audits.chance(1, STARTS_BETWEEN_LOOKS)) {
+                if has_cut_log || (seq == DiskSeq(1) && self.observers.audits.chance(1, STARTS_BETWEEN_LOOKS)) {
                     self.maybe_show_files_of(host, IdleReason::Calm);
                 }
             }
@@ -107,8 +108,8 @@ impl World<'_> {
 
     /// Shows the judge a node's files. The larger they are, the more of these chances pass, so that the cost of each is bounded.
     pub(crate) fn maybe_show_files_of(&mut self, host: HostId, rest: IdleReason) {
-        let bytes: u64 = self.hosts[host.index()].disk.listing().iter().map(|(_, length)| length).sum();
-        let allowed = &mut self.look_bytes[host.index()];
+        let bytes: u64 = self.hosts[host].disk.listing().iter().map(|(_, length)| length).sum();
+        let allowed = &mut self.hosts[host].look_bytes;
         *allowed += LOOK_BYTES;
         if *allowed >= bytes {
             *allowed = 0;
@@ -117,16 +118,16 @@ impl World<'_> {
     }
 
     pub(crate) fn carry_out(&mut self, host: HostId, op: &FileOp) {
-        let state = &mut self.hosts[host.index()];
-        self.coverage.carries_out(op, &state.disk);
+        let state = &mut self.hosts[host];
+        self.observers.coverage.carries_out(op, &state.disk);
         let remark = if self.recorder.is_on() && state.disk.is_cleaning(op) { phrase::BELOW_SNAPSHOT } else { "" };
         state.disk.carry_out(op);
         state.marks.follow(op, &state.disk);
         let committed = self.run_judge.judge().ledger().committed();
         state.marks.follow_snapshots(&state.disk, committed);
         state.marks.share(committed);
-        self.mark(u64::from(host.0), 3, op_digest(op));
-        let place = self.place(host);
+        self.digest.mark(self.now, u64::from(host.0), EventClass::FileOperation, op_digest(op));
+        let place = self.hosts.place(host);
         let (foreign_nodes, recorder) = (&self.foreign_nodes, &mut self.recorder);
         let what = || phrase::file_op(op, |file| foreign_nodes.path(host, file));
         recorder.begin(self.now, place, || EventKind::Disk { what: what() + remark });
@@ -138,32 +139,32 @@ impl World<'_> {
 
     pub(crate) fn sync_fails(&mut self, host: HostId, op: &FileOp) -> bool {
         let strength = u64::from(self.plan.faults.get(&Fault::FailedSync).copied().unwrap_or(0));
-        if strength == 0 || !is_sync(op) || self.settle.has_begun() {
+        if strength == 0 || !is_sync(op) || self.ending.settle.has_begun() {
             return false;
         }
-        self.hosts[host.index()].stream.chance(strength, 3_000)
+        self.hosts[host].stream.chance(strength, 3_000)
     }
 
     /// A sync failed: its data must be considered lost, and the node stops (R9).
     pub(crate) fn fail_sync(&mut self, host: HostId) {
-        self.fault_counts.add(Fault::FailedSync);
-        self.fault(Some(Fault::FailedSync), || format!("sync fails on n{}", host.0));
+        self.faults.counts.add(Fault::FailedSync);
+        self.recorder.fault(self.now, Some(Fault::FailedSync), || format!("sync fails on n{}", host.0));
         self.power_off(host);
     }
 
     /// Begins a read. A slow one may take its bytes at once, so that they are outdated when the node gets them.
     pub(crate) fn begin_load(&mut self, host: HostId, load: LoadId, range: FileRange) {
         let (least, most) = self.plan.settings.read;
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         let number = state.loads.begin(load, range);
         let drawn = Duration::from_nanos(state.stream.between(least.as_nanos() as u64, most.as_nanos() as u64));
         let takes = match () {
-            () if self.drills.reads_slowly => SLOW_READ,
-            () if self.settle.has_begun() => drawn.min(FAST_READ),
+            () if self.ending.drills.reads_slowly => SLOW_READ,
+            () if self.ending.settle.has_begun() => drawn.min(FAST_READ),
             () => drawn,
         };
         if takes > FAST_READ {
-            self.settle.read_until = self.settle.read_until.max(self.now + takes);
+            self.ending.settle.read_until = self.ending.settle.read_until.max(self.now + takes);
             if state.stream.chance(1, 2) {
                 state.loads.fill(number, state.disk.load(range));
             }
@@ -173,7 +174,7 @@ impl World<'_> {
     }
 
     pub(crate) fn load_done(&mut self, host: HostId, incarnation: u32, load: u32) {
-        let state = &mut self.hosts[host.index()];
+        let state = &mut self.hosts[host];
         if state.incarnation != incarnation {
             return;
         }
@@ -183,7 +184,7 @@ impl World<'_> {
         let early = state.loads.take_early(load);
         let (load, range) = state.loads.end(load);
         let bytes = early.unwrap_or_else(|| state.disk.load(range));
-        self.mark(u64::from(host.0), 4, range.at);
+        self.digest.mark(self.now, u64::from(host.0), EventClass::Load, range.at);
         self.node_step(host, Input::Loaded { load, bytes });
     }
 }

@@ -6,16 +6,9 @@ use crate::digest::Digest;
 use crate::prng::Prng;
 use crate::scenario::drawn::{Plan, Settings};
 use crate::sim::HostId;
-use crate::sim::roster::Roster;
-
-/// By node.
-pub(super) fn of_nodes(plan: &Plan, is_mixed: bool) -> Vec<Settings> {
-    let of = |node| if is_mixed { draw(plan, node) } else { plan.settings.clone() };
-    Roster::initial(plan).nodes().map(of).collect()
-}
 
 /// The settings of one node of a mixed cluster: each timeout is at least half of the scenario's, and each size an eighth.
-fn draw(plan: &Plan, node: HostId) -> Settings {
+pub(super) fn draw(plan: &Plan, node: HostId) -> Settings {
     let mut prng = Prng::new(plan.seed, Digest::of(format!("settings {}", node.0).as_bytes()));
     let mut settings = plan.settings.clone();
     for timeout in [&mut settings.election_timeout, &mut settings.fetch_max_wait] {

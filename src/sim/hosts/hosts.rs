@@ -1,0 +1,94 @@
+//! All machines of a world, by their numbers.
+
+use std::ops::{Deref, DerefMut, Index, IndexMut};
+
+use crate::ids::ReplicaKey;
+use crate::raft::RoleKind;
+use crate::scenario::drawn::Plan;
+use crate::sim::HostId;
+use crate::sim::decide::Decider;
+use crate::sim::hosts::{Host, mixed_settings};
+use crate::sim::net::HostState;
+use crate::sim::roster::Roster;
+use crate::trace::{Place, words};
+
+/// The machines with nodes. The numbers after the last one belong to clients.
+#[derive(Debug)]
+pub(crate) struct Hosts(Vec<Host>);
+
+impl Hosts {
+    /// The machines of a plan, with empty disks, switched off.
+    pub fn new(plan: &Plan, decider: &Decider) -> Hosts {
+        let host = |id| Host::new(plan, decider, id, plan.settings.clone());
+        Hosts(Roster::initial(plan).nodes().map(host).collect())
+    }
+
+    /// Gives each node timeouts and sizes of its own.
+    pub fn mix_settings(&mut self, plan: &Plan) {
+        self.iter_mut().for_each(|host| host.settings = mixed_settings::draw(plan, host.id));
+    }
+
+    /// The node that leads the highest epoch.
+    pub fn leader(&self) -> Option<HostId> {
+        let leaders = self.iter().filter_map(|host| Some((host.id, host.view()?)));
+        let leaders = leaders.filter(|(_, view)| view.role == RoleKind::Leader);
+        leaders.max_by_key(|(_, view)| view.epoch).map(|(id, _)| id)
+    }
+
+    /// The present key of the node that has the id of this key.
+    pub fn present_key(&self, key: ReplicaKey) -> ReplicaKey {
+        self[HostId(key.id.0)].key()
+    }
+
+    /// How a host treats packets that arrive. Clients always run.
+    pub fn presence(&self, host: HostId) -> HostState {
+        self.get(host.index()).map_or(HostState::Up, Host::presence)
+    }
+
+    /// The place of a node or a client in the trace.
+    pub fn place(&self, host: HostId) -> Place {
+        match host.index().checked_sub(self.len()) {
+            None => Place::Node(host.0),
+            Some(client) => Place::Client(client as u32),
+        }
+    }
+
+    /// The names of hosts in the trace.
+    pub fn named(&self, hosts: &[HostId]) -> String {
+        let names: Vec<String> = hosts.iter().map(|&host| words::place(self.place(host))).collect();
+        if names.is_empty() { "no node".to_owned() } else { names.join(" ") }
+    }
+
+    /// Gives up the machines, at the end of a run.
+    pub fn take(&mut self) -> Vec<Host> {
+        std::mem::take(&mut self.0)
+    }
+}
+
+impl Deref for Hosts {
+    type Target = [Host];
+
+    fn deref(&self) -> &[Host] {
+        &self.0
+    }
+}
+
+impl DerefMut for Hosts {
+    fn deref_mut(&mut self) -> &mut [Host] {
+        &mut self.0
+    }
+}
+
+impl Index<HostId> for Hosts {
+    type Output = Host;
+
+    fn index(&self, host: HostId) -> &Host {
+        &self.0[host.index()]
+    }
+}
+
+impl IndexMut<HostId> for Hosts {
+    fn index_mut(&mut self, host: HostId) -> &mut Host {
+        &mut self.0[host.index()]
+    }
+}
