@@ -58,6 +58,11 @@ pub(crate) enum ObservedEvent<'a> {
         end: Offset,
         machine: u64,
     },
+    /// Another core tells how far its machine is and its digest there, but not which batches it was given.
+    AppliedUpTo {
+        end: Offset,
+        machine: u64,
+    },
     /// A request to a peer left the node.
     Asked {
         request: &'a Request,

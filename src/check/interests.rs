@@ -110,7 +110,7 @@ impl Interests {
             E::Step(_) => Interests::STEP,
             E::Started { .. } => Interests::STARTED,
             E::Stepped { .. } => Interests::NONE,
-            E::Applied { .. } => Interests::APPLIED,
+            E::Applied { .. } | E::AppliedUpTo { .. } => Interests::APPLIED,
             E::Asked { request: Request::Fetch(_) } | E::AskedFetchSnapshot { .. } => Interests::ASKED,
             E::Asked { .. } => Interests::ASKED | Interests::ELECTION_MESSAGE,
             E::Answered { request: Request::Fetch(_), .. } | E::AnsweredFetchSnapshot { .. } => Interests::ANSWERED,

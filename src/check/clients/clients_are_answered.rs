@@ -112,6 +112,9 @@ impl BuiltIn for ClientsAreAnswered {
             (ObservedEvent::Applied { batches, .. }, Some(state)) if state.role == RoleKind::Leader => {
                 served.on_committed(&mirror.time, state, batches);
             }
+            (ObservedEvent::AppliedUpTo { .. }, Some(state)) if state.role == RoleKind::Leader => {
+                served.on_committed(&mirror.time, state, &[]);
+            }
             (ObservedEvent::Stepped { .. }, Some(state)) => {
                 served.follow_voters(state, mirror.voters());
                 if seen.kinds.overlap(Interests::ELECTION) {

@@ -78,6 +78,7 @@ impl BuiltIn for LeaderChangeIsTrue {
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let applied = match seen.observation.what {
             ObservedEvent::Applied { batches, .. } => Some(batches),
+            ObservedEvent::AppliedUpTo { .. } => return Ok(()),
             ObservedEvent::ToldApplied { firsts, .. } => Some(firsts),
             _ => None,
         };

@@ -81,6 +81,17 @@ impl MachinesAgree {
         Ok(())
     }
 
+    /// A machine that shows no batches may jump ahead. It goes back only after a restart.
+    fn move_to(&mut self, seen: &Seen<'_>, end: Offset) -> Result<(), Kind> {
+        let (node, incarnation) = (seen.observation.node, seen.observation.incarnation);
+        let given_offset = std::mem::replace(&mut self.next[node], end);
+        let is_restarted = std::mem::replace(&mut self.incarnations[node], incarnation) != incarnation;
+        if end < given_offset && !is_restarted {
+            return Err(Kind::MachineMisplaced { offset: end, given_offset });
+        }
+        Ok(())
+    }
+
     fn agree(&mut self, node: usize, end: Offset, machine: u64, is_foreign: bool) -> Result<(), Kind> {
         if self.next[node] != end {
             return Err(Kind::MachineMisplaced { offset: end, given_offset: self.next[node] });
@@ -127,28 +138,21 @@ impl BuiltIn for MachinesAgree {
             let kind = Kind::MachineDiffersFromLog { offset: end, digests: [machine, replayed].map(Checksum) };
             return if machine == replayed { Ok(()) } else { self.violated(seen, kind) };
         }
-        let (batches, end, machine) = match seen.observation.what {
+        let judged = match seen.observation.what {
             ObservedEvent::Started { view, .. } => {
                 self.next[node] = view.log_start;
                 return Ok(());
             }
-            ObservedEvent::Applied { batches, end, machine } => (batches, end, machine),
+            ObservedEvent::Applied { batches, end, machine } => {
+                self.feed(seen, batches).and_then(|()| self.agree(node, end, machine, false))
+            }
+            ObservedEvent::AppliedUpTo { end, machine } => {
+                self.move_to(seen, end).and_then(|()| self.agree(node, end, machine, true))
+            }
             _ => return Ok(()),
         };
         self.given_at[node] = seen.observation.at;
-        // Another core than ours may tell how far its machine is, and not what it was given.
-        let is_foreign = seen.is_foreign() && batches.is_empty();
-        if is_foreign {
-            let given_offset = std::mem::replace(&mut self.next[node], end);
-            let incarnation = seen.observation.incarnation;
-            let is_restarted = std::mem::replace(&mut self.incarnations[node], incarnation) != incarnation;
-            if end < given_offset && !is_restarted {
-                return self.violated(seen, Kind::MachineMisplaced { offset: end, given_offset });
-            }
-        }
-        self.feed(seen, batches)
-            .and_then(|()| self.agree(node, end, machine, is_foreign))
-            .or_else(|kind| self.violated(seen, kind))
+        judged.or_else(|kind| self.violated(seen, kind))
     }
 
     /// When the faults are over, every machine has been given what its node knows to be committed, unless the node still
@@ -206,9 +210,8 @@ mod tests {
     #[test]
     fn machines_that_only_tell_how_far_they_are() {
         let mut stage = Stage::of(MachinesAgree::default(), 3);
-        (0..3).for_each(|node| stage.has_other_core(node));
         let mut tell = |node: usize, end: u64, machine: u64| {
-            stage.see(node, ObservedEvent::Applied { batches: &[], end: Offset(end), machine })
+            stage.see(node, ObservedEvent::AppliedUpTo { end: Offset(end), machine })
         };
         tell(0, 3, 7).unwrap();
         tell(1, 3, 7).unwrap();
@@ -217,11 +220,9 @@ mod tests {
     }
 
     #[test]
-    fn our_own_machine_does_not_move_without_batches() {
+    fn a_machine_that_shows_its_batches_does_not_move_without_them() {
         let (mut stage, _) = committed();
-        stage.has_other_core(1);
         let jump = ObservedEvent::Applied { batches: &[], end: Offset(3), machine: 7 };
-        stage.see(1, jump).unwrap();
         assert_eq!(stage.see(0, jump).unwrap_err().property, "machines_agree");
     }
 

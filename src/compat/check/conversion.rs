@@ -1,7 +1,7 @@
 //! Converts the released observations to the judge's own, and back.
 //!
 //! A released observation comes back unchanged. The released types show a FetchSnapshot as a Fetch: a peer's has no
-//! offset, and a client's has an offset that no frame can name.
+//! offset, and a client's has an offset that no frame can name. An `AppliedUpTo` is an `Applied` without batches.
 
 use std::fmt;
 use std::time::Duration;
@@ -22,7 +22,7 @@ use crate::raft::message::{FetchRequest, FetchResponse, Request, Response, Respo
 macro_rules! convert {
     (event $($rest:tt)*) => {
         convert!([
-            Applied { batches, end, machine } Asked { request } Answered { request, response } Progress(rows)
+            Asked { request } Answered { request, response } Progress(rows)
             Noted(note) Closed {} Shelved(files) Down { power } Audited { recovered } Panicked { message }
             Invoked { index, operation } Returned { index, operation } Consumed { from, batches, high_watermark }
             RefusedUnfairly { client, error } Calm {} Drilled(drill) Examined { finding, prompt }
@@ -66,6 +66,8 @@ pub(super) fn as_event<R>(old: &OldEvent<'_>, then: impl FnOnce(ObservedEvent<'_
     then(convert!(event *old, OldEvent => ObservedEvent {
         OldEvent::Started { ref view, recovered } => ObservedEvent::Started { view, recovered },
         OldEvent::Stepped { ref view } => ObservedEvent::Stepped { view },
+        OldEvent::Applied { batches: [], end, machine } => ObservedEvent::AppliedUpTo { end, machine },
+        OldEvent::Applied { batches, end, machine } => ObservedEvent::Applied { batches, end, machine },
         OldEvent::HandedOver(ref handover) => ObservedEvent::HandedOver(handover),
         OldEvent::Step(&OldStep { now, input, was_paused, is_writing, is_reading }) => {
             let input = convert!(input input, OldInput => StepInput {
@@ -96,6 +98,8 @@ pub(super) fn as_released<R>(event: ObservedEvent<'_>, then: impl FnOnce(OldEven
     Some(then(convert!(event event, ObservedEvent => OldEvent {
         ObservedEvent::Started { view, recovered } => OldEvent::Started { view: *view, recovered },
         ObservedEvent::Stepped { view } => OldEvent::Stepped { view: *view },
+        ObservedEvent::Applied { batches, end, machine } => OldEvent::Applied { batches, end, machine },
+        ObservedEvent::AppliedUpTo { end, machine } => OldEvent::Applied { batches: &[], end, machine },
         ObservedEvent::HandedOver(&handover) => OldEvent::HandedOver(handover),
         ObservedEvent::Step(&Step { now, input, was_paused, is_writing, is_reading }) => {
             step = OldStep { now, input: fetch.input(input), was_paused, is_writing, is_reading };
@@ -232,8 +236,25 @@ const IN_SNAPSHOT: Offset = Offset(u64::MAX);
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::{DiskView, Judge, Options};
     use crate::ids::{Epoch, ReplicaId};
     use crate::raft::message::ErrorCode;
+    use crate::time::Instant;
+
+    /// Another program cannot tell a judge which core plays a node.
+    #[test]
+    fn a_released_applied_without_batches_tells_how_far_a_machine_is() {
+        let applied = |end| OldEvent::Applied { batches: &[], end: Offset(end), machine: 7 };
+        let is_same = |old: OldEvent<'_>| matches!(old, OldEvent::Applied { batches: [], end: Offset(3), machine: 7 });
+        assert_eq!(as_event(&applied(3), |event| as_released(event, is_same)), Some(true));
+        let (mut judge, disks) = (Judge::new(&Options::default()), Vec::<DiskView<'_>>::new());
+        let mut tell = |what| {
+            let observation = OldObservation { at: Instant::ZERO, node: 0, incarnation: 0, disks: &disks, what };
+            judge.observe(&observation).map(|violation| violation.property)
+        };
+        assert_eq!(tell(applied(3)), None);
+        assert_eq!(tell(applied(2)), Some("machines_agree"));
+    }
 
     #[test]
     fn a_peers_fetch_snapshot_shows_as_a_fetch_without_an_offset() {
