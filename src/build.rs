@@ -134,5 +134,6 @@ fn git(root: &Path, arguments: &[&str]) -> Option<String> {
 const INPUTS: [&str; 4] = ["Cargo.toml", "Cargo.lock", "scenarios", "src"];
 
 /// Cargo watches a folder only with all that is in it, so here the script names each entry but the pages. A new entry
-/// counts only once a watched file names it. `scenarios` is not among them, because no file names a new scenario.
-const FOLDERS_OF_PAGES: [&str; 5] = ["src", "src/compat", "src/foreign", "src/foreign/kafka", "src/server"];
+/// directly in such a folder counts from the next change of a watched file, or from the next commit.
+const FOLDERS_OF_PAGES: [&str; 6] =
+    ["scenarios", "src", "src/compat", "src/foreign", "src/foreign/kafka", "src/server"];

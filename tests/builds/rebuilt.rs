@@ -25,6 +25,8 @@ impl Package {
             package.add(file, "");
         }
         package.add("src/foreign/etcd/a.go", "");
+        package.add("scenarios/a.json", "");
+        package.add("scenarios/clocks/a.json", "");
         call(&package.0, env!("CARGO"), &["generate-lockfile", "--offline"]);
         call(&package.0, "git", &["init"]);
         call(&package.0, "git", &["add", "."]);
@@ -61,10 +63,12 @@ fn pages_are_no_part_of_the_program() {
     assert!(!program.contains('+'), "{program}");
     for page in pages {
         package.add(page, "More.\n");
-        assert_eq!(package.build(), (page == "scenarios/README.md", program.clone()), "{page}");
+        assert_eq!(package.build(), (false, program.clone()), "{page}");
     }
     for (file, text) in [
-        ("scenarios/new.json", ""),
+        ("scenarios/a.json", " "),
+        ("scenarios/clocks/a.json", " "),
+        ("scenarios/clocks/new.json", ""),
         ("src/foreign/etcd/new.go", ""),
         ("src/foreign/kafka/java/New.java", ""),
         ("src/foreign/kafka/pom.xml", " "),
@@ -74,6 +78,14 @@ fn pages_are_no_part_of_the_program() {
         package.add(file, text);
         let before = std::mem::replace(&mut program, package.build().1);
         assert!(program != before && program.contains('+'), "{file}: {program}");
+    }
+    // A new entry directly in `scenarios` counts from the next change, and is watched from then on.
+    package.add("scenarios/new/a.json", "");
+    assert_eq!(package.build(), (false, program.clone()));
+    for file in ["scenarios/a.json", "scenarios/new/a.json"] {
+        package.add(file, " ");
+        let before = std::mem::replace(&mut program, package.build().1);
+        assert_ne!(program, before, "{file}");
     }
     assert_eq!(package.build(), (false, program));
 }
