@@ -196,54 +196,23 @@ pub(crate) fn run_sweep(
     let began = Instant::now();
     let deal = Schedule::new(&options.scenarios, options.seeds, options.seed_base, options.partition);
     let total = deal.runs();
-    let (next, failed_anew, has_misfit) = (AtomicU64::new(0), AtomicU64::new(0), AtomicBool::new(false));
-    let shared = Shared::default();
     let threads = u64::try_from(options.jobs.max(1)).unwrap_or(u64::MAX).min(total);
-    // No thread takes the work of another.
-    let worlds = options.worlds_each().min(total.div_ceil(threads.max(1)));
-    let lock = || shared.lock().expect("invariant: no run panics while it counts");
-    let is_over = |sweep: &Sweep| {
-        options.time_limit.is_some_and(|limit| began.elapsed() >= limit)
-            || options.failures_max.is_some_and(|most| failed_anew.load(Ordering::Relaxed) >= most)
-            || has_misfit.load(Ordering::Relaxed)
-            || interrupted.load(Ordering::Relaxed)
-            || sweep.panicked.is_some()
-            || sweep.unwritten.is_some()
+    let shared = Shared::default();
+    let sweeper = Sweeper {
+        options,
+        interrupted,
+        report,
+        began,
+        deal,
+        total,
+        // No thread takes the work of another.
+        worlds: options.worlds_each().min(total.div_ceil(threads.max(1))),
+        next: AtomicU64::new(0),
+        failed_anew: AtomicU64::new(0),
+        has_misfit: AtomicBool::new(false),
+        shared: &shared,
     };
-    let work = async || {
-        while let Some((scenario, seed)) = deal.run(next.fetch_add(1, Ordering::Relaxed)) {
-            if is_over(&lock().0) {
-                lock().0.partial = true;
-                return;
-            }
-            let named = &options.scenarios[scenario];
-            let _underway = RunUnderway { named, seed, shared: &shared };
-            let began_run = Instant::now();
-            let (made, violations) = run_with_cures(named, seed, options, interrupted).await;
-            // Runs that take turns share the time.
-            let wall_ms = u64::try_from(began_run.elapsed().as_millis()).unwrap_or(u64::MAX) / worlds;
-            let (sweep, failures) = &mut *lock();
-            let Some(Cured { named, made, found }) = made else {
-                sweep.partial = true;
-                return;
-            };
-            sweep.known.note(&named, seed, &found);
-            let failed = sweep.failed;
-            sweep.count(&named, &made);
-            judged::count_run(&mut sweep.exercised, &made.outcome, &violations, &found);
-            let entry = run_made(scenario, &made.outcome, options.known.violations(found), wall_ms);
-            failed_anew
-                .fetch_add(u64::from(sweep.failed > failed && !options.is_in_baseline(&entry)), Ordering::Relaxed);
-            has_misfit.fetch_or(foreign::misfit(&made.outcome).is_some(), Ordering::Relaxed);
-            sweep.made.push(entry);
-            note_failure(failures, &named, &made.outcome);
-            report(&Progress { done: sweep.runs, total, failed: sweep.failed, virtual_time: sweep.virtual_time });
-            if let Some(error) = made.unwritten {
-                sweep.unwritten.get_or_insert(error);
-            }
-        }
-    };
-    let work_in_turn = || in_turn((0..worlds).map(|_| work()));
+    let work_in_turn = || in_turn((0..sweeper.worlds).map(|_| sweeper.work()));
     std::thread::scope(|scope| {
         let threads: Vec<_> = (0..threads).map(|_| scope.spawn(work_in_turn)).collect();
         // A thread that panicked has noted its run.
@@ -256,6 +225,88 @@ pub(crate) fn run_sweep(
     sweep.partial |= sweep.runs < total;
     sweep.wall = began.elapsed();
     sweep
+}
+
+/// The state that the threads of a sweep share.
+struct Sweeper<'a> {
+    options: &'a SweepSettings,
+    interrupted: &'a AtomicBool,
+    report: &'a (dyn Fn(&Progress) + Sync),
+    began: Instant,
+    deal: Schedule<'a>,
+    /// The number of runs in `deal`.
+    total: u64,
+    /// The number of runs that take turns on a thread.
+    worlds: u64,
+    /// The number of the next run to begin.
+    next: AtomicU64,
+    /// The failed runs that are not like a failure of the baseline.
+    failed_anew: AtomicU64,
+    /// Whether an adapter does not fit the build of its core.
+    has_misfit: AtomicBool,
+    shared: &'a Shared,
+}
+
+impl Sweeper<'_> {
+    /// Makes one run after another, until none is left or the sweep ends early.
+    async fn work(&self) {
+        let lock = || self.shared.lock().expect("invariant: no run panics while it counts");
+        while let Some((scenario, seed)) = self.deal.run(self.next.fetch_add(1, Ordering::Relaxed)) {
+            if self.is_over(&lock().0) {
+                lock().0.partial = true;
+                return;
+            }
+            let named = &self.options.scenarios[scenario];
+            let _underway = RunUnderway { named, seed, shared: self.shared };
+            let began = Instant::now();
+            let (cured, violations) = run_with_cures(named, seed, self.options, self.interrupted).await;
+            // Runs that take turns share the time.
+            let wall_ms = u64::try_from(began.elapsed().as_millis()).unwrap_or(u64::MAX) / self.worlds;
+            let (sweep, failures) = &mut *lock();
+            let Some(cured) = cured else {
+                sweep.partial = true;
+                return;
+            };
+            sweep.known.note(&cured.named, seed, &cured.found);
+            note_failure(failures, &cured.named, &cured.made.outcome);
+            self.count(sweep, scenario, cured, &violations, wall_ms);
+            let (done, failed, virtual_time) = (sweep.runs, sweep.failed, sweep.virtual_time);
+            (self.report)(&Progress { done, total: self.total, failed, virtual_time });
+        }
+    }
+
+    /// Adds a run of this scenario to the sweep, and to the counts that can end it early.
+    fn count(
+        &self,
+        sweep: &mut Sweep,
+        scenario: usize,
+        cured: Cured<'_, Made>,
+        violations: &[Violation],
+        wall_ms: u64,
+    ) {
+        let Cured { named, made, found } = cured;
+        let failed = sweep.failed;
+        sweep.count(&named, &made);
+        judged::count_run(&mut sweep.exercised, &made.outcome, violations, &found);
+        let entry = run_made(scenario, &made.outcome, self.options.known.violations(found), wall_ms);
+        let has_failed_anew = sweep.failed > failed && !self.options.is_in_baseline(&entry);
+        self.failed_anew.fetch_add(u64::from(has_failed_anew), Ordering::Relaxed);
+        self.has_misfit.fetch_or(foreign::misfit(&made.outcome).is_some(), Ordering::Relaxed);
+        sweep.made.push(entry);
+        if let Some(error) = made.unwritten {
+            sweep.unwritten.get_or_insert(error);
+        }
+    }
+
+    /// Whether no further run may begin.
+    fn is_over(&self, sweep: &Sweep) -> bool {
+        self.options.time_limit.is_some_and(|limit| self.began.elapsed() >= limit)
+            || self.options.failures_max.is_some_and(|most| self.failed_anew.load(Ordering::Relaxed) >= most)
+            || self.has_misfit.load(Ordering::Relaxed)
+            || self.interrupted.load(Ordering::Relaxed)
+            || sweep.panicked.is_some()
+            || sweep.unwritten.is_some()
+    }
 }
 
 /// Unexpected failures first. Among them, those that the baseline lacks; then the most frequent.

@@ -103,66 +103,13 @@ pub(super) enum Expect {
 
 /// All probes of a quiet cluster.
 pub(super) fn tasks(truth: &Truth) -> VecDeque<Task> {
-    let mut tasks = VecDeque::new();
-    let mut push = |node, question, ask, expect| tasks.push_back(Task { question, node, ask, expect });
-    let tail = |epoch| ClientRequest::Tail { epoch };
-    for node in 0..truth.nodes.len() {
-        push(node, "Metadata", ClientRequest::Metadata, Expect::Leader);
-        push(node, "InitProducerId", ClientRequest::Identity, Expect::NewIdentity);
-    }
-    let plain = ClientRequest::Produce { producer: Producer::None, epoch: 0, sequence: 0, count: 1 };
-    for node in (0..truth.nodes.len()).filter(|&node| node != truth.leader) {
-        push(node, "Produce to a follower", plain.clone(), Expect::Error(NOT_LEADER_OR_FOLLOWER));
-        let fetch = ClientRequest::Fetch { from: Offset::ZERO, epoch: -1, bytes_max: 1 };
-        push(node, "Fetch from a follower", fetch, Expect::Error(NOT_LEADER_OR_FOLLOWER));
-        push(node, "ListOffsets at a follower", tail(-1), Expect::Error(NOT_LEADER_OR_FOLLOWER));
-    }
-    let leader = truth.leader;
-    push(leader, "Produce of damaged bytes", ClientRequest::Damaged, Expect::Error(CORRUPT_MESSAGE));
-    push(leader, "a batch that is sent twice at once", ClientRequest::Twice, Expect::Appended);
-    let batch = |sequence, count| ClientRequest::Produce { producer: Producer::Known, epoch: 0, sequence, count };
-    push(leader, "the first batch of a producer", batch(0, 1), Expect::Appended);
-    push(leader, "the same batch", batch(0, 1), Expect::Again);
-    push(leader, "a batch after a gap", batch(7, 1), Expect::Error(OUT_OF_ORDER_SEQUENCE_NUMBER));
-    for (sequence, count) in [(1, 2), (3, 1), (4, 1), (5, 1), (6, 1)] {
-        push(leader, "the next batch of a producer", batch(sequence, count), Expect::Appended);
-    }
-    push(leader, "the fifth last batch", batch(1, 2), Expect::Again);
-    push(leader, "the third last batch", batch(4, 1), Expect::Again);
-    push(leader, "a batch that the broker has forgotten", batch(0, 1), Expect::Error(DUPLICATE_SEQUENCE_NUMBER));
-    push(leader, "a retry of half a batch", batch(1, 1), Expect::Error(OUT_OF_ORDER_SEQUENCE_NUMBER));
-    let later = |sequence| ClientRequest::Produce { producer: Producer::Known, epoch: 1, sequence, count: 1 };
-    push(
-        leader,
-        "a new producer epoch that does not start at 0",
-        later(1),
-        Expect::Error(OUT_OF_ORDER_SEQUENCE_NUMBER),
-    );
-    push(leader, "a new producer epoch", later(0), Expect::Appended);
-    push(leader, "a sequence number of the older epoch", later(5), Expect::Error(OUT_OF_ORDER_SEQUENCE_NUMBER));
-    push(leader, "an older producer epoch", batch(7, 1), Expect::Error(INVALID_PRODUCER_EPOCH));
-    let latest = ClientRequest::Produce { producer: Producer::Known, epoch: 2, sequence: 0, count: 1 };
-    push(leader, "the last batch again, but in a new producer epoch", latest, Expect::Appended);
-    push(leader, "a key without a value, in snappy without framing", ClientRequest::Unframed, Expect::Appended);
-    push(leader, "a batch without a producer", plain, Expect::Appended);
-    push(leader, "a batch behind one with acks=0", ClientRequest::Behind, Expect::Appended);
-    let fetch = |from, epoch, bytes_max| ClientRequest::Fetch { from, epoch, bytes_max };
-    let (end, epoch) = (truth.end, truth.epoch);
-    push(leader, "Fetch of an older epoch", fetch(end, epoch - 1, 1), Expect::Error(FENCED_LEADER_EPOCH));
-    push(leader, "Fetch of a later epoch", fetch(end, epoch + 1, 1), Expect::Error(UNKNOWN_LEADER_EPOCH));
-    push(leader, "ListOffsets of an older epoch", tail(epoch - 1), Expect::Error(FENCED_LEADER_EPOCH));
-    push(leader, "Fetch beyond the end", fetch(Offset(end.0 + 1000), epoch, 1), Expect::Error(OFFSET_OUT_OF_RANGE));
-    for part in 0..READS {
-        let from = truth.cleaning.start + (end.0 - truth.cleaning.start.0) * part / READS;
-        push(leader, "Fetch of one batch", fetch(from, epoch, 1), Expect::Records);
-        push(leader, "Fetch of a few batches", fetch(from, epoch, 700), Expect::Records);
-    }
-    push(leader, "Fetch at the end", ClientRequest::Wait(MOMENT), Expect::Nothing);
-    push(leader, "a record for a consumer that waits", ClientRequest::Awaited, Expect::Appended);
-    push(leader, "ListOffsets", tail(epoch), Expect::End);
+    let mut tasks = tasks_of_nodes(truth);
+    tasks.extend(tasks_of_producers(truth));
+    tasks.extend(tasks_of_consumers(truth));
     // Another node's clock may have written timestamps that this leader would refuse.
     if truth.newest().0 < truth.now.0 + CLOCK_LEAD_MS_MAX {
-        push(leader, "records with headers and timestamps of their own", ClientRequest::Timed, Expect::Appended);
+        let question = "records with headers and timestamps of their own";
+        tasks.push_back(Task { question, node: truth.leader, ask: ClientRequest::Timed, expect: Expect::Appended });
     }
     if forgets(truth) {
         tasks.extend(tasks_of_aged(truth));
@@ -170,6 +117,80 @@ pub(super) fn tasks(truth: &Truth) -> VecDeque<Task> {
     if truth.connections_max <= LIMIT_MAX {
         tasks.extend(tasks_of_flood(truth));
     }
+    tasks
+}
+
+/// The requests that every node answers, and those that a follower refuses.
+fn tasks_of_nodes(truth: &Truth) -> VecDeque<Task> {
+    let mut tasks = VecDeque::new();
+    let mut push = |node, question, ask, expect| tasks.push_back(Task { question, node, ask, expect });
+    for node in 0..truth.nodes.len() {
+        push(node, "Metadata", ClientRequest::Metadata, Expect::Leader);
+        push(node, "InitProducerId", ClientRequest::Identity, Expect::NewIdentity);
+    }
+    for node in (0..truth.nodes.len()).filter(|&node| node != truth.leader) {
+        push(node, "Produce to a follower", PLAIN, Expect::Error(NOT_LEADER_OR_FOLLOWER));
+        let fetch = ClientRequest::Fetch { from: Offset::ZERO, epoch: -1, bytes_max: 1 };
+        push(node, "Fetch from a follower", fetch, Expect::Error(NOT_LEADER_OR_FOLLOWER));
+        push(
+            node,
+            "ListOffsets at a follower",
+            ClientRequest::Tail { epoch: -1 },
+            Expect::Error(NOT_LEADER_OR_FOLLOWER),
+        );
+    }
+    tasks
+}
+
+/// Writes to the leader, with the rules for sequence numbers and producer epochs.
+fn tasks_of_producers(truth: &Truth) -> VecDeque<Task> {
+    let mut tasks = VecDeque::new();
+    let mut push = |question, ask, expect| tasks.push_back(Task { question, node: truth.leader, ask, expect });
+    push("Produce of damaged bytes", ClientRequest::Damaged, Expect::Error(CORRUPT_MESSAGE));
+    push("a batch that is sent twice at once", ClientRequest::Twice, Expect::Appended);
+    let batch = |sequence, count| ClientRequest::Produce { producer: Producer::Known, epoch: 0, sequence, count };
+    push("the first batch of a producer", batch(0, 1), Expect::Appended);
+    push("the same batch", batch(0, 1), Expect::Again);
+    push("a batch after a gap", batch(7, 1), Expect::Error(OUT_OF_ORDER_SEQUENCE_NUMBER));
+    for (sequence, count) in [(1, 2), (3, 1), (4, 1), (5, 1), (6, 1)] {
+        push("the next batch of a producer", batch(sequence, count), Expect::Appended);
+    }
+    push("the fifth last batch", batch(1, 2), Expect::Again);
+    push("the third last batch", batch(4, 1), Expect::Again);
+    push("a batch that the broker has forgotten", batch(0, 1), Expect::Error(DUPLICATE_SEQUENCE_NUMBER));
+    push("a retry of half a batch", batch(1, 1), Expect::Error(OUT_OF_ORDER_SEQUENCE_NUMBER));
+    let later = |sequence| ClientRequest::Produce { producer: Producer::Known, epoch: 1, sequence, count: 1 };
+    push("a new producer epoch that does not start at 0", later(1), Expect::Error(OUT_OF_ORDER_SEQUENCE_NUMBER));
+    push("a new producer epoch", later(0), Expect::Appended);
+    push("a sequence number of the older epoch", later(5), Expect::Error(OUT_OF_ORDER_SEQUENCE_NUMBER));
+    push("an older producer epoch", batch(7, 1), Expect::Error(INVALID_PRODUCER_EPOCH));
+    let latest = ClientRequest::Produce { producer: Producer::Known, epoch: 2, sequence: 0, count: 1 };
+    push("the last batch again, but in a new producer epoch", latest, Expect::Appended);
+    push("a key without a value, in snappy without framing", ClientRequest::Unframed, Expect::Appended);
+    push("a batch without a producer", PLAIN, Expect::Appended);
+    push("a batch behind one with acks=0", ClientRequest::Behind, Expect::Appended);
+    tasks
+}
+
+/// Reads from the leader.
+fn tasks_of_consumers(truth: &Truth) -> VecDeque<Task> {
+    let mut tasks = VecDeque::new();
+    let mut push = |question, ask, expect| tasks.push_back(Task { question, node: truth.leader, ask, expect });
+    let tail = |epoch| ClientRequest::Tail { epoch };
+    let fetch = |from, epoch, bytes_max| ClientRequest::Fetch { from, epoch, bytes_max };
+    let (end, epoch) = (truth.end, truth.epoch);
+    push("Fetch of an older epoch", fetch(end, epoch - 1, 1), Expect::Error(FENCED_LEADER_EPOCH));
+    push("Fetch of a later epoch", fetch(end, epoch + 1, 1), Expect::Error(UNKNOWN_LEADER_EPOCH));
+    push("ListOffsets of an older epoch", tail(epoch - 1), Expect::Error(FENCED_LEADER_EPOCH));
+    push("Fetch beyond the end", fetch(Offset(end.0 + 1000), epoch, 1), Expect::Error(OFFSET_OUT_OF_RANGE));
+    for part in 0..READS {
+        let from = truth.cleaning.start + (end.0 - truth.cleaning.start.0) * part / READS;
+        push("Fetch of one batch", fetch(from, epoch, 1), Expect::Records);
+        push("Fetch of a few batches", fetch(from, epoch, 700), Expect::Records);
+    }
+    push("Fetch at the end", ClientRequest::Wait(MOMENT), Expect::Nothing);
+    push("a record for a consumer that waits", ClientRequest::Awaited, Expect::Appended);
+    push("ListOffsets", tail(epoch), Expect::End);
     tasks
 }
 
@@ -244,11 +265,10 @@ pub(super) fn tasks_after(truth: &Truth) -> VecDeque<Task> {
 
 /// Probes for a cluster in which one follower is cut off. The leader still has a majority, and must answer as usual.
 pub(super) fn tasks_without(truth: &Truth, away: usize) -> VecDeque<Task> {
-    let plain = ClientRequest::Produce { producer: Producer::None, epoch: 0, sequence: 0, count: 1 };
     let tail = ClientRequest::Tail { epoch: -1 };
     let leader = truth.leader;
     [
-        (leader, "a batch while a follower is away", plain, Expect::Appended),
+        (leader, "a batch while a follower is away", PLAIN, Expect::Appended),
         (leader, "ListOffsets while a follower is away", tail.clone(), Expect::End),
         (away, "ListOffsets at a follower that is cut off", tail, Expect::Error(NOT_LEADER_OR_FOLLOWER)),
     ]
@@ -268,6 +288,9 @@ pub(super) fn tasks_to_deny(truth: &Truth) -> VecDeque<Task> {
     .map(|(question, ask, expect)| Task { question, node: truth.leader, ask, expect })
     .into()
 }
+
+/// One record without a producer id.
+const PLAIN: ClientRequest = ClientRequest::Produce { producer: Producer::None, epoch: 0, sequence: 0, count: 1 };
 
 /// How far the examiner's timestamps may lie ahead of the leader's clock. The leader accepts an hour.
 const CLOCK_LEAD_MS_MAX: i64 = 60_000;

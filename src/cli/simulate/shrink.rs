@@ -14,7 +14,7 @@ use crate::campaign::{FindingList, Library, Named, ordered};
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
-use crate::cli::shared::stdout::{complain, say, say_lines};
+use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::{core_name, environment, origin, power_loss, show};
 use crate::foreign::{self, builds};
 use crate::outcome::{Exit, Verdict};
@@ -61,31 +61,54 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
     warn_of_format("-o", arguments.file.as_deref());
     let interrupted = Interrupted::catch()?;
-    let mut found = Library::choose(arguments.library.as_deref()).find(&arguments.scenario)?;
-    arguments.origin.check_commands(&found, &arguments.core)?;
-    arguments.core.play(&mut found)?;
-    arguments.power_loss.apply(&mut found);
-    let [named] = &found[..] else {
-        let scenario = &arguments.scenario;
-        return match found.len() {
-            0 => Err(format!("the core cannot play \"{scenario}\"").into()),
-            count => Err(format!("\"{scenario}\" stands for {count} scenarios; `shrink` takes one").into()),
-        };
-    };
-    arguments.origin.compare(named);
-    let chosen = match named.scenario.seed() {
-        Some(pinned) if arguments.seed.is_some_and(|seed| seed != pinned) => {
-            return Err(format!("{} pins seed {pinned}; leave --seed out", named.path).into());
-        }
-        None => environment::SEED.or_flag(arguments.seed, show::parse_seed)?,
-        pinned => pinned,
-    };
-    let plan = plan_for(named, chosen.unwrap_or(1), arguments.plant.iter().copied().fold(Plants::NONE, Plants::and));
+    let named = &scenario(arguments)?;
+    let plants = arguments.plant.iter().copied().fold(Plants::NONE, Plants::and);
+    let plan = plan_for(named, seed(arguments, named)?, plants);
     let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
     let options = ShrinkOptions { jobs, events_max: arguments.events_max.unwrap_or(usual_events_max(&plan)) };
     let shrunk = match search_smaller(&plan, &options, &interrupted) {
         Ok(shrunk) => shrunk,
-        Err(NotShrunk::Passed(finished)) => {
+        Err(why) => return say_not_shrunk(named, &plan, why),
+    };
+    let replay = show::replay(named, plan.seed, &arguments.plant, &FindingList::default(), None);
+    let file = write_original(named, &plan, &shrunk.original, &replay)
+        .and_then(|folder| write_smaller(&shrunk.text, &folder, arguments.file.as_deref()));
+    // The search took minutes, so its result is shown even if it cannot be written.
+    say_lines(&shrunk.text)?;
+    say_shrunk(&shrunk, &file?, &options)?;
+    Ok(interrupted.exit().unwrap_or(Exit::Passed))
+}
+
+/// The one scenario that the arguments name, with their core and their kind of power loss.
+fn scenario(arguments: &Arguments) -> Result<Named, Box<dyn Error>> {
+    let wanted = &arguments.scenario;
+    let mut found = Library::choose(arguments.library.as_deref()).find(wanted)?;
+    arguments.origin.check_commands(&found, &arguments.core)?;
+    arguments.core.play(&mut found)?;
+    arguments.power_loss.apply(&mut found);
+    let named = match found.len() {
+        0 => return Err(format!("the core cannot play \"{wanted}\"").into()),
+        1 => found.remove(0),
+        count => return Err(format!("\"{wanted}\" stands for {count} scenarios; `shrink` takes one").into()),
+    };
+    arguments.origin.compare(&named);
+    Ok(named)
+}
+
+fn seed(arguments: &Arguments, named: &Named) -> Result<u64, Box<dyn Error>> {
+    match named.scenario.seed() {
+        Some(pinned) if arguments.seed.is_some_and(|seed| seed != pinned) => {
+            Err(format!("{} pins seed {pinned}; leave --seed out", named.path).into())
+        }
+        Some(pinned) => Ok(pinned),
+        None => Ok(environment::SEED.or_flag(arguments.seed, show::parse_seed)?.unwrap_or(1)),
+    }
+}
+
+/// Says why there is no smaller scenario, and returns how the command ends.
+fn say_not_shrunk(named: &Named, plan: &Plan, why: NotShrunk) -> Result<Exit, Box<dyn Error>> {
+    match why {
+        NotShrunk::Passed(finished) => {
             foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
             let run = format!("{} with seed {}", named.path, plan.seed);
             let Verdict::Undecided(why) = &finished.outcome.verdict else {
@@ -93,27 +116,25 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
                 return Ok(Exit::NothingSelected);
             };
             complain(format_args!("kraftbed: {run} came to no verdict: {}", plain::line(why)));
-            return Ok(finished.outcome.exit());
+            Ok(finished.outcome.exit())
         }
-        Err(NotShrunk::Unreadable(error)) => {
-            return Err(format!("this is a bug in kraftbed: it cannot read the smaller scenario: {error}").into());
+        NotShrunk::Unreadable(error) => {
+            Err(format!("this is a bug in kraftbed: it cannot read the smaller scenario: {error}").into())
         }
-        Err(NotShrunk::Unstable(text)) => {
+        NotShrunk::Unstable(text) => {
             let cause = if plan.cores.is_empty() { "a bug in kraftbed" } else { "that the core is not deterministic" };
             say_lines(&text)?;
-            return Err(format!("this scenario did not fail the second time, which shows {cause}").into());
+            Err(format!("this scenario did not fail the second time, which shows {cause}").into())
         }
-    };
-    let replay = show::replay(named, plan.seed, &arguments.plant, &FindingList::default(), None);
-    let file = write_original(named, &plan, &shrunk.original, &replay)
-        .and_then(|folder| write_smaller(&shrunk.text, &folder, arguments.file.as_deref()));
-    // The search took minutes, so its result is shown even if it cannot be written.
-    say_lines(&shrunk.text)?;
-    let file = file?;
+    }
+}
+
+/// Says the failure of the smaller scenario in this file, and how the search ended.
+fn say_shrunk(shrunk: &Shrunk, file: &Path, options: &ShrinkOptions) -> Result<(), Unwritten> {
     let is_expected = shrunk.finished.outcome.as_expected(&shrunk.plan.expect) == Some(true);
     let ordered = ordered::compare(&shrunk.plan, &shrunk.finished.outcome, RunOptions::default());
     let evidence = ordered::after(evidence::of_failure(&shrunk.plan, &shrunk.finished), ordered.as_ref());
-    let replay = replay_of(&file) + &builds::replay_options(shrunk.plan.all_cores(), None);
+    let replay = replay_of(file) + &builds::replay_options(shrunk.plan.all_cores(), None);
     say_lines(show::failure(&shrunk.finished.outcome, show::word_of(is_expected), &evidence, &replay, None))?;
     let (parts, runs) = (parts_in_words(&shrunk.plan), shrunk.progress.runs);
     say(format_args!("left after {}: {parts}; file: {}", counted(runs, "run"), plain::line(file.display())))?;
@@ -121,7 +142,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         let longer = options.events_max.saturating_mul(4);
         say(format_args!("the search ended at its limit; with --events-max {longer} it may find a smaller one"))?;
     }
-    Ok(interrupted.exit().unwrap_or(Exit::Passed))
+    Ok(())
 }
 
 /// Makes the failure of a plan smaller, and shows how far the search is.

@@ -97,68 +97,94 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let interrupted = Interrupted::catch()?;
     let index_folder = index_folder(arguments);
     let options = options(arguments, &index_folder)?;
-    if options.scenarios.is_empty() || options.seeds == 0 {
-        let why = match options.seeds {
-            0 => "--seeds asks for 0 runs".to_owned(),
-            _ => format!("no scenario is in {}", arguments.scenarios.join(", ")),
-        };
+    if let Some(why) = why_nothing_runs(arguments, &options) {
         complain(format_args!("kraftbed: nothing to run: {why}"));
         return Ok(Exit::NothingSelected);
     }
-    if let Some(junit) = &arguments.junit {
-        files::apart(junit, &[index::JSON, index::HTML].map(|file| index_folder.join(file)))?;
-    }
-    if options.partition.1 > 1 {
-        // If this job is killed, `merge` must miss its share, and not take the result of an earlier sweep for it.
-        index::remove(&index_folder)?;
-    }
+    prepare_files(arguments, &index_folder)?;
     // The sweep is made even if its output is on a full disk.
     let unannounced = if arguments.output == "text" { announce(arguments, &options).err() } else { None };
-    let line = ProgressLine::new("{bar:32} {pos}/{len} runs  {msg}");
-    let mut result = run_sweep(&options, interrupted.flag(), &|progress| report(&line, progress));
-    line.clear();
+    let mut result = run_with_progress(&options, &interrupted);
     // The speed of the sweep does not include the time to write results and to make failures smaller.
     let (cpu, _) = show::resources();
-    if let Some((path, seed)) = &result.panicked {
-        complain(format_args!("kraftbed: the run of {path} with seed {seed} panicked; the other results follow"));
-    }
-    let unwritten = result.unwritten.take();
     let (kept, mut unkept) = keep(&options, &result);
     let index = index_of(&index_folder, &options, &result, &kept);
-    let (comparison, misfit) = (options.baseline.as_ref().map(|baseline| baseline.compare(&index)), misfit(&index));
+    let comparison = options.baseline.as_ref().map(|baseline| baseline.compare(&index));
     let comparison = comparison.as_ref();
-    let verdict = comparison.map_or_else(|| index.exit(), |comparison| comparison.report.verdict);
-    // A folder that cannot be written ends the sweep early, which no limit asked for.
-    let must_be_complete = arguments.complete || unwritten.is_some();
-    let exit = || match interrupted.exit() {
-        Some(exit) => exit,
-        None if result.panicked.is_some() => Exit::Panicked,
-        None if misfit.is_some() => Exit::Usage,
-        None if must_be_complete && result.partial && verdict == Exit::Passed => Exit::Missed,
-        None => verdict,
-    };
-    let unindexed = write(arguments, &options, &index, comparison, exit()).err();
+    let verdict = verdict(arguments, &result, &index, comparison);
+    let unindexed = write(arguments, &options, &index, comparison, interrupted.exit().unwrap_or(verdict)).err();
     // The search takes minutes. If the job is killed meanwhile, the result of the sweep is there.
     if arguments.shrink && unkept.is_none() {
         unkept = make_smaller(&options, &kept, comparison, &interrupted).err();
     }
     // A signal may have come meanwhile.
-    let exit = exit();
+    let exit = interrupted.exit().unwrap_or(verdict);
     let summary = Summary { options: &options, result: &result, kept: &kept, comparison, cpu, exit };
+    let page = unindexed.is_none().then(|| index_folder.join(index::HTML));
+    let said = say_result(arguments, &summary, &index, page.as_deref());
+    let exit = show::unless_unwritten(exit, result.unwritten.take().or(unkept).or(unindexed));
+    Ok(show::unless_unwritten(exit, unannounced.or(said.err())))
+}
+
+fn why_nothing_runs(arguments: &Arguments, options: &SweepSettings) -> Option<String> {
+    if options.seeds == 0 {
+        return Some("--seeds asks for 0 runs".to_owned());
+    }
+    options.scenarios.is_empty().then(|| format!("no scenario is in {}", arguments.scenarios.join(", ")))
+}
+
+/// Refuses a JUnit report in place of the index, and removes the earlier index of a share.
+fn prepare_files(arguments: &Arguments, index_folder: &Path) -> Result<(), Box<dyn Error>> {
+    if let Some(junit) = &arguments.junit {
+        files::apart(junit, &[index::JSON, index::HTML].map(|file| index_folder.join(file)))?;
+    }
+    if arguments.partition.share.1 > 1 {
+        // If this job is killed, `merge` must miss its share, and not take the result of an earlier sweep for it.
+        index::remove(index_folder)?;
+    }
+    Ok(())
+}
+
+fn run_with_progress(options: &SweepSettings, interrupted: &Interrupted) -> Sweep {
+    let line = ProgressLine::new("{bar:32} {pos}/{len} runs  {msg}");
+    let result = run_sweep(options, interrupted.flag(), &|progress| report(&line, progress));
+    line.clear();
+    if let Some((path, seed)) = &result.panicked {
+        complain(format_args!("kraftbed: the run of {path} with seed {seed} panicked; the other results follow"));
+    }
+    result
+}
+
+/// How the command ends, unless a signal comes or its results cannot be written.
+fn verdict(arguments: &Arguments, result: &Sweep, index: &Index, comparison: Option<&Comparison>) -> Exit {
+    // A folder that cannot be written ends the sweep early, which no limit asked for.
+    let must_be_complete = arguments.complete || result.unwritten.is_some();
+    match comparison.map_or_else(|| index.exit(), |comparison| comparison.report.verdict) {
+        _ if result.panicked.is_some() => Exit::Panicked,
+        _ if misfit(index).is_some() => Exit::Usage,
+        Exit::Passed if must_be_complete && result.partial => Exit::Missed,
+        verdict => verdict,
+    }
+}
+
+/// Prints the result in the format that was asked for, and then the error of an adapter that does not fit.
+fn say_result(
+    arguments: &Arguments,
+    summary: &Summary<'_>,
+    index: &Index,
+    page: Option<&Path>,
+) -> Result<(), Unwritten> {
+    let misfit = misfit(index);
     let said = match arguments.output.as_str() {
-        _ if misfit.is_some() && result.failed == 0 => Ok(()),
+        _ if misfit.is_some() && summary.result.failed == 0 => Ok(()),
         "json" => {
             index.judged_words().into_iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
             say_lines(summary.json())
         }
-        _ => {
-            let page = unindexed.is_none().then(|| index_folder.join(index::HTML));
-            summary.say(page.as_deref(), &notes(arguments, &options, &index))
-        }
+        _ => summary.say(page, &notes(arguments, summary.options, index)),
     };
     misfit.into_iter().for_each(complain_lines);
-    let exit = show::unless_unwritten(exit, unwritten.or(unkept).or(unindexed));
-    Ok(show::unless_unwritten(exit, unannounced.or(said.err())))
+    said
 }
 
 fn index_folder(arguments: &Arguments) -> PathBuf {
