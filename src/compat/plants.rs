@@ -117,9 +117,9 @@ pub fn replay(named: &Named, seed: u64, quirks: &[Quirk], known: &Known, events_
 pub fn run_cured(
     known: &Known,
     (named, seed, quirks): (&Named, u64, &[Quirk]),
-    run: (&Outcome, RunOptions),
+    (outcome, options): (&Outcome, RunOptions),
 ) -> Option<Again> {
-    known::run_cured(&known.list(), (named, seed, &plants_of(quirks)), run).map(|(again, _)| again)
+    known::run_cured(&known.list(), named, seed, &plants_of(quirks), outcome, options).map(|(again, _)| again)
 }
 
 fn plants_of(quirks: &[Quirk]) -> Vec<Plant> {

@@ -101,22 +101,20 @@ pub fn check(core: &str, play_cured: PlayCured<'_>, report: &mut dyn FnMut(&Rule
         lines.extend(tape.lines);
     }
     let tape = Tape::of(lines);
-    let is_same = report_trial((Rule::SameAnswers, "another process gives the same answers"), report, || {
+    let is_same = report_trial(Rule::SameAnswers, "another process gives the same answers", report, || {
         in_another_process(command, &tape)
     });
-    report_trial((Rule::SpeakWhenAsked, "the core writes nothing during a pause"), report, || {
-        in_a_pause(command, &tape)
-    });
+    report_trial(Rule::SpeakWhenAsked, "the core writes nothing during a pause", report, || in_a_pause(command, &tape));
     // If two processes differ, every other comparison of answers would fail for the same reason.
     if is_same {
         for (rule, how, trial) in TRIALS {
-            report_trial((*rule, how), report, || trial(command, &tape));
+            report_trial(*rule, how, report, || trial(command, &tape));
         }
         if features.contains(&Feature::Log) {
-            report_trial((Rule::SameAnswers, "log lines change no other output"), report, || with_log(command, &tape));
+            report_trial(Rule::SameAnswers, "log lines change no other output", report, || with_log(command, &tape));
         }
     }
-    report_trial((Rule::EndsWithInput, "with exit code 0"), report, || to_its_end(command));
+    report_trial(Rule::EndsWithInput, "with exit code 0", report, || to_its_end(command));
     Ok(())
 }
 
@@ -143,7 +141,8 @@ const TRIALS: &[(Rule, &str, Trial)] = &[
 
 /// Makes a trial and reports it. Returns whether the rule was kept.
 fn report_trial(
-    (rule, how): (Rule, &'static str),
+    rule: Rule,
+    how: &'static str,
     report: &mut dyn FnMut(&RuleResult),
     trial: impl FnOnce() -> Result<(), CoreError>,
 ) -> bool {

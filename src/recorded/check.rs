@@ -179,7 +179,7 @@ pub fn facts(checked: &Checked) -> Value {
 /// Checks one history. `hear` is called with the number of its parts that are decided, and the number of all.
 pub fn check(bytes: &[u8], options: &Options, hear: &(dyn Fn(usize, usize) + Sync)) -> Result<Checked, Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
-    let (_, checked) = read_and_decide(bytes, (options, &[]), &watch, hear, |_| ()).map_err(Unreadable::Parse)?;
+    let (_, checked) = read_and_decide(bytes, options, &[], &watch, hear, |_| ()).map_err(Unreadable::Parse)?;
     Ok(checked.measured(&watch, cpu))
 }
 
@@ -189,7 +189,7 @@ pub fn check_simulated(bytes: &[u8], options: &Options) -> Result<Checked, Unrea
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
     let forget_failed = |subject: &mut Subject| subject.objects.iter_mut().for_each(|history| history.failed.clear());
     let (_, checked) =
-        read_and_decide(bytes, (options, &[]), &watch, &|_, _| (), forget_failed).map_err(Unreadable::Parse)?;
+        read_and_decide(bytes, options, &[], &watch, &|_, _| (), forget_failed).map_err(Unreadable::Parse)?;
     Ok(checked.measured(&watch, cpu))
 }
 
@@ -200,20 +200,21 @@ pub fn check_file(
     interrupted: Option<&AtomicBool>,
     hear: &(dyn Fn(usize, usize) + Sync),
 ) -> Result<(Subject, Checked), Unreadable> {
-    check_file_with_refusals(file, (options, &[]), interrupted, hear)
+    check_file_with_refusals(file, options, &[], interrupted, hear)
 }
 
 /// The same, with further errors by which a failed compare-and-set says that it found another value.
 pub(crate) fn check_file_with_refusals(
     file: &Path,
-    (options, refusals): (&Options, &[String]),
+    options: &Options,
+    refusals: &[String],
     interrupted: Option<&AtomicBool>,
     hear: &(dyn Fn(usize, usize) + Sync),
 ) -> Result<(Subject, Checked), Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, interrupted), cpu_time());
     let (subject, checked) = match load(file, options.bytes_max, &watch).map_err(Unreadable::Load)? {
         Loaded::Whole(bytes) => {
-            read_and_decide(bytes, (options, refusals), &watch, hear, |_| ()).map_err(Unreadable::Parse)?
+            read_and_decide(bytes, options, refusals, &watch, hear, |_| ()).map_err(Unreadable::Parse)?
         }
         Loaded::Part { bytes, why } => {
             let reached = format!("after {} bytes", bytes.len());
@@ -226,7 +227,8 @@ pub(crate) fn check_file_with_refusals(
 /// Reads a history, applies `change` to it, and decides it.
 fn read_and_decide(
     bytes: impl AsRef<[u8]>,
-    (options, refusals): (&Options, &[String]),
+    options: &Options,
+    refusals: &[String],
     watch: &Watch<'_>,
     hear: &(dyn Fn(usize, usize) + Sync),
     change: impl FnOnce(&mut Subject),
@@ -511,7 +513,7 @@ mod tests {
         let options = Options { hints, time_max: None, bytes_max: 1 << 20, steps_max: 1_000, jobs: 1 };
         let (text, watch) = (lines.join("\n"), Watch::new(None, None));
         let (subject, checked) =
-            read_and_decide(text.as_bytes(), (&options, &[]), &watch, &|_, _| (), |_| ()).expect("a history");
+            read_and_decide(text.as_bytes(), &options, &[], &watch, &|_, _| (), |_| ()).expect("a history");
         match checked.verdict {
             Verdict::NotLinearizable { core, .. } => (subject.log, core),
             other => panic!("{other:?}"),

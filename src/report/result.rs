@@ -146,14 +146,15 @@ impl Core {
 /// The page of a run, from its `verdict.json`, the core in its `linearizability.json`, and its trace. `replay` is the
 /// command that repeats the run, for a verdict without one.
 pub fn page_of(verdict: &str, core: Option<&Core>, events: &[Event], replay: &str) -> Result<String, ReadError> {
-    page_with_log(verdict, core, (events, &[]), replay)
+    page_with_log(verdict, core, events, &[], replay)
 }
 
 /// The same, with the log lines of the run's cores.
 pub(crate) fn page_with_log(
     verdict: &str,
     core: Option<&Core>,
-    (events, log): (&[Event], &[LogLine]),
+    events: &[Event],
+    log: &[LogLine],
     replay: &str,
 ) -> Result<String, ReadError> {
     let mut summary = Summary::parse(verdict)?;

@@ -107,7 +107,7 @@ pub(crate) fn fill(
     if let Verdict::Violated(_) = outcome.verdict {
         let core = Core::parse(&linearizability);
         let log = core_log::parse(&finished.core_log);
-        let page = report::result::page_with_log(&verdict, core.as_ref(), (&outcome.trace, &log), &replay);
+        let page = report::result::page_with_log(&verdict, core.as_ref(), &outcome.trace, &log, &replay);
         put(&folder.join(PAGE), page.expect("invariant: what was just written is read").as_bytes())?;
     }
     Ok(folder)

@@ -78,7 +78,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             }
         };
         let checked =
-            check_file_with_refusals(file, (&options, arguments.flags.refusals()), Some(interrupted.flag()), &hear);
+            check_file_with_refusals(file, &options, arguments.flags.refusals(), Some(interrupted.flag()), &hear);
         bar.inc(1);
         match checked {
             Ok((subject, mut checked)) => {

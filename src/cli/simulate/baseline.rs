@@ -33,7 +33,7 @@ pub(crate) fn old_text(comparison: Option<&Comparison>, signature: &str) -> Opti
 }
 
 /// The lines below a group of failures of which some are new. `replay` is the line that the group has shown.
-pub(crate) fn new_text(comparison: Option<&Comparison>, (signature, replay): (&str, &str)) -> String {
+pub(crate) fn new_text(signature: &str, comparison: Option<&Comparison>, replay: &str) -> String {
     let lines = |failure: &ComparedFailure| match failure.status {
         Status::New if failure.replay == replay => format!("new: {}\n", plain::line(&failure.reason)),
         _ => text(failure),

@@ -131,8 +131,11 @@ impl Again {
 /// in no known finding. If the last run did not pass, it is returned with its scenario, and is shown in place of the first.
 pub(crate) fn run_cured(
     known: &FindingList,
-    (named, seed, plants): (&Named, u64, &[Plant]),
-    (outcome, options): (&Outcome, RunOptions),
+    named: &Named,
+    seed: u64,
+    plants: &[Plant],
+    outcome: &Outcome,
+    options: RunOptions,
 ) -> Option<(Again, Option<(Named, Finished)>)> {
     let (suspected, _) = known.finding(named, outcome)?;
     let quirks = plants.iter().copied().fold(Plants::NONE, Plants::and);

@@ -113,7 +113,7 @@ fn write(
     comparison: Option<&Comparison>,
     exit: Exit,
 ) -> Result<(), WriteError> {
-    let indexed = index::write_with(joined, (builds, comparison), &arguments.output);
+    let indexed = index::write_with(joined, builds, comparison, &arguments.output);
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.
@@ -134,7 +134,7 @@ fn say_failures(joined: &Index, comparison: Option<&Comparison>) -> Result<(), U
         let property = way.trouble.property.as_deref().unwrap_or_default();
         say(format_args!("FAILED {property}: {}", way.trouble.message))?;
         let rule = kinds::rule_line(property, way.trouble.details.as_ref());
-        let new = baseline::new_text(comparison, (signature, &way.trouble.replay));
+        let new = baseline::new_text(signature, comparison, &way.trouble.replay);
         say_lines(format!("{rule}replay: {}\n{new}", plain::line(&way.trouble.replay)).trim_end())?;
     }
     baseline::say_gone(comparison)

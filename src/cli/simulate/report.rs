@@ -66,7 +66,7 @@ fn of_run(folder: &Path) -> Result<String, String> {
     // Without one, the page shows what the verdict names.
     let core = std::fs::read_to_string(folder.join(files::LINEARIZABILITY)).ok();
     let core = core.and_then(|text| result::Core::parse(&text));
-    result::page_with_log(&verdict, core.as_ref(), (&events, &results::log_of(folder)), &results::replay_of(folder))
+    result::page_with_log(&verdict, core.as_ref(), &events, &results::log_of(folder), &results::replay_of(folder))
         .map_err(|error| wrong(&verdict_file, error))
 }
 
@@ -86,7 +86,7 @@ fn what_it_is(folder: &Path) -> String {
 fn of_history(file: &Path, flags: &Flags, interrupted: &Interrupted) -> Result<String, String> {
     let options = flags.options(STEPS_MAX);
     let (subject, mut checked) =
-        check_file_with_refusals(file, (&options, flags.refusals()), Some(interrupted.flag()), &|_, _| ())
+        check_file_with_refusals(file, &options, flags.refusals(), Some(interrupted.flag()), &|_, _| ())
             .map_err(|error| format!("{}:{error}", file.display()))?;
     let hint = initial_value::hint(&subject, &checked, &options.hints);
     checked.notes.extend(hint);

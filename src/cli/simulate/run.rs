@@ -94,7 +94,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let first = runner::run(&plan, options);
     let (took, first_digest) = (began.elapsed(), first.outcome.digest);
     arguments.debug.end(&first.outcome);
-    let (again, last) = known::run_cured(&known, (named, seed, &arguments.plant), (&first.outcome, options)).unzip();
+    let (again, last) = known::run_cured(&known, named, seed, &arguments.plant, &first.outcome, options).unzip();
     let (named, finished) = &last.flatten().unwrap_or_else(|| (named.clone(), first));
     foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
     let plan = plan_for(named, seed, quirks);

@@ -240,7 +240,7 @@ fn write(
     comparison: Option<&Comparison>,
     exit: Exit,
 ) -> Result<(), WriteError> {
-    let indexed = index::write_with(index, (&builds_of(options), comparison), &index_folder(arguments));
+    let indexed = index::write_with(index, &builds_of(options), comparison, &index_folder(arguments));
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.

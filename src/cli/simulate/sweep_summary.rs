@@ -67,7 +67,7 @@ impl Summary<'_> {
     fn say_failures(&self) -> Result<(), Unwritten> {
         for kept @ KeptFailure { failure, .. } in self.kept {
             let comparison = self.comparison.filter(|_| !failure.is_as_expected);
-            let new = baseline::new_text(comparison, (&failure.signature, &replay(failure, self.options)));
+            let new = baseline::new_text(&failure.signature, comparison, &replay(failure, self.options));
             let whole = || failure_text(kept, self.result.runs, self.options) + &new;
             say_lines(baseline::old_text(comparison, &failure.signature).unwrap_or_else(whole))?;
         }

@@ -42,7 +42,7 @@ impl Table<'_> {
         body: &Q,
         is_right: impl Fn(&A) -> bool + 'static,
     ) {
-        self.add((node, question, wait), (encoded(api, version, self.correlation, body), version), is_right);
+        self.add((node, question, wait), encoded(api, version, self.correlation, body), version, is_right);
     }
 
     /// Adds a FetchSnapshot.
@@ -54,7 +54,7 @@ impl Table<'_> {
         is_right: impl Fn(&FetchSnapshotResponse) -> bool + 'static,
     ) {
         let frame = MaintenanceApi::FetchSnapshot.encode_request(version, self.correlation, "prober", body);
-        self.add((node, question, Duration::ZERO), (frame, version), is_right);
+        self.add((node, question, Duration::ZERO), frame, version, is_right);
     }
 
     /// Adds a change of voters that must end with this error.
@@ -76,12 +76,13 @@ impl Table<'_> {
     fn add<A: Decodable + HeaderVersion + Debug>(
         &mut self,
         (node, question, wait): (usize, &'static str, Duration),
-        (frame, version): (Frame, i16),
+        frame: Frame,
+        version: i16,
         is_right: impl Fn(&A) -> bool + 'static,
     ) {
         let correlation = self.correlation;
         self.correlation += 1;
-        let judge = move |frame, took| judge_answer(frame, took, (version, correlation, wait), &is_right);
+        let judge = move |frame, took| judge_answer(frame, took, version, correlation, wait, &is_right);
         self.probes.push_back(Probe { question, node, wait, frame, judge: Box::new(judge), ends: Ending::Answer });
     }
 }
@@ -90,7 +91,9 @@ impl Table<'_> {
 fn judge_answer<A: Decodable + HeaderVersion + Debug>(
     frame: Bytes,
     took: Duration,
-    (version, correlation, wait): (i16, i32, Duration),
+    version: i16,
+    correlation: i32,
+    wait: Duration,
     is_right: &dyn Fn(&A) -> bool,
 ) -> Result<(), String> {
     let answer: A = read(frame, version, correlation)?;

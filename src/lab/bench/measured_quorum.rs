@@ -82,9 +82,9 @@ impl MeasuredQuorum {
         record_bytes: usize,
         load: Load,
     ) -> Result<(Row, f64), BenchError> {
-        self.run(options, record_bytes, load, (options.seconds / 4, FollowUp::default()))?;
+        self.run(options, record_bytes, load, options.seconds / 4, FollowUp::default())?;
         let after = FollowUp { history: options.check, ..FollowUp::default() };
-        let (summary, cost) = self.run(options, record_bytes, load, (options.seconds, after))?;
+        let (summary, cost) = self.run(options, record_bytes, load, options.seconds, after)?;
         let row = Row {
             nodes: self.members.plan().nodes,
             record_bytes,
@@ -105,7 +105,8 @@ impl MeasuredQuorum {
         options: &Options,
         record_bytes: usize,
         load: Load,
-        (seconds, after): (Duration, FollowUp),
+        seconds: Duration,
+        after: FollowUp,
     ) -> Result<(perf::Summary, Cost), BenchError> {
         self.serial += 1;
         let plan = self.members.plan();

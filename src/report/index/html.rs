@@ -132,7 +132,7 @@ fn shard(shard: &crate::report::index::Shard) -> String {
 /// The section with the groups of failures and the known findings; empty if there are none.
 fn failures(index: &Index, comparison: Option<&Comparison>) -> String {
     let groups: String =
-        index.ways().iter().enumerate().map(|(number, way)| way_to_fail(index, (number, way), comparison)).collect();
+        index.ways().iter().enumerate().map(|(number, way)| way_to_fail(index, number, way, comparison)).collect();
     match groups + &known(index) + &comparison.map_or(String::new(), gone) {
         articles if articles.is_empty() => articles,
         articles => {
@@ -175,7 +175,7 @@ fn compared_row(failure: &ComparedFailure, replay: &str) -> String {
     format!("<dt>{word}</dt><dd>in {runs}; {reason}{}</dd>\n", other.unwrap_or_default())
 }
 
-fn way_to_fail(index: &Index, (number, way): (usize, &FailureGroup<'_>), comparison: Option<&Comparison>) -> String {
+fn way_to_fail(index: &Index, number: usize, way: &FailureGroup<'_>, comparison: Option<&Comparison>) -> String {
     let FailureGroup { smallest, trouble, count, .. } = way;
     let judged = index.judged(smallest);
     let property = trouble.property.as_deref().unwrap_or_default();

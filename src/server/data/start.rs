@@ -101,7 +101,7 @@ pub(crate) fn start(
     let (recovered, mut found, mut layout) = recover(&config, segment_bytes, snapshots, directory, console)?;
     snapshots::spare_kafkas(&mut found, directory, console)?;
     record_loss(&recovered, &mut layout, directory)?;
-    voters::check(&mut config.raft, &membership, (&recovered, &found), directory.root(), console)?;
+    voters::check(&mut config.raft, &membership, &recovered, &found, directory.root(), console)?;
     report(&recovered, &files, directory, console);
     let mut prng = entropy::prng().map_err(StartError::Randomness)?;
     config.raft.fetch_timeout = staggered(config.raft.fetch_timeout, &mut prng);

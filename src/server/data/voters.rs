@@ -14,7 +14,8 @@ use crate::server::data::start::StartError;
 pub(super) fn check(
     config: &mut raft::Config,
     membership: &Membership,
-    (recovered, found): (&Recovered, &FoundSnapshots),
+    recovered: &Recovered,
+    found: &FoundSnapshots,
     root: &Path,
     console: &Console,
 ) -> Result<(), StartError> {
