@@ -3,15 +3,15 @@
 //! They prove that the checks find such mistakes. The code asks `contains(Plant::…)` next to the rule that the plant breaks.
 //! Each plant has a scenario in `scenarios/planted/`. A real node refuses to start with a plant.
 //!
-//! A new plant is one row at the end of the table, below `later`. Released types call a plant a *quirk*, so the fields that
-//! hold [`Plants`] have that name.
+//! A new plant is one row at the end of the table, in `only_plants`: the rows in `also_quirks` make the public enum
+//! [`Quirk`], which cannot get a variant. Public types call a plant a *quirk*, so fields that hold [`Plants`] do too.
 
 use std::fmt;
 
 /// Makes the plants from a table: name in Rust, name in scenarios, and one line for `kraftbed list plants`.
 macro_rules! plants {
-    (released { $($quirk:ident $name:literal: $about:literal,)* } later { $($later:tt)* }) => {
-        plants!(all $($quirk $name: $about,)* $($later)*);
+    (also_quirks { $($quirk:ident $name:literal: $about:literal,)* } only_plants { $($rest:tt)* }) => {
+        plants!(all $($quirk $name: $about,)* $($rest)*);
 
         /// One planted bug. Some are harmless variants, which must never fail.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -50,7 +50,7 @@ macro_rules! plants {
 }
 
 plants! {
-released {
+also_quirks {
     CompletionVouchesForAll "completion_vouches_for_all": "a disk completion also counts for operations that are still under way",
     RetryFetchesUnflushed "retry_fetches_unflushed": "a replica retries a fetch while it has unflushed records",
     DivergingRaisesHighWatermark "diverging_raises_high_watermark": "a follower applies the high watermark of a diverging answer",
@@ -154,7 +154,7 @@ released {
     // Kafka before KIP-1166.
     HarmlessParksUntilData "harmless_parks_until_data": "harmless: parked fetches ignore the high watermark; must never fail",
 }
-later {
+only_plants {
     RemovesBeforeRename "removes_before_rename": "a node removes its quorum-state before it renames the new one into place",
     SegmentNameNotSynced "segment_name_not_synced": "a node syncs a new segment, but not its directory; harmless if metadata stays in order",
     // Snapshots.

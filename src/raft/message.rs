@@ -1,6 +1,6 @@
 //! The RPCs of the quorum, without API versions: the meaning of Kafka's messages, not their encoding.
 //!
-//! `node/translate.rs` handles topics, partitions, tagged fields and versions, so that the algorithm and the scripts
+//! `node::wire` handles topics, partitions, tagged fields and versions, so that the algorithm and the scripts
 //! need not.
 
 use std::time::Duration;

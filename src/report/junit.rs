@@ -134,11 +134,11 @@ impl Problem {
 
 /// The runs of an index as suites, without those of scenarios that had no run. The command that made them ends with `exit`.
 pub fn suites(index: &Index, exit: Exit) -> Vec<Suite> {
-    suites_with(index, exit, None)
+    compared_suites(index, exit, None)
 }
 
 /// The same, where a run with an old failure is skipped.
-pub(crate) fn suites_with(index: &Index, exit: Exit, comparison: Option<&Comparison>) -> Vec<Suite> {
+pub(crate) fn compared_suites(index: &Index, exit: Exit, comparison: Option<&Comparison>) -> Vec<Suite> {
     let of = |swept: &Swept| {
         let core = index.maker.core.iter().map(|core| ("core", core.clone()));
         properties(&swept.path, swept.hash, &index.maker.version).into_iter().chain(core).collect()

@@ -124,7 +124,7 @@ pub fn serve(options: &Options) -> Result<(), ServeError> {
         for ignored in &settings.config.ignored {
             log.line(Level::Debug, "KafkaConfig", format_args!("{file}: {ignored}"));
         }
-        Server::start_with(settings, options)?.run()
+        Server::recover_and_listen(settings, options)?.run()
     });
     if let Err(error) = &outcome {
         log.line(Level::Error, "KafkaRaftServer", format_args!("Exiting: {error}"));
@@ -139,10 +139,10 @@ pub(crate) fn read_properties(file: &Path, overrides: &[(String, String)]) -> Re
 impl Server {
     /// Locks the directory, recovers the node and listens. The node keeps every record; only [`serve`] can turn cleaning on.
     pub fn start(config: ServerConfig, options: &Options) -> Result<Server, ServeError> {
-        Server::start_with(config.into(), options)
+        Server::recover_and_listen(config.into(), options)
     }
 
-    fn start_with(mut settings: ServerSettings, options: &Options) -> Result<Server, ServeError> {
+    fn recover_and_listen(mut settings: ServerSettings, options: &Options) -> Result<Server, ServeError> {
         let config = &mut settings.config;
         let clock = Clock::start();
         let console = Console::new(config.node.raft.id, Log(options.log_level));

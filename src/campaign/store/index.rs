@@ -114,18 +114,18 @@ pub fn name_folders(index: &mut Index, folders: &BTreeMap<String, PathBuf>, from
 
 /// Writes both files into a folder. `merge` may read them at any time, and a job may be killed at any time.
 pub fn write(index: &Index, folder: &Path) -> Result<(), WriteError> {
-    write_with(index, &[], None, folder)
+    write_files(index, &[], None, folder)
 }
 
 /// The same, with the builds of the cores that have played, and the comparison with a baseline.
-pub(crate) fn write_with(
+pub(crate) fn write_files(
     index: &Index,
     builds: &[CoreBuild],
     comparison: Option<&Comparison>,
     folder: &Path,
 ) -> Result<(), WriteError> {
-    put_at_once(&folder.join(JSON), json::write_with(index, builds, comparison).as_bytes())?;
-    put_at_once(&folder.join(HTML), html::page_with(index, builds, comparison).as_bytes())
+    put_at_once(&folder.join(JSON), json::file_text(index, builds, comparison).as_bytes())?;
+    put_at_once(&folder.join(HTML), html::render(index, builds, comparison).as_bytes())
 }
 
 /// Reads the earlier sweep in this file or folder, for a command that writes its own index to `output`.

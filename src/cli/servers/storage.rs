@@ -95,7 +95,7 @@ impl Format {
             None if self.no_initial_controllers => InitialVoters::None,
             None => InitialVoters::Unsaid,
         };
-        storage::format_with(&self.config.config, &wishes, &initial, &|warning| self.config.warn(warning))
+        storage::format_directories(&self.config.config, &wishes, &initial, &|warning| self.config.warn(warning))
     }
 
     /// Refuses options for features that do not exist here. Returns the versions to print.

@@ -113,12 +113,12 @@ fn write(
     comparison: Option<&Comparison>,
     exit: Exit,
 ) -> Result<(), WriteError> {
-    let indexed = index::write_with(joined, builds, comparison, &arguments.output);
+    let indexed = index::write_files(joined, builds, comparison, &arguments.output);
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.
         Some(file) => {
-            files::put(file, junit::document(&junit::suites_with(joined, exit, comparison)).as_bytes()).and(indexed)
+            files::put(file, junit::document(&junit::compared_suites(joined, exit, comparison)).as_bytes()).and(indexed)
         }
     }
 }

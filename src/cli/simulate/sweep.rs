@@ -240,12 +240,12 @@ fn write(
     comparison: Option<&Comparison>,
     exit: Exit,
 ) -> Result<(), WriteError> {
-    let indexed = index::write_with(index, &builds_of(options), comparison, &index_folder(arguments));
+    let indexed = index::write_files(index, &builds_of(options), comparison, &index_folder(arguments));
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.
         Some(file) => {
-            files::put(file, junit::document(&junit::suites_with(index, exit, comparison)).as_bytes()).and(indexed)
+            files::put(file, junit::document(&junit::compared_suites(index, exit, comparison)).as_bytes()).and(indexed)
         }
     }
 }

@@ -4,7 +4,7 @@ use crate::ids::{DirectoryId, ReplicaKey};
 use crate::log::{FoundSnapshots, MetaProperties};
 use crate::time::Instant;
 
-/// The parts of a start that the released entry points lack.
+/// The state and the settings with which a replica takes part in snapshots and in changes of voters.
 #[derive(Clone, Debug)]
 pub(crate) struct Features {
     pub found: FoundSnapshots,
@@ -24,7 +24,7 @@ pub(crate) struct VoterSettings {
 
 #[derive(Debug)]
 pub(in crate::raft) struct Membership {
-    /// `None` in a replica from a released entry point, which changes neither voters nor its key.
+    /// `None` in a replica that starts without [`Features`], which changes neither voters nor its key.
     pub settings: Option<VoterSettings>,
     /// Whether the voters may have changed in this step.
     pub has_news: bool,

@@ -20,11 +20,11 @@ pub use crate::compat::report::index_html::*;
 
 /// The page as the text of an HTML file.
 pub fn page(index: &Index) -> String {
-    page_with(index, &[], None)
+    render(index, &[], None)
 }
 
 /// The same, with the builds of the cores that have played, and the comparison with a baseline.
-pub(crate) fn page_with(index: &Index, builds: &[CoreBuild], comparison: Option<&Comparison>) -> String {
+pub(crate) fn render(index: &Index, builds: &[CoreBuild], comparison: Option<&Comparison>) -> String {
     let policy = format!(
         "default-src 'none'; script-src '{}'; style-src '{}'; base-uri 'none'; form-action 'none'",
         hash(SCRIPT),

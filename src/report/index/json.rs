@@ -30,11 +30,11 @@ pub const VERSION: u64 = 1;
 
 /// The index as the text of a file.
 pub fn write(index: &Index) -> String {
-    write_with(index, &[], None)
+    file_text(index, &[], None)
 }
 
 /// The same, with the builds of the cores that have played, and the comparison with a baseline.
-pub(crate) fn write_with(index: &Index, core_builds: &[CoreBuild], comparison: Option<&Comparison>) -> String {
+pub(crate) fn file_text(index: &Index, core_builds: &[CoreBuild], comparison: Option<&Comparison>) -> String {
     let mut out = Vec::new();
     let mut serializer = Serializer::with_formatter(&mut out, Lines::default());
     let cannot_apply = check::inapplicable(&index.maker.unjudged, index.evidence());

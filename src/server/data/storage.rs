@@ -133,11 +133,11 @@ fn configuration(
 
 /// Formats the directories that a properties file names. The text is for stdout.
 pub fn format(file: &Path, wishes: &FormatOptions, warn: &dyn Fn(&str)) -> Result<String, StorageError> {
-    format_with(file, wishes, &InitialVoters::Unsaid, warn)
+    format_directories(file, wishes, &InitialVoters::Unsaid, warn)
 }
 
 /// As [`format()`], with a flag for dynamic quorums.
-pub(crate) fn format_with(
+pub(crate) fn format_directories(
     file: &Path,
     wishes: &FormatOptions,
     initial: &InitialVoters,
