@@ -21,6 +21,7 @@ pub(crate) enum Invocation {
     Fetch { from: Offset },
     /// Ask for the linearizable end of the log: ListOffsets(latest, committed).
     Tail,
+    // The next two end as a `Completion::Tail`, because `Completion` is released and cannot get a variant.
     /// Ask for the start of the leader's log. Ends with that offset as a `Completion::Tail`.
     Earliest,
     /// Fetch a whole snapshot. Ends with the snapshot's end as a `Completion::Tail`, and with a `Detail::Snapshot`.

@@ -80,7 +80,7 @@ pub struct OperationId(pub u64);
 #[derive(Clone, Debug)]
 pub enum Input {
     /// Start this operation. Its id must differ from those of all operations that have not ended.
-    // For other programs. The crate itself calls `Session::invoke`, which takes every invocation.
+    // Released, with an `Invocation` that cannot get a variant. The crate itself calls `Session::invoke`.
     Ask { id: OperationId, ask: Invocation },
     /// A connection that the session requested is open.
     Opened { connection: ConnectionId },

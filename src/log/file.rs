@@ -92,7 +92,8 @@ pub struct FileRange {
 }
 
 impl FileName {
-    /// The snapshot that the node is writing. `FileName` is released, and cannot get a variant for it.
+    // The two highest numbers stand for these files, because `FileName` is released and cannot get a variant.
+    /// The snapshot that the node is writing.
     pub(crate) const TAKEN_SNAPSHOT: FileName = FileName::Numbered(u32::MAX);
     /// The snapshot that the node is fetching.
     pub(crate) const FETCHED_SNAPSHOT: FileName = FileName::Numbered(u32::MAX - 1);

@@ -73,6 +73,7 @@ pub enum EventKind {
     /// Role, epoch and the end of the log, after a change of role: `leader@4 end=7`. A node of another core also has
     /// such an event for each change of the end. If that core does not report the end, it is left out. The steps of a
     /// snapshot have this kind, too: `has saved snapshot 120@3, 900 bytes`.
+    // Snapshots, voters and entries are sentences and not variants, because the format of the trace is released.
     State { what: String },
     /// A property did not hold.
     Violated { property: &'static str, message: String },
