@@ -17,7 +17,6 @@ pub(crate) mod root {
     pub use crate::compat::check::observation::{
         ClientRequest, Inbound, Observation, ObservedEvent, Outbound, ResponseFrame, Step, StepInput,
     };
-    pub(crate) use crate::compat::check::property::adapted_properties;
     pub use crate::compat::check::property::{Property, Seen};
 
     /// The name of the property that judges the operations on keys.

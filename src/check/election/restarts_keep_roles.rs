@@ -120,10 +120,10 @@ impl BuiltIn for RestartsKeepRoles {
             return if is_free && !has_begun { self.violated(seen, kind) } else { Ok(()) };
         }
         self.starts += 1;
-        if mirror.is_foreign && follows_winner(&view, mirror, recovered) {
+        if mirror.is_foreign && follows_winner(view, mirror, recovered) {
             return Ok(());
         }
-        role_is_kept(&view, mirror, recovered).or_else(|kind| self.violated(seen, kind))
+        role_is_kept(view, mirror, recovered).or_else(|kind| self.violated(seen, kind))
     }
 
     fn exercised(&self) -> u64 {

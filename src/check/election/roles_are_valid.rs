@@ -59,7 +59,7 @@ impl BuiltIn for RolesAreValid {
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let judged = match seen.observation.what {
             ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. } => {
-                role_is_valid(&view, seen.ledger.node(seen.observation.node))
+                role_is_valid(view, seen.ledger.node(seen.observation.node))
             }
             ObservedEvent::Answered { response, .. } if response.body == (ResponseBody::Vote { granted: true }) => {
                 match seen.state() {
