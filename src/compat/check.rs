@@ -11,6 +11,7 @@ mod undetailed;
 use crate::check::NodeSettings;
 
 pub(crate) mod root {
+    #[doc(hidden)]
     pub use crate::check::{
         DurabilityGap as Lapse, FilesAtRest as Shelf, IdleReason as Rest, ObservedEvent as What, WorkDone as Effort,
     };

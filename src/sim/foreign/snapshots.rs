@@ -93,7 +93,10 @@ impl World<'_> {
         let machine = self.hosts[host].application().map_or(digest, |application| application.apply(&batches, now));
         // The judge can hold the batches against the committed ones only if the node's view is up to date.
         let is_judged = self.foreign_nodes.evidence.has(Evidence::LISTENER | Evidence::LOG | Evidence::HIGH_WATERMARK);
-        let what = ObservedEvent::Applied { batches: if is_judged { &batches } else { &[] }, end, machine };
+        let what = match is_judged && !batches.is_empty() {
+            true => ObservedEvent::Applied { batches: &batches, end, machine },
+            false => ObservedEvent::AppliedUpTo { end, machine },
+        };
         self.run_judge.show(&self.hosts, self.now, Some(host), what);
         if let Some(replayed) = Some(end).filter(|_| has_entries).and_then(|end| self.replayed_digest(end)) {
             self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Digest { end, machine, replayed });
