@@ -1,14 +1,17 @@
-//! kraftbed runs Kafka Raft (KRaft) in a deterministic simulator, and the same node on real sockets.
+//! kraftbed finds bugs in Raft implementations. It runs a cluster in a deterministic simulator, with faults of the network,
+//! the disks, the clocks and the processes, and judges every step. The nodes run Apache Kafka's Raft code (KRaft), etcd's,
+//! raft-rs, your own core, or kraftbed's own KRaft node, which also runs on real sockets.
 //!
 //! # Entry points
 //!
 //! | to | call | example |
 //! |---|---|---|
-//! | run a scenario | [`scenario::Scenario::parse`], [`sim::run()`] | [Running a scenario](#running-a-scenario) |
-//! | sweep many seeds | [`campaign::Library`], [`campaign::sweep()`] | [Sweeping](#sweeping) |
+//! | run a scenario | [`campaign::Library`], [`campaign::Run`] | [Running a scenario](#running-a-scenario) |
+//! | judge another core | [`campaign::Run::core`] | [Running a scenario](#running-a-scenario) |
+//! | add a property | [`check::Property`], [`campaign::Run::property`] | [Adding a property](#adding-a-property) |
+//! | sweep many seeds | [`campaign::sweep()`] | [Sweeping](#sweeping) |
 //! | check a history | [`campaign::check::check`] | [Checking a history](#checking-a-history) |
 //! | drive a replica | [`raft::Replica`] | [Driving a replica](#driving-a-replica) |
-//! | add a property | [`check::Property`], [`sim::run_with_properties`] | [Adding a property](#adding-a-property) |
 //!
 //! Many more items are public, because earlier releases had them. They go on to work, but few programs need them. A
 //! program that was written for commit 50809fa finds its changes in [`upgrading`].
@@ -198,13 +201,26 @@
 //!
 //! # Running a scenario
 //!
-//! A scenario's text and a seed give a plan, and a plan always gives the same run:
+//! A scenario and a seed always give the same run, with the digest that `kraftbed run` prints. A [`campaign::Library`] finds a
+//! scenario by its name or by the path of its file:
 //!
 //! ```
+//! use kraftbed::campaign::{Library, Run};
+//! use kraftbed::outcome::Verdict;
+//!
+//! let scenario = Library::built_in().find("standard").expect("a scenario of this name").remove(0).scenario;
+//! let outcome = Run::new(&scenario).seed(7).finish().outcome;
+//! assert_eq!(outcome.verdict, Verdict::Passed);
+//! assert_eq!(outcome.digest, Run::new(&scenario).seed(7).finish().outcome.digest);
+//! ```
+//!
+//! A program can also write a scenario. Here it is played by `toy`, a small core in Python that comes with kraftbed:
+//!
+//! ```
+//! use kraftbed::campaign::Run;
 //! use kraftbed::check;
 //! use kraftbed::outcome::Verdict;
 //! use kraftbed::scenario::Scenario;
-//! use kraftbed::sim::{RunOptions, run};
 //!
 //! let text = r#"{
 //!     "about": "Three nodes, one client, and nothing goes wrong.",
@@ -216,13 +232,58 @@
 //! // The names that a scenario may waive or expect to be violated.
 //! let properties: Vec<&str> = check::all().iter().chain(&check::OF_SCENARIOS).map(|(name, _)| *name).collect();
 //! let scenario = Scenario::parse("calm.json", text, &properties).expect("a scenario");
-//! // A scenario that `kraftbed shrink` made pins a seed, and may pass with any other.
-//! let seed = scenario.seed().unwrap_or(7);
-//! let plan = scenario.draw(seed, "calm");
-//! let finished = run(&plan, RunOptions::default());
-//! assert_eq!(finished.outcome.verdict, Verdict::Passed);
-//! assert_eq!(finished.outcome.digest, run(&plan, RunOptions::default()).outcome.digest);
+//! assert_eq!(Run::new(&scenario).core("toy").finish().outcome.verdict, Verdict::Passed);
 //! ```
+//!
+//! # Adding a property
+//!
+//! A property subscribes to events, and reads what the judge knows of the nodes. It is judged after the built-in ones:
+//!
+//! ```
+//! use kraftbed::campaign::{Library, Run};
+//! use kraftbed::check::{Detailed, Interests, Property, Seen, Violation};
+//! use kraftbed::outcome::Verdict;
+//!
+//! #[derive(Debug, Default)]
+//! struct LogStaysShort {
+//!     checks: u64,
+//! }
+//!
+//! impl Property<Detailed> for LogStaysShort {
+//!     fn name(&self) -> &'static str {
+//!         "log_stays_short"
+//!     }
+//!
+//!     fn statement(&self) -> &'static str {
+//!         "At most three records are committed."
+//!     }
+//!
+//!     fn interests(&self) -> Interests {
+//!         Interests::COMMITTED
+//!     }
+//!
+//!     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+//!         self.checks += 1;
+//!         let records = seen.ledger.committed_end().0;
+//!         if records <= 3 {
+//!             return Ok(());
+//!         }
+//!         let message = format!("{records} records are committed");
+//!         let violation = Violation { property: self.name(), message, at: seen.observation.at, node: None };
+//!         Err(Detailed { violation, details: None })
+//!     }
+//!
+//!     fn exercised(&self) -> u64 {
+//!         self.checks
+//!     }
+//! }
+//!
+//! let light = Library::built_in().find("light").expect("a scenario of this name").remove(0);
+//! let finished = Run::new(&light.scenario).property(LogStaysShort::default()).finish();
+//! assert!(matches!(finished.outcome.verdict, Verdict::Violated(found) if found.property == "log_stays_short"));
+//! ```
+//!
+//! [`check`] says how to add a property to kraftbed itself.
 //!
 //! # Sweeping
 //!
@@ -272,58 +333,6 @@
 //! let checked = check(history.as_bytes(), &options, &|_done, _parts| {}).expect("a history");
 //! assert!(matches!(checked.verdict, Verdict::NotLinearizable { .. }));
 //! ```
-//!
-//! # Adding a property
-//!
-//! A property subscribes to events, and reads what the judge knows of the nodes. It is judged after the built-in ones:
-//!
-//! ```
-//! use kraftbed::campaign::Library;
-//! use kraftbed::check::{Detailed, Interests, Property, Seen, Violation};
-//! use kraftbed::outcome::Verdict;
-//! use kraftbed::sim::{RunOptions, run_with_properties};
-//!
-//! #[derive(Debug, Default)]
-//! struct LogStaysShort {
-//!     checks: u64,
-//! }
-//!
-//! impl Property<Detailed> for LogStaysShort {
-//!     fn name(&self) -> &'static str {
-//!         "log_stays_short"
-//!     }
-//!
-//!     fn statement(&self) -> &'static str {
-//!         "At most three records are committed."
-//!     }
-//!
-//!     fn interests(&self) -> Interests {
-//!         Interests::COMMITTED
-//!     }
-//!
-//!     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-//!         self.checks += 1;
-//!         let records = seen.ledger.committed_end().0;
-//!         if records <= 3 {
-//!             return Ok(());
-//!         }
-//!         let message = format!("{records} records are committed");
-//!         let violation = Violation { property: self.name(), message, at: seen.observation.at, node: None };
-//!         Err(Detailed { violation, details: None })
-//!     }
-//!
-//!     fn exercised(&self) -> u64 {
-//!         self.checks
-//!     }
-//! }
-//!
-//! let light = Library::built_in().find("light").expect("a scenario of this name").remove(0);
-//! let plan = light.scenario.draw(1, &light.name);
-//! let finished = run_with_properties(&plan, RunOptions::default(), vec![Box::new(LogStaysShort::default())]);
-//! assert!(matches!(finished.outcome.verdict, Verdict::Violated(found) if found.property == "log_stays_short"));
-//! ```
-//!
-//! [`check`] says how to add a property to kraftbed itself.
 //!
 //! # The path of a record
 //!

@@ -1,4 +1,4 @@
-//! Experiments made of many runs.
+//! Runs of scenarios: one [`Run`], and experiments made of many.
 //!
 //! A campaign brings what the simulated world may not have: threads, clocks, files. It reports progress through a
 //! callback and returns plain data; printing is the business of `cli`.
@@ -12,6 +12,7 @@ pub mod known;
 pub mod library;
 pub mod marks;
 pub(crate) mod ordered;
+mod run;
 pub(crate) mod schedule;
 pub(crate) mod shrinker;
 pub(crate) mod store;
@@ -19,6 +20,7 @@ pub mod sweep;
 
 pub(crate) use known::FindingList;
 pub use library::{Library, LoadError, Named, play};
+pub use run::Run;
 pub(crate) use sweep::SweepSettings;
 pub use sweep::{Failure, Progress, Sweep};
 

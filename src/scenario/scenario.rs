@@ -1,6 +1,7 @@
 //! [`Scenario`]: a checked scenario whose ranges are still open.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 use std::time::Duration;
 
 use crate::digest::Digest;
@@ -122,6 +123,11 @@ impl Scenario {
         plan.cores.values_mut().for_each(|core| *core = core_settings::with_defaults(core, &settings));
         plan.upgrade = self.draw_upgrade(&reader, &plan, &settings);
         self.overridden(plan)
+    }
+
+    /// The name of its file, without folder and extension.
+    pub(crate) fn name(&self) -> String {
+        Path::new(&self.file).file_stem().unwrap_or_default().to_string_lossy().into_owned()
     }
 
     /// `None` without a core to begin with, or without one to go on with.

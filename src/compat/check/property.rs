@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use crate::campaign::Run;
 use crate::check::{Detailed, End, Interests, Ledger, Observation, Violation, event, property};
 use crate::compat::check::conversion::as_released;
 
@@ -56,6 +57,14 @@ pub trait Property<V = Violation>: fmt::Debug {
     /// The failure of this property at the end of a run, in words alone.
     fn fails_in_the_end(&self, end: &End<'_>, node: Option<usize>, message: String) -> Result<(), Violation> {
         Err(Violation { property: self.name(), message, at: end.at, node })
+    }
+}
+
+impl Run {
+    /// Adds a property, which is judged after the built-in ones. See [Adding a property](crate#adding-a-property).
+    pub fn property(mut self, property: impl Property<Detailed> + 'static) -> Run {
+        self.properties.push(Box::new(Adapted(Box::new(property))));
+        self
     }
 }
 

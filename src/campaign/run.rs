@@ -1,0 +1,57 @@
+//! One run of a scenario, for programs.
+
+use std::rc::Rc;
+
+use crate::check::property::Property;
+use crate::foreign::runner;
+use crate::scenario::Scenario;
+use crate::sim::foreign::turns::wait;
+use crate::sim::runner::Runner;
+use crate::sim::{Finished, RunOptions};
+
+/// One run of a scenario, as `kraftbed run` makes it: with all keys of the scenario, and with the cores that it names.
+///
+/// The [first page](crate#running-a-scenario) has examples.
+#[derive(Debug)]
+#[must_use = "nothing runs until `finish` is called"]
+pub struct Run {
+    scenario: Scenario,
+    seed: u64,
+    options: RunOptions,
+    /// These are judged after the built-in ones.
+    pub(crate) properties: Vec<Box<dyn Property>>,
+}
+
+impl Run {
+    /// A run with the seed that the scenario pins, or else with seed 1. It records no trace.
+    pub fn new(scenario: &Scenario) -> Run {
+        let seed = scenario.seed().unwrap_or(1);
+        Run { scenario: scenario.clone(), seed, options: RunOptions::default(), properties: Vec::new() }
+    }
+
+    /// Sets the seed. A scenario that `kraftbed shrink` made may pass with any other seed than its own.
+    pub fn seed(self, seed: u64) -> Run {
+        Run { seed, ..self }
+    }
+
+    /// Lets another core play the nodes to which the scenario gives none, as `--core` does: `etcd`, `kafka:4.3.1`, or the
+    /// command that starts your own. A core that comes with kraftbed is built at its first use.
+    pub fn core(mut self, core: &str) -> Run {
+        self.scenario.set_core(core);
+        self
+    }
+
+    /// Sets whether the run records a trace, and when it stops.
+    pub fn options(self, options: RunOptions) -> Run {
+        Run { options, ..self }
+    }
+
+    /// Makes the run. If a core cannot be started, or cannot play the scenario, the verdict is undecided and says why.
+    ///
+    /// Unlike the command, it writes no files, and does not repeat a run that ends in a known finding of its core.
+    pub fn finish(self) -> Finished {
+        let plan = runner::fit(self.scenario.plan(self.seed, &self.scenario.name()));
+        let runner = Runner { properties: self.properties, ..Runner::new(self.options) };
+        wait(runner::take_turns(&plan, runner, &Rc::default())).finished
+    }
+}
