@@ -61,7 +61,7 @@ pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
             let has_all =
                 Fault::ALL.iter().all(|kind| !kind.is_in_swarms() || kind.needs_datagrams() || faults.contains(kind));
             let is_examined = !is_waived(&first.waive, "answers_are_right") && !first.workload.is_empty();
-            if has_all && is_examined && drawn.iter().any(|plan| fills_files_and_memory(plan)) {
+            if has_all && is_examined && drawn.iter().any(fills_files_and_memory) {
                 let of_cleaning = if drawn.iter().any(cleans_often) { DEMANDED_WITH_CLEANING } else { &[] };
                 let has_operator = drawn.iter().any(|plan| plan.operator.is_some());
                 let groups =

@@ -1,13 +1,30 @@
-//! Old paths of released items. Nothing else in the crate uses them, and `tests/tidy` checks that.
+//! The paths and types of earlier releases, for other programs. Live code does not use them, and `tests/tidy` checks that.
 //!
-//! There is one file for each top-level module. In it, `root` has the old names of that module, and `a_b` those of its
-//! submodule `a::b`. The module imports its block with one line: `pub use crate::compat::sim::host::*;`. Names that have a
+//! **Paths.** There is one file for each top-level module. In it, `root` has the old names of that module, and `a_b` those of
+//! its submodule `a::b`. The module imports its block with one line: `pub use crate::compat::sim::host::*;`. Names that have a
 //! public successor are hidden from the documentation.
 //!
-//! `known`, `plants` and `sweeps` hold released types that have a private successor, and `first_release` the items that only
-//! commit 50809fa had. `plan` holds the released plan, and all functions that name it.
+//! **Types.** A released type that could not grow has a private successor. The released one stands here, with the
+//! conversions and with the public functions that name it:
 //!
-//! `outcome::older` reads released result files. It is the only part that other code imports.
+//! | place | released | live code has |
+//! |---|---|---|
+//! | `plan/` | `Plan`, `FullPlan`, their steps, and the functions that run and shrink them | `scenario::drawn::Plan`, `scenario::script` |
+//! | `raft/` | `Input`, `Effect` | `raft::step` |
+//! | `node/`, `server/` | `Output`, and the requests to peers | `node::output` |
+//! | `client/` | the requests and responses of a session | `client::message` |
+//! | `check/` | `ObservedEvent`, `Property` | `check::event`, `check::property` |
+//! | `sim/` | `Host`, the outputs of another core | `sim::hosts`, `sim::foreign::answer` |
+//! | `campaign/` | the faults and rounds of a torture | `lab::torture` |
+//! | `known`, `foreign/` | `Known`, and a list of known findings for each version of a core | `campaign::FindingList` |
+//! | `plants`, `sweeps` | `Quirk`, `SweepOptions` | `Plant`, `SweepSettings` |
+//! | `first_release` | the items that only commit 50809fa had | |
+//!
+//! A conversion to a released type leaves out what that type cannot say, or gives it the form that its release gave it. So
+//! the marker values of those releases, such as a voter's change in the form of a restart, exist only here.
+//!
+//! Live code imports `outcome::older`, which reads released result files, and the types of two released fields:
+//! `Finished::actions` and `Foreign::behind`.
 
 pub(crate) mod campaign;
 pub(crate) mod check;

@@ -46,7 +46,7 @@ pub enum Receiver {
     Links,
 }
 
-/// The meaning of `by`, and its unit in [`Impairment::by`].
+/// The meaning of `by`, and its unit in an impairment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Size {
     /// The fault has no size.
