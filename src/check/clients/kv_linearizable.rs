@@ -8,7 +8,7 @@
 //!
 //! **How it is decided.** Machines apply the commands in the order in which they were committed. That order is a witness: if it
 //! explains all answers about a key, no search is needed. It never decides alone. If it does not explain them,
-//! [`decide`] looks for another order: with monitors where values are distinct, else with a search, whose budget is counted in
+//! [`decide()`] looks for another order: with monitors where values are distinct, else with a search, whose budget is counted in
 //! steps, so that equal seeds end equally. (If the budget does not suffice, the run is undecided.) If there is no order, clients
 //! got wrong answers. If there is another one, either the record of commits or an answer is wrong, which is a violation as well.
 
