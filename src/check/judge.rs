@@ -42,7 +42,8 @@ impl Judge {
 
     /// Judges these properties as well, after the others. Call it before the first observation.
     pub(crate) fn add(&mut self, more: Vec<Box<dyn Property>>) {
-        *self = Judge::of_properties(self.properties.drain(..).chain(more).collect());
+        let ledger = std::mem::take(&mut self.ledger);
+        *self = Judge { ledger, ..Judge::of_properties(self.properties.drain(..).chain(more).collect()) };
     }
 
     /// Judges something that happened. After a violation the judge must not be asked again.
@@ -133,5 +134,13 @@ mod tests {
         let judge = Judge::new(&Options { waive: vec!["committed_stays".into()], ..Options::default() });
         assert!(!judge.exercised().contains_key("committed_stays"));
         assert!(judge.exercised().contains_key("one_leader_per_epoch"));
+    }
+
+    #[test]
+    fn a_judge_that_gets_more_properties_keeps_the_evidence_of_its_cores() {
+        let mut judge = Judge::new(&Options::default());
+        judge.ledger_mut().evidence = Some(crate::check::Evidence::CLIENTS);
+        judge.add(Vec::new());
+        assert!(!judge.ledger().is_shown(crate::check::Evidence::FILES));
     }
 }
