@@ -29,7 +29,7 @@ pub(crate) struct Comparison {
     old_runs: BTreeSet<(usize, u64)>,
 }
 
-/// The runs of a sweep by the name of their scenario, and its unexpected failures by their likeness.
+/// The runs of a sweep by the name of their scenario, and its unexpected failures by [`Baseline::likeness`].
 #[derive(Debug, Default)]
 struct Tally {
     runs: BTreeMap<String, u64>,
