@@ -23,6 +23,9 @@
 //! A conversion to a released type leaves out what that type cannot say, or gives it the form that its release gave it. So
 //! the marker values of those releases, such as a voter's change in the form of a restart, exist only here.
 //!
+//! Some released types have no successor, and their pages say why: `Api`, which too many released items name, `Note` and
+//! `EventKind`, which are the format of traces, and `FileName`.
+//!
 //! Live code imports `outcome::older`, which reads released result files, and the types of two released fields:
 //! `Finished::actions` and `Foreign::behind`.
 
