@@ -156,7 +156,7 @@ impl File {
     fn make_room(&mut self, more: usize) {
         let length = self.cache.len();
         if self.cache.capacity() - length < more {
-            self.cache.reserve_exact(more + (length / 2).min(SMALL_FILE_BYTES).max(length / 8));
+            self.cache.reserve_exact(more + (length / 2).clamp(ROOM_BYTES_MIN, SMALL_FILE_BYTES).max(length / 8));
         }
     }
 
@@ -577,6 +577,9 @@ impl EntryChange {
         }
     }
 }
+
+/// The least room that a file gets in advance. An index grows by a few bytes at a time.
+const ROOM_BYTES_MIN: usize = 256;
 
 /// The most room that a small file gets in advance.
 const SMALL_FILE_BYTES: usize = 16 << 10;

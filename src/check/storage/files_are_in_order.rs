@@ -32,10 +32,11 @@ use crate::check::storage::files_are_in_order::indexes::{
     offset_index_is_true, time_index_is_true, time_indexes_are_there,
 };
 use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, FilesAtRest, IdleReason, Interests, MarkLog};
-use crate::ids::Offset;
+use crate::ids::{Epoch, Offset};
 use crate::log::FileName;
 use crate::raft::note::{Note, SnapshotNote};
-use crate::record::{Batches, RecordBatch};
+use crate::record::Batches;
+use crate::time::Timestamp;
 
 #[derive(Debug, Default)]
 pub struct FilesAreInOrder {
@@ -51,23 +52,32 @@ pub struct FilesAreInOrder {
 /// A segment as its file has it.
 struct Segment {
     base: Offset,
-    batches: Vec<RecordBatch>,
+    batches: Vec<StoredBatch>,
     /// Bytes of the batches.
+    bytes: u64,
+}
+
+/// What the other files say about a batch of a segment.
+struct StoredBatch {
+    base: Offset,
+    end: Offset,
+    epoch: Epoch,
+    /// The time of its newest record.
+    time: Timestamp,
+    /// The place of its first byte in the file.
+    position: u64,
     bytes: u64,
 }
 
 impl Segment {
     fn end(&self) -> Offset {
-        self.batches.last().map_or(self.base, RecordBatch::end)
+        self.batches.last().map_or(self.base, |batch| batch.end)
     }
 
-    /// Each batch with the position of its first byte.
-    fn places(&self) -> impl Iterator<Item = (u64, &RecordBatch)> {
-        self.batches.iter().scan(0, |at, batch| {
-            let position = *at;
-            *at += batch.size_bytes() as u64;
-            Some((position, batch))
-        })
+    /// The batch whose last record has this offset, relative to the segment.
+    fn batch_that_ends_with(&self, last: u32) -> Option<&StoredBatch> {
+        let found = self.batches.binary_search_by_key(&(u64::from(last) + 1), |batch| batch.end - self.base);
+        found.ok().map(|index| &self.batches[index])
     }
 }
 
@@ -186,8 +196,10 @@ fn segments(disk: &FilesAtRest<'_>) -> Result<Vec<Segment>, Kind> {
                 let (offset, end_offset) = (batch.base_offset(), segment.end());
                 return Err(Kind::SegmentGapInside { file, offset, end_offset });
             }
-            segment.bytes += batch.size_bytes() as u64;
-            segment.batches.push(batch);
+            let (base, end, bytes) = (batch.base_offset(), batch.end(), batch.size_bytes() as u64);
+            let (epoch, time) = (batch.header.leader_epoch, batch.header.max_timestamp);
+            segment.batches.push(StoredBatch { base, end, epoch, time, position: segment.bytes, bytes });
+            segment.bytes += bytes;
         }
         match segments.last() {
             Some(before) if before.end() != base => {
@@ -217,10 +229,15 @@ fn tail_is_reserved(disk: &FilesAtRest<'_>, segment: &Segment) -> Result<(), Kin
         () if tail.len() as u64 > reserved => {
             Err(Kind::SegmentTailLong { file, bytes: tail.len(), allowed_bytes: reserved })
         }
-        () if tail.iter().skip(12).any(|&byte| byte != 0) => Err(Kind::SegmentTailNotZero { file }),
+        () if !are_zeros(tail.get(12..).unwrap_or_default()) => Err(Kind::SegmentTailNotZero { file }),
         () if tail.len() > 17 && claimed_length(tail) <= tail.len() as u64 => Err(Kind::SegmentTailFailsTools { file }),
         () => Ok(()),
     }
+}
+
+/// Without an early exit, the loop takes many bytes at a time.
+fn are_zeros(bytes: &[u8]) -> bool {
+    bytes.iter().fold(0, |all, byte| all | byte) == 0
 }
 
 /// How long the batch at the front of these bytes says it is, at least 18 of them.
@@ -253,7 +270,7 @@ fn segments_roll_when_they_must(disk: &FilesAtRest<'_>, segments: &[Segment], cu
         return Err(Kind::SegmentTooLarge { file, bytes, allowed_bytes });
     }
     let would_fit = |pair: &&[Segment]| {
-        let first = pair[1].batches.first().map_or(u64::MAX, |batch| batch.size_bytes() as u64);
+        let first = pair[1].batches.first().map_or(u64::MAX, |batch| batch.bytes);
         pair[0].bytes.saturating_add(first) <= disk.segment_bytes
     };
     let early: Vec<&[Segment]> = segments.windows(2).filter(would_fit).collect();
@@ -284,8 +301,8 @@ fn start_and_epochs_fit(
             starts.push((first.epoch, first.base.max(from)));
             index = log.partition_point(|mark| mark.epoch <= first.epoch).max(index + 1);
         }
-        let batches = segments.iter().flat_map(|segment| &segment.batches);
-        starts.extend(batches.map(|batch| (batch.header.leader_epoch, batch.base_offset())));
+        let epochs = segments.iter().flat_map(|segment| segment.batches.chunk_by(|one, next| one.epoch == next.epoch));
+        starts.extend(epochs.map(|batches| (batches[0].epoch, batches[0].base)));
         starts.dedup_by_key(|(epoch, _)| *epoch);
         let lines: String = starts.iter().map(|(epoch, start)| format!("{epoch} {start}\n")).collect();
         format!("0\n{}\n{lines}", starts.len())
@@ -335,8 +352,8 @@ fn recovery_point_follows(
     appended_from: Offset,
 ) -> Result<(), Kind> {
     let batches = segments.iter().flat_map(|segment| &segment.batches);
-    let after = batches.filter(|batch| batch.base_offset() >= point.max(appended_from));
-    let (bytes, allowed_bytes) = (after.map(|batch| batch.size_bytes() as u64).sum(), disk.recovery_point_bytes);
+    let after = batches.filter(|batch| batch.base >= point.max(appended_from));
+    let (bytes, allowed_bytes) = (after.map(|batch| batch.bytes).sum(), disk.recovery_point_bytes);
     if bytes > allowed_bytes { Err(Kind::RecoveryPointLags { offset: point, bytes, allowed_bytes }) } else { Ok(()) }
 }
 

@@ -180,7 +180,7 @@ impl Marks {
                 self.cut(|place| place.segment != *base || place.end <= *at);
                 match bytes.as_slice() {
                     [only] => self.read_batches(*base, *at, only),
-                    parts => self.read_batches(*base, *at, &join(parts)),
+                    parts => self.read_batches(*base, *at, &parts.concat()),
                 }
             }
             FileOp::Truncate { file: FileName::Segment(base), length } => {
@@ -420,10 +420,6 @@ fn read_mark(bytes: &[u8]) -> Option<(BatchMark, usize)> {
     }
     let end = Offset(base.checked_add(u64::from(word(23)) + 1)?);
     Some((BatchMark { base: Offset(base), end, epoch: Epoch(word(12)), crc: word(17) }, length))
-}
-
-fn join(parts: &[Bytes]) -> Vec<u8> {
-    parts.concat()
 }
 
 #[cfg(test)]

@@ -6,7 +6,6 @@ use crate::check::kinds::storage::Kind;
 use crate::check::storage::files_are_in_order::{Segment, bytes};
 use crate::check::{FilesAtRest, IdleReason};
 use crate::log::FileName;
-use crate::record::RecordBatch;
 
 /// An entry of `.index` is the last offset of a batch, relative to the segment, and where that batch begins. Of a segment
 /// that is closed all of them are owed.
@@ -14,10 +13,10 @@ pub(super) fn offset_index_is_true(disk: &FilesAtRest<'_>, segment: &Segment, re
     let file = FileName::Index(segment.base);
     let mut owed = Vec::new();
     let mut indexed = 0;
-    for (position, batch) in segment.places().filter(|_| rest == IdleReason::Closed) {
-        if position - indexed > INDEX_INTERVAL_BYTES {
-            indexed = position;
-            owed.push(entry(segment, batch, position));
+    for batch in segment.batches.iter().filter(|_| rest == IdleReason::Closed) {
+        if batch.position - indexed > INDEX_INTERVAL_BYTES {
+            indexed = batch.position;
+            owed.push(((batch.end - segment.base - 1) as u32, batch.position as u32));
         }
     }
     let Some(bytes) = bytes(disk, file) else {
@@ -27,8 +26,10 @@ pub(super) fn offset_index_is_true(disk: &FilesAtRest<'_>, segment: &Segment, re
     if rest == IdleReason::Closed && found != owed {
         return Err(Kind::IndexDiffers { file, found: format!("{found:?}"), owed: format!("{owed:?}") });
     }
-    let places: Vec<(u32, u32)> = segment.places().map(|(position, batch)| entry(segment, batch, position)).collect();
-    match found.iter().find(|entry| !places.contains(entry)) {
+    let is_true = |&(last, position): &(u32, u32)| {
+        segment.batch_that_ends_with(last).is_some_and(|stored| stored.position == u64::from(position))
+    };
+    match found.iter().find(|entry| !is_true(entry)) {
         None if found.is_sorted_by(|one, next| one.0 < next.0 && one.1 < next.1) => Ok(()),
         None => Err(Kind::IndexFalls { file, found: format!("{found:?}") }),
         Some(&(last, position)) => Err(Kind::IndexInventsBatch { file, last, position }),
@@ -42,11 +43,9 @@ pub(super) fn time_index_is_true(disk: &FilesAtRest<'_>, segment: &Segment) -> R
     let Some(bytes) = bytes(disk, file) else { return Ok(()) };
     let time = |entry: &[u8]| (u64::from(number(entry, 0)) << 32 | u64::from(number(entry, 4))) as i64;
     let found: Vec<(i64, u32)> = bytes.chunks(12).map(|entry| (time(entry), number(entry, 8))).collect();
-    let last = |batch: &RecordBatch| (batch.end() - segment.base - 1) as u32;
-    let times: Vec<(i64, u32)> =
-        segment.batches.iter().map(|batch| (batch.header.max_timestamp.0, last(batch))).collect();
+    let is_true = |&(time, last): &(i64, u32)| segment.batch_that_ends_with(last).is_some_and(|it| it.time.0 == time);
     let ascends = found.windows(2).all(|pair| pair[0].0 < pair[1].0 && pair[0].1 < pair[1].1);
-    match found.iter().find(|entry| !times.contains(entry)) {
+    match found.iter().find(|entry| !is_true(entry)) {
         None if ascends => Ok(()),
         None => Err(Kind::IndexFalls { file, found: format!("{found:?}") }),
         Some(&(time, last)) => Err(Kind::TimeIndexInventsBatch { file, time: time.to_string(), last }),
@@ -62,10 +61,6 @@ pub(super) fn time_indexes_are_there(disk: &FilesAtRest<'_>, finished: &[Segment
         None => Ok(()),
         Some(&file) => Err(Kind::TimeIndexMissing { file, missing: missing.len() }),
     }
-}
-
-fn entry(segment: &Segment, batch: &RecordBatch, position: u64) -> (u32, u32) {
-    ((batch.end() - segment.base - 1) as u32, position as u32)
 }
 
 /// Four bytes of an entry; for an entry that was cut short, a number that no other entry has.
