@@ -209,12 +209,12 @@ pub(crate) enum ObservedEvent<'a> {
     KraftVersion(i16),
     /// A request to change the voters has reached the node.
     ChangeArrived,
-    /// The node answers such a request. At its arrival, the ledger had so many voter records. `alone_in` is the epoch
-    /// that the node led then, unless another such request has been open there since.
+    /// The node answers such a request. `records_at_arrival` counts the voter records that the ledger had when it
+    /// arrived. `alone_in` is the epoch that the node led then, unless another such request has been open there since.
     ChangeAnswered {
         change: &'a VoterChange,
         error: i16,
-        records: usize,
+        records_at_arrival: usize,
         alone_in: Option<Epoch>,
     },
     /// A core with the feature `members` has made these nodes the voters, or refuses it with this code.

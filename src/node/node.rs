@@ -372,7 +372,9 @@ impl Node {
         match outcome {
             PeerResponse::Replica(call, body) => self.inbox.push_back(step::Input::Response { call, body }),
             PeerResponse::Snapshot(call, body) => self.inbox.push_back(step::Input::SnapshotChunk { call, body }),
-            PeerResponse::Probed(call, versions) => self.inbox.push_back(step::Input::Probed { call, versions }),
+            PeerResponse::VersionsProbed(call, versions) => {
+                self.inbox.push_back(step::Input::VersionsProbed { call, versions })
+            }
             PeerResponse::Changed(answer) => self.sent_changes.answer = Some(answer),
             PeerResponse::Listeners(answer) => {
                 self.listeners.on_answer(now.monotonic, answer, &self.config, &self.replica.published());
@@ -421,7 +423,7 @@ impl Node {
         match effect {
             Effect::Send { to, call, body } => self.send(now, to, Body::Replica(call, body), out),
             Effect::SendFetchSnapshot { to, call, body } => self.send(now, to, Body::Snapshot(call, body), out),
-            Effect::Probe { to, call } => self.send(now, to, Body::Probe(call), out),
+            Effect::ProbeVersions { to, call } => self.send(now, to, Body::ProbeVersions(call), out),
             Effect::Answer { ticket, body } => self.on_answer(now, ticket, body, out),
             Effect::AnswerFetchSnapshot { ticket, body } => self.on_chunk(ticket, body, out),
             Effect::AnswerChange { ticket, outcome } => self.on_outcome(now, ticket, &outcome, out),

@@ -340,7 +340,7 @@ impl Replica {
             Input::FetchSnapshot { ticket, body } => self.on_fetch_snapshot(ticket, body),
             Input::SnapshotChunk { call, body } => self.on_snapshot_response(call, *body),
             Input::ChangeVoters { ticket, change } => self.on_change(ticket, change),
-            Input::Probed { call, versions } => self.on_probed(call, versions),
+            Input::VersionsProbed { call, versions } => self.on_probed(call, versions),
             Input::SnapshotTaken { .. } | Input::Clean(_) if self.ctx.shutdown.is_closing() => {}
             Input::SnapshotTaken { id, bytes } => saving::on_taken(&mut self.ctx, id, bytes),
             Input::Clean(cleaning) => saving::on_clean(&mut self.ctx, cleaning),

@@ -30,8 +30,8 @@ pub(crate) enum Input {
     SnapshotChunk { call: CallId, body: Box<Result<FetchSnapshotResponse, CallError>> },
     /// A request to change the voters.
     ChangeVoters { ticket: Ticket, change: VoterChange },
-    /// The range of `kraft.version` that the receiver of an [`Effect::Probe`] supports.
-    Probed { call: CallId, versions: Result<(i16, i16), CallError> },
+    /// The range of `kraft.version` that the receiver of an [`Effect::ProbeVersions`] supports.
+    VersionsProbed { call: CallId, versions: Result<(i16, i16), CallError> },
     /// A client wants to append these batches; they are validated (`record::RecordBatch::validate_from_client`).
     Propose { ticket: Ticket, acks: Acks, deadline: Instant, batches: Vec<RecordBatch> },
     /// A client wants committed records.
@@ -59,8 +59,8 @@ pub(crate) enum Effect {
     Send { to: Destination, call: CallId, body: Request },
     /// The same for a FetchSnapshot.
     SendFetchSnapshot { to: Destination, call: CallId, body: FetchSnapshotRequest },
-    /// Ask a node for its versions, on a new connection.
-    Probe { to: Destination, call: CallId },
+    /// Send ApiVersions to a node, on a new connection.
+    ProbeVersions { to: Destination, call: CallId },
     /// Answer a ticket. Every ticket is answered exactly once, unless the node stops.
     Answer { ticket: Ticket, body: TicketResponse },
     /// The same for the ticket of an [`Input::FetchSnapshot`].
@@ -104,7 +104,7 @@ impl Effect {
         matches!(
             self,
             Effect::SendFetchSnapshot { .. }
-                | Effect::Probe { .. }
+                | Effect::ProbeVersions { .. }
                 | Effect::AnswerFetchSnapshot { .. }
                 | Effect::AnswerChange { .. }
         )
@@ -113,7 +113,7 @@ impl Effect {
     /// The request that the effect sends.
     pub fn call(&self) -> Option<CallId> {
         match self {
-            Effect::Send { call, .. } | Effect::SendFetchSnapshot { call, .. } | Effect::Probe { call, .. } => {
+            Effect::Send { call, .. } | Effect::SendFetchSnapshot { call, .. } | Effect::ProbeVersions { call, .. } => {
                 Some(*call)
             }
             _ => None,

@@ -50,7 +50,7 @@ impl BuiltIn for VoterChangesAreTrue {
                 let (error, expected) = (error.to_string(), expected.to_string());
                 Some(Kind::MistakeNotRefused { change: in_words(change), error, expected })
             }
-            ObservedEvent::ChangeAnswered { change, error, records, alone_in }
+            ObservedEvent::ChangeAnswered { change, error, records_at_arrival: records, alone_in }
                 if !ChangeError::leaves_outcome_open(error) =>
             {
                 self.answers += 1;
@@ -165,7 +165,10 @@ mod tests {
     use crate::check::fixture::{Stage, keyed};
 
     fn answers(stage: &mut Stage, change: VoterChange, error: i16) -> Result<(), Violation> {
-        stage.see(0, ObservedEvent::ChangeAnswered { change: &change, error, records: 0, alone_in: Some(Epoch(2)) })
+        stage.see(
+            0,
+            ObservedEvent::ChangeAnswered { change: &change, error, records_at_arrival: 0, alone_in: Some(Epoch(2)) },
+        )
     }
 
     fn add(node: u32, waits_for_commit: bool) -> VoterChange {
@@ -190,7 +193,7 @@ mod tests {
         for change in [&add(3, false), &VoterChange::Upgrade { level: 1, is_dry_run: false }] {
             let mut stage = Stage::dynamic(VoterChangesAreTrue::default());
             stage.has_other_core(1);
-            let success = ObservedEvent::ChangeAnswered { change, error: 0, records: 0, alone_in: None };
+            let success = ObservedEvent::ChangeAnswered { change, error: 0, records_at_arrival: 0, alone_in: None };
             assert!(stage.see(0, success).is_err(), "node 0 is kraftbed's own");
             stage.see(1, success).unwrap();
             stage.see(2, success).unwrap();

@@ -42,7 +42,7 @@ pub(crate) enum Body {
     /// A FetchSnapshot of the replica.
     Snapshot(CallId, FetchSnapshotRequest),
     /// The question for a new voter's range of `kraft.version`, which the negotiation of a new connection answers.
-    Probe(CallId),
+    ProbeVersions(CallId),
     /// A change of voters, for the leader.
     Change(VoterChange),
     /// About listeners.
@@ -54,7 +54,7 @@ pub(crate) enum Body {
 pub(crate) enum PeerResponse {
     Replica(CallId, Result<Response, CallError>),
     Snapshot(CallId, Box<Result<FetchSnapshotResponse, CallError>>),
-    Probed(CallId, Result<(i16, i16), CallError>),
+    VersionsProbed(CallId, Result<(i16, i16), CallError>),
     Changed(Result<ChangeOutcome, CallError>),
     Listeners(Result<listener_calls::ListenerResponse, CallError>),
 }
@@ -109,7 +109,7 @@ impl Peers {
         let index = self.find_or_add(&to, body.lane());
         let peer = &mut self.peers[index];
         // A connection that was opened for an earlier request, and is not ready since then, may never be.
-        let is_superseding = peer.call.is_some() || matches!(body, Body::Probe(_));
+        let is_superseding = peer.call.is_some() || matches!(body, Body::ProbeVersions(_));
         let is_replaced = |state: &Outbound| is_superseding || !matches!(state, Outbound::Ready(_));
         if let Some((connection, _)) =
             peer.link.take_if(|(_, state)| is_replaced(state) || peer.to.endpoint != to.endpoint)
@@ -267,9 +267,9 @@ impl Peers {
         let correlation = self.next_correlation();
         let peer = &mut self.peers[index];
         let call = peer.call.as_mut().expect("invariant: only a waiting call is dispatched");
-        if let Body::Probe(id) = call.body {
+        if let Body::ProbeVersions(id) = call.body {
             peer.call = None;
-            return Some(PeerResponse::Probed(id, Ok(common.kraft_versions)));
+            return Some(PeerResponse::VersionsProbed(id, Ok(common.kraft_versions)));
         }
         match call.body.encode(common, correlation, self.kraft_versions, names) {
             Some((version, frame)) => {
@@ -320,7 +320,7 @@ impl Body {
     /// The id that the replica has given the request, if it is the replica's.
     fn id(&self) -> Option<CallId> {
         match self {
-            Body::Replica(id, _) | Body::Snapshot(id, _) | Body::Probe(id) => Some(*id),
+            Body::Replica(id, _) | Body::Snapshot(id, _) | Body::ProbeVersions(id) => Some(*id),
             Body::Change(_) | Body::Listeners(_) => None,
         }
     }
@@ -329,7 +329,7 @@ impl Body {
         match self {
             Body::Listeners(_) => Lane::Listeners,
             Body::Change(_) => Lane::Changes,
-            Body::Replica(..) | Body::Snapshot(..) | Body::Probe(_) => Lane::Replica,
+            Body::Replica(..) | Body::Snapshot(..) | Body::ProbeVersions(_) => Lane::Replica,
         }
     }
 
@@ -348,7 +348,7 @@ impl Body {
                 let version = common.maintenance_version(voter_changes::api_of(change)?)?;
                 Some((version, voter_changes::write_request(change, version, correlation, names)?))
             }
-            Body::Probe(_) => None,
+            Body::ProbeVersions(_) => None,
             Body::Snapshot(_, request) => {
                 let version = common.maintenance_version(MaintenanceApi::FetchSnapshot)?;
                 Some((version, fetch_snapshot::write_request(request, version, correlation, names)))
@@ -361,7 +361,7 @@ impl Body {
             Body::Replica(id, _) => PeerResponse::Replica(id, Err(error)),
             Body::Listeners(_) => PeerResponse::Listeners(Err(error)),
             Body::Snapshot(id, _) => PeerResponse::Snapshot(id, Box::new(Err(error))),
-            Body::Probe(id) => PeerResponse::Probed(id, Err(error)),
+            Body::ProbeVersions(id) => PeerResponse::VersionsProbed(id, Err(error)),
             Body::Change(_) => PeerResponse::Changed(Err(error)),
         }
     }
@@ -377,7 +377,7 @@ impl Body {
                 let response = fetch_snapshot::read_response(rest, version, asked.epoch.unwrap_or_default(), names)?;
                 PeerResponse::Snapshot(*id, Box::new(Ok(response)))
             }
-            Body::Probe(_) => unreachable!("a probe sends no request of its own"),
+            Body::ProbeVersions(_) => unreachable!("a probe sends no request of its own"),
             Body::Change(change) => {
                 let api = voter_changes::api_of(change).expect("invariant: a change that was sent has an API");
                 PeerResponse::Changed(Ok(voter_changes::read_response(api, version, rest)?))

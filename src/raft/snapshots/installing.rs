@@ -23,7 +23,7 @@ use crate::plant::Plant;
 use crate::raft::context::Context;
 use crate::raft::message::SnapshotChunk;
 use crate::raft::snapshots::saving;
-use crate::raft::snapshots::state::{Download, Install, Named};
+use crate::raft::snapshots::state::{Download, Install, StoredSnapshot};
 use crate::raft::step::Effect;
 use crate::raft::{Note, SnapshotNote, recovering};
 
@@ -128,7 +128,7 @@ pub(super) fn try_finish(ctx: &mut Context) -> bool {
     ctx.applier.skip_to(id.end);
     recovering::on_installed(ctx);
     let snapshots = &mut ctx.snapshots;
-    snapshots.named = vec![Named { id, bytes, requested: None }];
+    snapshots.named = vec![StoredSnapshot { id, bytes, requested: None }];
     (snapshots.is_kafkas, snapshots.saved_at_bytes) = (snapshot.state.is_none(), ctx.applier.applied_bytes());
     ctx.note_snapshot(SnapshotNote::Installed { id, bytes });
     ctx.emit(Effect::RestoreSnapshot(Box::new(snapshot)));

@@ -13,7 +13,7 @@ use crate::log::{Cleaning, Cleanup, DiskOp, FileName, SnapshotFile, SnapshotId, 
 use crate::plant::Plant;
 use crate::raft::SnapshotNote;
 use crate::raft::context::Context;
-use crate::raft::snapshots::state::{CleaningStep, Named, Saving};
+use crate::raft::snapshots::state::{CleaningStep, Saving, StoredSnapshot};
 use crate::raft::step::Effect;
 
 pub(super) fn poll(ctx: &mut Context) {
@@ -29,7 +29,7 @@ pub(super) fn poll(ctx: &mut Context) {
         }
         &Some(Saving::Naming { id, file, done }) if done <= ctx.disk_done => {
             ctx.snapshots.saving = None;
-            ctx.snapshots.named.push(Named { id, bytes: file.bytes, requested: None });
+            ctx.snapshots.named.push(StoredSnapshot { id, bytes: file.bytes, requested: None });
             ctx.note_snapshot(SnapshotNote::Saved { id, bytes: file.bytes });
             offer_cleaning(ctx);
             try_begin(ctx);

@@ -15,7 +15,7 @@ use crate::time::Instant;
 pub(in crate::raft) struct Snapshots {
     pub settings: Option<SnapshotSettings>,
     /// The durable snapshots, oldest first.
-    pub named: Vec<Named>,
+    pub named: Vec<StoredSnapshot>,
     /// Whether the newest snapshot is Kafka's. The replica then takes none, because its own would lack Kafka's metadata.
     pub(super) is_kafkas: bool,
     pub(super) saving: Option<Saving>,
@@ -35,8 +35,9 @@ pub(in crate::raft) struct Snapshots {
     pub(super) verifying: Option<LoadId>,
 }
 
+/// A snapshot whose file has its final name.
 #[derive(Clone, Copy, Debug)]
-pub(in crate::raft) struct Named {
+pub(in crate::raft) struct StoredSnapshot {
     pub id: SnapshotId,
     pub bytes: u64,
     /// When it was last offered or served.
@@ -95,7 +96,11 @@ impl Snapshots {
     pub fn new(found: &FoundSnapshots, start: Offset) -> Snapshots {
         Snapshots {
             settings: Some(found.settings),
-            named: found.files.iter().map(|(&id, file)| Named { id, bytes: file.bytes, requested: None }).collect(),
+            named: found
+                .files
+                .iter()
+                .map(|(&id, file)| StoredSnapshot { id, bytes: file.bytes, requested: None })
+                .collect(),
             is_kafkas: found.is_kafkas,
             unverified: start..found.skipped_end,
             ..Snapshots::default()
@@ -121,7 +126,7 @@ impl Snapshots {
 
     /// The oldest snapshot that was requested within this time, or else the newest one.
     pub(super) fn needed(&self, now: Instant, within: Duration) -> Option<SnapshotId> {
-        let is_requested = |named: &&Named| named.requested.is_some_and(|at| now.since(at) < within);
+        let is_requested = |named: &&StoredSnapshot| named.requested.is_some_and(|at| now.since(at) < within);
         self.named.iter().find(is_requested).map(|named| named.id).or(self.newest())
     }
 

@@ -88,7 +88,7 @@ impl World<'_> {
         let place = self.observers.arrived_changes.iter().position(is_answered)?;
         let ArrivedChange { api, start, change, records, alone_in, .. } = self.observers.arrived_changes.remove(place);
         let error = voter_changes::read_response(api, start.version, frame.slice(4..)).ok()?.error;
-        let what = ObservedEvent::ChangeAnswered { change: &change, error, records, alone_in };
+        let what = ObservedEvent::ChangeAnswered { change: &change, error, records_at_arrival: records, alone_in };
         self.run_judge.show(&self.hosts, self.now, Some(node), what);
         Some((api, error))
     }

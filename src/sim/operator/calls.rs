@@ -81,7 +81,7 @@ impl World<'_> {
     }
 
     pub(super) fn schedule_operator(&mut self, at: Instant) {
-        self.queue.push(at, ScheduledEvent::ClientTimer { client: self.clients.len() as u32 - 1 });
+        self.queue.push(at, ScheduledEvent::ClientTimer { client: self.clients.operator_number() as u32 });
     }
 
     fn begin_call(&mut self, to: HostId, change: Option<(ChangeRequest, usize)>) {

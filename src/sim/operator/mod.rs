@@ -1,9 +1,10 @@
 //! The operator: a client that changes the voters while all faults go on.
 //!
 //! It works on its goals in their order. It describes the quorum, sends the change that the goal still needs, and begins again.
-//! Errors 6 and 7 and a lost connection leave the outcome unknown, and any other refusal may come from a former leader. So a goal
-//! ends only with a success, or when a leader shows the change and the judge knows it to be committed. While a leader shows an
-//! uncommitted change, the operator already asks for its next one, which that leader must refuse.
+//! NOT_LEADER_OR_FOLLOWER, REQUEST_TIMED_OUT and a lost connection leave the outcome unknown, and any other refusal may
+//! come from a former leader. So a goal ends only with a success, or when a leader shows the change and the judge knows
+//! it to be committed. While a leader shows an uncommitted change, the operator already asks for its next one, which
+//! that leader must refuse.
 //!
 //! | file | job |
 //! |---|---|

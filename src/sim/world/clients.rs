@@ -84,7 +84,13 @@ impl Clients {
     /// Counts the operator as the last client, and returns its host.
     pub(super) fn add_operator(&mut self, nodes: usize) -> HostId {
         self.has_operator = true;
-        HostId((nodes + self.clients.len()) as u32)
+        HostId((nodes + self.operator_number()) as u32)
+    }
+
+    /// The operator has the number after those of the workload. Its timer is a `ClientTimer`, because `ScheduledEvent`
+    /// is released and cannot get a variant.
+    pub fn operator_number(&self) -> usize {
+        self.clients.len()
     }
 
     /// The number of clients.
@@ -178,7 +184,7 @@ impl World<'_> {
             self.faults.counts.add_described(Fault::Reset, what);
             parcel = Packet::Closed;
         }
-        if client == self.clients.clients.len() {
+        if client == self.clients.operator_number() {
             return self.deliver_to_operator(Arrival { parcel, ..arrival });
         }
         let input = match parcel {
@@ -198,7 +204,7 @@ impl World<'_> {
 
     pub(crate) fn client_timer(&mut self, client: u32) {
         let index = client as usize;
-        if index == self.clients.clients.len() {
+        if index == self.clients.operator_number() {
             return self.operator_timer();
         }
         if self.clients.timers[index] != Some(self.now) {

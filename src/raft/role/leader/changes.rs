@@ -36,8 +36,8 @@ enum Awaited {
     Commit(Offset),
 }
 
-/// The next step of a change that has passed its checks; `None` if it is done.
-type Step = Result<Option<Awaited>, ChangeOutcome>;
+/// What a change waits for next, or `None` if it is done. An error ends it with that outcome.
+type Progress = Result<Option<Awaited>, ChangeOutcome>;
 
 impl Leader {
     /// Handles a request to change the voters.
@@ -90,8 +90,8 @@ impl Leader {
         ctx.emit(Effect::AnswerChange { ticket, outcome });
     }
 
-    fn go_on(&mut self, ctx: &mut Context, ticket: Ticket, deadline: Instant, step: Step) {
-        match step {
+    fn go_on(&mut self, ctx: &mut Context, ticket: Ticket, deadline: Instant, progress: Progress) {
+        match progress {
             Ok(Some(awaits)) => self.change = Some(PendingChange { ticket, deadline, awaits }),
             Ok(None) => ctx.emit(Effect::AnswerChange { ticket, outcome: ChangeOutcome::DONE }),
             Err(outcome) => ctx.emit(Effect::AnswerChange { ticket, outcome }),
@@ -99,7 +99,13 @@ impl Leader {
     }
 
     /// The first half of an addition: asks the new voter for its versions.
-    fn probe(&mut self, ctx: &mut Context, key: ReplicaKey, listeners: Vec<Listener>, waits_for_commit: bool) -> Step {
+    fn probe(
+        &mut self,
+        ctx: &mut Context,
+        key: ReplicaKey,
+        listeners: Vec<Listener>,
+        waits_for_commit: bool,
+    ) -> Progress {
         let voter = record(ctx, key, listeners, (0, 0))?;
         self.check_dynamic(ctx)?;
         if let Some(known) = ctx.voters().find(key.id) {
@@ -110,11 +116,11 @@ impl Leader {
         ctx.calls.forget(peer);
         let call = ctx.start_call(peer, SentRequest::Versions);
         let to = Destination { replica: Some(key), endpoint: voter.endpoints[0].endpoint.clone() };
-        ctx.emit(Effect::Probe { to, call });
+        ctx.emit(Effect::ProbeVersions { to, call });
         Ok(Some(Awaited::Versions { voter, waits_for_commit }))
     }
 
-    fn add(&mut self, ctx: &mut Context, voter: VoterRecord, versions: Result<(i16, i16), CallError>) -> Step {
+    fn add(&mut self, ctx: &mut Context, voter: VoterRecord, versions: Result<(i16, i16), CallError>) -> Progress {
         let kraft_versions = versions.map_err(|_| unreachable_voter(&voter))?;
         let key = voter.key();
         check_versions(ctx, key, kraft_versions)?;
@@ -129,7 +135,7 @@ impl Leader {
         Ok(self.append_voters(ctx, &[ControlRecord::Voters(voters)]))
     }
 
-    fn remove(&mut self, ctx: &mut Context, key: ReplicaKey) -> Step {
+    fn remove(&mut self, ctx: &mut Context, key: ReplicaKey) -> Progress {
         directory_of(key)?;
         self.check_dynamic(ctx)?;
         check_voter(ctx, key)?;
@@ -142,7 +148,13 @@ impl Leader {
     }
 
     /// At `kraft.version` 0 the leader only remembers the report, for an upgrade.
-    fn update(&mut self, ctx: &mut Context, key: ReplicaKey, listeners: Vec<Listener>, versions: (i16, i16)) -> Step {
+    fn update(
+        &mut self,
+        ctx: &mut Context,
+        key: ReplicaKey,
+        listeners: Vec<Listener>,
+        versions: (i16, i16),
+    ) -> Progress {
         let voter = record(ctx, key, listeners, versions);
         if ctx.voters.kraft_version() == 0 {
             if let Some(state) = self.replicas.iter_mut().find(|state| state.is_voter && state.key.id == key.id) {
