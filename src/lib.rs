@@ -84,6 +84,9 @@
 //! When the time of `deadline` has come, the driver passes a `Tick`. After a failed sync, it must stop the node.
 //! [`raft`] lists all duties with their details.
 //!
+//! These two enums are the released ones, without snapshots and changes of voters. kraftbed's node uses their private
+//! successors in `raft::step`.
+//!
 //! This driver runs three replicas in memory until they have elected a leader and committed a record:
 //!
 //! ```
@@ -214,6 +217,10 @@
 //! assert_eq!(outcome.digest, Run::new(&scenario).seed(7).finish().outcome.digest);
 //! ```
 //!
+//! [`Library::sound`](campaign::Library::sound) lists the scenarios that a sweep plays, and [`all`](campaign::Library::all)
+//! also those with planted bugs. These end in a violation: [`outcome::Outcome::as_expected`] says whether it is the one
+//! that the scenario expects. The panic of a node is a violation too, and your panic hook prints it.
+//!
 //! A program can also write a scenario. Here it is played by `toy`, a small core in Python that comes with kraftbed:
 //!
 //! ```
@@ -283,7 +290,8 @@
 //! assert!(matches!(finished.outcome.verdict, Verdict::Violated(found) if found.property == "log_stays_short"));
 //! ```
 //!
-//! [`check`] says how to add a property to kraftbed itself.
+//! Your property runs with every scenario and core, but [`check::ObservedEvent`] has no events for snapshots or for changes
+//! of voters. Only built-in properties see those; [`check`] says how to add one.
 //!
 //! # Sweeping
 //!
@@ -343,9 +351,9 @@
 //!    the body. [`record::RecordBatch::validate_from_client`] checks the records, and decompresses them for that
 //!    ([`record::compress`]): it refuses control records and transactions, because otherwise a client could forge
 //!    records that only leaders may write. Offsets must count up from 0.
-//! 3. [`produce`](node::produce::produce) makes a [`raft::Input::Propose`] of it. The leader sets base offset and epoch
+//! 3. `node::serve::produce` makes a `raft::step::Input::Propose` of it. The leader sets base offset and epoch
 //!    ([`record::RecordBatch::stamped`]). The checksum covers neither, so the body stays as it is. [`log::Log::append`]
-//!    moves the *end* of the log, and the leader emits [`raft::Effect::Disk`].
+//!    moves the *end* of the log, and the leader emits `Effect::Disk`.
 //! 4. [`log::Layout`] turns this into file operations ([`log::FileOp`]): which bytes go to which place of which file,
 //!    and then a sync. The driver carries them out and reports [`node::Input::DiskDone`], which moves the *flushed* end
 //!    of the log.
@@ -355,7 +363,7 @@
 //!    the acknowledgement.
 //! 7. The leader computes the offset up to which a majority has the records on disk ([`raft::voters::high_watermark`]).
 //!    If there is a record of its own epoch among them, the *high watermark* moves.
-//! 8. [`raft::Effect::Apply`] passes the batch to the state [`machine`], and [`raft::Proposed::Committed`] answers the
+//! 8. `Effect::Apply` passes the batch to the state [`machine`], and [`raft::Proposed::Committed`] answers the
 //!    proposal. The node encodes the response, and the session reports [`client::Completion::Produced`].
 //!    [`history::Recorder`] records when the operation returned.
 //! 9. In the simulator, a [`check::Judge`] watches all this from outside: the files, the messages and the answers to
@@ -398,7 +406,7 @@
 //! | | [`campaign`] | sweeps, hunts and shrinking of simulated runs; their results on disk | real nodes |
 //! | | `lab` | a quorum of real processes, its benchmark and its torture | the simulator |
 //! | | [`cli`] | the commands | |
-//! | old paths | `compat` | the paths and types of earlier releases; only other programs use them | |
+//! | old paths | `compat` | the paths and types of earlier releases, and their conversions | |
 //!
 //! # Three rules
 //!

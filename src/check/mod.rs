@@ -47,8 +47,9 @@
 //! 2. Add one line to `registry.rs`. If one step violates two properties, the earlier line is reported.
 //! 3. Add one row for each new kind of violation to the folder's table in `kinds/`, with the rule that it breaks.
 //!
-//! Another crate implements [`Property`], and passes it to [`Judge::of`]. The built-in properties see the private
-//! events of `event.rs`, which also cover snapshots, changes of voters and the outputs of other cores.
+//! Another crate implements [`Property`], and passes it to `campaign::Run::property`, or to [`Judge::of`] if it drives
+//! nodes itself. The built-in properties see the private events of `event.rs`, which also cover snapshots, changes of
+//! voters and the outputs of other cores.
 
 mod built_in;
 mod clients;

@@ -1,4 +1,4 @@
-//! The paths and types of earlier releases, for other programs. Live code does not use them, and `tests/tidy` checks that.
+//! The paths and types of earlier releases, for other programs. `tests/tidy` keeps live code off them.
 //!
 //! **Paths.** There is one file for each top-level module. In it, `root` has the old names of that module, and `a_b` those of
 //! its submodule `a::b`. The module imports its block with one line: `pub use crate::compat::sim::host::*;`. Names that have a
