@@ -1,4 +1,4 @@
-//! What a driver shows the judge with its events: the disks of the nodes, the drills, and the end of the run.
+//! The data that the judge gets with an event: the disks of the nodes, the drills, and the final state of the run.
 
 use std::fmt;
 use std::time::Duration;

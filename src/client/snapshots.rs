@@ -1,4 +1,4 @@
-//! What a session needs for a cleaned log: its start, and the download of a snapshot.
+//! A session finds the start offset of a cleaned log, and downloads the snapshot that replaces the deleted records.
 //!
 //! A leader refuses a Fetch below the start of its log with OFFSET_OUT_OF_RANGE. kraftbed's node adds the start and the
 //! id of its newest snapshot; a Kafka broker adds neither, and its clients ask for the earliest offset.

@@ -57,7 +57,7 @@ struct Segment {
     bytes: u64,
 }
 
-/// What the other files say about a batch of a segment.
+/// A batch of a segment, with only the fields against which the indexes and checkpoints are checked.
 struct StoredBatch {
     base: Offset,
     end: Offset,

@@ -36,7 +36,7 @@ enum Awaited {
     Commit(Offset),
 }
 
-/// What a change waits for next, or `None` if it is done. An error ends it with that outcome.
+/// The event that a change of voters awaits next; `None` if the change is complete. An `Err` is the client's answer.
 type Progress = Result<Option<Awaited>, ChangeOutcome>;
 
 impl Leader {
