@@ -40,6 +40,8 @@ pub struct ConnectionPool {
     /// Endpoints whose connection was lost, and the time until which no new connection to them is opened.
     resting: LiteMap<Endpoint, Instant>,
     refresh: Refresh,
+    /// The connection of the last Metadata answer, if that has left the leader unknown.
+    leaderless: Option<ConnectionId>,
 }
 
 /// The search for the leader.
@@ -69,6 +71,7 @@ impl ConnectionPool {
             next_connection: first,
             resting: LiteMap::new(),
             refresh: Refresh::Idle,
+            leaderless: None,
         }
     }
 
@@ -137,8 +140,18 @@ impl ConnectionPool {
     pub fn on_metadata(&mut self, error: i16, brokers: Vec<(i32, Endpoint)>, leader: i32, epoch: i32) -> bool {
         let leader = if outcome_of_read(error) == AttemptResult::Ok { leader } else { -1 };
         self.cluster.learn(brokers, leader, epoch);
-        self.refresh = Refresh::Idle;
+        if let Refresh::Asked(connection) = std::mem::replace(&mut self.refresh, Refresh::Idle) {
+            self.leaderless = self.cluster.leader().is_none().then_some(connection);
+        }
         self.cluster.leader().is_some()
+    }
+
+    /// Gives up the connection to a node that knows no leader, unless an operation waits there. A driver on real sockets closes it,
+    /// so that the next connection reaches another address of the same name.
+    pub(crate) fn take_leaderless(&mut self, now: Instant) -> Option<ConnectionId> {
+        let connection = self.leaderless.take()?;
+        let is_free = matches!(self.oldest_call(connection), None | Some(RequestPurpose::Refresh));
+        is_free.then(|| self.on_lost(connection, now)).map(|_| connection)
     }
 
     /// Asks no node for the leader before `at`.

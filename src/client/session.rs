@@ -115,6 +115,11 @@ impl Session {
         self.unfair_refusal.take()
     }
 
+    /// See [`ConnectionPool::take_leaderless`].
+    pub(crate) fn take_leaderless(&mut self, now: Instant) -> Option<ConnectionId> {
+        self.connections.take_leaderless(now)
+    }
+
     /// The number of operations that have not ended.
     pub fn under_way(&self) -> usize {
         self.operations.len()

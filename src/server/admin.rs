@@ -8,7 +8,7 @@ pub(crate) mod changes;
 
 use std::fmt;
 use std::io::{self, Read, Write};
-use std::net::{TcpStream, ToSocketAddrs};
+use std::net::{SocketAddr, TcpStream};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
@@ -18,6 +18,7 @@ use crate::client::quorum_info::{self, AdminError, Bootstrap, QuorumInfo, Versio
 use crate::ids::{Endpoint, Offset};
 use crate::protocol::errors;
 use crate::server::client_config::Patience;
+use crate::server::net::addresses::resolve;
 
 /// Why a quorum could not be described.
 #[derive(Debug)]
@@ -77,7 +78,7 @@ pub(crate) fn describe_with_leader(
     loop {
         let mut failures = Vec::new();
         for server in servers {
-            match describe_from(server, bootstrap, patience) {
+            match at_any_address(server, patience.answer, |connection| describe_from(connection, bootstrap, patience)) {
                 Ok(found) => return Ok(found),
                 Err(error) => failures.push(error),
             }
@@ -105,12 +106,39 @@ pub(crate) fn describe_with_leader(
     }
 }
 
+/// Asks at one address of a name after the other, until one gives the result. The name can stand for several nodes.
+fn at_any_address<'a, T>(
+    endpoint: &'a Endpoint,
+    patience: Duration,
+    ask: impl Fn(Connection<'a>) -> Result<T, Undescribed>,
+) -> Result<T, Undescribed> {
+    let unreached = |error: io::Error| failure(endpoint, &error.to_string(), RetryReason::Reachable);
+    let mut failures = Vec::new();
+    for address in resolve(endpoint).map_err(unreached)? {
+        match connect(address, patience).map_err(unreached).and_then(|stream| ask(Connection { endpoint, stream })) {
+            Ok(found) => return Ok(found),
+            Err(error) => failures.push(error),
+        }
+    }
+    // Any answer says more than an address without a listener. Of equal failures, the first counts.
+    let weight = |failure: &Undescribed| (failure.retry != RetryReason::Reachable, failure.retry);
+    Err(failures.into_iter().rev().max_by_key(weight).expect("invariant: a name that is resolved has an address"))
+}
+
+fn connect(address: SocketAddr, patience: Duration) -> io::Result<TcpStream> {
+    // A socket takes 0 for "for ever".
+    let patience = patience.max(Duration::from_millis(1));
+    let stream = TcpStream::connect_timeout(&address, patience)?;
+    stream.set_read_timeout(Some(patience))?;
+    stream.set_write_timeout(Some(patience))?;
+    Ok(stream)
+}
+
 fn describe_from(
-    server: &Endpoint,
+    mut connection: Connection<'_>,
     bootstrap: Bootstrap,
     patience: Patience,
 ) -> Result<(String, QuorumInfo, Endpoint), Undescribed> {
-    let mut connection = Connection::open(server, patience.answer)?;
     let versions = connection.versions()?;
     let frame = connection.ask(&quorum_info::ask_cluster(versions, bootstrap))?;
     let cluster = quorum_info::read_cluster(versions, frame);
@@ -193,24 +221,7 @@ struct Connection<'a> {
 impl<'a> Connection<'a> {
     /// `patience` is for the connection, and again for each answer.
     fn open(endpoint: &'a Endpoint, patience: Duration) -> Result<Connection<'a>, Undescribed> {
-        // A socket takes 0 for "for ever".
-        let patience = patience.max(Duration::from_millis(1));
-        let connected = (&*endpoint.host, endpoint.port).to_socket_addrs().and_then(|addresses| {
-            let mut last = io::Error::new(io::ErrorKind::NotFound, "the name has no address");
-            for address in addresses {
-                match TcpStream::connect_timeout(&address, patience) {
-                    Ok(stream) => return Ok(stream),
-                    Err(error) => last = error,
-                }
-            }
-            Err(last)
-        });
-        let prepared = connected.and_then(|stream| {
-            stream.set_read_timeout(Some(patience))?;
-            stream.set_write_timeout(Some(patience))?;
-            Ok(Connection { endpoint, stream })
-        });
-        prepared.map_err(|error| failure(endpoint, &error.to_string(), RetryReason::Reachable))
+        at_any_address(endpoint, patience, Ok)
     }
 
     fn versions(&mut self) -> Result<Versions, Undescribed> {

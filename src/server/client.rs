@@ -82,6 +82,7 @@ impl Client {
     fn step(&mut self, input: Input) -> Vec<(OperationId, Completion)> {
         let now: Instant = self.clock.monotonic();
         self.session.step(now, input, &mut self.outputs);
+        self.outputs.extend(self.session.take_leaderless(now).map(|connection| Output::Close { connection }));
         self.carry_out(now)
     }
 

@@ -19,13 +19,14 @@
 //! | `net/` | sockets, host names, and the limits of connections |
 //! | `data/` | the data directory: formatting it, starting from it, file operations, and `storage allow-vote` |
 //! | [`clock`], [`entropy`], [`signals`] | clocks, random numbers, SIGTERM and Ctrl-C |
-//! | [`console`], [`metrics`], [`vote_right_monitor`], `snapshot_monitor`, `voter_monitor` | the log, the metrics, the reason why a node does not vote, and the news of snapshots and voters |
+//! | [`console`], [`metrics`], [`vote_right_monitor`], `snapshot_monitor`, `voter_monitor`, `bootstrap_monitor` | the log, the metrics, the reason why a node does not vote, the news of snapshots and voters, and the lack of a leader |
 //! | [`admin`], [`client_config`] | questions to a running quorum, and changes of its voters; the properties of clients |
 //! | [`client`], [`load`] | clients on sockets: one that waits for each answer, and the load tools |
 //!
 //! `lab/` starts local quorums of these servers, for benchmarks and fault tests.
 
 pub mod admin;
+mod bootstrap_monitor;
 pub mod client;
 pub mod client_config;
 pub mod clock;

@@ -20,6 +20,7 @@ use crate::node::{Config, Input, Node};
 use crate::protocol::ConnectionId;
 use crate::raft::note::Note;
 use crate::raft::{Voter, VoterNote, VoterSet};
+use crate::server::bootstrap_monitor::BootstrapMonitor;
 use crate::server::clock::Clock;
 use crate::server::config_file;
 use crate::server::console::{Console, Level, Log};
@@ -67,6 +68,7 @@ pub struct Server {
     signals: Signals,
     watchers: Option<Watchers>,
     self_load: Option<SelfLoad>,
+    bootstrap: BootstrapMonitor,
     standing: VoteRightMonitor,
     snapshots: SnapshotMonitor,
     voters: VoterMonitor,
@@ -163,6 +165,7 @@ impl Server {
         for endpoint in node.raft.bootstrap.iter().chain(endpoints(&node.raft.voters)) {
             network.trust(endpoint, clock.monotonic());
         }
+        let bootstrap = BootstrapMonitor::new(if node.raft.voters.is_empty() { &node.raft.bootstrap } else { &[] });
         let prng = entropy::prng().map_err(ServeError::System)?;
         let self_load = options.self_load.map(|plan| SelfLoad::new(plan, &config.node.topic, prng));
         let allowed = Some(directory.root().to_owned()).filter(|root| allow_vote::was_allowed(root));
@@ -189,6 +192,7 @@ impl Server {
             signals,
             watchers,
             self_load,
+            bootstrap,
             standing: VoteRightMonitor::new(remedy),
             snapshots: SnapshotMonitor::default(),
             voters: VoterMonitor::new(source),
@@ -244,6 +248,7 @@ impl Server {
         while let Some(event) = self.network.next_event() {
             self.on_event(event)?;
         }
+        self.bootstrap.log(self.node.replica(), self.clock.monotonic(), &self.console);
         for warning in self.network.hits().take_warnings() {
             self.console.log(Level::Warn, "SocketServer", warning);
         }

@@ -126,6 +126,12 @@ impl Producer {
         self.refusal.take()
     }
 
+    /// See [`ConnectionPool::take_leaderless`].
+    pub(crate) fn take_leaderless(&mut self, now: Instant) -> Option<ConnectionId> {
+        // With `acks=0`, the pool does not know of the batches that a connection carries.
+        if self.sent > 0 { None } else { self.connections.take_leaderless(now) }
+    }
+
     /// Adds a record, whose value `fill` writes.
     pub fn push(&mut self, now: Instant, shape: &Shape<'_>, fill: impl FnMut(&mut [u8])) -> Result<(), Refused> {
         if let Some(full) = self.accumulator.push(now, shape, fill)? {

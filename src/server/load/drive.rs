@@ -251,6 +251,10 @@ impl Drive {
                 Output::Told { .. } => unreachable!("a producer reports batches, not operations"),
             }
         }
+        if let Some(connection) = self.producers[client].take_leaderless(now) {
+            self.network.close(connection, now);
+            self.endpoints.remove(&connection);
+        }
     }
 }
 

@@ -6,6 +6,7 @@
 //! | [`connection`] | one socket: from bytes to whole frames, and back |
 //! | [`binding`] | opens the sockets of a configured listener |
 //! | [`addresses`] | resolves host names without making the node wait |
+//! | `rotation` | lets the addresses of a name take turns |
 //! | [`limit_counters`] | counts how often each limit is reached, and warns at a bounded rate |
 
 pub mod addresses;
@@ -13,3 +14,4 @@ pub mod binding;
 pub mod connection;
 pub mod limit_counters;
 pub mod network;
+mod rotation;

@@ -31,6 +31,7 @@ use crate::server::net::addresses::{Addresses, Policy};
 use crate::server::net::binding::{BindError, bind, raise_descriptor_limit};
 use crate::server::net::connection::{Connection, Incoming, Stage};
 use crate::server::net::limit_counters::LimitCounters;
+use crate::server::net::rotation::Rotation;
 use crate::time::Instant;
 
 mod connecting;
@@ -48,6 +49,7 @@ pub struct Network {
     /// Numbers inbound connections from 0.
     next_inbound: u64,
     addresses: Addresses,
+    rotation: Rotation,
     /// Connections whose endpoint is being looked up. The node opens few.
     unresolved: Vec<(ConnectionId, Endpoint)>,
     limits: Limits,
@@ -120,6 +122,7 @@ impl Network {
             connections: BTreeMap::new(),
             next_inbound: 0,
             addresses: Addresses::new(limits.names, Arc::clone(&waker)),
+            rotation: Rotation::default(),
             waker,
             unresolved: Vec::new(),
             limits,
@@ -294,6 +297,7 @@ impl Network {
     pub fn close(&mut self, id: ConnectionId, now: Instant) {
         self.news.retain(|event| event.connection() != Some(id));
         self.unresolved.retain(|(unresolved, _)| *unresolved != id);
+        self.rotation.on_end(id);
         let Some(connection) = self.connections.get_mut(&id) else { return };
         if matches!(connection.stage, Stage::Connecting { .. }) || connection.is_drained() {
             return self.forget(id);
@@ -483,6 +487,7 @@ impl Network {
 
     /// Gives a connection up on its own account; the node must be told.
     fn lose(&mut self, id: ConnectionId) -> Event {
+        self.rotation.on_loss(id, self.now);
         self.forget(id);
         Event::Closed { connection: id }
     }

@@ -3,7 +3,6 @@
 use std::collections::VecDeque;
 use std::io;
 use std::net::SocketAddr;
-use std::time::Duration;
 
 use mio::net::TcpStream;
 
@@ -20,10 +19,11 @@ impl Network {
         assert!(id.is_outbound(), "the node numbers its own connections from FIRST_OUTBOUND");
         self.now = self.now.max(now);
         match self.addresses.of(endpoint, now) {
-            Found::Addresses(addresses) => {
+            Found::Addresses(mut addresses) => {
                 if addresses.is_empty() {
                     self.keep_failure(id, io::Error::new(io::ErrorKind::NotFound, "the name has no address"));
                 }
+                self.rotation.sort(&mut addresses, now);
                 self.try_addresses(id, addresses.into());
             }
             Found::Later => self.unresolved.push((id, endpoint.clone())),
@@ -69,11 +69,15 @@ impl Network {
         // The next address has a time limit of its own.
         self.attempts.retain(|&(_, tried)| tried != id);
         while let Some(address) = addresses.pop_front() {
+            self.rotation.on_attempt(id, address, self.now);
             let begun = TcpStream::connect(address)
                 .and_then(|socket| self.add(id, socket, Stage::Connecting { others: addresses.clone() }));
             match begun {
                 Ok(()) if addresses.is_empty() => return,
-                Ok(()) => return self.attempts.push_back((self.now + ATTEMPT_WITHIN, id)),
+                Ok(()) => {
+                    let until = self.now + self.rotation.patience(address, addresses.make_contiguous(), self.now);
+                    return self.attempts.insert(self.attempts.partition_point(|&(at, _)| at <= until), (until, id));
+                }
                 Err(error) => self.keep_failure(id, error),
             }
         }
@@ -82,6 +86,7 @@ impl Network {
 
     /// Keeps the reason until it is [taken](Network::take_failure). The last address of a name counts.
     fn keep_failure(&mut self, id: ConnectionId, why: io::Error) {
+        self.rotation.on_end(id);
         self.take_failure(id);
         self.failures.push_back((id, why));
         if self.failures.len() > FAILURES_MAX {
@@ -95,6 +100,7 @@ impl Network {
         let Stage::Connecting { others } = &mut connection.stage else { return };
         let others = std::mem::take(others);
         if !others.is_empty() {
+            self.rotation.on_silence(id, self.now);
             self.forget(id);
             self.try_addresses(id, others);
         }
@@ -112,6 +118,3 @@ impl Network {
 
 /// Failures that are kept. Not every client takes them.
 const FAILURES_MAX: usize = 64;
-
-/// How long one of several addresses may take to answer, 500 ms: voters give up a request after 2 s.
-const ATTEMPT_WITHIN: Duration = Duration::from_millis(500);
