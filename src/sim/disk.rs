@@ -463,7 +463,7 @@ impl Disk {
     }
 
     /// Frees files without a name. Dirty files stay: their losses in a power failure are still drawn.
-    fn forget_files(&mut self) {
+    pub(super) fn forget_files(&mut self) {
         let named = self.names.values().chain(self.durable_names.values()).copied();
         let pending = self.pending.iter().filter_map(|change| match *change {
             EntryChange::Create(_, number) | EntryChange::Rename(_, _, number) => Some(number),

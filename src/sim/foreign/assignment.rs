@@ -14,6 +14,7 @@ use crate::sim::foreign::core::{Core, CoreError, Rule};
 use crate::sim::foreign::entries::Contents;
 use crate::sim::foreign::evidence::{all_evidence_of, evidence_of, has_facts};
 use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::file_limits::Usage;
 use crate::sim::foreign::labels::Labels;
 use crate::sim::foreign::messages::{Address, Fact, Fields, Format, Hello, Message, Setting};
 use crate::sim::foreign::upgrade;
@@ -37,8 +38,10 @@ pub struct ForeignNodes<'c> {
     cores: Option<&'c mut Cores>,
     /// The evidence that all nodes of the world provide.
     pub evidence: Evidence,
-    /// By node: the names of its files, by number.
-    files: Vec<Vec<String>>,
+    /// By node: the names of its files, by number, and their numbers by name.
+    files: Vec<(Vec<String>, BTreeMap<String, usize>)>,
+    /// An upper bound for the files of all these nodes.
+    pub(super) usage_most: Usage,
     /// The nodes whose core knows them.
     alive: BTreeSet<HostId>,
     /// The nodes that have the core of the upgrade.
@@ -139,6 +142,7 @@ impl<'c> ForeignNodes<'c> {
             cores: None,
             evidence: Evidence::ALL,
             files: Vec::new(),
+            usage_most: Usage::default(),
             alive: BTreeSet::new(),
             upgraded: BTreeSet::new(),
             questions: VecDeque::new(),
@@ -154,7 +158,13 @@ impl<'c> ForeignNodes<'c> {
         assert!(cores.of.len() >= nodes, "every node has a core, ours or another");
         let evidence = cores.evidence();
         let unjudged = cores.of[..nodes].iter().flatten().copied().collect();
-        ForeignNodes { cores: Some(cores), evidence, files: vec![Vec::new(); nodes], unjudged, ..ForeignNodes::none() }
+        ForeignNodes {
+            cores: Some(cores),
+            evidence,
+            files: vec![Default::default(); nodes],
+            unjudged,
+            ..ForeignNodes::none()
+        }
     }
 
     /// The core's description of itself; `None` for kraftbed's own nodes.
@@ -308,8 +318,9 @@ impl<'c> ForeignNodes<'c> {
         if is_kafka && let Some(known) = FileName::parse(&format!("{DIRECTORY}{name}")) {
             return known;
         }
-        let names = &mut self.files[host.index()];
-        let number = names.iter().position(|known| known == name).unwrap_or_else(|| {
+        let (names, numbers) = &mut self.files[host.index()];
+        let number = numbers.get(name).copied().unwrap_or_else(|| {
+            numbers.insert(name.to_owned(), names.len());
             names.push(name.to_owned());
             names.len() - 1
         });
@@ -319,7 +330,7 @@ impl<'c> ForeignNodes<'c> {
     /// The core's name for a file.
     pub fn name(&self, host: HostId, file: FileName) -> String {
         match file {
-            FileName::Numbered(number) => self.files[host.index()][number as usize].clone(),
+            FileName::Numbered(number) => self.files[host.index()].0[number as usize].clone(),
             known => known.to_string().trim_start_matches(DIRECTORY).to_owned(),
         }
     }

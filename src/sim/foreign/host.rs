@@ -18,6 +18,7 @@ use crate::sim::foreign::assignment::{Question, WORLD, settings_for};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::{CoreError, Rule};
 use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::file_limits::NAMES_MAX;
 use crate::sim::foreign::gateway::{Done, Gateway};
 use crate::sim::foreign::judging::content;
 use crate::sim::foreign::messages::{Address, Fields, Format, Message, Records, Setting, Start};
@@ -54,7 +55,13 @@ impl ForeignNodes<'_> {
                 Rule::ReferencesExist,
                 format!("no file can be called {name:?}: a name has 1 to {NAME_BYTES_MAX} bytes without `/`"),
             )),
-            false => Ok(self.file(host, name)),
+            false => match self.file(host, name) {
+                FileName::Numbered(NAMES_MAX..) => Err((
+                    Rule::ValidJson,
+                    format!("a node uses at most {NAMES_MAX} names of files in a run, and {name:?} is one more"),
+                )),
+                file => Ok(file),
+            },
         }
     }
 }
@@ -361,13 +368,9 @@ impl World<'_> {
     fn file_output(&mut self, host: HostId, output: Output) -> Result<Next, Breach> {
         let op = match output {
             Output::Write { file, at, bytes } => {
-                check_length(at.saturating_add(bytes.0.len() as u64))?;
                 FileOp::Write { file: self.foreign_nodes.file_named(host, &file)?, at, bytes: vec![bytes.0] }
             }
-            Output::Truncate { file, length } => {
-                check_length(length)?;
-                FileOp::Truncate { file: self.file_there(host, &file)?, length }
-            }
+            Output::Truncate { file, length } => FileOp::Truncate { file: self.file_there(host, &file)?, length },
             Output::Rename { file, to } => {
                 FileOp::Rename { from: self.file_there(host, &file)?, to: self.foreign_nodes.file_named(host, &to)? }
             }
@@ -375,6 +378,7 @@ impl World<'_> {
             Output::Sync { file } => FileOp::Sync { file: self.file_there(host, &file)? },
             _ => FileOp::SyncDirectory(Directory::Partition),
         };
+        self.admit_file_op(host, &op)?;
         if let Some(kind) = self.hosts[host].dies_in_recovery() {
             self.die_in_boot(host, kind);
             return Ok(Next::Nothing);
@@ -451,14 +455,6 @@ fn outbound(number: i64) -> Result<ConnectionId, Breach> {
     }
 }
 
-/// Refuses a file that is too long for the memory in which it is kept.
-fn check_length(bytes: u64) -> Result<(), Breach> {
-    match bytes <= FILE_BYTES_MAX {
-        true => Ok(()),
-        false => Err((Rule::ValidJson, format!("a file has at most {FILE_BYTES_MAX} bytes, and this one {bytes}"))),
-    }
-}
-
 /// A frame with its length in front.
 fn framed(bytes: &Bytes) -> Frame {
     let mut whole = BytesMut::with_capacity(4 + bytes.len());
@@ -468,9 +464,6 @@ fn framed(bytes: &Bytes) -> Frame {
 }
 
 const NANOS_PER_MILLI: u64 = 1_000_000;
-
-/// The most bytes of a file, 128 MiB.
-const FILE_BYTES_MAX: u64 = 128 << 20;
 
 /// The longest name of a file.
 const NAME_BYTES_MAX: usize = 255;

@@ -36,6 +36,7 @@ pub(crate) mod entries;
 mod evidence;
 pub(crate) mod faults;
 pub(crate) mod features;
+mod file_limits;
 mod fitting;
 pub(crate) mod gateway;
 pub mod host;
