@@ -20,6 +20,7 @@ use crate::cli::servers::torture;
 use crate::cli::servers::verifiable_producer;
 use crate::cli::shared::examples;
 use crate::cli::shared::manual;
+use crate::cli::shared::numbers;
 use crate::cli::shared::overview;
 use crate::cli::shared::signals;
 use crate::cli::shared::stdout::{complain, complain_lines};
@@ -125,7 +126,7 @@ pub fn main() -> ExitCode {
 }
 
 fn parse(words: impl Iterator<Item = OsString>) -> Result<Arguments, clap::Error> {
-    let mut program = overview::with_groups(Arguments::command());
+    let mut program = overview::with_groups(numbers::with_negative_values(Arguments::command()));
     let mut matches = program.try_get_matches_from_mut(words)?;
     Arguments::from_arg_matches_mut(&mut matches).map_err(|error| error.format(&mut program))
 }

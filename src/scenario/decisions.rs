@@ -37,7 +37,7 @@ pub fn read_decisions(reader: &Reader<'_>, node: &Node<'_>) -> Result<Decisions,
         let stream = read_stream(reader, &object)?;
         let first = reader.require(&object, "n")?;
         let number = first.as_number().filter(|number| *number <= NUMBER_MAX);
-        let number = number.ok_or_else(|| reader.wrong(&first, format!("a whole number up to {NUMBER_MAX}")))?;
+        let number = number.ok_or_else(|| reader.wrong(&first, format!("a whole number from 0 to {NUMBER_MAX}")))?;
         let choices = read_choices(reader, &object)?;
         let page = decisions.entry(stream.to_owned()).or_default();
         for (number, choice) in (number..).zip(choices) {
@@ -66,7 +66,8 @@ fn read_stream<'a>(reader: &Reader<'a>, object: &Object<'a>) -> Result<&'a str, 
 fn read_choices(reader: &Reader<'_>, object: &Object<'_>) -> Result<Vec<Choice>, ScenarioError> {
     let choice = |node: &Node<'_>| {
         parse_choice(&node.value.to_line()).ok_or_else(|| {
-            reader.wrong(node, r#"a number, "drop" or another word for yes, "deliver" or "no", or {"keep": [0, 4]}"#)
+            let words = r#""drop" or another word for yes, "deliver" or "no""#;
+            reader.wrong(node, format!(r#"a number from 0 to 2^64 - 1, {words}, or {{"keep": [0, 4]}} with 0 to 63"#))
         })
     };
     match (object.get("is"), object.get("are")) {
@@ -87,28 +88,22 @@ pub fn write_decisions(decisions: &Decisions) -> Value {
     Value::list(decisions.iter().flat_map(|(stream, draws)| rows(stream, draws)))
 }
 
-fn rows(stream: &str, draws: &BTreeMap<u64, Choice>) -> Vec<Value> {
-    let mut rows = Vec::new();
-    let mut row: (u64, Vec<Choice>) = (0, Vec::new());
-    let mut width = 0;
-    for (&number, &choice) in draws {
-        let wide = choice.to_string().len() + 2;
-        let follows = number == row.0 + row.1.len() as u64;
-        if !row.1.is_empty() && (!follows || width + wide > ROW_WIDTH) {
-            rows.push(entry(stream, &row));
-            row.1.clear();
+/// The entries of one stream.
+pub(super) fn rows(stream: &str, draws: &BTreeMap<u64, Choice>) -> impl Iterator<Item = Value> {
+    let mut draws = draws.iter().peekable();
+    let width_of = |choice: &Choice| choice.to_string().len() + 2;
+    std::iter::from_fn(move || {
+        let (&first, choice) = draws.next()?;
+        let mut width = entry(stream, &(first, Vec::new())).to_line().len() + width_of(choice);
+        let mut row = vec![*choice];
+        while let Some((_, choice)) = draws
+            .next_if(|&(&number, choice)| number == first + row.len() as u64 && width + width_of(choice) <= ROW_WIDTH)
+        {
+            row.push(*choice);
+            width += width_of(choice);
         }
-        if row.1.is_empty() {
-            row.0 = number;
-            width = entry(stream, &(number, Vec::new())).to_line().len();
-        }
-        row.1.push(choice);
-        width += wide;
-    }
-    if !row.1.is_empty() {
-        rows.push(entry(stream, &row));
-    }
-    rows
+        Some(entry(stream, &(first, row)))
+    })
 }
 
 fn entry(stream: &str, (first, choices): &(u64, Vec<Choice>)) -> Value {
@@ -155,7 +150,7 @@ mod tests {
         let mut draws: BTreeMap<u64, Choice> = (0..300).map(|number| (number, number * 12_345)).collect();
         draws.insert(400, 7);
         let decisions = Decisions::from([("ties".to_owned(), draws)]);
-        let rows = rows("ties", &decisions["ties"]);
+        let rows: Vec<Value> = rows("ties", &decisions["ties"]).collect();
         assert!(rows.len() < 40 && rows.iter().all(|row| row.to_line().len() <= ROW_WIDTH), "{rows:?}");
         assert_eq!(rows.last().map(Value::to_line).as_deref(), Some(r#"{"stream": "ties", "n": 400, "is": 7}"#));
     }

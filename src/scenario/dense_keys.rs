@@ -79,7 +79,7 @@ impl DenseKeys {
 
 /// `true`, `false`, or the odds with which the seed draws `true`.
 fn switch(reader: &Reader<'_>, node: &Node<'_>) -> Result<bool, ScenarioError> {
-    let wrong = |_| reader.wrong(node, r#"true or false without quotes, or odds such as "1/2""#);
+    let wrong = |_| reader.wrong(node, r#"true or false without quotes, or odds from "0/1" to "1/1", such as "1/2""#);
     if node.as_text().is_none() {
         return reader.truth(node).map_err(wrong);
     }

@@ -9,7 +9,7 @@ use std::time::Duration;
 use crate::scenario::draw::Draws;
 use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::json::{Member, Position, Shape, Value};
-use crate::scenario::text::{parse_nanos, parse_rate, parse_ratio, show_duration, whole};
+use crate::scenario::text::{DURATION_MAX, parse_nanos, parse_rate, parse_ratio, show_duration, whole};
 
 /// A value and the path of its key.
 #[derive(Clone, Debug)]
@@ -174,11 +174,7 @@ impl<'a> Reader<'a> {
 
     /// The ends of a range of whole numbers.
     fn range(&self, node: &Node<'a>, least: u64, most: u64) -> Result<(u64, u64), ScenarioError> {
-        let expected = if most == u64::MAX {
-            format!("a whole number of at least {least}, or a range of two")
-        } else {
-            format!("a whole number from {least} to {most}, or a range of two")
-        };
+        let expected = format!("a whole number from {least} to {most}, or a range of two");
         let number = |node: &Node<'_>| node.as_number().filter(|number| (least..=most).contains(number));
         self.ends(node, &expected, number)
     }
@@ -222,10 +218,12 @@ impl<'a> Reader<'a> {
 
     /// A rate; may be a range whose ends count for the same time.
     pub fn rate(&self, node: &Node<'a>) -> Result<(u64, Duration), ScenarioError> {
-        let expected = r#"a rate such as "20/s" or "1/2s", or a range of two for the same time"#;
+        let expected = &format!(
+            r#"a rate such as "20/s" or "1/2s", of 1 to {RATE_COUNT_MAX} in a time from "1ns" to "{DURATION_MAX}", or a range of two for the same time"#
+        );
         let rate = |node: &Node<'_>| {
             let (count, period) = node.as_text().and_then(parse_rate)?;
-            (count > 0 && count <= 1_000_000).then_some((period, count))
+            (1..=RATE_COUNT_MAX).contains(&count).then_some((period, count))
         };
         let ((period, low), (other, high)) = self.ends(node, expected, rate)?;
         if period != other {
@@ -237,7 +235,7 @@ impl<'a> Reader<'a> {
     /// A probability.
     pub fn ratio(&self, node: &Node<'a>) -> Result<(u64, u64), ScenarioError> {
         let ratio = node.as_text().and_then(parse_ratio);
-        ratio.ok_or_else(|| self.wrong(node, r#"a probability such as "2/100""#))
+        ratio.ok_or_else(|| self.wrong(node, r#"a probability from "0/1" to "1/1", such as "2/100""#))
     }
 
     /// `true` or `false`; `[false, true]` is a coin.
@@ -330,6 +328,8 @@ fn duration_words(least: u64, most: u64) -> String {
 fn nearest_or_all(text: &str, words: &[&str]) -> String {
     nearest(text, words).map_or_else(|| either(words), |near| format!("{near:?}"))
 }
+
+const RATE_COUNT_MAX: u64 = 1_000_000;
 
 /// Nothing in a run takes longer than this many nanoseconds.
 pub(crate) const DAY: u64 = 24 * 3_600_000_000_000;

@@ -6,6 +6,15 @@ use crate::scenario::reader::{Node, Reader};
 
 /// The single steps of a list, in the order in which they are carried out.
 pub(super) fn unroll<'a>(reader: &Reader<'a>, list: &Node<'a>) -> Result<Vec<Node<'a>>, ScenarioError> {
+    unroll_counting(reader, list, &mut 0)
+}
+
+/// `added_bytes` counts the text that repetitions add. It bounds the work also where steps are large, or a list has none.
+fn unroll_counting<'a>(
+    reader: &Reader<'a>,
+    list: &Node<'a>,
+    added_bytes: &mut usize,
+) -> Result<Vec<Node<'a>>, ScenarioError> {
     let mut steps = Vec::new();
     for entry in reader.list(list, "a list of steps")? {
         let object = reader.open_object(&entry)?;
@@ -16,7 +25,11 @@ pub(super) fn unroll<'a>(reader: &Reader<'a>, list: &Node<'a>) -> Result<Vec<Nod
         let object = reader.object(&entry, keys::REPEAT)?;
         let times = reader.number(&reader.require(&object, "repeat")?, 1, STEPS_MAX as u64)?;
         let inner = reader.require(&object, "steps")?;
-        let once = unroll(reader, &inner)?;
+        let before = *added_bytes;
+        let once = unroll_counting(reader, &inner, added_bytes)?;
+        if once.is_empty() {
+            continue;
+        }
         let count = steps.len() + once.len() * times as usize;
         if count > STEPS_MAX {
             return Err(reader.refuse(
@@ -24,6 +37,11 @@ pub(super) fn unroll<'a>(reader: &Reader<'a>, list: &Node<'a>) -> Result<Vec<Nod
                 format!("{count} steps"),
                 format!("at most {STEPS_MAX} with all repetitions"),
             ));
+        }
+        *added_bytes += (inner.value.to_line().len() + *added_bytes - before) * (times as usize - 1);
+        if *added_bytes > ADDED_BYTES_MAX {
+            let found = format!("repetitions that add {added_bytes} bytes of steps");
+            return Err(reader.refuse(&entry, found, format!("at most {ADDED_BYTES_MAX}")));
         }
         steps.extend(once);
         // A range is drawn by its path. Errors are found in the first repetition, which has the path of the text.
@@ -35,3 +53,5 @@ pub(super) fn unroll<'a>(reader: &Reader<'a>, list: &Node<'a>) -> Result<Vec<Nod
 }
 
 const STEPS_MAX: usize = 10_000;
+
+const ADDED_BYTES_MAX: usize = 8 << 20;

@@ -386,7 +386,7 @@ fn check_whole(reader: &Reader<'_>, object: &Object<'_>, plan: &Plan) -> Result<
 fn read_seed_and_weight(reader: &Reader<'_>, root: &Value) -> Result<(Option<u64>, u64), ScenarioError> {
     let root = Node { path: String::new(), value: root };
     let object = reader.object(&root, keys::SCENARIO)?;
-    let expected = "a whole number; ranges are drawn from the seed, not the seed from them";
+    let expected = "a whole number from 0 to 2^64 - 1; ranges are drawn from the seed, not the seed from them";
     let number = |node: Node<'_>| node.as_number().ok_or_else(|| reader.wrong(&node, expected));
     let weight = optional(&object, "weight", 1, |node| {
         let weight = node.as_number().filter(|weight| (1..=WEIGHT_MAX).contains(weight));
@@ -507,9 +507,9 @@ fn read_expect(reader: &Reader<'_>, node: &Node<'_>) -> Result<Expect, ScenarioE
 fn read_bounds(reader: &Reader<'_>, node: &Node<'_>) -> Result<(u64, u64), ScenarioError> {
     if !matches!(node.value.shape, Shape::Object(_)) {
         let exact = node.as_number();
-        return exact
-            .map(|exact| (exact, exact))
-            .ok_or_else(|| reader.wrong(node, r#"a whole number, or {"at_least": …, "at_most": …}"#));
+        return exact.map(|exact| (exact, exact)).ok_or_else(|| {
+            reader.wrong(node, r#"a whole number from 0 to 2^64 - 1, or {"at_least": …, "at_most": …}"#)
+        });
     }
     let object = reader.object(node, &["at_least", "at_most"])?;
     let least = optional(&object, "at_least", 0, |node| reader.number(node, 0, u64::MAX))?;

@@ -15,6 +15,9 @@ pub const UNITS: [(&str, u64); 6] = [
     ("h", 3_600_000_000_000),
 ];
 
+/// The most whole hours whose nanoseconds fit into 64 bits, for messages.
+pub(crate) const DURATION_MAX: &str = "5124095h";
+
 /// A duration in nanoseconds and the unit it was spelled in: `"500ms"`, `"1.5s"`, `"2h"`.
 pub fn parse_nanos(text: &str) -> Option<(u64, u64)> {
     let unit_at = text.find(|letter: char| !letter.is_ascii_digit() && letter != '.')?;

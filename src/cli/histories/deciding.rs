@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
+use crate::cli::shared::numbers;
 use crate::cli::simulate::show;
 use crate::history::Model;
 use crate::history::format::{FailedCas, Format, Hints, NilRead, Order, is_value};
 use crate::plain;
 use crate::recorded::check::Options;
-use crate::scenario::text::parse_duration;
 
 /// The meaning of a history's words, and the limits of the decision.
 #[derive(Debug, clap::Args)]
@@ -34,16 +34,16 @@ pub struct Flags {
     #[arg(long, value_parser = parse_order, value_name = "lines|times")]
     order: Option<Order>,
     /// How long each history may take, reading it included, such as 500ms or 30s.
-    #[arg(long, value_parser = parse_time, value_name = "TIME")]
+    #[arg(long, value_parser = parse_time, allow_hyphen_values = true, value_name = "TIME")]
     timeout: Option<Duration>,
     /// The memory for each history, such as 512MB or 4GiB: for its unpacked text, its operations, and the search.
     #[arg(long, value_parser = parse_bytes, value_name = "BYTES", default_value = "1GiB")]
     memory: u64,
     /// Operations that the search through each key may try.
-    #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
+    #[arg(long, value_parser = numbers::whole(1..=u64::MAX))]
     steps: Option<u64>,
     /// Threads. [default: one for each processor]
-    #[arg(long, short, value_parser = clap::value_parser!(u16).range(1..=1024))]
+    #[arg(long, short, value_parser = numbers::whole::<u16>(1..=1024))]
     jobs: Option<u16>,
 }
 
@@ -138,9 +138,7 @@ fn parse_value(text: &str) -> Result<String, String> {
 }
 
 fn parse_time(text: &str) -> Result<Duration, String> {
-    let spelled = if text.ends_with(|last: char| last.is_ascii_digit()) { format!("{text}s") } else { text.to_owned() };
-    let wrong = || format!("expected a duration such as 500ms or 30s, found {text}");
-    parse_duration(&spelled).filter(|time| !time.is_zero()).ok_or_else(wrong)
+    numbers::positive_duration(&numbers::with_unit(text))
 }
 
 /// A number of bytes: `1048576`, `512MB`, `4GiB`, `2G`.
@@ -161,7 +159,7 @@ fn parse_bytes(text: &str) -> Result<u64, String> {
     let bytes = text[..digits].parse::<u64>().ok().and_then(|count| count.checked_mul(unit));
     bytes
         .filter(|&bytes| bytes > 0)
-        .ok_or_else(|| format!("expected bytes such as 1048576, 512MB or 4GiB, found {text}"))
+        .ok_or_else(|| format!("expected 1 to 2^64 - 1 bytes, such as 1048576, 512MB or 4GiB, found {text}"))
 }
 
 const MODELS: &str = "register|cas-register|kv|log|queue|set|mutex|producer";

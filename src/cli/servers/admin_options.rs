@@ -68,5 +68,6 @@ pub(super) fn ended(done: Result<(), String>) -> ExitCode {
 }
 
 fn endpoint(text: &str) -> Result<Endpoint, String> {
-    Endpoint::parse_url(text.trim()).ok_or_else(|| "expected HOST:PORT or LISTENER://HOST:PORT".into())
+    Endpoint::parse_url(text.trim())
+        .ok_or_else(|| "expected HOST:PORT or LISTENER://HOST:PORT, with a port up to 65535".into())
 }

@@ -14,6 +14,7 @@ use indicatif::{ProgressBar, ProgressStyle};
 
 use crate::campaign::store::files;
 use crate::cli::servers::serve::key_and_value;
+use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
@@ -25,32 +26,32 @@ use crate::outcome::Exit;
 use crate::recorded::check::Verdict;
 use crate::report::schema;
 use crate::report::schema::bench::{BenchResult, BenchRow, CheckedLoad, MachineLimits};
-use crate::scenario::text::parse_duration;
 use crate::server::clock::wall;
 
 /// Arguments of `bench`.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
     /// Sizes of quorums.
-    #[arg(long, value_delimiter = ',', default_value = "3,1", value_parser = clap::value_parser!(u16).range(1..=9))]
+    #[arg(long, value_delimiter = ',', default_value = "3,1", value_parser = numbers::whole::<u16>(1..=9))]
     nodes: Vec<u16>,
     /// Bytes of a record's value.
-    #[arg(long, value_delimiter = ',', default_value = "10,100,1024", value_parser = clap::value_parser!(u32).range(1..=1_000_000))]
+    #[arg(long, value_delimiter = ',', default_value = "10,100,1024")]
+    #[arg(value_parser = numbers::whole::<u32>(1..=1_000_000))]
     record_bytes: Vec<u32>,
     /// Records under way at a time, or RECORDS/CLIENTS. Fewer are under way if they need more than 1 GiB.
     #[arg(long, value_delimiter = ',', default_value = "1,64,1000,16000,64/64,1000/250", value_parser = parse_load)]
     in_flight: Vec<Load>,
     /// How long each load is measured.
-    #[arg(long, default_value = "2s", value_parser = parse_time)]
+    #[arg(long, default_value = "2s", value_parser = numbers::positive_duration, allow_hyphen_values = true)]
     time: Duration,
     /// The number of measurements of each load, in turn with the floor. The medians count.
-    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=99))]
+    #[arg(long, default_value_t = 1, value_parser = numbers::whole::<u32>(1..=99))]
     rounds: u32,
     /// Bytes of a producer's batch (batch.size).
-    #[arg(long, default_value_t = 131_072)]
+    #[arg(long, default_value_t = 131_072, value_parser = numbers::whole(0..=u32::MAX))]
     batch_bytes: u32,
     /// Port of the first node; the others follow it, and metrics 100 above.
-    #[arg(long, default_value_t = 29_092, value_parser = clap::value_parser!(u16).range(1..=65_000))]
+    #[arg(long, default_value_t = 29_092, value_parser = numbers::whole::<u16>(1..=65_000))]
     base_port: u16,
     /// The nodes clean their logs, as with --override kraftbed.log.cleanup=delete.
     #[arg(long)]
@@ -344,21 +345,20 @@ fn print_cpu(result: &BenchResult, clients: &[f64]) -> Result<(), Unwritten> {
 }
 
 fn parse_load(text: &str) -> Result<Load, String> {
-    let wrong = || format!("expected RECORDS or RECORDS/CLIENTS, found {text}");
+    let wrong = || {
+        format!(
+            "expected RECORDS or RECORDS/CLIENTS, with 1 to 10000 clients and at least one record for each, found {text}"
+        )
+    };
     let (records, clients) = text.split_once('/').unwrap_or((text, "1"));
     let load =
         Load { in_flight: records.parse().map_err(|_| wrong())?, clients: clients.parse().map_err(|_| wrong())? };
     let is_sound = load.clients > 0 && load.clients <= 10_000 && load.in_flight >= u64::from(load.clients);
-    if is_sound { Ok(load) } else { Err(format!("expected at least one record for each client, found {text}")) }
+    if is_sound { Ok(load) } else { Err(wrong()) }
 }
 
 fn parse_percent(text: &str) -> Result<f64, String> {
     let number = text.strip_suffix('%').and_then(|number| number.trim().parse::<f64>().ok());
     let share = number.filter(|number| (0.0..=1000.0).contains(number)).map(|number| number / 100.0);
-    share.ok_or_else(|| format!("expected a percentage such as 10%, found {text}"))
-}
-
-fn parse_time(text: &str) -> Result<Duration, String> {
-    let wrong = || format!("expected a duration such as 500ms or 2s, found {text}");
-    parse_duration(text).filter(|time| !time.is_zero()).ok_or_else(wrong)
+    share.ok_or_else(|| format!("expected a percentage from 0% to 1000%, such as 10%, found {text}"))
 }

@@ -2,6 +2,7 @@
 
 use crate::cli::servers::admin_options::{Servers, waiting};
 use crate::cli::servers::serve::directory_id;
+use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::say;
 use crate::client::voter_changes::ChangeRequest;
 use crate::ids::{DirectoryId, ReplicaId, ReplicaKey};
@@ -21,7 +22,7 @@ pub(super) struct Remove {
     #[command(flatten)]
     servers: Servers,
     /// The id of the controller to remove.
-    #[arg(long, short = 'i', value_name = "ID", value_parser = clap::value_parser!(u32).range(..=i64::from(i32::MAX)))]
+    #[arg(long, short = 'i', value_name = "ID", value_parser = numbers::whole(0..=u32::MAX >> 1))]
     controller_id: u32,
     /// The directory id of the controller to remove. Kafka's tool requires it. [default: the one that the leader has]
     #[arg(long, short = 'd', value_name = "ID", value_parser = directory_id, allow_hyphen_values = true)]

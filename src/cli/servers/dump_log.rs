@@ -10,6 +10,7 @@ use std::process::ExitCode;
 use bytes::Bytes;
 
 use crate::cli::servers::dump_snapshot;
+use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::complain;
 use crate::log::dump::{Dump, DumpError, File, Options};
 
@@ -40,10 +41,10 @@ pub struct Arguments {
     #[arg(long)]
     index_sanity_check: bool,
     /// Limit the amount of total batches read in bytes avoiding reading the whole .log file(s).
-    #[arg(long, value_name = "size", default_value_t = i32::MAX)]
+    #[arg(long, value_name = "size", default_value_t = i32::MAX, value_parser = numbers::whole(i32::MIN..=i32::MAX))]
     max_bytes: i32,
     /// Size of largest message. Here a batch is read whole, however large.
-    #[arg(long, value_name = "size", default_value_t = 5 << 20)]
+    #[arg(long, value_name = "size", default_value_t = 5 << 20, value_parser = numbers::whole(i32::MIN..=i32::MAX))]
     max_message_size: i32,
 }
 

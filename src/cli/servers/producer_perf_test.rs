@@ -6,6 +6,7 @@ use std::process::ExitCode;
 
 use crate::campaign::store::history::write_history;
 use crate::cli::servers::producer_properties::{Sources, absolute, thread_died};
+use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::{self, complain};
 use crate::client::producer::Idempotence;
 use crate::prng::Prng;
@@ -34,10 +35,10 @@ pub struct Arguments {
     #[arg(long)]
     topic: String,
     /// Number of records to produce.
-    #[arg(long, allow_negative_numbers = true)]
+    #[arg(long, allow_negative_numbers = true, value_parser = numbers::checked_later(1..=i64::MAX))]
     num_records: i64,
     /// Record size in bytes.
-    #[arg(long, allow_negative_numbers = true)]
+    #[arg(long, allow_negative_numbers = true, value_parser = numbers::checked_later(1..=i32::MAX))]
     record_size: Option<i32>,
     /// File to read the record payloads from. This works only for UTF-8 encoded text files. Payloads will be read from this
     /// file and a payload will be randomly selected when sending records.
@@ -73,23 +74,24 @@ pub struct Arguments {
     #[arg(long)]
     transactional_id: Option<String>,
     /// The maximum duration of each transaction; refused, because there are no transactions here.
-    #[arg(long, allow_negative_numbers = true)]
+    #[arg(long, allow_negative_numbers = true, value_parser = numbers::checked_later(1..=i64::MAX))]
     transaction_duration_ms: Option<i64>,
     /// The number of records to treat as warmup. These initial records will not be included in steady-state statistics. An
     /// additional summary line will be printed describing the steady-state statistics.
-    #[arg(long, default_value_t = 0, allow_negative_numbers = true)]
+    #[arg(long, default_value_t = 0, allow_negative_numbers = true, value_parser = numbers::whole(i64::MIN..=i64::MAX))]
     warmup_records: i64,
     /// Interval in milliseconds at which to print progress info.
     #[arg(long, default_value_t = 5000, allow_negative_numbers = true, value_name = "INTERVAL-MS")]
+    #[arg(value_parser = numbers::checked_later(1..=i64::MAX))]
     reporting_interval: i64,
     /// How many keys there are, with --key-distribution range or random.
-    #[arg(long, allow_negative_numbers = true)]
+    #[arg(long, allow_negative_numbers = true, value_parser = numbers::checked_later(1..=i32::MAX))]
     record_key_range: Option<i32>,
     /// No keys, keys in turn, or random ones.
     #[arg(long, value_enum, ignore_case = true, default_value = "none")]
     key_distribution: KeyDistribution,
     /// The seed of payloads and keys.
-    #[arg(long, default_value_t = 0, allow_negative_numbers = true)]
+    #[arg(long, default_value_t = 0, allow_negative_numbers = true, value_parser = numbers::whole(i64::MIN..=i64::MAX))]
     random_seed: i64,
     #[command(flatten)]
     ours: Ours,
@@ -116,10 +118,10 @@ struct Ours {
     #[arg(long, value_name = "FILE")]
     history: Option<PathBuf>,
     /// The number of producers, each with its own connection. The server's max.connections must allow them.
-    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=10_000))]
+    #[arg(long, default_value_t = 1, value_parser = numbers::whole::<u32>(1..=10_000))]
     clients: u32,
     /// The most records of each producer that may be in flight.
-    #[arg(long, value_name = "RECORDS", value_parser = clap::value_parser!(u64).range(1..))]
+    #[arg(long, value_name = "RECORDS", value_parser = numbers::whole(1..=u64::MAX))]
     in_flight: Option<u64>,
 }
 

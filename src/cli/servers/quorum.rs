@@ -6,6 +6,7 @@ use std::process::ExitCode;
 use crate::cli::servers::admin_options::{Servers, ended, waiting};
 use crate::cli::servers::controllers::{Add, Remove};
 use crate::cli::servers::serve::key_and_value;
+use crate::cli::shared::numbers;
 use crate::cli::shared::signals;
 use crate::cli::shared::stdout::{complain, say, say_lines};
 use crate::ids::Offset;
@@ -38,14 +39,14 @@ enum Action {
 #[derive(Debug, clap::Args)]
 struct Start {
     /// How many nodes.
-    #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u16).range(1..=99))]
+    #[arg(long, default_value_t = 3, value_parser = numbers::whole::<u16>(1..=99))]
     nodes: u16,
     /// The log names the voters, so that add-controller and remove-controller can change them. If such a quorum goes on with more
     /// nodes, the further ones are observers.
     #[arg(long)]
     dynamic: bool,
     /// Port of the first node; the others follow it.
-    #[arg(long, default_value_t = 9092)]
+    #[arg(long, default_value_t = 9092, value_parser = numbers::whole(0..=u16::MAX))]
     base_port: u16,
     /// Where properties, logs and data are kept; a quorum that was there before goes on. Default: kraftbed-quorum in the
     /// directory for temporary files.

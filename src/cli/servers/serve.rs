@@ -4,6 +4,7 @@
 use std::path::PathBuf;
 use std::process::ExitCode;
 
+use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::complain;
 use crate::ids::DirectoryId;
 use crate::lab::members::end_with;
@@ -37,11 +38,11 @@ pub struct Arguments {
     #[arg(long)]
     self_load: bool,
     /// Records a second of that load.
-    #[arg(long, default_value_t = 5000, requires = "self_load", value_parser = clap::value_parser!(u32).range(1..))]
+    #[arg(long, default_value_t = 5000, requires = "self_load", value_parser = numbers::whole(1..=u32::MAX))]
     throughput: u32,
     /// Bytes of one of its records.
     #[arg(long, default_value_t = 256, requires = "self_load", value_name = "BYTES",
-        value_parser = clap::value_parser!(u32).range(..=4 << 20))]
+        value_parser = numbers::whole::<u32>(0..=4 << 20))]
     record_size: u32,
     /// The id of the process that has started this node. The node ends with it.
     #[arg(long, hide = true)]

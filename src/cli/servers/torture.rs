@@ -8,6 +8,7 @@ use std::time::{Duration, Instant};
 
 use crate::campaign::store::files;
 use crate::cli::servers::serve::key_and_value;
+use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::show;
@@ -18,26 +19,25 @@ use crate::plain;
 use crate::plain::counted;
 use crate::report::schema::torture::{FailedRound, InstallsKey, TortureOutput, TortureRound, WaitAfterFault};
 use crate::report::schema::{self, Joined};
-use crate::scenario::text::parse_duration;
 use crate::server::load::ledger::DeliveryGuarantee;
 
 /// Arguments of `torture`.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
     /// The number of rounds.
-    #[arg(long, default_value_t = 20, value_parser = clap::value_parser!(u64).range(1..))]
+    #[arg(long, default_value_t = 20, value_parser = numbers::whole(1..=u64::MAX))]
     rounds: u64,
     /// The seed of all random choices: faults, nodes, times, loads. Decimal, 0x…, or a git hash.
     #[arg(long, default_value = "1", value_parser = show::parse_seed)]
     seed: u64,
     /// The number of the first round. With `--rounds 1`, only this round runs.
-    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u64).range(1..))]
+    #[arg(long, default_value_t = 1, value_parser = numbers::whole(1..=u64::MAX))]
     first: u64,
     /// Nodes of the quorum.
-    #[arg(long, default_value_t = 3, value_parser = clap::value_parser!(u16).range(1..=9))]
+    #[arg(long, default_value_t = 3, value_parser = numbers::whole::<u16>(1..=9))]
     nodes: u16,
     /// Port of the first node; the others follow it.
-    #[arg(long, default_value_t = 19092, value_parser = clap::value_parser!(u16).range(1..=65000))]
+    #[arg(long, default_value_t = 19092, value_parser = numbers::whole::<u16>(1..=65000))]
     base_port: u16,
     /// A kind of fault; may be given several times. Without it, all kinds.
     #[arg(long = "fault", value_name = "NAME", value_parser = parse_fault)]
@@ -58,10 +58,10 @@ pub struct Arguments {
     dir: Option<PathBuf>,
     /// The limit for the median time from a leader's death to the next acknowledgement, such as 3s. Only rounds of
     /// kill_leader count. Above the limit, or without such a round, the exit code is 7.
-    #[arg(long, value_parser = parse_time)]
+    #[arg(long, value_parser = numbers::duration, allow_hyphen_values = true)]
     next_ack_median: Option<Duration>,
     /// The limit for the longest such time.
-    #[arg(long, value_parser = parse_time)]
+    #[arg(long, value_parser = numbers::duration, allow_hyphen_values = true)]
     next_ack_max: Option<Duration>,
     /// One JSON object on stdout.
     #[arg(long, value_parser = ["text", "json"], default_value = "text")]
@@ -70,8 +70,8 @@ pub struct Arguments {
 
 impl Arguments {
     fn kind(&self) -> QuorumKind {
-        let changes_voters = self.faults.iter().any(|fault| matches!(fault, Fault::Voters(_)));
-        if self.dynamic || changes_voters { QuorumKind::Dynamic } else { QuorumKind::Static }
+        let is_implied = self.faults.iter().any(|fault| matches!(fault, Fault::Voters(_)));
+        if self.dynamic || is_implied { QuorumKind::Dynamic } else { QuorumKind::Static }
     }
 
     /// The faults to draw from.
@@ -450,10 +450,6 @@ fn promise(promise: DeliveryGuarantee) -> &'static str {
 fn parse_fault(text: &str) -> Result<Fault, String> {
     let names = || Fault::ALL.map(Fault::name).join(", ");
     Fault::parse(text).ok_or_else(|| format!("expected one of {}", names()))
-}
-
-fn parse_time(text: &str) -> Result<Duration, String> {
-    parse_duration(text).ok_or_else(|| "expected a duration such as 500ms or 3s".to_owned())
 }
 
 /// The result of all rounds, in the folder of the quorum.

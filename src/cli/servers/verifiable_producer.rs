@@ -11,6 +11,7 @@ use serde::Serialize;
 
 use crate::campaign::store::history::write_history;
 use crate::cli::servers::producer_properties::{Sources, thread_died};
+use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::{complain, say};
 use crate::plain;
 use crate::report::schema;
@@ -33,9 +34,11 @@ pub struct Arguments {
     bootstrap_server: String,
     /// Produce this many messages. If -1, produce messages until the process is killed externally.
     #[arg(long, default_value_t = -1, allow_negative_numbers = true)]
+    #[arg(value_parser = numbers::whole(i32::MIN..=i32::MAX))]
     max_messages: i32,
     /// If set >= 0, throttle maximum message throughput to *approximately* THROUGHPUT messages/sec.
     #[arg(long, default_value_t = -1, allow_negative_numbers = true)]
+    #[arg(value_parser = numbers::whole(i32::MIN..=i32::MAX))]
     throughput: i32,
     /// Acks required on each produced message. See Kafka docs on acks for details.
     #[arg(long, default_value = "-1", allow_negative_numbers = true, value_parser = ["0", "1", "-1"])]
@@ -45,13 +48,14 @@ pub struct Arguments {
     producer_config: Option<PathBuf>,
     /// Send messages with creation time starting at the arguments value, in milliseconds since epoch.
     #[arg(long, default_value_t = -1, allow_negative_numbers = true, value_name = "CREATE-TIME")]
+    #[arg(value_parser = numbers::whole(i64::MIN..=i64::MAX))]
     message_create_time: i64,
     /// If specified, each produced value will have this prefix with a dot separator.
-    #[arg(long, allow_negative_numbers = true)]
+    #[arg(long, allow_negative_numbers = true, value_parser = numbers::whole(i32::MIN..=i32::MAX))]
     value_prefix: Option<i32>,
     /// If specified, each produced record will have a key starting at 0 increment by 1 up to the number specified
     /// (exclusive), then the key is set to 0 again.
-    #[arg(long, allow_negative_numbers = true)]
+    #[arg(long, allow_negative_numbers = true, value_parser = numbers::whole(i32::MIN..=i32::MAX))]
     repeating_keys: Option<i32>,
     /// Config properties file (config options shared with command line parameters will be overridden).
     #[arg(long, value_name = "CONFIG-FILE")]

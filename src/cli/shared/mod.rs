@@ -2,6 +2,7 @@
 
 pub mod examples;
 pub mod manual;
+pub(crate) mod numbers;
 pub(crate) mod overview;
 pub(crate) mod paths;
 pub(crate) mod progress;

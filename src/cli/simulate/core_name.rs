@@ -7,7 +7,7 @@ use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::consent;
 use crate::foreign::kafka_build::name::{Kafka, with_patch};
 use crate::foreign::{built_in, lists};
-use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
+use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, settings_of};
 use crate::scenario::nearest;
 use crate::sim::foreign::CoreError;
 use crate::sim::foreign::core::{split_settings, with_setting};
@@ -100,7 +100,7 @@ pub fn parse(text: &str) -> Result<String, String> {
         && !built_in::is_command(before)
     {
         return Err(format!(
-            "{last:?} is no setting; expected +name, or +name=VALUE with a whole number, true or false"
+            "{last:?} is no setting; expected +name, or +name=VALUE with true, false or a whole number from 0 to {NUMBER_MAX}"
         ));
     }
     let core = built_in::with_version(command);

@@ -3,6 +3,7 @@
 use std::io::{IsTerminal, stderr, stdin};
 
 use crate::campaign::Named;
+use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::core_name;
 use crate::foreign::debug::{self, Debugging};
@@ -16,6 +17,7 @@ pub(crate) struct Arguments {
     /// Wait for a debugger, and give the core no time limit. Kafka listens on this loopback port: 5005 unless given, any
     /// free one for 0. Of another core, the process id is printed, and at a terminal the run waits for Enter.
     #[arg(long, value_name = "PORT", num_args = 0..=1, require_equals = true, default_missing_value = "5005")]
+    #[arg(value_parser = numbers::whole(0..=u16::MAX))]
     debug: Option<u16>,
 }
 

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use crate::campaign::hunt::{HuntOptions, PlantHunt, hunt_plants};
 use crate::campaign::store::results;
 use crate::campaign::{Library, LoadError};
+use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{say, say_lines};
 use crate::cli::simulate::{consent, environment, show};
@@ -23,7 +24,7 @@ pub struct Arguments {
     #[arg(value_parser = show::parse_plant)]
     plants: Vec<Plant>,
     /// Runs of the scenario `standard` for each planted bug. For a bug about snapshots, these runs take small ones and clean.
-    #[arg(long, default_value_t = 200)]
+    #[arg(long, default_value_t = 200, value_parser = numbers::whole(0..=u64::MAX))]
     standard_seeds: u64,
     /// The number of parallel runs. Without it, one for each processor.
     #[arg(long, short = 'j', value_parser = show::parse_jobs, allow_hyphen_values = true)]

@@ -47,7 +47,7 @@ pub fn parse_seed(text: &str) -> Result<u64, String> {
         return u64::from_str_radix(&text[..16], 16).map_err(|error| error.to_string());
     }
     text.parse().map_err(|_| {
-        format!("\"{text}\" is no seed: expected a decimal number below 2^64, 0x and hexadecimal digits, or a git hash of 40 digits")
+        format!("\"{text}\" is no seed: expected a decimal number from 0 to 2^64 - 1, 0x and hexadecimal digits, or a git hash of 40 digits")
     })
 }
 
@@ -75,7 +75,7 @@ pub fn parse_jobs(text: &str) -> Result<usize, String> {
     let wrong = || format!("\"{text}\" is no number of jobs: expected 1 to {JOBS_MAX}");
     let jobs: usize = text.parse().map_err(|_| wrong())?;
     match jobs {
-        0 => Err("at least one job is needed".to_owned()),
+        0 => Err(format!("at least one job is needed: expected 1 to {JOBS_MAX}")),
         1..=JOBS_MAX => Ok(jobs),
         _ => Err(wrong()),
     }

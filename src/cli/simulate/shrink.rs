@@ -11,6 +11,7 @@ use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{evidence, files, results};
 use crate::campaign::sweep::plan_for;
 use crate::campaign::{FindingList, Library, Named, ordered};
+use crate::cli::shared::numbers;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
@@ -49,7 +50,7 @@ pub struct Arguments {
     jobs: Option<usize>,
     /// End the search after this many events of all its runs. [default: 20000000, or 5000000 with another core than
     /// kraftbed's; each is one to two minutes of a processor]
-    #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
+    #[arg(long, value_parser = numbers::whole(1..=u64::MAX))]
     events_max: Option<u64>,
     /// Use the scenarios in this folder, not those in `scenarios` or in the program.
     #[arg(long, value_name = "FOLDER")]

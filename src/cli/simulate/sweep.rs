@@ -10,6 +10,7 @@ use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{files, index, results};
 use crate::campaign::sweep::{plan_for, run_sweep};
 use crate::campaign::{Library, Named, Progress, Sweep, SweepSettings, ordered};
+use crate::cli::shared::numbers;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, say, say_lines};
@@ -49,7 +50,7 @@ pub struct Arguments {
     #[arg(long, value_parser = parse_limit, allow_hyphen_values = true)]
     time_limit: Option<Duration>,
     /// Stop a run after this many events; it is then undecided. [default: 100000000]
-    #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
+    #[arg(long, value_parser = numbers::whole(1..=u64::MAX))]
     events_max: Option<u64>,
     /// Switch on a planted bug in every run.
     #[arg(long, value_parser = show::parse_plant)]
@@ -75,7 +76,7 @@ pub struct Arguments {
     #[arg(long, value_name = "FOLDER")]
     index: Option<PathBuf>,
     /// Begin no run after this many failures, without those that the baseline has too.
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..))]
+    #[arg(long, value_name = "N", value_parser = numbers::whole(1..=u64::MAX))]
     max_fail: Option<u64>,
     /// Exit with 7, not with 0, if a time limit cut the sweep short.
     #[arg(long)]
@@ -372,13 +373,13 @@ fn parse_seeds(text: &str) -> Result<u64, String> {
 }
 
 fn parse_limit(text: &str) -> Result<Duration, String> {
-    let wrong = || format!("\"{text}\" is no time limit: expected a number and ms, s, m or h");
-    crate::scenario::text::parse_duration(text).ok_or_else(wrong)
+    numbers::duration(text).map_err(|why| format!("\"{text}\" is no time limit: {why}"))
 }
 
 /// A ratio from 0 to 1 as numerator and denominator.
 fn parse_ratio(text: &str) -> Result<(u64, u64), String> {
-    let wrong = || format!("\"{text}\" is no ratio: expected a number from 0 to 1, such as 0.05");
+    let wrong =
+        || format!("\"{text}\" is no ratio: expected a number from 0 to 1, such as 0.05, with up to 6 decimals");
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     if fraction.len() > 6 {
         return Err(wrong());

@@ -46,7 +46,7 @@ impl Threshold {
         })?;
         let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(rest.len());
         let (number, unit) = rest.split_at(digits);
-        let number: f64 = number.parse().map_err(|_| format!("expected a number, found {rest}"))?;
+        let number: f64 = number.parse().map_err(|_| format!("expected a number of 0 or more, found {rest}"))?;
         let (_, factor) = figure.units.iter().find(|(known, _)| *known == unit.trim()).ok_or_else(|| {
             let units: Vec<&str> = figure.units.iter().map(|(unit, _)| *unit).collect();
             format!("{name} is not given in {unit:?}; expected one of {units:?}")

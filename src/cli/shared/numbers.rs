@@ -1,0 +1,56 @@
+//! Numbers and durations in options. Every refusal names the range, also of a value that is negative or overflows.
+
+use std::fmt::Display;
+use std::ops::RangeInclusive;
+use std::str::FromStr;
+use std::time::Duration;
+
+use clap::{Arg, Command};
+
+use crate::scenario::text::{DURATION_MAX, parse_duration};
+
+/// The parser of a whole number in a range.
+pub(crate) fn whole<T: FromStr + Display + PartialOrd + Clone>(
+    range: RangeInclusive<T>,
+) -> impl Fn(&str) -> Result<T, String> + Clone {
+    move |text| text.parse().ok().filter(|number| range.contains(number)).ok_or_else(|| expected(&range))
+}
+
+/// The same where the command checks the range later, in the words of Kafka's tool.
+pub(crate) fn checked_later<T: FromStr + Display + Clone>(
+    range: RangeInclusive<T>,
+) -> impl Fn(&str) -> Result<T, String> + Clone {
+    move |text| text.parse().map_err(|_| expected(&range))
+}
+
+/// A duration with a unit.
+pub(crate) fn duration(text: &str) -> Result<Duration, String> {
+    parse_duration(text).ok_or_else(|| expected_duration("0s"))
+}
+
+/// A duration with a unit that is not zero.
+pub(crate) fn positive_duration(text: &str) -> Result<Duration, String> {
+    parse_duration(text).filter(|time| !time.is_zero()).ok_or_else(|| expected_duration("1ns"))
+}
+
+/// The text of a duration, in seconds if it has no unit.
+pub(crate) fn with_unit(text: &str) -> String {
+    if text.ends_with(|last: char| last.is_ascii_digit()) { format!("{text}s") } else { text.to_owned() }
+}
+
+/// Lets a negative number reach the parser of its option. Otherwise it is refused as an unknown option.
+pub(crate) fn with_negative_values(command: Command) -> Command {
+    let allow = |option: Arg| {
+        let has_value = !option.is_positional() && option.get_action().takes_values();
+        if has_value { option.allow_negative_numbers(true) } else { option }
+    };
+    command.mut_args(allow).mut_subcommands(with_negative_values)
+}
+
+fn expected<T: Display>(range: &RangeInclusive<T>) -> String {
+    format!("expected a whole number from {} to {}", range.start(), range.end())
+}
+
+fn expected_duration(least: &str) -> String {
+    format!("expected a duration from {least} to {DURATION_MAX}, such as 500ms or 1.5s")
+}
