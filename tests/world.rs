@@ -46,6 +46,8 @@ mod kafka_builds;
 mod known_lists;
 #[path = "world/library.rs"]
 mod library;
+#[path = "world/limits.rs"]
+mod limits;
 #[path = "world/memory.rs"]
 mod memory;
 #[path = "world/namesakes.rs"]

@@ -36,7 +36,7 @@ use crate::scenario::drawn::Plan;
 use crate::scenario::{FaultKind, Scenario};
 use crate::sim::foreign::turns::in_turn;
 use crate::sim::observe::recorder::Trace;
-use crate::sim::runner::Runner;
+use crate::sim::runner::{Played, Runner};
 use crate::sim::{Finished, RunOptions};
 
 pub use crate::compat::campaign::sweep::*;
@@ -391,13 +391,16 @@ async fn run_one(
     let trace = if options.keep_all_below.is_some() { Trace::Recorded } else { Trace::default() };
     let is_checked = is_made_twice(&named.scenario, seed, options.check_determinism);
     let tape = Rc::new(RefCell::new(if is_checked { Tape::recording() } else { Tape::default() }));
-    let run = |options| runner::take_turns(&plan, Runner { is_wanted: &is_wanted, ..Runner::new(options) }, &tape);
-    let finished = run(RunOptions { trace, ..options.run() }).await.finished;
+    let run = |options| {
+        runner::take_turns(&plan, Runner { is_wanted: &is_wanted, packs_events: true, ..Runner::new(options) }, &tape)
+    };
+    let Played { finished, earlier, .. } = run(RunOptions { trace, ..options.run() }).await;
     if finished.outcome.is_stopped && !is_wanted() {
         return Ok(None);
     }
     let root = options.keep_all_below.as_ref();
-    let unwritten = root.and_then(|root| results::write_run(named, root, &plan, &finished, Remarks::default()).err());
+    let remarks = Remarks { earlier: Some(&earlier), ..Remarks::default() };
+    let unwritten = root.and_then(|root| results::write_run(named, root, &plan, &finished, remarks).err());
     let outcome = Outcome { trace: Vec::new(), ..finished.outcome };
     if !is_checked || foreign::misfit(&outcome).is_some() {
         return Ok(Some(Made { outcome, digests: None, unwritten }));

@@ -26,7 +26,12 @@ pub(crate) fn run(plan: &Plan, options: RunOptions) -> Finished {
     wait(take_turns(plan, Runner::new(options), &Rc::default())).finished
 }
 
-/// The same, while other runs of this thread have their turns. The tape records the messages and answers, or compares
+/// The same for a run that is written as a result. Most events of a long one stay packed.
+pub(crate) fn run_packed(plan: &Plan, options: RunOptions) -> Played {
+    wait(take_turns(plan, Runner { packs_events: true, ..Runner::new(options) }, &Rc::default()))
+}
+
+/// Runs a plan while other runs of this thread have their turns. The tape records the messages and answers, or compares
 /// them with those of an earlier run. A run that is compared gets another process than the earlier one.
 pub(crate) async fn take_turns(plan: &Plan, mut runner: Runner<'_>, tape: &Rc<RefCell<Tape>>) -> Played {
     if plan.cores.is_empty() {

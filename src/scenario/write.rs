@@ -3,10 +3,11 @@
 //! It parses, and draws an equal plan with the same seed, which it pins. Defaults are written out too, so that a stored
 //! result replays when a default changes.
 
+use std::io::Write;
 use std::time::Duration;
 
-use crate::scenario::decisions::write_decisions;
-use crate::scenario::drawn::{Expect, Plan, Settings, Work};
+use crate::scenario::decisions::{rows, write_decisions};
+use crate::scenario::drawn::{Decisions, Expect, Plan, Settings, Work};
 use crate::scenario::fault::STRENGTHS;
 use crate::scenario::json::{Shape, Value};
 use crate::scenario::keys;
@@ -21,6 +22,17 @@ impl Plan {
     /// The resolved scenario.
     pub fn to_scenario_text(&self) -> String {
         Value::object(self.members()).to_pretty()
+    }
+
+    /// Writes the resolved scenario with these decisions, one entry at a time. A long run has millions of them.
+    pub(crate) fn write_decided(&self, decisions: &Decisions, out: &mut dyn Write) -> std::io::Result<()> {
+        let text = self.decided(Decisions::new()).to_scenario_text();
+        let (before, after) = text.rsplit_once("[]").expect("invariant: the decisions are the last list");
+        write!(out, "{before}[")?;
+        for (index, row) in decisions.iter().flat_map(|(stream, draws)| rows(stream, draws)).enumerate() {
+            write!(out, "{}\n    {}", if index == 0 { "" } else { "," }, row.to_line())?;
+        }
+        write!(out, "\n  ]{after}")
     }
 
     /// The scenario without what a reader need not know: defaults are left out.

@@ -10,6 +10,7 @@ use crate::sim::observe::recorder::Trace;
 use crate::sim::roster::Roster;
 use crate::sim::world::World;
 use crate::time::Instant;
+use crate::trace::packed::PackedEvents;
 
 /// The options of a run.
 #[derive(Clone, Copy, Debug, Default)]
@@ -29,6 +30,8 @@ pub(crate) struct Runner<'r> {
     pub is_wanted: &'r dyn Fn() -> bool,
     /// These are judged after the built-in ones. The first run takes them.
     pub properties: Vec<Box<dyn Property>>,
+    /// Whether the caller takes the earlier events of a long run from [`Played::earlier`].
+    pub packs_events: bool,
 }
 
 /// A run that is over.
@@ -37,12 +40,14 @@ pub(crate) struct Played {
     pub finished: Finished,
     /// The faults of the nemesis and the steps of the script, if the run was recorded.
     pub actions: Vec<TimedAction>,
+    /// The events before the trace of the outcome. After a violation there are none, because its story needs the whole trace.
+    pub earlier: PackedEvents,
 }
 
 impl<'r> Runner<'r> {
     /// A runner that goes on to the end, with the built-in properties.
     pub fn new(options: RunOptions) -> Runner<'r> {
-        Runner { options, is_wanted: &|| true, properties: Vec::new() }
+        Runner { options, is_wanted: &|| true, properties: Vec::new(), packs_events: false }
     }
 
     /// Runs a plan with kraftbed's own nodes.
@@ -65,6 +70,7 @@ impl<'r> Runner<'r> {
 
     async fn play(&mut self, mut world: World<'_>) -> Played {
         world.run_judge.judge.add(std::mem::take(&mut self.properties));
+        world.recorder.earlier = self.packs_events.then(PackedEvents::default);
         world.begin();
         let most = self.options.events_max.unwrap_or(EVENTS_MAX);
         loop {
@@ -78,11 +84,14 @@ impl<'r> Runner<'r> {
         }
         world.end_foreign().await;
         let (is_spent, actions) = (world.digest.events >= most, world.faults.enacted.actions().to_vec());
-        let mut finished = world.finish();
+        let (mut finished, mut earlier) = world.finish_packed();
+        if earlier.count() > 0 && matches!(finished.outcome.verdict, Verdict::Violated(_)) {
+            finished.outcome.trace = std::mem::take(&mut earlier).followed_by(&finished.outcome.trace).collect();
+        }
         if is_spent && finished.outcome.is_stopped {
             finished.outcome.verdict = Verdict::Undecided(format!("after {most} events it is not over"));
         }
-        Played { finished, actions }
+        Played { finished, actions, earlier }
     }
 }
 
@@ -91,7 +100,7 @@ impl Played {
     pub fn not_begun(plan: &Plan, error: CoreError) -> Played {
         let mut world = World::of(plan, Trace::Digest, ForeignNodes::none());
         world.run_judge.accuse_core(world.now, None, error);
-        Played { finished: world.finish(), actions: Vec::new() }
+        Played { finished: world.finish(), actions: Vec::new(), earlier: PackedEvents::default() }
     }
 }
 

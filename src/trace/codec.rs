@@ -8,8 +8,10 @@
 //! A place is a tag and, but for the world, a number; a kind is a tag and its fields in the order of their declaration;
 //! a text is its length and UTF-8. The decoder trusts nothing: no length makes it allocate, nothing makes it panic.
 
+use std::borrow::Borrow;
 use std::collections::BTreeSet;
 use std::fmt;
+use std::io::Write;
 
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome};
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
@@ -47,11 +49,24 @@ impl std::error::Error for DecodeError {}
 
 /// A trace as bytes.
 pub fn encode(events: &[Event]) -> Vec<u8> {
+    let mut bytes = Vec::new();
+    write(events.len(), events.iter(), &mut bytes).expect("invariant: a vector takes all bytes");
+    bytes
+}
+
+/// Writes a trace of `count` events, one event at a time.
+pub(crate) fn write(
+    count: usize,
+    events: impl Iterator<Item: Borrow<Event>>,
+    out: &mut dyn Write,
+) -> std::io::Result<()> {
     let mut writer = Writer { bytes: MAGIC.to_vec() };
     writer.bytes.push(VERSION);
-    writer.number(events.len() as u64);
+    writer.number(count as u64);
     let (mut id, mut at) = (0, 0);
     for event in events {
+        let event = event.borrow();
+        out.write_all(writer.bytes.drain(..).as_slice())?;
         writer.difference(id, event.id.0);
         writer.cause(event);
         writer.difference(at, event.at.0);
@@ -59,7 +74,7 @@ pub fn encode(events: &[Event]) -> Vec<u8> {
         writer.place(event.place);
         writer.kind(&event.kind);
     }
-    writer.bytes
+    out.write_all(&writer.bytes)
 }
 
 /// A trace from bytes.

@@ -87,13 +87,13 @@ pub(crate) fn parse(text: &str) -> Vec<LogLine> {
 }
 
 /// A line for each event, as [`timeline::line`] writes it, with the log lines among them.
-pub(crate) fn among<'a>(events: &'a [Event], log: &'a [LogLine]) -> impl Iterator<Item = String> + 'a {
+pub(crate) fn among(events: impl IntoIterator<Item = Event>, log: &[LogLine]) -> impl Iterator<Item = String> {
     let mut rest = log;
-    events.iter().flat_map(move |event| {
+    events.into_iter().flat_map(move |event| {
         let (behind, later) = rest.split_at(rest.partition_point(|line| line.after <= event.id));
         rest = later;
         let behind = behind.iter().map(|line| format!("{}  log: {}", line.time_and_node(), line.text));
-        std::iter::once(timeline::line(event)).chain(behind)
+        std::iter::once(timeline::line(&event)).chain(behind)
     })
 }
 

@@ -7,6 +7,7 @@
 pub mod codec;
 pub(crate) mod core_log;
 pub(crate) mod entry_phrase;
+pub(crate) mod packed;
 pub(crate) mod phrase;
 pub mod timeline;
 pub(crate) mod voter_phrase;

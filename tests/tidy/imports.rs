@@ -72,7 +72,7 @@ pub const CRATES: &[(&str, &str)] = &[
     ("crc32c", "record sim"),
     // The codecs of compressed batches; histories may be gzipped too, and jars are deflated.
     ("flate2", "record recorded/reading foreign/kafka_build/jar sim/foreign/entries"),
-    ("miniz_oxide", "record"),
+    ("miniz_oxide", "record trace"),
     ("snap", "record"),
     ("lz4_flex", "record"),
     ("ruzstd", "record"),

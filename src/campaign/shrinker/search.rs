@@ -47,7 +47,8 @@ pub(crate) fn shrink(
     report: &dyn Fn(Progress),
 ) -> Result<Shrunk, NotShrunk> {
     let recorded = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
-    let Played { finished: original, actions } = wait(runner::take_turns(plan, Runner::new(recorded), &Rc::default()));
+    let Played { finished: original, actions, .. } =
+        wait(runner::take_turns(plan, Runner::new(recorded), &Rc::default()));
     let Some(first) = Failed::of(&original.outcome) else { return Err(NotShrunk::Passed(Box::new(original))) };
     let mut trials = Trials::new(options, interrupted, &first);
     let (mut best, mut failed) =

@@ -2,7 +2,9 @@
 #![expect(clippy::disallowed_methods, reason = "results are files")]
 
 use std::fmt;
-use std::os::unix::fs::MetadataExt;
+use std::fs::File;
+use std::io::{self, BufWriter, Write};
+use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::{Path, PathBuf};
 
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
@@ -37,11 +39,30 @@ pub(crate) fn builds_in(file: &Path) -> Vec<CoreBuild> {
 
 /// Writes a file, and the folders above it.
 pub fn put(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
+    put_in_parts(path, &|file| file.write_all(bytes))
+}
+
+/// The same for a file that is too large to be kept in memory.
+pub(super) fn put_in_parts(
+    path: &Path,
+    fill: &dyn Fn(&mut BufWriter<File>) -> io::Result<()>,
+) -> Result<(), WriteError> {
     let fail = |error| WriteError { path: path.to_owned(), error };
     if let Some(folder) = path.parent() {
         std::fs::create_dir_all(folder).map_err(fail)?;
     }
-    std::fs::write(path, bytes).map_err(fail)
+    let mut file = BufWriter::new(File::create(path).map_err(fail)?);
+    fill(&mut file).and_then(|()| file.flush()).map_err(fail)
+}
+
+/// Writes a file with holes in place of long runs of zeros, such as the space that a core has reserved.
+pub(super) fn put_sparse(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
+    static HOLE: [u8; 1 << 14] = [0; 1 << 14];
+    put_in_parts(path, &|file| {
+        let mut parts = (0..).step_by(HOLE.len()).zip(bytes.chunks(HOLE.len())).filter(|(_, part)| *part != HOLE);
+        parts.try_for_each(|(at, part)| file.get_ref().write_all_at(part, at))?;
+        file.get_ref().set_len(bytes.len() as u64)
+    })
 }
 
 /// Writes a file atomically: a reader sees all of the old text or all of the new one.

@@ -15,11 +15,14 @@
 //! ```
 
 use std::collections::BTreeSet;
+use std::io::Write;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
 use crate::campaign::Named;
-use crate::campaign::store::files::{CORE_LOG, LINEARIZABILITY, PAGE, SCENARIO, VERDICT, WriteError, put, put_at_once};
+use crate::campaign::store::files::{
+    CORE_LOG, LINEARIZABILITY, PAGE, SCENARIO, VERDICT, WriteError, put, put_at_once, put_in_parts, put_sparse,
+};
 use crate::campaign::store::history::{linearizability, text_of_run};
 use crate::campaign::store::place::{self, Source};
 use crate::campaign::store::{build, evidence};
@@ -39,6 +42,7 @@ use crate::sim::Finished;
 use crate::time::Instant;
 use crate::trace;
 use crate::trace::core_log::{self, LogLine};
+use crate::trace::packed::PackedEvents;
 use crate::trace::timeline;
 
 /// The further facts that a result stores beside its run.
@@ -52,6 +56,8 @@ pub(crate) struct Remarks<'a> {
     pub known: Option<CuredRun>,
     /// The same run with metadata in order.
     pub ordered: Option<OrderedRun>,
+    /// The events before the trace of the outcome.
+    pub earlier: Option<&'a PackedEvents>,
 }
 
 /// Writes a recorded run of a scenario file below `root`, and returns its folder. The result of another file with the same
@@ -78,7 +84,7 @@ pub(crate) fn fill(
     scenario_file: Option<&str>,
     plan: &Plan,
     finished: &Finished,
-    Remarks { replay, known, ordered, .. }: Remarks<'_>,
+    Remarks { replay, known, ordered, earlier, .. }: Remarks<'_>,
 ) -> Result<PathBuf, WriteError> {
     let outcome = &finished.outcome;
     let (core_builds, cores) = (builds::of(plan.all_cores()), builds::replay_options(plan.all_cores(), None));
@@ -88,10 +94,8 @@ pub(crate) fn fill(
     let cannot_apply = check::inapplicable(&plan.waive, evidence_of(plan));
     let verdict = schema::pretty(&Joined { file: verdict, keys: StoredBuilds { core_builds, cannot_apply } }) + "\n";
     put_at_once(&folder.join(VERDICT), verdict.as_bytes())?;
-    put(&folder.join(SCENARIO), resolved(plan, finished).to_scenario_text().as_bytes())?;
-    put(&folder.join("trace.kbed"), &trace::codec::encode(&outcome.trace))?;
-    let events: String = outcome.trace.iter().map(|event| timeline::json_line(event) + "\n").collect();
-    put(&folder.join("events.jsonl"), events.as_bytes())?;
+    put_in_parts(&folder.join(SCENARIO), &|file| plan.write_decided(&finished.decisions, file))?;
+    write_events(&folder, earlier.unwrap_or(&PackedEvents::default()), &outcome.trace)?;
     put(&folder.join("history.jsonl"), text_of_run(plan, &finished.history).as_bytes())?;
     let linearizability = linearizability(plan, &finished.history);
     put(&folder.join(LINEARIZABILITY), linearizability.as_bytes())?;
@@ -101,7 +105,7 @@ pub(crate) fn fill(
     }
     for (node, files) in finished.disks.iter().enumerate() {
         for (path, bytes) in files {
-            put(&folder.join("nodes").join(node.to_string()).join(path), bytes)?;
+            put_sparse(&folder.join("nodes").join(node.to_string()).join(path), bytes)?;
         }
     }
     if let Verdict::Violated(_) = outcome.verdict {
@@ -111,6 +115,14 @@ pub(crate) fn fill(
         put(&folder.join(PAGE), page.expect("invariant: what was just written is read").as_bytes())?;
     }
     Ok(folder)
+}
+
+fn write_events(folder: &Path, earlier: &PackedEvents, later: &[trace::Event]) -> Result<(), WriteError> {
+    let (count, events) = (earlier.count() + later.len(), || earlier.followed_by(later));
+    put_in_parts(&folder.join("trace.kbed"), &|file| trace::codec::write(count, events(), file))?;
+    put_in_parts(&folder.join("events.jsonl"), &|file| {
+        events().try_for_each(|event| writeln!(file, "{}", timeline::json_line(&event)))
+    })
 }
 
 /// The folder of the result whose resolved scenario this file is.
@@ -141,11 +153,6 @@ pub(crate) fn log_of(folder: &Path) -> Vec<LogLine> {
 /// The line that runs what is in a result's folder.
 pub fn replay_of(folder: &Path) -> String {
     format!("kraftbed run {}", plain::path_word(folder.join(SCENARIO).as_os_str().as_bytes()))
-}
-
-/// The plan in which everything that this run drew is decided.
-fn resolved(plan: &Plan, finished: &Finished) -> Plan {
-    plan.decided(finished.decisions.clone())
 }
 
 /// A panic of a node is a verdict, not a message on the terminal.

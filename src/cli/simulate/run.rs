@@ -10,6 +10,7 @@ use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{build, evidence, files, results};
 use crate::campaign::sweep::plan_for;
 use crate::campaign::{FindingList, Library, Named, ordered};
+use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
 use crate::cli::simulate::{core_name, debug, environment, known, origin, power_loss, show};
 use crate::foreign;
@@ -23,11 +24,12 @@ use crate::report::schema::run::{CuredRun, RunOutput};
 use crate::report::schema::{self, Joined};
 use crate::scenario::drawn::Expect;
 use crate::scenario::drawn::Plan;
-use crate::scenario::text::parse_duration;
 use crate::sim::observe::recorder::Trace;
+use crate::sim::runner::Played;
 use crate::sim::{Finished, RunOptions};
 use crate::time::Instant;
 use crate::trace::core_log;
+use crate::trace::packed::PackedEvents;
 
 /// Arguments of `run`.
 #[derive(Debug, clap::Args)]
@@ -44,7 +46,7 @@ pub struct Arguments {
     #[arg(long, value_parser = parse_time, allow_hyphen_values = true)]
     until: Option<Instant>,
     /// Stop after this many events; the run is then undecided. [default: 100000000]
-    #[arg(long, value_parser = clap::value_parser!(u64).range(1..))]
+    #[arg(long, value_parser = numbers::whole(1..=u64::MAX))]
     events_max: Option<u64>,
     /// The digest of the same run elsewhere. If this run has another one, the exit code is 6.
     #[arg(long, value_name = "DIGEST", value_parser = show::parse_digest, conflicts_with = "until")]
@@ -91,7 +93,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let began = std::time::Instant::now();
     let (until, events_max) = (arguments.until, arguments.events_max);
     let options = RunOptions { trace: Trace::Recorded, until, events_max };
-    let first = runner::run(&plan, options);
+    // Only a violation leads to a second run, and a violation leaves no events packed.
+    let Played { finished: first, earlier, .. } = runner::run_packed(&plan, options);
     let (took, first_digest) = (began.elapsed(), first.outcome.digest);
     arguments.debug.end(&first.outcome);
     let (again, last) = known::run_cured(&known, named, seed, &arguments.plant, &first.outcome, options).unzip();
@@ -101,8 +104,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let replay = show::replay(named, seed, &arguments.plant, &known, events_max);
     let ordered = ordered::compare(&plan, &finished.outcome, options);
     let evidence = evidence::of_failure(&plan, finished);
-    let run = JudgedRun { plan: &plan, finished, again: again.as_ref(), replay, evidence, ordered };
-    let remarks = Remarks { until, replay: Some(&run.replay), known: run.cured(), ordered: run.ordered.clone() };
+    let run = JudgedRun { plan: &plan, finished, earlier, again: again.as_ref(), replay, evidence, ordered };
+    let (replay, earlier) = (Some(&*run.replay), Some(&run.earlier));
+    let remarks = Remarks { until, replay, earlier, known: run.cured(), ordered: run.ordered.clone() };
     let folder = results::write_run(named, &show::results_root(), &plan, finished, remarks);
     let digest = if arguments.expect_digest == Some(first_digest) { first_digest } else { finished.outcome.digest };
     let case = run.case(took).with_digests((arguments.expect_digest.unwrap_or(digest), digest));
@@ -126,6 +130,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 struct JudgedRun<'a> {
     plan: &'a Plan,
     finished: &'a Finished,
+    earlier: PackedEvents,
     /// The repetition with a cure, if the first run ended in a known finding.
     again: Option<&'a known::Again>,
     replay: String,
@@ -160,7 +165,8 @@ impl JudgedRun<'_> {
     fn say_text(&self, arguments: &Arguments, folder: Option<&Path>) -> Result<(), Unwritten> {
         let outcome = &self.finished.outcome;
         if arguments.trace {
-            core_log::among(&outcome.trace, &core_log::parse(&self.finished.core_log)).try_for_each(say)?;
+            let events = self.earlier.followed_by(&outcome.trace);
+            core_log::among(events, &core_log::parse(&self.finished.core_log)).try_for_each(say)?;
         }
         if let (Some(folder), false) = (folder, matches!(outcome.verdict, Verdict::Violated(_))) {
             say(format_args!("faults: {}", show::faults(outcome)))?;
@@ -259,10 +265,6 @@ fn say_escape(outcome: &Outcome, expect: &Expect) -> Result<(), Unwritten> {
 
 /// A virtual time: a duration since the start, in seconds where no unit is given.
 fn parse_time(text: &str) -> Result<Instant, String> {
-    let spelled = match text.ends_with(|last: char| last.is_ascii_digit()) {
-        true => format!("{text}s"),
-        false => text.to_owned(),
-    };
-    let wrong = || format!("\"{text}\" is no virtual time: expected a time such as 14.207s or 500ms");
-    parse_duration(&spelled).map(|since| Instant::ZERO + since).ok_or_else(wrong)
+    let since = numbers::duration(&numbers::with_unit(text));
+    since.map(|since| Instant::ZERO + since).map_err(|why| format!("\"{text}\" is no virtual time: {why}"))
 }

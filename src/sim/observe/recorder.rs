@@ -5,12 +5,15 @@
 use crate::scenario::Fault;
 use crate::time::Instant;
 use crate::trace::core_log::{CoreLog, LogLine};
+use crate::trace::packed::PackedEvents;
 use crate::trace::{Event, EventId, EventKind, Place};
 
 /// The recorded events, if the run is recorded.
 #[derive(Debug, Default)]
 pub struct Recorder {
     events: Option<Vec<Event>>,
+    /// The events before those, if the recorder packs them.
+    pub(crate) earlier: Option<PackedEvents>,
     /// The cause of the next events.
     cause: Option<EventId>,
     log: CoreLog,
@@ -19,7 +22,7 @@ pub struct Recorder {
 impl Recorder {
     /// A recorder that records, or one that does not.
     pub fn new(trace: Trace) -> Recorder {
-        Recorder { events: (trace == Trace::Recorded).then(Vec::new), cause: None, log: CoreLog::default() }
+        Recorder { events: (trace == Trace::Recorded).then(Vec::new), ..Recorder::default() }
     }
 
     /// Whether descriptions are wanted.
@@ -47,7 +50,10 @@ impl Recorder {
     #[inline(never)]
     fn write(&mut self, at: Instant, place: Place, kind: impl FnOnce() -> EventKind) -> EventId {
         let events = self.events.get_or_insert_default();
-        let id = EventId(events.len() as u64);
+        if let Some(earlier) = &mut self.earlier {
+            earlier.take_block(events);
+        }
+        let id = EventId((self.earlier.as_ref().map_or(0, PackedEvents::count) + events.len()) as u64);
         events.push(Event { id, cause: self.cause, at, place, kind: kind() });
         id
     }

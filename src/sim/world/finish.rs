@@ -11,6 +11,7 @@ use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
 use crate::scenario::drawn::Decisions;
 use crate::sim::hosts::Host;
 use crate::sim::world::World;
+use crate::trace::packed::PackedEvents;
 use crate::trace::{EventKind, Place};
 
 /// A run that is over.
@@ -33,7 +34,12 @@ pub struct Finished {
 
 impl World<'_> {
     /// Judges the end of the run, and returns its results.
-    pub fn finish(mut self) -> Finished {
+    pub fn finish(self) -> Finished {
+        self.finish_packed().0
+    }
+
+    /// The same, and the events that the recorder has packed. The trace of the outcome follows them.
+    pub(crate) fn finish_packed(mut self) -> (Finished, PackedEvents) {
         let is_stopped = self.run_judge.violation().is_none() && !self.ending.settle.is_over();
         if self.run_judge.violation().is_none() && self.ending.settle.is_over() {
             self.judge_end();
@@ -54,7 +60,7 @@ impl World<'_> {
             verdict = Verdict::Undecided(NOTHING_JUDGED.to_owned());
             exercised.retain(|mark, _| !mark.starts_with("property:"));
         }
-        let core_log = self.recorder.log_text();
+        let (core_log, earlier) = (self.recorder.log_text(), self.recorder.earlier.take().unwrap_or_default());
         let outcome = Outcome {
             scenario: self.plan.name.clone(),
             seed: self.plan.seed,
@@ -72,14 +78,15 @@ impl World<'_> {
             is_stopped,
             trace: self.recorder.into_events(),
         };
-        Finished {
+        let finished = Finished {
             outcome,
             history: self.clients.into_history(),
             disks,
             decisions: self.decider.decisions(),
             actions: self.faults.enacted.actions().iter().map(|(at, action)| (*at, action.clone().into())).collect(),
             core_log,
-        }
+        };
+        (finished, earlier)
     }
 
     fn judge_end(&mut self) {
