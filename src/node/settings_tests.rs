@@ -182,6 +182,15 @@ fn unknown_keys_are_warned_about_with_the_nearest_known_one() {
     assert_eq!(config.log_dir, "e");
 }
 
+#[test]
+fn kafkas_other_keys_of_the_metadata_log_are_known_and_have_no_effect() {
+    for key in ["metadata.log.segment.ms", "metadata.max.idle.interval.ms", "internal.metadata.log.segment.bytes"] {
+        let config = read(&format!("{key}=500\n{README_2}")).expect("well-formed");
+        assert_eq!(config.warnings, [""; 0]);
+        assert!(config.ignored.contains(&format!("line 1: {key} has no effect")), "{:?}", config.ignored);
+    }
+}
+
 /// The file may be another one than the user meant. A comparison of such a line with every known key takes minutes.
 #[test]
 fn a_line_of_megabytes_is_an_unknown_key() {

@@ -110,14 +110,20 @@ const KEYS: &[&str] = &[
     "verbose",
 ];
 
-/// Keys from Kafka's sample files that have no effect here.
+/// Kafka's keys that have no effect here: those of its sample files, and those of its quorum and metadata log in 3.9 to 4.4.
 const IGNORED: &[&str] = &[
     "controller.quorum.append.linger.ms",
     "group.initial.rebalance.delay.ms",
+    "internal.metadata.delete.delay.millis",
+    "internal.metadata.log.segment.bytes",
+    "internal.metadata.max.fetch.size.in.bytes",
     "log.retention.bytes",
     "log.retention.check.interval.ms",
     "log.retention.hours",
     "log.segment.bytes",
+    "metadata.log.segment.min.bytes",
+    "metadata.log.segment.ms",
+    "metadata.max.idle.interval.ms",
     "num.io.threads",
     "num.network.threads",
     "num.partitions",
