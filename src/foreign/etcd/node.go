@@ -30,8 +30,8 @@ type node struct {
 	members confState
 	// The bytes of the entries that were applied since the last snapshot.
 	unsavedBytes uint64
-	// The nodes that were sent a snapshot since the last tick.
-	snapshotsSent []uint64
+	// The snapshots that were sent since the last tick.
+	snapshotsSent []sentSnapshot
 }
 
 // view is what the core believes.
@@ -124,6 +124,7 @@ func (n *node) step(m *message) int64 {
 func (n *node) receive(bytes []byte) {
 	received := &pb.Message{}
 	check(unmarshal(bytes, received))
+	n.confirmSnapshots(get(received.From))
 	kind := get(received.Type)
 	isTakenOnce := kind == pb.MsgProp || kind == pb.MsgReadIndex && n.settings.isOn("drop_repeated_reads")
 	if !isTakenOnce || n.clients.admit(received.Entries[0].Data) {
@@ -136,11 +137,7 @@ func (n *node) tick(now int64) {
 	if now < n.tickAt {
 		return
 	}
-	// No transport reports whether a snapshot has arrived. If it has not, the follower refuses the next entries.
-	for _, id := range n.snapshotsSent {
-		n.core.ReportSnapshot(id, raft.SnapshotFinish)
-	}
-	n.snapshotsSent = nil
+	n.reportSnapshots()
 	wasTransferring := n.core.BasicStatus().LeadTransferee != raft.None
 	n.core.Tick()
 	if status := n.core.BasicStatus(); wasTransferring && status.LeadTransferee == raft.None &&
@@ -170,7 +167,7 @@ func (n *node) send(sent *pb.Message) {
 	bytes, err := marshal(sent)
 	check(err)
 	if get(sent.Type) == pb.MsgSnap {
-		n.snapshotsSent = append(n.snapshotsSent, get(sent.To))
+		n.snapshotsSent = append(n.snapshotsSent, sentSnapshot{get(sent.To), raft.SnapshotFailure})
 	}
 	label(sent, n.out)
 	n.out.tell("send").node("dest", fromZero(get(sent.To))).bytes("bytes", bytes).end()

@@ -6,6 +6,29 @@ import (
 	"go.etcd.io/raft/v3"
 )
 
+// sentSnapshot is a snapshot whose result the core waits for. The simulated network does not tell whether a message has arrived,
+// so a snapshot counts as failed unless its receiver sends any message before the next tick. As with a real transport, either
+// report can be wrong: the leader then sends the snapshot again, or the follower refuses the next entries.
+type sentSnapshot struct {
+	to     uint64
+	status raft.SnapshotStatus
+}
+
+func (n *node) confirmSnapshots(receiver uint64) {
+	for i, sent := range n.snapshotsSent {
+		if sent.to == receiver {
+			n.snapshotsSent[i].status = raft.SnapshotFinish
+		}
+	}
+}
+
+func (n *node) reportSnapshots() {
+	for _, sent := range n.snapshotsSent {
+		n.core.ReportSnapshot(sent.to, sent.status)
+	}
+	n.snapshotsSent = nil
+}
+
 // maybeSnapshot saves the state machine if that is due, and compacts the log. The state is the digest of all values.
 func (n *node) maybeSnapshot() {
 	if !n.settings.isOn("snapshots") || n.unsavedBytes < max(1, n.settings.number("snapshot_bytes", 0)) {
