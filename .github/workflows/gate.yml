@@ -21,6 +21,26 @@ jobs:
       # A fixed version, because each new clippy has new lints.
       - run: rustup toolchain install 1.95.0 --profile minimal --component rustfmt,clippy && rustup default 1.95.0
       - run: .ci/run
+      # Docker's firewall would drop the packets that cross the test's bridge.
+      - run: sudo iptables --policy FORWARD ACCEPT
+      # Without root, .ci/run has reported this test as ignored. If it is ignored again, grep fails.
+      - name: The test with network namespaces, as root
+        shell: bash
+        env:
+          CARGO_TARGET_X86_64_UNKNOWN_LINUX_GNU_RUNNER: sudo --preserve-env
+        run: |
+          cargo test --test clients kcat_survives_loss_and_partitions_of_packets | tee "$RUNNER_TEMP/result"
+          grep -q ' 1 passed' "$RUNNER_TEMP/result"
+
+  # The version is `rust-version` of Cargo.toml. The user's Rust also builds the adapter of raft-rs.
+  oldest-rust:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v4
+      - run: rustup toolchain install 1.90.0 --profile minimal && rustup default 1.90.0
+      - run: cargo build --locked
+      - run: target/debug/kraftbed run light --seed 1 --core raft-rs
 
   macos-compiles:
     runs-on: ubuntu-24.04

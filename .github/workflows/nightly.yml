@@ -1,4 +1,4 @@
-# A sweep in shards, with new seeds each night. sim-results/README.md explains it under "On many machines".
+# A sweep of each core, with new seeds each night. sim-results/README.md explains the shards under "On many machines".
 name: nightly
 
 on:
@@ -72,4 +72,29 @@ jobs:
         with:
           name: sweep
           path: sim-results/sweep
+          overwrite: true
+
+  # The other cores that come with kraftbed, each in one job. Their known findings do not fail a sweep.
+  cores:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        core: [toy, etcd, raft-rs, kafka]
+    env:
+      SEEDS: 5000
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: program
+      - run: chmod +x kraftbed
+      # The runner's image has Python, Go, cargo, a JDK and Maven.
+      - run: ./kraftbed sweep --core ${{ matrix.core }} --seeds "$SEEDS" --seed-base "$((GITHUB_RUN_NUMBER * SEEDS))" --time-limit 45m
+      - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: core-${{ matrix.core }}
+          path: sim-results
           overwrite: true
