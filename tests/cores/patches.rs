@@ -60,6 +60,30 @@ fn a_mistake_in_one_line_of_the_raft_client_is_caught() {
     assert!(printed.contains(" --core-patch my-patch --core-build 'kafka 4.3.1 with patch "), "{printed}");
 }
 
+/// Gradle's classes of `clients` lack the libraries that are shaded into its jar, and a checkout binds SLF4J to Log4j.
+#[test]
+fn classes_without_shaded_libraries_and_a_logging_backend_change_no_run() {
+    if !is_there(KAFKA, &["javac", "mvn"]) {
+        return;
+    }
+    let folder = folder("classes");
+    make_checkout(&folder.join("kafka"));
+    let script = "mvn -q org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy \
+            -Dartifact=org.apache.logging.log4j:log4j-slf4j-impl:2.25.4 -DoutputDirectory=core/build/dependant-libs-2.13.18
+        mkdir -p clients/build/classes/java/main
+        cd clients/build/classes/java/main
+        jar xf ../../../libs/*.jar
+        rm -r org/apache/kafka/shaded ../../../libs";
+    let made = Command::new("sh").args(["-ec", script]).current_dir(folder.join("kafka")).output().expect("a shell");
+    assert!(made.status.success(), "{made:?}");
+    let [of_maven, of_checkout] = [KAFKA, "kafka:kafka"].map(|core| {
+        let (code, printed) = call(&folder, &format!("run light --seed 1 --core {core}"));
+        assert!(code == 0 && !printed.contains("SLF4J:"), "{printed}");
+        printed.lines().find(|line| line.contains(" digest ")).expect("a verdict").to_owned()
+    });
+    assert_eq!(of_maven, of_checkout);
+}
+
 #[test]
 fn a_build_that_the_adapter_does_not_fit_is_bad_input() {
     if !is_there(KAFKA, &["javac", "mvn"]) {
