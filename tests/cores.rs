@@ -289,6 +289,25 @@ fn every_command_of_the_page_shows_its_finding_and_the_cure_takes_it_away() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
+/// The column "power loss" of the page.
+#[test]
+fn metadata_in_order_takes_away_only_the_findings_that_need_posix() {
+    if !is_there(KAFKA, &["javac", "mvn"]) {
+        return;
+    }
+    for (scenario, code) in [
+        ("power_loss_tears_offset", 1),
+        ("power_loss_after_truncation", 0),
+        ("power_loss_in_cleaning", 0),
+        ("kill_after_download", 0),
+    ] {
+        let mut run = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
+        run.args(["run", scenario, "--seed", "1", "--core", KAFKA, "--known", "none", "--power-loss", "ordered"]);
+        let output = run.current_dir(env!("CARGO_TARGET_TMPDIR")).output().expect("the program starts");
+        assert_eq!(output.status.code(), Some(code), "{scenario}: {}", String::from_utf8_lossy(&output.stdout));
+    }
+}
+
 /// The versions after the fixes of KAFKA-18723 and KAFKA-19354 pass the runs that show these findings.
 #[test]
 fn late_responses_and_few_bootstrap_servers_do_no_harm_since_their_fixes() {

@@ -9,7 +9,7 @@ pub(crate) enum PowerLoss {
     /// Only what was synced is safe.
     #[default]
     Posix,
-    /// Metadata reaches the disk in order, as on ext4 and XFS.
+    /// Metadata reaches the disk in order. This is close to ext4 and XFS.
     Ordered,
 }
 

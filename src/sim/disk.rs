@@ -4,13 +4,15 @@
 //! lost, sector by sector and name by name, when the power fails; [`crate::sim::image`] picks what. A killed process
 //! leaves both cache and platter as they are.
 //!
-//! A disk that keeps metadata in order also has a `Journal`. There, every sync makes all earlier changes of names, truncations and
-//! reservations durable.
+//! A disk that keeps metadata in order also has a `Journal`. There, a sync makes the changes of metadata durable up to the last
+//! one that the synced file or directory needs.
 //!
 //! **Invariants**
 //! - the durable bytes of a file are `File::platter_length` many: those of the cache up to where `File::parted` begins, and
 //!   from there on those of `parted`, if there is one.
 //! - operations are carried out one after another, in the order of the [`FileQueue`].
+
+pub(super) mod journal;
 
 use std::borrow::Cow;
 use std::collections::{BTreeSet, VecDeque};
@@ -23,6 +25,7 @@ use crate::ids::Offset;
 use crate::log::file::Directory;
 use crate::log::{DiskSeq, FileName, FileOp, FileQueue, FileRange, Gone, QueuedOp};
 use crate::scenario::power_loss::PowerLoss;
+use crate::sim::disk::journal::Journal;
 use crate::trace::EventId;
 
 pub use crate::compat::sim::disk::*;
@@ -59,33 +62,6 @@ pub enum EntryChange {
     Rename(FileName, FileName, FileNumber),
     /// A name went away.
     Remove(FileName),
-}
-
-/// The state that a disk needs to keep metadata in order.
-#[derive(Debug)]
-pub(super) struct Journal {
-    /// The changes since the last sync of any file or directory, oldest first.
-    pub changes: Vec<Change>,
-    /// A disk with only POSIX's guarantees that gets the same operations. The losses are drawn for it.
-    pub twin: Disk,
-}
-
-/// A change of metadata.
-#[derive(Clone, Debug)]
-pub(super) enum Change {
-    Entry(EntryChange),
-    /// A truncation or a reservation. The file keeps `kept` durable bytes, and gets the others that its new length covers.
-    Resize {
-        file: FileNumber,
-        kept: usize,
-        added: Vec<u8>,
-    },
-    /// A write has made the file longer than `from`. The new length reaches the disk only after the bytes, so the sync of another
-    /// file makes neither durable.
-    Append {
-        file: FileNumber,
-        from: usize,
-    },
 }
 
 /// A simulated disk.
@@ -484,66 +460,6 @@ impl File {
                 bytes[..length - from] == self.cache[*from..length]
             }
             Some(_) | None => true,
-        }
-    }
-}
-
-impl Journal {
-    /// Carries an operation out on a disk from which this journal was taken.
-    fn carry_out(&mut self, disk: &mut Disk, op: &FileOp) {
-        self.twin.carry_out(op);
-        let name = match op {
-            FileOp::Sync { .. } | FileOp::SyncDirectory(_) => {
-                self.commit(disk);
-                return disk.carry_out(op);
-            }
-            FileOp::Write { file, .. } | FileOp::Preallocate { file, .. } | FileOp::Truncate { file, .. } => Some(file),
-            FileOp::Rename { .. } | FileOp::Remove { .. } => None,
-        };
-        let number = |disk: &Disk| disk.names.get(name?).copied();
-        let (from, entries) = (number(disk).map_or(0, |file| disk.files[file].cache.len()), disk.pending.len());
-        disk.carry_out(op);
-        self.changes.extend(disk.pending[entries..].iter().copied().map(Change::Entry));
-        let Some(file) = number(disk).filter(|&file| disk.files[file].cache.len() != from) else { return };
-        if let FileOp::Write { .. } = op {
-            return self.changes.push(Change::Append { file, from });
-        }
-        let length = |change: &Change| change.resize_of(file).map(|(kept, added)| kept + added.len());
-        let File { cache, platter_length, .. } = &disk.files[file];
-        let kept = self.changes.iter().rev().find_map(length).unwrap_or(*platter_length).min(cache.len());
-        self.changes.push(Change::Resize { file, kept, added: cache[kept..].to_vec() });
-    }
-
-    /// Makes all changes durable, except for appends.
-    fn commit(&mut self, disk: &mut Disk) {
-        disk.pending.drain(..).for_each(|change| change.apply(&mut disk.durable_names));
-        for change in self.changes.drain(..) {
-            let Change::Resize { file, kept, added } = change else { continue };
-            let file = &mut disk.files[file];
-            let durable = [&file.durable()[..kept], &added].concat();
-            let from = durable.iter().zip(&file.cache).take_while(|(old, new)| old == new).count();
-            file.platter_length = durable.len();
-            file.parted = (from < durable.len()).then(|| CacheMismatch { from, bytes: durable[from..].to_vec() });
-        }
-    }
-
-    fn copy(&self, is_wanted: &dyn Fn(FileNumber, &File) -> bool) -> Journal {
-        Journal { changes: self.changes.clone(), twin: self.twin.copy(is_wanted) }
-    }
-}
-
-impl Clone for Journal {
-    fn clone(&self) -> Journal {
-        self.copy(&|_, _| true)
-    }
-}
-
-impl Change {
-    /// The bytes that it keeps and those that it adds, if it is a resize of this file.
-    pub fn resize_of(&self, number: FileNumber) -> Option<(usize, &[u8])> {
-        match self {
-            Change::Resize { file, kept, added } if *file == number => Some((*kept, added)),
-            _ => None,
         }
     }
 }

@@ -4,15 +4,17 @@
 //! changes of names. An unsynced length is either the old or the new one. The kinds of fault that are on limit the
 //! choice; without any, exactly the synced state survives.
 //!
-//! **`ordered`**, as on ext4 and XFS with their default options:
+//! **`ordered`**, close to ext4 and XFS with their default options:
 //! - Creates, renames, removals, truncations and reservations reach the disk in the order in which they were made, across all
-//!   files. The first ones survive. A sync of any file or directory makes all earlier ones durable.
-//! - A length never covers appended bytes that were not written. So the first unsynced bytes of an append may survive, and the
-//!   file ends after them. None survives that was appended after a lost change of metadata.
-//! - Only a sync of the file itself makes its bytes durable: both file systems allocate space, and change the length, when they
-//!   write the bytes back. A file that is renamed without a sync may be empty.
-//! - Of the sectors that were overwritten, also in reserved space, any subset may survive. A file whose truncation or
-//!   reservation is lost loses all unsynced bytes.
+//!   files. The first ones survive.
+//! - A sync of a directory makes them durable up to the last change of a name in it. A sync of a file does so up to its creation
+//!   or the last change of its length; after overwrites alone, it saves no metadata (Linux, `xfs_fsync_seq`).
+//! - The length that an append gives a file survives only with all earlier changes of metadata. It may be lost although later ones
+//!   survive, so a file that is renamed without a sync may be empty.
+//! - Bytes have no order, as under `posix`. A length may cover appended sectors that were never written, which read as zeros
+//!   (Linux, `ext4_da_do_write_end`). Sectors that were written after a truncation may survive without it.
+//!
+//! The model knows no blocks. It allows in every sector what a file system may allow only in the last block of a file.
 //!
 //! An ordered disk makes no draws of its own. The loss is drawn for a twin with POSIX's model, and the disk takes the nearest state
 //! that its own model allows. So a seed gives the same run under both models, up to the first loss that only `posix` allows.
@@ -26,7 +28,8 @@ use crate::log::FileName;
 use crate::prng::Prng;
 use crate::scenario::FaultKind;
 use crate::sim::decide::{Stream, pick};
-use crate::sim::disk::{Change, Disk, File, FileNumber, Journal};
+use crate::sim::disk::journal::{Change, Journal};
+use crate::sim::disk::{Disk, File, FileNumber};
 
 pub use crate::compat::sim::image::*;
 
@@ -139,18 +142,11 @@ impl OrderedImage {
             if !file.is_dirty() && resizes.is_empty() {
                 continue;
             }
-            let resized = |bytes: Vec<u8>, (length, added): (usize, &[u8])| [slice(&bytes, 0, length), added].concat();
-            let mut bytes = resizes.into_iter().fold(file.durable().into_owned(), resized);
-            if lost.iter().all(|change| change.resize_of(number).is_none()) {
-                let lost_from = lost.iter().find_map(|change| match *change {
-                    Change::Append { file, from } if file == number => Some(from),
-                    _ => None,
-                });
-                let written = slice(&file.cache, 0, lost_from.unwrap_or(file.cache.len()));
-                let survivors = ordered_sectors(&bytes, written, bytes_of(drawn, number).unwrap_or_default());
-                is_mixed |= survivors != bytes && survivors != file.cache;
-                bytes = survivors;
-            }
+            let mut old = file.durable().into_owned();
+            resizes.into_iter().for_each(|length| old.resize(length, 0));
+            let length_max = lost.iter().find_map(|change| change.length_before(number)).unwrap_or(file.cache.len());
+            let bytes = nearest_sectors(&old, &file.cache, length_max, bytes_of(drawn, number).unwrap_or_default());
+            is_mixed |= bytes != old && bytes != file.cache;
             contents.insert(number, bytes);
         }
         let lacks_entries = lost.iter().any(|change| matches!(change, Change::Entry(_)));
@@ -172,21 +168,18 @@ fn bytes_of(disk: &Disk, number: FileNumber) -> Option<&[u8]> {
     disk.names.values().any(|&named| named == number).then(|| disk.files[number].cache.as_slice())
 }
 
-/// The old bytes with the overwritten sectors that were drawn, and with the appended ones up to the first that was not.
-fn ordered_sectors(old: &[u8], new: &[u8], drawn: &[u8]) -> Vec<u8> {
+/// The old bytes with each drawn sector below `length_max` that is the old or the new one, filled up with zeros. Any other drawn
+/// sector has bytes that a truncation has removed.
+fn nearest_sectors(old: &[u8], new: &[u8], length_max: usize, drawn: &[u8]) -> Vec<u8> {
     let mut image = old.to_vec();
-    for (sector, target) in image.chunks_mut(SECTOR_BYTES).enumerate() {
-        let from_new = slice(new, sector * SECTOR_BYTES, target.len());
-        if from_new == slice(drawn, sector * SECTOR_BYTES, target.len()) {
-            target[..from_new.len()].copy_from_slice(from_new);
+    for (sector, drawn) in slice(drawn, 0, length_max).chunks(SECTOR_BYTES).enumerate() {
+        let (at, end) = (sector * SECTOR_BYTES, sector * SECTOR_BYTES + drawn.len());
+        let (from_old, from_new) = (slice(old, at, drawn.len()), slice(new, at, drawn.len()));
+        let is_padded = |bytes| drawn.strip_prefix(bytes).is_some_and(|rest| rest.iter().all(|byte| *byte == 0));
+        if is_padded(from_old) || is_padded(from_new) {
+            image.resize(image.len().max(end), 0);
+            image[at..end].copy_from_slice(drawn);
         }
-    }
-    while image.len() < new.len() {
-        let from_new = slice(new, image.len(), SECTOR_BYTES - image.len() % SECTOR_BYTES);
-        if from_new != slice(drawn, image.len(), from_new.len()) {
-            break;
-        }
-        image.extend_from_slice(from_new);
     }
     image
 }

@@ -7,7 +7,7 @@ use crate::scenario::power_loss::PowerLoss;
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub(crate) struct Arguments {
-    /// The model of a power loss: posix (all that POSIX allows) or ordered (metadata stays in order, as on ext4 and XFS).
+    /// The model of a power loss: posix (all that POSIX allows) or ordered (metadata stays in order, close to ext4 and XFS).
     /// [default: that of the scenario, or else posix]
     #[arg(long, value_name = "MODEL", value_parser = PowerLoss::parse)]
     power_loss: Option<PowerLoss>,

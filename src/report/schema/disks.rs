@@ -51,6 +51,6 @@ impl OrderedRun {
             (None, "passed") => "passes".to_owned(),
             (None, _) => "is undecided".to_owned(),
         };
-        format!("this seed {result} with --power-loss ordered, where metadata stays in order as on ext4 and XFS")
+        format!("this seed {result} with --power-loss ordered, a model that is close to ext4 and XFS")
     }
 }

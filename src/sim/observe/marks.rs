@@ -198,7 +198,7 @@ impl Marks {
             FileOp::Rename { from: FileName::Segment(base), .. } if !self.follow_cleaning(*base, disk) => {
                 self.truncate(|place| place.segment != *base);
             }
-            // With metadata in order, every sync makes the names of all files durable.
+            // With metadata in order, any sync may make the names and lengths of other files durable.
             FileOp::Sync { .. } | FileOp::SyncDirectory(_) if disk.is_ordered() => self.follow_names(disk),
             FileOp::Sync { file: FileName::Segment(_) } => {
                 self.heal(disk);
