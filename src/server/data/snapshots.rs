@@ -67,7 +67,8 @@ pub(super) fn set_aside(
     }
     sync_directory(&folder)?;
     tell(discarded, Level::Warn, "Setting aside", console);
-    let what = format_args!("These files are now in {}. The node never reads or removes that folder", folder.display());
+    let folder = folder.display();
+    let what = format_args!("These files are now in {folder}. The node never reads or removes that folder");
     console.log(Level::Warn, SOURCE, what);
     Ok(())
 }

@@ -81,7 +81,7 @@ impl Payloads {
             Value::Letters(count) => *count,
             Value::Bytes(bytes) => bytes.len(),
         };
-        let write = |place: &mut [u8]| match value {
+        let write = move |place: &mut [u8]| match value {
             Value::Letters(_) => random.letters(place),
             Value::Bytes(bytes) => place.copy_from_slice(bytes),
         };
