@@ -8,8 +8,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use crate::check::{Details, Violation, is_liveness};
-use crate::scenario::FaultKind;
 use crate::scenario::drawn::Expect;
+use crate::scenario::{Fault, FaultKind};
 use crate::trace::Event;
 
 pub use crate::compat::outcome::root::*;
@@ -71,7 +71,23 @@ pub struct Outcome {
     pub trace: Vec<Event>,
 }
 
+/// The kinds of fault that took effect, with their numbers. `exercised` counts those that `doses` cannot name.
+pub(crate) fn fault_counts(
+    doses: &BTreeMap<FaultKind, u64>,
+    exercised: &BTreeMap<String, u64>,
+) -> impl Iterator<Item = (&'static str, u64)> {
+    Fault::ALL.iter().filter_map(|kind| match kind.released() {
+        Some(released) => Some((kind.name(), *doses.get(&released)?)),
+        None => Some((kind.name(), *exercised.get(&format!("fault:{}", kind.name()))?)),
+    })
+}
+
 impl Outcome {
+    /// The kinds of fault that took effect, with their numbers.
+    pub(crate) fn faults(&self) -> impl Iterator<Item = (&'static str, u64)> {
+        fault_counts(&self.doses, &self.exercised)
+    }
+
     /// The exit code of a command that made only this run.
     pub fn exit(&self) -> Exit {
         match &self.verdict {

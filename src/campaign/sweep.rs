@@ -496,7 +496,7 @@ impl Sweep {
             *self.doses.entry(kind).or_default() += count;
             *self.exercised.entry(format!("fault:{}", kind.name())).or_default() += count;
         }
-        count_pairs(&mut self.pairs, &outcome.doses.keys().map(|kind| kind.name()).collect());
+        count_pairs(&mut self.pairs, &outcome.faults().map(|(name, _)| name).collect());
         if let Some((first, second)) = *digests {
             self.nondeterminism.get_or_insert((outcome.scenario.clone(), outcome.seed, first, second));
         }

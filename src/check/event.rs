@@ -9,7 +9,7 @@ use bytes::Bytes;
 use crate::check::step::{Inbound, Outbound, SnapshotAnswer, SnapshotFetch, Step};
 use crate::check::{Disks, Drill, Examined, FilesAtRest, Handover, Interests, Ledger, State};
 use crate::history::Operation;
-use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
+use crate::ids::{Epoch, Listener, Offset, ReplicaId, ReplicaKey};
 use crate::log::snapshot::Snapshot;
 use crate::log::{Discarded, Recovered, SnapshotId};
 use crate::raft::message::{Request, Response, VoterChange};
@@ -207,6 +207,8 @@ pub(crate) enum ObservedEvent<'a> {
     // Changes of voters.
     /// The voters of kraftbed's own node have changed, and it is at this level of `kraft.version`.
     KraftVersion(i16),
+    /// The node starts, and its peers reach it at this listener, whichever it advertises.
+    Listens(&'a Listener),
     /// A request to change the voters has reached the node.
     ChangeArrived,
     /// The node answers such a request. `records_at_arrival` counts the voter records that the ledger had when it

@@ -98,6 +98,7 @@ impl Interests {
     pub(crate) const LABELLED: Interests = Interests(1 << 48);
     pub(crate) const DIGEST: Interests = Interests(1 << 49);
     pub(crate) const SNAPSHOT_STORED: Interests = Interests(1 << 50);
+    pub(crate) const LISTENS: Interests = Interests(1 << 51);
 
     /// The number of kinds that a set has room for.
     pub(super) const KINDS_MAX: usize = u64::BITS as usize;
@@ -145,6 +146,7 @@ impl Interests {
             E::Discarded(_) => Interests::DISCARDED,
             E::SegmentSync { .. } => Interests::SEGMENT_SYNC,
             E::KraftVersion(_) => Interests::KRAFT_VERSION,
+            E::Listens(_) => Interests::LISTENS,
             E::OperatorEnded(_) => Interests::OPERATOR_ENDED,
             E::Labelled { .. } => Interests::LABELLED,
             E::Digest { .. } => Interests::DIGEST,

@@ -64,6 +64,7 @@ const PROPERTIES: &[Entry] = &[
     entry::<clients::answers_are_right::AnswersAreRight>(),
     entry::<liveness::nodes_catch_up::NodesCatchUp>(),
     entry::<voters::voter_changes_finish::VoterChangesFinish>(),
+    entry::<voters::recorded_addresses_are_right::RecordedAddressesAreRight>(),
     entry::<liveness::operations_finish::OperationsFinish>(),
     entry::<process::memory_is_bounded::MemoryIsBounded>(),
     entry::<process::no_busy_loop::NoBusyLoop>(),

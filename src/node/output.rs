@@ -3,7 +3,7 @@
 //! **Invariant.** The notes about snapshots come first in the list, then those about voters, then all other outputs.
 //! So a driver knows of a restored state before records are applied to it, and of a voter before it connects to it.
 
-use crate::ids::{Endpoint, Offset};
+use crate::ids::{Endpoint, Offset, ReplicaId};
 use crate::log::{FileRange, LoadId, QueuedOp};
 use crate::protocol::{ConnectionId, Frame};
 use crate::raft::{Note, SnapshotNote, VoterNote};
@@ -13,7 +13,7 @@ use crate::record::RecordBatch;
 #[derive(Debug)]
 pub(crate) enum Output {
     /// Open a connection, and report `Opened` or `Closed` with this id.
-    Connect { connection: ConnectionId, endpoint: Endpoint },
+    Connect { connection: ConnectionId, endpoint: Endpoint, purpose: Purpose },
     /// Send a frame.
     Frame { connection: ConnectionId, frame: Frame },
     /// Close a connection after all its frames are sent. The driver does not report `Closed` for it.
@@ -41,6 +41,15 @@ pub(crate) enum Output {
     VoterNote(VoterNote),
     /// The node has stopped. Drop it.
     Stopped,
+}
+
+/// The reason for which a node opens a connection. Its endpoint may lead to another node than the intended one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    /// Requests to this replica.
+    Replica(ReplicaId),
+    /// Requests to any node that knows the leader.
+    Bootstrap,
 }
 
 /// Adds a note after the other notes about snapshots.

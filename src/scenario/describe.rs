@@ -104,6 +104,8 @@ impl Plan {
                 Some(if self.quorum.is_dynamic { "dynamic" } else { "static at first" }),
                 self.quorum.founders_ask.then_some("formatted without --new-voter"),
                 self.quorum.auto_join.then_some("auto join"),
+                self.quorum.bootstrap_name.then_some("one bootstrap name"),
+                self.quorum.silent_addresses.then_some("unused addresses are silent"),
                 operator.as_deref(),
             ];
             write_line(f, "quorum", &words.into_iter().flatten().collect::<Vec<_>>().join(", "))?;

@@ -102,6 +102,13 @@ impl Plan {
         self.quorum.is_dynamic || self.operator.is_some() || self.actions().any(Action::is_about_voters)
     }
 
+    /// Whether a node may have another address than its first one, or share a name with others.
+    pub fn varies_addresses(&self) -> bool {
+        self.quorum.bootstrap_name
+            || self.faults.keys().any(|kind| kind.is_about_addresses())
+            || self.actions().any(Action::is_about_addresses)
+    }
+
     /// The number of fixed choices.
     pub fn decisions_count(&self) -> usize {
         self.decisions.values().map(BTreeMap::len).sum()

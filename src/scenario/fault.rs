@@ -146,7 +146,11 @@ faults! {
         DiskFull: "disk_full", Disk, Nemesis, Nothing,
             "a disk has no space left and the node must stop (no swarm draws it)";
     }
-    unreleased {}
+    unreleased {
+        Move: "move", Network, Nemesis, Nothing, "one node or all restart at other addresses (no swarm draws it)";
+        Advertise: "advertise", Network, Nemesis, Nothing,
+            "a node restarts, and advertises a wrong address (no swarm draws it)";
+    }
 }
 
 impl Fault {
@@ -167,6 +171,11 @@ impl Fault {
     /// Whether it destroys synced data, which a quorum of fewer than three voters cannot survive.
     pub(crate) fn is_durable(self) -> bool {
         self.row().needs == Needs::ThreeVoters
+    }
+
+    /// Whether it changes the address at which a node listens, or the one that it advertises.
+    pub(crate) fn is_about_addresses(self) -> bool {
+        matches!(self, Fault::Move | Fault::Advertise)
     }
 
     /// The same kind for public types; `None` for an unreleased kind.

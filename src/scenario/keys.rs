@@ -6,8 +6,8 @@
 use crate::client::work::{Kind, Reads};
 use crate::client::workload::Acks;
 use crate::scenario::fault::Family;
-use crate::scenario::quorum_keys::{AUTO_JOIN, NEW_VOTERS};
-use crate::scenario::script::Format;
+use crate::scenario::quorum_keys;
+use crate::scenario::script::{Advertised, Format};
 use crate::scenario::settings::SETTINGS;
 use crate::scenario::{Fault, snapshot_keys};
 
@@ -105,12 +105,15 @@ pub const ACTIONS: &[&str] = &[
     "remove_voter",
     "upgrade",
     "reformat",
+    "move",
+    "advertise",
     "heal",
     "one_of",
 ];
 
 /// Keys that may stand beside the name of an action.
-pub const ACTION_OPTIONS: &[&str] = &["within", "by", "odds", "during", "lasting", "refused", "with", "controllers"];
+pub const ACTION_OPTIONS: &[&str] =
+    &["within", "by", "odds", "during", "lasting", "refused", "with", "controllers", "to", "as"];
 
 /// The values of `with`.
 pub(crate) const FORMATS: &[(&str, Format)] = &[
@@ -118,6 +121,15 @@ pub(crate) const FORMATS: &[(&str, Format)] = &[
     ("initial_controllers", Format::InitialControllers),
     ("new_voter", Format::NewVoter),
     ("standalone", Format::Standalone),
+];
+
+/// The values of `as`.
+pub(crate) const ADVERTISED: &[(&str, Advertised)] = &[
+    ("unreachable", Advertised::Unreachable),
+    ("localhost", Advertised::Localhost),
+    ("other_node", Advertised::OtherNode),
+    ("no_host", Advertised::NoHost),
+    ("own", Advertised::Own),
 ];
 
 /// The values of `refused`: Kafka's names and codes.
@@ -189,7 +201,7 @@ pub fn stream_shape(name: &str) -> String {
 
 /// The keys of `settings`.
 pub fn settings() -> Vec<&'static str> {
-    SETTINGS.iter().map(|setting| setting.name).chain(snapshot_keys::NAMES).chain([AUTO_JOIN, NEW_VOTERS]).collect()
+    SETTINGS.iter().map(|setting| setting.name).chain(snapshot_keys::NAMES).chain(quorum_keys::SETTINGS).collect()
 }
 
 /// The keys of `faults`.

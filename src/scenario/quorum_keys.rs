@@ -1,4 +1,4 @@
-//! The keys about changes of voters: `quorum`, `settings.auto_join`, `settings.new_voters`, and the operator in `workload`.
+//! The keys about changes of voters and of addresses: `quorum`, some `settings`, and the operator in `workload`.
 
 use std::time::Duration;
 
@@ -16,6 +16,10 @@ pub(crate) struct QuorumKeys {
     pub auto_join: bool,
     /// Whether `new_voters` is false: the initial voters have no quorum-state, and ask each other before they vote.
     pub founders_ask: bool,
+    /// Whether the only bootstrap server is one name for the addresses of all nodes.
+    pub bootstrap_name: bool,
+    /// Whether an attempt to connect to an address without a node times out. Otherwise it is refused at once.
+    pub silent_addresses: bool,
 }
 
 /// An operator who changes voters at random.
@@ -35,6 +39,8 @@ impl QuorumKeys {
             is_dynamic: scenario.get("quorum").map_or(Ok(0), |node| reader.rank(&node, &QUORUMS))? == 1,
             auto_join: truth(AUTO_JOIN, false)?,
             founders_ask: !truth(NEW_VOTERS, true)?,
+            bootstrap_name: truth(BOOTSTRAP_NAME, false)?,
+            silent_addresses: truth(SILENT_ADDRESSES, false)?,
         })
     }
 
@@ -50,7 +56,12 @@ impl QuorumKeys {
 
     /// The keys of `settings` that differ from their defaults.
     pub(super) fn settings(&self) -> impl Iterator<Item = (&'static str, Value)> {
-        let set = [self.auto_join.then_some((AUTO_JOIN, true)), self.founders_ask.then_some((NEW_VOTERS, false))];
+        let set = [
+            self.auto_join.then_some((AUTO_JOIN, true)),
+            self.founders_ask.then_some((NEW_VOTERS, false)),
+            self.bootstrap_name.then_some((BOOTSTRAP_NAME, true)),
+            self.silent_addresses.then_some((SILENT_ADDRESSES, true)),
+        ];
         set.into_iter().flatten().map(|(name, truth)| (name, Value::new(Shape::Truth(truth))))
     }
 }
@@ -90,5 +101,8 @@ pub(super) fn is_operator(reader: &Reader<'_>, entry: &Node<'_>) -> bool {
 pub(super) const OPERATOR: &str = "operator";
 pub(super) const AUTO_JOIN: &str = "auto_join";
 pub(super) const NEW_VOTERS: &str = "new_voters";
+pub(super) const BOOTSTRAP_NAME: &str = "bootstrap_name";
+const SILENT_ADDRESSES: &str = "silent_addresses";
+pub(super) const SETTINGS: [&str; 4] = [AUTO_JOIN, NEW_VOTERS, BOOTSTRAP_NAME, SILENT_ADDRESSES];
 
 const QUORUMS: [&str; 2] = ["static", "dynamic"];

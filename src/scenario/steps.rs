@@ -298,6 +298,14 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
             "upgrade" if value.as_number() == Some(1) => Action::UpgradeQuorum { refused: refused()? },
             "upgrade" => return Err(self.reader.wrong(&value, "1, the only later level of kraft.version")),
             "reformat" => self.reformat(&object, &value)?,
+            "move" => {
+                let to = object.get("to").map(|node| self.target(&node, Place::Action)).transpose()?;
+                Action::Move { nodes: target()?, to }
+            }
+            "advertise" => {
+                let address = self.reader.word(&self.reader.require(&object, "as")?, keys::ADVERTISED)?;
+                Action::Advertise { nodes: target()?, address }
+            }
             "heal" => Action::HealNodes(target()?),
             _ => Action::OneOf(self.alternatives(&value)?),
         };
@@ -433,6 +441,8 @@ fn options_of(name: &str) -> Vec<&'static str> {
         "shutdown" => vec!["within"],
         "add_voter" | "remove_voter" => vec!["refused"],
         "reformat" => vec!["with", "controllers"],
+        "move" => vec!["to"],
+        "advertise" => vec!["as"],
         "crash" | "kill" => vec!["during", "lasting"],
         "pause" | "rot" | "isolate" | "partition" | "cut" | "cut_one_way" => vec!["lasting"],
         _ => Entry::parse(name).map(Entry::options).unwrap_or_default(),
@@ -444,6 +454,7 @@ fn options_of(name: &str) -> Vec<&'static str> {
 fn example(name: &str) -> String {
     let receiver = match name {
         "partition" => r#"[["leader"], ["rest"]]"#,
+        "advertise" => r#""leader", "as": "unreachable""#,
         "one_of" => r#"["heal", {"kill": "leader"}]"#,
         "cut" | "cut_one_way" => r#"[["leader", 1]]"#,
         _ if Entry::parse(name).is_some_and(|entry| entry.on == Receiver::Links) => r#"[["leader", 1]]"#,

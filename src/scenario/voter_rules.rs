@@ -6,7 +6,7 @@
 use crate::scenario::draw::Draws;
 use crate::scenario::drawn::Plan;
 use crate::scenario::error::ScenarioError;
-use crate::scenario::quorum_keys::{AUTO_JOIN, NEW_VOTERS, QuorumKeys};
+use crate::scenario::quorum_keys::{AUTO_JOIN, BOOTSTRAP_NAME, NEW_VOTERS, QuorumKeys};
 use crate::scenario::reader::{Node, Object, Reader};
 use crate::scenario::repeats;
 use crate::scenario::script::{Action, Condition, Format};
@@ -19,6 +19,13 @@ pub(super) fn check(reader: &Reader<'_>, scenario: &Object<'_>, plan: &mut Plan)
         if plan.quorum.auto_join && !may_change {
             return Err(reader.refuse(&setting(AUTO_JOIN)?, "auto join in a static quorum", DYNAMIC_OR_UPGRADED));
         }
+        if plan.quorum.bootstrap_name && !may_change {
+            return Err(reader.refuse(
+                &setting(BOOTSTRAP_NAME)?,
+                "a bootstrap server in a static quorum",
+                DYNAMIC_OR_UPGRADED,
+            ));
+        }
         if !is_dynamic && QuorumKeys::read(&reader.at(Draws::Least), scenario)?.founders_ask {
             return Err(reader.refuse(&setting(NEW_VOTERS)?, "a way to format a dynamic quorum", DYNAMIC));
         }
@@ -28,6 +35,7 @@ pub(super) fn check(reader: &Reader<'_>, scenario: &Object<'_>, plan: &mut Plan)
         }
     }
     plan.quorum.auto_join &= may_change;
+    plan.quorum.bootstrap_name &= may_change;
     plan.quorum.founders_ask &= is_dynamic;
 
     let mut can_change = is_dynamic || plan.operator.is_some();

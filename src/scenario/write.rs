@@ -255,6 +255,13 @@ pub(crate) fn action(of: &Action) -> Value {
             let controllers = controllers.as_ref().map(|nodes| ("controllers", target(nodes)));
             Value::object([("reformat", target(nodes)), ("with", with)]).with_members(controllers)
         }
+        Action::Move { nodes, to } => {
+            Value::object([("move", target(nodes))]).with_members(to.as_ref().map(|to| ("to", target(to))))
+        }
+        Action::Advertise { nodes, address } => Value::object([
+            ("advertise", target(nodes)),
+            ("as", Value::text(keys::word_for(keys::ADVERTISED, address))),
+        ]),
         Action::OneOf(actions) => Value::object([("one_of", Value::list(actions.iter().map(action)))]),
         Action::Timed { action: of, during, lasting } => {
             let during = during.as_ref().map(|moment| ("during", moment.to_value()));

@@ -442,7 +442,7 @@ impl Server {
     fn execute(&mut self, output: Output) {
         let Some(output) = self.execute_for_self_load(output) else { return };
         match output {
-            Output::Connect { connection, endpoint } => {
+            Output::Connect { connection, endpoint, .. } => {
                 self.network.connect(connection, &endpoint, self.clock.monotonic());
                 self.connecting.insert(connection, (self.clock.monotonic(), endpoint));
             }

@@ -104,6 +104,28 @@ struct Link {
     stream: Option<Box<Stream>>,
 }
 
+/// The other end of an attempt to connect.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Acceptor {
+    Host(HostId),
+    /// No host has the address, and the attempt fails at once.
+    Refused,
+    /// No host has the address, and the attempt times out.
+    Silent,
+}
+
+impl Acceptor {
+    pub fn host(self) -> Option<HostId> {
+        if let Acceptor::Host(host) = self { Some(host) } else { None }
+    }
+}
+
+impl From<Option<HostId>> for Acceptor {
+    fn from(host: Option<HostId>) -> Acceptor {
+        host.map_or(Acceptor::Refused, Acceptor::Host)
+    }
+}
+
 impl Network {
     /// A network of healthy links between the plan's nodes and `clients` clients.
     pub fn new(plan: &Plan, decider: &Decider, clients: usize) -> Network {
@@ -146,21 +168,28 @@ impl Network {
     }
 
     /// Opens a connection to another host; `Accepted` or `Closed` comes back.
-    pub fn connect(&mut self, world: &mut Context<'_>, opener: HostId, id: ConnectionId, acceptor: Option<HostId>) {
+    pub fn connect(&mut self, world: &mut Context<'_>, opener: HostId, id: ConnectionId, acceptor: Acceptor) {
         let end = |host, id, is_open| End { host, id, is_open, is_held: false };
-        let acceptor_end = end(acceptor.unwrap_or(opener), ConnectionId(u64::MAX), false);
-        let number = self.connections.open([end(opener, id, true), acceptor_end]);
+        let peer = acceptor.host().unwrap_or(opener);
+        let number = self.connections.open([end(opener, id, true), end(peer, ConnectionId(u64::MAX), false)]);
         self.tables[opener.index()].insert(id, (number, 0));
         match acceptor {
-            Some(acceptor) => {
-                self.put(world, number, 0, Packet::Syn);
-                // Over a slow link, even a prompt answer takes longer than the usual limit.
-                let slowest = self.latency.1 + self.longest_jitter(opener, acceptor);
-                let patience = CONNECT_TIMEOUT.max(slowest * 4);
-                let give_up = ScheduledEvent::ConnectTimeout { connection: number };
-                self.schedule(world, world.now + patience, number, give_up);
+            Acceptor::Host(_) => self.put(world, number, 0, Packet::Syn),
+            Acceptor::Refused => return self.put_local(world, number, 1, Packet::Closed),
+            Acceptor::Silent => {}
+        }
+        // Over a slow link, even a prompt answer takes longer than the usual limit.
+        let patience = CONNECT_TIMEOUT.max((self.latency.1 + self.longest_jitter(opener, peer)) * 4);
+        self.schedule(world, world.now + patience, number, ScheduledEvent::ConnectTimeout { connection: number });
+    }
+
+    /// A host has left its address, so the attempts to connect that are on their way there fail.
+    pub fn host_moved(&mut self, world: &mut Context<'_>, host: HostId) {
+        for number in self.connections.in_order() {
+            let connection = &self.connections[number];
+            if connection.ends[1].host == host && matches!(connection.lanes[0].in_flight.front(), Some(Packet::Syn)) {
+                self.reset(world, number);
             }
-            None => self.put_local(world, number, 1, Packet::Closed),
         }
     }
 

@@ -109,6 +109,8 @@ pub(super) fn usual_features(plan: &Plan) -> Vec<Plan> {
         changed(plan, |plan| plan.operator = None),
         changed(plan, |plan| plan.quorum.auto_join = false),
         changed(plan, |plan| plan.quorum.founders_ask = false),
+        changed(plan, |plan| plan.quorum.bootstrap_name = false),
+        changed(plan, |plan| plan.quorum.silent_addresses = false),
     ];
     let of_faults = plan.dense.simpler().map(|keys| changed(plan, |plan| plan.dense = keys));
     of_snapshots.chain(of_voters).chain(of_faults).flatten().collect()
@@ -293,9 +295,12 @@ fn targets_of(action: &mut Action) -> Vec<&mut Target> {
         | Action::Shutdown { target, .. }
         | Action::Pause { target, .. }
         | Action::AddVoter { nodes: target, .. }
+        | Action::Advertise { nodes: target, .. }
         | Action::RemoveVoter { nodes: target, .. }
         | Action::Impair { nodes: target, .. } => vec![target],
-        Action::Reformat { nodes, controllers, .. } => controllers.iter_mut().chain([nodes]).collect(),
+        Action::Reformat { nodes, controllers: others, .. } | Action::Move { nodes, to: others } => {
+            others.iter_mut().chain([nodes]).collect()
+        }
         Action::Cut(pairs) | Action::CutOneWay(pairs) | Action::ImpairLinks { links: pairs, .. } => {
             pairs.iter_mut().flat_map(|(from, to)| [from, to]).collect()
         }

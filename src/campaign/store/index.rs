@@ -8,6 +8,7 @@ use crate::campaign::store::{build, evidence, files};
 use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
 use crate::campaign::{Failure, Named, coverage};
 use crate::outcome::core_build::CoreBuild;
+use crate::outcome::fault_counts;
 use crate::report::index::baseline::{Baseline, Comparison};
 use crate::report::index::{self, Index, Nondeterminism, Shard, SweepOrigin, Swept, Totals, html, json};
 use crate::report::schema::baseline::StoredBaseline;
@@ -57,7 +58,7 @@ pub(crate) fn of(result: &Sweep, options: &SweepSettings, replay: &dyn Fn(&Named
         // Unexpected failures are the first ones, and replace expected ones with the same signature.
         failures: result.failures.iter().rev().map(|one| (one.signature.clone(), told(one, options))).collect(),
         totals: Totals { messages: result.messages, operations: result.operations, virtual_time: result.virtual_time },
-        faults: result.doses.iter().map(|(kind, count)| (kind.name().to_owned(), *count)).collect(),
+        faults: fault_counts(&result.doses, &result.exercised).map(|(name, count)| (name.to_owned(), count)).collect(),
         pairs: result.pairs.clone(),
         exercised: result.exercised.clone(),
         expected: coverage::expected(&played, options.seed_base),

@@ -183,7 +183,7 @@ fn verdict(plan: &Plan, finished: &Finished, scenario_file: Option<&str>, replay
         digest: Some(Hexadecimal(outcome.digest)),
         events: outcome.events,
         facts: schema::facts_of(outcome.details.as_ref()),
-        faults: outcome.doses.iter().map(|(kind, count)| (kind.name().to_owned(), *count)).collect(),
+        faults: outcome.faults().map(|(name, count)| (name.to_owned(), count)).collect(),
         kind: schema::kind_of(outcome.details.as_ref()),
         known: None,
         kraftbed: build::VERSION.to_owned(),

@@ -79,6 +79,16 @@ kinds! { on node;
           voters {voter_nodes:?} could elect it")
         [rule: "Every majority that can elect a node has a voter with all committed records, which refuses a shorter log."]
 
+    // recorded_addresses_are_right
+    WrongAddressRecorded "wrong_address_recorded" { voter_node: usize, voters_offset: Offset, recorded: String, address: String }
+        ("node {node} commits the address {recorded} for node {voter_node} at offset {voters_offset}, but that node listens at \
+          {address}")
+        [rule: "A leader records an address of a voter only if that voter answers there. Candidates ask for votes at the recorded \
+                addresses."]
+    OldAddressStays "old_address_stays" { recorded: String, address: String }
+        ("the voters still have node {node} at {recorded}, but it listens at {address}")
+        [rule: "When the faults are over, the last voter record has the present address of every voter."]
+
     // keys_are_not_reused
     KeyReused "key_reused" { epoch: Epoch, lost_epoch: Epoch }
         ("node {node} takes part in epoch {epoch} with the directory id under which it has lost its state of epoch {lost_epoch}")

@@ -131,7 +131,7 @@ pub fn word_of(is_expected: bool) -> &'static str {
 
 /// The faults that a run has injected, with their numbers. A step may do nothing.
 pub fn faults(outcome: &Outcome) -> String {
-    let doses: Vec<String> = outcome.doses.iter().map(|(kind, count)| format!("{} ×{count}", kind.name())).collect();
+    let doses: Vec<String> = outcome.faults().map(|(name, count)| format!("{name} ×{count}")).collect();
     if doses.is_empty() { "none".to_owned() } else { doses.join(", ") }
 }
 
@@ -198,7 +198,7 @@ pub fn run_output(outcome: &Outcome, expect: &Expect, replay: &str) -> RunOutput
         digest: Hexadecimal(outcome.digest),
         events: outcome.events,
         facts: schema::facts_of(outcome.details.as_ref()),
-        faults: outcome.doses.iter().map(|(kind, count)| (kind.name().to_owned(), *count)).collect(),
+        faults: outcome.faults().map(|(name, count)| (name.to_owned(), count)).collect(),
         kind: schema::kind_of(outcome.details.as_ref()),
         known: None,
         leader_changes: outcome.leader_changes,

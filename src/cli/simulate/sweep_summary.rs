@@ -10,7 +10,7 @@ use crate::check;
 use crate::cli::shared::stdout::{Unwritten, say, say_lines};
 use crate::cli::simulate::{baseline, known, show, shrink};
 use crate::foreign::builds;
-use crate::outcome::Exit;
+use crate::outcome::{Exit, fault_counts};
 use crate::plain;
 use crate::plain::counted;
 use crate::plant::Plant;
@@ -133,7 +133,8 @@ fn say_totals(result: &Sweep, cpu: Duration) -> Result<(), Unwritten> {
 
 /// Says what the clusters went through, and how soon they recovered.
 fn say_faults(result: &Sweep) -> Result<(), Unwritten> {
-    let doses: Vec<String> = result.doses.iter().map(|(kind, count)| format!("{} {count}", kind.name())).collect();
+    let doses: Vec<String> =
+        fault_counts(&result.doses, &result.exercised).map(|(name, count)| format!("{name} {count}")).collect();
     say(format_args!("faults: {}", if doses.is_empty() { "none".to_owned() } else { doses.join(", ") }))?;
     [show::stops, show::snapshots, show::voters].iter().filter_map(|line| line(&result.exercised)).try_for_each(say)?;
     if let Some([p50, p99, most]) = settle_times(result) {

@@ -43,7 +43,7 @@ pub enum Output {
 impl Output {
     fn of(output: output::Output) -> Option<Output> {
         Some(match output {
-            output::Output::Connect { connection, endpoint } => Output::Connect { connection, endpoint },
+            output::Output::Connect { connection, endpoint, .. } => Output::Connect { connection, endpoint },
             output::Output::Frame { connection, frame } => Output::Frame { connection, frame },
             output::Output::Close { connection } => Output::Close { connection },
             output::Output::Hold { connection } => Output::Hold { connection },

@@ -57,7 +57,7 @@ impl Network {
         id: ConnectionId,
         acceptor: Option<HostId>,
     ) {
-        self.network.connect(&mut world.live(), opener, id, acceptor);
+        self.network.connect(&mut world.live(), opener, id, acceptor.into());
     }
 
     /// Sends a frame. If the connection is gone, the frame is lost without an error, as on a socket that was just

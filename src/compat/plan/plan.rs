@@ -75,6 +75,7 @@ pub(super) struct OtherKeys {
     pub operator: Option<OperatorKeys>,
     pub dense: DenseKeys,
     pub power_loss: PowerLoss,
+    pub unreleased_faults: BTreeMap<Fault, u8>,
 }
 
 impl Plan {
@@ -129,6 +130,8 @@ impl Plan {
 
     pub(super) fn split(plan: live::Plan) -> (Plan, OtherKeys) {
         let live::Plan { quorum, upgrade, snapshots, operator, dense, power_loss, .. } = plan;
+        let mut unreleased_faults = plan.faults.clone();
+        unreleased_faults.retain(|kind, _| kind.released().is_none());
         let released = Plan {
             name: plan.name,
             about: plan.about,
@@ -153,11 +156,11 @@ impl Plan {
             until: plan.until.map(Into::into),
             quirks: plan.plants,
         };
-        (released, OtherKeys { quorum, upgrade, snapshots, operator, dense, power_loss })
+        (released, OtherKeys { quorum, upgrade, snapshots, operator, dense, power_loss, unreleased_faults })
     }
 
     pub(super) fn join(self, keys: OtherKeys) -> live::Plan {
-        let OtherKeys { quorum, upgrade, snapshots, operator, dense, power_loss } = keys;
+        let OtherKeys { quorum, upgrade, snapshots, operator, dense, power_loss, unreleased_faults } = keys;
         live::Plan {
             name: self.name,
             about: self.about,
@@ -168,7 +171,12 @@ impl Plan {
             cores: self.cores,
             settings: self.settings,
             workload: self.workload,
-            faults: self.faults.into_iter().map(|(kind, strength)| (kind.into(), strength)).collect(),
+            faults: self
+                .faults
+                .into_iter()
+                .map(|(kind, strength)| (kind.into(), strength))
+                .chain(unreleased_faults)
+                .collect(),
             duration: self.duration,
             waive: self.waive,
             expect: self.expect,

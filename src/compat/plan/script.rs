@@ -7,6 +7,7 @@
 //! | live | released |
 //! |---|---|
 //! | `AddVoter`, `RemoveVoter`, `UpgradeQuorum` | a `Restart` of a list that begins with the name `voters: …` |
+//! | `Move`, `Advertise` | the same |
 //! | `Reformat` | a `Wipe` of such a list |
 //! | `Moment::File` | a `Timed` around a `OneOf`, whose second part names the moment |
 //! | `log_start_over`, `log_start_ahead_of`, `voters` | a list in `high_watermark_ahead_of` |
@@ -14,7 +15,7 @@
 use std::time::Duration;
 
 use crate::compat::plan::impairment::Impairment;
-use crate::scenario::keys::{FORMATS, word_for};
+use crate::scenario::keys::{ADVERTISED, FORMATS, word_for};
 use crate::scenario::script::moment::{FileMoment, OPERATIONS, SIDES};
 use crate::scenario::script::{self as live, LeaderIs, Target, WatermarkScope};
 use crate::time::Instant;
@@ -196,6 +197,10 @@ impl From<live::Action> for Action {
             Live::AddVoter { nodes, refused } => Action::Restart(packed("add_voter", refused, nodes, None)),
             Live::RemoveVoter { nodes, refused } => Action::Restart(packed("remove_voter", refused, nodes, None)),
             Live::UpgradeQuorum { refused } => Action::Restart(packed("upgrade", refused, Target::All, None)),
+            Live::Move { nodes, to } => Action::Restart(packed("move", None, nodes, to)),
+            Live::Advertise { nodes, address } => {
+                Action::Restart(packed(word_for(ADVERTISED, &address), None, nodes, None))
+            }
             Live::Reformat { nodes, format, controllers } => {
                 Action::Wipe(packed(word_for(FORMATS, &format), None, nodes, controllers))
             }
@@ -280,6 +285,10 @@ fn unpack_action(action: &Action) -> Option<live::Action> {
         "add_voter" => live::Action::AddVoter { nodes, refused },
         "remove_voter" => live::Action::RemoveVoter { nodes, refused },
         "upgrade" => live::Action::UpgradeQuorum { refused },
+        "move" => live::Action::Move { nodes, to: rest.first().cloned() },
+        _ if matches!(action, Action::Restart(_)) => {
+            live::Action::Advertise { nodes, address: value_of(ADVERTISED, word)? }
+        }
         _ => live::Action::Reformat { nodes, format: value_of(FORMATS, word)?, controllers: rest.first().cloned() },
     })
 }

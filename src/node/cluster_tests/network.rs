@@ -136,7 +136,7 @@ impl Stage {
         let (host, network) = (self.hosts.get_mut(&id).expect("a node"), &mut self.network);
         for output in out {
             match output {
-                Output::Connect { connection, endpoint } => {
+                Output::Connect { connection, endpoint, .. } => {
                     let to = u32::from(endpoint.port);
                     if !running.contains(&to) || network.isolated.iter().any(|it| it.contains(&to) != it.contains(&id))
                     {

@@ -20,7 +20,7 @@ use kafka_protocol::messages::{ApiVersionsRequest, ApiVersionsResponse};
 use kafka_protocol::protocol::StrBytes;
 
 use crate::ids::Endpoint;
-use crate::node::output::Output;
+use crate::node::output::{Output, Purpose};
 use crate::node::peer::listener_calls;
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::DecodedFrame;
@@ -123,7 +123,8 @@ impl Peers {
                 let connection = self.next_connection;
                 self.next_connection = ConnectionId(connection.0 + 1);
                 peer.link = Some((connection, Outbound::Connecting));
-                out.push(Output::Connect { connection, endpoint: peer.to.endpoint.clone() });
+                let purpose = peer.to.replica.map_or(Purpose::Bootstrap, |key| Purpose::Replica(key.id));
+                out.push(Output::Connect { connection, endpoint: peer.to.endpoint.clone(), purpose });
                 None
             }
             Some((connection, Outbound::Ready(common))) => self.dispatch(index, connection, common, names, out),

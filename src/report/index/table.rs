@@ -6,7 +6,7 @@ use std::fmt::Write;
 use crate::report::html::escaped_text;
 use crate::report::index::Index;
 use crate::report::index::numbers::{digits, grouped};
-use crate::scenario::FaultKind;
+use crate::scenario::Fault;
 
 /// The lower half of the matrix of the fault kinds that this sweep allows, its head included.
 ///
@@ -17,7 +17,7 @@ pub fn pairs(index: &Index) -> String {
         let pair = if one <= other { (one, other) } else { (other, one) };
         index.pairs.get(&(pair.0.to_owned(), pair.1.to_owned())).copied().unwrap_or_default()
     };
-    let names = FaultKind::ALL.iter().map(|kind| kind.name());
+    let names = Fault::ALL.iter().map(|kind| kind.name());
     let names: Vec<&str> = names.filter(|name| is_meant(name) || given(name, name) > 0).collect();
     if names.is_empty() {
         return "<p class=\"note\">These runs had no faults.</p>".to_owned();

@@ -50,6 +50,10 @@ pub(crate) enum Action {
     /// Kill, and replace the disk by one that is formatted in this way. `controllers` is the list of
     /// `--initial-controllers`, if it is not that of the initial voters.
     Reformat { nodes: Target, format: Format, controllers: Option<Target> },
+    /// Kill, and restart at a new address, or at the first address of the node `to`.
+    Move { nodes: Target, to: Option<Target> },
+    /// Kill, and restart with this advertised address.
+    Advertise { nodes: Target, address: Advertised },
     /// One of these, drawn.
     OneOf(Vec<Action>),
     /// A crash, a kill or a cut with further conditions.
@@ -73,6 +77,21 @@ pub(crate) enum Format {
     Standalone,
 }
 
+/// The host that a node advertises for its listeners.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Advertised {
+    /// The one at which it listens.
+    Own,
+    /// One at which no node listens.
+    Unreachable,
+    /// One that leads each node to itself.
+    Localhost,
+    /// That of the node with the next id.
+    OtherNode,
+    /// The listeners have no host, and the machine is called `localhost`.
+    NoHost,
+}
+
 impl Action {
     /// The actions of which one is carried out: those within a `one_of`, or else this one.
     pub fn alternatives(&self) -> Vec<&Action> {
@@ -90,6 +109,11 @@ impl Action {
     /// Whether it can change the keys of the voters.
     pub fn is_about_voters(&self) -> bool {
         self.is_request() || matches!(self, Action::Reformat { .. })
+    }
+
+    /// Whether it changes the address at which a node listens, or the one that it advertises.
+    pub fn is_about_addresses(&self) -> bool {
+        matches!(self, Action::Move { .. } | Action::Advertise { .. })
     }
 
     /// The error code with which the leader must refuse the request.

@@ -8,7 +8,7 @@ pub(crate) mod moment;
 
 use std::time::Duration;
 
-pub(crate) use action::{Action, Format};
+pub(crate) use action::{Action, Advertised, Format};
 pub(crate) use moment::Moment;
 
 /// One step: wait for the trigger, then do.

@@ -14,6 +14,7 @@ use crate::scenario::script::moment::Task;
 use crate::sim::HostId;
 use crate::sim::disk::Disk;
 use crate::sim::ending::limits::prompt;
+use crate::sim::hosts::addresses::at_host;
 use crate::sim::hosts::config::{client_listener, listener};
 use crate::sim::net::{Arrival, Packet};
 use crate::sim::world::World;
@@ -38,8 +39,12 @@ impl World<'_> {
         }
         let Some(voters) = self.run_judge.judge().ledger().voters(leader.index()) else { return };
         let truth = Truth {
-            nodes: self.roster.nodes().map(|node| client_listener(&self.plan, node).endpoint).collect(),
-            peers: self.roster.nodes().map(|node| listener(node).endpoint).collect(),
+            nodes: self
+                .hosts
+                .iter()
+                .map(|host| at_host(&host.addresses.listens_at, client_listener(&self.plan, host.id)).endpoint)
+                .collect(),
+            peers: self.hosts.iter().map(|host| host.peer_listener().endpoint).collect(),
             peer_listener: listener(leader).name,
             voters: voters.iter().map(|voter| voter.key).collect(),
             leader: leader.index(),

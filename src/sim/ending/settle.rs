@@ -293,6 +293,7 @@ impl World<'_> {
         self.network.calm(timely(&self.plan));
         self.network.heal_all(context!(self), |_, _| true);
         self.end_impairments();
+        self.correct_addresses(outage.as_ref().map(|outage| outage.absent));
         for host in self.roster.nodes() {
             self.hosts[host].dies_in_boot_after = None;
             self.go_on(host);

@@ -97,7 +97,7 @@ impl World<'_> {
     }
 
     /// The committed voter set, and the sets in records that may still be committed.
-    fn written_sets(&self) -> Vec<Vec<ReplicaKey>> {
+    pub(super) fn written_sets(&self) -> Vec<Vec<ReplicaKey>> {
         let ledger = self.run_judge.judge().ledger();
         let last_epoch = ledger.committed().last().map_or(Epoch::ZERO, |mark| mark.epoch);
         let later = ledger.voter_records().iter().filter(|record| record.offset >= ledger.committed_end());

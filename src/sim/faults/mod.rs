@@ -10,6 +10,7 @@
 //! | `voter_steps` | the steps that change voters or format a disk anew |
 //! | [`impaired`], [`held`] | faults that a step puts on single nodes and links, and the list of those in force |
 //! | [`crashes`] | crashes, wipes and pauses of nodes |
+//! | `moves` | nodes that restart at other addresses, or advertise wrong ones |
 //! | `stops` | kills and power losses that wait for a moment between two file operations |
 //! | `budget` | the losses of disks and the changes of voters that a quorum survives |
 //! | [`rot`] | damage to synced bytes |
@@ -29,6 +30,7 @@ pub(crate) mod held;
 pub mod hits;
 pub mod impaired;
 pub(crate) mod moments;
+mod moves;
 pub mod nemesis;
 pub mod rot;
 pub mod script;

@@ -252,6 +252,8 @@ impl World<'_> {
             Fault::Resign => self.inject_resignation(),
             Fault::Jump => self.inject_jump(),
             Fault::DiskFull => self.inject_full_disk(),
+            Fault::Move => self.inject_move(),
+            Fault::Advertise => self.inject_advertise(),
             ambient => unreachable!("{ambient:?} is not injected by the nemesis"),
         }
     }

@@ -198,6 +198,10 @@ impl World<'_> {
             Action::RemoveVoter { nodes, refused } => self.give_goals(nodes, Goal::Remove, *refused),
             Action::UpgradeQuorum { refused } => self.give_goal(Goal::Upgrade, *refused),
             Action::Reformat { nodes, format, controllers } => self.reformat(nodes, *format, controllers.as_ref()),
+            Action::Move { nodes, to } => self.move_nodes(nodes, to.as_ref()),
+            Action::Advertise { nodes, address } => {
+                self.resolve(nodes, &[]).into_iter().for_each(|host| self.advertise(host, *address));
+            }
             Action::Timed { action, during, lasting } => self.act_timed(action, during.as_ref(), *lasting),
             Action::Crash(target)
             | Action::Kill(target)

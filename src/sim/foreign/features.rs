@@ -38,6 +38,8 @@ pub(crate) enum Feature {
     /// `hello_ok` has the field of this name.
     Settings,
     Promises,
+    /// The core takes its own address and those of its peers from `start`.
+    Addresses,
 }
 
 impl Feature {
@@ -57,6 +59,7 @@ impl Feature {
         Feature::JointChanges,
         Feature::Settings,
         Feature::Promises,
+        Feature::Addresses,
     ];
 
     /// Its name in `features`.
@@ -77,6 +80,7 @@ impl Feature {
             Feature::JointChanges => "joint_changes",
             Feature::Settings => "settings",
             Feature::Promises => "promises",
+            Feature::Addresses => "addresses",
         }
     }
 

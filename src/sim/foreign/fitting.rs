@@ -22,7 +22,9 @@ impl Cores {
         let roster = Roster::initial(&plan);
         let hellos: Vec<&Hello> = self.hellos().collect();
         plan.faults.retain(|&kind, _| {
-            hellos.iter().all(|hello| faults::takes(hello, kind)) || (kind == Fault::Wipe && replaces_disks)
+            hellos.iter().all(|hello| faults::takes(hello, kind))
+                || (kind == Fault::Wipe && replaces_disks)
+                || (kind.is_about_addresses() && self.without(Feature::Addresses).is_none())
         });
         if !hellos.iter().all(|hello| hello.observers) {
             plan.observers = 0;
@@ -117,9 +119,12 @@ fn acts_on_leader(action: &Action) -> bool {
         | Action::Isolate(target)
         | Action::Impair { nodes: target, .. }
         | Action::AddVoter { nodes: target, .. }
+        | Action::Advertise { nodes: target, .. }
         | Action::RemoveVoter { nodes: target, .. }
         | Action::HealNodes(target) => needs_leader(target),
-        Action::Reformat { nodes, controllers, .. } => needs_leader(nodes) || controllers.iter().any(needs_leader),
+        Action::Reformat { nodes, controllers: others, .. } | Action::Move { nodes, to: others } => {
+            needs_leader(nodes) || others.iter().any(needs_leader)
+        }
         Action::Partition(groups) => groups.iter().any(needs_leader),
         Action::Cut(pairs) | Action::CutOneWay(pairs) | Action::ImpairLinks { links: pairs, .. } => {
             pairs.iter().any(|(one, other)| needs_leader(one) || needs_leader(other))

@@ -21,13 +21,15 @@ use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::file_limits::NAMES_MAX;
 use crate::sim::foreign::gateway::{Done, Gateway};
 use crate::sim::foreign::judging::content;
-use crate::sim::foreign::messages::{Address, Fields, Format, Message, Records, Setting, Start};
+use crate::sim::foreign::messages::{Address, Fields, Format, Message, Records, Setting, Start, address_fields};
 use crate::sim::foreign::node::{Foreign, ToldRecords};
 use crate::sim::foreign::snapshots::{add_snapshot_settings, checked_id};
 use crate::sim::foreign::traffic::not_open;
 use crate::sim::foreign::{ForeignNodes, order};
-use crate::sim::hosts::config::{host_at, listener};
+use crate::sim::hosts::addresses::for_clients;
+use crate::sim::hosts::config::listener;
 use crate::sim::hosts::{Host, State};
+use crate::sim::net::Acceptor;
 use crate::sim::observe::run_digest::EventClass;
 use crate::sim::world::World;
 use crate::time::Instant;
@@ -76,7 +78,7 @@ impl World<'_> {
         let state = &mut self.hosts[host];
         state.begin_boot(plan);
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
-        let nodes: Vec<Endpoint> = self.roster.nodes().map(|node| listener(node).endpoint).collect();
+        let nodes: Vec<Endpoint> = self.roster.nodes().map(|node| for_clients(plan, node, listener(node))).collect();
         let mut gateway = Gateway::new(config.raft.id, nodes, &config.topic);
         gateway.changes_voters = self.membership.may_change();
         let mut node = Foreign::new(&config, gateway);
@@ -118,6 +120,9 @@ impl World<'_> {
         let place = self.hosts.place(host);
         self.recorder.begin(self.now, place, || EventKind::Started { incarnation, what });
         self.send_to_core(host, "start", Fields::Start(Box::new(start)));
+        if plan.varies_addresses() {
+            self.foreign_nodes.extend_question(&address_fields(&self.hosts[host], plan));
+        }
     }
 
     /// Gives an input to the node's process, or keeps it while the process waits for its disk or its core.
@@ -348,7 +353,8 @@ impl World<'_> {
         if self.network.peer(host, connection).is_some() {
             return Err((Rule::ReferencesExist, format!("connection {number} is already open")));
         }
-        let acceptor = Endpoint::parse(address).and_then(|endpoint| host_at(&endpoint, self.hosts.len()));
+        let acceptor = Endpoint::parse(address)
+            .map_or(Acceptor::Refused, |to| self.hosts.acceptor_for_node(&self.plan, host, &to));
         self.hosts[host].work.connects();
         self.network.connect(context!(self), host, connection, acceptor);
         Ok(())

@@ -12,8 +12,10 @@ use serde::{Deserialize, Deserializer, Serialize};
 use crate::log::SnapshotId;
 use crate::raft::RoleKind;
 use crate::scenario::FaultKind;
+use crate::scenario::drawn::Plan;
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::features::Feature;
+use crate::sim::hosts::Host;
 
 pub use crate::compat::sim::foreign_messages::*;
 
@@ -148,6 +150,18 @@ pub(super) fn snapshot_fields(id: SnapshotId, values: Vec<Bytes>) -> Vec<u8> {
         line.blob(if number > 0 { "," } else { "" }, &Blob(value));
     }
     line.name("]");
+    line.0
+}
+
+/// The fields that the feature `addresses` adds to `start`.
+pub(super) fn address_fields(host: &Host, plan: &Plan) -> Vec<u8> {
+    let mut line = Line(Vec::with_capacity(LINE_BYTES));
+    line.field(r#","hosts":"#, Vec::from_iter(host.addresses.configured.iter().map(|name| &**name)));
+    line.field(r#","advertised_host":"#, &*host.advertised_host());
+    line.field(
+        r#","bootstrap_hosts":"#,
+        Vec::from_iter(host.bootstrap_servers(plan).iter().map(|server| &*server.host)),
+    );
     line.0
 }
 

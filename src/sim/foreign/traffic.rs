@@ -14,7 +14,7 @@ use crate::sim::foreign::gateway::{CoreRequest, Done};
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::{Fact, Fields, Reads};
 use crate::sim::foreign::node::Peer;
-use crate::sim::net::Packet;
+use crate::sim::net::{Acceptor, Packet};
 use crate::sim::observe::peer_requests::PeerMessage;
 use crate::sim::world::World;
 use crate::trace::EventKind;
@@ -48,7 +48,7 @@ impl World<'_> {
         let connection = ConnectionId(ConnectionId::FIRST_OUTBOUND.0 + node.opened);
         node.opened += 1;
         node.peers.insert(to, Peer { connection, is_open: false, waiting: vec![bytes] });
-        self.network.connect(context!(self), host, connection, Some(to));
+        self.network.connect(context!(self), host, connection, Acceptor::Host(to));
         Ok(())
     }
 

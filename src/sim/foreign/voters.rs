@@ -50,9 +50,10 @@ impl Cores {
             (plan.quorum, plan.operator) = Default::default();
         }
         plan.quorum.auto_join &= self.without(Feature::AutoJoin).is_none();
+        plan.quorum.bootstrap_name &= self.without(Feature::Addresses).is_none();
     }
 
-    /// Why the cores cannot play the steps and conditions about voters.
+    /// Why the cores cannot play the steps and conditions about voters and addresses.
     pub(super) fn refuse_changes(&self, plan: &Plan) -> Option<String> {
         let counts = plan.conditions().any(|condition| condition.voters.is_some());
         let changes = counts || plan.actions().any(Action::is_about_voters);
@@ -69,6 +70,7 @@ impl Cores {
                 self.without(Feature::AutoJoin),
                 "waits for nodes that join by themselves",
             ),
+            (plan.actions().any(Action::is_about_addresses), self.without(Feature::Addresses), "changes addresses"),
             (reuses_key, forgetful, "gives an empty disk its former key"),
         ];
         let (hello, what) =

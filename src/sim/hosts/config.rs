@@ -114,7 +114,7 @@ pub fn listener(id: HostId) -> Listener {
     Listener { name: "PLAINTEXT".into(), endpoint: Endpoint::new(&format!("n{}", id.0), PORT) }
 }
 
-/// The host that listens at an endpoint.
+/// The host that listens at an endpoint at the start of a run.
 pub fn host_at(endpoint: &Endpoint, hosts: usize) -> Option<HostId> {
     let number: u32 = endpoint.host.strip_prefix('n')?.parse().ok()?;
     ([PORT, CLIENT_PORT].contains(&endpoint.port) && (number as usize) < hosts).then_some(HostId(number))
@@ -126,8 +126,8 @@ pub(crate) fn crash_model(plan: &Plan) -> CrashModel {
     CrashModel { torn: is_on(Fault::Torn), sectors: is_on(Fault::LostSectors), entries: is_on(Fault::LostEntries) }
 }
 
-const PORT: u16 = 9092;
-const CLIENT_PORT: u16 = 9093;
+pub(super) const PORT: u16 = 9092;
+pub(super) const CLIENT_PORT: u16 = 9093;
 
 /// Connections to one node within a second that do not follow a failure.
 const CONNECTS_BESIDES: u64 = 25;

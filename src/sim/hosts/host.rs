@@ -22,6 +22,7 @@ use crate::sim::disk::Disk;
 use crate::sim::faults::moments::LastView;
 use crate::sim::faults::stops::Stop;
 use crate::sim::foreign::Foreign;
+use crate::sim::hosts::addresses::Addresses;
 use crate::sim::hosts::identity::Identity;
 use crate::sim::hosts::work::WorkCounter;
 use crate::sim::net::HostState;
@@ -39,6 +40,7 @@ pub(crate) struct Host {
     /// Another core gets those of the plan instead.
     pub settings: Settings,
     pub identity: Identity,
+    pub addresses: Addresses,
     pub clock: Clock,
 
     // The process.
@@ -234,6 +236,7 @@ impl Host {
             work: WorkCounter::default(),
             settings,
             identity: Identity::new(plan, id),
+            addresses: Addresses::first(id),
             task: None,
             stop: None,
             activity: Activity::default(),

@@ -8,7 +8,7 @@ use crate::ids::{DirectoryId, Offset, ReplicaId, ReplicaKey};
 use crate::log::recovery::RecoveryOptions;
 use crate::log::{CLUSTER_METADATA_ID, FileOp, Layout, MetaProperties};
 use crate::node;
-use crate::raft::{KRAFT_VERSIONS, VoterSet};
+use crate::raft::{KRAFT_VERSIONS, Voter, VoterSet};
 use crate::record::control::VoterRecord;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::Format;
@@ -79,9 +79,14 @@ impl Host {
             config.raft.replicas_max = roster.node_count() + 1;
             config.raft.load_bytes_max = config.raft.fetch_bytes_max / 2;
         }
-        if !self.identity.has_list {
-            config.raft.voters = VoterSet::default();
-            config.raft.bootstrap = roster.nodes().map(|node| listener(node).endpoint).collect();
+        let advertised = self.advertised_host();
+        config.raft.listeners.iter_mut().for_each(|listener| listener.endpoint.host = advertised.clone());
+        config.advertised.clone_from(&config.raft.listeners);
+        if self.identity.has_list {
+            let voter = |key: ReplicaKey| Voter { key, endpoints: vec![self.configured_listener(HostId(key.id.0))] };
+            config.raft.voters = VoterSet::new(config.raft.voters.keys().map(voter).collect());
+        } else {
+            (config.raft.voters, config.raft.bootstrap) = (VoterSet::default(), self.bootstrap_servers(plan));
         }
         config
     }

@@ -4,11 +4,13 @@
 //! |---|---|
 //! | `hosts` | all machines, by their numbers |
 //! | `host` | one machine: its disk, its clocks and its process |
-//! | `config` | the addresses, identities and configurations that a plan gives its nodes |
+//! | `config` | the first addresses, identities and configurations that a plan gives its nodes |
+//! | `addresses` | the present addresses of the nodes, and the node that a connection reaches |
 //! | `identity` | the key of a node, the format of its disk, and the configuration with which it starts |
 //! | `mixed_settings` | timeouts and sizes that differ from node to node |
 //! | `work` | counts the work of a node, for the check against busy loops |
 
+pub(crate) mod addresses;
 pub(crate) mod config;
 pub(crate) mod host;
 mod hosts;

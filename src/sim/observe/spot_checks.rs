@@ -15,7 +15,7 @@ use crate::raft::Replica;
 use crate::sim::HostId;
 use crate::sim::context::context;
 use crate::sim::decide::{Decider, Stream};
-use crate::sim::net::{Arrival, Packet};
+use crate::sim::net::{Acceptor, Arrival, Packet};
 use crate::sim::world::World;
 
 /// The spot checks under way.
@@ -52,7 +52,7 @@ impl World<'_> {
         let (connection, host) =
             (ConnectionId(FIRST_CONNECTION + self.observers.spot_checks.begun), self.examiner_host());
         self.observers.spot_checks.open.insert(node, (connection, Epoch::ZERO));
-        self.network.connect(context!(self), host, connection, Some(node));
+        self.network.connect(context!(self), host, connection, Acceptor::Host(node));
     }
 
     /// Handles a packet for the examiner's host if it belongs to a spot check, and returns whether it does.

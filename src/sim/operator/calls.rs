@@ -15,7 +15,8 @@ use crate::raft::message::{ChangeError, VoterChange};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::hosts::Hosts;
-use crate::sim::hosts::config::{client_listener, node_config};
+use crate::sim::hosts::addresses::for_clients;
+use crate::sim::hosts::config::client_listener;
 use crate::sim::net::{Arrival, Packet};
 use crate::sim::operator::{Call, Goal, Operator, Wish};
 use crate::sim::world::{ScheduledEvent, World};
@@ -91,7 +92,8 @@ impl World<'_> {
         let (host, connection) = (operator.host, ConnectionId(ConnectionId::FIRST_OUTBOUND.0 + operator.calls));
         operator.calls += 1;
         operator.call = Some(Call { connection, to, change, is_sent: false });
-        self.client_output(host, Output::Connect { connection, endpoint: client_listener(&self.plan, to).endpoint });
+        let endpoint = for_clients(&self.plan, to, client_listener(&self.plan, to));
+        self.client_output(host, Output::Connect { connection, endpoint });
         self.wake_operator(self.now + patience);
     }
 
@@ -185,7 +187,7 @@ impl World<'_> {
             directory => ReplicaKey { id, directory: Some(DirectoryId(directory)) },
         });
         let committed = self.membership.committed.iter().copied().find(|voter| voter.id == id);
-        let add = || ChangeRequest::Add { key, listeners: node_config(&self.plan, node).raft.listeners };
+        let add = || ChangeRequest::Add { key, listeners: self.hosts[node].config(&self.plan).advertised };
         match (wish.goal, shown) {
             (Goal::Add(_), _) if wish.refusal.is_some() => Need::Request(add()),
             (_, shown) if wish.refusal.is_some() => Need::Request(ChangeRequest::Remove { key: shown.unwrap_or(key) }),

@@ -135,7 +135,7 @@ impl World<'_> {
         left.into_iter().for_each(|key| self.operator_wants(Goal::Add(HostId(key.id.0)), None));
     }
 
-    /// Whether the voters stay as they are: no goal, no request and no dead key is left, and all nodes that join by themselves vote.
+    /// Whether the voters stay as they are: no goal, request, dead key or old address is left, and all nodes that join by themselves vote.
     pub(crate) fn voters_are_settled(&self) -> bool {
         let Some(operator) = &self.operator else { return true };
         let joins = self.plan.quorum.auto_join && self.membership.is_dynamic();
@@ -146,6 +146,7 @@ impl World<'_> {
         operator.wishes.is_empty()
             && all_vote
             && !is_joint
+            && self.addresses_are_recorded()
             && self.dead_keys().next().is_none()
             && self.open_changes().is_empty()
     }

@@ -22,6 +22,11 @@ impl World<'_> {
     pub(crate) fn start(&mut self, host: HostId) {
         self.faults.script.on_started(host);
         self.maybe_remove_list(host);
+        self.hosts.configure_addresses(host);
+        if self.membership.may_change() {
+            let listener = self.hosts[host].peer_listener();
+            self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Listens(&listener));
+        }
         let is_foreign = self.foreign_nodes.hello(host).is_some();
         self.hosts[host].marks.keeps_log = !is_foreign && self.snapshots.cleanup == Cleanup::Keep;
         if is_foreign {

@@ -19,7 +19,8 @@ use crate::sim::context::context;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::foreign::ForeignNodes;
 use crate::sim::hosts::Hosts;
-use crate::sim::hosts::config::{client_listener, host_at};
+use crate::sim::hosts::addresses::for_clients;
+use crate::sim::hosts::config::client_listener;
 use crate::sim::net::{Arrival, Packet};
 use crate::sim::observe::run_digest::EventClass;
 use crate::sim::queue::Queue;
@@ -276,7 +277,7 @@ impl World<'_> {
     pub(crate) fn client_output(&mut self, host: HostId, output: Output) {
         match output {
             Output::Connect { connection, endpoint } => {
-                let acceptor = host_at(&endpoint, self.hosts.len());
+                let acceptor = self.hosts.acceptor_for_client(&endpoint);
                 self.network.connect(context!(self), host, connection, acceptor);
             }
             Output::Frame { connection, frame } => {
@@ -296,7 +297,8 @@ impl World<'_> {
 }
 
 fn session_config(plan: &Plan, decider: &Decider, client: usize, nodes: usize) -> Config {
-    let mut bootstrap: Vec<_> = (0..nodes as u32).map(|node| client_listener(plan, HostId(node)).endpoint).collect();
+    let mut bootstrap: Vec<_> =
+        (0..nodes as u32).map(HostId).map(|node| for_clients(plan, node, client_listener(plan, node))).collect();
     bootstrap.rotate_left(client % nodes);
     let mut config = Config::new(bootstrap, &format!("client-{client}"), "__cluster_metadata");
     config.request_timeout = plan.settings.request_timeout;

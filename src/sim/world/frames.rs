@@ -9,8 +9,10 @@ use bytes::Bytes;
 
 use crate::check::event::ObservedEvent;
 use crate::check::step::{Inbound, Outbound};
+use crate::ids::Endpoint;
 use crate::log::FileName;
 use crate::node::Input;
+use crate::node::output::Purpose;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::protocol::{ConnectionId, Frame, old_voters};
 use crate::raft::message::{ErrorCode, FetchRequest, Request};
@@ -99,6 +101,22 @@ impl World<'_> {
                 self.show_outbound(host, connection, Outbound::ReceivedFetchSnapshot { response: &answer_of(&chunk) });
             }
         }
+    }
+
+    /// Shows the judge a node's attempt to connect, and begins it.
+    pub(super) fn node_connects(&mut self, host: HostId, connection: ConnectionId, to: &Endpoint, purpose: Purpose) {
+        let acceptor = self.hosts.acceptor_for_node(&self.plan, host, to);
+        self.hosts[host].work.connects();
+        // A node cannot know where an address leads after a move, so its requests count for the intended receiver.
+        let peer = match purpose {
+            _ if !self.plan.varies_addresses() => acceptor.host(),
+            Purpose::Replica(id) => Some(HostId(id.0)),
+            Purpose::Bootstrap => acceptor.host().or(Some(host)),
+        };
+        if let Some(peer) = peer {
+            self.show_outbound(host, connection, Outbound::Opened { peer: peer.index() });
+        }
+        self.network.connect(context!(self), host, connection, acceptor);
     }
 
     /// Shows a frame to the judge, and puts it on the network.

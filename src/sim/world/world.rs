@@ -20,7 +20,6 @@ use crate::sim::decide::Decider;
 use crate::sim::ending::Ending;
 use crate::sim::faults::Faults;
 use crate::sim::foreign::ForeignNodes;
-use crate::sim::hosts::config::host_at;
 use crate::sim::hosts::{Hosts, State};
 use crate::sim::net::{FlowControl, HostState, Network};
 use crate::sim::observe::Observers;
@@ -286,13 +285,8 @@ impl<'p> World<'p> {
     #[inline]
     fn execute_output(&mut self, host: HostId, output: Output) {
         match output {
-            Output::Connect { connection, endpoint } => {
-                let acceptor = host_at(&endpoint, self.hosts.len());
-                self.hosts[host].work.connects();
-                if let Some(peer) = acceptor {
-                    self.show_outbound(host, connection, Outbound::Opened { peer: peer.index() });
-                }
-                self.network.connect(context!(self), host, connection, acceptor);
+            Output::Connect { connection, endpoint, purpose } => {
+                self.node_connects(host, connection, &endpoint, purpose)
             }
             Output::Frame { connection, frame } => self.node_sends(host, connection, frame),
             Output::Close { connection } => {

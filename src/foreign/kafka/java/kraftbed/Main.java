@@ -73,6 +73,7 @@ public final class Main {
 
     private static List<String> features() {
         List<String> features = new ArrayList<>(List.of("log", "recovery", "listener", "elections", "snapshots", "voters"));
+        features.add("addresses");
         if (Versions.HAS_UPGRADE)
             features.add("kraft_upgrade");
         if (Versions.HAS_AUTO_JOIN)

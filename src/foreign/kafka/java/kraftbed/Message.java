@@ -25,6 +25,10 @@ final class Message {
     final Map<String, byte[]> files = new HashMap<>(0);
     String cluster = "kraftbed";
     String directory;
+    /** The hosts of all nodes by id, and of the bootstrap servers. Both are empty in a run whose addresses never vary. */
+    final List<String> hosts = new ArrayList<>(0);
+    final List<String> bootstrapHosts = new ArrayList<>(0);
+    String advertisedHost;
     int connection;
     int operation;
     int limit;
@@ -74,6 +78,11 @@ final class Message {
             }
             case "cluster_id" -> cluster = json.getText();
             case "directory_id" -> directory = json.getText();
+            case "hosts", "bootstrap_hosts" -> {
+                while (json.nextToken() != JsonToken.END_ARRAY)
+                    (name.equals("hosts") ? hosts : bootstrapHosts).add(json.getText());
+            }
+            case "advertised_host" -> advertisedHost = json.getText();
             case "connection" -> connection = json.getIntValue();
             case "msg_id" -> operation = json.getIntValue();
             case "limit" -> limit = json.getIntValue();

@@ -74,6 +74,7 @@ final class Node {
         long seed = seeds.nextLong();
         boolean isBackoffRandom = start.settings.path("random_backoff").asBoolean();
         random = isBackoffRandom ? new RandomBackoff(seed, config.electionBackoffMaxMs()) : new Random(seed);
+        Addresses addresses = new Addresses(start);
         outgoing = new Outgoing(outputs, clock);
         incoming = new Incoming(this::handle, outputs, clock, LISTENER, sendDelay(start.settings, seeds.split()), start);
         channel = new KafkaNetworkChannel(clock, LISTENER,
@@ -85,10 +86,10 @@ final class Node {
         restsAsObserver = start.settings.path("rest_as_observer").asBoolean();
         // An observer of fixed voters is a broker: it cannot become a voter, has no listener for the quorum, and does not sync what it fetches.
         boolean isController = isVoter || start.mayChangeVoters() || start.settings.path("controller_observers").asBoolean();
-        Endpoints listeners = isController ? listeners(start) : Endpoints.empty();
+        Endpoints listeners = isController ? listeners(start, addresses) : Endpoints.empty();
         // Kafka asks only its bootstrap servers for the leader, and every node of a static list may have been removed.
-        List<InetSocketAddress> bootstrap = start.mayChangeVoters() ? start.nodes().map(Node::address).toList()
-            : isVoter ? List.of() : bootstrapServers(start, seeds.split());
+        List<InetSocketAddress> bootstrap = start.mayChangeVoters() ? addresses.bootstrap()
+            : isVoter ? List.of() : bootstrapServers(start, addresses, seeds.split());
         Uuid directory = start.directory == null ? new Uuid(1, id) : Uuid.fromString(start.directory);
         core = Versions.raftClient(storage.log, OptionalInt.of(id), directory, Clients.BYTES, channel, mailbox.asQueue(),
             new Buffers(), clock, clock, fetchWaitMs(start.settings, config), isController, start.cluster,
@@ -97,13 +98,13 @@ final class Node {
         if (storage.snapshots.isOn)
             Versions.cleanEvery(core, start.settings.path("clean_every_ms").asLong(seeds.nextLong(100, 2000)));
         core.register(clients);
-        TreeMap<Integer, InetSocketAddress> addresses = new TreeMap<>();
+        TreeMap<Integer, InetSocketAddress> listed = new TreeMap<>();
         for (int voter : start.voters)
-            addresses.put(voter, address(voter));
-        Versions.initialize(core, addresses, storage.elections, new Metrics(clock));
+            listed.put(voter, addresses.of(voter));
+        Versions.initialize(core, listed, storage.elections, new Metrics(clock));
         quorum = Versions.quorum(core);
         storage.voters = new Voters(core, clients);
-        cures = new VoterCures(start.settings, core, storage.voters, clock);
+        cures = new VoterCures(start.settings, core, storage.voters, addresses, clock);
         view = new View(core, storage.elections, storage.voters, start, outputs);
     }
 
@@ -226,12 +227,12 @@ final class Node {
      * The controller.quorum.bootstrap.servers of an observer: some of the voters, so that the leader may be missing, but
      * two, because one may stay away. Without any, Kafka takes all voters, and so does the cure for KAFKA-19354.
      */
-    private static List<InetSocketAddress> bootstrapServers(Message start, SplittableRandom random) {
+    private static List<InetSocketAddress> bootstrapServers(Message start, Addresses addresses, SplittableRandom random) {
         List<Integer> voters = new ArrayList<>(start.voters);
         Collections.shuffle(voters, new Random(random.nextLong()));
         int drawn = random.nextBoolean() ? 0 : Math.max(2, 1 + random.nextInt(voters.size()));
         int count = start.settings.path("bootstrap_from_all").asBoolean() ? 0 : start.settings.path("bootstrap_servers").asInt(drawn);
-        return voters.stream().limit(count).map(Node::address).toList();
+        return voters.stream().limit(count).map(addresses::of).toList();
     }
 
     /** Half of the responses with records are sent at once. So are all with the cure for KAFKA-18723. */
@@ -241,16 +242,12 @@ final class Node {
     }
 
     /** The operator names only the first listener of a voter, so a node with two must update its entry. */
-    private static Endpoints listeners(Message start) {
+    private static Endpoints listeners(Message start, Addresses addresses) {
         int drawn = start.mayChangeVoters() && start.directory.hashCode() % 4 == 0 ? 2 : 1;
-        Map<ListenerName, InetSocketAddress> all = new HashMap<>(Map.of(LISTENER, address(start.node)));
+        Map<ListenerName, InetSocketAddress> all = new HashMap<>(Map.of(LISTENER, addresses.advertised(Addresses.PORT)));
         if (start.settings.path("listeners").asInt(drawn) > 1)
-            all.put(new ListenerName("CLIENTS"), InetSocketAddress.createUnresolved("n" + start.node, 9093));
+            all.put(new ListenerName("CLIENTS"), addresses.advertised(9093));
         return Endpoints.fromInetSocketAddresses(all);
-    }
-
-    static InetSocketAddress address(int id) {
-        return InetSocketAddress.createUnresolved("n" + id, 9092);
     }
 
     /** Gives a name any address, so that Kafka asks no name server. The simulator is told the name. */

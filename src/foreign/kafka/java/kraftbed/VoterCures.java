@@ -26,13 +26,15 @@ final class VoterCures {
     private final KafkaRaftClient<?> core;
     private final QuorumState quorum;
     private final Voters voters;
+    private final Addresses addresses;
     private final Clock clock;
 
-    VoterCures(JsonNode settings, KafkaRaftClient<?> core, Voters voters, Clock clock) {
+    VoterCures(JsonNode settings, KafkaRaftClient<?> core, Voters voters, Addresses addresses, Clock clock) {
         this.settings = settings;
         this.core = core;
         this.quorum = Versions.quorum(core);
         this.voters = voters;
+        this.addresses = addresses;
         this.clock = clock;
     }
 
@@ -55,7 +57,7 @@ final class VoterCures {
     ApiMessage onRequest(ApiMessage request) {
         if (request instanceof EndQuorumEpochRequestData end && end.leaderEndpoints().isEmpty()
                 && isOn("name_leader_endpoints")) {
-            var address = Node.address(end.topics().get(0).partitions().get(0).leaderId());
+            var address = addresses.of(end.topics().get(0).partitions().get(0).leaderId());
             end.leaderEndpoints().add(new EndQuorumEpochRequestData.LeaderEndpoint()
                 .setName(Node.LISTENER.value()).setHost(address.getHostString()).setPort(address.getPort()));
         }
@@ -73,7 +75,7 @@ final class VoterCures {
         if (text.startsWith("Expected to be Follower") && quorum.isUnattached() && quorum.hasLeader()
                 && isOn("follow_known_leader")) {
             int leader = quorum.leaderIdOrSentinel();
-            Endpoints endpoints = Endpoints.fromInetSocketAddresses(Map.of(Node.LISTENER, Node.address(leader)));
+            Endpoints endpoints = Endpoints.fromInetSocketAddresses(Map.of(Node.LISTENER, addresses.of(leader)));
             Versions.invoke(core, "transitionToFollower", quorum.epoch(), leader, endpoints, clock.milliseconds());
             return true;
         }
