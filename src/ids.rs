@@ -189,6 +189,11 @@ impl Endpoint {
         Some(Endpoint::new(host, port.parse().ok()?))
     }
 
+    /// Whether the host is a usual name for the machine that connects.
+    pub(crate) fn is_loopback(&self) -> bool {
+        matches!(&*self.host, "localhost" | "127.0.0.1" | "::1")
+    }
+
     /// Reads an address as Kafka's options and properties take it: with or without a scheme or a listener's name in
     /// front, such as `PLAINTEXT://`, which has no effect. (Kafka: `Utils.HOST_PORT_PATTERN`.)
     pub(crate) fn parse_url(text: &str) -> Option<Endpoint> {

@@ -196,6 +196,11 @@ only_plants {
     ProducerIdsBeginAnew "producer_ids_begin_anew": "after a restart, a node gives out the same producer ids again",
     WholeLogInMemory "whole_log_in_memory": "a node never removes records from its memory",
     ClosedConnectionsKept "closed_connections_kept": "a node keeps the state of a connection that its client has closed",
+    // Addresses.
+    AddressRecordedUntried "address_recorded_untried": "a leader records the address that a voter advertises without trying it (KAFKA-20661)",
+    AnyAnswerProvesAddress "any_answer_proves_address": "a leader records an address of a voter at which another node answers",
+    MovedVotersNotSearched "moved_voters_not_searched": "a voter asks for votes only at the recorded addresses",
+    LeaderAddressNeverChanges "leader_address_never_changes": "a follower keeps the first address that it has heard for its leader (KAFKA-20514)",
 }
 }
 

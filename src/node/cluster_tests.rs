@@ -5,7 +5,10 @@
 //! |---|---|
 //! | `cluster voters=3 cleanup=keep snapshot_bytes=… retention_bytes=… chunk_bytes=… plant=…` | starts new nodes, and waits until node 1 leads |
 //! | `cluster … observers=2 quorum=dynamic` | the same with a bootstrap checkpoint; with `quorum=asking` the voters have no quorum-state |
-//! | `cleanup 3 keep`, `set 3 auto_join` | changes a setting for the next start of a node; also `broker`, `pinned`, `listener` |
+//! | `cleanup 3 keep`, `set 3 auto_join` | changes a setting for the next start of a node; also `broker`, `pinned`, `listener`, `no_host`, `bootstrap_name` |
+//! | `move 3 13`, `listen 3 13`, `advertise 3 13` | the node gets this port in all files; listens there, too; only advertises it |
+//! | `clone 3 5` | makes a machine 5 with the disk and the id of node 3, at port 5 |
+//! | `update 1 3 least=0 most=1` | sends node 1 an UpdateRaftVoter of node 3, with this range of `kraft.version` |
 //! | `add_voter 1 4`, `remove_voter 1 3`, `upgrade 1` | sends the request to the first node; `3.1` is the first key of node 3 |
 //! | `connect 1`, `late_report 1 3` | opens a connection to node 1; sends on it that node 3 supports only `kraft.version` 0 |
 //! | `reformat 3` | kills the node, and formats its disk with its first key and the first voters |
@@ -20,6 +23,7 @@
 //! | `trace 3` | shows the node's file operations from here on |
 //! | `crashes 3` | ends the trace, and shows every log that recovery makes of a power loss within it |
 
+mod addresses;
 mod disk;
 mod network;
 mod voters;
@@ -63,6 +67,8 @@ struct Host {
     config: Config,
     directory: Directory,
     node: Option<Node>,
+    /// The ports at which it listens.
+    ports: Vec<u16>,
     voters: VoterSettings,
     /// All keys that it has had, the first one first.
     keys: Vec<ReplicaKey>,
@@ -114,6 +120,15 @@ impl Stage {
                 self.network.isolate([Ok(id)].into_iter().chain(others).collect::<Result<_, _>>()?);
             }
             "add_voter" | "remove_voter" | "upgrade" => self.change(id, name, args.next_pos())?,
+            "move" | "listen" | "advertise" | "clone" => {
+                self.change_address(id, name, args.next_pos().ok_or("which port?")?.parse()?)?
+            }
+            "update" => {
+                let voter = args.next_pos().ok_or("which voter?")?.parse()?;
+                let (least, most) =
+                    (args.take_key("least").unwrap_or("0").parse()?, args.take_key("most").unwrap_or("1").parse()?);
+                self.update(id, voter, (least, most))?;
+            }
             "connect" => self.network.kept = Some(self.network.accept(id)),
             "late_report" => self.late_report(id, args.next_pos().ok_or("whose report?")?.parse()?)?,
             "set" => match args.next_pos() {
@@ -121,6 +136,10 @@ impl Stage {
                 Some("broker") => voters.can_vote = false,
                 Some("pinned") => voters.is_key_pinned = true,
                 Some("listener") => config.advertised.push(Listener { name: "CLIENTS".into(), ..listener(id) }),
+                Some("no_host") => {
+                    (voters.is_host_guessed, config.advertised[0].endpoint.host) = (true, "machine".into())
+                }
+                Some("bootstrap_name") => config.raft.bootstrap = vec![Endpoint::new(addresses::NAME, 0)],
                 _ => return Err("no such setting".into()),
             },
             "append" => {
@@ -174,7 +193,10 @@ impl Stage {
             directory.first_voters.extend((1..=voters).map(record).filter(|_| quorum != "static" && id <= voters));
             directory.format((quorum != "asking").then_some(0));
             let (config, keys) = (Config::new(raft), vec![record(id).key()]);
-            self.hosts.insert(id, Host { config, directory, node: None, voters: VoterSettings::default(), keys });
+            self.hosts.insert(
+                id,
+                Host { config, directory, node: None, ports: vec![id as u16], voters: VoterSettings::default(), keys },
+            );
         }
         (1..=nodes).try_for_each(|id| self.start(id))?;
         self.wait(Duration::from_secs(1));

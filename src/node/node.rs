@@ -28,7 +28,7 @@ use crate::node::metrics::Metrics;
 use crate::node::node::maintenance::MaintenanceCaller;
 use crate::node::node::plants::plant_bugs;
 use crate::node::node::voters::SentChanges;
-use crate::node::output::{Output, note_snapshot, note_voters};
+use crate::node::output::{Output, note_snapshot};
 use crate::node::peer::duplicate_ids::DuplicateIds;
 use crate::node::peer::listeners::Listeners;
 use crate::node::peer::peers::{Body, Lane, PeerResponse, Peers};
@@ -181,6 +181,7 @@ impl Node {
         if self.inbound.is_serving() && !self.is_stopped {
             self.exchange_listeners(now, out);
             self.exchange_changes(now, out);
+            self.peers.close_unused(|call| self.replica.awaits(call), out);
         }
     }
 
@@ -288,6 +289,10 @@ impl Node {
             return self.hold_or_resume(connection, out);
         }
         match served {
+            // The replica has checks that come before this one.
+            Ok(Handled::Reply(reply @ OutgoingResponse::Frame(_, errors::VOTER_NOT_FOUND))) => {
+                self.on_voter_update(now, caller, frame, reply, out)
+            }
             Ok(Handled::Reply(reply)) => self.reply(caller, reply, out),
             // The voter has given that request up. If not, it sends it again on a new connection.
             Ok(Handled::Learned(_, voter, _)) if !self.listeners.takes_report(voter, connection) => {
@@ -295,10 +300,7 @@ impl Node {
             }
             Ok(Handled::Learned(reply, voter, listeners)) => {
                 self.listeners.learn(voter, listeners);
-                match self.on_voter_update(now, caller, frame) {
-                    true => self.hold_or_resume(connection, out),
-                    false => self.reply(caller, reply, out),
-                }
+                self.on_voter_update(now, caller, frame, reply, out);
             }
             Ok(Handled::Wait(response, input)) => {
                 self.duplicate_ids.on_input(&input, self.replica.voters());
@@ -372,9 +374,7 @@ impl Node {
         match outcome {
             PeerResponse::Replica(call, body) => self.inbox.push_back(step::Input::Response { call, body }),
             PeerResponse::Snapshot(call, body) => self.inbox.push_back(step::Input::SnapshotChunk { call, body }),
-            PeerResponse::VersionsProbed(call, versions) => {
-                self.inbox.push_back(step::Input::VersionsProbed { call, versions })
-            }
+            PeerResponse::Probed(call, body) => self.inbox.push_back(step::Input::Probed { call, body }),
             PeerResponse::Changed(answer) => self.sent_changes.answer = Some(answer),
             PeerResponse::Listeners(answer) => {
                 self.listeners.on_answer(now.monotonic, answer, &self.config, &self.replica.published());
@@ -423,7 +423,7 @@ impl Node {
         match effect {
             Effect::Send { to, call, body } => self.send(now, to, Body::Replica(call, body), out),
             Effect::SendFetchSnapshot { to, call, body } => self.send(now, to, Body::Snapshot(call, body), out),
-            Effect::ProbeVersions { to, call } => self.send(now, to, Body::ProbeVersions(call), out),
+            Effect::Probe { to, call, body } => self.send(now, to, Body::Probe(call, body), out),
             Effect::Answer { ticket, body } => self.on_answer(now, ticket, body, out),
             Effect::AnswerFetchSnapshot { ticket, body } => self.on_chunk(ticket, body, out),
             Effect::AnswerChange { ticket, outcome } => self.on_outcome(now, ticket, &outcome, out),
@@ -461,7 +461,7 @@ impl Node {
                 out.push(Output::Note(note));
             }
             Effect::SnapshotNote(note) => note_snapshot(note, out),
-            Effect::VoterNote(note) => note_voters(note, out),
+            Effect::VoterNote(note) => self.on_voter_note(note, out),
         }
     }
 

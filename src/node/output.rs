@@ -50,6 +50,8 @@ pub(crate) enum Purpose {
     Replica(ReplicaId),
     /// Requests to any node that knows the leader.
     Bootstrap,
+    /// One request that asks which replica answers there.
+    Probe,
 }
 
 /// Adds a note after the other notes about snapshots.

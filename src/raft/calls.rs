@@ -15,6 +15,8 @@ pub(super) enum Peer {
     Replica(ReplicaId),
     /// The bootstrap server with this index in the configuration.
     Bootstrap(usize),
+    /// The receiver of this one probe.
+    Probe(CallId),
 }
 
 /// The content of a request.
@@ -32,8 +34,8 @@ pub(super) enum SentRequest {
     FetchSnapshot,
     /// The question of a voter without a quorum-state for the peer's epoch.
     Epoch,
-    /// The question of a leader for the versions of a new voter.
-    Versions,
+    /// The question which replica answers at an address (R25).
+    Probe,
     /// A pre-vote that only tells the peer this replica's epoch (R23).
     Notice,
 }
@@ -92,6 +94,11 @@ impl Calls {
         let call = CallId(self.next);
         self.busy.push((peer, State::Awaiting { call, asked, until }));
         call
+    }
+
+    /// Registers a probe, which neither waits for another request nor delays one.
+    pub fn start_probe(&mut self, until: Instant) -> CallId {
+        self.start(Peer::Probe(CallId(self.next + 1)), SentRequest::Probe, until)
     }
 
     /// Removes an answered request. Returns its receiver and its content if the answer still counts.

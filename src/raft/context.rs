@@ -19,8 +19,11 @@ use crate::raft::apply::Applier;
 use crate::raft::calls::{Calls, Peer, SentRequest};
 use crate::raft::gate::Gate;
 use crate::raft::membership::state::Membership;
-use crate::raft::message::{FetchResponse, FetchSnapshotResponse, ResponseBody, SnapshotChunk, VoteRequest};
+use crate::raft::message::{
+    BeginQuorumEpochRequest, FetchResponse, FetchSnapshotResponse, ResponseBody, SnapshotChunk, VoteRequest,
+};
 use crate::raft::recovering::state::VoteRecovery;
+use crate::raft::routes::Routes;
 use crate::raft::shutdown::stage::ShutdownStage;
 use crate::raft::snapshots::state::Snapshots;
 use crate::raft::step::Effect;
@@ -65,6 +68,7 @@ pub(super) struct Context {
     pub written: Election,
     pub gate: Gate,
     pub calls: Calls,
+    pub routes: Routes,
     pub high_watermark: Option<Offset>,
     /// The greatest high watermark of this incarnation. All records below it stay committed for ever.
     pub committed: Offset,
@@ -329,6 +333,7 @@ impl Context {
         self.high_watermark = Some(to);
         self.committed = self.committed.max(to);
         self.log.stable(to);
+        self.routes.on_commit();
         self.note(Note::HighWatermark { to });
         self.apply();
     }
@@ -363,7 +368,12 @@ impl Context {
 
     /// Registers a request with its timeout.
     pub fn start_call(&mut self, peer: Peer, asked: SentRequest) -> CallId {
-        self.calls.start(peer, asked, self.instant() + self.config.request_timeout.max(TIMER_MIN))
+        self.calls.start(peer, asked, self.request_deadline())
+    }
+
+    /// When a request that is sent now times out.
+    pub fn request_deadline(&self) -> Instant {
+        self.instant() + self.config.request_timeout.max(TIMER_MIN)
     }
 
     /// Sends a request to a voter, unless one is unanswered or the voter is being left alone.
@@ -377,7 +387,11 @@ impl Context {
     /// The receiver of a request to a voter or a bootstrap server.
     pub fn destination(&self, peer: Peer) -> Option<Destination> {
         match peer {
-            Peer::Replica(id) => self.voters().find(id)?.destination(),
+            Peer::Replica(id) => {
+                let recorded = self.voters().find(id)?.destination()?;
+                Some(Destination { endpoint: self.routes.found(id).cloned().unwrap_or(recorded.endpoint), ..recorded })
+            }
+            Peer::Probe(_) => None,
             Peer::Bootstrap(index) => {
                 Some(Destination { replica: None, endpoint: self.configured_servers().nth(index)?.clone() })
             }
@@ -396,7 +410,7 @@ impl Context {
     }
 
     /// The bootstrap servers, and then the other nodes of the static list: after an upgrade, the log may name none of them.
-    fn configured_servers(&self) -> impl Iterator<Item = &Endpoint> {
+    pub fn configured_servers(&self) -> impl Iterator<Item = &Endpoint> {
         let listed = self.config.voters.iter().filter(|voter| voter.key.id != self.key.id);
         self.config.bootstrap.iter().chain(listed.filter_map(|voter| Some(&voter.endpoints.first()?.endpoint)))
     }
@@ -414,6 +428,17 @@ impl Context {
             last_offset: Some(self.log.end()),
             pre_vote: true,
         }
+    }
+
+    /// The BeginQuorumEpoch of this leader for a replica.
+    pub fn announcement(&self, to: ReplicaKey) -> Request {
+        let (epoch, endpoints) = (self.election.epoch, self.config.listeners.clone());
+        Request::BeginQuorumEpoch(BeginQuorumEpochRequest {
+            epoch,
+            leader: Some(self.key.id),
+            voter: Some(to),
+            endpoints,
+        })
     }
 
     /// Sends this peer nothing before `retry_backoff` has passed.
@@ -476,10 +501,10 @@ impl Context {
     /// The known leader's endpoint: from the leader itself, from another node, or from the configuration.
     pub fn leader_endpoint(&self) -> Option<&Endpoint> {
         let leader = self.election.leader?;
-        if leader == self.key.id {
-            return self.config.listeners.first().map(|listener| &listener.endpoint);
-        }
-        self.election.leader_endpoint.as_ref().or_else(|| self.voters().endpoint(leader))
+        self.election.leader_endpoint.as_ref().or_else(|| match leader == self.key.id {
+            true => self.config.listeners.first().map(|listener| &listener.endpoint),
+            false => self.voters().endpoint(leader),
+        })
     }
 }
 

@@ -56,7 +56,8 @@ fn check_calls(role: &Role, ctx: &Context, calls: &Calls) {
     for asked in calls.outstanding() {
         let fits = match (asked, role) {
             (SentRequest::Vote, Role::Prospective(_) | Role::Candidate(_)) => true,
-            (SentRequest::BeginQuorumEpoch | SentRequest::Versions, Role::Leader(_)) => true,
+            (SentRequest::BeginQuorumEpoch, Role::Leader(_)) => true,
+            (SentRequest::Probe, Role::Leader(_) | Role::Prospective(_)) => true,
             (SentRequest::Notice, Role::Follower(_) | Role::Unattached(_)) => true,
             (SentRequest::EndQuorumEpoch, Role::Resigned(_)) => true,
             (SentRequest::Epoch, Role::Unattached(_)) => ctx.vote_recovery.is_unsure(),

@@ -3,7 +3,8 @@
 //! | file | job |
 //! |---|---|
 //! | `voters` | the voter sets in the log; the last one is in force (R18) |
-//! | `role/leader/changes` | the leader adds, removes and updates voters, and upgrades `kraft.version` (R19) |
+//! | `role/leader/changes` | the leader adds and removes voters, and upgrades `kraft.version` (R19) |
+//! | `role/leader/updates` | the leader records new addresses (R25) |
 //! | `recovering` | decides when a key must be given up (R24) |
 //!
 //! **Why a removed voter campaigns** until it knows that its removal is committed (R21): (1) A of the voters A and B removes
@@ -12,7 +13,7 @@
 
 pub(super) mod state;
 
-use crate::ids::DirectoryId;
+use crate::ids::{DirectoryId, Endpoint};
 use crate::log::{DiskSeq, FoundSnapshots, Recovered};
 use crate::plant::Plant;
 use crate::raft::calls::{Peer, SentRequest};
@@ -48,11 +49,45 @@ pub(super) fn follow_voters(role: &Role, ctx: &mut Context) {
     if ctx.plants().contains(Plant::VoterJumpRefused) {
         assert!(ctx.voters.last().is_near(ctx.voters.previous()), "the last two voter sets share no majority");
     }
-    ctx.membership.is_outdated = ctx.voters().is_outdated(ctx.key, &ctx.config.listeners, KRAFT_VERSIONS);
+    follow_own_address(ctx);
+    ctx.membership.is_outdated = ctx.is_own_entry_outdated();
     let (voters, kraft_version) = (Vec::from_iter(ctx.voters().keys()), ctx.voters.kraft_version());
     let now = (kraft_version > 0).then(|| voters.clone());
     if std::mem::replace(&mut ctx.membership.noted, now) != ctx.membership.noted {
         ctx.note_voters(VoterNote::Changed { voters, kraft_version, offset: ctx.voters.last_offset() });
+    }
+}
+
+/// Gives a listener without a host the recorded one: other machines may not know the name of this one. Notes any other difference.
+pub(super) fn follow_own_address(ctx: &mut Context) {
+    let recorded = ctx.other_recorded_address().filter(|_| ctx.guesses_host()).map(|recorded| recorded.host.clone());
+    if let Some(host) = recorded.filter(|host| *host != ctx.config.listeners[0].endpoint.host) {
+        ctx.config.listeners[0].endpoint.host = host;
+        ctx.note_voters(VoterNote::HostAdopted { at: ctx.config.listeners[0].endpoint.clone() });
+    }
+    let recorded = ctx.other_recorded_address().cloned();
+    if std::mem::replace(&mut ctx.membership.noted_address, recorded.clone()) != recorded
+        && let Some(recorded) = recorded
+    {
+        ctx.note_voters(VoterNote::AddressDiffers { recorded, advertised: ctx.config.listeners[0].endpoint.clone() });
+    }
+}
+
+impl Context {
+    /// Whether the last voter record has this replica with other listeners or versions than its own.
+    pub fn is_own_entry_outdated(&self) -> bool {
+        self.voters().is_outdated(self.key, &self.config.listeners, KRAFT_VERSIONS)
+    }
+
+    /// The address of this replica in that record, if it advertises another one.
+    pub fn other_recorded_address(&self) -> Option<&Endpoint> {
+        let is_recorded = self.membership.settings.is_some() && self.voters.kraft_version() > 0 && self.is_voter();
+        let advertised = &self.config.listeners.first()?.endpoint;
+        self.voters().endpoint(self.key.id).filter(|recorded| is_recorded && *recorded != advertised)
+    }
+
+    pub fn guesses_host(&self) -> bool {
+        self.membership.settings.is_some_and(|settings| settings.is_host_guessed)
     }
 }
 

@@ -255,6 +255,14 @@ pub(crate) enum SnapshotChunk {
     Bytes { id: SnapshotId, size: u64, position: u64, bytes: Bytes },
 }
 
+/// The answer to a probe.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct ProbeAnswer {
+    /// The range of `kraft.version` in the receiver's answer to ApiVersions.
+    pub kraft_versions: (i16, i16),
+    pub response: Response,
+}
+
 /// A request to change the voters (KIP-853).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum VoterChange {

@@ -61,6 +61,7 @@
 //! | `recovering` | withholds the vote of a replica that has lost data (R11) |
 //! | `snapshots` | takes and installs snapshots, and cleans the log |
 //! | `membership` | the replica's own key, and the changes with which it joins the voters |
+//! | `probes`, `routes` | ask which replica answers at an address; the addresses to try beside the recorded ones |
 //! | `shutdown` | hands leadership over, and closes the log |
 //! | `invariants` | the conditions that are checked after every step |
 //! | [`config`], [`message`], [`note`], [`view`], [`voters`] | settings, messages, events for the trace, visible state, voter sets |
@@ -91,6 +92,8 @@
 //! | R22: a replica votes by the logs, not by its own set, which may be stale | `requests.rs` |
 //! | R23: no replica stays ahead of the leader's epoch in silence | `membership.rs` |
 //! | R24: a key that may have forgotten promises is never used again | `recovering.rs` |
+//! | R25: a leader records an address only if that voter answers there | `probes.rs`, `role/leader/updates.rs` |
+//! | R26: a replica also looks for voters at other addresses than the recorded ones | `routes.rs`, `role/search.rs` |
 //!
 //! A vote request may contain the end of the log in memory, although R2 is strict about fetches. The reason is that the
 //! candidate writes its own vote after all appends (R1), and the request waits for that vote (R5).
@@ -164,6 +167,9 @@
 //! - In Java a node that has voted for itself restarts as a candidate. In a dynamic quorum it does so here only if it knows no
 //!   leader, because its log may have other voters by now.
 //! - Java answers an upgrade of `kraft.version` at the append. Here the answer waits for the commit.
+//! - Java appends a record for an UpdateRaftVoter that changes nothing. Here the log stays as it is.
+//! - Java 4.3 records the address in an UpdateRaftVoter untried (KAFKA-20661), asks for votes only at recorded addresses, and keeps
+//!   one address of its leader (KAFKA-20514). Here R25 and R26 hold.
 //!
 //! # What is missing
 //!
@@ -185,11 +191,13 @@ mod membership;
 pub mod message;
 pub mod note;
 mod parked;
+mod probes;
 mod recovering;
 pub mod replica;
 mod requests;
 mod responses;
 mod role;
+mod routes;
 mod shutdown;
 mod snapshots;
 pub(crate) mod step;
@@ -224,7 +232,7 @@ pub struct Ticket(pub u64);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct CallId(pub u64);
 
-/// The id of a connection. The replica only compares it (R10).
+/// The id of a connection. The replica only compares it (R10). Later connections have greater ids.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct LinkId(pub u64);
 

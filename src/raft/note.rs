@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
+use crate::ids::{Endpoint, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::log::SnapshotId;
 use crate::raft::RoleKind;
 use crate::raft::message::VoterChange;
@@ -72,7 +72,7 @@ pub(crate) enum SnapshotNote {
     Damaged { from: Offset },
 }
 
-/// An event about the voters, or about this replica's key.
+/// An event about the voters, their addresses, or this replica's key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum VoterNote {
     /// These voters are in force: at the start of a node in a dynamic quorum, and after each change of their keys or of the
@@ -86,6 +86,16 @@ pub(crate) enum VoterNote {
     Joining { change: VoterChange },
     /// That change has failed. The node repeats it after a fetch timeout.
     JoinRefused { error: i16, message: String },
+    /// The voters have this replica at another address than the one that it advertises.
+    AddressDiffers { recorded: Endpoint, advertised: Endpoint },
+    /// This replica's listener has no host, and is advertised with the one that the voters have for it.
+    HostAdopted { at: Endpoint },
+    /// This leader has recorded a new address of a voter.
+    AddressRecorded { voter: ReplicaId, former: Endpoint, at: Endpoint },
+    /// This leader does not record the address that a voter advertises (R25).
+    AddressKept { voter: ReplicaId, recorded: Endpoint, advertised: Endpoint, why: String },
+    /// A search has found a voter at this address (R26).
+    Found { voter: ReplicaId, at: Endpoint },
 }
 
 impl Note {

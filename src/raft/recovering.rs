@@ -82,8 +82,7 @@ pub(super) fn start_epoch(ctx: &Context) -> Option<Epoch> {
 pub(super) fn ask_for_epochs(ctx: &mut Context) {
     let Some(inquiry) = &ctx.vote_recovery.inquiry else { return };
     let voters = unheard(ctx).map(|id| (Peer::Replica(id), inquiry.voters.find(id).and_then(Voter::destination)));
-    let servers =
-        ctx.bootstrap_servers().filter(|peer| inquiry.kind == InquiryKind::Initial && !inquiry.has_heard(*peer));
+    let servers = ctx.bootstrap_servers().filter(|_| inquiry.kind == InquiryKind::Initial);
     let peers = voters.chain(servers.map(|peer| (peer, ctx.destination(peer))));
     for (peer, to) in
         Vec::from_iter(peers.filter_map(|(peer, to)| Some((peer, to.filter(|_| ctx.calls.is_ready(peer))?))))
@@ -107,7 +106,11 @@ pub(super) fn on_epoch_answer(ctx: &mut Context, from: Peer, response: &Response
     let names_epoch = matches!(response.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
     match &mut ctx.vote_recovery.inquiry {
         Some(inquiry) if names_epoch => inquiry.hear(from, response.epoch),
-        _ => ctx.back_off(from),
+        _ => return ctx.back_off(from),
+    }
+    // A bootstrap server may soon know a later epoch, or its name may lead to another node.
+    if matches!(from, Peer::Bootstrap(_)) && response.epoch == Epoch::ZERO {
+        ctx.calls.back_off(from, ctx.instant() + ctx.election_timeout());
     }
 }
 
@@ -204,11 +207,6 @@ pub(super) fn remind(ctx: &mut Context) {
         };
         ctx.note(Note::VoteWithheld { above, silent });
         ctx.vote_recovery.reminder = None;
-        // A bootstrap server may know a later epoch by now.
-        ctx.vote_recovery
-            .inquiry
-            .iter_mut()
-            .for_each(|it| it.heard.retain(|(peer, _)| matches!(peer, Peer::Replica(_))));
     }
     ctx.vote_recovery.reminder.get_or_insert(now + REMINDER_PERIOD);
 }

@@ -17,6 +17,7 @@ use crate::raft::message::VoterChange;
 use crate::raft::recovering::state::VoteRecovery;
 use crate::raft::role::Role;
 use crate::raft::role::next::{Next, Transition};
+use crate::raft::routes::Routes;
 use crate::raft::shutdown::stage::ShutdownStage;
 use crate::raft::snapshots::saving;
 use crate::raft::snapshots::state::Snapshots;
@@ -83,6 +84,7 @@ impl Replica {
         if !ctx.plants().contains(Plant::RecoveredCountsUnsynced) {
             ctx.gate.close_until(adopted);
         }
+        membership::follow_own_address(&mut ctx);
         recovering::on_start(&mut ctx, &durable);
         let role = transition::initial(&mut ctx);
         let mut replica = Replica { role, ctx, durable: None };
@@ -116,7 +118,9 @@ impl Replica {
         let role = match &self.role {
             Role::Unattached(unattached) => unattached.deadline(),
             Role::Follower(follower) => follower.deadline(&self.ctx),
-            Role::Prospective(prospective) => Some(prospective.election_deadline),
+            Role::Prospective(prospective) => {
+                Instant::earliest([Some(prospective.election_deadline), prospective.search.due])
+            }
             Role::Candidate(candidate) => candidate.deadline(&self.ctx),
             Role::Leader(leader) => leader.deadline(),
             Role::Resigned(resigned) => Some(resigned.election_deadline),
@@ -256,6 +260,11 @@ impl Replica {
         }
     }
 
+    /// The address at which other voters look for this one, if it advertises another.
+    pub(crate) fn other_recorded_address(&self) -> Option<&Endpoint> {
+        self.ctx.other_recorded_address().filter(|_| !self.ctx.is_only_voter())
+    }
+
     /// The change that this observer wants its leader to make, so that it becomes a voter.
     pub(crate) fn wanted_change(&self) -> Option<VoterChange> {
         membership::wanted_change(&self.role, &self.ctx)
@@ -340,7 +349,7 @@ impl Replica {
             Input::FetchSnapshot { ticket, body } => self.on_fetch_snapshot(ticket, body),
             Input::SnapshotChunk { call, body } => self.on_snapshot_response(call, *body),
             Input::ChangeVoters { ticket, change } => self.on_change(ticket, change),
-            Input::VersionsProbed { call, versions } => self.on_probed(call, versions),
+            Input::Probed { call, body } => self.on_probed(call, *body),
             Input::SnapshotTaken { .. } | Input::Clean(_) if self.ctx.shutdown.is_closing() => {}
             Input::SnapshotTaken { id, bytes } => saving::on_taken(&mut self.ctx, id, bytes),
             Input::Clean(cleaning) => saving::on_clean(&mut self.ctx, cleaning),
@@ -421,7 +430,10 @@ impl Replica {
             ctx.note_reachable(peer, Reachable::No);
             if asked.is_fetch() {
                 ctx.fetch_is_retry = true;
-                ctx.leader_is_suspect |= Some(peer) == leader;
+            }
+            if asked.is_fetch() && Some(peer) == leader {
+                ctx.leader_is_suspect = true;
+                ctx.try_next_leader_address();
             }
         }
     }
@@ -472,9 +484,13 @@ impl Replica {
             return;
         }
         let (epoch, leader) = (ctx.election.epoch, ctx.election.leader);
-        // The endpoint is cloned once for each leader, not in each step.
-        let same_leader = self.durable.take().filter(|before| (before.epoch, before.leader) == (epoch, leader));
-        let endpoint = same_leader.and_then(|before| before.endpoint).or_else(|| ctx.leader_endpoint().cloned());
+        // The endpoint is cloned when it changes, not in each step.
+        let same = self
+            .durable
+            .take()
+            .and_then(|before| before.endpoint)
+            .filter(|before| Some(before) == ctx.leader_endpoint());
+        let endpoint = same.or_else(|| ctx.leader_endpoint().cloned());
         self.durable = Some(Durable {
             epoch,
             leader,
@@ -508,6 +524,7 @@ fn context(config: Config, recovered: &Recovered, features: Option<&Features>, p
         election,
         gate: Gate::default(),
         calls: Calls::default(),
+        routes: Routes::default(),
         high_watermark: None,
         committed: recovered.start,
         applier: Applier::new(recovered.start),

@@ -92,8 +92,14 @@ impl Replica {
             self.ctx.election.vote = None;
         }
         let endpoint = request.endpoints.first().map(|listener| listener.endpoint.clone());
+        let is_repeated = request.epoch == self.ctx.election.epoch;
         if !self.follow_message(request.epoch, Some(leader), endpoint) {
             return ErrorCode::InvalidRequest;
+        }
+        // A leader repeats its announcement while no fetch reaches it. A fetch to a silent address would wait until the next election.
+        let is_unheard = is_repeated && matches!(&self.role, Role::Follower(follower) if !follower.has_fetched);
+        if is_unheard && self.ctx.try_next_leader_address() {
+            self.ctx.calls.forget_all();
         }
         // The leader is at work. If another voter is down, the pre-vote is neither won nor lost, and without this replica's fetches the
         // leader would step down.
@@ -231,7 +237,10 @@ impl Replica {
         let transition = match (leader, endpoint) {
             (Some(leader), Some(endpoint)) if can_follow => Transition::Follower { epoch, leader, endpoint },
             (leader, _) if is_later => Transition::Unattached { epoch, leader },
-            _ => return true,
+            (_, endpoint) => {
+                endpoint.into_iter().for_each(|endpoint| ctx.add_leader_address(endpoint));
+                return true;
+            }
         };
         transition::apply(&mut self.role, ctx, transition);
         true

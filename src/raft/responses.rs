@@ -12,7 +12,8 @@ use crate::log::{Gone, LoadId};
 use crate::plant::Plant;
 use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::{Reachable, next_epoch};
-use crate::raft::message::{FetchSnapshotResponse, ResponseBody};
+use crate::raft::message::{FetchSnapshotResponse, ProbeAnswer, ResponseBody};
+use crate::raft::probes::Found;
 use crate::raft::role::Role;
 use crate::raft::role::campaign::Ballot;
 use crate::raft::role::candidate::Candidate;
@@ -62,12 +63,20 @@ impl Replica {
         }
     }
 
-    /// As [`Replica::on_response`], for the versions of a new voter.
-    pub(super) fn on_probed(&mut self, call: CallId, versions: Result<(i16, i16), CallError>) {
-        match (self.ctx.calls.finish(call), &mut self.role) {
-            (Some(_), Role::Leader(leader)) => leader.on_probed(&mut self.ctx, versions),
-            _ => self.ctx.note(Note::StaleAnswer),
+    /// As [`Replica::on_response`], for a probe.
+    pub(super) fn on_probed(&mut self, call: CallId, body: Result<ProbeAnswer, CallError>) {
+        if self.ctx.calls.finish(call).is_none() {
+            return self.ctx.note(Note::StaleAnswer);
         }
+        let Ok(answer) = body else { return };
+        let found = Found::of(&self.ctx, &answer);
+        match &mut self.role {
+            Role::Leader(leader) => leader.on_probed(call, found),
+            Role::Prospective(Prospective { search, tally, .. }) => search.on_probed(&mut self.ctx, tally, call, found),
+            _ => unreachable!("a change of role forgets all probes"),
+        }
+        let Response { epoch, leader, endpoint, .. } = answer.response;
+        self.follow_message(epoch, leader, endpoint);
     }
 
     /// Handles batches from the disk that were no longer in memory.
@@ -117,7 +126,12 @@ impl Replica {
         }
         // An unattached replica may know the leader and not its endpoint, which this answer contains.
         let has_leader = self.ctx.election.leader.is_some() && !matches!(self.role, Role::Unattached(_));
-        let is_accepted = (has_leader || self.follow_message(epoch, leader, endpoint)) && error == ErrorCode::None;
+        // A voter that has given up its leader may have tried a wrong address.
+        let names_leader = asked == SentRequest::Vote
+            && leader == self.ctx.election.leader
+            && self.ctx.election.leader_endpoint.is_some();
+        let is_accepted =
+            (has_leader && !names_leader || self.follow_message(epoch, leader, endpoint)) && error == ErrorCode::None;
         if !is_accepted {
             self.fail(peer, asked);
         }
@@ -166,6 +180,9 @@ impl Replica {
     fn fail(&mut self, peer: Peer, asked: SentRequest) {
         if asked.is_fetch() {
             self.ctx.fetch_is_retry = true;
+        }
+        if asked.is_fetch() && self.ctx.election.leader.map(Peer::Replica) == Some(peer) {
+            self.ctx.try_next_leader_address();
         }
         self.ctx.back_off(peer);
     }

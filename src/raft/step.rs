@@ -7,7 +7,7 @@ use bytes::Bytes;
 use crate::ids::{DirectoryId, Epoch, Offset};
 use crate::log::snapshot::Snapshot;
 use crate::log::{Cleaning, DiskOp, DiskSeq, Gone, LoadId, MetaProperties, SnapshotId, SnapshotOp, Stored};
-use crate::raft::message::{ChangeOutcome, FetchSnapshotRequest, FetchSnapshotResponse, VoterChange};
+use crate::raft::message::{ChangeOutcome, FetchSnapshotRequest, FetchSnapshotResponse, ProbeAnswer, VoterChange};
 use crate::raft::{
     Acks, CallError, CallId, Destination, LinkId, Note, ReadLimits, Request, Response, SnapshotNote, Ticket,
     TicketResponse, VoterNote,
@@ -30,8 +30,8 @@ pub(crate) enum Input {
     SnapshotChunk { call: CallId, body: Box<Result<FetchSnapshotResponse, CallError>> },
     /// A request to change the voters.
     ChangeVoters { ticket: Ticket, change: VoterChange },
-    /// The range of `kraft.version` that the receiver of an [`Effect::ProbeVersions`] supports.
-    VersionsProbed { call: CallId, versions: Result<(i16, i16), CallError> },
+    /// The answer to an [`Effect::Probe`], or the reason why there is none.
+    Probed { call: CallId, body: Box<Result<ProbeAnswer, CallError>> },
     /// A client wants to append these batches; they are validated (`record::RecordBatch::validate_from_client`).
     Propose { ticket: Ticket, acks: Acks, deadline: Instant, batches: Vec<RecordBatch> },
     /// A client wants committed records.
@@ -59,8 +59,8 @@ pub(crate) enum Effect {
     Send { to: Destination, call: CallId, body: Request },
     /// The same for a FetchSnapshot.
     SendFetchSnapshot { to: Destination, call: CallId, body: FetchSnapshotRequest },
-    /// Send ApiVersions to a node, on a new connection.
-    ProbeVersions { to: Destination, call: CallId },
+    /// Send a request on a new connection, which carries no other.
+    Probe { to: Destination, call: CallId, body: Request },
     /// Answer a ticket. Every ticket is answered exactly once, unless the node stops.
     Answer { ticket: Ticket, body: TicketResponse },
     /// The same for the ticket of an [`Input::FetchSnapshot`].
@@ -104,7 +104,7 @@ impl Effect {
         matches!(
             self,
             Effect::SendFetchSnapshot { .. }
-                | Effect::ProbeVersions { .. }
+                | Effect::Probe { .. }
                 | Effect::AnswerFetchSnapshot { .. }
                 | Effect::AnswerChange { .. }
         )
@@ -113,7 +113,7 @@ impl Effect {
     /// The request that the effect sends.
     pub fn call(&self) -> Option<CallId> {
         match self {
-            Effect::Send { call, .. } | Effect::SendFetchSnapshot { call, .. } | Effect::ProbeVersions { call, .. } => {
+            Effect::Send { call, .. } | Effect::SendFetchSnapshot { call, .. } | Effect::Probe { call, .. } => {
                 Some(*call)
             }
             _ => None,

@@ -26,6 +26,7 @@ use crate::raft::role::leader::Leader;
 use crate::raft::role::next::Transition;
 use crate::raft::role::prospective::Prospective;
 use crate::raft::role::resigned::Resigned;
+use crate::raft::role::search::Search;
 use crate::raft::role::unattached::Unattached;
 use crate::raft::snapshots::installing;
 use crate::raft::{Note, RoleKind, recovering};
@@ -147,7 +148,13 @@ fn become_unattached(role: &mut Role, ctx: &mut Context, epoch: Epoch, leader: O
 
 fn become_follower(role: &mut Role, ctx: &mut Context, epoch: Epoch, leader: ReplicaId, endpoint: Endpoint) -> Role {
     let vote = ctx.election.vote.filter(|_| epoch == ctx.election.epoch);
+    let has_timed_out =
+        (ctx.election.epoch, ctx.election.leader) == (epoch, Some(leader)) && ctx.leader_endpoint() == Some(&endpoint);
     ctx.election = Election { epoch, leader: Some(leader), leader_endpoint: Some(endpoint), vote };
+    match has_timed_out {
+        true => _ = ctx.try_next_leader_address(),
+        false => ctx.routes.on_new_leader(),
+    }
     let follower = follow(ctx, leader);
     std::mem::replace(role, follower)
 }
@@ -156,7 +163,10 @@ fn become_prospective(role: &mut Role, ctx: &mut Context) -> Role {
     let tally = Tally::new(ctx.voters(), ctx.key);
     let election_deadline = ctx.random_election_deadline();
     let leader_resigned = matches!(role, Role::Follower(follower) if follower.leader_resigned);
-    std::mem::replace(role, Role::Prospective(Prospective { tally, election_deadline, leader_resigned }))
+    std::mem::replace(
+        role,
+        Role::Prospective(Prospective { tally, search: Search::new(ctx), election_deadline, leader_resigned }),
+    )
 }
 
 fn become_candidate(role: &mut Role, ctx: &mut Context) -> Role {

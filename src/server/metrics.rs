@@ -172,6 +172,8 @@ impl Watched<'_> {
         };
         let is_behind = has_leader && !replica.is_caught_up();
         let why = why.or_else(|| snapshots.obstacle(replica.view().log_end));
+        let misplaced = |recorded| format!("The voters have this node at {recorded}, which it does not advertise");
+        let why = why.or_else(|| replica.other_recorded_address().map(misplaced));
         match why.or_else(|| is_behind.then(|| "This node still copies the log".to_owned())) {
             None if has_leader => ("200 OK", format!("ready: {state}\n")),
             None => ("503 Service Unavailable", format!("not ready: {state}\n")),

@@ -1,4 +1,6 @@
-//! Logs changes of the voters and of the node's own key, and warns of properties that no longer suit the quorum.
+//! Logs changes of the voters, of their addresses and of the node's own key, and warns of properties that no longer suit the quorum.
+
+use std::collections::VecDeque;
 
 use crate::node::settings::VoterSource;
 use crate::protocol::errors;
@@ -11,8 +13,8 @@ use crate::server::data::voters::listed;
 pub(in crate::server) struct VoterMonitor {
     /// `None` after the warning about it.
     source: Option<VoterSource>,
-    /// The last request to join, and the last refusal. The node repeats its request for as long as it is refused.
-    told: [String; 2],
+    /// The lines since the last change of voters about events that repeat, such as a request for as long as it is refused.
+    told: VecDeque<String>,
 }
 
 impl VoterMonitor {
@@ -52,20 +54,38 @@ impl VoterMonitor {
                     VoterChange::Remove { .. } => "Asking the leader to remove the former directory.id of this node",
                     _ => "Asking the leader to add this node to the voters",
                 };
-                self.log_once(0, what.into(), console);
+                self.log_once(Level::Info, what.into(), console);
             }
             VoterNote::JoinRefused { error, message } => {
                 let what = format!("The leader has not changed the voters ({}): {message}", errors::describe(*error));
-                self.log_once(1, what, console);
+                self.log_once(Level::Info, what, console);
+            }
+            VoterNote::AddressDiffers { recorded, advertised } => {
+                let what = format!("The voters have this node at {recorded}, but it advertises {advertised}. {MOVED}");
+                self.log_once(Level::Warn, what, console);
+            }
+            VoterNote::HostAdopted { at } => {
+                self.log_once(Level::Info, format!("This node advertises {at}. {ADOPTED}"), console)
+            }
+            VoterNote::AddressRecorded { voter, former, at } => {
+                console.log(Level::Info, SOURCE, format_args!("Node {voter} has moved from {former} to {at}"));
+            }
+            VoterNote::AddressKept { voter, recorded, advertised, why } => {
+                let what = format!("Node {voter} advertises {advertised}, but stays recorded at {recorded}: {why}");
+                self.log_once(Level::Warn, what, console);
+            }
+            VoterNote::Found { voter, at } => {
+                self.log_once(Level::Info, format!("Found node {voter} at {at}"), console)
             }
         }
         Ok(())
     }
 
-    fn log_once(&mut self, kind: usize, what: String, console: &Console) {
-        if self.told[kind] != what {
-            console.log(Level::Info, SOURCE, &what);
-            self.told[kind] = what;
+    fn log_once(&mut self, level: Level, what: String, console: &Console) {
+        if !self.told.contains(&what) {
+            console.log(level, SOURCE, &what);
+            self.told.push_front(what);
+            self.told.truncate(TOLD_MAX);
         }
     }
 
@@ -79,6 +99,15 @@ impl VoterMonitor {
         }
     }
 }
+
+const TOLD_MAX: usize = 32;
+
+const MOVED: &str = "If that is wrong, correct advertised.listeners. Otherwise the leader records the new address. If no leader is \
+    elected, restart each voter with the present addresses of all: kraftbed serve FILE --override \
+    controller.quorum.bootstrap.servers=HOST:PORT,HOST:PORT";
+
+const ADOPTED: &str = "Its listener has no host, so it keeps the one that the voters have for it. If the node has moved to another \
+    machine, set advertised.listeners";
 
 const STILL_LISTED: &str = "The log names the voters, and these count in place of controller.quorum.voters. When every voter has logged \
     this line, replace that property by controller.quorum.bootstrap.servers on all nodes";

@@ -35,6 +35,13 @@ pub(crate) fn note(note: &VoterNote) -> Option<String> {
         }
         VoterNote::Joining { .. } => format!("{ASKS}add it as a voter"),
         VoterNote::JoinRefused { error, message } => format!("is refused with error {error}: {message}"),
+        VoterNote::AddressDiffers { recorded, advertised } => {
+            format!("advertises {advertised}, and is recorded at {recorded}")
+        }
+        VoterNote::HostAdopted { at } => format!("advertises {at}, with its recorded host"),
+        VoterNote::AddressRecorded { voter, at, .. } => format!("records n{voter} at {at}"),
+        VoterNote::AddressKept { voter, recorded, why, .. } => format!("keeps n{voter} at {recorded}: {why}"),
+        VoterNote::Found { voter, at } => format!("finds n{voter} at {at}"),
     })
 }
 

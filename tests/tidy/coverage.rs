@@ -21,6 +21,11 @@ const NOTE_WORDS: &[(&str, &str)] = &[
     ("needs_new_key", "needs a new key"),
     ("joining", "asks to be added"),
     ("join_refused", "is refused with error"),
+    ("address_differs", "advertises"),
+    ("host_adopted", "takes its recorded host"),
+    ("address_recorded", "records"),
+    ("address_kept", "refuses localhost"),
+    ("found", "finds 2 at"),
 ];
 
 /// Every note in [`note.rs`](../../src/raft/note.rs) happens in a golden script, which shows when it comes.

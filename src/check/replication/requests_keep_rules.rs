@@ -1,7 +1,7 @@
 //! A node's requests to its peers are complete, travel alone on their connection, and are not repeated without a pause.
 //!
 //! - A node has at most two connections to a peer: one for its replica, and one for calls about listeners. A third one carries a
-//!   change of voters to the leader.
+//!   change of voters to the leader, and a fourth may reach the peer as a bootstrap server. Probes of addresses are not counted.
 //! - A connection carries one request at a time. Otherwise a vote waits behind a parked fetch, and the leader cannot tell which of its
 //!   answers a fetch follows (R10).
 //! - A request has the ids, endpoints and offsets that its version can carry. kraftbed's node works without them, and Kafka's does not.
@@ -158,7 +158,8 @@ impl RequestsKeepRules {
         let node = seen.observation.node;
         let connections = self.connections.iter().filter(|((of, _), open)| (*of, open.peer) == (node, peer)).count();
         let is_dynamic = !seen.ledger.voter_records().is_empty();
-        if connections > CONNECTIONS_PER_PEER_MAX + usize::from(is_dynamic || self.forwarding.contains(&node)) {
+        let further = if is_dynamic { 2 } else { usize::from(self.forwarding.contains(&node)) };
+        if connections > CONNECTIONS_PER_PEER_MAX + further {
             return Err(Kind::ConnectionsKept { asked_node: peer, connections });
         }
         Ok(())

@@ -157,12 +157,15 @@ fn are_directories(truth: &Truth, described: &PartitionData) -> bool {
 /// Reports of listeners that the node must refuse, because it would send clients there. (Kafka: `UpdateVoterHandler`.)
 fn listeners(table: &mut Table<'_>, node: usize) {
     let truth = table.truth.clone();
-    let name = StrBytes::from_static_str("ELSEWHERE");
-    let listener = update_request::Listener::default().with_name(name.clone()).with_host(name).with_port(1);
+    let (name, host) = (StrBytes::from_string(truth.peer_listener.to_string()), StrBytes::from_static_str("elsewhere"));
+    let listener = update_request::Listener::default().with_name(name).with_host(host).with_port(1);
+    let versions = update_request::KRaftVersionFeature::default().with_max_supported_version(1);
     let report = || {
         UpdateRaftVoterRequest::default()
             .with_cluster_id(Some(elections::cluster(&truth)))
             .with_current_leader_epoch(truth.epoch)
+            .with_voter_directory_id(uuid::Uuid::from_bytes([7; 16]))
+            .with_k_raft_version_feature(versions.clone())
             .with_listeners(vec![listener.clone()])
     };
     let at_leader = |error| if node == truth.leader { error } else { NOT_LEADER_OR_FOLLOWER };

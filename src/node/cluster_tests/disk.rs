@@ -36,6 +36,13 @@ impl Directory {
         Directory { disk, settings, first_voters: Vec::new(), meta, is_only_voter, history, traced: None }
     }
 
+    /// Another disk with the same files.
+    pub(super) fn copy(&self) -> Directory {
+        let mut copy = Directory::new(self.meta.node_id, self.is_only_voter, self.settings);
+        self.history.iter().for_each(|op| drop(copy.carry_out(op.clone())));
+        copy
+    }
+
     /// Formats an empty disk with the first key of the node, or as that of a new voter with the key of this number.
     pub(super) fn format(&mut self, new_voter: Option<usize>) {
         let meta = MetaProperties {

@@ -8,10 +8,10 @@ use bytes::Bytes;
 use kafka_protocol::messages::produce_request::{PartitionProduceData, TopicProduceData};
 use kafka_protocol::messages::{ProduceRequest, TopicName};
 
-use crate::ids::ReplicaId;
+use crate::ids::{Endpoint, ReplicaId};
 use crate::node::Input;
 use crate::node::cluster_tests::Stage;
-use crate::node::cluster_tests::voters::outcome_words;
+use crate::node::cluster_tests::voters::{outcome_words, update_words};
 use crate::node::output::Output;
 use crate::protocol::codec::encode_request;
 use crate::protocol::maintenance::MaintenanceApi;
@@ -29,6 +29,10 @@ pub(super) struct Network {
     pub changes: BTreeMap<ConnectionId, MaintenanceApi>,
     /// A connection on which a request arrives later.
     pub kept: Option<ConnectionId>,
+    /// The connection of the last UpdateRaftVoter of a script.
+    pub update: Option<ConnectionId>,
+    /// The number of connections to the name of all nodes.
+    pub name_turns: usize,
     /// The other end of each open connection.
     ends: BTreeMap<End, End>,
     accepted: u64,
@@ -124,8 +128,17 @@ impl Stage {
         self.network.now = until;
     }
 
+    fn connect(&mut self, id: u32, connection: ConnectionId, endpoint: &Endpoint) {
+        let (to, network) = (self.resolve(endpoint), &mut self.network);
+        let Some(to) = to.filter(|to| network.isolated.iter().all(|it| it.contains(to) == it.contains(&id))) else {
+            return network.inputs.push_back((id, Input::Closed { connection }));
+        };
+        let ends = [(id, connection), (to, network.accept(to))];
+        network.ends.extend([(ends[0], ends[1]), (ends[1], ends[0])]);
+        network.inputs.push_back((id, Input::Opened { connection, listener: 0 }));
+    }
+
     pub(super) fn carry_out(&mut self, id: u32, out: Vec<Output>) {
-        let running = Vec::from_iter(self.hosts.iter().filter(|(_, host)| host.node.is_some()).map(|(&id, _)| id));
         let mut lines = Vec::new();
         // Scripts show the notes about voters before those about snapshots.
         for output in &out {
@@ -133,20 +146,10 @@ impl Stage {
                 lines.extend(self.voter_words(ReplicaId(id), note.clone()));
             }
         }
-        let (host, network) = (self.hosts.get_mut(&id).expect("a node"), &mut self.network);
         for output in out {
+            let (host, network) = (self.hosts.get_mut(&id).expect("a node"), &mut self.network);
             match output {
-                Output::Connect { connection, endpoint, .. } => {
-                    let to = u32::from(endpoint.port);
-                    if !running.contains(&to) || network.isolated.iter().any(|it| it.contains(&to) != it.contains(&id))
-                    {
-                        network.inputs.push_back((id, Input::Closed { connection }));
-                        continue;
-                    }
-                    let ends = [(id, connection), (to, network.accept(to))];
-                    network.ends.extend([(ends[0], ends[1]), (ends[1], ends[0])]);
-                    network.inputs.push_back((id, Input::Opened { connection, listener: 0 }));
-                }
+                Output::Connect { connection, endpoint, .. } => self.connect(id, connection, &endpoint),
                 Output::Frame { connection, frame } => {
                     if let Some(&(to, connection)) = network.ends.get(&(id, connection)) {
                         let is_lost = connection.is_outbound() && network.stalled >> to & 1 == 1;
@@ -155,6 +158,8 @@ impl Stage {
                             .extend((!is_lost).then(|| (to, Input::Frame { connection, frame: frame.into_payload() })));
                     } else if let Some(api) = network.changes.remove(&connection) {
                         lines.push(outcome_words(api, &frame.into_payload()));
+                    } else if network.update == Some(connection) {
+                        lines.push(update_words(&frame.into_payload()));
                     }
                 }
                 Output::Close { connection } => network.close((id, connection)),
@@ -170,7 +175,7 @@ impl Stage {
                 _ => {}
             }
         }
-        // A refused offer is repeated after each pause.
+        // A refused offer or address is repeated after each pause.
         for line in lines.into_iter().map(|line| format!("n{id} {line}")) {
             if !line.contains("refuses") || !self.shown.contains(&line) {
                 writeln!(self.shown, "{line}").expect("a string grows");

@@ -1,6 +1,7 @@
 //! The commands of a script that change the voters, and the lines that show voters and keys.
 
 use bytes::Bytes;
+use kafka_protocol::messages::UpdateRaftVoterResponse;
 
 use crate::ids::{ReplicaId, ReplicaKey};
 use crate::node::Input;
@@ -9,6 +10,7 @@ use crate::node::peer::listener_calls::ListenerRequest;
 use crate::node::wire::names::Names;
 use crate::node::wire::voter_changes::{api_of, read_response, write_request};
 use crate::protocol::maintenance::MaintenanceApi;
+use crate::protocol::{Api, ConnectionId, codec, schema};
 use crate::raft::message::VoterChange;
 use crate::raft::{VoterNote, VoterSet};
 
@@ -22,9 +24,11 @@ impl Stage {
             Ok(keys[number.parse::<usize>()?.checked_sub(1).unwrap_or(keys.len() - 1)])
         };
         let change = match name {
-            "add_voter" => {
-                VoterChange::Add { key: key()?, listeners: vec![listener(key()?.id.0)], waits_for_commit: true }
-            }
+            "add_voter" => VoterChange::Add {
+                key: key()?,
+                listeners: self.hosts[&key()?.id.0].config.advertised[..1].to_vec(),
+                waits_for_commit: true,
+            },
             "remove_voter" => VoterChange::Remove { key: key()? },
             _ => VoterChange::Upgrade { level: subject.unwrap_or("1").parse()?, is_dry_run: false },
         };
@@ -36,11 +40,23 @@ impl Stage {
 
     /// Sends node `to` the report of a voter that offers only `kraft.version` 0, on the connection that was kept for it.
     pub(super) fn late_report(&mut self, to: u32, voter: u32) -> Outcome {
-        let (host, connection) = (&self.hosts[&to], self.network.kept.ok_or("no connection is kept")?);
+        let connection = self.network.kept.ok_or("no connection is kept")?;
+        self.report(to, connection, voter, (0, 0))
+    }
+
+    /// The same on a new connection, with this range. The answer is shown.
+    pub(super) fn update(&mut self, to: u32, voter: u32, versions: (i16, i16)) -> Outcome {
+        let connection = self.network.accept(to);
+        self.network.update = Some(connection);
+        self.report(to, connection, voter, versions)
+    }
+
+    fn report(&mut self, to: u32, connection: ConnectionId, voter: u32, versions: (i16, i16)) -> Outcome {
+        let host = &self.hosts[&to];
         let epoch = host.node.as_ref().ok_or("the node is down")?.replica().view().epoch;
         let report =
             ListenerRequest::Tell { epoch, voter: self.hosts[&voter].keys[0], listeners: vec![listener(voter)] };
-        let frame = report.encode_for(0, 1, (0, 0), &Names::of(&host.config)).into_payload();
+        let frame = report.encode_for(0, 1, versions, &Names::of(&host.config)).into_payload();
         self.network.inputs.push_back((to, Input::Frame { connection, frame }));
         Ok(())
     }
@@ -74,8 +90,23 @@ impl Stage {
             VoterNote::Joining { change: VoterChange::Remove { key } } => format!("asks to remove {}", self.name(key)),
             VoterNote::Joining { .. } => "asks to be added".into(),
             VoterNote::JoinRefused { error, .. } => format!("is refused with error {error}"),
+            VoterNote::AddressDiffers { recorded, advertised } => {
+                format!("advertises {advertised}, and is recorded at {recorded}")
+            }
+            VoterNote::HostAdopted { at } => format!("takes its recorded host, and advertises {at}"),
+            VoterNote::AddressRecorded { voter, at, .. } => format!("records {voter} at {at}"),
+            VoterNote::AddressKept { voter, advertised, why, .. } => format!("refuses {advertised} for {voter}: {why}"),
+            VoterNote::Found { voter, at } => format!("finds {voter} at {at}"),
         })
     }
+}
+
+/// The line of a response to an UpdateRaftVoter.
+pub(super) fn update_words(frame: &Bytes) -> String {
+    let answer: UpdateRaftVoterResponse =
+        codec::decode_response(Api::UpdateRaftVoter, &schema::UPDATE_RAFT_VOTER_RESPONSE, 0, frame.slice(4..))
+            .expect("a response");
+    format!("answers UpdateRaftVoter with error {}", answer.error_code)
 }
 
 /// The line of a response to a change.

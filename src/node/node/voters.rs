@@ -13,7 +13,7 @@ use crate::node::output::{Output, note_voters};
 use crate::node::peer::listeners::PAUSE_MIN;
 use crate::node::peer::peers::{Body, Lane};
 use crate::node::serve::describe;
-use crate::node::serve::exchange::Caller;
+use crate::node::serve::exchange::{Caller, OutgoingResponse};
 use crate::node::wire::voter_changes;
 use crate::protocol::{errors, schema};
 use crate::raft::message::{ChangeError, ChangeOutcome, VoterChange};
@@ -66,14 +66,31 @@ impl Node {
         Ok(())
     }
 
-    /// Passes an UpdateRaftVoter that has passed the node's checks to the replica. Returns false if voters never change.
-    pub(super) fn on_voter_update(&mut self, now: Now, caller: Caller, frame: &Bytes) -> bool {
+    /// Passes an UpdateRaftVoter that has passed the node's checks to the replica. If voters never change, `reply` answers it.
+    pub(super) fn on_voter_update(
+        &mut self,
+        now: Now,
+        caller: Caller,
+        frame: &Bytes,
+        reply: OutgoingResponse,
+        out: &mut Vec<Output>,
+    ) {
         let asked = self.context(now, caller).decode(&schema::UPDATE_RAFT_VOTER_REQUEST, frame).ok();
         let change = asked.as_ref().and_then(voter_changes::update_of);
-        let Some(change) = change.filter(|_| self.replica.kraft_versions().is_some()) else { return false };
+        let Some(change) = change.filter(|_| self.replica.kraft_versions().is_some()) else {
+            return self.reply(caller, reply, out);
+        };
         self.inbox.push_back(Input::ChangeVoters { ticket: self.next_ticket, change });
         self.await_answer(Awaited::VoterUpdate(caller), now.monotonic);
-        true
+        self.hold_or_resume(caller.connection, out);
+    }
+
+    /// Passes a note on. Clients and the leader get the host that the replica has adopted.
+    pub(super) fn on_voter_note(&mut self, note: VoterNote, out: &mut Vec<Output>) {
+        if let VoterNote::HostAdopted { at } = &note {
+            self.config.advertised[0].endpoint = at.clone();
+        }
+        note_voters(note, out);
     }
 
     /// Ends the change that is on its way to the leader, and sends the one that the replica wants, if it is due.

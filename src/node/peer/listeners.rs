@@ -52,6 +52,8 @@ pub struct Listeners {
     is_told: bool,
     /// Whether the leader's version does not support these calls.
     is_mute: bool,
+    /// Whether a listener has ever differed from the configuration. A new leader may not have heard of it yet.
+    keeps_asking: bool,
     /// When to call next. Set while an answer is awaited, too, because it may never come.
     due: Option<Instant>,
     pause: Duration,
@@ -70,6 +72,7 @@ impl Listeners {
             leader: None,
             is_told: false,
             is_mute: false,
+            keeps_asking: false,
             due: None,
             pause: PAUSE_MIN,
         }
@@ -155,17 +158,20 @@ impl Listeners {
             Ok(ListenerResponse::Known(nodes)) if !nodes.is_empty() => {
                 // A node without configured voters accepts the whole response. Otherwise an entry that equals the
                 // configuration is ignored: that voter may not have reported to the leader yet, and this node may know
-                // more. The exception is the leader's entry for itself, which is always complete.
+                // more listeners. The exception is the leader's entry for itself, which is always complete.
                 let leader = self.leader.map(|(_, leader)| leader);
+                let is_corrected =
+                    |id, listeners: &[Listener]| self.of(id).is_some_and(|known| known.len() == listeners.len());
                 let teaches = |id: ReplicaId, listeners: &[Listener]| match published.voters.find(id) {
-                    Some(voter) => leader == Some(id) || voter.endpoints != listeners,
+                    Some(voter) => leader == Some(id) || voter.endpoints != listeners || is_corrected(id, listeners),
                     None => published.voters.is_empty(),
                 };
-                let nodes = nodes.into_iter().filter(|(id, at)| *id != self.own.id && teaches(*id, at));
+                let nodes = Vec::from_iter(nodes.into_iter().filter(|(id, at)| *id != self.own.id && teaches(*id, at)));
+                self.keeps_asking |= self.has_more_to_learn(config, published);
                 self.known.extend(nodes);
                 let is_complete =
                     published.voters.iter().all(|v| v.key.id == self.own.id || self.known.contains_key(&v.key.id));
-                match (self.has_more_to_learn(config, published), is_complete) {
+                match (self.keeps_asking || self.has_more_to_learn(config, published), is_complete) {
                     (false, _) => self.due = None,
                     (true, true) => self.due = Some(now + PAUSE_MAX),
                     (true, false) => self.call_again_later(now),

@@ -6,7 +6,10 @@
 //! connections.
 //!
 //! Requests about listeners (`node::peer::listeners`) have their own connection to the leader, because the replica's
-//! connection nearly always carries a parked Fetch. So do changes of voters.
+//! connection nearly always carries a parked Fetch. So do changes of voters, and each probe.
+//!
+//! A name may have several addresses, and the driver takes the next one for each new connection. So a connection is closed when an
+//! answer shows that it leads to the wrong node, and a bootstrap server gets a new one for each request.
 //!
 //! **Invariants**
 //! - A connection carries at most one unanswered request.
@@ -19,7 +22,7 @@ use bytes::Bytes;
 use kafka_protocol::messages::{ApiVersionsRequest, ApiVersionsResponse};
 use kafka_protocol::protocol::StrBytes;
 
-use crate::ids::Endpoint;
+use crate::ids::{Endpoint, ReplicaKey};
 use crate::node::output::{Output, Purpose};
 use crate::node::peer::listener_calls;
 use crate::node::wire::names::Names;
@@ -30,7 +33,9 @@ use crate::protocol::connection::{Common, Outbound};
 use crate::protocol::errors::UNSUPPORTED_VERSION;
 use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{Api, ConnectionId, Frame, codec, schema};
-use crate::raft::message::{ChangeOutcome, FetchSnapshotRequest, FetchSnapshotResponse, VoterChange};
+use crate::raft::message::{
+    ChangeOutcome, FetchSnapshotRequest, FetchSnapshotResponse, ProbeAnswer, ResponseBody, VoterChange,
+};
 use crate::raft::{CallError, CallId, Destination, ErrorCode, Request, Response};
 use crate::record::DecodeError;
 
@@ -41,8 +46,8 @@ pub(crate) enum Body {
     Replica(CallId, Request),
     /// A FetchSnapshot of the replica.
     Snapshot(CallId, FetchSnapshotRequest),
-    /// The question for a new voter's range of `kraft.version`, which the negotiation of a new connection answers.
-    ProbeVersions(CallId),
+    /// A request of the replica that asks which node answers at an address.
+    Probe(CallId, Request),
     /// A change of voters, for the leader.
     Change(VoterChange),
     /// About listeners.
@@ -54,15 +59,16 @@ pub(crate) enum Body {
 pub(crate) enum PeerResponse {
     Replica(CallId, Result<Response, CallError>),
     Snapshot(CallId, Box<Result<FetchSnapshotResponse, CallError>>),
-    VersionsProbed(CallId, Result<(i16, i16), CallError>),
+    Probed(CallId, Box<Result<ProbeAnswer, CallError>>),
     Changed(Result<ChangeOutcome, CallError>),
     Listeners(Result<listener_calls::ListenerResponse, CallError>),
 }
 
-/// The purpose of a connection. The replica has one to each peer; the others lead to the leader.
+/// The purpose of a connection. The replica has one to each peer, and one for each probe; the others lead to the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Lane {
     Replica,
+    Probe(CallId),
     Listeners,
     Changes,
 }
@@ -109,7 +115,7 @@ impl Peers {
         let index = self.find_or_add(&to, body.lane());
         let peer = &mut self.peers[index];
         // A connection that was opened for an earlier request, and is not ready since then, may never be.
-        let is_superseding = peer.call.is_some() || matches!(body, Body::ProbeVersions(_));
+        let is_superseding = peer.call.is_some();
         let is_replaced = |state: &Outbound| is_superseding || !matches!(state, Outbound::Ready(_));
         if let Some((connection, _)) =
             peer.link.take_if(|(_, state)| is_replaced(state) || peer.to.endpoint != to.endpoint)
@@ -123,7 +129,11 @@ impl Peers {
                 let connection = self.next_connection;
                 self.next_connection = ConnectionId(connection.0 + 1);
                 peer.link = Some((connection, Outbound::Connecting));
-                let purpose = peer.to.replica.map_or(Purpose::Bootstrap, |key| Purpose::Replica(key.id));
+                let purpose = match (peer.lane, peer.to.replica) {
+                    (Lane::Probe(_), _) => Purpose::Probe,
+                    (_, Some(key)) => Purpose::Replica(key.id),
+                    (_, None) => Purpose::Bootstrap,
+                };
                 out.push(Output::Connect { connection, endpoint: peer.to.endpoint.clone(), purpose });
                 None
             }
@@ -143,9 +153,17 @@ impl Peers {
     /// Closes the connection to the leader that has this purpose, if there is one.
     pub(crate) fn leave(&mut self, lane: Lane, out: &mut Vec<Output>) {
         let Some(peer) = self.peers.iter_mut().find(|peer| peer.lane == lane) else { return };
-        peer.call = None;
-        if let Some((connection, _)) = peer.link.take() {
-            out.push(Output::Close { connection });
+        peer.close(out);
+    }
+
+    /// Closes the connections of probes and to bootstrap servers, unless the replica awaits an answer there.
+    pub(crate) fn close_unused(&mut self, is_awaited: impl Fn(CallId) -> bool, out: &mut Vec<Output>) {
+        for peer in
+            self.peers.iter_mut().filter(|peer| matches!(peer.lane, Lane::Probe(_)) || peer.to.replica.is_none())
+        {
+            if !peer.call.as_ref().and_then(|call| call.body.id()).is_some_and(&is_awaited) {
+                peer.close(out);
+            }
         }
     }
 
@@ -176,15 +194,35 @@ impl Peers {
             Outbound::Connecting => None,
             Outbound::Negotiating { version, correlation } => read_versions(&frame, version, correlation)
                 .and_then(|theirs| self.on_versions(index, connection, version, &theirs, names, out)),
-            Outbound::Ready(_) => self.on_answer(index, frame, decoded, names).map(Some),
+            Outbound::Ready(common) => self.on_answer(index, common, frame, decoded, names).map(Some),
         };
         if let Some(Some(PeerResponse::Replica(_, Ok(response)))) = &understood {
             out.extend(complaint(&self.peers[index].to.endpoint, names, response.error));
+            self.identify(index, response, out);
         }
         understood.unwrap_or_else(|| {
             out.push(Output::Close { connection });
             self.fail(index)
         })
+    }
+
+    /// Closes a connection whose response is that of another node than the wanted one. If a bootstrap server serves a Fetch, its
+    /// connection becomes the leader's: a new one to the same name may lead to another node.
+    fn identify(&mut self, index: usize, response: &Response, out: &mut Vec<Output>) {
+        match (response.error, &response.body) {
+            // A node refuses a Vote with INVALID_REQUEST if it is the candidate itself.
+            (ErrorCode::InvalidVoterKey | ErrorCode::InconsistentClusterId, _)
+            | (ErrorCode::InvalidRequest, ResponseBody::Vote { .. }) => self.peers[index].close(out),
+            (ErrorCode::None, ResponseBody::Fetch(_)) if self.peers[index].to.replica.is_none() => {
+                let Some(leader) = response.leader else { return };
+                let is_leaders = |peer: &&mut Peer| {
+                    peer.lane == Lane::Replica && peer.to.replica.is_some_and(|key| key.id == leader)
+                };
+                self.peers.iter_mut().filter(is_leaders).for_each(|peer| peer.close(out));
+                self.peers[index].to.replica = Some(ReplicaKey::of(leader));
+            }
+            _ => {}
+        }
     }
 
     /// Handles the response to an ApiVersions of this version. `None` if it has an error that no other version avoids.
@@ -218,6 +256,7 @@ impl Peers {
     fn on_answer(
         &mut self,
         index: usize,
+        common: Common,
         frame: Bytes,
         decoded: Option<DecodedFrame>,
         names: &Names,
@@ -230,7 +269,7 @@ impl Peers {
             (Body::Replica(id, _), Some(DecodedFrame::Response(response))) => {
                 PeerResponse::Replica(*id, Ok(Rc::unwrap_or_clone(response)))
             }
-            (body, _) => body.answered(version, rest, names).ok()?,
+            (body, _) => body.answered(common, version, rest, names).ok()?,
         };
         peer.call = None;
         Some(outcome)
@@ -268,10 +307,6 @@ impl Peers {
         let correlation = self.next_correlation();
         let peer = &mut self.peers[index];
         let call = peer.call.as_mut().expect("invariant: only a waiting call is dispatched");
-        if let Body::ProbeVersions(id) = call.body {
-            peer.call = None;
-            return Some(PeerResponse::VersionsProbed(id, Ok(common.kraft_versions)));
-        }
         match call.body.encode(common, correlation, self.kraft_versions, names) {
             Some((version, frame)) => {
                 call.sent = Some((version, correlation));
@@ -296,14 +331,14 @@ impl Peers {
         self.peers.iter().position(|peer| peer.link.as_ref().is_some_and(|(link, _)| *link == connection))
     }
 
-    /// Replicas are identified by their id, whatever their address; bootstrap servers by their address, which may be a replica's. The other lanes
-    /// have one connection each.
+    /// Replicas are identified by their id, whatever their address, and bootstrap servers by their address. The other lanes have one
+    /// connection each.
     fn find_or_add(&mut self, to: &Destination, lane: Lane) -> usize {
         self.peers.retain(|peer| peer.link.is_some());
         let known = self.peers.iter().position(|peer| match (peer.to.replica, to.replica) {
             _ if peer.lane != Lane::Replica || lane != Lane::Replica => peer.lane == lane,
             (Some(known), Some(wanted)) => known.id == wanted.id,
-            _ => peer.to.endpoint == to.endpoint,
+            _ => peer.to == *to,
         });
         known.unwrap_or_else(|| {
             self.peers.push(Peer { to: to.clone(), lane, link: None, call: None });
@@ -317,11 +352,21 @@ impl Peers {
     }
 }
 
+impl Peer {
+    /// Closes the connection, and drops its request.
+    fn close(&mut self, out: &mut Vec<Output>) {
+        self.call = None;
+        if let Some((connection, _)) = self.link.take() {
+            out.push(Output::Close { connection });
+        }
+    }
+}
+
 impl Body {
     /// The id that the replica has given the request, if it is the replica's.
     fn id(&self) -> Option<CallId> {
         match self {
-            Body::Replica(id, _) | Body::Snapshot(id, _) | Body::ProbeVersions(id) => Some(*id),
+            Body::Replica(id, _) | Body::Snapshot(id, _) | Body::Probe(id, _) => Some(*id),
             Body::Change(_) | Body::Listeners(_) => None,
         }
     }
@@ -330,14 +375,15 @@ impl Body {
         match self {
             Body::Listeners(_) => Lane::Listeners,
             Body::Change(_) => Lane::Changes,
-            Body::Replica(..) | Body::Snapshot(..) | Body::ProbeVersions(_) => Lane::Replica,
+            Body::Replica(..) | Body::Snapshot(..) => Lane::Replica,
+            Body::Probe(id, _) => Lane::Probe(*id),
         }
     }
 
     /// The request as a frame, with its version; `None` if no common version can express it.
     fn encode(&self, common: Common, correlation: i32, offered: (i16, i16), names: &Names) -> Option<(i16, Frame)> {
         match self {
-            Body::Replica(_, request) => {
+            Body::Replica(_, request) | Body::Probe(_, request) => {
                 let version = common.version(translate::api_of(request))?;
                 Some((version, translate::call(request, version, correlation, names)?))
             }
@@ -349,7 +395,6 @@ impl Body {
                 let version = common.maintenance_version(voter_changes::api_of(change)?)?;
                 Some((version, voter_changes::write_request(change, version, correlation, names)?))
             }
-            Body::ProbeVersions(_) => None,
             Body::Snapshot(_, request) => {
                 let version = common.maintenance_version(MaintenanceApi::FetchSnapshot)?;
                 Some((version, fetch_snapshot::write_request(request, version, correlation, names)))
@@ -362,23 +407,27 @@ impl Body {
             Body::Replica(id, _) => PeerResponse::Replica(id, Err(error)),
             Body::Listeners(_) => PeerResponse::Listeners(Err(error)),
             Body::Snapshot(id, _) => PeerResponse::Snapshot(id, Box::new(Err(error))),
-            Body::ProbeVersions(id) => PeerResponse::VersionsProbed(id, Err(error)),
+            Body::Probe(id, _) => PeerResponse::Probed(id, Box::new(Err(error))),
             Body::Change(_) => PeerResponse::Changed(Err(error)),
         }
     }
 
     /// Decodes the response. `rest` begins after the correlation id.
-    fn answered(&self, version: i16, rest: Bytes, names: &Names) -> Result<PeerResponse, DecodeError> {
+    fn answered(&self, common: Common, version: i16, rest: Bytes, names: &Names) -> Result<PeerResponse, DecodeError> {
+        let response_to = |request, rest| {
+            answers::answer(translate::api_of(request), version, rest, translate::epoch_of(request), names)
+        };
         Ok(match self {
-            Body::Replica(id, request) => {
-                let (api, epoch) = (translate::api_of(request), translate::epoch_of(request));
-                PeerResponse::Replica(*id, Ok(answers::answer(api, version, rest, epoch, names)?))
-            }
+            Body::Replica(id, request) => PeerResponse::Replica(*id, Ok(response_to(request, rest)?)),
             Body::Snapshot(id, asked) => {
                 let response = fetch_snapshot::read_response(rest, version, asked.epoch.unwrap_or_default(), names)?;
                 PeerResponse::Snapshot(*id, Box::new(Ok(response)))
             }
-            Body::ProbeVersions(_) => unreachable!("a probe sends no request of its own"),
+            Body::Probe(id, request) => {
+                let answer =
+                    ProbeAnswer { kraft_versions: common.kraft_versions, response: response_to(request, rest)? };
+                PeerResponse::Probed(*id, Box::new(Ok(answer)))
+            }
             Body::Change(change) => {
                 let api = voter_changes::api_of(change).expect("invariant: a change that was sent has an API");
                 PeerResponse::Changed(Ok(voter_changes::read_response(api, version, rest)?))

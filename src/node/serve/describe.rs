@@ -227,7 +227,9 @@ pub(crate) fn update_voter(cx: &Context<'_>, asked: &UpdateRaftVoterRequest) -> 
         _ if epoch < ours => Some(errors::FENCED_LEADER_EPOCH),
         _ if epoch > ours => Some(errors::UNKNOWN_LEADER_EPOCH),
         _ if published.leader != Some(cx.config.raft.id) => Some(errors::NOT_LEADER_OR_FOLLOWER),
-        _ if !(1..=LISTENERS_MAX).contains(&asked.listeners.len()) => Some(errors::INVALID_REQUEST),
+        _ if asked.voter_id < 0 || !(1..=LISTENERS_MAX).contains(&asked.listeners.len()) => {
+            Some(errors::INVALID_REQUEST)
+        }
         None => Some(errors::VOTER_NOT_FOUND),
         Some(_) => None,
     };

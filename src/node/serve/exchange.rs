@@ -158,7 +158,7 @@ impl Context<'_> {
     pub fn endpoint_of(&self, published: &Published<'_>, id: ReplicaId) -> Option<Endpoint> {
         let listener = self.config.advertised.get(self.caller.listener)?;
         if id == self.config.raft.id {
-            return Some(listener.endpoint.clone());
+            return self.quorum_endpoint_of(published, id);
         }
         let voter = published.voters.find(id);
         let (told, configured) = (self.listeners.of(id), voter.map(|voter| &voter.endpoints[..]));
@@ -206,9 +206,13 @@ pub(crate) fn quorum_endpoint(
     published: &Published<'_>,
     id: ReplicaId,
 ) -> Option<Endpoint> {
+    // A leader that does not reach itself at its advertised address names the recorded one.
+    let working =
+        published.leader_endpoint.filter(|at| config.raft.listeners.first().is_some_and(|own| own.endpoint != **at));
+    let working = working.filter(|_| listener == 0 && published.leader == Some(id));
     let listener = config.advertised.get(listener);
     if id == config.raft.id {
-        return listener.map(|listener| listener.endpoint.clone());
+        return working.or(listener.map(|listener| &listener.endpoint)).cloned();
     }
     let voter = published.voters.find(id);
     let same = voter.and_then(|voter| voter.endpoints.iter().find(|at| listener.is_some_and(|l| l.name == at.name)));

@@ -102,7 +102,7 @@ impl Listening {
     /// loopback address with the port that the listener has bound on all interfaces.
     fn is_at(&self, address: &Endpoint) -> bool {
         let (bound, advertised) = (&self.bound[0].endpoint, &self.advertised[0].endpoint);
-        let is_here = is_loopback(address) && is_everywhere(bound) && address.port == bound.port;
+        let is_here = address.is_loopback() && is_everywhere(bound) && address.port == bound.port;
         is_here || is_same(address, advertised) || is_same(address, bound)
     }
 
@@ -118,8 +118,8 @@ impl Listening {
         };
         let (bound, own) = (&self.bound[0].endpoint, &mut self.advertised);
         if !self.is_first_configured && is_everywhere(bound) && bound.port == listed.port {
-            let is_elsewhere = |(member, at): &(ReplicaId, Endpoint)| *member != id && !is_loopback(at);
-            if is_everywhere(listed) || is_loopback(listed) && quorum.members.iter().any(is_elsewhere) {
+            let is_elsewhere = |(member, at): &(ReplicaId, Endpoint)| *member != id && !at.is_loopback();
+            if is_everywhere(listed) || listed.is_loopback() && quorum.members.iter().any(is_elsewhere) {
                 return;
             }
             own[0].endpoint = listed.clone();
@@ -134,11 +134,7 @@ impl Listening {
 
 /// Whether both addresses lead to the same port, as far as this can be said without resolving names.
 fn is_same(left: &Endpoint, right: &Endpoint) -> bool {
-    left == right || left.port == right.port && is_loopback(left) && is_loopback(right)
-}
-
-fn is_loopback(endpoint: &Endpoint) -> bool {
-    matches!(&*endpoint.host, "localhost" | "127.0.0.1" | "::1")
+    left == right || left.port == right.port && left.is_loopback() && right.is_loopback()
 }
 
 /// The voters: this node with all its listeners, the others with the listener that peers use.

@@ -70,7 +70,7 @@ impl Settings<'_> {
         if joins && !can_vote {
             warnings.push(format!("{AUTO_JOIN} has no effect, because process.roles makes the node only a broker"));
         }
-        let voters = VoterSettings { can_vote, auto_join: joins && can_vote, is_key_pinned: false };
+        let voters = VoterSettings { can_vote, auto_join: joins && can_vote, ..VoterSettings::default() };
         Ok(Membership { voters, source, name_for_peers: own.name_for_peers.clone() })
     }
 }

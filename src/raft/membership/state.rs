@@ -1,6 +1,6 @@
 //! The state of a replica's own membership. Only `membership.rs` changes it, except that a change of the log sets `has_news`.
 
-use crate::ids::{DirectoryId, ReplicaKey};
+use crate::ids::{DirectoryId, Endpoint, ReplicaKey};
 use crate::log::{FoundSnapshots, MetaProperties};
 use crate::time::Instant;
 
@@ -20,6 +20,8 @@ pub(crate) struct VoterSettings {
     pub auto_join: bool,
     /// Whether the user has chosen the directory id, so that the node takes no other one. (`--replica-directory-id`.)
     pub is_key_pinned: bool,
+    /// Whether the listener for peers has no host, so that the configuration has the name of the machine in its place.
+    pub is_host_guessed: bool,
 }
 
 #[derive(Debug)]
@@ -32,6 +34,10 @@ pub(in crate::raft) struct Membership {
     pub is_outdated: bool,
     /// Since when peers answer that they do not know this replica's epoch.
     pub ahead_since: Option<Instant>,
+    /// Whether this process has resigned once, so that another leader checks its address.
+    pub has_handed_over: bool,
+    /// The recorded address in the last note that it differs.
+    pub(super) noted_address: Option<Endpoint>,
     pub(super) meta: MetaProperties,
     /// The directory ids that this replica has given up, the last one first.
     pub(super) former: Vec<DirectoryId>,
@@ -42,7 +48,7 @@ pub(in crate::raft) struct Membership {
 
 impl Default for VoterSettings {
     fn default() -> VoterSettings {
-        VoterSettings { can_vote: true, auto_join: false, is_key_pinned: false }
+        VoterSettings { can_vote: true, auto_join: false, is_key_pinned: false, is_host_guessed: false }
     }
 }
 
@@ -54,6 +60,8 @@ impl Membership {
             has_news: true,
             is_outdated: false,
             ahead_since: None,
+            has_handed_over: false,
+            noted_address: None,
             meta,
             former: features.map(|features| features.found.former_directories.clone()).unwrap_or_default(),
             is_replacing: false,

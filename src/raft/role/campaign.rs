@@ -44,6 +44,11 @@ impl Tally {
         }
     }
 
+    /// Whether this is a voter that has not answered.
+    pub fn awaits(&self, voter: ReplicaId) -> bool {
+        self.votes.contains(&(voter, None))
+    }
+
     /// Whether a majority has granted its vote.
     pub fn is_won(&self) -> bool {
         self.count(Some(Ballot::Granted)) >= self.majority()

@@ -32,7 +32,7 @@ pub(in crate::raft) fn fetch_from_leader(ctx: &mut Context) {
     if !ctx.calls.is_ready(peer) {
         return;
     }
-    let Some(endpoint) = ctx.leader_endpoint().cloned() else { return };
+    let Some(endpoint) = ctx.route_to_leader().cloned() else { return };
     let key = ctx.voters().find(leader).map_or(ReplicaKey::of(leader), |voter| voter.key);
     let to = Destination { replica: Some(key), endpoint };
     let Some((id, position)) = ctx.snapshots.download() else { return send(ctx, peer, to, offset) };

@@ -83,6 +83,7 @@ impl Follower {
         }
         self.restart_timer(ctx);
         self.has_fetched = true;
+        ctx.on_leader_reached(from);
         ctx.fetch_is_retry = false;
     }
 

@@ -3,7 +3,8 @@
 //! The leader flushes its log while it replicates it: an append goes to the disk and to the parked fetches in the same
 //! step, and counts for the leader's own log only when it is flushed (R6). The submodules handle the requests:
 //! `fetches` those of replicas, `reads` those of consumers, `loads` both if the records are no longer in memory,
-//! `snapshots` FetchSnapshot, `changes` those that change the voters, `proposals` those of producers, and `confirms` linearizable reads. This file contains the progress of the replicas,
+//! `snapshots` FetchSnapshot, `changes` those that change the voters, `updates` UpdateRaftVoter, `proposals` those of
+//! producers, and `confirms` linearizable reads. This file contains the progress of the replicas,
 //! the high watermark, check-quorum and the heartbeats.
 //!
 //! **Invariants**
@@ -18,6 +19,7 @@ pub(in crate::raft) mod loads;
 pub(in crate::raft) mod proposals;
 pub(in crate::raft) mod reads;
 pub(in crate::raft) mod snapshots;
+mod updates;
 
 use std::cmp::Reverse;
 use std::time::Duration;
@@ -27,7 +29,7 @@ use crate::log::Measure;
 use crate::plant::Plant;
 use crate::raft::calls::SentRequest;
 use crate::raft::context::{Context, TIMER_MIN};
-use crate::raft::message::{BeginQuorumEpochRequest, ChangeError};
+use crate::raft::message::ChangeError;
 use crate::raft::parked::Parked;
 use crate::raft::role::leader::changes::PendingChange;
 use crate::raft::role::leader::confirms::{Confirm, Recognition};
@@ -35,10 +37,11 @@ use crate::raft::role::leader::fetches::ParkedFetch;
 use crate::raft::role::leader::loads::Loads;
 use crate::raft::role::leader::proposals::Proposals;
 use crate::raft::role::leader::reads::ParkedRead;
+use crate::raft::role::leader::updates::Updates;
 use crate::raft::role::next::{Next, Transition};
 use crate::raft::snapshots::verifying;
 use crate::raft::voters::high_watermark;
-use crate::raft::{LinkId, Note, Progress, Request};
+use crate::raft::{LinkId, Note, Progress};
 use crate::record::{BatchBuilder, ControlRecord, VoterRecord};
 use crate::time::{Instant, Now, Timestamp};
 
@@ -62,6 +65,7 @@ pub(in crate::raft) struct Leader {
     proposals: Proposals,
     loads: Loads,
     change: Option<PendingChange>,
+    updates: Updates,
     /// The least offset at which the disk has not returned the records.
     unreadable: Option<Offset>,
     /// A counter that orders confirms and answered fetches for R10.
@@ -84,6 +88,10 @@ struct ReplicaState {
     /// fetch is an old one that arrived late.
     went_back: Option<(Offset, Offset)>,
     last_fetch: Option<Now>,
+    /// The connection of its last fetch.
+    link: Option<LinkId>,
+    /// When a fetch last came on an older connection than the one before it, as those of two processes do.
+    returned_at: Option<Instant>,
     last_caught_up: Option<Timestamp>,
     /// The same moment by the monotonic clock.
     caught_up_at: Option<Instant>,
@@ -111,6 +119,8 @@ impl ReplicaState {
             end: None,
             went_back: None,
             last_fetch: None,
+            link: None,
+            returned_at: None,
             last_caught_up: None,
             caught_up_at: None,
             leader_then: None,
@@ -152,6 +162,7 @@ impl Leader {
             proposals: Proposals::default(),
             loads: Loads::default(),
             change: None,
+            updates: Updates::new(ctx),
             unreadable: None,
             moment: 0,
             ends: Vec::new(),
@@ -172,6 +183,10 @@ impl Leader {
         self.poll_change(ctx);
         // R20: a leader that has removed itself serves until that is committed.
         if ctx.shutdown.is_requested() || !ctx.voters.is_electable(ctx.key, ctx.committed) {
+            return Next::Become(Transition::Resigned);
+        }
+        self.poll_updates(ctx);
+        if self.updates.hands_over {
             return Next::Become(Transition::Resigned);
         }
         // A leader whose disk hangs refuses all records once its memory is full. (In Java it stops answering, and its
@@ -214,6 +229,7 @@ impl Leader {
             self.loads.deadline(),
             self.proposals.deadline(),
             self.change.as_ref().map(|change| change.deadline),
+            self.updates.deadline(),
         ])
     }
 
@@ -297,6 +313,9 @@ impl Leader {
         let any_confirms = ctx.plants().contains(Plant::AnyFetchConfirms);
         let moment = self.moment;
         let replica = &mut self.replicas[index];
+        if replica.link.replace(link) > Some(link) {
+            replica.returned_at = Some(ctx.instant());
+        }
         // R10: a fetch on the same connection as the last answer was sent after that answer.
         if let Some((answered_on, after)) = replica.answered
             && answered_on == link
@@ -383,13 +402,7 @@ impl Leader {
             if !replica.is_voter || !(is_silent || ctx.plants().contains(Plant::HarmlessHeartbeatsAll)) {
                 continue;
             }
-            let request = BeginQuorumEpochRequest {
-                epoch: ctx.election.epoch,
-                leader: Some(ctx.key.id),
-                voter: Some(replica.key),
-                endpoints: ctx.config.listeners.clone(),
-            };
-            ctx.send_to_voter(replica.key.id, SentRequest::BeginQuorumEpoch, Request::BeginQuorumEpoch(request));
+            ctx.send_to_voter(replica.key.id, SentRequest::BeginQuorumEpoch, ctx.announcement(replica.key));
         }
     }
 
@@ -407,6 +420,7 @@ impl Leader {
             self.end_confirms(ctx);
         }
         self.end_fetches(ctx);
+        self.updates.end(ctx);
         self.end_change(
             ctx,
             ChangeError::NotLeader.because("the leadership has ended, and the change may still be committed"),

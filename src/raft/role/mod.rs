@@ -11,6 +11,7 @@ pub(super) mod leader;
 pub(super) mod next;
 pub(super) mod prospective;
 pub(super) mod resigned;
+pub(super) mod search;
 pub(super) mod unattached;
 
 use crate::raft::role::candidate::Candidate;

@@ -6,12 +6,14 @@ use crate::plant::Plant;
 use crate::raft::context::{Context, next_epoch};
 use crate::raft::role::campaign::{self, Poll, Tally};
 use crate::raft::role::next::{Next, Transition};
+use crate::raft::role::search::Search;
 use crate::time::Instant;
 
 /// The state of a prospective candidate.
 #[derive(Debug)]
 pub(in crate::raft) struct Prospective {
     pub tally: Tally,
+    pub search: Search,
     pub election_deadline: Instant,
     /// Whether the known leader has said that it resigned. Its earlier BeginQuorumEpoch may arrive later, and then it must not end
     /// the campaign of a successor.
@@ -34,6 +36,7 @@ impl Prospective {
             return Next::Become(self.back(ctx));
         }
         campaign::ask_for_votes(ctx, &self.tally, Poll::PreVote);
+        self.search.poll(ctx, &self.tally);
         Next::Stay
     }
 

@@ -62,6 +62,7 @@ pub(crate) fn start(
     clock: &Clock,
     out: &mut Vec<Output>,
 ) -> Result<Node, StartError> {
+    let has_no_host = config.node.advertised.first().is_some_and(|own| own.endpoint.host.is_empty());
     name_host(&mut config, console);
     let ServerConfig { node: mut config, log_dir, other_log_dirs, segment_bytes, names_cluster, .. } = config;
     if let Some(plant) = config.raft.quirks.iter().next() {
@@ -112,8 +113,11 @@ pub(crate) fn start(
     if allow_vote::was_allowed(directory.root()) {
         config.raft.election_timeout = config.raft.election_timeout.saturating_mul(allow_vote::TIMEOUT_FACTOR);
     }
-    let features =
-        Features { found, voters: VoterSettings { is_key_pinned: directory_id.is_some(), ..membership.voters } };
+    let is_host_guessed = has_no_host && !voters::is_recorded_host_gone(&config.raft, &recovered, &found);
+    let features = Features {
+        found,
+        voters: VoterSettings { is_key_pinned: directory_id.is_some(), is_host_guessed, ..membership.voters },
+    };
     // Reading the log may take minutes. They must not count for the timers: the node would campaign at once.
     Ok(Node::new(config, recovered, Some(features), layout, prng, clock.now(), out))
 }

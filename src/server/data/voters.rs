@@ -1,6 +1,7 @@
 //! Compares the voters in a directory with the configured ones, at the start of a node.
 
 use std::collections::BTreeSet;
+use std::net::ToSocketAddrs;
 use std::path::Path;
 
 use crate::ids::ReplicaId;
@@ -42,6 +43,13 @@ pub(super) fn check(
         VoterSource::Log | VoterSource::List => {}
     }
     Ok(())
+}
+
+/// Whether the voters have this node under a name that has no address, such as that of a former container.
+pub(super) fn is_recorded_host_gone(config: &raft::Config, recovered: &Recovered, found: &FoundSnapshots) -> bool {
+    let voters = voters_found(config, recovered, found);
+    let recorded = voters.last().endpoint(config.id).filter(|_| voters.kraft_version() > 0);
+    recorded.is_some_and(|at| (&*at.host, at.port).to_socket_addrs().is_err())
 }
 
 /// The voters as `--initial-controllers` takes them: `id@host:port:directory,…`.

@@ -8,7 +8,7 @@
 //! | `new1` | the same for an address to which a node has moved |
 //! | `quorum` | all nodes in turn, one for each connection of a process |
 //! | `localhost` | the node that connects |
-//! | `node3` | node 3 at any address. Only clients know these names, because they do not restart after a move |
+//! | `node3` | node 3 at any address. Clients use these names, because they do not restart after a move |
 //!
 //! **Invariant.** No two nodes listen at one address.
 
@@ -102,20 +102,24 @@ impl Hosts {
                 self[from].addresses.name_turn = (turn + 1) % self.len();
                 Acceptor::Host(HostId(turn as u32))
             }
-            address => self.listening_at(address).map_or(unused, Acceptor::Host),
+            address => self.reached_at(address).map_or(unused, Acceptor::Host),
         }
     }
 
     /// The other end of a connection that a client opens.
     pub fn acceptor_for_client(&self, to: &Endpoint) -> Acceptor {
-        let named = || self.iter().map(|host| host.id).find(|&node| name_for_clients(node) == to.host);
-        self.listening_at(&to.host).or_else(named).filter(|_| [PORT, CLIENT_PORT].contains(&to.port)).into()
+        self.reached_at(&to.host).filter(|_| [PORT, CLIENT_PORT].contains(&to.port)).into()
+    }
+
+    fn reached_at(&self, address: &str) -> Option<HostId> {
+        self.listening_at(address)
+            .or_else(|| self.iter().map(|host| host.id).find(|&node| *stable_name(node) == *address))
     }
 }
 
 /// An endpoint at which clients reach this listener of a node throughout the run.
 pub(crate) fn for_clients(plan: &Plan, node: HostId, listener: Listener) -> Endpoint {
-    if plan.varies_addresses() { at_host(&name_for_clients(node), listener).endpoint } else { listener.endpoint }
+    if plan.varies_addresses() { at_host(&stable_name(node), listener).endpoint } else { listener.endpoint }
 }
 
 /// The listener with another host.
@@ -124,7 +128,7 @@ pub(crate) fn at_host(host: &Arc<str>, mut listener: Listener) -> Listener {
     listener
 }
 
-fn name_for_clients(node: HostId) -> Arc<str> {
+fn stable_name(node: HostId) -> Arc<str> {
     format!("node{}", node.0).into()
 }
 

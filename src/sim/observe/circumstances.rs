@@ -11,6 +11,8 @@ use crate::ids::{Epoch, Offset, ReplicaKey};
 use crate::raft::SnapshotNote;
 use crate::raft::message::{ErrorCode, Request, ResponseBody};
 use crate::raft::view::{RoleKind, View};
+use crate::scenario::drawn::Plan;
+use crate::scenario::script::Advertised;
 use crate::sim::hosts::Host;
 use crate::sim::roster::Roster;
 
@@ -36,6 +38,9 @@ pub(crate) struct Circumstances {
     /// How often a node campaigned without a pre-vote, and did not count a running voter that counted it.
     candidacies_past_voter: usize,
     is_power_lost_after_kill: bool,
+    has_node_moved: bool,
+    is_wrong_address_advertised: bool,
+    has_bootstrap_name: bool,
 }
 
 #[derive(Debug, Default)]
@@ -79,7 +84,8 @@ struct Elections {
 }
 
 impl Circumstances {
-    pub(crate) fn new(roster: &Roster) -> Circumstances {
+    pub(crate) fn new(plan: &Plan) -> Circumstances {
+        let roster = Roster::initial(plan);
         let node = |host| NodeHistory { is_voter: roster.is_voter(host), ..NodeHistory::default() };
         Circumstances {
             nodes: roster.nodes().map(node).collect(),
@@ -89,6 +95,9 @@ impl Circumstances {
             is_leader_challenged: false,
             candidacies_past_voter: 0,
             is_power_lost_after_kill: false,
+            has_node_moved: false,
+            is_wrong_address_advertised: false,
+            has_bootstrap_name: plan.quorum.bootstrap_name,
         }
     }
 
@@ -129,6 +138,8 @@ impl Circumstances {
             _ => {}
         }
         self.nodes[index].has_new_disk = host.wipes > 0;
+        self.has_node_moved |= host.addresses.moves > 0;
+        self.is_wrong_address_advertised |= host.addresses.advertised != Advertised::Own;
     }
 
     pub(crate) fn on_upgrade(&mut self, index: usize) {
@@ -268,6 +279,9 @@ const OF_QUORUM: &[(&str, OfQuorum)] = &[
     ("new_voter_needed", Circumstances::needs_new_voter),
     (UPGRADE_BEGUN, |run| run.nodes.iter().any(|node| node.is_upgraded)),
     ("power_lost_after_kill", |run| run.is_power_lost_after_kill),
+    ("node_moved", |run| run.has_node_moved),
+    ("wrong_address_advertised", |run| run.is_wrong_address_advertised),
+    ("bootstrap_name", |run| run.has_bootstrap_name),
     ("leader_challenged", |run| run.is_leader_challenged),
     ("candidate_misses_voter", |run| run.candidacies_past_voter >= REPEATED),
     ("leader_resigned", |run| run.elections.has_leader_resigned),

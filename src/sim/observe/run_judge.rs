@@ -10,7 +10,6 @@ use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
 use crate::sim::observe::circumstances::{self, Circumstances};
-use crate::sim::roster::Roster;
 use crate::time::Instant;
 
 pub use crate::compat::sim::run_judge::*;
@@ -36,7 +35,7 @@ impl RunJudge {
 
     /// The judge of a plan.
     pub(crate) fn of(plan: &Plan) -> RunJudge {
-        let circumstances = (!plan.cores.is_empty()).then(|| Circumstances::new(&Roster::initial(plan)));
+        let circumstances = (!plan.cores.is_empty()).then(|| Circumstances::new(plan));
         RunJudge { waived: plan.waive.clone(), circumstances, ..RunJudge::new(&judge_options(plan)) }
     }
 

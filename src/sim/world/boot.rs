@@ -11,6 +11,7 @@ use crate::log::{Cleanup, FileOp, QueuedOp, Recovery};
 use crate::node::Node;
 use crate::raft::{Features, VoterSettings};
 use crate::scenario::Fault;
+use crate::scenario::script::Advertised;
 use crate::sim::HostId;
 use crate::sim::hosts::{Deferred, State};
 use crate::sim::observe::run_digest::EventClass;
@@ -134,7 +135,11 @@ impl World<'_> {
         self.show_start(host, now, &config);
         let features = Features {
             found,
-            voters: VoterSettings { auto_join: self.plan.quorum.auto_join, ..VoterSettings::default() },
+            voters: VoterSettings {
+                auto_join: self.plan.quorum.auto_join,
+                is_host_guessed: self.hosts[host].addresses.advertised == Advertised::NoHost,
+                ..VoterSettings::default()
+            },
         };
         let outputs = &mut self.outputs;
         let shown = recovered.clone();

@@ -109,6 +109,7 @@ impl World<'_> {
         self.hosts[host].work.connects();
         // A node cannot know where an address leads after a move, so its requests count for the intended receiver.
         let peer = match purpose {
+            Purpose::Probe => None,
             _ if !self.plan.varies_addresses() => acceptor.host(),
             Purpose::Replica(id) => Some(HostId(id.0)),
             Purpose::Bootstrap => acceptor.host().or(Some(host)),

@@ -108,7 +108,7 @@ impl World<'_> {
                 self.observers.coverage.voters(VoterMark::NewKey);
             }
             VoterNote::Joining { .. } => self.observers.coverage.voters(VoterMark::Joining),
-            VoterNote::NeedsNewKey | VoterNote::JoinRefused { .. } => {}
+            _ => {}
         }
         let place = self.hosts.place(host);
         if let Some(what) = what {

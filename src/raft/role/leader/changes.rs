@@ -1,5 +1,5 @@
-//! Changes of voters: add, remove, update, and the upgrade of `kraft.version`. The checks and their order are Kafka's
-//! (`AddVoterHandler`, `RemoveVoterHandler`, `UpdateVoterHandler`, `LeaderState.maybeAppendUpgradedKRaftVersion`).
+//! Changes of voters: add, remove, and the upgrade of `kraft.version`. The checks and their order are Kafka's
+//! (`AddVoterHandler`, `RemoveVoterHandler`, `LeaderState.maybeAppendUpgradedKRaftVersion`), with a probe of each new address (R25).
 //!
 //! **One change at a time (R19).** The previous voter record must be committed, so that any two sets in use share a voter in
 //! their majorities. So must a record of this epoch: (1) A of the voters A to D removes D, and no other node gets that record;
@@ -11,12 +11,12 @@
 
 use crate::ids::{DirectoryId, Listener, Offset, ReplicaKey};
 use crate::plant::Plant;
-use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::Context;
 use crate::raft::message::{ChangeError, ChangeOutcome, VoterChange};
+use crate::raft::probes::{Found, Probes};
 use crate::raft::role::leader::{Leader, ReplicaState, check_quorum_timeout};
 use crate::raft::step::Effect;
-use crate::raft::{CallError, Destination, KRAFT_VERSIONS, Ticket};
+use crate::raft::{CallId, KRAFT_VERSIONS, Ticket};
 use crate::record::{BatchBuilder, ControlRecord, VoterRecord};
 use crate::time::Instant;
 
@@ -30,14 +30,22 @@ pub(in crate::raft) struct PendingChange {
 
 #[derive(Debug)]
 enum Awaited {
-    /// The versions that the new voter supports.
-    Versions { voter: VoterRecord, waits_for_commit: bool },
+    /// The answers to these probes, with which the change is tried again.
+    Probes(VoterChange, Probes),
     /// The commit of the records below this offset.
     Commit(Offset),
 }
 
-/// The event that a change of voters awaits next; `None` if the change is complete. An `Err` is the client's answer.
-type Progress = Result<Option<Awaited>, ChangeOutcome>;
+/// The state of a change after an attempt that has not refused it.
+enum Stage {
+    Probing,
+    /// The change is answered when the records below this offset are committed.
+    Appended(Offset),
+    Done,
+}
+
+/// An `Err` is the client's answer.
+type Progress = Result<Stage, ChangeOutcome>;
 
 impl Leader {
     /// Handles a request to change the voters.
@@ -45,84 +53,84 @@ impl Leader {
         if ctx.plants().contains(Plant::TwoChangesAtOnce) && !matches!(change, VoterChange::Update { .. }) {
             self.end_change(ctx, ChangeError::TimedOut.because("another change has begun"));
         }
-        let step = match change {
-            VoterChange::Add { key, listeners, waits_for_commit } => self.probe(ctx, key, listeners, waits_for_commit),
-            VoterChange::Remove { key } => self.remove(ctx, key),
-            VoterChange::Update { key, listeners, kraft_versions } => self.update(ctx, key, listeners, kraft_versions),
-            VoterChange::Upgrade { level, is_dry_run } => self.check_upgrade(ctx, level).map(|voters| {
-                let voters = voters.filter(|_| !is_dry_run)?;
-                self.append_voters(ctx, &[ControlRecord::KRaftVersion(level), ControlRecord::Voters(voters)])
-            }),
-        };
-        self.go_on(ctx, ticket, ctx.instant() + ctx.config.request_timeout, step);
+        self.try_change(ctx, ticket, ctx.request_deadline(), change, Probes::default());
     }
 
-    /// Handles the new voter's answer to ApiVersions: the range of `kraft.version` that it supports.
-    pub fn on_probed(&mut self, ctx: &mut Context, versions: Result<(i16, i16), CallError>) {
-        let Some(PendingChange { ticket, deadline, awaits: Awaited::Versions { voter, waits_for_commit } }) =
-            self.change.take_if(|change| matches!(change.awaits, Awaited::Versions { .. }))
-        else {
-            return;
-        };
-        let step = self.add(ctx, voter, versions).map(|commit| commit.filter(|_| waits_for_commit));
-        self.go_on(ctx, ticket, deadline, step);
-    }
-
-    /// Answers the change if its records are committed, or if its time is over.
-    pub(super) fn poll_change(&mut self, ctx: &mut Context) {
-        let Some(change) = &self.change else { return };
-        match change.awaits {
-            Awaited::Commit(end) if ctx.high_watermark >= Some(end) => self.end_change(ctx, ChangeOutcome::DONE),
-            _ if change.deadline > ctx.instant() => {}
-            Awaited::Commit(_) => {
-                self.end_change(ctx, ChangeError::TimedOut.because("the change is not committed yet, but may still be"))
-            }
-            Awaited::Versions { ref voter, .. } => self.end_change(ctx, unreachable_voter(voter)),
+    /// Handles the answer to a probe. The next poll acts on it.
+    pub fn on_probed(&mut self, call: CallId, found: Found) {
+        if let Some(PendingChange { awaits: Awaited::Probes(_, probes), .. }) = &mut self.change {
+            probes.on_answer(call, found);
         }
+        self.updates.on_probed(call, found);
+    }
+
+    /// Goes on with the change if its probes are answered. Answers it if its records are committed, or if its time is over.
+    pub(super) fn poll_change(&mut self, ctx: &mut Context) {
+        if let Some(PendingChange { ticket, deadline, awaits: Awaited::Probes(change, probes) }) =
+            self.change.take_if(|change| matches!(change.awaits, Awaited::Probes(..)))
+        {
+            self.try_change(ctx, ticket, deadline, change, probes);
+        }
+        let Some(change) = &self.change else { return };
+        let outcome = match change.awaits {
+            Awaited::Commit(end) if ctx.high_watermark >= Some(end) => ChangeOutcome::DONE,
+            _ if change.deadline > ctx.instant() => return,
+            Awaited::Commit(_) => ChangeError::TimedOut.because("the change is not committed yet, but may still be"),
+            Awaited::Probes(..) => ChangeError::TimedOut.because("a voter has not answered at its address"),
+        };
+        self.end_change(ctx, outcome);
     }
 
     /// Answers the change that is under way, if there is one.
     pub(super) fn end_change(&mut self, ctx: &mut Context, outcome: ChangeOutcome) {
-        let Some(PendingChange { ticket, awaits, .. }) = self.change.take() else { return };
-        if let Awaited::Versions { voter, .. } = awaits {
-            ctx.calls.forget(Peer::Replica(voter.id));
-        }
-        ctx.emit(Effect::AnswerChange { ticket, outcome });
-    }
-
-    fn go_on(&mut self, ctx: &mut Context, ticket: Ticket, deadline: Instant, progress: Progress) {
-        match progress {
-            Ok(Some(awaits)) => self.change = Some(PendingChange { ticket, deadline, awaits }),
-            Ok(None) => ctx.emit(Effect::AnswerChange { ticket, outcome: ChangeOutcome::DONE }),
-            Err(outcome) => ctx.emit(Effect::AnswerChange { ticket, outcome }),
+        if let Some(PendingChange { ticket, .. }) = self.change.take() {
+            ctx.emit(Effect::AnswerChange { ticket, outcome });
         }
     }
 
-    /// The first half of an addition: asks the new voter for its versions.
-    fn probe(
+    fn try_change(
         &mut self,
         ctx: &mut Context,
-        key: ReplicaKey,
-        listeners: Vec<Listener>,
-        waits_for_commit: bool,
-    ) -> Progress {
+        ticket: Ticket,
+        deadline: Instant,
+        change: VoterChange,
+        mut probes: Probes,
+    ) {
+        let progress = match change {
+            VoterChange::Add { key, ref listeners, .. } => self.add(ctx, key, listeners.clone(), &mut probes),
+            VoterChange::Remove { key } => self.remove(ctx, key),
+            VoterChange::Update { key, listeners, kraft_versions } => {
+                return self.on_update(ctx, ticket, key, listeners, kraft_versions);
+            }
+            VoterChange::Upgrade { level, is_dry_run } => self.check_upgrade(ctx, level).and_then(|reports| {
+                let Some(reports) = reports else { return Ok(Stage::Done) };
+                let Some(voters) = with_proved_addresses(ctx, reports, &mut probes)? else { return Ok(Stage::Probing) };
+                let records = [ControlRecord::KRaftVersion(level), ControlRecord::Voters(voters)];
+                Ok(if is_dry_run { Stage::Done } else { Stage::Appended(self.append_voters(ctx, &records)) })
+            }),
+        };
+        let ends_at_append = matches!(change, VoterChange::Add { waits_for_commit: false, .. })
+            || ctx.plants().contains(Plant::ChangeAckedAtAppend);
+        let awaits = match progress {
+            Ok(Stage::Probing) => Awaited::Probes(change, probes),
+            Ok(Stage::Appended(end)) if !ends_at_append => Awaited::Commit(end),
+            Ok(Stage::Appended(_) | Stage::Done) => {
+                return ctx.emit(Effect::AnswerChange { ticket, outcome: ChangeOutcome::DONE });
+            }
+            Err(outcome) => return ctx.emit(Effect::AnswerChange { ticket, outcome }),
+        };
+        self.change = Some(PendingChange { ticket, deadline, awaits });
+    }
+
+    fn add(&mut self, ctx: &mut Context, key: ReplicaKey, listeners: Vec<Listener>, probes: &mut Probes) -> Progress {
         let voter = record(ctx, key, listeners, (0, 0))?;
         self.check_dynamic(ctx)?;
         if let Some(known) = ctx.voters().find(key.id) {
             return Err(ChangeError::DuplicateVoter.because(format!("{} is a voter already", known.key.in_words())));
         }
-        let peer = Peer::Replica(key.id);
-        // A heartbeat may be under way to a voter with this id that was just removed.
-        ctx.calls.forget(peer);
-        let call = ctx.start_call(peer, SentRequest::Versions);
-        let to = Destination { replica: Some(key), endpoint: voter.endpoints[0].endpoint.clone() };
-        ctx.emit(Effect::ProbeVersions { to, call });
-        Ok(Some(Awaited::Versions { voter, waits_for_commit }))
-    }
-
-    fn add(&mut self, ctx: &mut Context, voter: VoterRecord, versions: Result<(i16, i16), CallError>) -> Progress {
-        let kraft_versions = versions.map_err(|_| unreachable_voter(&voter))?;
-        let key = voter.key();
+        let at = &voter.endpoints[0].endpoint;
+        let Some(found) = probes.ask(ctx, key, at) else { return Ok(Stage::Probing) };
+        let kraft_versions = found.proof(key, at).map_err(|why| ChangeError::TimedOut.because(why))?;
         check_versions(ctx, key, kraft_versions)?;
         // Kafka accepts an observer that was caught up once, and has fetched within an hour. A voter that is behind or down
         // can leave the new set without a majority.
@@ -132,7 +140,7 @@ impl Leader {
         }
         let mut voters = ctx.voters().records();
         voters.push(VoterRecord { kraft_versions, ..voter });
-        Ok(self.append_voters(ctx, &[ControlRecord::Voters(voters)]))
+        Ok(Stage::Appended(self.append_voters(ctx, &[ControlRecord::Voters(voters)])))
     }
 
     fn remove(&mut self, ctx: &mut Context, key: ReplicaKey) -> Progress {
@@ -144,35 +152,10 @@ impl Leader {
         }
         let mut voters = ctx.voters().records();
         voters.retain(|voter| voter.id != key.id);
-        Ok(self.append_voters(ctx, &[ControlRecord::Voters(voters)]))
+        Ok(Stage::Appended(self.append_voters(ctx, &[ControlRecord::Voters(voters)])))
     }
 
-    /// At `kraft.version` 0 the leader only remembers the report, for an upgrade.
-    fn update(
-        &mut self,
-        ctx: &mut Context,
-        key: ReplicaKey,
-        listeners: Vec<Listener>,
-        versions: (i16, i16),
-    ) -> Progress {
-        let voter = record(ctx, key, listeners, versions);
-        if ctx.voters.kraft_version() == 0 {
-            if let Some(state) = self.replicas.iter_mut().find(|state| state.is_voter && state.key.id == key.id) {
-                state.report = voter.ok();
-            }
-            return Ok(None);
-        }
-        let voter = voter?;
-        check_versions(ctx, key, versions)?;
-        check_voter(ctx, key)?;
-        if ctx.voters().is_outdated(key, &voter.endpoints, versions) {
-            self.check_turn(ctx)?;
-            self.append_voters(ctx, &[ControlRecord::Voters(ctx.voters().records_with(voter))]);
-        }
-        Ok(None)
-    }
-
-    /// The voters after an upgrade to this level; `None` if the quorum has it already.
+    /// The entries that the voters have reported for an upgrade to this level; `None` if the quorum has it already.
     fn check_upgrade(&self, ctx: &Context, level: i16) -> Result<Option<Vec<VoterRecord>>, ChangeOutcome> {
         let (least, most) = (ctx.voters.kraft_version(), KRAFT_VERSIONS.1);
         if !(least..=most).contains(&level) {
@@ -206,7 +189,7 @@ impl Leader {
     }
 
     /// R19.
-    fn check_turn(&self, ctx: &Context) -> Result<(), ChangeOutcome> {
+    pub(super) fn check_turn(&self, ctx: &Context) -> Result<(), ChangeOutcome> {
         let is_open = ctx.voters.last_offset().is_some_and(|offset| offset >= ctx.committed);
         let why = match () {
             () if self.change.is_some() => "another change of voters is under way",
@@ -221,8 +204,8 @@ impl Leader {
         Err(ChangeError::TimedOut.because(why))
     }
 
-    /// Appends records with new voters, and counts these from here on. Returns the commit to wait for.
-    fn append_voters(&mut self, ctx: &mut Context, records: &[ControlRecord]) -> Option<Awaited> {
+    /// Appends records with new voters, and counts these from here on. Returns the end of the log.
+    pub(super) fn append_voters(&mut self, ctx: &mut Context, records: &[ControlRecord]) -> Offset {
         ctx.append(vec![BatchBuilder::control(ctx.log.end(), ctx.election.epoch, ctx.now.wall, records)]);
         for state in &mut self.replicas {
             // A static voter is known by its id, but its progress is that of one directory.
@@ -238,28 +221,54 @@ impl Leader {
         self.update_high_watermark(ctx);
         self.release_fetches(ctx);
         self.release_confirms(ctx);
-        (!ctx.plants().contains(Plant::ChangeAckedAtAppend)).then_some(Awaited::Commit(ctx.log.end()))
+        ctx.log.end()
     }
 }
 
 /// The records after LEADER_CHANGE in the first batch of an epoch: the voters of the bootstrap checkpoint, which no fetch
-/// copies, or the voters with this leader's present listeners. (Kafka: `LeaderState.appendStartOfEpochControlRecords`.)
+/// copies, or the voters with this leader's present listeners, unless its address needs a probe.
+/// (Kafka: `LeaderState.appendStartOfEpochControlRecords`.)
 pub(super) fn first_records(ctx: &Context) -> Vec<ControlRecord> {
     let level = ctx.voters.kraft_version();
-    let is_outdated = ctx.voters().is_outdated(ctx.key, &ctx.config.listeners, KRAFT_VERSIONS);
-    if level == 0 || ctx.membership.settings.is_none() || (ctx.voters.last_offset().is_some() && !is_outdated) {
+    let is_updated = ctx.is_own_entry_outdated() && ctx.other_recorded_address().is_none();
+    if level == 0 || ctx.membership.settings.is_none() || (ctx.voters.last_offset().is_some() && !is_updated) {
         return Vec::new();
     }
-    vec![ControlRecord::KRaftVersion(level), ControlRecord::Voters(ctx.voters().records_with(own_record(ctx)))]
+    let voters = if is_updated { ctx.voters().records_with(own_record(ctx)) } else { ctx.voters().records() };
+    vec![ControlRecord::KRaftVersion(level), ControlRecord::Voters(voters)]
 }
 
-fn own_record(ctx: &Context) -> VoterRecord {
+/// The entries for an upgrade; `None` while a probe is unanswered. A voter that does not answer at the address that it has
+/// reported keeps that of the static list. A lone voter has no peer that needs its address.
+fn with_proved_addresses(
+    ctx: &mut Context,
+    mut voters: Vec<VoterRecord>,
+    probes: &mut Probes,
+) -> Result<Option<Vec<VoterRecord>>, ChangeOutcome> {
+    if ctx.is_only_voter() {
+        return Ok(Some(voters));
+    }
+    let mut is_complete = true;
+    for voter in &mut voters {
+        let (key, reported) = (voter.key(), &mut voter.endpoints[0].endpoint);
+        let listed = ctx.voters().endpoint(key.id).unwrap_or(reported).clone();
+        match (probes.ask(ctx, key, reported).map(|found| found.proof(key, reported)), probes.ask(ctx, key, &listed)) {
+            (Some(Ok(_)), _) => {}
+            (Some(Err(_)), Some(Found::Replica(_))) => *reported = listed,
+            (Some(Err(why)), Some(_)) => return Err(ChangeError::TimedOut.because(why)),
+            (None, _) | (_, None) => is_complete = false,
+        }
+    }
+    Ok(is_complete.then_some(voters))
+}
+
+pub(super) fn own_record(ctx: &Context) -> VoterRecord {
     let directory = ctx.key.directory.expect("invariant: a replica knows its own directory");
     VoterRecord { id: ctx.key.id, directory, endpoints: ctx.config.listeners.clone(), kraft_versions: KRAFT_VERSIONS }
 }
 
 /// The entry of a voter, with the listener for peers first.
-fn record(
+pub(super) fn record(
     ctx: &Context,
     key: ReplicaKey,
     mut endpoints: Vec<Listener>,
@@ -280,21 +289,17 @@ fn directory_of(key: ReplicaKey) -> Result<DirectoryId, ChangeOutcome> {
     key.directory.ok_or_else(|| ChangeError::InvalidRequest.because("the request names no directory id"))
 }
 
-fn check_voter(ctx: &Context, key: ReplicaKey) -> Result<(), ChangeOutcome> {
+pub(super) fn check_voter(ctx: &Context, key: ReplicaKey) -> Result<(), ChangeOutcome> {
     let why = match ctx.voters().find(key.id) {
-        Some(voter) if voter.key == key => return Ok(()),
+        Some(voter) if voter.key.admits(key) => return Ok(()),
         Some(voter) => format!("{} is no voter, but {} is", key.in_words(), voter.key.in_words()),
         None => format!("node {} is no voter", key.id),
     };
     Err(ChangeError::VoterNotFound.because(why))
 }
 
-fn check_versions(ctx: &Context, key: ReplicaKey, (least, most): (i16, i16)) -> Result<(), ChangeOutcome> {
+pub(super) fn check_versions(ctx: &Context, key: ReplicaKey, (least, most): (i16, i16)) -> Result<(), ChangeOutcome> {
     let level = ctx.voters.kraft_version();
     let why = || format!("node {} supports kraft.version {least} to {most}, and the quorum has {level}", key.id);
     (least..=most).contains(&level).then_some(()).ok_or_else(|| ChangeError::InvalidRequest.because(why()))
-}
-
-fn unreachable_voter(voter: &VoterRecord) -> ChangeOutcome {
-    ChangeError::TimedOut.because(format!("node {} does not answer at {}", voter.id, voter.endpoints[0].endpoint))
 }

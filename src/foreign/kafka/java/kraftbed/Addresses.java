@@ -3,19 +3,26 @@ package kraftbed;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/** The addresses in the configuration of a node. */
+/** The addresses in the configuration of a node, with the cures for findings about addresses. */
 final class Addresses {
     static final int PORT = 9092;
 
     private final List<String> hosts;
     private final List<String> bootstrapHosts;
     private final String advertisedHost;
+    private final boolean usesStableNames;
 
     Addresses(Message start) {
         boolean areFixed = start.hosts.isEmpty();
         hosts = areFixed ? start.nodes().sorted().map(id -> "n" + id).toList() : start.hosts;
-        bootstrapHosts = areFixed ? hosts : start.bootstrapHosts;
-        advertisedHost = areFixed ? hosts.get(start.node) : start.advertisedHost;
+        usesStableNames = start.settings.path("stable_names").asBoolean();
+        boolean isName = !areFixed && !start.bootstrapHosts.equals(hosts);
+        if (isName ? start.settings.path("list_bootstrap_servers").asBoolean() : usesStableNames)
+            bootstrapHosts = start.nodes().sorted().map(Addresses::stableName).toList();
+        else
+            bootstrapHosts = isName ? start.bootstrapHosts : hosts;
+        boolean advertisesOwn = areFixed || start.settings.path("advertise_own_host").asBoolean();
+        advertisedHost = advertisesOwn ? hosts.get(start.node) : start.advertisedHost;
     }
 
     /** Where this node listened when the process started. */
@@ -29,5 +36,15 @@ final class Addresses {
 
     List<InetSocketAddress> bootstrap() {
         return bootstrapHosts.stream().map(host -> InetSocketAddress.createUnresolved(host, PORT)).toList();
+    }
+
+    /** The address for a connection to a peer. Bootstrap servers have negative ids. */
+    String toConnect(int peer, InetSocketAddress address) {
+        return (usesStableNames && peer >= 0 ? stableName(peer) : address.getHostString()) + ":" + address.getPort();
+    }
+
+    /** A name that follows its node to every address. */
+    private static String stableName(int id) {
+        return "node" + id;
     }
 }

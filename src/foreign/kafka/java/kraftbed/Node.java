@@ -75,7 +75,7 @@ final class Node {
         boolean isBackoffRandom = start.settings.path("random_backoff").asBoolean();
         random = isBackoffRandom ? new RandomBackoff(seed, config.electionBackoffMaxMs()) : new Random(seed);
         Addresses addresses = new Addresses(start);
-        outgoing = new Outgoing(outputs, clock);
+        outgoing = new Outgoing(outputs, addresses, clock);
         incoming = new Incoming(this::handle, outputs, clock, LISTENER, sendDelay(start.settings, seeds.split()), start);
         channel = new KafkaNetworkChannel(clock, LISTENER,
             Versions.networkClient(outgoing, Node::resolve, name, config.requestTimeoutMs(), clock), config.requestTimeoutMs(), name);

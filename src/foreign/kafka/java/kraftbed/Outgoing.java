@@ -32,6 +32,7 @@ final class Outgoing implements Selectable {
     }
 
     private final Outputs outputs;
+    private final Addresses addresses;
     private final Clock clock;
     private final Map<String, Integer> connections = new HashMap<>();
     private final Map<Integer, String> peers = new HashMap<>();
@@ -41,8 +42,9 @@ final class Outgoing implements Selectable {
     private boolean isAwake;
     private long deadline;
 
-    Outgoing(Outputs outputs, Clock clock) {
+    Outgoing(Outputs outputs, Addresses addresses, Clock clock) {
         this.outputs = outputs;
+        this.addresses = addresses;
         this.clock = clock;
     }
 
@@ -80,7 +82,7 @@ final class Outgoing implements Selectable {
         lastConnection--;
         connections.put(peer, lastConnection);
         peers.put(lastConnection, peer);
-        outputs.tell("connect", "connection", lastConnection, "address", address.getHostString() + ":" + address.getPort());
+        outputs.tell("connect", "connection", lastConnection, "address", addresses.toConnect(Integer.parseInt(peer), address));
     }
 
     @Override public void close(String peer) {
