@@ -90,7 +90,14 @@ pub(crate) fn other_switches(name: &str) -> &'static [&'static str] {
 /// The settings of a shipped adapter that are numbers.
 pub(crate) fn numbers(name: &str) -> &'static [&'static str] {
     match name {
-        "kafka" => &["bootstrap_servers", "clean_every_ms", "listeners", "segment_ms", "send_delay_ms"],
+        "kafka" => &[
+            "bootstrap_servers",
+            "clean_every_ms",
+            "listeners",
+            "observer_poll_delay_ms",
+            "segment_ms",
+            "send_delay_ms",
+        ],
         "etcd" => &["entries_kept", "inflight_bytes", "inflight_messages", "message_bytes"],
         "raft-rs" => &["inflight_messages", "message_bytes"],
         _ => &[],

@@ -131,7 +131,7 @@ fn configured_voters_have_priority_over_bootstrap_servers() {
     let config = read(text).expect("well-formed");
     assert_eq!((config.node.raft.voters.len(), config.node.raft.bootstrap.len()), (2, 0));
     let told =
-        "line 5: controller.quorum.bootstrap.servers is not used, because controller.quorum.voters names the voters";
+        "line 5: controller.quorum.bootstrap.servers is not used while controller.quorum.voters names the voters";
     assert_eq!(config.warnings, [told]);
 }
 

@@ -12,12 +12,14 @@ use kraftbed::sim::{RunOptions, run};
 use crate::program::ROOT;
 
 /// A planted scenario and a seed that its property catches.
-pub const CAUGHT: [(&str, u64); 126] = [
+pub const CAUGHT: [(&str, u64); 130] = [
     ("acks_one_early", 2),
     ("acks_tell_next_offset", 1),
     ("acks_when_flushed", 1),
     ("added_voter_lacks_endpoints", 2),
+    ("address_recorded_untried", 1),
     ("answers_votes_of_others", 3),
+    ("any_answer_proves_address", 1),
     ("any_fetch_confirms", 6),
     ("appends_not_synced", 1),
     ("appends_wake_nobody", 2),
@@ -61,10 +63,12 @@ pub const CAUGHT: [(&str, u64); 126] = [
     ("last_successor_first", 1),
     ("later_epoch_restarts_timer", 5),
     ("later_epoch_served", 2),
+    ("leader_address_never_changes", 1),
     ("leader_not_searched", 1),
     ("leader_restores_snapshot", 1),
     ("leader_speaks_before_durable", 1),
     ("log_vouches_for_votes", 1),
+    ("moved_voters_not_searched", 1),
     ("observer_asks_only_leader", 1),
     ("observer_fetches_unflushed", 1),
     ("observers_keep_leader", 5),

@@ -31,7 +31,7 @@ impl Settings<'_> {
             (Some(named), servers) => {
                 // Kafka accepts a file with both keys. It is common in clusters that will move to dynamic voters.
                 let unused = |servers: &Property| {
-                    format!("{}: {} is not used, because {} names the voters", servers.origin, servers.key, named.key)
+                    format!("{}: {} is not used while {} names the voters", servers.origin, servers.key, named.key)
                 };
                 warnings.extend(servers.map(unused));
                 let members = named_voters(named)?;
@@ -48,7 +48,9 @@ impl Settings<'_> {
                 None => return Err(missing("controller.quorum.voters (or controller.quorum.bootstrap.servers)")),
             },
         };
-        Ok(Quorum { members, bootstrap: Vec::new(), source: VoterSource::List })
+        let bootstrap =
+            servers.iter().flat_map(|servers| items(&servers.value)).filter_map(Endpoint::parse_url).collect();
+        Ok(Quorum { members, bootstrap, source: VoterSource::List })
     }
 
     /// `quorum.bootstrap.voters=1,2,3` contains ids and `quorum.bootstrap.servers` endpoints. They are paired by

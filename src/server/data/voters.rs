@@ -11,7 +11,8 @@ use crate::raft::{self, VoterSet, voters_found};
 use crate::server::console::{Console, Level};
 use crate::server::data::start::StartError;
 
-/// Refuses a static list that has changed too much. A node is not its own static list if its files name the voters.
+/// Refuses a static list that has changed too much. If the files name the voters, a node is not its own static list, and
+/// bootstrap servers count beside a list.
 pub(super) fn check(
     config: &mut raft::Config,
     membership: &Membership,
@@ -25,6 +26,9 @@ pub(super) fn check(
             config.voters = VoterSet::default();
         }
         return Ok(());
+    }
+    if membership.source == VoterSource::List {
+        config.bootstrap.clear();
     }
     let before = recovered.quorum.as_ref().map_or(&[][..], |file| &file.voters);
     let now: Vec<ReplicaId> = config.voters.iter().map(|voter| voter.key.id).collect();

@@ -86,7 +86,11 @@ impl Host {
             let voter = |key: ReplicaKey| Voter { key, endpoints: vec![self.configured_listener(HostId(key.id.0))] };
             config.raft.voters = VoterSet::new(config.raft.voters.keys().map(voter).collect());
         } else {
-            (config.raft.voters, config.raft.bootstrap) = (VoterSet::default(), self.bootstrap_servers(plan));
+            config.raft.voters = VoterSet::default();
+        }
+        // A static list lacks the voters that were added after an upgrade, and these may move.
+        if !self.identity.has_list || plan.varies_addresses() && plan.may_change_voters() {
+            config.raft.bootstrap = self.bootstrap_servers(plan);
         }
         config
     }

@@ -15,7 +15,7 @@ use crate::raft::message::{ChangeError, VoterChange};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::hosts::Hosts;
-use crate::sim::hosts::addresses::for_clients;
+use crate::sim::hosts::addresses::{at_host, for_clients};
 use crate::sim::hosts::config::client_listener;
 use crate::sim::net::{Arrival, Packet};
 use crate::sim::operator::{Call, Goal, Operator, Wish};
@@ -187,7 +187,13 @@ impl World<'_> {
             directory => ReplicaKey { id, directory: Some(DirectoryId(directory)) },
         });
         let committed = self.membership.committed.iter().copied().find(|voter| voter.id == id);
-        let add = || ChangeRequest::Add { key, listeners: self.hosts[node].config(&self.plan).advertised };
+        // The tool reads the node's file. A cure may correct that of another core, so there the operator names the right host.
+        let (host, has_cores) = (&self.hosts[node], self.foreign_nodes.has_any());
+        let named = |listener| if has_cores { at_host(&host.addresses.listens_at, listener) } else { listener };
+        let add = || ChangeRequest::Add {
+            key,
+            listeners: host.config(&self.plan).advertised.into_iter().map(named).collect(),
+        };
         match (wish.goal, shown) {
             (Goal::Add(_), _) if wish.refusal.is_some() => Need::Request(add()),
             (_, shown) if wish.refusal.is_some() => Need::Request(ChangeRequest::Remove { key: shown.unwrap_or(key) }),

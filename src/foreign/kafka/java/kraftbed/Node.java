@@ -61,6 +61,9 @@ final class Node {
     private final boolean restsAlways;
     private final boolean restsAsObserver;
     private final int logLevel;
+    /** The time that an observer's thread loses after each message, and the end of that time. Otherwise polls take no time. */
+    private final int pollDelayMs;
+    private long delayedUntil;
 
     Node(Message start, Outputs outputs) throws IOException {
         this.outputs = outputs;
@@ -84,6 +87,7 @@ final class Node {
         boolean isVoter = start.voters.contains(id);
         restsAlways = start.settings.path("rest_when_idle").asBoolean();
         restsAsObserver = start.settings.path("rest_as_observer").asBoolean();
+        pollDelayMs = start.settings.path("observer_poll_delay_ms").asInt(0);
         // An observer of fixed voters is a broker: it cannot become a voter, has no listener for the quorum, and does not sync what it fetches.
         boolean isController = isVoter || start.mayChangeVoters() || start.settings.path("controller_observers").asBoolean();
         Endpoints listeners = isController ? listeners(start, addresses) : Endpoints.empty();
@@ -173,6 +177,8 @@ final class Node {
 
     /** After a sync, the next poll is due at once: it has the time at which the disk is done. */
     private long deadline() {
+        if (delayedUntil > clock.milliseconds())
+            return delayedUntil;
         if (outputs.hasSynced())
             return clock.milliseconds() + 1;
         int restMs = restsAlways || restsAsObserver && !quorum.isVoter() ? REST_MS : 0;
@@ -188,6 +194,8 @@ final class Node {
         int idlePolls = 0;
         do {
             outgoing.run(channel);
+            if (delayedUntil > clock.milliseconds())
+                return;
             cures.beforePoll();
             try {
                 core.poll();
@@ -195,6 +203,8 @@ final class Node {
                 if (!cures.survives(fault))
                     throw fault;
             }
+            if (!mailbox.isWaiting() && !quorum.isVoter())
+                delayedUntil = clock.milliseconds() + pollDelayMs;
             idlePolls = mailbox.isWaiting() ? idlePolls + 1 : 0;
         } while (core.isRunning() && !outputs.hasSynced()
             && (!mailbox.isWaiting() || outgoing.isDue() || mailbox.patience() <= 0 && idlePolls < IDLE_POLLS_MAX));
