@@ -137,6 +137,13 @@ impl Plan {
         1..=self.nodes
     }
 
+    fn write_properties(&self, kind: QuorumKind) -> Result<(), SystemError> {
+        self.ids().try_for_each(|node| {
+            let file = self.properties_file(node);
+            fs::write(&file, self.properties(node, kind)).map_err(|source| system(shown(&file), source))
+        })
+    }
+
     fn properties(&self, node: u16, kind: QuorumKind) -> String {
         // Nodes tell clients of each other what stands here.
         let voters: Vec<String> =
@@ -179,14 +186,17 @@ impl Members {
             return Err(system(shown(&plan.directory), why));
         }
         fs::create_dir_all(&plan.directory).map_err(|source| system(shown(&plan.directory), source))?;
-        for node in plan.ids() {
-            let file = plan.properties_file(node);
-            fs::write(&file, plan.properties(node, kind)).map_err(|source| system(shown(&file), source))?;
-        }
+        plan.write_properties(kind)?;
         // The node itself reports errors in its properties or its directory.
         let _ = vouch(&plan);
         let processes = plan.ids().map(|_| None).collect();
         Ok(Members { plan, program, processes })
+    }
+
+    /// Writes other addresses into the properties of a dynamic quorum. Each node reads them at its next start.
+    pub(crate) fn advertise(&mut self, advertised: Vec<Endpoint>) -> Result<(), SystemError> {
+        self.plan.advertised = advertised;
+        self.plan.write_properties(QuorumKind::Dynamic)
     }
 
     /// The settings of this quorum.

@@ -42,8 +42,8 @@ pub struct Arguments {
     /// A kind of fault; may be given several times. Without it, all kinds.
     #[arg(long = "fault", value_name = "NAME", value_parser = parse_fault)]
     faults: Vec<Fault>,
-    /// The quorum is dynamic, and the faults include remove_leader, replace_disk, shrink_and_grow and kill_during_change. Each of
-    /// these implies this option.
+    /// The quorum is dynamic, and the faults include remove_leader, replace_disk, shrink_and_grow, kill_during_change, move_node
+    /// and move_all. Each of these implies this option.
     #[arg(long)]
     dynamic: bool,
     /// The nodes clean their logs, and retain 1 MiB. A node that is away falls behind the leader's log, and needs a snapshot.
@@ -70,7 +70,7 @@ pub struct Arguments {
 
 impl Arguments {
     fn kind(&self) -> QuorumKind {
-        let is_implied = self.faults.iter().any(|fault| matches!(fault, Fault::Voters(_)));
+        let is_implied = self.faults.iter().any(|fault| fault.needs_dynamic_quorum());
         if self.dynamic || is_implied { QuorumKind::Dynamic } else { QuorumKind::Static }
     }
 
@@ -83,8 +83,7 @@ impl Arguments {
         // In a dynamic quorum, wipe is replace_disk.
         let suits = |fault: &Fault| match fault {
             Fault::Wipe => !self.dynamic,
-            Fault::Voters(_) => self.dynamic,
-            _ => true,
+            fault => self.dynamic || !fault.needs_dynamic_quorum(),
         };
         let all = || Fault::ALL.into_iter().filter(suits).filter(may).collect();
         let faults = if self.faults.is_empty() { all() } else { self.faults.clone() };

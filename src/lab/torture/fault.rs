@@ -22,11 +22,15 @@ pub(crate) enum Fault {
     /// Strangers send garbage to every node, and more than it may take, for several seconds.
     Strangers,
     Voters(VoterFault),
+    /// A voter of a dynamic quorum restarts at another address.
+    MoveNode,
+    /// All voters of a dynamic quorum stop, and start at other addresses.
+    MoveAll,
 }
 
 impl Fault {
     /// All of them.
-    pub const ALL: [Fault; 12] = [
+    pub const ALL: [Fault; 14] = [
         Fault::KillLeader,
         Fault::StopLeader,
         Fault::KillFollower,
@@ -39,6 +43,8 @@ impl Fault {
         Fault::Voters(VoterFault::ReplaceDisk),
         Fault::Voters(VoterFault::ShrinkAndGrow),
         Fault::Voters(VoterFault::KillDuringChange),
+        Fault::MoveNode,
+        Fault::MoveAll,
     ];
 
     /// The name on the command line and in results.
@@ -56,6 +62,8 @@ impl Fault {
             Fault::Voters(VoterFault::ReplaceDisk) => "replace_disk",
             Fault::Voters(VoterFault::ShrinkAndGrow) => "shrink_and_grow",
             Fault::Voters(VoterFault::KillDuringChange) => "kill_during_change",
+            Fault::MoveNode => "move_node",
+            Fault::MoveAll => "move_all",
         }
     }
 
@@ -72,14 +80,20 @@ impl Fault {
             Fault::StopLeader | Fault::KillFollower | Fault::RollingRestart | Fault::KillAll => 2,
             Fault::Wipe | Fault::CutConnections => 2,
             Fault::Strangers => 1,
-            // Half of the rounds of a dynamic quorum change its voters.
+            // Almost half of the rounds of a dynamic quorum change its voters.
             Fault::Voters(_) => 6,
+            Fault::MoveNode | Fault::MoveAll => 3,
         }
     }
 
     /// Whether it takes a quorum of several nodes.
     pub fn needs_followers(self) -> bool {
         matches!(self, Fault::StopLeader | Fault::KillFollower | Fault::Wipe | Fault::Voters(_))
+    }
+
+    /// Whether it takes a dynamic quorum.
+    pub fn needs_dynamic_quorum(self) -> bool {
+        matches!(self, Fault::Voters(_) | Fault::MoveNode | Fault::MoveAll)
     }
 
     /// The request timeout of the producers: a stopped leader keeps its connections, and only the timeout ends the wait.

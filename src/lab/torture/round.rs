@@ -6,10 +6,10 @@
 
 #![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "a real quorum takes real time")]
 
+mod moves;
 mod voters;
 
 use std::fs;
-use std::io;
 use std::net::{Ipv4Addr, SocketAddr};
 use std::thread::sleep;
 use std::time::{Duration, Instant};
@@ -39,7 +39,7 @@ use crate::server::snapshot_monitor::INSTALLED;
 pub struct Torture {
     options: Options,
     members: Members,
-    /// One in front of each node, in their order. Clients connect only to these.
+    /// One in front of each node, in their order. Nodes advertise only these.
     relays: Vec<Relay>,
     /// `None` if the nodes keep all records.
     cleaning: Option<Cleaning>,
@@ -84,12 +84,7 @@ impl Torture {
     /// Starts the quorum.
     pub(crate) fn launch(options: Options) -> Result<Torture, RoundError> {
         assert!(!options.faults.is_empty(), "nothing would be done");
-        let refused = |source: io::Error| system("make a relay", source);
-        let mut relays = Vec::new();
-        for node in 0..options.nodes {
-            let port = options.base_port + node;
-            relays.push(Relay::start(SocketAddr::from((Ipv4Addr::LOCALHOST, port))).map_err(refused)?);
-        }
+        let relays = (1..=options.nodes).map(|node| relay_to(&options, node)).collect::<Result<Vec<_>, _>>()?;
         let plan = Plan {
             nodes: options.nodes,
             base_port: options.base_port,
@@ -194,6 +189,7 @@ impl Torture {
         let victim = match fault {
             Fault::KillFollower => *prng.pick(&followers),
             Fault::Wipe
+            | Fault::MoveNode
             | Fault::Voters(VoterFault::ReplaceDisk | VoterFault::ShrinkAndGrow | VoterFault::KillDuringChange) => {
                 prng.range(1..u64::from(self.options.nodes) + 1) as u16
             }
@@ -225,6 +221,10 @@ impl Torture {
             DeliveryGuarantee::ExactlyOnce => Idempotence::On,
             DeliveryGuarantee::AtLeastOnce => Idempotence::Off,
         };
+        if matches!(round.fault, Fault::MoveNode | Fault::MoveAll) {
+            // Clients need a bootstrap address that outlasts the move. They send their records to the advertised one.
+            settings.bootstrap.extend(plan.ids().map(|node| plan.endpoint(node)));
+        }
         settings.request_timeout = round.fault.request_timeout();
         settings
     }
@@ -265,7 +265,8 @@ impl Torture {
                 let mut nodes: Vec<u16> = self.members.plan().ids().collect();
                 prng.shuffle(&mut nodes);
                 for node in nodes {
-                    self.restart(node)?;
+                    self.stop(node)?;
+                    self.members.launch(node)?;
                     self.await_quiet()?;
                 }
                 ack()
@@ -283,6 +284,8 @@ impl Torture {
             }
             Fault::Strangers => self.let_strangers_in(load, prng),
             Fault::Voters(fault) => self.change_voters(fault, victim, load, prng),
+            Fault::MoveNode => self.move_nodes(&[victim], load, prng),
+            Fault::MoveAll => self.move_nodes(&self.members.running(), load, prng),
         }
     }
 
@@ -346,8 +349,8 @@ impl Torture {
         Ok(longest)
     }
 
-    /// Asks a node to stop, and starts it again.
-    fn restart(&mut self, node: u16) -> Result<(), RoundError> {
+    /// Asks a node to stop, and waits for its end.
+    fn stop(&mut self, node: u16) -> Result<(), RoundError> {
         self.members.signal(node, Signal::TERM);
         match self.members.await_end(node, STOP_WITHIN) {
             Some(status) if status.success() => {}
@@ -359,7 +362,6 @@ impl Torture {
                 return Err(RoundError::BadEnd { node, how: format!("it still runs after {STOP_WITHIN:?}") });
             }
         }
-        self.members.launch(node)?;
         Ok(())
     }
 
@@ -474,6 +476,12 @@ impl Torture {
         replay.forget_below(oldest);
         Ok(())
     }
+}
+
+/// A relay to a node, on a new port.
+fn relay_to(options: &Options, node: u16) -> Result<Relay, RoundError> {
+    let address = SocketAddr::from((Ipv4Addr::LOCALHOST, options.base_port + node - 1));
+    Ok(Relay::start(address).map_err(|source| system("make a relay", source))?)
 }
 
 fn judge(ledger: Ledger, place: &str) -> Result<(), RoundError> {
