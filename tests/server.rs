@@ -1,6 +1,8 @@
 //! Real nodes on loopback: processes of the built binary, and the session of the simulator on real sockets.
 #![expect(clippy::disallowed_methods, clippy::disallowed_types, reason = "real processes, files, ports and clocks")]
 
+#[path = "server/addresses.rs"]
+mod addresses;
 #[path = "server/commands.rs"]
 mod commands;
 #[path = "server/directories.rs"]

@@ -266,12 +266,17 @@ fn a_lost_majority_takes_its_keys_back() {
 
 #[test]
 fn torture_changes_the_voters_of_a_cleaned_log_and_loses_nothing() {
-    let directory = folder::of_this_run().join("torture-voters");
-    for base in (29_000..30_000).step_by(97) {
+    let options = "--clean --rounds 2 --fault replace_disk --fault shrink_and_grow --fault kill_during_change";
+    assert_torture_passes("torture-voters", 29_000, options);
+}
+
+/// Runs `torture` with short timeouts, on free ports from `first_port` on.
+pub fn assert_torture_passes(name: &str, first_port: u16, options: &str) {
+    let directory = folder::of_this_run().join(name);
+    for base in (first_port..first_port + 1000).step_by(97) {
         let _ = fs::remove_dir_all(&directory);
-        let faults = "--fault replace_disk --fault shrink_and_grow --fault kill_during_change";
         let tuned: String = QUICK.lines().map(|pair| format!(" --override {pair}")).collect();
-        let line = format!("torture --clean --rounds 2 {faults}{tuned} --base-port {base} --dir");
+        let line = format!("torture {options}{tuned} --base-port {base} --dir");
         let (out, error, code) = run(&line.split(' ').chain(directory.to_str()).collect::<Vec<_>>());
         // Other programs use these ports, so the next ones are tried.
         if !error.contains("cannot listen") {
@@ -286,4 +291,5 @@ const ADD: &str = "quorum --bootstrap-server ALL --command-config FILE add-contr
 const REMOVE: &str = "quorum --bootstrap-controller ALL remove-controller -i";
 const DESCRIBE: &str = "quorum --bootstrap-server ALL describe --status";
 
-const QUICK: &str = "quorum.fetch.timeout.ms=600\nquorum.election.timeout.ms=300\nquorum.election.backoff.max.ms=100\n";
+pub const QUICK: &str =
+    "quorum.fetch.timeout.ms=600\nquorum.election.timeout.ms=300\nquorum.election.backoff.max.ms=100\n";
