@@ -97,7 +97,8 @@ impl World<'_> {
         let what = voter_phrase::note(&note);
         match note {
             VoterNote::Changed { offset, .. } => {
-                if offset < std::mem::replace(&mut self.hosts[host].identity.voters_offset, offset) {
+                let earlier = std::mem::replace(&mut self.hosts[host].identity.voters_offset, offset);
+                if offset < earlier {
                     self.observers.coverage.voters(VoterMark::Reverted);
                 }
             }
