@@ -10,7 +10,7 @@ use crate::check::{
     NodeSettings, Settle, Violation, WrittenVoters,
 };
 use crate::history::{ClientId, Invocation, Operation, Outcome};
-use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
+use crate::ids::{Endpoint, Epoch, Listener, Offset, ReplicaId, ReplicaKey};
 use crate::log::QuorumState;
 use crate::raft::message::{
     BeginQuorumEpochRequest, EndQuorumEpochRequest, ErrorCode, FetchRequest, Request, Response, ResponseBody,
@@ -71,7 +71,13 @@ pub(crate) fn keyed(node: u32) -> ReplicaKey {
 }
 
 fn keyed_set(voters: &[u32]) -> VoterSet {
-    VoterSet::new(voters.iter().map(|&id| Voter { key: keyed(id), endpoints: vec![] }).collect())
+    let voter = |&id: &u32| Voter { key: keyed(id), endpoints: vec![listener(&format!("n{id}"))] };
+    VoterSet::new(voters.iter().map(voter).collect())
+}
+
+/// A listener for peers at this host.
+pub(crate) fn listener(host: &str) -> Listener {
+    Listener { name: "CONTROLLER".into(), endpoint: Endpoint::new(host, 9092) }
 }
 
 /// A leader makes itself known.

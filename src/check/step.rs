@@ -192,8 +192,8 @@ pub(crate) trait ResponseFrame: fmt::Debug {
 /// An event on a connection that a node has opened.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Outbound<'a> {
-    /// The node connects to this peer.
-    Opened { peer: usize },
+    /// The node connects to this peer. It does not know who a bootstrap server is.
+    Opened { peer: usize, is_bootstrap: bool },
     /// A request of its replica leaves. `pause` is the shortest correct wait after a refusal, in true time.
     Sent { request: &'a Request, version: i16, pause: Duration },
     /// The response arrives.

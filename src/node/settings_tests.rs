@@ -125,14 +125,12 @@ fn peers_use_the_controller_listener() {
 
 /// A file may have both keys. (Kafka: `KafkaConfig.validateValues` requires at least one of them.)
 #[test]
-fn configured_voters_have_priority_over_bootstrap_servers() {
+fn bootstrap_servers_may_stand_beside_the_voters() {
     let text = "node.id=1\nlog.dirs=d\nlisteners=PLAINTEXT://a:1\ncontroller.quorum.voters=1@a:1,2@b:1\n\
                 controller.quorum.bootstrap.servers=a:1,b:1";
     let config = read(text).expect("well-formed");
-    assert_eq!((config.node.raft.voters.len(), config.node.raft.bootstrap.len()), (2, 0));
-    let told =
-        "line 5: controller.quorum.bootstrap.servers is not used while controller.quorum.voters names the voters";
-    assert_eq!(config.warnings, [told]);
+    assert_eq!((config.node.raft.voters.len(), config.node.raft.bootstrap.len()), (2, 2));
+    assert_eq!(config.warnings, [""; 0]);
 }
 
 #[test]

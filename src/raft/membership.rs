@@ -86,6 +86,7 @@ impl Context {
         self.voters().endpoint(self.key.id).filter(|recorded| is_recorded && *recorded != advertised)
     }
 
+    /// Whether the node's listener names no host, so that the advertised one is a guess.
     pub fn guesses_host(&self) -> bool {
         self.membership.settings.is_some_and(|settings| settings.is_host_guessed)
     }

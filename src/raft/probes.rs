@@ -76,6 +76,7 @@ impl Probes {
 }
 
 impl Found {
+    /// What the answer to a probe shows.
     pub fn of(ctx: &Context, answer: &ProbeAnswer) -> Found {
         match answer.response.error {
             _ if ctx.plants().contains(Plant::AnyAnswerProvesAddress) => Found::Replica(answer.kraft_versions),
@@ -87,6 +88,7 @@ impl Found {
         }
     }
 
+    /// Whether the wanted replica has answered.
     pub fn is_replica(self) -> bool {
         matches!(self, Found::Replica(_))
     }

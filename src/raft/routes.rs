@@ -24,15 +24,18 @@ pub(super) struct Routes {
 }
 
 impl Routes {
+    /// A search has found a voter at this address.
     pub fn on_found(&mut self, voter: ReplicaId, endpoint: Endpoint) {
         self.found.retain(|(id, _)| *id != voter);
         self.found.push((voter, endpoint));
     }
 
+    /// A leader has committed, so it records the addresses from here on.
     pub fn on_commit(&mut self) {
         self.found.clear();
     }
 
+    /// Forgets the addresses of the former leader.
     pub fn on_new_leader(&mut self) {
         self.spare.clear();
         self.detour = None;

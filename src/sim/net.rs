@@ -115,6 +115,7 @@ pub(crate) enum Acceptor {
 }
 
 impl Acceptor {
+    /// The host that accepts the connection, if one does.
     pub fn host(self) -> Option<HostId> {
         if let Acceptor::Host(host) = self { Some(host) } else { None }
     }

@@ -41,6 +41,7 @@ pub struct RequestsKeepRules {
 #[derive(Clone, Copy, Debug)]
 struct Connection {
     peer: usize,
+    is_bootstrap: bool,
     awaits_response: bool,
 }
 
@@ -113,8 +114,8 @@ impl RequestsKeepRules {
     fn follow(&mut self, seen: &Seen<'_>, connection: u64, what: Outbound<'_>) -> Result<(), Kind> {
         let Observation { at, node, .. } = *seen.observation;
         let key = (node, connection);
-        if let Outbound::Opened { peer } = what {
-            self.connections.insert(key, Connection { peer, awaits_response: false });
+        if let Outbound::Opened { peer, is_bootstrap } = what {
+            self.connections.insert(key, Connection { peer, is_bootstrap, awaits_response: false });
             return self.judge_connections(seen, peer);
         }
         let Some(open) = self.connections.get_mut(&key) else { return Ok(()) };
@@ -156,9 +157,10 @@ impl RequestsKeepRules {
     /// Counts the node's connections to a peer.
     fn judge_connections(&self, seen: &Seen<'_>, peer: usize) -> Result<(), Kind> {
         let node = seen.observation.node;
-        let connections = self.connections.iter().filter(|((of, _), open)| (*of, open.peer) == (node, peer)).count();
+        let to_peer = || self.connections.iter().filter(|((of, _), open)| (*of, open.peer) == (node, peer));
+        let (connections, has_bootstrap) = (to_peer().count(), to_peer().any(|(_, open)| open.is_bootstrap));
         let is_dynamic = !seen.ledger.voter_records().is_empty();
-        let further = if is_dynamic { 2 } else { usize::from(self.forwarding.contains(&node)) };
+        let further = usize::from(is_dynamic || self.forwarding.contains(&node)) + usize::from(has_bootstrap);
         if connections > CONNECTIONS_PER_PEER_MAX + further {
             return Err(Kind::ConnectionsKept { asked_node: peer, connections });
         }
@@ -232,7 +234,7 @@ mod tests {
     /// Node 0 has connection 7 to node 1.
     fn connected() -> Stage {
         let mut stage = Stage::of(RequestsKeepRules::default(), 3);
-        see(&mut stage, 7, Outbound::Opened { peer: 1 }).unwrap();
+        see(&mut stage, 7, Outbound::Opened { peer: 1, is_bootstrap: false }).unwrap();
         stage
     }
 
@@ -243,11 +245,20 @@ mod tests {
     #[test]
     fn a_connection_that_is_not_closed() {
         let mut stage = connected();
-        see(&mut stage, 8, Outbound::Opened { peer: 1 }).unwrap();
+        see(&mut stage, 8, Outbound::Opened { peer: 1, is_bootstrap: false }).unwrap();
         see(&mut stage, 8, Outbound::Closed).unwrap();
-        see(&mut stage, 9, Outbound::Opened { peer: 1 }).unwrap();
-        let violation = see(&mut stage, 10, Outbound::Opened { peer: 1 }).unwrap_err();
+        see(&mut stage, 9, Outbound::Opened { peer: 1, is_bootstrap: false }).unwrap();
+        let violation = see(&mut stage, 10, Outbound::Opened { peer: 1, is_bootstrap: false }).unwrap_err();
         assert_eq!(violation.message, "node 0 has 3 open connections to node 1");
+    }
+
+    #[test]
+    fn a_bootstrap_server_may_be_a_peer_with_two_connections() {
+        let mut stage = connected();
+        see(&mut stage, 8, Outbound::Opened { peer: 1, is_bootstrap: false }).unwrap();
+        see(&mut stage, 9, Outbound::Opened { peer: 1, is_bootstrap: true }).unwrap();
+        let violation = see(&mut stage, 10, Outbound::Opened { peer: 1, is_bootstrap: true }).unwrap_err();
+        assert_eq!(violation.message, "node 0 has 4 open connections to node 1");
     }
 
     #[test]

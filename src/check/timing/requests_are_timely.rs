@@ -216,7 +216,7 @@ impl Requests {
     fn on_outbound(&mut self, time: &NodeTime, connection: u64, what: Outbound<'_>) {
         let awaited_on = match what {
             // This connection may carry the exchange of listeners and no Raft request. So its loss does not start the retry backoff.
-            Outbound::Opened { peer } => {
+            Outbound::Opened { peer, .. } => {
                 self.peers.insert(connection, peer);
                 None
             }
@@ -259,7 +259,7 @@ mod tests {
         stage.begins_as(0, role).unwrap();
         for peer in 1..3 {
             let sent = Outbound::Sent { request: &end(2, &[]), version: 1, pause: Duration::ZERO };
-            for what in [Outbound::Opened { peer }, sent] {
+            for what in [Outbound::Opened { peer, is_bootstrap: false }, sent] {
                 stage.see(0, ObservedEvent::Outbound { connection: peer as u64, what }).unwrap();
             }
         }

@@ -88,3 +88,36 @@ impl RecordedAddressesAreRight {
         (recorded != present).then(|| (node, recorded.clone(), present.clone()))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::Violation;
+    use crate::check::fixture::{Stage, listener, settled};
+
+    /// All nodes commit a record with the voters at their first addresses, while node 2 has listened at these.
+    fn commit(addresses_of_2: &[&str]) -> (Stage, Result<(), Violation>) {
+        let mut stage = Stage::dynamic(RecordedAddressesAreRight::default());
+        for address in addresses_of_2 {
+            stage.see(2, ObservedEvent::Listens(&listener(address))).unwrap();
+        }
+        (0..3).for_each(|node| stage.writes_voters(node, 3, &[0, 1, 2]).unwrap());
+        stage.node(0).high_watermark(4);
+        let judged = stage.step(0);
+        (stage, judged)
+    }
+
+    #[test]
+    fn an_address_at_which_the_voter_never_listened() {
+        let violation = commit(&["new1"]).1.unwrap_err();
+        assert!(violation.message.contains("n2:9092 for node 2 at offset 3, but that node listens at new1:9092"));
+    }
+
+    #[test]
+    fn a_former_address_is_right_until_the_end() {
+        let (mut stage, judged) = commit(&["n2", "new1"]);
+        judged.unwrap();
+        let violation = stage.finish(settled()).unwrap_err();
+        assert_eq!(violation.message, "the voters still have node 2 at n2:9092, but it listens at new1:9092");
+    }
+}

@@ -28,12 +28,8 @@ impl Settings<'_> {
         let named = self.one_of(&["controller.quorum.voters", "quorum.voters"])?;
         let named = named.filter(|named| !named.value.trim().is_empty());
         let members = match (named, servers) {
-            (Some(named), servers) => {
-                // Kafka accepts a file with both keys. It is common in clusters that will move to dynamic voters.
-                let unused = |servers: &Property| {
-                    format!("{}: {} is not used while {} names the voters", servers.origin, servers.key, named.key)
-                };
-                warnings.extend(servers.map(unused));
+            // Kafka accepts a file with both keys. It is common in clusters that will move to dynamic voters.
+            (Some(named), _) => {
                 let members = named_voters(named)?;
                 check_role(named, id, roles, &members)?;
                 members

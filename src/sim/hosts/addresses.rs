@@ -87,6 +87,7 @@ impl Hosts {
         format!("new{}", 1 + self.iter().map(|host| host.addresses.moves).sum::<u32>()).into()
     }
 
+    /// The host that has this address.
     pub fn listening_at(&self, address: &str) -> Option<HostId> {
         self.iter().find(|host| *host.addresses.listens_at == *address).map(|host| host.id)
     }

@@ -115,7 +115,8 @@ impl World<'_> {
             Purpose::Bootstrap => acceptor.host().or(Some(host)),
         };
         if let Some(peer) = peer {
-            self.show_outbound(host, connection, Outbound::Opened { peer: peer.index() });
+            let is_bootstrap = matches!(purpose, Purpose::Bootstrap);
+            self.show_outbound(host, connection, Outbound::Opened { peer: peer.index(), is_bootstrap });
         }
         self.network.connect(context!(self), host, connection, acceptor);
     }

@@ -46,7 +46,7 @@ impl Leader {
         let fetch = ParkedFetch { ticket, link, replica: request.replica, offset, request };
         if let Some(key) = fetch.replica {
             self.note_fetch(ctx, key, link);
-            self.supersede(ctx, key);
+            self.supersede(ctx, key, link);
             self.release_confirms(ctx);
         }
         match ctx.log.position(offset, last_epoch) {
@@ -155,10 +155,13 @@ impl Leader {
     }
 
     /// A replica has one fetch at a time. If an older one is still parked or waits for the disk, its answer is not read
-    /// any more.
-    fn supersede(&mut self, ctx: &mut Context, key: ReplicaKey) {
-        let parked = self.fetches.take_all(|parked| parked.what.replica == Some(key));
-        for fetch in parked.into_iter().map(|parked| parked.what).chain(self.loads.take_fetch(key)) {
+    /// any more. But two processes of one replica would end each other's fetches without a pause, so each may park one.
+    fn supersede(&mut self, ctx: &mut Context, key: ReplicaKey, link: LinkId) {
+        let is_cloned = self.has_two_processes(ctx, key);
+        let parked = self
+            .fetches
+            .take_all(|parked| parked.what.replica == Some(key) && (parked.what.link == link || !is_cloned));
+        for fetch in parked.into_iter().map(|parked| parked.what).chain(self.loads.take_fetches(key)) {
             self.reply_nothing(ctx, &fetch);
             // The new fetch was sent before this answer, so the next fetch on that connection proves nothing (R10).
             let index = self.find_or_track(ctx, key);

@@ -8,7 +8,7 @@
 //!
 //! **Invariants**
 //! - Every request that waits here is queued, has a disk read under way, or is a read of damaged records.
-//! - A replica has at most one fetch that waits here or is parked.
+//! - Each process of a replica has at most one fetch that waits here or is parked.
 
 use std::collections::VecDeque;
 
@@ -83,16 +83,16 @@ impl Loads {
         self.waiting.deadline()
     }
 
-    /// Takes this replica's fetch, if it waits here. The result of its disk read will be ignored.
-    pub fn take_fetch(&mut self, key: ReplicaKey) -> Option<ParkedFetch> {
+    /// Takes this replica's fetches that wait here. The results of their disk reads will be ignored.
+    pub fn take_fetches(&mut self, key: ReplicaKey) -> Vec<ParkedFetch> {
         let is_its = |loading: &Loading| matches!(loading, Loading::Fetch(fetch) if fetch.replica == Some(key));
         let taken = self.waiting.take_all(|parked| is_its(&parked.what));
-        assert!(taken.len() <= 1, "a replica has one fetch at most");
         self.queued.retain(|ticket| taken.iter().all(|parked| parked.ticket != *ticket));
-        taken.into_iter().find_map(|parked| match parked.what {
+        let fetches = taken.into_iter().filter_map(|parked| match parked.what {
             Loading::Fetch(fetch) => Some(fetch),
             Loading::Read(_) | Loading::Chunk(_) => None,
-        })
+        });
+        fetches.collect()
     }
 
     /// Keeps a read of damaged records until its deadline. Then it is answered without records.

@@ -60,6 +60,7 @@ impl Updates {
         Updates { pending: Vec::new(), own_due: ctx.membership.settings.map(|_| ctx.instant()), hands_over: false }
     }
 
+    /// Handles the answer to a probe.
     pub fn on_probed(&mut self, call: CallId, found: Found) {
         self.pending.iter_mut().for_each(|update| _ = update.probes.on_answer(call, found));
     }
@@ -71,6 +72,7 @@ impl Updates {
         }
     }
 
+    /// When an update must next be looked at.
     pub fn deadline(&self) -> Option<Instant> {
         self.pending.iter().map(|update| update.watched_until.unwrap_or(update.deadline)).chain(self.own_due).min()
     }
@@ -197,7 +199,7 @@ impl Leader {
     }
 
     /// Whether the fetches of a voter have come on two connections in turn, within the last fetch timeout.
-    fn has_two_processes(&self, ctx: &Context, key: ReplicaKey) -> bool {
+    pub(super) fn has_two_processes(&self, ctx: &Context, key: ReplicaKey) -> bool {
         let state = self.replicas.iter().find(|state| state.key == key);
         state.and_then(|state| state.returned_at).is_some_and(|at| ctx.instant().since(at) <= ctx.fetch_timeout())
     }
