@@ -41,7 +41,7 @@ macro_rules! convert {
         ] $($rest)*)
     };
     (outbound $($rest:tt)*) => {
-        convert!([Opened { peer } Sent { request, version, pause } Received { response } Closed {}] $($rest)*)
+        convert!([Sent { request, version, pause } Received { response } Closed {}] $($rest)*)
     };
     (inbound $($rest:tt)*) => {
         convert!([Held {} Resumed {} Closed {}] $($rest)*)
@@ -167,6 +167,7 @@ impl StandIn {
 
     fn outbound<'a>(&'a mut self, what: Outbound<'a>) -> OldOutbound<'a> {
         convert!(outbound what, Outbound => OldOutbound {
+            Outbound::Opened { peer, .. } => OldOutbound::Opened { peer },
             Outbound::SentFetchSnapshot { request, version, pause } => {
                 // The version of the Fetch has a directory id if that of the FetchSnapshot has one.
                 OldOutbound::Sent { request: self.request(request), version: if version >= 1 { 17 } else { 16 }, pause }
@@ -178,7 +179,9 @@ impl StandIn {
 
 impl<'a> From<OldOutbound<'a>> for Outbound<'a> {
     fn from(what: OldOutbound<'a>) -> Outbound<'a> {
-        convert!(outbound what, OldOutbound => Outbound {})
+        convert!(outbound what, OldOutbound => Outbound {
+            OldOutbound::Opened { peer } => Outbound::Opened { peer, is_bootstrap: false },
+        })
     }
 }
 
