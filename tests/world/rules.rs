@@ -25,10 +25,10 @@ fn rule_of(property: &str, kind: Option<&str>, facts: Facts) -> Option<String> {
 fn a_vote_for_an_older_log_breaks_the_rule_about_votes() {
     const RULE: &str = "A voter votes only for a candidate whose log is at least as up to date as its own";
     let desk = Desk::new("rule of a vote");
-    let answer = desk.call(&["run", "vote_ignores_log_length", "--seed", "2"]);
+    let answer = desk.call(&["run", "vote_ignores_log_length", "--seed", "17"]);
     assert!(answer.stdout.contains("by said_only_durable: "), "{}", answer.stdout);
     assert!(answer.stdout.contains(&format!("\nthe rule: {RULE}")), "{}", answer.stdout);
-    let result = "sim-results/vote_ignores_log_length/2";
+    let result = "sim-results/vote_ignores_log_length/17";
     assert_eq!(desk.call(&["report", result, "-o", "again.html"]).code, 0);
     for file in [&format!("{result}/summary.txt"), &format!("{result}/report.html"), "again.html"] {
         assert!(text(&desk, file).contains(RULE), "{file}");
