@@ -43,6 +43,34 @@ pub(crate) fn counted<N: Display + PartialEq + From<u8>>(count: N, noun: &str) -
     format!("{count} {noun}{}", if count == N::from(1) { "" } else { "s" })
 }
 
+/// Breaks each line that is wider than [`COLUMNS`]. Its further parts are indented by [`HANGING`] more than itself, so
+/// none of them looks like the beginning of a line.
+pub(crate) fn folded(text: &str) -> String {
+    let fold = |line: &str| folded_at(line, line.len() - line.trim_start_matches(' ').len() + HANGING);
+    Vec::from_iter(text.split('\n').map(fold)).join("\n")
+}
+
+/// Breaks one line at spaces, and indents its further parts. Only a word that is wider than a line is broken inside.
+pub(crate) fn folded_at(line: &str, indent: usize) -> String {
+    let indent = indent.min(COLUMNS / 2);
+    let (mut text, mut rest, mut room) = (String::new(), line, COLUMNS);
+    while let Some((limit, letter)) = rest.char_indices().nth(room) {
+        let words = &rest[..limit + letter.len_utf8()];
+        let fits_below =
+            |space: &usize| rest[space + 1..].chars().take_while(|it| *it != ' ').count() <= COLUMNS - indent;
+        let end =
+            words.rfind(' ').filter(|space| !words[..*space].trim().is_empty()).filter(fits_below).unwrap_or(limit);
+        text += &format!("{}\n{:indent$}", rest[..end].trim_end(), "");
+        (rest, room) = (rest[end..].trim_start(), COLUMNS - indent);
+    }
+    text + rest
+}
+
+/// The widest line that the simulator's commands print, except for a command to paste.
+pub(crate) const COLUMNS: usize = 120;
+
+pub(crate) const HANGING: usize = 4;
+
 /// How line feeds and tabs are written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Breaks {

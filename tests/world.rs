@@ -88,6 +88,8 @@ mod strangers;
 mod swarm;
 #[path = "world/sweep_page.rs"]
 mod sweep_page;
+#[path = "world/terminal.rs"]
+mod terminal;
 #[path = "world/texts.rs"]
 mod texts;
 #[path = "world/upgrades.rs"]

@@ -20,6 +20,7 @@ use serde_json::Value;
 
 use crate::campaign::known::versions::Versions;
 use crate::campaign::{Named, library};
+use crate::check::kinds;
 use crate::check::{self, Details, Fact};
 use crate::foreign::lists::{self, ShippedList, Version};
 use crate::outcome::{Outcome, Verdict};
@@ -395,7 +396,8 @@ impl ListedViolation {
             details.facts.get(name).map_or(expected.is_null(), |fact| is(fact, expected))
         };
         let holds = |word: &String| circumstances::holds(details, word);
-        self.kind == details.kind && self.facts.iter().all(has) && self.circumstances.iter().all(holds)
+        let is_kind = self.kind == details.kind || kinds::before_split(details).is_some_and(|it| it.kind == self.kind);
+        is_kind && self.facts.iter().all(has) && self.circumstances.iter().all(holds)
     }
 }
 

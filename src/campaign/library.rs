@@ -31,10 +31,36 @@ pub struct Named {
     pub scenario: Scenario,
 }
 
+/// The parts of scenarios that their cores cannot play.
+#[derive(Debug, Default)]
+pub(crate) struct LeftOut {
+    /// A sentence for each scenario that is taken out.
+    pub scenarios: Vec<String>,
+    /// Sentences about the random faults and the observers that the other scenarios lack.
+    pub parts: Vec<String>,
+    /// The number of these faults.
+    pub faults: usize,
+}
+
+impl LeftOut {
+    pub fn lines(&self) -> impl Iterator<Item = &String> {
+        self.scenarios.iter().chain(&self.parts)
+    }
+}
+
 /// Starts the cores that play these scenarios, so that one which cannot is refused before anything is run. `core` plays the
 /// nodes to which a scenario gives none. Scenarios that their cores cannot play are taken out. `tell` is called with a line for
 /// each of them, for the random faults that are left out, and for a core that must be built first.
 pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str)) -> Result<(), CoreError> {
+    fit_to_cores(scenarios, core, tell).map(|left_out| left_out.lines().for_each(|line| tell(line)))
+}
+
+/// The same, but it returns what is left out. `tell` is called only for a core that must be built first.
+pub(crate) fn fit_to_cores(
+    scenarios: &mut Vec<Named>,
+    core: Option<&str>,
+    tell: &dyn Fn(&str),
+) -> Result<LeftOut, CoreError> {
     if let Some(core) = core {
         scenarios.iter_mut().for_each(|named| named.scenario.set_core(core));
     }
@@ -43,7 +69,7 @@ pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str))
     if let Some(why) = scenarios.iter().find_map(refuse_upgrade) {
         return Err(CoreError::Silent(why));
     }
-    let (mut without_observers, mut left_out) = (0, BTreeSet::new());
+    let (mut without_observers, mut left_out, mut told) = (0, BTreeSet::new(), LeftOut::default());
     scenarios.retain(|named| {
         if named.scenario.cores().next().is_none() {
             return true;
@@ -55,7 +81,7 @@ pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str))
             (2..=SEEDS_FOR_STEPS).filter(|_| !plan.steps.is_empty()).map(|seed| named.scenario.plan(seed, &named.name));
         let refusal = |plan: Plan| runner::refusal(&Plan { observers: least, ..plan });
         if let Some(why) = std::iter::once(plan.clone()).chain(others).find_map(refusal) {
-            tell(&format!("{} is left out: {why}", named.path));
+            told.scenarios.push(format!("{} is left out: {why}", named.path));
             return false;
         }
         let fitted = runner::fit(Plan { observers: most, ..plan.clone() });
@@ -65,19 +91,20 @@ pub fn play(scenarios: &mut Vec<Named>, core: Option<&str>, tell: &dyn Fn(&str))
         left_out.extend((plan.datagram && !fitted.datagram).then_some(Fault::Reorder));
         true
     });
+    told.faults = left_out.len();
     let (idle, refused): (Vec<_>, Vec<_>) = left_out.into_iter().partition(|&kind| without_effect(kind).is_some());
     for (kinds, why) in [(refused, "the core cannot take them"), (idle, "they cannot affect the core")] {
         let names: Vec<&str> = kinds.into_iter().map(Fault::name).collect();
         if !names.is_empty() {
-            tell(&format!("random faults are left out, because {why}: {}", names.join(", ")));
+            told.parts.push(format!("random faults are left out, because {why}: {}", names.join(", ")));
         }
     }
-    match without_observers {
-        0 => {}
-        1 => tell("one scenario is played without observers, because the core has none"),
-        several => tell(&format!("{several} scenarios are played without observers, because the core has none")),
-    }
-    Ok(())
+    told.parts.extend(match without_observers {
+        0 => None,
+        1 => Some("one scenario is played without observers, because the core has none".to_owned()),
+        several => Some(format!("{several} scenarios are played without observers, because the core has none")),
+    });
+    Ok(told)
 }
 
 /// Why the upgrade of a scenario cannot be played, if it has one.

@@ -38,6 +38,7 @@ use crate::sim::foreign::turns::in_turn;
 use crate::sim::observe::recorder::Trace;
 use crate::sim::runner::{Played, Runner};
 use crate::sim::{Finished, RunOptions};
+use crate::trace::states::NodeStates;
 
 pub use crate::compat::campaign::sweep::*;
 
@@ -187,12 +188,12 @@ pub struct Progress {
     pub virtual_time: Duration,
 }
 
-/// Runs a sweep. `report` is called after every run; `interrupted` ends it early.
+/// Runs a sweep. `report` is called after every run; `interrupted` ends it early. The states are those of the first failures.
 pub(crate) fn run_sweep(
     options: &SweepSettings,
     interrupted: &AtomicBool,
     report: &(dyn Fn(&Progress) + Sync),
-) -> Sweep {
+) -> (Sweep, Vec<NodeStates>) {
     let began = Instant::now();
     let deal = Schedule::new(&options.scenarios, options.seeds, options.seed_base, options.partition);
     let total = deal.runs();
@@ -220,11 +221,11 @@ pub(crate) fn run_sweep(
     });
     let (mut sweep, failures) = shared.into_inner().expect("invariant: no run panics while it counts");
     sweep.failures = in_order(failures.into_values().collect(), &sweep.made, options);
-    sweep.record_failures(options);
+    let states = sweep.record_failures(options);
     judged::count_missing_evidence(&mut sweep, options);
     sweep.partial |= sweep.runs < total;
     sweep.wall = began.elapsed();
-    sweep
+    (sweep, states)
 }
 
 /// The state that the threads of a sweep share.
@@ -394,12 +395,12 @@ async fn run_one(
     let run = |options| {
         runner::take_turns(&plan, Runner { is_wanted: &is_wanted, packs_events: true, ..Runner::new(options) }, &tape)
     };
-    let Played { finished, earlier, .. } = run(RunOptions { trace, ..options.run() }).await;
+    let Played { finished, earlier, states, .. } = run(RunOptions { trace, ..options.run() }).await;
     if finished.outcome.is_stopped && !is_wanted() {
         return Ok(None);
     }
     let root = options.keep_all_below.as_ref();
-    let remarks = Remarks { earlier: Some(&earlier), ..Remarks::default() };
+    let remarks = Remarks { earlier: Some(&earlier), states: Some(&states), ..Remarks::default() };
     let unwritten = root.and_then(|root| results::write_run(named, root, &plan, &finished, remarks).err());
     let outcome = Outcome { trace: Vec::new(), ..finished.outcome };
     if !is_checked || foreign::misfit(&outcome).is_some() {
@@ -503,10 +504,13 @@ impl Sweep {
     }
 
     /// Runs the smallest seed of each way to fail again, recorded; it must fail as it did in the sweep.
-    fn record_failures(&mut self, options: &SweepSettings) {
+    fn record_failures(&mut self, options: &SweepSettings) -> Vec<NodeStates> {
+        let mut recorded = Vec::new();
         for failure in self.failures.iter_mut().take(RECORDED_MAX) {
             let plan = plan_for(&failure.named, failure.seed, options.plants);
-            let finished = runner::run(&plan, RunOptions { trace: Trace::Recorded, ..options.run() });
+            let Played { finished, states, .. } =
+                runner::play(&plan, RunOptions { trace: Trace::Recorded, ..options.run() });
+            recorded.push(states);
             if is_silent(&plan, &finished.outcome) {
                 continue;
             }
@@ -518,6 +522,7 @@ impl Sweep {
             failure.finished =
                 Some(finished).filter(|again| again.outcome.signature().as_ref() == Some(&failure.signature));
         }
+        recorded
     }
 
     /// How the sweep ends, unless a signal ended it. One that a time limit cut short is judged by the runs it made.

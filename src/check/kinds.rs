@@ -7,7 +7,8 @@
 //!     [remedy: "node {node} stays in epoch {from_epoch}"]           optional sentences for reports
 //! ```
 //!
-//! The word of a kind never changes, because groups of failures and other programs rely on it. Its facts are data
+//! The word of a kind never changes, because groups of failures and other programs rely on it. If a kind turns out to cover
+//! several causes, a new row takes some of its violations, keeps its facts, and names it in `[was: "…"]`. Its facts are data
 //! ([`Facts`](crate::check::Facts)). The sentences are for people, and may change. In a message or a remedy, `{node}` is the node on
 //! which the violation was seen. A rule says what this one check demands, and is understood without another page.
 //!
@@ -28,7 +29,7 @@ mod table;
 pub(crate) mod timing;
 pub(crate) mod voters;
 
-pub(crate) use table::{Explanation, Value, ViolationKind};
+pub(crate) use table::{Explanation, Value, ViolationKind, first_difference};
 
 use crate::check::{self, Details};
 
@@ -40,7 +41,9 @@ pub(crate) fn rule(property: &str, details: Option<&Details>) -> Option<&'static
     if statement.is_none() && property != check::CORE {
         return None;
     }
-    let of_check = details.and_then(|details| checks::rule(details.facts.get("rule")?.text()?));
+    // A kind that was split off keeps the fact, and has a rule of its own.
+    let unsplit = details.filter(|details| before_split(details).is_none());
+    let of_check = unsplit.and_then(|details| checks::rule(details.facts.get("rule")?.text()?));
     of_check.or_else(|| Some(explanation(&details?.kind)?.rule)).or(statement)
 }
 
@@ -52,6 +55,11 @@ pub(crate) fn rule_line(property: &str, details: Option<&Details>) -> String {
 /// The sentences for reports about the kind with this word.
 pub(crate) fn explanation(word: &str) -> Option<&'static Explanation> {
     explanations().find(|explanation| explanation.word == word)
+}
+
+/// The violation as the kind from which its own was split; `None` if there is no such kind.
+pub(crate) fn before_split(details: &Details) -> Option<Details> {
+    Some(Details { kind: explanation(&details.kind)?.was?.to_owned(), facts: details.facts.clone() })
 }
 
 fn explanations() -> impl Iterator<Item = &'static Explanation> {
@@ -105,9 +113,19 @@ mod tests {
         assert_eq!(details.signature("one_leader_per_epoch"), "one_leader_per_epoch: two_leaders");
         assert_eq!(details.facts.numbers("epoch"), [7]);
         assert_eq!(details.facts.get("nodes"), Some(&Fact::List(vec![Fact::Number(1), Fact::Number(3)])));
-        assert_eq!(
-            violation.message,
-            "epoch 7 has two leaders: node 1 according to node 0, and node 3 according to node 2"
-        );
+        assert_eq!(violation.message, "epoch 7 has two leaders: node 1 and node 3");
+    }
+
+    #[test]
+    fn a_split_kind_names_one_that_was_never_split_off() {
+        for was in explanations().filter_map(|explanation| explanation.was) {
+            assert_eq!(explanation(was).map(|former| former.was), Some(None), "{was}");
+        }
+    }
+
+    #[test]
+    fn a_difference_has_its_place_and_both_values() {
+        assert_eq!(first_difference("entry", &[1, 2, 3], &[1, 5, 3]), "entry 2 is 2, expected 5");
+        assert_eq!(first_difference("line", &["a"], &["a", "b"]), "line 2 is missing, expected \"b\"");
     }
 }

@@ -92,7 +92,7 @@ pub use process::no_busy_loop::NO_BUSY_LOOP;
 pub(crate) use process::no_busy_loop::steps_max;
 pub use property::{Detailed, Violation};
 pub use registry::{all, is_liveness, missing, unjudged};
-pub(crate) use registry::{by_missing, cannot_apply, inapplicable, judged_words};
+pub(crate) use registry::{by_missing, cannot_apply, inapplicable, judged_count, judged_words};
 pub use step::{ClientResponse, NodeSettings, NodeTime};
 
 pub(crate) use built_in::{Description, ExercisedBy, Subject};

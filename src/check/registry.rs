@@ -141,13 +141,21 @@ pub(crate) fn by_missing<'p>(
 pub(crate) fn judged_words(exercised: &BTreeMap<String, u64>, left_out: &[String], shown: Evidence) -> String {
     let names = || descriptions().map(|property| property.name);
     let on: Vec<&str> = names().filter(|name| !left_out.iter().any(|left_out| left_out == name)).collect();
-    let judged = on.iter().filter(|name| exercised.get(&format!("property:{name}")) > Some(&0)).count();
-    let (all, idle) = (names().count(), on.len() - judged);
+    let (all, idle) = (names().count(), on.len() - judged(exercised, left_out));
     let foreign = names().filter(|name| !on.contains(name) && cannot_apply(name, shown)).count();
     let others = all - on.len() - foreign;
-    format!(
-        "{judged} of {all} properties were judged ({foreign} cannot apply, {others} left out, {idle} with nothing to judge)"
-    )
+    let count = judged_count(exercised, left_out);
+    format!("{count} ({foreign} cannot apply, {others} left out, {idle} with nothing to judge)")
+}
+
+/// The same without the reasons.
+pub(crate) fn judged_count(exercised: &BTreeMap<String, u64>, left_out: &[String]) -> String {
+    format!("{} of {} properties were judged", judged(exercised, left_out), PROPERTIES.len())
+}
+
+fn judged(exercised: &BTreeMap<String, u64>, left_out: &[String]) -> usize {
+    let on = descriptions().filter(|property| !left_out.iter().any(|name| name == property.name));
+    on.filter(|property| exercised.get(&format!("property:{}", property.name)) > Some(&0)).count()
 }
 
 /// The missing evidence that a property needs, in words.

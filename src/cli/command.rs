@@ -21,6 +21,7 @@ use crate::cli::servers::verifiable_producer;
 use crate::cli::shared::examples;
 use crate::cli::shared::manual;
 use crate::cli::shared::numbers;
+use crate::cli::shared::option_groups;
 use crate::cli::shared::overview;
 use crate::cli::shared::signals;
 use crate::cli::shared::stdout::{complain, complain_lines};
@@ -34,6 +35,7 @@ use crate::cli::simulate::run;
 use crate::cli::simulate::shrink;
 use crate::cli::simulate::sweep;
 use crate::outcome::Exit;
+use crate::plain::COLUMNS;
 use crate::sim::foreign::CoreError;
 
 /// Kafka Raft as a deterministic simulation testbed.
@@ -92,7 +94,7 @@ enum Command {
     /// Makes a static quorum dynamic, like kafka-features.sh.
     #[command(after_help = examples::FEATURES)]
     Features(features::Arguments),
-    /// Checks a core's adapter, looks for its findings, or fetches a source of Kafka.
+    /// Begins an adapter for your core, checks it, looks for findings, or fetches a source of Kafka.
     Core(core::Arguments),
     /// Runs a quorum under load and faults, and checks it after every round.
     #[command(after_help = examples::TORTURE)]
@@ -114,7 +116,7 @@ enum Command {
 pub fn main() -> ExitCode {
     let line = names::translate(std::env::args_os().collect());
     if line.asks_for_help() {
-        return line.help(Arguments::command());
+        return line.help(Arguments::command().term_width(COLUMNS));
     }
     match parse(line.words.iter().cloned()) {
         Ok(arguments) => run(arguments.command),
@@ -126,7 +128,8 @@ pub fn main() -> ExitCode {
 }
 
 fn parse(words: impl Iterator<Item = OsString>) -> Result<Arguments, clap::Error> {
-    let mut program = overview::with_groups(numbers::with_negative_values(Arguments::command()));
+    let mut program =
+        overview::with_groups(option_groups::with_groups(numbers::with_negative_values(Arguments::command())));
     let mut matches = program.try_get_matches_from_mut(words)?;
     Arguments::from_arg_matches_mut(&mut matches).map_err(|error| error.format(&mut program))
 }

@@ -7,6 +7,7 @@ use std::time::Duration;
 use crate::campaign::store::index;
 use crate::campaign::sweep::run_sweep;
 use crate::campaign::{Named, Progress, Sweep, SweepSettings, coverage};
+use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::Unwritten;
 use crate::cli::simulate::known;
 use crate::compat::known::Known;
@@ -63,7 +64,7 @@ impl SweepOptions {
 
 /// Runs a sweep. `report` is called after every run; `interrupted` ends it early.
 pub fn sweep(options: &SweepOptions, interrupted: &AtomicBool, report: &(dyn Fn(&Progress) + Sync)) -> Sweep {
-    run_sweep(&options.settings(), interrupted, report)
+    run_sweep(&options.settings(), interrupted, report).0
 }
 
 /// Expected marks that no run reached; empty while there are too few runs to expect them.
@@ -78,7 +79,7 @@ pub fn silent(sweep: &Sweep, options: &SweepOptions) -> Vec<(&'static str, &'sta
 
 /// The index of a sweep. `replay` gives the line that replays a run.
 pub fn index_of(result: &Sweep, options: &SweepOptions, replay: &dyn Fn(&Named, u64) -> String) -> Index {
-    index::of(result, &options.settings(), replay)
+    index::of(result, &[], &options.settings(), replay)
 }
 
 /// The known findings of a sweep, by name.
@@ -88,5 +89,5 @@ pub fn seen(result: &Sweep, options: &SweepOptions) -> Vec<KnownFinding> {
 
 /// Prints the known findings of a sweep, and those that are gone.
 pub fn say_seen(result: &Sweep, options: &SweepOptions) -> Result<(), Unwritten> {
-    known::say_seen(result, &options.settings())
+    known::say_seen(result, &options.settings(), Detail::Verbose)
 }

@@ -21,7 +21,7 @@ use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
 use crate::plain;
 use crate::scenario::Scenario;
 use crate::sim::RunOptions;
-use crate::sim::foreign::core::split_settings;
+use crate::sim::foreign::core::{is_end, split_settings};
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Fields, Message, PROTOCOL};
 use crate::sim::foreign::turns::wait;
@@ -58,6 +58,7 @@ impl fmt::Display for RuleResult {
         match self {
             RuleResult::Kept(rule, how) => write!(f, "kept    {rule} ({how})"),
             RuleResult::Known { what, scenario } => write!(f, "known   {scenario}, seed {SEED}: {}", plain::line(what)),
+            RuleResult::Broken(what) if is_end(what) => write!(f, "CRASHED {}", plain::line(what)),
             RuleResult::Broken(what) => {
                 write!(f, "BROKEN  {}\nfix     {}", plain::line(what), rule_of(what).map_or("", advice))
             }

@@ -253,15 +253,15 @@ impl Process {
                 let why = "the core was killed from outside, as the kernel does when memory runs out";
                 return CoreError::Silent(format!("{why}; it was asked {}", shown(asked)));
             }
-            Some(status) => format!("the core has ended ({status})"),
-            None => "the core has closed its standard output".to_owned(),
+            Some(status) => status.to_string(),
+            None => "it has closed its standard output".to_owned(),
         };
         let beginning = match self.buffer.is_empty() {
             true => String::new(),
             false => format!(" after the beginning of an answer, {}", shown(&self.buffer)),
         };
-        let last = self.last_words().map_or(String::new(), |line| format!("; its standard error says: {line}"));
-        Rule::SpeakWhenAsked.broken(format!("{end}{beginning}; it was asked {}{last}", shown(asked)))
+        let last = self.last_words().map_or(String::new(), |line| format!(" with {line}"));
+        CoreError::ended(format_args!("{last} ({end}){beginning}; it was asked {}", shown(asked)))
     }
 
     /// The reason for its end, from its standard error.
@@ -467,7 +467,7 @@ mod tests {
     fn a_core_that_ends_leaves_its_last_words() {
         let command = "read line; echo $line; read line; echo no idea >&2; exit 3";
         let error = ask_twice(command, PATIENCE).unwrap_err();
-        let expected = "the core has ended (exit status: 3); it was asked two; its standard error says: no idea";
+        let expected = "the core has ended with no idea (exit status: 3); it was asked two";
         assert_eq!(error, Rule::SpeakWhenAsked.broken(expected));
     }
 

@@ -20,10 +20,16 @@ use crate::sim::foreign::{Core, CoreError, Cores};
 use crate::sim::roster::Roster;
 use crate::sim::runner::{Played, Runner};
 use crate::sim::{Finished, RunOptions};
+use crate::trace::core_log;
 
 /// Runs a plan to its end, with the cores that it names.
 pub(crate) fn run(plan: &Plan, options: RunOptions) -> Finished {
-    wait(take_turns(plan, Runner::new(options), &Rc::default())).finished
+    play(plan, options).finished
+}
+
+/// The same, with the states of the nodes.
+pub(crate) fn play(plan: &Plan, options: RunOptions) -> Played {
+    wait(take_turns(plan, Runner::new(options), &Rc::default()))
 }
 
 /// The same for a run that is written as a result. Most events of a long one stay packed.
@@ -50,7 +56,7 @@ pub(crate) async fn take_turns(plan: &Plan, mut runner: Runner<'_>, tape: &Rc<Re
         let finished = &mut played.finished;
         let standard_error: String = team.hubs.iter().map(|hub| hub.take_log()).collect();
         if !finished.core_log.is_empty() && !standard_error.is_empty() {
-            finished.core_log += "\nstandard error:\n";
+            finished.core_log += core_log::STANDARD_ERROR;
         }
         finished.core_log += &standard_error;
         if team.cores.error().is_none() {

@@ -14,23 +14,40 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Serialize, Serializer};
+use serde_json::{Value, json};
 
 use crate::history::objects::Clock;
+use crate::ids::Offset;
+use crate::report::story::waits::Waiter;
 use crate::report::tracks::{Field, ROLES, Track, tracks, voter_track};
 use crate::report::{Finding, Operation, Report, schema};
 use crate::time::Instant;
 use crate::trace::core_log::LogLine;
+use crate::trace::states::{Change, NodeChange, NodeStates};
 use crate::trace::timeline;
 use crate::trace::words;
 use crate::trace::{Event, EventKind, Place};
 
-/// The whole of the data, as the text of a JSON object.
-pub fn json(report: &Report<'_>) -> String {
-    json_with_log(report, &[])
+/// The parts of a run's page for which [`Report`] has no fields.
+pub(crate) struct Extras<'a> {
+    /// The log lines of the run's cores.
+    pub log: &'a [LogLine],
+    pub states: &'a NodeStates,
+    pub contested: Option<Offset>,
+    pub waits: Vec<Waiter>,
 }
 
-/// The same, with the log lines of the run's cores.
-pub(crate) fn json_with_log(report: &Report<'_>, log: &[LogLine]) -> String {
+impl Extras<'_> {
+    pub const NONE: Extras<'static> = Extras { log: &[], states: NodeStates::NONE, contested: None, waits: Vec::new() };
+}
+
+/// The whole of the data, as the text of a JSON object.
+pub fn json(report: &Report<'_>) -> String {
+    json_with(report, &Extras::NONE)
+}
+
+/// The same for a simulated run.
+pub(crate) fn json_with(report: &Report<'_>, extras: &Extras<'_>) -> String {
     let spans = vec![(None, None); report.operations.len()];
     let mut table = Table { spans, ..Table::default() };
     table.name_places(report);
@@ -38,7 +55,7 @@ pub(crate) fn json_with_log(report: &Report<'_>, log: &[LogLine]) -> String {
         [] => table.enter_operations(&report.operations),
         events => table.enter(events),
     }
-    table.write(report, log)
+    table.write(report, extras)
 }
 
 /// The data as the page reads it: `run.js` says what it makes of them.
@@ -71,6 +88,17 @@ struct PageData<'a> {
     /// The log lines of cores: the row that each follows, its time, its place, and its text.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     log: Vec<(usize, u64, usize, &'a str)>,
+    logs: LogsData,
+    /// Who waits for whom: names, each with its sentences.
+    waits: &'a [Waiter],
+}
+
+/// The data of `logs.js`.
+#[derive(Serialize)]
+struct LogsData {
+    contested: Option<u64>,
+    /// Each is a list: the row that it follows, its place, the name of the change, and its fields.
+    changes: Vec<Value>,
 }
 
 /// [`Finding`] on the page.
@@ -238,7 +266,7 @@ impl Table {
         }
     }
 
-    fn write(mut self, report: &Report<'_>, log: &[LogLine]) -> String {
+    fn write(mut self, report: &Report<'_>, extras: &Extras<'_>) -> String {
         let operations = self.operations(report);
         let mut before = 0;
         let since = self.rows.iter().map(|row| row.at.0 - std::mem::replace(&mut before, row.at.0));
@@ -269,7 +297,27 @@ impl Table {
             text: self.rows.iter().map(|row| row.text).collect(),
             cause: self.rows.iter().enumerate().map(back).collect(),
             peer: self.rows.iter().map(|row| row.peer.map_or(0, |peer| peer + 1)).collect(),
-            log: log.iter().filter_map(|line| self.log_line(report.events, line)).collect(),
+            log: extras.log.iter().filter_map(|line| self.log_line(report.events, line)).collect(),
+            logs: LogsData {
+                contested: extras.contested.map(|offset| offset.0),
+                changes: extras.states.changes.iter().filter_map(|change| self.change(report.events, change)).collect(),
+            },
+            waits: &extras.waits,
+        })
+    }
+
+    /// `None` for a change that the picture of the logs does not show.
+    fn change(&self, events: &[Event], NodeChange { after, node, what }: NodeChange) -> Option<Value> {
+        let row = events.binary_search_by_key(&after, |event| event.id).ok()?;
+        let place = self.place_numbers.get(&words::place(Place::Node(node)))?;
+        Some(match what {
+            Change::Appended { epoch, first, end } => json!([row, place, "appended", first.0, end.0, epoch.0]),
+            Change::Truncated { end } => json!([row, place, "truncated", end.0]),
+            Change::VoterRecord { offset, voters } => json!([row, place, "voters", offset.0, voters.to_string()]),
+            Change::Durable { end } => json!([row, place, "durable", end.0]),
+            Change::Committed { end } => json!([row, place, "committed", end.map_or(-1, |end| end.0 as i64)]),
+            Change::Snapshot { end } => json!([row, place, "snapshot", end.0]),
+            Change::Voters { .. } => return None,
         })
     }
 

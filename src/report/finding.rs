@@ -22,6 +22,17 @@ use crate::trace::{Event, EventKind, Place, phrase, timeline};
 
 /// The finding of a run, from its results. `history` has the operations of its clients.
 pub fn of_run(summary: &Summary, core: Option<&Core>, events: &[Event], history: &[history::Operation]) -> Finding {
+    with_story(summary, core, events, history, summary.details.as_ref().and_then(|details| Story::of(details, events)))
+}
+
+/// The same with a given story.
+pub(crate) fn with_story(
+    summary: &Summary,
+    core: Option<&Core>,
+    events: &[Event],
+    history: &[history::Operation],
+    story: Option<Story>,
+) -> Finding {
     let mut finding = Finding {
         verdict: summary.verdict.clone(),
         sentence: sentence(summary, history.len()),
@@ -46,7 +57,7 @@ pub fn of_run(summary: &Summary, core: Option<&Core>, events: &[Event], history:
     }
     let at_stake = summary.details.as_ref().and_then(|details| story::at_stake(details, events));
     finding.notes.extend(at_stake.map(|sentence| (sentence, None)));
-    match summary.details.as_ref().and_then(|details| Story::of(details, events)) {
+    match story {
         Some(story) => tell(&mut finding, story),
         None => finding.notes.extend(leaders_named(summary, events)),
     }

@@ -7,16 +7,16 @@ use std::fmt::Write;
 
 use sha2::{Digest, Sha256};
 
+use crate::report::columns::Extras;
 use crate::report::{Report, columns};
-use crate::trace::core_log::LogLine;
 
 /// The page as the text of an HTML file.
 pub fn page(report: &Report<'_>) -> String {
-    page_with_log(report, &[])
+    page_with(report, &Extras::NONE)
 }
 
-/// The same, with the log lines of the run's cores.
-pub(crate) fn page_with_log(report: &Report<'_>, log: &[LogLine]) -> String {
+/// The same for a simulated run.
+pub(crate) fn page_with(report: &Report<'_>, extras: &Extras<'_>) -> String {
     let mut scripts = String::new();
     let mut hashes = String::new();
     for script in SCRIPTS {
@@ -32,7 +32,7 @@ pub(crate) fn page_with_log(report: &Report<'_>, log: &[LogLine]) -> String {
         ("style", STYLE.to_owned()),
         ("title", escaped_text(&report.title)),
         ("sentence", escaped_text(&report.finding.sentence)),
-        ("data", escaped_json(&columns::json_with_log(report, log))),
+        ("data", escaped_json(&columns::json_with(report, extras))),
         ("scripts", scripts),
     ];
     filled(PAGE, &parts)
@@ -112,7 +112,7 @@ const PAGE: &str = include_str!("page/page.html");
 const STYLE: &str = include_str!("page/page.css");
 
 /// In the order in which they use each other.
-const SCRIPTS: [&str; 13] = [
+const SCRIPTS: [&str; 14] = [
     include_str!("page/run.js"),
     include_str!("page/story.js"),
     include_str!("page/view.js"),
@@ -124,6 +124,7 @@ const SCRIPTS: [&str; 13] = [
     include_str!("page/overview.js"),
     include_str!("page/finding.js"),
     include_str!("page/inspector.js"),
+    include_str!("page/logs.js"),
     include_str!("page/list.js"),
     include_str!("page/main.js"),
 ];

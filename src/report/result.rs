@@ -9,14 +9,18 @@ use crate::check::Details;
 use crate::history;
 use crate::history::objects::Clock;
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
+use crate::report::columns::Extras;
 use crate::report::schema::disks::Disks;
 use crate::report::schema::history::{CoreOperation, HistoryVerdict};
 use crate::report::schema::read::Misfit;
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::sweep::KnownViolation;
+use crate::report::story::past::Past;
+use crate::report::story::{Story, logs, waits};
 use crate::report::{Report, finding, html, schema};
 use crate::time::Instant;
 use crate::trace::core_log::LogLine;
+use crate::trace::states::NodeStates;
 use crate::trace::{Event, EventKind};
 
 /// The content of `verdict.json`.
@@ -146,14 +150,14 @@ impl Core {
 /// The page of a run, from its `verdict.json`, the core in its `linearizability.json`, and its trace. `replay` is the
 /// command that repeats the run, for a verdict without one.
 pub fn page_of(verdict: &str, core: Option<&Core>, events: &[Event], replay: &str) -> Result<String, ReadError> {
-    page_with_log(verdict, core, events, &[], replay)
+    page_of_run(verdict, core, (events, NodeStates::NONE), &[], replay)
 }
 
-/// The same, with the log lines of the run's cores.
-pub(crate) fn page_with_log(
+/// The same, with the states of the nodes and the log lines of the run's cores.
+pub(crate) fn page_of_run(
     verdict: &str,
     core: Option<&Core>,
-    events: &[Event],
+    (events, states): (&[Event], &NodeStates),
     log: &[LogLine],
     replay: &str,
 ) -> Result<String, ReadError> {
@@ -161,10 +165,15 @@ pub(crate) fn page_with_log(
     summary.replay.get_or_insert_with(|| replay.to_owned());
     check_order(events)?;
     let history = operations(events)?;
-    let finding = finding::of_run(&summary, core, events, &history);
+    let past = Past::with_states(events, states).zip(summary.details.as_ref());
+    let story = past.as_ref().map(|(past, details)| Story::of_past(past, details));
+    let end = story.as_ref().and_then(|story| story.moments.last()).map_or(0, |last| last.row);
+    let contested = past.as_ref().and_then(|(past, details)| logs::contested(details, &logs::at(past, end)));
+    let extras = Extras { log, states, contested, waits: past.map_or(Vec::new(), |(past, _)| waits::of(&past)) };
+    let finding = finding::with_story(&summary, core, events, &history, story);
     let Summary { title, facts, .. } = summary;
     let operations = finding::operations(&history);
-    Ok(html::page_with_log(&Report { title, finding, facts, clock: Clock::Nanoseconds, events, operations }, log))
+    Ok(html::page_with(&Report { title, finding, facts, clock: Clock::Nanoseconds, events, operations }, &extras))
 }
 
 /// Refuses a trace whose events are out of order.

@@ -85,6 +85,35 @@ impl Plan {
         Ok(())
     }
 
+    /// The lines of the header that say in what the cluster differs from the defaults.
+    pub(crate) fn brief(&self) -> String {
+        /// `std::fmt::from_fn` needs Rust 1.93.
+        struct Brief<'p>(&'p Plan);
+        impl fmt::Display for Brief<'_> {
+            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+                self.0.describe_differences(f)?;
+                self.0.describe_features(f)
+            }
+        }
+        Brief(self).to_string()
+    }
+
+    fn describe_differences(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let nodes =
+            format!("{}, {}{}", counted(self.voters, "voter"), counted(self.observers, "observer"), self.world());
+        write_line(f, "scenario", &format!("{}, seed {}: {nodes}", self.name, self.seed))?;
+        let has_own_node = self.cores.len() < (self.voters + self.observers) as usize;
+        let settings = if has_own_node { self.settings.clone() } else { self.settings.for_other_cores() };
+        let changed = SETTINGS.iter().filter(|it| (it.read)(&settings) != settings.default_of(it));
+        let changed = changed.map(|setting| format!("{} {}", setting.name, setting.show((setting.read)(&settings))));
+        let lines = [
+            ("core", if self.cores.is_empty() { String::new() } else { self.core_words() }),
+            ("settings", Vec::from_iter(changed).join(", ")),
+            ("planted", Vec::from_iter(self.plants.each().map(|plant| plant.name())).join(", ")),
+        ];
+        lines.iter().filter(|(_, text)| !text.is_empty()).try_for_each(|(subject, text)| write_line(f, subject, text))
+    }
+
     /// A line for each of these that differs from its default: upgrade, dense faults, snapshots, quorum, power losses.
     fn describe_features(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if let Some(Upgrade { to, after }) = &self.upgrade {

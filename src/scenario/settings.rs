@@ -100,6 +100,24 @@ impl Settings {
             _ => setting.default,
         }
     }
+
+    /// Those that matter if no node has kraftbed's core: the times that a core is told, the network and the disks. The others
+    /// have their defaults.
+    pub(crate) fn for_other_cores(&self) -> Settings {
+        Settings {
+            election_timeout: self.election_timeout,
+            fetch_timeout: self.fetch_timeout,
+            election_backoff_max: self.election_backoff_max,
+            request_timeout: self.request_timeout,
+            retry_backoff: self.retry_backoff,
+            fetch_max_wait: self.fetch_max_wait,
+            latency: self.latency,
+            sync: self.sync,
+            read: self.read,
+            drift_ppm: self.drift_ppm,
+            ..Settings::default()
+        }
+    }
 }
 
 /// All settings, in the order in which they are written.

@@ -531,7 +531,8 @@ impl Network {
         self.connections[number].ends.iter().all(|end| end.host.index() < self.nodes)
     }
 
-    fn is_cut(&self, from: HostId, to: HostId) -> bool {
+    /// Whether the link is cut in this direction.
+    pub(crate) fn is_cut(&self, from: HostId, to: HostId) -> bool {
         self.links[self.link_index(from, to)].cuts > 0
     }
 

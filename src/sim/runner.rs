@@ -11,6 +11,7 @@ use crate::sim::roster::Roster;
 use crate::sim::world::World;
 use crate::time::Instant;
 use crate::trace::packed::PackedEvents;
+use crate::trace::states::NodeStates;
 
 /// The options of a run.
 #[derive(Clone, Copy, Debug, Default)]
@@ -42,6 +43,7 @@ pub(crate) struct Played {
     pub actions: Vec<TimedAction>,
     /// The events before the trace of the outcome. After a violation there are none, because its story needs the whole trace.
     pub earlier: PackedEvents,
+    pub states: NodeStates,
 }
 
 impl<'r> Runner<'r> {
@@ -84,14 +86,14 @@ impl<'r> Runner<'r> {
         }
         world.end_foreign().await;
         let (is_spent, actions) = (world.digest.events >= most, world.faults.enacted.actions().to_vec());
-        let (mut finished, mut earlier) = world.finish_packed();
+        let (mut finished, mut earlier, states) = world.finish_packed();
         if earlier.count() > 0 && matches!(finished.outcome.verdict, Verdict::Violated(_)) {
             finished.outcome.trace = std::mem::take(&mut earlier).followed_by(&finished.outcome.trace).collect();
         }
         if is_spent && finished.outcome.is_stopped {
             finished.outcome.verdict = Verdict::Undecided(format!("after {most} events it is not over"));
         }
-        Played { finished, actions, earlier }
+        Played { finished, actions, earlier, states }
     }
 }
 
@@ -100,7 +102,8 @@ impl Played {
     pub fn not_begun(plan: &Plan, error: CoreError) -> Played {
         let mut world = World::of(plan, Trace::Digest, ForeignNodes::none());
         world.run_judge.accuse_core(world.now, None, error);
-        Played { finished: world.finish(), actions: Vec::new(), earlier: PackedEvents::default() }
+        let (finished, earlier, states) = world.finish_packed();
+        Played { finished, actions: Vec::new(), earlier, states }
     }
 }
 

@@ -6,7 +6,10 @@
 //! ```
 //!
 //! A place is a tag and, but for the world, a number; a kind is a tag and its fields in the order of their declaration;
-//! a text is its length and UTF-8. The decoder trusts nothing: no length makes it allocate, nothing makes it panic.
+//! a text is its length and UTF-8. In version 2, the `states` of the nodes follow the events.
+//! The decoder trusts nothing: no length makes it allocate, nothing makes it panic.
+
+pub(crate) mod states;
 
 use std::borrow::Borrow;
 use std::collections::BTreeSet;
@@ -19,10 +22,12 @@ use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::scenario::fault::FaultKind;
 use crate::time::Instant;
+use crate::trace::states::NodeStates;
 use crate::trace::{Event, EventId, EventKind, Place};
 
 const MAGIC: &[u8; 4] = b"KBED";
 const VERSION: u8 = 1;
+const VERSION_WITH_STATES: u8 = 2;
 /// Distinct fixed words (property names and reasons) that one trace may hold, and the length of each. They are leaked,
 /// because events hold them as `&'static str`; this bounds the leak of one decoding to 64 KiB.
 const WORDS_MAX: usize = 256;
@@ -50,7 +55,7 @@ impl std::error::Error for DecodeError {}
 /// A trace as bytes.
 pub fn encode(events: &[Event]) -> Vec<u8> {
     let mut bytes = Vec::new();
-    write(events.len(), events.iter(), &mut bytes).expect("invariant: a vector takes all bytes");
+    write(events.len(), events.iter(), None, &mut bytes).expect("invariant: a vector takes all bytes");
     bytes
 }
 
@@ -58,10 +63,11 @@ pub fn encode(events: &[Event]) -> Vec<u8> {
 pub(crate) fn write(
     count: usize,
     events: impl Iterator<Item: Borrow<Event>>,
+    states: Option<&NodeStates>,
     out: &mut dyn Write,
 ) -> std::io::Result<()> {
     let mut writer = Writer { bytes: MAGIC.to_vec() };
-    writer.bytes.push(VERSION);
+    writer.bytes.push(if states.is_some() { VERSION_WITH_STATES } else { VERSION });
     writer.number(count as u64);
     let (mut id, mut at) = (0, 0);
     for event in events {
@@ -74,17 +80,23 @@ pub(crate) fn write(
         writer.place(event.place);
         writer.kind(&event.kind);
     }
+    states.into_iter().for_each(|states| writer.states(states));
     out.write_all(&writer.bytes)
 }
 
-/// A trace from bytes.
+/// The events of a trace, from its bytes.
 pub fn decode(bytes: &[u8]) -> Result<Vec<Event>, DecodeError> {
-    let mut reader = Reader { bytes, at: 0, words: BTreeSet::new() };
+    decode_with_states(bytes).map(|(events, _)| events)
+}
+
+/// A whole trace, from its bytes.
+pub(crate) fn decode_with_states(bytes: &[u8]) -> Result<(Vec<Event>, NodeStates), DecodeError> {
+    let mut reader = Reader::new(bytes);
     if reader.take(MAGIC.len(), "magic")? != MAGIC {
         return Err(DecodeError { at: 0, what: "magic", found: "other bytes than KBED".into() });
     }
     let version = reader.byte("version")?;
-    if version != VERSION {
+    if ![VERSION, VERSION_WITH_STATES].contains(&version) {
         return Err(DecodeError { at: MAGIC.len(), what: "version", found: version.to_string() });
     }
     let count = reader.number("count of events")?;
@@ -101,8 +113,9 @@ pub fn decode(bytes: &[u8]) -> Result<Vec<Event>, DecodeError> {
         let kind = reader.kind()?;
         events.push(Event { id: EventId(id), cause, at: Instant(at), place, kind });
     }
+    let states = if version == VERSION_WITH_STATES { reader.states()? } else { NodeStates::default() };
     match reader.bytes.len() - reader.at {
-        0 => Ok(events),
+        0 => Ok((events, states)),
         rest => Err(reader.error("end of the trace", format!("{rest} more bytes"))),
     }
 }
@@ -295,6 +308,10 @@ struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
+    fn new(bytes: &'a [u8]) -> Reader<'a> {
+        Reader { bytes, at: 0, words: BTreeSet::new() }
+    }
+
     fn error(&self, what: &'static str, found: impl Into<String>) -> DecodeError {
         DecodeError { at: self.at, what, found: found.into() }
     }

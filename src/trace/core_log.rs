@@ -97,6 +97,18 @@ pub(crate) fn among(events: impl IntoIterator<Item = Event>, log: &[LogLine]) ->
     })
 }
 
+/// The part of `core.log` that the process has written to its standard error.
+pub(crate) fn standard_error(text: &str) -> &str {
+    match text.split_once(STANDARD_ERROR) {
+        Some((_, rest)) => rest,
+        None if parse(text).is_empty() => text,
+        None => "",
+    }
+}
+
+/// The line between the log lines and the standard error, if there are both.
+pub(crate) const STANDARD_ERROR: &str = "\nstandard error:\n";
+
 /// The last lines of a node for the text of a failure, with a heading; empty if it has none.
 pub(crate) fn last_of(node: u32, log: &[LogLine]) -> String {
     let of_node: Vec<&LogLine> = log.iter().filter(|line| line.node == node).collect();
@@ -133,4 +145,4 @@ const LINE_CHARS_MAX: usize = 4096;
 
 /// The number of lines beside a failure, and the most characters of each.
 const LINES_SHOWN: usize = 5;
-const CHARS_SHOWN: usize = 140;
+const CHARS_SHOWN: usize = 200;

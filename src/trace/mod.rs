@@ -2,13 +2,15 @@
 //!
 //! A trace is a list of [`Event`]s, ascending by number. Every event but the first ones names its cause, so that a reader
 //! can walk back from a violation to its beginnings ([`timeline`]). A sweep keeps only digests, and runs a failing seed
-//! again to record its trace. `phrase` writes and parses the texts of events from which reports take facts.
+//! again to record its trace. `states` has the logs of the nodes beside the events. `phrase` writes and parses the texts of
+//! events from which reports take facts.
 
 pub mod codec;
 pub(crate) mod core_log;
 pub(crate) mod entry_phrase;
 pub(crate) mod packed;
 pub(crate) mod phrase;
+pub(crate) mod states;
 pub mod timeline;
 pub(crate) mod voter_phrase;
 pub mod words;

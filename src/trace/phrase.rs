@@ -157,6 +157,9 @@ impl SnapshotEvent {
     }
 }
 
+/// The text of a `Disk` event that syncs the only directory of a core with its own files.
+pub(crate) const SYNC_NAMES: &str = "sync names";
+
 /// The end of a `Disk` event that removes a file below a snapshot. With it, no reader takes the event for a truncation.
 pub(crate) const BELOW_SNAPSHOT: &str = ", below a snapshot";
 
@@ -277,9 +280,28 @@ pub fn unread_response(correlation: i32, size_bytes: usize) -> String {
     format!("answer to #{correlation}, {size_bytes} bytes")
 }
 
-/// The correlation id in the text of an [`unread_response`].
+/// The same if its request is known: `answer to Produce #48: NotLeaderOrFollower`.
+pub(crate) fn named_response(request: &str, correlation: i32, error: Option<String>) -> String {
+    let error = error.map_or(String::new(), |error| format!(": {error}"));
+    format!("answer to {}{error}", client_request(request, correlation))
+}
+
+/// A request by its name alone: `append #48`.
+pub(crate) fn client_request(name: &str, correlation: i32) -> String {
+    format!("{name} #{correlation}")
+}
+
+/// The text of a message without its correlation id, which only pairs it with another: `append` for `append #48`.
+pub(crate) fn without_correlation(text: &str) -> String {
+    let Some((name, rest)) = text.split_once('#').filter(|(name, _)| *name != "answer to ") else {
+        return text.to_owned();
+    };
+    name.trim_end().to_owned() + rest.trim_start_matches(|letter: char| letter == '-' || letter.is_ascii_digit())
+}
+
+/// The correlation id in the text of a response of which only the header is read.
 pub fn response_correlation(text: &str) -> Option<i32> {
-    text.strip_prefix("answer to #")?.split(',').next()?.parse().ok()
+    text.strip_prefix("answer to ")?.split_once('#')?.1.split([',', ':']).next()?.parse().ok()
 }
 
 /// The correlation id of a request of which only the header is read: 48 in `Produce v9#48`. That text comes from
@@ -452,5 +474,10 @@ mod tests {
         assert_eq!(request_correlation(&text), Some(48));
         assert_eq!(response_correlation(&unread_response(48, 102)), Some(48));
         assert_eq!(request_correlation(&unread_response(48, 102)), None);
+        assert_eq!(request_correlation(&client_request("append", 48)), Some(48));
+        assert_eq!(without_correlation(&named_response("append", 48, Some("full".into()))), "answer to append: full");
+        for error in [None, Some("NotLeaderOrFollower".to_owned())] {
+            assert_eq!(response_correlation(&named_response("Produce", 48, error)), Some(48));
+        }
     }
 }

@@ -22,8 +22,12 @@ pub struct Desk {
 /// How a call ended and what it printed.
 pub struct Answer {
     pub code: i32,
+    /// Both have each folded line as one.
     pub stdout: String,
     pub stderr: String,
+    /// Standard output as it was printed.
+    #[allow(dead_code, reason = "not every suite reads it")]
+    pub printed: String,
 }
 
 impl Desk {
@@ -71,10 +75,28 @@ impl Desk {
 impl Answer {
     /// From a process that has ended.
     pub fn of(output: Output) -> Answer {
+        let [printed, stderr] = [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).expect("text"));
         Answer {
             code: output.status.code().unwrap_or(-1),
-            stdout: String::from_utf8(output.stdout).expect("text"),
-            stderr: String::from_utf8(output.stderr).expect("text"),
+            stdout: unfolded(&printed),
+            stderr: unfolded(&stderr),
+            printed,
         }
     }
+}
+
+/// Joins each indented line to the one before, if its first word would have made that one wider than 120 columns.
+pub fn unfolded(text: &str) -> String {
+    let (mut joined, mut before) = (String::new(), 0);
+    for line in text.split_inclusive('\n') {
+        let word = line.split_whitespace().next().unwrap_or_default().chars().count();
+        if line.starts_with("    ") && before <= 120 && before + 1 + word > 120 && !text.starts_with('{') {
+            joined.pop();
+            joined = joined + " " + line.trim_start();
+        } else {
+            joined += line;
+        }
+        before = line.trim_end().chars().count();
+    }
+    joined
 }

@@ -42,7 +42,7 @@ pub const MODULES: &[(&str, &str)] = &[
     ),
     ("server", "time prng plant record log protocol raft machine node client history"),
     // Processes, which the simulator asks through a function from bytes to bytes.
-    ("foreign", "check scenario outcome sim"),
+    ("foreign", "check scenario trace::core_log outcome sim"),
     ("usage", ""),
     ("recorded", "time history check::Details outcome report usage"),
     ("campaign", "time prng plant raft history client check scenario trace outcome report sim foreign usage recorded"),

@@ -74,7 +74,7 @@ impl Command {
         let output = call.env("XDG_CACHE_HOME", desk.folder.join(".cache")).output();
         let answer = Answer::of(output.expect("the built program starts"));
         assert_eq!(answer.code, self.code(), "{}: {}{}", self.text(), answer.stdout, answer.stderr);
-        let mut said = answer.stdout.lines().map(str::trim_end);
+        let mut said = answer.printed.lines().map(str::trim_end);
         let mut may_skip = false;
         for shown in self.output.iter().map(String::as_str) {
             if shown == "…" {

@@ -1,6 +1,5 @@
 //! The search: one kind of simplification after another, until none of them works any more.
 
-use std::rc::Rc;
 use std::sync::atomic::AtomicBool;
 
 use crate::campaign::shrinker::options::{Progress, ShrinkOptions};
@@ -10,9 +9,8 @@ use crate::foreign::runner;
 use crate::outcome::Verdict;
 use crate::scenario::drawn::{COVERS_WITHIN, Expect, Plan};
 use crate::sim::faults::enacted::TimedAction;
-use crate::sim::foreign::turns::wait;
 use crate::sim::observe::recorder::Trace;
-use crate::sim::runner::{Played, Runner};
+use crate::sim::runner::Played;
 use crate::sim::{Finished, RunOptions};
 
 /// The smallest scenario that was found.
@@ -22,9 +20,9 @@ pub(crate) struct Shrunk {
     pub text: String,
     pub plan: Plan,
     /// Its run, recorded.
-    pub finished: Finished,
+    pub played: Played,
     /// The recorded run of the original scenario.
-    pub original: Finished,
+    pub original: Played,
     pub progress: Progress,
 }
 
@@ -47,9 +45,11 @@ pub(crate) fn shrink(
     report: &dyn Fn(Progress),
 ) -> Result<Shrunk, NotShrunk> {
     let recorded = RunOptions { trace: Trace::Recorded, ..RunOptions::default() };
-    let Played { finished: original, actions, .. } =
-        wait(runner::take_turns(plan, Runner::new(recorded), &Rc::default()));
-    let Some(first) = Failed::of(&original.outcome) else { return Err(NotShrunk::Passed(Box::new(original))) };
+    let original = runner::play(plan, recorded);
+    let Some(first) = Failed::of(&original.finished.outcome) else {
+        return Err(NotShrunk::Passed(Box::new(original.finished)));
+    };
+    let actions = original.actions.clone();
     let mut trials = Trials::new(options, interrupted, &first);
     let (mut best, mut failed) =
         with_faults_as_steps(&mut trials, plan, actions, &first).unwrap_or_else(|| (plan.clone(), first.clone()));
@@ -70,12 +70,12 @@ pub(crate) fn shrink(
         }
     }
     let progress = trials.progress(count_parts(&best));
-    let text = file_of(best, &original);
+    let text = file_of(best, &original.finished);
     let scenario = read(&text).map_err(|error| NotShrunk::Unreadable(error.to_string()))?;
     let plan = scenario.plan(scenario.seed().unwrap_or(1), &plan.name);
-    let finished = runner::run(&plan, recorded);
-    match Failed::of(&finished.outcome) {
-        Some(again) if again.signature == first.signature => Ok(Shrunk { text, plan, finished, original, progress }),
+    let played = runner::play(&plan, recorded);
+    match Failed::of(&played.finished.outcome) {
+        Some(again) if again.signature == first.signature => Ok(Shrunk { text, plan, played, original, progress }),
         _ => Err(NotShrunk::Unstable(text)),
     }
 }

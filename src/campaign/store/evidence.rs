@@ -1,23 +1,25 @@
 //! The evidence of a failure as text: for terminals, `summary.txt`, build servers and the page of a sweep.
 //!
-//! The evidence is the story of the violation, or the last events if it has no story. If answers to clients contradict each other,
+//! The evidence is the story of the violation, with the logs of the nodes. An exception stands before it. If answers to clients contradict each other,
 //! the operations that conflict come first, as `check` shows them. The last log lines of the accused node follow, if its core has any.
 
 use crate::campaign::store::history::check_history;
-use crate::check::{self, Subject, Violation};
+use crate::check::{self, Fact, Subject, Violation};
 use crate::history::objects::Clock;
 use crate::outcome::Verdict;
 use crate::plain;
 use crate::recorded::check::Verdict as Checked;
 use crate::recorded::conflict::CoreOperation;
+use crate::report::story::past::Past;
 use crate::report::story::{self, Story};
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
 use crate::time::Instant;
+use crate::trace::states::NodeStates;
 use crate::trace::{core_log, timeline};
 
 /// The evidence of a recorded run; empty without a violation.
-pub(crate) fn of_failure(plan: &Plan, finished: &Finished) -> String {
+pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) -> String {
     let (Verdict::Violated(violation), trace) = (&finished.outcome.verdict, &finished.outcome.trace) else {
         return String::new();
     };
@@ -27,7 +29,8 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished) -> String {
     let details = finished.outcome.details.as_ref();
     let at_stake = details.and_then(|details| story::at_stake(details, trace));
     let at_stake = at_stake.map_or(String::new(), |sentence| format!("what is at stake: {}\n", plain::line(sentence)));
-    let story = details.and_then(|details| Story::of(details, trace)).map(|story| story::text::lines(&story, trace));
+    let story = details.zip(Past::with_states(trace, states));
+    let story = story.map(|(details, past)| story::text::with_logs(&Story::of_past(&past, details), &past, details));
     let told = at_stake
         + &match (of_clients(plan, finished, violation), story) {
             (Some(conflict), Some(story)) => format!("{conflict}\n{story}"),
@@ -38,10 +41,32 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished) -> String {
             }
         };
     let log = violation.node.map(|node| core_log::last_of(node as u32, &core_log::parse(&finished.core_log)));
-    match log.filter(|log| !log.is_empty()) {
+    let told = match log.filter(|log| !log.is_empty()) {
         Some(log) => format!("{}\n\n{log}", told.trim_end()),
         None => told,
-    }
+    };
+    plain::folded(&(stack(finished) + &told))
+}
+
+/// The rest of an exception whose first line is in the message of the violation; empty for other violations.
+fn stack(finished: &Finished) -> String {
+    let Some(details) = &finished.outcome.details else { return String::new() };
+    let lines = |text: &'_ str| Vec::from_iter(text.lines().filter(|line| !line.trim().is_empty()).map(str::to_owned));
+    let (heading, lines) = match details.facts.get("panic").and_then(Fact::text).map(lines) {
+        Some(lines) if lines.len() > 1 => ("the exception", lines),
+        _ if details.kind == "core_ended" => {
+            ("the end of its standard error", lines(core_log::standard_error(&finished.core_log)))
+        }
+        _ => return String::new(),
+    };
+    // Python prints the place of an exception last, and most other languages first.
+    let half = STACK_LINES_MAX / 2;
+    let gap = if lines.len() > STACK_LINES_MAX { half..lines.len() - half } else { 0..0 };
+    let shown = lines.iter().enumerate().filter_map(|(index, line)| match index {
+        _ if !gap.contains(&index) => Some(format!("  {}\n", plain::line(line.replace('\t', "    ")))),
+        _ => (index == gap.start).then(|| "  …\n".to_owned()),
+    });
+    if lines.is_empty() { String::new() } else { format!("{heading}:\n\n{}\n", shown.collect::<String>()) }
 }
 
 /// The operations that conflict; `None` if the violation is of another kind.
@@ -107,6 +132,9 @@ fn short(text: &str) -> String {
 
 /// The number of events shown for a violation without a story.
 const CAUSES_SHOWN: usize = 8;
+
+/// The most lines of an exception.
+const STACK_LINES_MAX: usize = 16;
 
 /// Operations in a table.
 const ROWS_MAX: usize = 24;

@@ -12,6 +12,7 @@ use crate::outcome::fault_counts;
 use crate::report::index::baseline::{Baseline, Comparison};
 use crate::report::index::{self, Index, Nondeterminism, Shard, SweepOrigin, Swept, Totals, html, json};
 use crate::report::schema::baseline::StoredBaseline;
+use crate::trace::states::NodeStates;
 
 /// The file for machines.
 pub const JSON: &str = "sweep.json";
@@ -22,8 +23,13 @@ pub const HTML: &str = "index.html";
 /// The copy of a baseline that a sweep has replaced.
 const BASELINE: &str = "sweep.baseline.json";
 
-/// The index of a sweep. `replay` says the line that replays a run.
-pub(crate) fn of(result: &Sweep, options: &SweepSettings, replay: &dyn Fn(&Named, u64) -> String) -> Index {
+/// The index of a sweep. `states` are those of its first failures, and `replay` says the line that replays a run.
+pub(crate) fn of(
+    result: &Sweep,
+    states: &[NodeStates],
+    options: &SweepSettings,
+    replay: &dyn Fn(&Named, u64) -> String,
+) -> Index {
     let mut runs = result.made.clone();
     for run in &mut runs {
         if let Some(trouble) = &mut run.trouble {
@@ -49,6 +55,9 @@ pub(crate) fn of(result: &Sweep, options: &SweepSettings, replay: &dyn Fn(&Named
     // To find the marks of a scenario takes longer than a short run, so a sweep that ends early skips the others.
     let played: Vec<Named> =
         options.scenarios.iter().filter(|named| result.runs_of.contains_key(&named.path)).cloned().collect();
+    let told = |(number, one): (usize, &Failure)| {
+        (one.signature.clone(), told(one, states.get(number).unwrap_or(NodeStates::NONE), options))
+    };
     let mut index = Index {
         maker: maker(options),
         scenarios: options.scenarios.iter().map(swept).collect(),
@@ -56,7 +65,7 @@ pub(crate) fn of(result: &Sweep, options: &SweepSettings, replay: &dyn Fn(&Named
         is_joined: false,
         runs,
         // Unexpected failures are the first ones, and replace expected ones with the same signature.
-        failures: result.failures.iter().rev().map(|one| (one.signature.clone(), told(one, options))).collect(),
+        failures: result.failures.iter().enumerate().rev().map(told).collect(),
         totals: Totals { messages: result.messages, operations: result.operations, virtual_time: result.virtual_time },
         faults: fault_counts(&result.doses, &result.exercised).map(|(name, count)| (name.to_owned(), count)).collect(),
         pairs: result.pairs.clone(),
@@ -93,16 +102,16 @@ fn maker(options: &SweepSettings) -> SweepOrigin {
 }
 
 /// The properties that the core of a sweep leaves unjudged in every scenario.
-fn unjudged(options: &SweepSettings) -> Vec<String> {
+pub(crate) fn unjudged(options: &SweepSettings) -> Vec<String> {
     let waived = |named: &Named| plan_for(named, options.seed_base, options.plants).waive.into_iter().collect();
     let foreign = options.scenarios.iter().filter(|named| named.scenario.cores().next().is_some());
     let all: Option<BTreeSet<String>> = foreign.map(waived).reduce(|all, more: BTreeSet<String>| &all & &more);
     all.into_iter().flatten().collect()
 }
 
-fn told(failure: &Failure, options: &SweepSettings) -> index::Failure {
+fn told(failure: &Failure, states: &NodeStates, options: &SweepSettings) -> index::Failure {
     let plan = plan_for(&failure.named, failure.seed, options.plants);
-    let causes = failure.finished.as_ref().map(|finished| evidence::of_failure(&plan, finished));
+    let causes = failure.finished.as_ref().map(|finished| evidence::of_failure(&plan, finished, states));
     index::Failure { causes: causes.unwrap_or_default(), folder: None }
 }
 

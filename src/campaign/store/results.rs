@@ -3,7 +3,7 @@
 //! ```text
 //! verdict.json     the judgement and everything needed to name the run again
 //! events.jsonl     every event, one JSON object a line
-//! trace.kbed       the same, compact
+//! trace.kbed       the same, compact, and the changes of each node's log
 //! history.jsonl    operations of clients, with their answers
 //! linearizability.json  the verdict on that alone, and the operations that conflict
 //! scenario.json    the resolved scenario: every draw explicit; it is itself a scenario
@@ -37,12 +37,14 @@ use crate::report::result::Core;
 use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::{self, Hexadecimal, Joined};
+use crate::scenario::core_settings::settings_of;
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
 use crate::time::Instant;
 use crate::trace;
 use crate::trace::core_log::{self, LogLine};
 use crate::trace::packed::PackedEvents;
+use crate::trace::states::NodeStates;
 use crate::trace::timeline;
 
 /// The further facts that a result stores beside its run.
@@ -58,6 +60,7 @@ pub(crate) struct Remarks<'a> {
     pub ordered: Option<OrderedRun>,
     /// The events before the trace of the outcome.
     pub earlier: Option<&'a PackedEvents>,
+    pub states: Option<&'a NodeStates>,
 }
 
 /// Writes a recorded run of a scenario file below `root`, and returns its folder. The result of another file with the same
@@ -84,9 +87,9 @@ pub(crate) fn fill(
     scenario_file: Option<&str>,
     plan: &Plan,
     finished: &Finished,
-    Remarks { replay, known, ordered, earlier, .. }: Remarks<'_>,
+    Remarks { replay, known, ordered, earlier, states, .. }: Remarks<'_>,
 ) -> Result<PathBuf, WriteError> {
-    let outcome = &finished.outcome;
+    let (outcome, states) = (&finished.outcome, states.unwrap_or(NodeStates::NONE));
     let (core_builds, cores) = (builds::of(plan.all_cores()), builds::replay_options(plan.all_cores(), None));
     let replay = replay.map_or_else(|| replay_of(&folder) + &cores + &build::argument(), str::to_owned);
     let verdict = RunVerdict { known, ..verdict(plan, finished, scenario_file, &replay) };
@@ -95,11 +98,11 @@ pub(crate) fn fill(
     let verdict = schema::pretty(&Joined { file: verdict, keys: StoredBuilds { core_builds, cannot_apply } }) + "\n";
     put_at_once(&folder.join(VERDICT), verdict.as_bytes())?;
     put_in_parts(&folder.join(SCENARIO), &|file| plan.write_decided(&finished.decisions, file))?;
-    write_events(&folder, earlier.unwrap_or(&PackedEvents::default()), &outcome.trace)?;
+    write_events(&folder, earlier.unwrap_or(&PackedEvents::default()), &outcome.trace, states)?;
     put(&folder.join("history.jsonl"), text_of_run(plan, &finished.history).as_bytes())?;
     let linearizability = linearizability(plan, &finished.history);
     put(&folder.join(LINEARIZABILITY), linearizability.as_bytes())?;
-    put(&folder.join("summary.txt"), summary(plan, finished).as_bytes())?;
+    put(&folder.join("summary.txt"), summary(plan, finished, states).as_bytes())?;
     if !finished.core_log.is_empty() {
         put(&folder.join(CORE_LOG), finished.core_log.as_bytes())?;
     }
@@ -111,15 +114,20 @@ pub(crate) fn fill(
     if let Verdict::Violated(_) = outcome.verdict {
         let core = Core::parse(&linearizability);
         let log = core_log::parse(&finished.core_log);
-        let page = report::result::page_with_log(&verdict, core.as_ref(), &outcome.trace, &log, &replay);
+        let page = report::result::page_of_run(&verdict, core.as_ref(), (&outcome.trace, states), &log, &replay);
         put(&folder.join(PAGE), page.expect("invariant: what was just written is read").as_bytes())?;
     }
     Ok(folder)
 }
 
-fn write_events(folder: &Path, earlier: &PackedEvents, later: &[trace::Event]) -> Result<(), WriteError> {
+fn write_events(
+    folder: &Path,
+    earlier: &PackedEvents,
+    later: &[trace::Event],
+    states: &NodeStates,
+) -> Result<(), WriteError> {
     let (count, events) = (earlier.count() + later.len(), || earlier.followed_by(later));
-    put_in_parts(&folder.join("trace.kbed"), &|file| trace::codec::write(count, events(), file))?;
+    put_in_parts(&folder.join("trace.kbed"), &|file| trace::codec::write(count, events(), Some(states), file))?;
     put_in_parts(&folder.join("events.jsonl"), &|file| {
         events().try_for_each(|event| writeln!(file, "{}", timeline::json_line(&event)))
     })
@@ -210,20 +218,34 @@ fn verdict(plan: &Plan, finished: &Finished, scenario_file: Option<&str>, replay
 /// The drawn parameters of a run, and the builds of its cores.
 pub(crate) fn parameters(plan: &Plan) -> String {
     let line = |build: CoreBuild| format!("{:<10}{}\n", "build", plain::line(build));
+    // The last lines of a run count the properties that cannot apply, and its verdict names them.
+    let (mut shown, evidence) = (plan.clone(), evidence_of(plan));
+    shown.waive.retain(|property| !check::cannot_apply(property, evidence));
+    let builds = builds::of(plan.all_cores()).into_iter().map(line);
+    plain::folded(&(shown.to_string() + &builds.collect::<String>() + &drawn_settings(plan)))
+}
+
+/// The parameters that differ from their defaults.
+pub(crate) fn changed_parameters(named: &Named, plan: &Plan) -> String {
+    let given = Vec::from_iter(named.scenario.cores().flat_map(settings_of).map(|(name, _)| name));
+    let added = plan.cores.values().flat_map(|core| settings_of(core)).filter(|(name, _)| !given.contains(name));
+    let added: String = BTreeSet::from_iter(added.map(|(name, _)| format!(" +{name}"))).into_iter().collect();
+    let origin =
+        if added.is_empty() { added } else { format!("{:<10}the scenario's core_settings set{added}\n", "note") };
+    plain::folded(&(plan.brief() + &drawn_settings(plan) + &origin))
+}
+
+/// A line with the settings that the seed has drawn for each other core.
+fn drawn_settings(plan: &Plan) -> String {
     let drawn = |core: &str| {
         let words =
             builds::declared(core).draw(plan, core).into_iter().map(|(name, value)| format!(" +{name}={value}"));
         Some(words.collect::<String>()).filter(|words| !words.is_empty()).map(|words| format!("{:<9}{words}\n", "with"))
     };
-    let settings: BTreeSet<String> = plan.all_cores().filter_map(drawn).collect();
-    // The last lines of a run count the properties that cannot apply, and its verdict names them.
-    let (mut shown, evidence) = (plan.clone(), evidence_of(plan));
-    shown.waive.retain(|property| !check::cannot_apply(property, evidence));
-    let builds = builds::of(plan.all_cores()).into_iter().map(line);
-    shown.to_string() + &builds.chain(settings).collect::<String>()
+    BTreeSet::from_iter(plan.all_cores().filter_map(drawn)).into_iter().collect()
 }
 
-fn summary(plan: &Plan, finished: &Finished) -> String {
+fn summary(plan: &Plan, finished: &Finished, states: &NodeStates) -> String {
     let outcome = &finished.outcome;
     let verdict = match &outcome.verdict {
         Verdict::Passed => "PASSED".to_owned(),
@@ -233,7 +255,7 @@ fn summary(plan: &Plan, finished: &Finished) -> String {
             format!(
                 "{}\n{rule}\n{}",
                 plain::line(format_args!("FAILED {violation}")),
-                evidence::of_failure(plan, finished)
+                evidence::of_failure(plan, finished, states)
             )
         }
     };

@@ -173,12 +173,15 @@ impl AckedWritesSurvive {
         if end.settle.is_none() {
             return Ok(());
         }
-        // Without a leader, the nodes do not learn that the last records are committed, and read no further.
-        let is_read = |offset: u64| offset < self.read.0 || end.leader().is_some();
-        let lost =
-            self.values.open.iter().find(|(_, status)| status.acked.is_some_and(is_read) && status.found.is_none());
-        if let Some((&value, &ValueStatus { acked: Some(offset), .. })) = lost {
-            return Err(Kind::ValueLost { value: Value(value), offset, read_offset: self.read });
+        for (&value, status) in self.values.open.iter().filter(|(_, status)| status.found.is_none()) {
+            let (Some(offset), value, read_offset) = (status.acked, Value(value), self.read) else { continue };
+            // Without a leader that has committed the value, no node reads that far. A property of progress reports that.
+            let leader = end.leader().filter(|leader| leader.high_watermark > Some(Offset(offset)));
+            if offset < read_offset.0 {
+                return Err(Kind::ValueLost { value, offset, read_offset });
+            } else if let Some(leader) = leader {
+                return Err(Kind::ValueUnread { value, offset, read_offset, leader_node: leader.key.id });
+            }
         }
         // Another kind of core may commit a change with its former voters alone.
         if !ledger.is_shown(Evidence::FILES) && ledger.committed_voters().is_some() {

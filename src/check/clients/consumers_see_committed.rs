@@ -17,6 +17,7 @@ use bytes::Bytes;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
 use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests};
+use crate::history::value;
 use crate::ids::Offset;
 use crate::record::RecordBatch;
 
@@ -86,7 +87,11 @@ fn records_are_stored(range: Range<Offset>, told: &[(Offset, Bytes)], stored: &[
     let (given, owed) = (told.get(index).map(|(offset, _)| *offset), records.get(index).map(|(offset, _)| *offset));
     let from_offset = range.start;
     match given.filter(|&given| owed.is_none_or(|owed| given <= owed)) {
-        Some(offset) => Err(Kind::ConsumerGivenOtherValue { from_offset, offset }),
+        Some(offset) => {
+            let at_offset = |record: &&(Offset, Bytes)| record.0 == offset;
+            let [found, expected] = [told.get(index), records.get(index).filter(at_offset)].map(value_in_words);
+            Err(Kind::ConsumerGivenOtherValue { from_offset, offset, found, expected })
+        }
         None => Err(Kind::ConsumerMissesRecord { from_offset, offset: owed.unwrap_or(range.end) }),
     }
 }
@@ -129,6 +134,13 @@ impl BuiltIn for ConsumersSeeCommitted {
     fn exercised(&self) -> u64 {
         self.batches
     }
+}
+
+/// The name of a client's value.
+fn value_in_words(record: Option<&(Offset, Bytes)>) -> String {
+    let Some((_, bytes)) = record else { return "no value".to_owned() };
+    let name = bytes.first_chunk().map(|number| format!(" {}", value::name(u64::from_be_bytes(*number))));
+    format!("the value{} of {} bytes", name.unwrap_or_default(), bytes.len())
 }
 
 #[cfg(test)]
@@ -187,6 +199,10 @@ mod tests {
         assert_eq!(judged(&[(1, 11), (2, 12)]), Ok(()));
         assert_eq!(judged(&[(1, 11)]), Err(Kind::ConsumerMissesRecord { from_offset, offset }));
         assert_eq!(judged(&[(2, 12)]), Err(Kind::ConsumerMissesRecord { from_offset, offset: Offset(1) }));
-        assert_eq!(judged(&[(1, 11), (2, 99)]), Err(Kind::ConsumerGivenOtherValue { from_offset, offset }));
+        let [found, expected] = ["the value c0-99 of 8 bytes", "the value c0-12 of 8 bytes"].map(str::to_owned);
+        assert_eq!(
+            judged(&[(1, 11), (2, 99)]),
+            Err(Kind::ConsumerGivenOtherValue { from_offset, offset, found, expected })
+        );
     }
 }

@@ -20,6 +20,7 @@ use crate::raft::view::RoleKind;
 #[derive(Debug, Default)]
 pub struct OneLeaderPerEpoch {
     leaders: BTreeMap<Epoch, Claim>,
+    /// The last claim of a leader about itself.
     latest: Option<(Epoch, ReplicaId)>,
 }
 
@@ -27,6 +28,8 @@ pub struct OneLeaderPerEpoch {
 struct Claim {
     leader: ReplicaId,
     made_by: usize,
+    /// The leader itself has made it, and was not seen in another role.
+    is_own: bool,
 }
 
 impl OneLeaderPerEpoch {
@@ -36,13 +39,31 @@ impl OneLeaderPerEpoch {
             return Ok(());
         }
         let made_by = seen.observation.node;
-        let known = *self.leaders.entry(epoch).or_insert(Claim { leader, made_by });
-        if known.leader == leader {
-            self.latest = Some((epoch, leader));
-            return Ok(());
+        let state = seen.ledger.node(made_by).and_then(|mirror| mirror.state);
+        let is_own = made_by == leader.0 as usize && state.is_none_or(|state| state.role == RoleKind::Leader);
+        let claim = Claim { leader, made_by, is_own };
+        let known = self.leaders.entry(epoch).or_insert(claim);
+        if known.leader != leader {
+            let claims = [*known, claim];
+            return self.violated(seen, self.conflict(epoch, claims));
         }
-        let Claim { leader: first, made_by: by } = known;
-        self.violated(seen, Kind::TwoLeaders { epoch, nodes: [first, leader], named_by_nodes: [by, made_by] })
+        if claim.is_own {
+            (*known, self.latest) = (claim, Some((epoch, leader)));
+        }
+        Ok(())
+    }
+
+    /// Two nodes lead only if each says so as a leader.
+    fn conflict(&self, epoch: Epoch, claims: [Claim; 2]) -> Kind {
+        let (nodes, named_by_nodes) = (claims.map(|claim| claim.leader), claims.map(|claim| claim.made_by));
+        let Some(wrong) = claims.into_iter().rfind(|claim| !claim.is_own) else {
+            return Kind::TwoLeaders { epoch, nodes, named_by_nodes };
+        };
+        let (naming_node, named_node) = (wrong.made_by, wrong.leader);
+        let leader_node = claims.into_iter().find(|claim| claim.is_own).map(|claim| claim.leader);
+        let led = self.leaders.iter().rfind(|(_, claim)| claim.is_own && claim.leader == named_node);
+        let led_epoch = led.map(|(epoch, _)| *epoch);
+        Kind::WrongLeaderNamed { epoch, nodes, named_by_nodes, naming_node, named_node, leader_node, led_epoch }
     }
 }
 
@@ -111,6 +132,29 @@ mod tests {
         stage.leads(0, 1).unwrap();
         stage.leads(1, 2).unwrap();
         assert!(stage.leads(2, 1).unwrap_err().message.starts_with("epoch 1 has two leaders: node 0"));
+    }
+
+    #[test]
+    fn a_follower_that_keeps_its_former_leader_is_no_second_leader() {
+        for is_elected_first in [true, false] {
+            let mut stage = Stage::of(OneLeaderPerEpoch::default(), 3);
+            stage.leads(1, 1).unwrap();
+            let found = match is_elected_first {
+                true => stage.leads(0, 2).and_then(|()| stage.follows(2, 1, 2)),
+                false => stage.follows(2, 1, 2).and_then(|()| stage.leads(0, 2)),
+            };
+            let expected = "node 2 names node 1 as leader of epoch 2, but node 0 leads it; node 1 led epoch 1";
+            assert_eq!(found.unwrap_err().message, expected);
+        }
+    }
+
+    #[test]
+    fn a_former_leader_that_keeps_its_own_name_is_no_second_leader() {
+        let mut stage = Stage::of(OneLeaderPerEpoch::default(), 3);
+        stage.leads(1, 1).unwrap();
+        stage.follows(1, 1, 2).unwrap();
+        let expected = "node 1 names node 1 as leader of epoch 2, but node 0 leads it; node 1 led epoch 1";
+        assert_eq!(stage.leads(0, 2).unwrap_err().message, expected);
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::check::kinds::table::{Value, kinds};
-use crate::ids::{Epoch, Offset};
+use crate::ids::{Epoch, Offset, ReplicaId};
 
 kinds! { on node;
     // consumers_see_committed
@@ -26,11 +26,12 @@ kinds! { on node;
     ConsumerMissesRecord "consumer_misses_record" { from_offset: Offset, offset: Offset }
         ("a consumer that asked node {node} for {from_offset} is not given the committed record at offset {offset}")
         [rule: "A consumer gets every committed record from the requested offset up to the end of the answer."]
-    ConsumerGivenOtherValue "consumer_given_another_value" { from_offset: Offset, offset: Offset }
-        ("a consumer that asked node {node} for {from_offset} gets a value at offset {offset} that the committed log does not have there")
+    ConsumerGivenOtherValue "consumer_given_another_value" { from_offset: Offset, offset: Offset, found: String, expected: String }
+        ("a consumer that asked node {node} for {from_offset} gets {found} at offset {offset}, where the committed log has {expected}")
         [rule: "The value that a consumer gets at an offset is the value of the record that was committed there."]
     ConsumerGivenOther "consumer_given_other_records" { from_offset: Offset, offset: Offset, epoch: Epoch, committed_epoch: Epoch }
-        ("a consumer that asked for {from_offset} gets epoch {epoch} at offset {offset}, but the committed record has epoch {committed_epoch}")
+        ("a consumer that asked for {from_offset} gets a batch of epoch {epoch} at offset {offset}, but the committed one has {}",
+         if epoch == committed_epoch { "other records".into() } else { format!("epoch {committed_epoch}") })
         [rule: "The record that a consumer gets at an offset is the record that was committed at that offset."]
 
     // acked_writes_survive
@@ -41,7 +42,6 @@ kinds! { on node;
     ValueMoved "acknowledged_value_moved" { value: Value, acknowledged_offset: u64, found_offset: u64 }
         ("value {value} was acknowledged at offset {acknowledged_offset} and is at {found_offset}")
         [rule: "An acknowledged value is in the log at the offset that its acknowledgement names."]
-        [remedy: "the answer names offset {found_offset}"]
     RefusedValueFound "refused_value_found" { value: Value, offset: u64 }
         ("value {value} was refused and is at offset {offset}")
         [rule: "A value whose append was refused for good is never committed."]
@@ -52,8 +52,11 @@ kinds! { on node;
     ValueLost "acknowledged_value_lost" { value: Value, offset: u64, read_offset: Offset }
         ("value {value} was acknowledged at offset {offset} but is not in the log, which was read up to {read_offset}")
         [rule: "A value whose append was acknowledged stays in the log."]
-        [remedy: "a majority of the voters has the record on disk before the leader answers, so every later leader \
-                  has it, too"]
+    ValueUnread "acknowledged_value_unread" { value: Value, offset: u64, read_offset: Offset, leader_node: ReplicaId }
+        ("value {value} is committed at offset {offset} on leader {leader_node}, but no state machine and no client has got the \
+          records from {read_offset} on")
+        [rule: "When the faults are over, every acknowledged value can be read."]
+        [was: "acknowledged_value_lost"]
     ValuesUncommitted "acknowledged_values_uncommitted" { end_offset: u64, committed_offset: Offset }
         ("values below offset {end_offset} are acknowledged, but the committed log ends at {committed_offset}")
         [rule: "A leader acknowledges an append only after all its records are committed."]
@@ -89,7 +92,6 @@ kinds! { on node;
         ("client {client} was told that the log ends at {end_offset}, but {known_offset} was known before it asked")
         [rule: "A read of the log's end returns at least every end that a client had learned before the read began, \
                 by an acknowledged write or by another read."]
-        [remedy: "the node asks a majority whether it still leads, and only then answers where the log ends"]
     TailUncommitted "uncommitted_tail" { client: u32, operation: usize, end_offset: u64, committed_offset: Offset }
         ("client {client} was told that the log ends at {end_offset}, but the committed log ends at {committed_offset}")
         [rule: "A read of the log's end returns at most the end of the committed records."]
@@ -119,7 +121,6 @@ kinds! { on node;
         ("node {node} has {open} open connections and may serve {allowed}, but {waiting} of them wait for their turn")
         [rule: "A connection waits to be served only while the node serves as many other connections as its limit \
                 allows."]
-        [remedy: "node {node} frees the slot of every connection that ends"]
     TooManyRequestsRead "too_many_requests_read" { allowed: usize }
         ("node {node} reads a request from a connection that has {allowed} unanswered ones, which is the limit")
         [rule: "A node stops reading from a connection that has reached the limit of unanswered requests."]

@@ -18,6 +18,10 @@ kinds! { on node;
     CoreBroken "core_broken" { rule: &'static str, trouble: String }
         ("{trouble}")
         [rule: "A core keeps to the protocol in which it talks to kraftbed."]
+    CoreEnded "core_ended" { rule: &'static str, trouble: String }
+        ("{trouble}")
+        [rule: "The process of a core runs until its input ends. An adapter reports an exception of a node as the output `crashed`."]
+        [was: "core_broken"]
 
     // leader_changes
     LeaderChangesUnexpected "leader_changes_unexpected" { changes: u64, least: u64, most: Option<u64> }

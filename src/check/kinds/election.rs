@@ -7,17 +7,21 @@ use crate::raft::view::RoleKind;
 kinds! { on node;
     // one_leader_per_epoch
     TwoLeaders "two_leaders" { epoch: Epoch, nodes: [ReplicaId; 2], named_by_nodes: [usize; 2] }
-        ("epoch {epoch} has two leaders: node {} according to node {}, and node {} according to node {}",
-         nodes[0], named_by_nodes[0], nodes[1], named_by_nodes[1])
-        [rule: "An epoch has at most one leader, and all nodes name the same one."]
-        [remedy: "each voter votes once in epoch {epoch}, so only one candidate gets a majority"]
+        ("epoch {epoch} has two leaders: node {} and node {}", nodes[0], nodes[1])
+        [rule: "An epoch has at most one leader."]
+    WrongLeaderNamed "wrong_leader_named" {
+        epoch: Epoch, nodes: [ReplicaId; 2], named_by_nodes: [usize; 2], naming_node: usize, named_node: ReplicaId,
+        leader_node: Option<ReplicaId>, led_epoch: Option<Epoch>
+    }
+        ("node {naming_node} names node {named_node} as leader of epoch {epoch}, but {} leads it; node {named_node} {}",
+         name(leader_node), led_epoch.map_or("has never led".into(), |led| format!("led epoch {led}")))
+        [rule: "A node names as leader of an epoch only the node that has won that epoch."]
+        [was: "two_leaders"]
 
     // vote_uniqueness
     TwoVotes "two_votes" { epoch: Epoch, candidate_nodes: [ReplicaId; 2] }
         ("epoch {epoch}: node {node} voted for node {} and for node {}", candidate_nodes[0], candidate_nodes[1])
         [rule: "A voter votes for at most one candidate in an epoch, itself included, even across restarts."]
-        [remedy: "node {node} refuses the second candidate of epoch {epoch}; if it has lost its votes, it recovers \
-                  before it votes again"]
 
     // votes_are_earned_back
     VotesLost "voted_after_losing_votes" { epoch: Epoch, lost_epoch: Epoch }
@@ -60,7 +64,6 @@ kinds! { on node;
     DurableEpochFell "durable_epoch_fell" { from_epoch: Epoch, to_epoch: Epoch }
         ("node {node}: epoch {from_epoch} on disk fell to {to_epoch}")
         [rule: "The epoch that a node has on disk never falls."]
-        [remedy: "the quorum-state of node {node} stays at epoch {from_epoch}, until it gets a later one"]
     DurableVoteChanged "durable_vote_changed" { epoch: Epoch, from_node: Option<ReplicaId>, to_node: Option<ReplicaId> }
         ("node {node}: vote of epoch {epoch} on disk changed from {} to {}", name(from_node), name(to_node))
         [rule: "The vote that a node has on disk stays until the node enters a later epoch; only the winner may clear \

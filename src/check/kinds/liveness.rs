@@ -14,7 +14,6 @@ kinds! { on node;
     BehindInOutage "behind_in_outage" { fault: String, waited: Duration, leader_node: ReplicaId, goal_offset: Offset, role: Option<RoleKind>, epoch: Option<Epoch> }
         ("node {node} has not committed the log of leader {leader_node} up to {goal_offset} after {waited:?}, while only {fault}: it is {}", state(role, epoch))
         [rule: "Every sound node that can reach the leader gets and commits its log, however long another node stays away."]
-        [remedy: "node {node} gives up the node that does not answer, and finds the leader"]
 
     // leader_emerges
     NoLeader "no_leader" { after: Duration }
@@ -37,7 +36,6 @@ kinds! { on node;
          high_watermark_offset.map_or("unknown".into(), |to| to.to_string()))
         [rule: "When the faults are over, every node gets the leader's whole log, syncs it, and learns that it is \
                 committed."]
-        [remedy: "node {node} finds the leader, and fetches until it has the whole log"]
 
     // operations_finish
     OperationsUnfinished "operations_unfinished" { unfinished: u64, after: Duration }
@@ -56,5 +54,4 @@ kinds! { on node;
         ("in a quiet cluster, node {node} changed: it is {}", state(role, epoch))
         [rule: "In a cluster without faults that has a leader, no node stops or changes its role, its epoch or its \
                 leader."]
-        [remedy: "node {node} keeps its role and its epoch, because its leader answers in time"]
 }

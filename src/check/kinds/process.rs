@@ -14,11 +14,9 @@ kinds! { on node;
     TooManyBytesUnflushed "too_many_bytes_unflushed" { bytes: u64, allowed: u64 }
         ("node {node} led with {bytes} bytes of records in memory that waited for its disk, the limit is {allowed}")
         [rule: "The records that wait in a leader's memory for its disk stay within a limit."]
-        [remedy: "node {node} makes producers wait until its disk has caught up"]
     StructureTooLarge "structure_too_large" { structure: &'static str, size: u64, allowed: u64 }
         ("node {node} keeps {size} {structure} in memory, the limit is {allowed}")
         [rule: "Each structure in a node's memory stays within its limit, and shrinks when its entries are no longer needed."]
-        [remedy: "node {node} removes the entries that it no longer needs"]
     RequestForgotten "request_forgotten" { request: &'static str, waited: Duration }
         ("node {node} has never answered a {request} request that it got {waited:?} ago, and still keeps it")
         [rule: "A node keeps no request in its memory for ever: it answers each one in the end."]
@@ -41,7 +39,6 @@ kinds! { on node;
           client; node {node} sent the last one to node {peer}")
         [rule: "Nodes do not answer each other for ever: an exchange of messages ends, or it copies records, commits \
                 them or serves a client."]
-        [remedy: "node {node} waits for a timer before it sends again"]
     TicksWithoutProgress "ticks_without_progress" { ticks: u64 }
         ("node {node} asked for its next tick at once {ticks} times in a row, and meanwhile added no record to its log, \
           committed none and served no client")

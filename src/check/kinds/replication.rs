@@ -9,16 +9,13 @@ kinds! { on node;
     OffsetGap "offset_gap" { end_offset: Offset, next_offset: Offset }
         ("node {node}: a batch that ends at {end_offset} is followed by one that begins at {next_offset}")
         [rule: "Each batch of a log begins at the offset where the batch before it ends."]
-        [remedy: "node {node} refuses a batch that does not begin at {end_offset}"]
     SegmentsWithHole "segments_with_hole" { end_offset: Offset, next_offset: Offset }
         ("node {node} starts with a log that has a hole from offset {end_offset} to {next_offset}")
         [rule: "After recovery, each segment of a log begins where the one before it ends. A leader would serve the records after \
                 a hole to a follower that needs those in it."]
-        [remedy: "node {node} removes the segments below offset {next_offset}, which its snapshot replaces"]
     EpochsFallInLog "epochs_fall_in_log" { epochs: [Epoch; 2], offsets: [Offset; 2] }
         ("node {node}: epoch {} at offset {} is followed by epoch {} at {}", epochs[0], offsets[0], epochs[1], offsets[1])
         [rule: "No batch of a log has an earlier epoch than the batch before it."]
-        [remedy: "node {node} refuses a batch of an earlier epoch than its last record"]
     LogBeginsLate "log_begins_late" { start_offset: Offset, first_offset: Offset }
         ("node {node}: the log starts at {start_offset}, its first batch at {first_offset}")
         [rule: "The first batch of a log begins no later than the start offset of that log."]
@@ -40,7 +37,6 @@ kinds! { on node;
         ("offset {offset} of epoch {epoch} follows {} on node {} and {} on node {}",
          batches_before[0], nodes[0], batches_before[1], nodes[1])
         [rule: "Two logs that have a batch with the same offset and epoch also agree in all batches before it."]
-        [remedy: "a follower removes the records that its leader does not have, and only then copies further ones"]
 
     // committed_stays
     CommittedDiffers "committed_differs" { offset: Offset, epochs: [Epoch; 2], checksums: [Checksum; 2], high_watermark_offset: Offset }
@@ -55,7 +51,6 @@ kinds! { on node;
     LeaderLacksCommitted "leader_lacks_committed" { leader_node: usize, epoch: Epoch, offset: Offset, record_epoch: Epoch }
         ("node {leader_node} leads epoch {epoch} without offset {offset} of epoch {record_epoch}, which is committed")
         [rule: "A leader has every record that was committed in an earlier epoch."]
-        [remedy: "the voters that have the record refuse their vote to node {leader_node}"]
 
     // committed_is_durable_on_majority
     CommittedWithoutRecords "committed_without_records" { high_watermark_offset: Offset, next_offset: Offset }
@@ -114,20 +109,21 @@ kinds! { on node;
         [rule: "When the faults are over, each node applies all records below its high watermark to its state \
                 machine."]
         [remedy: "node {node} applies every record below its high watermark"]
-    MachineDiffersFromLog "machine_differs_from_log" { offset: Offset, digests: [Checksum; 2] }
-        ("the machine of node {node} at offset {offset} has digest {:08x}, but the values of the committed entries give {:08x}",
+    MachineDiffersFromLog "machine_differs_from_log" { offset: Offset, digests: [Checksum; 2], agreed_offset: Offset }
+        ("the machine of node {node} at offset {offset} has digest {:08x}, but the values of the committed entries give {:08x}; \
+          they were equal at offset {agreed_offset}",
          digests[0].0, digests[1].0)
         [rule: "A state machine applies the value of each committed entry once, in order. The judge knows a value by the \
                 checksum of its entry, which is the CRC-32 of that value."]
-    MachinesDiffer "machines_differ" { offset: Offset, digests: [Checksum; 2], other_node: usize }
-        ("the machine of node {node} at offset {offset} has digest {:016x}, that of node {other_node} is {:016x}", digests[0].0, digests[1].0)
+    MachinesDiffer "machines_differ" { offset: Offset, digests: [Checksum; 2], other_node: usize, agreed_offset: Offset }
+        ("the machine of node {node} at offset {offset} has digest {:016x}, that of node {other_node} is {:016x}; no difference \
+          was seen up to offset {agreed_offset}", digests[0].0, digests[1].0)
         [rule: "State machines that have applied the log up to the same offset have the same state."]
 
     // requests_keep_rules
     ConnectionsKept "connections_kept" { asked_node: usize, connections: usize }
         ("node {node} has {connections} open connections to node {asked_node}")
         [rule: "A node has at most two open connections to each other node."]
-        [remedy: "node {node} closes a connection before it opens another one in its place"]
     ChunkUnwritten "chunk_requested_early" { position: u64, written_bytes: u64 }
         ("node {node} asks for a snapshot from byte {position} on, and has written only {written_bytes} bytes of it")
         [rule: "A follower asks for the next chunk of a snapshot only when it has written the previous one."]

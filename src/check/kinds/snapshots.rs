@@ -10,7 +10,6 @@ kinds! { on node;
     SnapshotUnreadable "snapshot_unreadable" { file: FileName, error: String }
         ("node {node}: a power loss would leave {file} unreadable: {error}")
         [rule: "A snapshot gets its final name only when the whole file, from header to footer, is synced to disk."]
-        [remedy: "node {node} verifies and syncs the file, and only then renames it"]
     SnapshotOfUncommitted "snapshot_of_uncommitted" { end_offset: Offset, committed_offset: Offset }
         ("node {node} has a snapshot up to offset {end_offset}, but the committed log ends at {committed_offset}")
         [rule: "A snapshot has only committed records."]
@@ -21,15 +20,15 @@ kinds! { on node;
     SnapshotOfOtherEpoch "snapshot_of_another_epoch" { end_offset: Offset, epochs: [Epoch; 2] }
         ("node {node} has a snapshot of epoch {} up to offset {end_offset}, but the last record below it is of epoch {}", epochs[0], epochs[1])
         [rule: "The epoch in the name of a snapshot is that of the last record that it replaces."]
-    SnapshotDiffers "snapshot_differs" { end_offset: Offset, part: &'static str }
-        ("node {node} has a snapshot up to offset {end_offset} that differs from a replay of the committed log in its {part}")
+    SnapshotDiffers "snapshot_differs" { end_offset: Offset, part: &'static str, difference: String }
+        ("node {node} has a snapshot up to offset {end_offset} that differs from a replay of the committed log in its {part}: \
+          {difference}")
         [rule: "A snapshot has exactly the state that the committed records below its end make."]
     RestoredDiffers "restored_state_differs" { end_offset: Offset, digests: [Checksum; 2] }
         ("node {node} restores the snapshot up to offset {end_offset} with digest {:016x}, but a replay of the committed log gives {:016x}",
          digests[0].0, digests[1].0)
         [rule: "After a node has restored a snapshot, its state machine has the state that the committed records below the \
                 snapshot's end make."]
-        [remedy: "node {node} verifies the checksums of the snapshot, and does not use a damaged one"]
 
     // snapshot_covers_start
     StartNotCovered "start_not_covered" { start_offset: Offset, covered_offset: Offset }

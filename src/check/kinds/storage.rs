@@ -1,6 +1,6 @@
 //! The kinds of violation of the properties in `check/storage/`.
 
-use crate::check::kinds::table::{kinds, name};
+use crate::check::kinds::table::{first_difference, kinds, name};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::log::FileName;
 
@@ -9,7 +9,7 @@ kinds! { on node;
     EpochNotDurable "epoch_not_durable" { epoch: Epoch, disk_epoch: Epoch }
         ("node {node} sends a message of epoch {epoch}, but has epoch {disk_epoch} on disk")
         [rule: "A node sends a message of an epoch only after it has synced that epoch, or a later one, to disk."]
-        [remedy: "node {node} syncs its quorum-state of epoch {epoch}, and only then sends the message"]
+        [remedy: "node {node} syncs epoch {epoch} to disk, and only then sends the message"]
     LeaderNotDurable "leader_not_durable" { epoch: Epoch, leader_node: ReplicaId, disk_node: Option<ReplicaId> }
         ("node {node} names node {leader_node} as leader of epoch {epoch}, but has {} on disk", name(disk_node))
         [rule: "A node names the leader of its epoch in a message only after it has synced that leader to disk."]
@@ -45,11 +45,18 @@ kinds! { on node;
         [remedy: "node {node} syncs its log, and only then answers"]
         [stake: "by this message, {place} says that it has all entries below offset {offset}; a power loss now would \
                  leave only those below {durable_offset}"]
+    AcknowledgedBeyondLog "acknowledged_beyond_log" { offset: Offset, durable_offset: Offset, end_offset: Offset }
+        ("node {node} acknowledges the entries below offset {offset}, but has written only those below {end_offset}")
+        [rule: "A follower acknowledges only entries that it has in its log on disk."]
+        [was: "acknowledgement_not_durable"]
+    FetchBeyondLog "fetch_beyond_log" { offset: Offset, durable_offset: Offset, end_offset: Offset }
+        ("node {node} fetches from {offset}, but its log ends at {end_offset}")
+        [rule: "A replica fetches from the end of its log, because the leader counts all records below that offset as stored."]
+        [was: "fetch_not_durable"]
     AcknowledgedOtherEntry "acknowledged_other_entry" { offset: Offset, epoch: Epoch, leader_node: usize, disk_epoch: Epoch }
         ("node {node} acknowledges offset {offset} to node {leader_node}, which has an entry of epoch {epoch} there, but has \
           another one of epoch {disk_epoch}")
         [rule: "A follower acknowledges an offset only if its log equals the leader's up to there."]
-        [remedy: "node {node} compares the epoch of the entry before the new ones, and removes entries that conflict"]
     FetchOfOtherEpoch "fetch_of_another_epoch" { offset: Offset, epoch: Epoch, disk_epoch: Epoch }
         ("node {node} fetches from {offset} after a record of epoch {epoch}, but has one of epoch {disk_epoch} there")
         [rule: "The last fetched epoch in a Fetch is the epoch of the record that the sender has on disk just below \
@@ -102,7 +109,6 @@ kinds! { on node;
     DamageFound "damage_without_fault" { file: FileName, reason: String }
         ("recovery of node {node} discards {file}, although no fault has damaged its disk: {reason}")
         [rule: "A kill or a power loss at any moment leaves no damaged snapshot, and no hole between the segments of a log."]
-        [remedy: "node {node} orders and syncs the changes of its files so that each step leaves a valid log"]
     LossUnnoticed "loss_unnoticed" {}
         ("recovery of node {node} does not notice that synced data is missing")
         [rule: "A node that starts notices if its disk has lost data that was synced."]
@@ -127,14 +133,14 @@ kinds! { on node;
         ("recovery of node {node} has a batch at {offset}, where the durable log has none")
         [rule: "A node that starts finds each synced batch at the offset where it was written."]
     RecoveredDiffers "recovered_differs" { offset: Offset, epoch: Epoch, disk_epoch: Epoch }
-        ("recovery of node {node} has epoch {epoch} at offset {offset}, but the durable record is of epoch {disk_epoch}")
+        ("recovery of node {node} has a batch of epoch {epoch} at offset {offset}, but the durable one has {}",
+         if epoch == disk_epoch { "another checksum or length".into() } else { format!("epoch {disk_epoch}") })
         [rule: "A node that starts finds each synced batch with the epoch and the records that were written."]
     QuorumStateLost "quorum_state_lost" { epoch: Epoch }
-        ("recovery of node {node} lost the quorum-state of epoch {epoch}")
-        [rule: "A node that starts reads the quorum-state file that it had synced to disk."]
+        ("recovery of node {node} finds no epoch and no vote, but epoch {epoch} is durable")
+        [rule: "A node that starts reads the epoch and the vote that it had synced to disk."]
     QuorumStateOlder "quorum_state_older" { epoch: Epoch, vote_node: Option<ReplicaId>, disk_epoch: Epoch, disk_vote_node: Option<ReplicaId> }
-        ("recovery of node {node} has the quorum-state of epoch {epoch} with a vote for {}, but the durable one is of epoch {disk_epoch} with a \
-          vote for {}", name(vote_node), name(disk_vote_node))
+        ("recovery of node {node} has epoch {epoch} with a vote for {}, but epoch {disk_epoch} with a vote for {} is durable", name(vote_node), name(disk_vote_node))
         [rule: "A node that starts has the epoch and the vote that it had last synced to disk, or later ones."]
 
     // files_are_in_order
@@ -177,7 +183,7 @@ kinds! { on node;
         ("node {node}: {segments} segments were left before they were full, {file} with {bytes} bytes")
         [rule: "A node begins a new segment only when the next batch does not fit into the current one."]
     EpochsListedWrongly "epochs_listed_wrongly" { found: String, owed: String }
-        ("node {node}: leader-epoch-checkpoint is {found:?}, the batches say {owed:?}")
+        ("node {node}: leader-epoch-checkpoint differs from the batches: {}", checkpoint_difference(found, owed))
         [rule: "The file leader-epoch-checkpoint lists exactly the epochs of the log, each with its first offset."]
     StartNotInFiles "start_not_in_files" { start_offset: Offset, first_offset: Offset }
         ("node {node}: the log starts at {start_offset}, the first segment at {first_offset}")
@@ -204,8 +210,8 @@ kinds! { on node;
     QuorumStateNotStatic "quorum_state_not_static" { text: String }
         ("node {node}: quorum-state is not of version 0, although the configuration names the voters: {text}")
         [rule: "If the configuration names the voters, the file quorum-state has version 0, as Kafka writes it."]
-    IndexDiffers "index_differs" { file: FileName, found: String, owed: String }
-        ("node {node}: {file} is {found}, the batches say {owed}")
+    IndexDiffers "index_differs" { file: FileName, found: String, owed: String, difference: String }
+        ("node {node}: {file} differs from the batches: {difference}")
         [rule: "The offset index of a closed segment has exactly the entries that Kafka would write for its batches."]
     IndexFalls "index_does_not_ascend" { file: FileName, found: String }
         ("node {node}: {file} does not ascend: {found}")
@@ -219,6 +225,15 @@ kinds! { on node;
     TimeIndexMissing "time_index_missing" { file: FileName, missing: usize }
         ("node {node}: {file} is missing, one of {missing}")
         [rule: "A closed segment with records has a time index with at least one entry."]
+}
+
+/// The first difference between two such files. A wrong entry says more than the count before it.
+fn checkpoint_difference(found: &str, expected: &str) -> String {
+    let [found, expected] = [found, expected].map(|text| Vec::from_iter(text.split('\n')));
+    match found.get(2..).zip(expected.get(2..)).filter(|(found, expected)| found != expected) {
+        Some((found, expected)) => first_difference("entry", found, expected),
+        None => first_difference("line", &found, &expected),
+    }
 }
 
 fn epoch_or_none(epoch: &Option<Epoch>) -> String {

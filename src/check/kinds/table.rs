@@ -33,16 +33,18 @@ pub(crate) struct Explanation {
     pub word: &'static str,
     /// The rule that the check enforces, in whole sentences that need no other page. It has no names in braces.
     pub rule: &'static str,
-    /// The correct behaviour instead of the violation.
+    /// The correct behaviour instead of the violation. A row has one only if it holds for every cause of that kind.
     pub remedy: Option<&'static str>,
     /// The promise that the node made too early, and the part of it that a power loss would leave. `{place}` is the node as
     /// the trace names it, and a list stands for its length.
     pub stake: Option<&'static str>,
+    /// The kind from which this one was split. Lists of findings and baselines with that word still match.
+    pub was: Option<&'static str>,
 }
 
 impl Explanation {
     pub(super) const fn of(word: &'static str, rule: &'static str) -> Explanation {
-        Explanation { word, rule, remedy: None, stake: None }
+        Explanation { word, rule, remedy: None, stake: None, was: None }
     }
 
     pub(super) const fn remedy(self, sentence: &'static str) -> Explanation {
@@ -51,6 +53,10 @@ impl Explanation {
 
     pub(super) const fn stake(self, sentence: &'static str) -> Explanation {
         Explanation { stake: Some(sentence), ..self }
+    }
+
+    pub(super) const fn was(self, word: &'static str) -> Explanation {
+        Explanation { was: Some(word), ..self }
     }
 }
 
@@ -108,6 +114,13 @@ impl Known for Value {
     fn known(&self) -> Option<Fact> {
         Some(Fact::Text(value::name(self.0)))
     }
+}
+
+/// The first place at which two lists differ, with both values: `line 3 is "2 7", expected "2 9"`. Places count from 1.
+pub(crate) fn first_difference<T: PartialEq + fmt::Debug>(noun: &str, found: &[T], expected: &[T]) -> String {
+    let index = found.iter().zip(expected).take_while(|(one, other)| one == other).count();
+    let value = |list: &[T], absent: &str| list.get(index).map_or(absent.to_owned(), |value| format!("{value:?}"));
+    format!("{noun} {} is {}, expected {}", index + 1, value(found, "missing"), value(expected, "none"))
 }
 
 /// A node, or that there is none.

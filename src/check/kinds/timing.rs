@@ -17,15 +17,19 @@ kinds! { on node;
                   answered"]
 
     // timers_are_kept
-    RoleEndsEarly "role_ends_early" { role: RoleKind, epoch: Epoch, early: Duration }
-        ("node {node} stops being {} in epoch {epoch} without a reason, {early:?} before its timer may fire", role.name())
+    RoleEndsEarly "role_ends_early" { role: RoleKind, epoch: Epoch, early: Duration, next_role: RoleKind }
+        ("node {node} goes from {} in epoch {epoch} to {} without a reason, {early:?} before its timer may fire",
+         role.name(), next_role.name())
         [rule: "A voter gives up its role on its own only when the timeout of that role has passed."]
         [remedy: "node {node} stays {role} until its timer fires"]
-    RoleEndsLate "role_ends_late" { role: RoleKind, epoch: Epoch, late: Duration }
-        ("node {node} is still {} in epoch {epoch}, although that role had to end {late:?} ago", role.name())
+    RoleEndsLate "role_ends_late" { role: RoleKind, epoch: Epoch, late: Duration, reason: &'static str }
+        ("node {node} is still {} in epoch {epoch}, {late:?} after {reason}", role.name())
         [rule: "A voter leaves its role when the timeout of that role has passed, or when a message of the leader \
                 ends it."]
-        [remedy: "node {node} keeps its timer running, and leaves the role when it fires"]
+    RemovedLeaderLeadsOn "removed_leader_leads_on" { role: RoleKind, epoch: Epoch, late: Duration }
+        ("node {node} still leads epoch {epoch}, {late:?} after it has committed its own removal from the voters")
+        [rule: "A leader that has removed itself resigns in the step that commits that change."]
+        [was: "role_ends_late"]
     CampaignsDuringInstall "campaigns_during_install" { epoch: Epoch }
         ("node {node} campaigns in epoch {epoch} while it installs a snapshot")
         [rule: "A voter does not campaign while a snapshot replaces its log."]
@@ -63,7 +67,6 @@ kinds! { on node;
         ("the leader of epoch {epoch} resigned, and node {leader_node} leads epoch {leader_epoch} after {took:?}, the limit is {owed:?}")
         [rule: "When a leader resigns in a cluster without faults, a successor wins the next epoch without waiting \
                 for an election timeout."]
-        [remedy: "the successor that the leader names first campaigns at once, and wins the next epoch"]
     StopLate "stop_late" { took: Duration, owed: Duration }
         ("node {node} was asked to stop and did so after {took:?}; the limit is {owed:?}, and another node must lead first")
         [rule: "In a cluster without faults, a leader that is asked to stop waits until another node leads, and then \
@@ -79,15 +82,13 @@ kinds! { on node;
         ("only node {cut_off_node} was cut off, but node {node} changed: it is {}", state(role, epoch))
         [rule: "A single follower that is cut off, and later reconnected, changes no epoch and no role of another \
                 node."]
-        [remedy: "node {cut_off_node} gets no pre-vote, because the others hear the leader, and stays in its epoch"]
 
     // cut_off_leader_steps_down
     CutOffLeaderStays "cut_off_leader_stays" { leader_node: usize, epoch: Epoch, owed: Duration }
         ("node {leader_node} was cut off while it led epoch {epoch}, and led it for more than {owed:?}")
-        [rule: "A leader resigns if no majority of the voters has fetched from it for one and a half fetch timeouts."]
-        [remedy: "node {leader_node} steps down after {owed} without fetches of a majority"]
+        [rule: "A leader steps down if it does not hear from a majority of the voters in time."]
+        [remedy: "node {leader_node} steps down within {owed}"]
     CutOffLeaderNotReplaced "cut_off_leader_not_replaced" { leader_node: usize, epoch: Epoch, owed: Duration }
         ("node {leader_node}, leader of epoch {epoch}, was cut off, and no other led within {owed:?}")
         [rule: "When only the leader is cut off, the other voters elect a new leader in time."]
-        [remedy: "another voter campaigns when its fetch timeout is over, and wins"]
 }

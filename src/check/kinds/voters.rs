@@ -11,8 +11,7 @@ kinds! { on node;
          voters_offset.map_or(String::new(), |offset| format!(" at offset {offset}")),
          if own_nodes == voter_nodes { ", with another directory id" } else { "" })
         [rule: "A node's voters are those of the last voter record in its log, committed or not. Without one, they are those of \
-                its snapshot, its bootstrap checkpoint or its configuration."]
-        [remedy: "node {node} reads every voter record that it appends, and forgets every one that it truncates"]
+                its snapshot, or its initial ones."]
     OutgoingDiffer "outgoing_voters_differ_from_log" { own_nodes: Vec<usize>, voter_nodes: Vec<usize>, voters_offset: Option<Offset> }
         ("node {node} has the outgoing voters {own_nodes:?}, but its log has {voter_nodes:?}{}",
          voters_offset.map_or(String::new(), |offset| format!(" at offset {offset}")))
@@ -63,13 +62,13 @@ kinds! { on node;
         ("node {node} changes the voters at offset {voters_offset}, before any record of its epoch {epoch} is committed")
         [rule: "A leader changes the voters only after it has committed a record of its own epoch. Until then, a change of an \
                 earlier leader that it does not know may still be committed."]
-        [remedy: "node {node} refuses the change with REQUEST_TIMED_OUT"]
+        [remedy: "node {node} refuses the change"]
     ChangeOverlaps "changes_overlap" { voters_offset: Offset, previous_offset: Offset, epoch: Epoch }
         ("node {node} changes the voters at offset {voters_offset} in epoch {epoch}, while the change at offset {previous_offset} \
           is not committed")
         [rule: "A leader changes the voters only after the last change is committed, so that the majorities of all sets in use \
                 overlap."]
-        [remedy: "node {node} refuses the change with REQUEST_TIMED_OUT"]
+        [remedy: "node {node} refuses the change"]
 
     // electable_nodes_are_complete
     IncompleteNodeElectable "incomplete_node_electable" {

@@ -39,7 +39,7 @@ impl BuiltIn for CanaryProperty {
     };
 
     fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
-        self.ends += 1;
+        self.ends += u64::from(self.canary == Canary::Sings);
         match self.canary {
             Canary::Silent => Ok(()),
             Canary::Sings => self.violated_in_the_end(end, None, Kind::Planted {}),

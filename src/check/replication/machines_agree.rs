@@ -22,6 +22,8 @@ use crate::time::Instant;
 #[derive(Debug, Default)]
 pub struct MachinesAgree {
     next: Vec<Offset>,
+    /// By node: the last offset at which its machine was found right, or at which it began.
+    agreed: Vec<Offset>,
     /// When each machine was last given batches.
     given_at: Vec<Instant>,
     /// By node, if it has another core: the incarnation to which its offset in `next` belongs.
@@ -99,11 +101,12 @@ impl MachinesAgree {
         let digests = if is_foreign { &mut self.foreign_digests } else { &mut self.digests };
         let (digest, by) = digests.first(end, machine, node);
         self.compared += u64::from(by != node);
+        let agreed_offset = std::mem::replace(&mut self.agreed[node], end);
         match digest == machine {
             true => Ok(()),
             false => {
                 let digests = [machine, digest].map(Checksum);
-                Err(Kind::MachinesDiffer { offset: end, digests, other_node: by })
+                Err(Kind::MachinesDiffer { offset: end, digests, other_node: by, agreed_offset })
             }
         }
     }
@@ -126,21 +129,24 @@ impl BuiltIn for MachinesAgree {
         let node = seen.observation.node;
         if self.next.len() <= node {
             self.next.resize(node + 1, Offset::ZERO);
+            self.agreed.resize(node + 1, Offset::ZERO);
             self.given_at.resize(node + 1, Instant::ZERO);
             self.incarnations.resize(node + 1, 0);
         }
         if let ObservedEvent::Restored { id, .. } = seen.observation.what {
+            self.agreed[node] = id.end;
             let given_offset = std::mem::replace(&mut self.next[node], id.end);
             let kind = Kind::MachineMisplaced { offset: id.end, given_offset };
             return if id.end < given_offset { self.violated(seen, kind) } else { Ok(()) };
         }
         if let ObservedEvent::Digest { end, machine, replayed } = seen.observation.what {
-            let kind = Kind::MachineDiffersFromLog { offset: end, digests: [machine, replayed].map(Checksum) };
+            let (digests, agreed_offset) = ([machine, replayed].map(Checksum), self.agreed[node]);
+            let kind = Kind::MachineDiffersFromLog { offset: end, digests, agreed_offset };
             return if machine == replayed { Ok(()) } else { self.violated(seen, kind) };
         }
         let judged = match seen.observation.what {
             ObservedEvent::Started { view, .. } => {
-                self.next[node] = view.log_start;
+                (self.next[node], self.agreed[node]) = (view.log_start, view.log_start);
                 return Ok(());
             }
             ObservedEvent::Applied { batches, end, machine } => {

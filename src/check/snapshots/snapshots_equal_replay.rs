@@ -8,11 +8,12 @@
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::facts::Checksum;
+use crate::check::kinds::first_difference;
 use crate::check::kinds::snapshots::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests};
 use crate::log::snapshot::Snapshot;
-use crate::log::{FileName, SnapshotId};
-use crate::record::ControlRecord;
+use crate::log::{FileName, ProducerTable, SnapshotId};
+use crate::record::{ControlRecord, VoterRecord};
 
 #[derive(Debug, Default)]
 pub(crate) struct SnapshotsEqualReplay {
@@ -46,8 +47,9 @@ impl BuiltIn for SnapshotsEqualReplay {
                 (digests[0] != digests[1]).then_some(Kind::RestoredDiffers { end_offset: id.end, digests })
             }),
             ObservedEvent::SnapshotStored { id, machine, replayed } => misplaced(seen, id).or_else(|| {
-                (replayed != Some(machine))
-                    .then_some(Kind::SnapshotDiffers { end_offset: id.end, part: "state machine" })
+                let difference = format!("the digest is {machine:08x}, expected {:08x}", replayed.unwrap_or_default());
+                let kind = Kind::SnapshotDiffers { end_offset: id.end, part: "state machine", difference };
+                (replayed != Some(machine)).then_some(kind)
             }),
             _ => return Ok(()),
         };
@@ -85,16 +87,49 @@ fn sorted_controls(snapshot: &Snapshot) -> Vec<ControlRecord> {
 
 /// The data records of another application than kraftbed's are not read.
 fn difference(snapshot: &Snapshot, replayed: &Snapshot) -> Option<Kind> {
-    let part = match snapshot.state.as_ref().zip(replayed.state.as_ref()) {
-        _ if sorted_controls(snapshot) != sorted_controls(replayed) => "voters",
-        Some((found, owed)) if (&found.machine_name, &found.machine) != (&owed.machine_name, &owed.machine) => {
-            "state machine"
+    let (controls, owed_controls) = (sorted_controls(snapshot), sorted_controls(replayed));
+    let (part, difference) = match snapshot.state.as_ref().zip(replayed.state.as_ref()) {
+        _ if controls != owed_controls => {
+            ("voters", first_difference("item", &items(&controls), &items(&owed_controls)))
         }
-        Some((found, owed)) if found.producers != owed.producers => "producers",
-        Some((found, owed)) if found.times != owed.times => "time index",
+        Some((found, owed)) if found.machine_name != owed.machine_name => {
+            ("state machine", format!("its name is {:?}, expected {:?}", found.machine_name, owed.machine_name))
+        }
+        Some((found, owed)) if found.machine != owed.machine => {
+            ("state machine", first_difference("byte", &found.machine, &owed.machine))
+        }
+        Some((found, owed)) if found.producers != owed.producers => {
+            ("producers", producers_difference(&found.producers, &owed.producers))
+        }
+        Some((found, owed)) if found.times != owed.times => {
+            ("time index", first_difference("byte", &found.times, &owed.times))
+        }
         _ => return None,
     };
-    Some(Kind::SnapshotDiffers { end_offset: snapshot.id.end, part })
+    Some(Kind::SnapshotDiffers { end_offset: snapshot.id.end, part, difference })
+}
+
+/// Each voter in these records, and each other record, in words.
+fn items(controls: &[ControlRecord]) -> Vec<String> {
+    let voter = |voter: &VoterRecord| {
+        let listeners = voter.endpoints.iter().map(|listener| format!(" at {}", listener.endpoint));
+        format!("{}{}, {:?}", voter.key().in_words(), listeners.collect::<String>(), voter.kraft_versions)
+    };
+    let of_record = |control: &ControlRecord| match control {
+        ControlRecord::Voters(voters) => voters.iter().map(voter).collect(),
+        other => vec![format!("{other:?}")],
+    };
+    controls.iter().flat_map(of_record).collect()
+}
+
+fn producers_difference(found: &ProducerTable, owed: &ProducerTable) -> String {
+    let last =
+        |(id, epoch, sequence, offset)| format!("id {id}, epoch {epoch}, sequence {sequence} at offset {offset}");
+    let [last_found, last_owed] = [found, owed].map(|table| Vec::from_iter(table.last_records().map(last)));
+    match last_found == last_owed {
+        false => first_difference("the last record of producer", &last_found, &last_owed),
+        true => first_difference("byte", &found.save(), &owed.save()),
+    }
 }
 
 #[cfg(test)]
@@ -102,7 +137,6 @@ mod tests {
     use super::*;
     use crate::check::fixture::Stage;
     use crate::ids::{Epoch, Offset};
-    use crate::log::ProducerTable;
     use crate::log::snapshot::SnapshotState;
     use crate::time::Timestamp;
 
@@ -129,7 +163,7 @@ mod tests {
             (snapshot(2, 2, "a"), "inside the batch"),
             (snapshot(4, 2, "a"), "the committed log ends at 3"),
             (snapshot(3, 1, "a"), "is of epoch 2"),
-            (snapshot(3, 2, "b"), "state machine"),
+            (snapshot(3, 2, "b"), "state machine: byte 1 is 98, expected 97"),
         ] {
             assert!(named(wrong).unwrap_err().contains(words), "{words}");
         }

@@ -171,7 +171,10 @@ fn epoch_is_durable(disk: &DiskView<'_>, epoch: Epoch, leader: Option<ReplicaId>
 fn fetch_is_durable(disk: &DiskView<'_>, mirror: Option<&Mirror>, fetch: &FetchRequest) -> Result<(), Kind> {
     let Some(offset) = fetch.offset else { return Ok(()) };
     log_is_durable(disk, mirror, offset, fetch.last_epoch).map_err(|undurable| match undurable {
-        Undurable::End(durable_offset) => Kind::FetchNotDurable { offset, durable_offset },
+        Undurable::End(durable_offset) => match mirror.and_then(|mirror| mirror.state).map(|state| state.log_end) {
+            Some(end_offset) if end_offset < offset => Kind::FetchBeyondLog { offset, durable_offset, end_offset },
+            _ => Kind::FetchNotDurable { offset, durable_offset },
+        },
         Undurable::Epochs(epoch, disk_epoch) => Kind::FetchOfOtherEpoch { offset, epoch, disk_epoch },
     })
 }
@@ -186,8 +189,12 @@ fn acknowledgement_is_true(
     if disk.quorum.is_some_and(|quorum| quorum.epoch > epoch) {
         return Ok(());
     }
-    if end > disk.durable_end() {
-        return Err(Kind::AcknowledgementNotDurable { offset: end, durable_offset: disk.durable_end() });
+    let (durable_offset, end_offset) = (disk.durable_end(), last_of(disk).1);
+    if end > end_offset.max(durable_offset) {
+        return Err(Kind::AcknowledgedBeyondLog { offset: end, durable_offset, end_offset });
+    }
+    if end > durable_offset {
+        return Err(Kind::AcknowledgementNotDurable { offset: end, durable_offset });
     }
     let leads = |leader: &&Mirror| leader.state.is_some_and(|it| (it.role, it.epoch) == (RoleKind::Leader, epoch));
     let leader = seen.ledger.node(leader_node).filter(leads);

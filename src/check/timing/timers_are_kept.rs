@@ -166,7 +166,20 @@ impl Timers {
         if let Some(late) =
             time.late_by(self.latest).filter(|_| has_timer && !state.withholds_vote && !self.is_installing)
         {
-            return Err(Kind::RoleEndsLate { role, epoch, late });
+            let reason = match role {
+                RoleKind::Leader if !mirror.may_campaign() => {
+                    return Err(Kind::RemovedLeaderLeadsOn { role, epoch, late });
+                }
+                RoleKind::Leader => "the time in which a majority of the voters had to fetch",
+                RoleKind::Follower if self.is_leader_gone => "its turn to succeed the leader that has resigned",
+                RoleKind::Follower => "its fetch timeout",
+                // The request of the last step has ended the role.
+                RoleKind::Prospective if self.latest == self.step.at => {
+                    "a BeginQuorumEpoch or EndQuorumEpoch of its epoch"
+                }
+                _ => "its election timeout",
+            };
+            return Err(Kind::RoleEndsLate { role, epoch, late, reason });
         }
         self.step = CurrentStep { at: now, earliest_before: self.earliest, ..CurrentStep::default() };
         self.on_input(mirror, node, (role, epoch), input);
@@ -249,7 +262,7 @@ impl Timers {
         if let Some((left, left_epoch)) = before
             && let Some(early) = self.too_early_by(mirror, left, (role, epoch == left_epoch))
         {
-            return Err(Kind::RoleEndsEarly { role: left, epoch: left_epoch, early });
+            return Err(Kind::RoleEndsEarly { role: left, epoch: left_epoch, early, next_role: role });
         }
         let (settings, inherited) = (&time.settings, (self.earliest, self.latest));
         self.restart_election_timer(time);

@@ -1,8 +1,10 @@
 //! Help, output, progress and signals, for all commands.
 
+pub(crate) mod detail;
 pub mod examples;
 pub mod manual;
 pub(crate) mod numbers;
+pub(crate) mod option_groups;
 pub(crate) mod overview;
 pub(crate) mod paths;
 pub(crate) mod progress;

@@ -1,4 +1,4 @@
-//! Shows how far a long command is: a bar on a terminal, elsewhere a line every few seconds.
+//! Shows how far a long command is: a bar on a terminal, elsewhere a line now and then.
 #![expect(clippy::disallowed_types, reason = "commands have a clock and a terminal")]
 
 use std::io::IsTerminal;
@@ -7,6 +7,7 @@ use std::time::Instant;
 
 use indicatif::{ProgressBar, ProgressStyle};
 
+use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::complain;
 
 /// The bar or the line of one command, on standard error.
@@ -14,16 +15,19 @@ pub struct ProgressLine {
     bar: Option<ProgressBar>,
     began: Instant,
     printed: AtomicU64,
+    seconds_between_lines: f64,
 }
 
 impl ProgressLine {
     /// `template` is the text of the bar.
-    pub fn new(template: &str) -> ProgressLine {
+    pub fn new(template: &str, detail: Detail) -> ProgressLine {
         let style = ProgressStyle::with_template(template).unwrap_or_else(|_| ProgressStyle::default_bar());
         let bar = std::io::stderr().is_terminal().then(|| ProgressBar::new(0).with_style(style));
         // A terminal whose type is unknown or `dumb` shows no bar.
         let bar = bar.filter(|bar| !bar.is_hidden());
-        ProgressLine { bar, began: Instant::now(), printed: AtomicU64::new(0) }
+        // Some build servers end a job that prints nothing for ten minutes.
+        let seconds_between_lines = if detail == Detail::Verbose { 5.0 } else { 300.0 };
+        ProgressLine { bar, began: Instant::now(), printed: AtomicU64::new(0), seconds_between_lines }
     }
 
     /// Seconds since the beginning; never zero.
@@ -38,7 +42,7 @@ impl ProgressLine {
             bar.set_position(done);
             return bar.set_message(message);
         }
-        let slot = (self.seconds() / SECONDS_BETWEEN_LINES) as u64;
+        let slot = (self.seconds() / self.seconds_between_lines) as u64;
         if self.printed.fetch_max(slot, Ordering::Relaxed) < slot {
             complain(format_args!("{counted}  {message}"));
         }
@@ -51,6 +55,3 @@ impl ProgressLine {
         }
     }
 }
-
-/// Without a terminal, a line of progress this often.
-const SECONDS_BETWEEN_LINES: f64 = 5.0;

@@ -39,6 +39,16 @@ pub fn say(text: impl Display) -> Result<(), Unwritten> {
     write(plain::line(text))
 }
 
+/// The same for a sentence, which is broken into lines that fit a terminal.
+pub(crate) fn say_folded(text: impl Display) -> Result<(), Unwritten> {
+    write(plain::folded(&plain::line(text)))
+}
+
+/// Writes a remark of kraftbed to standard error, in lines that fit a terminal.
+pub(crate) fn remark(text: impl Display) {
+    complain_lines(plain::folded(&plain::line(format_args!("kraftbed: {text}"))));
+}
+
 /// Writes a text of several lines, or JSON. Users' texts in it must be escaped with [`plain::line`], or be JSON strings.
 pub fn say_lines(text: impl Display) -> Result<(), Unwritten> {
     write(plain::lines(text))

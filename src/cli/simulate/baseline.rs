@@ -3,7 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use crate::campaign::store::index;
-use crate::cli::shared::stdout::{Unwritten, say};
+use crate::cli::shared::detail::Detail;
+use crate::cli::shared::stdout::{Unwritten, say_folded};
 use crate::plain;
 use crate::report::index::baseline::{Baseline, Comparison};
 use crate::report::schema::baseline::{ComparedFailure, Status};
@@ -27,15 +28,19 @@ impl Arguments {
 }
 
 /// The short text that stands for a group of failures if all of them are old.
-pub(crate) fn old_text(comparison: Option<&Comparison>, signature: &str) -> Option<String> {
+pub(crate) fn old_text(comparison: Option<&Comparison>, signature: &str, detail: Detail) -> Option<String> {
     let comparison = comparison.filter(|comparison| comparison.is_all_old(signature))?;
-    Some(comparison.of_group(signature).map(text).collect())
+    let lines = |failure: &ComparedFailure| match detail {
+        Detail::Verbose => text(failure),
+        Detail::Brief => headline(failure),
+    };
+    Some(comparison.of_group(signature).map(lines).collect())
 }
 
 /// The lines below a group of failures of which some are new. `replay` is the line that the group has shown.
 pub(crate) fn new_text(signature: &str, comparison: Option<&Comparison>, replay: &str) -> String {
     let lines = |failure: &ComparedFailure| match failure.status {
-        Status::New if failure.replay == replay => format!("new: {}\n", plain::line(&failure.reason)),
+        Status::New if failure.replay == replay => plain::folded(&format!("new: {}\n", plain::line(&failure.reason))),
         _ => text(failure),
     };
     comparison.into_iter().flat_map(|comparison| comparison.of_group(signature)).map(lines).collect()
@@ -44,13 +49,17 @@ pub(crate) fn new_text(signature: &str, comparison: Option<&Comparison>, replay:
 /// Says the failures that are gone.
 pub(crate) fn say_gone(comparison: Option<&Comparison>) -> Result<(), Unwritten> {
     let mut gone = comparison.into_iter().flat_map(Comparison::gone);
-    gone.try_for_each(|failure| say(format_args!("GONE {}: {}", failure.signature, failure.reason)))
+    gone.try_for_each(|failure| say_folded(format_args!("GONE {}: {}", failure.signature, failure.reason)))
 }
 
 fn text(failure: &ComparedFailure) -> String {
-    let property = failure.signature.split(':').next().unwrap_or_default();
-    let [property, message, reason, replay] =
-        [property, &failure.message, &failure.reason, &failure.replay].map(plain::line);
-    let (word, runs) = (failure.status.word().to_uppercase(), plain::counted(failure.runs, "run"));
-    format!("{word} {property}: {message}\nin {runs}; {reason}\nreplay: {replay}\n")
+    let reason =
+        plain::folded(&format!("in {}; {}", plain::counted(failure.runs, "run"), plain::line(&failure.reason)));
+    format!("{}{reason}\nreplay: {}\n", headline(failure), plain::line(&failure.replay))
+}
+
+fn headline(failure: &ComparedFailure) -> String {
+    let (word, property) =
+        (failure.status.word().to_uppercase(), failure.signature.split(':').next().unwrap_or_default());
+    plain::folded(&plain::line(format_args!("{word} {property}: {}", failure.message))) + "\n"
 }

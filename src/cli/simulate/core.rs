@@ -11,7 +11,8 @@ use std::path::Path;
 use crate::campaign::Named;
 use crate::campaign::known::Cured;
 use crate::check::{self, Evidence};
-use crate::cli::shared::stdout::{complain, say, say_lines};
+use crate::cli::shared::detail::{self, Detail};
+use crate::cli::shared::stdout::{complain, remark, say, say_folded, say_lines};
 use crate::cli::simulate::{core_name, core_new, findings, known, show};
 use crate::foreign;
 use crate::foreign::builds;
@@ -47,6 +48,8 @@ not answer `hello`; 3 it does not answer later.")]
         patch: core_name::Patch,
         #[command(flatten)]
         known: known::Arguments,
+        #[command(flatten)]
+        detail: detail::Arguments,
     },
     /// Copies an adapter that comes with kraftbed into a folder, as a start for your own.
     New(core_new::Arguments),
@@ -71,9 +74,9 @@ known; 7 a listed finding is gone.")]
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     match &arguments.action {
-        Action::Check { core, patch, known } => {
+        Action::Check { core, patch, known, detail } => {
             patch.check([core.as_str()])?;
-            run_check(&patch.on(core), known)
+            run_check(&patch.on(core), known, detail.detail())
         }
         Action::New(arguments) => core_new::run(arguments),
         Action::Source { core, class, folder } => run_source(core, class, &name::folder(folder)),
@@ -93,8 +96,8 @@ fn run_source(core: &str, class: &str, folder: &Path) -> Result<Exit, Box<dyn Er
     Ok(Exit::Passed)
 }
 
-fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error>> {
-    match foreign::open(core, &|line| complain(format_args!("kraftbed: {line}"))) {
+fn run_check(core: &str, known: &known::Arguments, detail: Detail) -> Result<Exit, Box<dyn Error>> {
+    match foreign::open(core, &|line| remark(line)) {
         // The check finds a greeting that breaks a rule again, and says how to fix it.
         Ok(()) | Err(CoreError::Broken(..)) => {}
         Err(silent) => return Err(silent.into()),
@@ -119,7 +122,9 @@ fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error
             broken.insert(rule_of(message));
         }
         failed += u32::from(matches!(result, RuleResult::Failed { .. }));
-        unwritten = unwritten.take().or(say_lines(result).err());
+        if detail == Detail::Verbose || !matches!(result, RuleResult::Kept(..)) {
+            unwritten = unwritten.take().or(say_lines(plain::folded(&result.to_string())).err());
+        }
         if let RuleResult::Failed { scenario, core, .. } = result {
             let (program, core) = (show::program(), builds::core_options(Some(core), []));
             let line = format!("replay  {program} run {scenario} --seed {SEED}{core} --known none");
@@ -127,12 +132,14 @@ fn run_check(core: &str, known: &known::Arguments) -> Result<Exit, Box<dyn Error
         }
     })?;
     if exit == Exit::Passed || failed > 0 {
-        gains(core).into_iter().for_each(|line| unwritten = unwritten.take().or(say(line).err()));
+        let kept = (broken.is_empty() && detail == Detail::Brief).then(|| "protocol: ok".to_owned());
+        kept.into_iter().chain(gains(core)).for_each(|line| unwritten = unwritten.take().or(say_folded(line).err()));
     }
     let end = match exit {
         Exit::Passed => "PASSED: the core keeps the rules as far as they were tried".to_owned(),
         Exit::Usage => "UNDECIDED the adapter cannot run this build".to_owned(),
         Exit::Undecided => "UNDECIDED: the core gave no answer".to_owned(),
+        _ if broken.contains(&None) => "FAILED: the core has crashed".to_owned(),
         _ => failure_line(broken.len(), failed),
     };
     unwritten.or(say(end).err()).map_or(Ok(exit), |error| Err(error.into()))

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::campaign::{FindingList, Named, play};
-use crate::cli::shared::stdout::complain;
+use crate::campaign::library::{LeftOut, fit_to_cores};
+use crate::campaign::{FindingList, Named};
+use crate::cli::shared::detail::Detail;
+use crate::cli::shared::stdout::remark;
 use crate::cli::simulate::consent;
 use crate::foreign::kafka_build::name::{Kafka, with_patch};
 use crate::foreign::{built_in, lists};
@@ -59,8 +61,9 @@ impl Patch {
 }
 
 impl Arguments {
-    /// Starts the cores that play these scenarios. Takes out the scenarios that they cannot play, and says so.
-    pub fn play(&self, scenarios: &mut Vec<Named>) -> Result<(), CoreError> {
+    /// Starts the cores that play these scenarios, and takes out the scenarios that they cannot play. With brief output, it names
+    /// those only if no scenario remains.
+    pub(crate) fn fit(&self, scenarios: &mut Vec<Named>, detail: Detail) -> Result<LeftOut, CoreError> {
         if let Some(core) = &self.upgrade_to {
             scenarios.iter_mut().for_each(|named| named.scenario.set_upgrade(core));
         }
@@ -72,9 +75,12 @@ impl Arguments {
             self.patch.check(scenarios.iter().flat_map(|named| named.scenario.cores())).map_err(CoreError::Silent)?;
             scenarios.iter_mut().for_each(|named| named.scenario.change_cores(|core| self.patch.on(core)));
         }
-        play(scenarios, core.as_deref(), &|line| complain(format_args!("kraftbed: {line}")))?;
+        let left_out = fit_to_cores(scenarios, core.as_deref(), &|line| remark(line))?;
+        if detail == Detail::Verbose || scenarios.is_empty() {
+            left_out.lines().for_each(remark);
+        }
         scenarios.iter().for_each(warn_of_settings);
-        Ok(())
+        Ok(left_out)
     }
 }
 
@@ -83,7 +89,7 @@ fn warn_of_settings(named: &Named) {
     let plan = named.scenario.plan(1, &named.name);
     let cores: BTreeSet<&str> = plan.all_cores().collect();
     let mistakes: BTreeSet<String> = cores.into_iter().filter_map(|core| parse(core).err()).collect();
-    mistakes.iter().for_each(|mistake| complain(format_args!("kraftbed: {}: {mistake}", named.path)));
+    mistakes.iter().for_each(|mistake| remark(format_args!("{}: {mistake}", named.path)));
 }
 
 /// The core that is meant, with the version that `kafka` alone stands for.

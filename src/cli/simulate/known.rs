@@ -1,12 +1,13 @@
 //! Prints the known findings of `run` and `sweep`.
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use crate::campaign::known::{Cured, FindingList, ListedFinding};
 use crate::campaign::sweep::plan_for;
 use crate::campaign::{Named, Sweep, SweepSettings};
-use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
+use crate::cli::shared::detail::Detail;
+use crate::cli::shared::stdout::{Unwritten, complain, remark, say_folded, say_lines};
 use crate::cli::simulate::show;
 use crate::foreign::lists;
 use crate::foreign::runner;
@@ -16,7 +17,8 @@ use crate::plain::counted;
 use crate::plant::{Plant, Plants};
 use crate::report::schema::run::CuredRun;
 use crate::report::schema::sweep::KnownFinding;
-use crate::sim::{Finished, RunOptions};
+use crate::sim::RunOptions;
+use crate::sim::runner::Played;
 
 /// The arguments about known findings.
 #[derive(Debug, clap::Args)]
@@ -53,7 +55,7 @@ impl Arguments {
         }
         let notes: BTreeSet<String> = cores.iter().filter_map(|core| lists::note(core)).collect();
         for note in notes.iter().filter(|_| known.asked.is_none()) {
-            complain(format_args!("kraftbed: {}", plain::line(note)));
+            remark(note);
         }
         Ok(known)
     }
@@ -82,21 +84,27 @@ pub(crate) fn seen(result: &Sweep, options: &SweepSettings) -> Vec<KnownFinding>
     seen
 }
 
-/// Says the known findings of a sweep, each with its ticket and a line that shows it; and those that are gone.
-pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings) -> Result<(), Unwritten> {
-    for KnownFinding { message, name, replay, runs, seed, ticket, .. } in seen(result, options) {
+/// Says the known findings of a sweep, and those that are gone. Verbose output has a command that shows each.
+pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings, detail: Detail) -> Result<(), Unwritten> {
+    for KnownFinding { message, name, replay, runs, scenario, seed, ticket } in seen(result, options) {
+        if detail == Detail::Brief {
+            let scenario = Path::new(&scenario).file_stem().unwrap_or_default().display();
+            let ticket = ticket.map_or(String::new(), |ticket| format!(", {ticket}"));
+            say_folded(format_args!("KNOWN {name}: {}, first {scenario} seed {seed}{ticket}", counted(runs, "run")))?;
+            continue;
+        }
         let listed = options.known.findings.iter().find(|finding| finding.name == name);
         let about = listed.map_or(String::new(), ListedFinding::description);
-        say(format_args!("KNOWN {}: {}", plain::line(&name), plain::line(about)))?;
+        say_folded(format_args!("KNOWN {}: {}", plain::line(&name), plain::line(about)))?;
         let ticket = ticket.unwrap_or_else(|| "none found".to_owned());
         let (all, verb) = (counted(result.runs, "run"), if runs == 1 { "shows" } else { "show" });
-        say(format_args!("ticket: {}; {runs} of {all} {verb} it", plain::line(&ticket)))?;
-        say(format_args!("seed {seed}: {}", plain::line(&message)))?;
+        say_folded(format_args!("ticket: {}; {runs} of {all} {verb} it", plain::line(&ticket)))?;
+        say_folded(format_args!("seed {seed}: {}", plain::line(&message)))?;
         say_lines(format_args!("replay: {replay}\n"))?;
     }
     for finding in options.known.gone(&result.known, &options.scenarios, &result.runs_of) {
         let (name, shown_by) = (plain::line(&finding.name), &finding.shown_by);
-        say(format_args!(
+        say_folded(format_args!(
             "GONE {name}: {} of {} should have shown it",
             counted(shown_by.seeds, "run"),
             shown_by.scenario
@@ -136,11 +144,12 @@ pub(crate) fn run_cured(
     plants: &[Plant],
     outcome: &Outcome,
     options: RunOptions,
-) -> Option<(Again, Option<(Named, Finished)>)> {
+) -> Option<(Again, Option<(Named, Played)>)> {
     let (suspected, _) = known.finding(named, outcome)?;
     let quirks = plants.iter().copied().fold(Plants::NONE, Plants::and);
     let mut last = None;
-    let again = |named: &Named| last.insert(runner::run(&plan_for(named, seed, quirks), options)).outcome.clone();
+    let again =
+        |named: &Named| last.insert(runner::play(&plan_for(named, seed, quirks), options)).finished.outcome.clone();
     let Cured { named, made, found } = known.go_on((named, outcome.clone()), again);
     let mut text = String::new();
     if found.iter().all(|found| found.name != suspected.name) {

@@ -6,8 +6,9 @@ use std::path::{Path, PathBuf};
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::{files, index};
 use crate::check::kinds;
+use crate::cli::shared::detail::Detail;
 use crate::cli::shared::paths::warn_of_format;
-use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
+use crate::cli::shared::stdout::{Unwritten, complain, say, say_folded, say_lines};
 use crate::cli::simulate::{baseline, show};
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
@@ -127,13 +128,13 @@ fn write(
 fn say_failures(joined: &Index, comparison: Option<&Comparison>) -> Result<(), Unwritten> {
     for way in joined.ways().iter().filter(|way| !way.is_as_expected) {
         let signature = way.trouble.signature.as_deref().unwrap_or_default();
-        if let Some(old) = baseline::old_text(comparison, signature) {
+        if let Some(old) = baseline::old_text(comparison, signature, Detail::Verbose) {
             say_lines(old.trim_end())?;
             continue;
         }
         let property = way.trouble.property.as_deref().unwrap_or_default();
-        say(format_args!("FAILED {property}: {}", way.trouble.message))?;
-        let rule = kinds::rule_line(property, way.trouble.details.as_ref());
+        say_folded(format_args!("FAILED {property}: {}", way.trouble.message))?;
+        let rule = plain::folded(&kinds::rule_line(property, way.trouble.details.as_ref()));
         let new = baseline::new_text(signature, comparison, &way.trouble.replay);
         say_lines(format!("{rule}replay: {}\n{new}", plain::line(&way.trouble.replay)).trim_end())?;
     }
@@ -146,10 +147,10 @@ fn say_gaps(joined: &Index) -> Result<(), Unwritten> {
         say(format_args!("never exercised: {what}"))?;
     }
     for told in joined.escapes() {
-        say(format_args!("not caught: {told}"))?;
+        say_folded(format_args!("not caught: {told}"))?;
     }
     if let Some(missing) = joined.missing_words() {
-        say(format_args!("missing: {missing}"))?;
+        say_folded(format_args!("missing: {missing}"))?;
     }
     for share in joined.interrupted_shares() {
         say(format_args!("interrupted: {share}"))?;
@@ -167,7 +168,7 @@ fn say_undecided(joined: &Index) -> Result<(), Unwritten> {
     let Some(run) = undecided.min_by_key(|run| run.seed) else { return Ok(()) };
     let (path, why) =
         (&joined.scenarios[run.scenario].path, run.trouble.as_ref().map_or("", |trouble| &trouble.message));
-    say(show::undecided(path, run.seed, why))
+    say_folded(show::undecided(path, run.seed, why))
 }
 
 const AFTER_HELP: &str = "\

@@ -11,6 +11,7 @@ pub mod export;
 mod findings;
 pub mod hunt;
 pub mod known;
+mod left_out;
 pub mod list;
 pub mod merge;
 pub mod origin;

@@ -62,11 +62,12 @@ fn of_run(folder: &Path) -> Result<String, String> {
     }
     let verdict = String::from_utf8(read(&verdict_file)?)
         .map_err(|error| wrong(&verdict_file, format!("{error}: expected JSON in UTF-8")))?;
-    let events = codec::decode(&read(&trace_file)?).map_err(|error| wrong(&trace_file, error))?;
+    let (events, states) = codec::decode_with_states(&read(&trace_file)?).map_err(|error| wrong(&trace_file, error))?;
     // Without one, the page shows what the verdict names.
     let core = std::fs::read_to_string(folder.join(files::LINEARIZABILITY)).ok();
     let core = core.and_then(|text| result::Core::parse(&text));
-    result::page_with_log(&verdict, core.as_ref(), &events, &results::log_of(folder), &results::replay_of(folder))
+    let (log, replay) = (results::log_of(folder), results::replay_of(folder));
+    result::page_of_run(&verdict, core.as_ref(), (&events, &states), &log, &replay)
         .map_err(|error| wrong(&verdict_file, error))
 }
 

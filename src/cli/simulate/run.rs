@@ -1,4 +1,4 @@
-//! `kraftbed run SCENARIO [SEED]`: one simulated run; the drawn parameters first, the verdict last.
+//! `kraftbed run SCENARIO [SEED]`: one simulated run; a failure begins with its verdict, and a run that passes ends with it.
 #![expect(clippy::disallowed_types, reason = "commands have a clock")]
 
 use std::error::Error;
@@ -10,13 +10,15 @@ use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{build, evidence, files, results};
 use crate::campaign::sweep::plan_for;
 use crate::campaign::{FindingList, Library, Named, ordered};
+use crate::check;
+use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
-use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
+use crate::cli::shared::stdout::{Unwritten, complain, say, say_folded, say_lines};
 use crate::cli::simulate::{core_name, debug, environment, known, origin, power_loss, show};
 use crate::foreign;
 use crate::foreign::runner;
 use crate::outcome::{Exit, Outcome, Verdict};
-use crate::plain::counted;
+use crate::plain::{self, counted};
 use crate::plant::{Plant, Plants};
 use crate::report::junit::{self, Case, Suite};
 use crate::report::schema::disks::{Disks, OrderedRun};
@@ -64,6 +66,8 @@ pub struct Arguments {
     known: known::Arguments,
     #[command(flatten)]
     debug: debug::Arguments,
+    #[command(flatten)]
+    detail: detail::Arguments,
     /// Print every event, and the log lines of another core among them.
     #[arg(long)]
     trace: bool,
@@ -88,25 +92,29 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let plan = plan_for(named, seed, quirks);
     let as_json = arguments.output == "json";
     // The run is made and judged even if its output is on a full disk.
-    let mut unsaid = if as_json { None } else { say_lines(results::parameters(&plan)).err() };
+    let detail = arguments.detail.detail();
+    let is_announced = !as_json && detail == Detail::Verbose;
+    let mut unsaid = is_announced.then(|| say_lines(results::parameters(&plan)).err()).flatten();
     arguments.debug.wait(named);
     let began = std::time::Instant::now();
     let (until, events_max) = (arguments.until, arguments.events_max);
     let options = RunOptions { trace: Trace::Recorded, until, events_max };
     // Only a violation leads to a second run, and a violation leaves no events packed.
-    let Played { finished: first, earlier, .. } = runner::run_packed(&plan, options);
-    let (took, first_digest) = (began.elapsed(), first.outcome.digest);
-    arguments.debug.end(&first.outcome);
-    let (again, last) = known::run_cured(&known, named, seed, &arguments.plant, &first.outcome, options).unzip();
-    let (named, finished) = &last.flatten().unwrap_or_else(|| (named.clone(), first));
+    let first = runner::run_packed(&plan, options);
+    let (took, outcome) = (began.elapsed(), &first.finished.outcome);
+    let first_digest = outcome.digest;
+    arguments.debug.end(outcome);
+    let (again, last) = known::run_cured(&known, named, seed, &arguments.plant, outcome, options).unzip();
+    let (named, Played { finished, earlier, states, .. }) = &last.flatten().unwrap_or_else(|| (named.clone(), first));
     foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
     let plan = plan_for(named, seed, quirks);
     let replay = show::replay(named, seed, &arguments.plant, &known, events_max);
     let ordered = ordered::compare(&plan, &finished.outcome, options);
-    let evidence = evidence::of_failure(&plan, finished);
-    let run = JudgedRun { plan: &plan, finished, earlier, again: again.as_ref(), replay, evidence, ordered };
-    let (replay, earlier) = (Some(&*run.replay), Some(&run.earlier));
-    let remarks = Remarks { until, replay, earlier, known: run.cured(), ordered: run.ordered.clone() };
+    let evidence = evidence::of_failure(&plan, finished, states);
+    let run =
+        JudgedRun { named, plan: &plan, finished, earlier, again: again.as_ref(), replay, evidence, ordered, detail };
+    let (replay, earlier, states) = (Some(&*run.replay), Some(earlier), Some(states));
+    let remarks = Remarks { until, replay, earlier, states, known: run.cured(), ordered: run.ordered.clone() };
     let folder = results::write_run(named, &show::results_root(), &plan, finished, remarks);
     let digest = if arguments.expect_digest == Some(first_digest) { first_digest } else { finished.outcome.digest };
     let case = run.case(took).with_digests((arguments.expect_digest.unwrap_or(digest), digest));
@@ -119,7 +127,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         return Ok(Exit::Nondeterminism);
     }
     if let Some(again) = again.as_ref().filter(|_| !as_json) {
-        unsaid = unsaid.or(say_lines(again.text.trim_end()).err());
+        unsaid = unsaid.or(say_lines(plain::folded(again.text.trim_end())).err());
     }
     let exit = again.map_or_else(|| finished.outcome.exit_expecting(&plan.expect), |again| again.exit);
     let exit = show::unless_unwritten(exit, folder.err().or(junit.and_then(Result::err)));
@@ -128,15 +136,17 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
 
 /// The run that the command shows.
 struct JudgedRun<'a> {
+    named: &'a Named,
     plan: &'a Plan,
     finished: &'a Finished,
-    earlier: PackedEvents,
+    earlier: &'a PackedEvents,
     /// The repetition with a cure, if the first run ended in a known finding.
     again: Option<&'a known::Again>,
     replay: String,
     evidence: String,
     /// The same run with metadata in order.
     ordered: Option<OrderedRun>,
+    detail: Detail,
 }
 
 impl JudgedRun<'_> {
@@ -168,8 +178,12 @@ impl JudgedRun<'_> {
             let events = self.earlier.followed_by(&outcome.trace);
             core_log::among(events, &core_log::parse(&self.finished.core_log)).try_for_each(say)?;
         }
-        if let (Some(folder), false) = (folder, matches!(outcome.verdict, Verdict::Violated(_))) {
-            say(format_args!("faults: {}", show::faults(outcome)))?;
+        let is_violated = matches!(outcome.verdict, Verdict::Violated(_));
+        if !is_violated && self.detail == Detail::Brief {
+            say_lines(results::changed_parameters(self.named, self.plan).trim_end())?;
+        }
+        if let Some(folder) = folder.filter(|_| !is_violated) {
+            say_folded(format_args!("faults: {}", show::faults(outcome)))?;
             say(format_args!("files: {} (`kraftbed report` makes a page of them)", folder.display()))?;
         }
         self.say_verdict(folder)?;
@@ -186,15 +200,21 @@ impl JudgedRun<'_> {
             outcome.virtual_time.as_secs_f64(),
             show::digest(outcome.digest),
         );
-        let judged =
-            results::judged_words(self.plan, self.last_outcome()).map_or(String::new(), |judged| judged + "\n");
+        let judged = results::judged_words(self.plan, self.last_outcome()).map(|judged| match self.detail {
+            Detail::Verbose => judged + "\n",
+            Detail::Brief => {
+                let count = check::judged_count(&self.last_outcome().exercised, &self.plan.waive);
+                format!("{count}; --verbose lists the properties and faults that are left out\n")
+            }
+        });
+        let judged = judged.unwrap_or_default();
         match &outcome.verdict {
             Verdict::Passed if outcome.is_stopped => {
-                say_lines(format_args!("{judged}PASSED until it was stopped: {summary}"))
+                say_lines(plain::folded(&format!("{judged}PASSED until it was stopped: {summary}")))
             }
             Verdict::Passed => say_lines(format_args!("{judged}PASSED {summary}")),
             Verdict::Undecided(why) => {
-                say(format_args!("UNDECIDED {why}"))?;
+                say_folded(format_args!("UNDECIDED {why}"))?;
                 say_lines(format_args!("{judged}{summary}"))
             }
             Verdict::Violated(_) => say_lines(format_args!("{}{judged}{summary}", self.failure_text(folder))),
@@ -204,7 +224,7 @@ impl JudgedRun<'_> {
     fn failure_text(&self, folder: Option<&Path>) -> String {
         let is_expected = self.finished.outcome.as_expected(&self.plan.expect) == Some(true);
         let word = self.again.map_or(show::word_of(is_expected), known::Again::heading);
-        let evidence = ordered::after(self.evidence.clone(), self.ordered.as_ref());
+        let evidence = show::evidence(self.named, self.plan, &self.evidence, self.ordered.as_ref());
         show::failure(&self.finished.outcome, word, &evidence, &self.replay, folder)
     }
 }
@@ -216,7 +236,9 @@ fn prepare(arguments: &Arguments) -> Result<Option<(Named, FindingList)>, Box<dy
     let is_any = !found.is_empty();
     arguments.origin.check_commands(&found, &arguments.core)?;
     arguments.debug.begin(&arguments.core);
-    arguments.core.play(&mut found)?;
+    arguments
+        .core
+        .fit(&mut found, if arguments.output == "json" { Detail::Verbose } else { arguments.detail.detail() })?;
     arguments.power_loss.apply(&mut found);
     let known = arguments.known.list_for(&found)?;
     if found.is_empty() && is_any {

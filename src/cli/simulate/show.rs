@@ -6,8 +6,8 @@ use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use crate::campaign::store::{build, files};
-use crate::campaign::{FindingList, Named};
+use crate::campaign::store::{build, files, results};
+use crate::campaign::{FindingList, Named, ordered};
 use crate::check::kinds;
 use crate::check::{self, Evidence};
 use crate::cli::shared::stdout::complain;
@@ -15,9 +15,10 @@ use crate::foreign::builds;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain;
 use crate::plant::Plant;
+use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::run::RunOutput;
 use crate::report::schema::{self, Hexadecimal};
-use crate::scenario::drawn::Expect;
+use crate::scenario::drawn::{Expect, Plan};
 use crate::sim::observe::coverage::{
     RUN_WITH_CHANGE, RUN_WITH_CHANGE_AND_CLEANING, RUN_WITH_FETCH, SNAPSHOT, STOPPED_BEFORE, VOTERS, VoterMark,
 };
@@ -171,19 +172,36 @@ pub(crate) fn voters(exercised: &BTreeMap<String, u64>) -> Option<String> {
 pub fn failure(outcome: &Outcome, word: &str, evidence: &str, replay: &str, folder: Option<&Path>) -> String {
     let Verdict::Violated(violation) = &outcome.verdict else { return String::new() };
     let property = violation.property;
-    let mut text = format!("{word} {property}: {} (at {})\n", plain::line(&violation.message), violation.at);
+    let mut text = format!("{word} {property}: {} (at {})\n", plain::line(headline(&violation.message)), violation.at);
     text.push_str(&kinds::rule_line(property, outcome.details.as_ref()));
     if !evidence.is_empty() {
         text.push_str(evidence);
         text.push('\n');
     }
-    text.push_str(&format!("faults before it: {}\n", faults(outcome)));
+    text = plain::folded(&format!("{text}faults before it: {}\n", faults(outcome)));
     if let Some(folder) = folder {
         text.push_str(&format!("files: {}\n", plain::line(folder.display())));
         text.push_str(&format!("page: {}\n", plain::line(folder.join(files::PAGE).display())));
     }
     text.push_str(&format!("replay: {replay}\n"));
     text
+}
+
+/// A message in one line. Of an exception with its stack, that is the line that names it: the last one in Python, else the first.
+fn headline(message: &str) -> String {
+    let (first, last) =
+        (message.lines().next().unwrap_or_default(), message.trim_end().lines().last().unwrap_or_default());
+    match first.strip_suffix("Traceback (most recent call last):") {
+        Some(before) => format!("{before}{last}"),
+        None if first.contains(" panicked: ") => first.to_owned(),
+        None => message.to_owned(),
+    }
+}
+
+/// The evidence of a failure, the parameters of its run, and its result with metadata in order.
+pub(super) fn evidence(named: &Named, plan: &Plan, evidence: &str, ordered: Option<&OrderedRun>) -> String {
+    let parameters = results::changed_parameters(named, plan);
+    ordered::after(format!("{}\n\n{}", evidence.trim_end(), parameters.trim_end()), ordered)
 }
 
 /// The outcome of one run for programs.

@@ -11,6 +11,7 @@ use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{evidence, files, results};
 use crate::campaign::sweep::plan_for;
 use crate::campaign::{FindingList, Library, Named, ordered};
+use crate::cli::shared::detail::Detail;
 use crate::cli::shared::numbers;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::progress::ProgressLine;
@@ -23,7 +24,9 @@ use crate::plain;
 use crate::plain::counted;
 use crate::plant::{Plant, Plants};
 use crate::scenario::drawn::Plan;
+use crate::sim::runner::Played;
 use crate::sim::{Finished, RunOptions};
+use crate::trace::states::NodeStates;
 
 /// Arguments of `shrink`.
 #[derive(Debug, clap::Args)]
@@ -72,7 +75,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         Err(why) => return say_not_shrunk(named, &plan, why),
     };
     let replay = show::replay(named, plan.seed, &arguments.plant, &FindingList::default(), None);
-    let file = write_original(named, &plan, &shrunk.original, &replay)
+    let file = write_original(named, &plan, (&shrunk.original.finished, &shrunk.original.states), &replay)
         .and_then(|folder| write_smaller(&shrunk.text, &folder, arguments.file.as_deref()));
     // The search took minutes, so its result is shown even if it cannot be written.
     say_lines(&shrunk.text)?;
@@ -85,7 +88,7 @@ fn scenario(arguments: &Arguments) -> Result<Named, Box<dyn Error>> {
     let wanted = &arguments.scenario;
     let mut found = Library::choose(arguments.library.as_deref()).find(wanted)?;
     arguments.origin.check_commands(&found, &arguments.core)?;
-    arguments.core.play(&mut found)?;
+    arguments.core.fit(&mut found, Detail::Brief)?;
     arguments.power_loss.apply(&mut found);
     let named = match found.len() {
         0 => return Err(format!("the core cannot play \"{wanted}\"").into()),
@@ -132,11 +135,12 @@ fn say_not_shrunk(named: &Named, plan: &Plan, why: NotShrunk) -> Result<Exit, Bo
 
 /// Says the failure of the smaller scenario in this file, and how the search ended.
 fn say_shrunk(shrunk: &Shrunk, file: &Path, options: &ShrinkOptions) -> Result<(), Unwritten> {
-    let is_expected = shrunk.finished.outcome.as_expected(&shrunk.plan.expect) == Some(true);
-    let ordered = ordered::compare(&shrunk.plan, &shrunk.finished.outcome, RunOptions::default());
-    let evidence = ordered::after(evidence::of_failure(&shrunk.plan, &shrunk.finished), ordered.as_ref());
+    let Played { finished, states, .. } = &shrunk.played;
+    let is_expected = finished.outcome.as_expected(&shrunk.plan.expect) == Some(true);
+    let ordered = ordered::compare(&shrunk.plan, &finished.outcome, RunOptions::default());
+    let evidence = ordered::after(evidence::of_failure(&shrunk.plan, finished, states), ordered.as_ref());
     let replay = replay_of(file) + &builds::replay_options(shrunk.plan.all_cores(), None);
-    say_lines(show::failure(&shrunk.finished.outcome, show::word_of(is_expected), &evidence, &replay, None))?;
+    say_lines(show::failure(&finished.outcome, show::word_of(is_expected), &evidence, &replay, None))?;
     let (parts, runs) = (parts_in_words(&shrunk.plan), shrunk.progress.runs);
     say(format_args!("left after {}: {parts}; file: {}", counted(runs, "run"), plain::line(file.display())))?;
     if shrunk.progress.events >= options.events_max {
@@ -152,7 +156,7 @@ pub(crate) fn search_smaller(
     options: &ShrinkOptions,
     interrupted: &Interrupted,
 ) -> Result<Shrunk, NotShrunk> {
-    let line = ProgressLine::new("{bar:32} {percent}% of the events  {msg}");
+    let line = ProgressLine::new("{bar:32} {percent}% of the events  {msg}", Detail::Brief);
     let shrunk = shrink(plan, options, interrupted.flag(), &|Progress { runs, events, parts }| {
         let percent = events * 100 / options.events_max;
         let (runs, parts) = (counted(runs, "run"), counted(parts, "part"));
@@ -164,12 +168,17 @@ pub(crate) fn search_smaller(
 }
 
 /// Writes the result of the original run, unless the scenario was read from one, and returns the result's folder.
-pub(crate) fn write_original(named: &Named, plan: &Plan, run: &Finished, replay: &str) -> Result<PathBuf, WriteError> {
+pub(crate) fn write_original(
+    named: &Named,
+    plan: &Plan,
+    (run, states): (&Finished, &NodeStates),
+    replay: &str,
+) -> Result<PathBuf, WriteError> {
     if let Some(folder) = results::folder_of(Path::new(&named.path)) {
         return Ok(folder.to_owned());
     }
     let ordered = ordered::compare(plan, &run.outcome, RunOptions::default());
-    let remarks = Remarks { replay: Some(replay), ordered, ..Remarks::default() };
+    let remarks = Remarks { replay: Some(replay), ordered, states: Some(states), ..Remarks::default() };
     results::write_run(named, &show::results_root(), plan, run, remarks)
 }
 

@@ -4,19 +4,21 @@ use std::error::Error;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
+use crate::campaign::library::LeftOut;
 use crate::campaign::shrinker::ShrinkOptions;
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{files, index, results};
 use crate::campaign::sweep::{plan_for, run_sweep};
 use crate::campaign::{Library, Named, Progress, Sweep, SweepSettings, ordered};
+use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
-use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, say, say_lines};
+use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, say_folded, say_lines};
 use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay};
-use crate::cli::simulate::{baseline, core_name, environment, known, power_loss, show, shrink};
+use crate::cli::simulate::{baseline, core_name, environment, known, left_out, power_loss, show, shrink};
 use crate::foreign::builds;
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
@@ -27,6 +29,8 @@ use crate::report::index::Index;
 use crate::report::index::baseline::Comparison;
 use crate::report::junit;
 use crate::sim::foreign::core::is_misfit;
+use crate::trace::states::NodeStates;
+use crate::usage::{cpu_time, descendants_cpu_time};
 
 /// Arguments of `sweep`.
 #[derive(Debug, clap::Args)]
@@ -81,6 +85,11 @@ pub struct Arguments {
     /// Exit with 7, not with 0, if a time limit cut the sweep short.
     #[arg(long)]
     complete: bool,
+    #[command(flatten)]
+    detail: detail::Arguments,
+    /// Make no run, and list the scenarios, faults and properties that the core leaves out.
+    #[arg(long)]
+    dry_run: bool,
     /// Write a JUnit report, too.
     #[arg(long, value_name = "FILE")]
     junit: Option<PathBuf>,
@@ -97,7 +106,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
     let interrupted = Interrupted::catch()?;
     let index_folder = index_folder(arguments);
-    let options = options(arguments, &index_folder)?;
+    let (options, left_out) = options(arguments, &index_folder)?;
+    if arguments.dry_run {
+        return Ok(left_out::say_all(&options, &left_out).map(|()| Exit::Passed)?);
+    }
     if let Some(why) = why_nothing_runs(arguments, &options) {
         complain(format_args!("kraftbed: nothing to run: {why}"));
         return Ok(Exit::NothingSelected);
@@ -105,11 +117,12 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     prepare_files(arguments, &index_folder)?;
     // The sweep is made even if its output is on a full disk.
     let unannounced = if arguments.output == "text" { announce(arguments, &options).err() } else { None };
-    let mut result = run_with_progress(&options, &interrupted);
-    // The speed of the sweep does not include the time to write results and to make failures smaller.
-    let (cpu, _) = show::resources();
-    let (kept, mut unkept) = keep(&options, &result);
-    let index = index_of(&index_folder, &options, &result, &kept);
+    // The speed of the sweep does not include the time to build cores, to write results and to make failures smaller.
+    let (detail, building) = (arguments.detail.detail(), descendants_cpu_time());
+    let (mut result, states) = run_with_progress(&options, &interrupted, detail);
+    let cpu = cpu_time() + descendants_cpu_time().saturating_sub(building);
+    let (kept, mut unkept) = keep(&options, &result, &states);
+    let index = index_of(&index_folder, &options, (&result, &states), &kept);
     let comparison = options.baseline.as_ref().map(|baseline| baseline.compare(&index));
     let comparison = comparison.as_ref();
     let verdict = verdict(arguments, &result, &index, comparison);
@@ -120,9 +133,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     }
     // A signal may have come meanwhile.
     let exit = interrupted.exit().unwrap_or(verdict);
-    let summary = Summary { options: &options, result: &result, kept: &kept, comparison, cpu, exit };
+    let summary = Summary { options: &options, result: &result, kept: &kept, comparison, cpu, exit, detail };
     let page = unindexed.is_none().then(|| index_folder.join(index::HTML));
-    let said = say_result(arguments, &summary, &index, page.as_deref());
+    let said = say_result(arguments, &summary, (&index, &left_out), page.as_deref());
     let exit = show::unless_unwritten(exit, result.unwritten.take().or(unkept).or(unindexed));
     Ok(show::unless_unwritten(exit, unannounced.or(said.err())))
 }
@@ -146,14 +159,14 @@ fn prepare_files(arguments: &Arguments, index_folder: &Path) -> Result<(), Box<d
     Ok(())
 }
 
-fn run_with_progress(options: &SweepSettings, interrupted: &Interrupted) -> Sweep {
-    let line = ProgressLine::new("{bar:32} {pos}/{len} runs  {msg}");
-    let result = run_sweep(options, interrupted.flag(), &|progress| report(&line, progress));
+fn run_with_progress(options: &SweepSettings, interrupted: &Interrupted, detail: Detail) -> (Sweep, Vec<NodeStates>) {
+    let line = ProgressLine::new("{bar:32} {pos}/{len} runs  {msg}", detail);
+    let (result, states) = run_sweep(options, interrupted.flag(), &|progress| report(&line, progress));
     line.clear();
     if let Some((path, seed)) = &result.panicked {
         complain(format_args!("kraftbed: the run of {path} with seed {seed} panicked; the other results follow"));
     }
-    result
+    (result, states)
 }
 
 /// How the command ends, unless a signal comes or its results cannot be written.
@@ -172,7 +185,7 @@ fn verdict(arguments: &Arguments, result: &Sweep, index: &Index, comparison: Opt
 fn say_result(
     arguments: &Arguments,
     summary: &Summary<'_>,
-    index: &Index,
+    (index, left_out): (&Index, &LeftOut),
     page: Option<&Path>,
 ) -> Result<(), Unwritten> {
     let misfit = misfit(index);
@@ -182,7 +195,13 @@ fn say_result(
             index.judged_words().into_iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
             say_lines(summary.json())
         }
-        _ => summary.say(page, &notes(arguments, summary.options, index)),
+        _ => {
+            let counts = match summary.detail {
+                Detail::Brief => left_out::counts(index, left_out),
+                Detail::Verbose => index.judged_words(),
+            };
+            summary.say(page, &notes(arguments, summary.options, index), counts)
+        }
     };
     misfit.into_iter().for_each(complain_lines);
     said
@@ -214,17 +233,27 @@ fn announce(arguments: &Arguments, options: &SweepSettings) -> Result<(), Unwrit
         () if are_files => named,
         () => format!("{named}, from {library}"),
     };
-    say(format_args!("{} of {from}", counted(options.seeds, "run")))?;
-    builds_of(options).iter().try_for_each(|build| say(format_args!("core: {build}")))
+    let (runs, builds) = (counted(options.seeds, "run"), builds_of(options));
+    if arguments.detail.detail() == Detail::Verbose {
+        say_folded(format_args!("{runs} of {from}"))?;
+        return builds.iter().try_for_each(|build| say_folded(format_args!("core: {build}")));
+    }
+    let cores = builds.iter().map(|build| format!(", with {} {}", build.name, build.version));
+    say_folded(format_args!("{runs} of {from}{}", cores.collect::<String>()))
 }
 
 fn builds_of(options: &SweepSettings) -> Vec<CoreBuild> {
     builds::of(options.scenarios.iter().flat_map(|named| named.scenario.cores()))
 }
 
-fn index_of(folder: &Path, options: &SweepSettings, result: &Sweep, kept: &[KeptFailure<'_>]) -> Index {
+fn index_of(
+    folder: &Path,
+    options: &SweepSettings,
+    (result, states): (&Sweep, &[NodeStates]),
+    kept: &[KeptFailure<'_>],
+) -> Index {
     let plants: Vec<Plant> = options.plants.each().collect();
-    let mut index = index::of(result, options, &|named, seed| {
+    let mut index = index::of(result, states, options, &|named, seed| {
         show::replay(&result.known.played(named, seed), seed, &plants, &options.known, options.events_max)
     });
     // As in the index, unexpected failures replace expected ones with the same signature.
@@ -251,7 +280,7 @@ fn write(
     }
 }
 
-fn options(arguments: &Arguments, index_folder: &Path) -> Result<SweepSettings, Box<dyn Error>> {
+fn options(arguments: &Arguments, index_folder: &Path) -> Result<(SweepSettings, LeftOut), Box<dyn Error>> {
     let baseline = arguments.baseline.read(index_folder)?;
     let library = Library::choose(arguments.library.as_deref());
     let mut scenarios: Vec<Named> = Vec::new();
@@ -271,14 +300,15 @@ fn options(arguments: &Arguments, index_folder: &Path) -> Result<SweepSettings, 
     if arguments.scenarios.is_empty() {
         scenarios = library.sound()?;
     }
-    arguments.core.play(&mut scenarios)?;
+    let detail = if arguments.output == "json" { Detail::Verbose } else { arguments.detail.detail() };
+    let left_out = arguments.core.fit(&mut scenarios, detail)?;
     arguments.power_loss.apply(&mut scenarios);
     let known = arguments.known.list_for(&scenarios)?;
     let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?;
     let seed_base = environment::SEED.or_flag(arguments.seed_base, show::parse_seed)?;
     let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?;
     let check_determinism = environment::CHECK_DETERMINISM.or_flag(arguments.check_determinism, parse_ratio)?;
-    Ok(SweepSettings {
+    let settings = SweepSettings {
         scenarios,
         seeds: seeds.unwrap_or(1000),
         seed_base: seed_base.unwrap_or(1),
@@ -292,22 +322,31 @@ fn options(arguments: &Arguments, index_folder: &Path) -> Result<SweepSettings, 
         baseline,
         check_determinism: check_determinism.unwrap_or((5, 100)),
         keep_all_below: (arguments.keep == "all").then(show::results_root),
-    })
+    };
+    Ok((settings, left_out))
 }
 
 /// Writes the folders of failures. Where one cannot be written, the others are not tried.
-fn keep<'a>(options: &SweepSettings, result: &'a Sweep) -> (Vec<KeptFailure<'a>>, Option<WriteError>) {
+fn keep<'a>(
+    options: &SweepSettings,
+    result: &'a Sweep,
+    states: &'a [NodeStates],
+) -> (Vec<KeptFailure<'a>>, Option<WriteError>) {
     let mut kept = Vec::new();
     let mut unwritten = None;
-    for (failure, ordered) in result.failures.iter().zip(ordered::compare_failures(result, options)) {
+    let states = states.iter().chain(std::iter::repeat(NodeStates::NONE));
+    for ((failure, states), ordered) in
+        result.failures.iter().zip(states).zip(ordered::compare_failures(result, options))
+    {
         let folder = failure.finished.as_ref().filter(|_| unwritten.is_none()).and_then(|finished| {
             let plan = plan_for(&failure.named, failure.seed, options.plants);
             let replay = replay(failure, options);
-            let remarks = Remarks { replay: Some(&replay), ordered: ordered.clone(), ..Remarks::default() };
+            let remarks =
+                Remarks { replay: Some(&replay), ordered: ordered.clone(), states: Some(states), ..Remarks::default() };
             let written = results::write_run(&failure.named, &show::results_root(), &plan, finished, remarks);
             written.map_err(|error| unwritten = Some(error)).ok()
         });
-        kept.push(KeptFailure { failure, folder, ordered });
+        kept.push(KeptFailure { failure, states, folder, ordered });
     }
     (kept, unwritten)
 }
@@ -330,18 +369,19 @@ fn make_smaller(
     Ok(())
 }
 
-/// The lines before the verdict, about the limits of this sweep. A sweep that has failed only counts its properties.
+/// The lines before the verdict, about the limits of a sweep that has not failed.
 fn notes(arguments: &Arguments, options: &SweepSettings, index: &Index) -> Vec<String> {
     let mut notes = Vec::new();
     if index.failed() == 0 {
         notes.extend(index.escapes());
         // If no run has judged anything, one line has already said why.
-        if index.count(Exit::NothingSelected) < index.runs.len() as u64 {
+        let has_judged = index.count(Exit::NothingSelected) < index.runs.len() as u64;
+        if has_judged && arguments.detail.detail() == Detail::Verbose {
             notes.extend(show::unjudged(&index.maker.unjudged, index.evidence()));
         }
         notes.extend(hints(arguments, options));
     }
-    notes.into_iter().chain(index.judged_words()).collect()
+    notes
 }
 
 /// The scenarios that are made for the bugs of this sweep, as far as they are not part of it.
@@ -362,9 +402,8 @@ fn hints(arguments: &Arguments, options: &SweepSettings) -> Vec<String> {
 /// How far a sweep is, how fast, and how many runs failed.
 fn report(line: &ProgressLine, progress: &Progress) {
     let runs = progress.done as f64 / line.seconds();
-    let hours = progress.virtual_time.as_secs_f64() / 3600.0 / line.seconds();
     let rate = |number: f64| if number < 10.0 { format!("{number:.1}") } else { format!("{number:.0}") };
-    let message = format!("{} runs/s  {} virtual hours/s  {} failed", rate(runs), rate(hours), progress.failed);
+    let message = format!("{} runs/s  {} failed", rate(runs), progress.failed);
     line.show((progress.done, progress.total), &format!("{}/{} runs", progress.done, progress.total), message);
 }
 

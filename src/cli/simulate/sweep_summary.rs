@@ -5,9 +5,10 @@ use std::time::Duration;
 
 use crate::campaign::store::{evidence, files};
 use crate::campaign::sweep::plan_for;
-use crate::campaign::{Failure, Sweep, SweepSettings, coverage, ordered};
+use crate::campaign::{Failure, Sweep, SweepSettings, coverage};
 use crate::check;
-use crate::cli::shared::stdout::{Unwritten, say, say_lines};
+use crate::cli::shared::detail::Detail;
+use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
 use crate::cli::simulate::{baseline, known, show, shrink};
 use crate::foreign::builds;
 use crate::outcome::{Exit, fault_counts};
@@ -19,6 +20,7 @@ use crate::report::schema::baseline::BaselineKey;
 use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
 use crate::report::schema::{self, Hexadecimal, Joined};
+use crate::trace::states::NodeStates;
 
 /// A sweep that has ended and has been judged.
 pub(super) struct Summary<'a> {
@@ -27,14 +29,16 @@ pub(super) struct Summary<'a> {
     /// The failures of `result`, in their order.
     pub kept: &'a [KeptFailure<'a>],
     pub comparison: Option<&'a Comparison>,
-    /// The processor time of the runs.
+    /// The processor time of the runs, with that of the cores' processes.
     pub cpu: Duration,
     pub exit: Exit,
+    pub detail: Detail,
 }
 
 /// A failure of a sweep, and the result of its smallest seed.
 pub(super) struct KeptFailure<'a> {
     pub failure: &'a Failure,
+    pub states: &'a NodeStates,
     /// `None` if the result has not been written.
     pub folder: Option<PathBuf>,
     /// The same run with metadata in order.
@@ -48,18 +52,23 @@ impl Summary<'_> {
         schema::pretty(&Joined { file: output(self.result, self.options, self.exit, self.cpu), keys })
     }
 
-    /// Prints the output for people. The notes stand before the verdict.
-    pub fn say(&self, page: Option<&Path>, notes: &[String]) -> Result<(), Unwritten> {
+    /// Prints the output for people. The notes, and the counts of what was judged, stand before the verdict.
+    pub fn say(&self, page: Option<&Path>, notes: &[String], counts: Option<String>) -> Result<(), Unwritten> {
         self.say_failures()?;
         say_unsettled(self.result)?;
-        known::say_seen(self.result, self.options)?;
-        say_unexercised(self.result, self.options)?;
+        known::say_seen(self.result, self.options, self.detail)?;
+        for what in coverage::missing_marks(self.result, self.options) {
+            say(format_args!("never exercised: {what}"))?;
+        }
         say_totals(self.result, self.cpu)?;
-        say_faults(self.result)?;
+        if self.detail == Detail::Verbose {
+            say_details(self.result, self.options, self.cpu)?;
+        }
         page.map_or(Ok(()), |page| say(format_args!("page: {}", page.display())))?;
         say(format_args!("digest {}", show::digest(self.result.digest)))?;
-        notes.iter().try_for_each(say)?;
-        self.comparison.map(Comparison::words).map_or(Ok(()), say)?;
+        notes.iter().try_for_each(say_folded)?;
+        counts.map_or(Ok(()), say)?;
+        self.comparison.map(Comparison::words).map_or(Ok(()), say_folded)?;
         say(self.exit.word().to_uppercase())
     }
 
@@ -67,9 +76,18 @@ impl Summary<'_> {
     fn say_failures(&self) -> Result<(), Unwritten> {
         for kept @ KeptFailure { failure, .. } in self.kept {
             let comparison = self.comparison.filter(|_| !failure.is_as_expected);
-            let new = baseline::new_text(&failure.signature, comparison, &replay(failure, self.options));
-            let whole = || failure_text(kept, self.result.runs, self.options) + &new;
-            say_lines(baseline::old_text(comparison, &failure.signature).unwrap_or_else(whole))?;
+            if failure.is_as_expected && self.detail == Detail::Brief {
+                let (word, property, runs) = (show::word_of(true), &failure.property, counted(failure.count, "run"));
+                say_folded(format_args!(
+                    "{word} {property}: {runs}, first {} seed {}",
+                    failure.named.name, failure.seed
+                ))?;
+            } else if let Some(old) = baseline::old_text(comparison, &failure.signature, self.detail) {
+                say_lines(old.trim_end())?;
+            } else {
+                let new = baseline::new_text(&failure.signature, comparison, &replay(failure, self.options));
+                say_lines(failure_text(kept, self.result.runs, self.options) + &new)?;
+            }
         }
         baseline::say_gone(self.comparison)
     }
@@ -87,24 +105,13 @@ fn say_unsettled(result: &Sweep) -> Result<(), Unwritten> {
     if let Some((seed, path, why)) = &result.first_undecided {
         let others =
             (result.undecided > 1).then(|| format!("; the smallest seed of {} undecided runs", result.undecided));
-        say(show::undecided(path, *seed, why) + &others.unwrap_or_default())?;
-    }
-    Ok(())
-}
-
-fn say_unexercised(result: &Sweep, options: &SweepSettings) -> Result<(), Unwritten> {
-    for what in coverage::missing_marks(result, options) {
-        say(format_args!("never exercised: {what}"))?;
-    }
-    for (what, why) in coverage::silent_marks(result, options) {
-        say(format_args!("never exercised, as in most sweeps: {what}: {why}"))?;
+        say_folded(show::undecided(path, *seed, why) + &others.unwrap_or_default())?;
     }
     Ok(())
 }
 
 /// Says how the runs ended, and how fast they were.
 fn say_totals(result: &Sweep, cpu: Duration) -> Result<(), Unwritten> {
-    let per_cpu = |count: u64| count as f64 / cpu.as_secs_f64().max(1e-9);
     say(format_args!(
         "{}: {} passed, {} failed{}, {} undecided{}{}",
         counted(result.runs, "run"),
@@ -119,24 +126,32 @@ fn say_totals(result: &Sweep, cpu: Duration) -> Result<(), Unwritten> {
         show::caught(result.caught),
         if result.partial { ", cut short" } else { "" },
     ))?;
+    let (hours, wall) = (result.virtual_time.as_secs_f64() / 3600.0, result.wall.as_secs_f64());
     say(format_args!(
-        "{}, {}, {}, {:.1} virtual hours in {:.1} s; {:.0} events and {:.1} runs per CPU-second",
-        counted(result.events, "event"),
-        counted(result.messages, "message"),
-        counted(result.operations, "operation"),
-        result.virtual_time.as_secs_f64() / 3600.0,
-        result.wall.as_secs_f64(),
-        per_cpu(result.events),
-        per_cpu(result.runs),
+        "{hours:.1} virtual hours in {wall:.1} s; {:.1} runs per CPU-second",
+        per_second(result.runs, cpu)
     ))
 }
 
+fn per_second(count: u64, time: Duration) -> f64 {
+    count as f64 / time.as_secs_f64().max(1e-9)
+}
+
 /// Says what the clusters went through, and how soon they recovered.
-fn say_faults(result: &Sweep) -> Result<(), Unwritten> {
+fn say_details(result: &Sweep, options: &SweepSettings, cpu: Duration) -> Result<(), Unwritten> {
+    let (events, messages) = (counted(result.events, "event"), counted(result.messages, "message"));
+    let (operations, rate) = (counted(result.operations, "operation"), per_second(result.events, cpu));
+    say_folded(format_args!("{events}, {messages}, {operations}; {rate:.0} events per CPU-second"))?;
+    for (what, why) in coverage::silent_marks(result, options) {
+        say_folded(format_args!("never exercised, as in most sweeps: {what}: {why}"))?;
+    }
     let doses: Vec<String> =
         fault_counts(&result.doses, &result.exercised).map(|(name, count)| format!("{name} {count}")).collect();
-    say(format_args!("faults: {}", if doses.is_empty() { "none".to_owned() } else { doses.join(", ") }))?;
-    [show::stops, show::snapshots, show::voters].iter().filter_map(|line| line(&result.exercised)).try_for_each(say)?;
+    say_folded(format_args!("faults: {}", if doses.is_empty() { "none".to_owned() } else { doses.join(", ") }))?;
+    [show::stops, show::snapshots, show::voters]
+        .iter()
+        .filter_map(|line| line(&result.exercised))
+        .try_for_each(say_folded)?;
     if let Some([p50, p99, most]) = settle_times(result) {
         say(format_args!("from the end of faults to quiet: p50 {p50:.2} s, p99 {p99:.2} s, most {most:.2} s"))?;
     }
@@ -149,10 +164,11 @@ fn failure_text(kept: &KeptFailure<'_>, runs: u64, options: &SweepSettings) -> S
     let told = match &failure.finished {
         Some(finished) => {
             let plan = plan_for(&failure.named, failure.seed, options.plants);
+            let evidence = evidence::of_failure(&plan, finished, kept.states);
             show::failure(
                 &finished.outcome,
                 show::word_of(failure.is_as_expected),
-                &ordered::after(evidence::of_failure(&plan, finished), kept.ordered.as_ref()),
+                &show::evidence(&failure.named, &plan, &evidence, kept.ordered.as_ref()),
                 &replay,
                 folder,
             )
@@ -160,7 +176,8 @@ fn failure_text(kept: &KeptFailure<'_>, runs: u64, options: &SweepSettings) -> S
         None => {
             let word = show::word_of(failure.is_as_expected);
             let rule = check::kinds::rule_line(&failure.property, failure.details.as_ref());
-            format!("{word} {}\n{rule}replay: {replay}\n", plain::line(&failure.signature))
+            plain::folded(&format!("{word} {}\n{rule}", plain::line(&failure.signature)))
+                + &format!("replay: {replay}\n")
         }
     };
     let scenarios = match failure.runs_of.len() {

@@ -16,6 +16,7 @@ use crate::recorded::check::{Checked, Unreadable};
 use crate::report::schema::run::CuredRun;
 use crate::sim::Finished;
 use crate::time::Instant;
+use crate::trace::states::NodeStates;
 
 /// The plan of a scenario with a seed and additional planted bugs, as the cores that play it can play it.
 pub fn plan_of(named: &Named, seed: u64, quirks: Plants) -> Plan {
@@ -67,13 +68,13 @@ pub fn write_smaller(
     shrunk: &Shrunk,
     (replay, file): (&str, Option<&Path>),
 ) -> Result<PathBuf, WriteError> {
-    let folder = shrink::write_original(named, &plan.live(), &shrunk.original, replay)?;
+    let folder = shrink::write_original(named, &plan.live(), (&shrunk.original, NodeStates::NONE), replay)?;
     shrink::write_smaller(&shrunk.text, &folder, file)
 }
 
 /// The evidence of a recorded run; empty without a violation.
 pub fn of_run(plan: &Plan, finished: &Finished) -> String {
-    evidence::of_failure(&plan.live(), finished)
+    evidence::of_failure(&plan.live(), finished, NodeStates::NONE)
 }
 
 /// The verdict on a run's history alone, as `check` gives it for `history.jsonl`.

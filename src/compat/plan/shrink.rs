@@ -105,6 +105,6 @@ fn converted(
     if let Some(undecided) = if_incomplete(&plan) {
         return Err(NotShrunk::Passed(Box::new(undecided)));
     }
-    let shrinker::Shrunk { text, plan, finished, original, progress } = search(&plan)?;
-    Ok(Shrunk { text, plan: plan.into(), finished, original, progress })
+    let shrinker::Shrunk { text, plan, played, original, progress } = search(&plan)?;
+    Ok(Shrunk { text, plan: plan.into(), finished: played.finished, original: original.finished, progress })
 }

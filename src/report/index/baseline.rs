@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::check::{Details, Fact};
+use crate::check::{Details, Fact, kinds};
 use crate::outcome::Exit;
 use crate::plain::counted;
 use crate::report::index::{Index, Run, RunFailure};
@@ -62,13 +62,13 @@ impl Baseline {
 
     /// Whether the baseline has a failure like this one, however rare.
     pub fn has(&self, failure: &RunFailure) -> bool {
-        self.tally.failures.contains_key(&self.likeness(failure))
+        self.like(failure).is_some()
     }
 
     /// Sorts the failures of a later sweep into old and new.
     pub fn compare(&self, index: &Index) -> Comparison {
         let now = self.tally(index);
-        let present = now.failures.iter().map(|(likeness, alike)| (likeness, self.judge(likeness, alike, &now)));
+        let present = now.failures.iter().map(|(likeness, alike)| (likeness, self.judge(alike, &now)));
         let present: BTreeMap<&String, ComparedFailure> = present.collect();
         let is_old = |failure| present[&self.likeness(failure)].status == Status::Old;
         let old = failures(index).filter(|(_, failure)| is_old(failure));
@@ -77,7 +77,8 @@ impl Baseline {
         for run in rest.runs.iter_mut().filter(|run| old_runs.contains(&(run.scenario, run.seed))) {
             (run.exit, run.trouble) = (Exit::Passed, None);
         }
-        let absent = self.tally.failures.iter().filter(|(likeness, _)| !now.failures.contains_key(*likeness));
+        let matched = BTreeSet::from_iter(now.failures.values().filter_map(|it| Some(self.like(&it.smallest.1)?.0)));
+        let absent = self.tally.failures.iter().filter(|(likeness, _)| !matched.contains(likeness));
         let gone = absent.filter_map(|(_, alike)| self.gone(alike, &now));
         let report = BaselineReport {
             failures: present.into_values().chain(gone).collect(),
@@ -90,9 +91,17 @@ impl Baseline {
         Comparison { report, old_runs }
     }
 
-    fn judge(&self, likeness: &str, alike: &Alike, now: &Tally) -> ComparedFailure {
+    /// The failures of the baseline that are like this one, with their likeness. The baseline may be older than a split of its kind.
+    fn like(&self, failure: &RunFailure) -> Option<(&String, &Alike)> {
+        let unsplit =
+            || Some(RunFailure { details: Some(kinds::before_split(failure.details.as_ref()?)?), ..failure.clone() });
+        let find = |failure: &RunFailure| self.tally.failures.get_key_value(&self.likeness(failure));
+        find(failure).or_else(|| find(&unsplit()?))
+    }
+
+    fn judge(&self, alike: &Alike, now: &Tally) -> ComparedFailure {
         let (failure, runs) = (&alike.smallest.1, alike.runs.values().sum());
-        let Some(then) = self.tally.failures.get(likeness) else {
+        let Some((_, then)) = self.like(failure) else {
             let is_near = self.tally.failures.values().any(|then| then.smallest.1.signature == failure.signature);
             let reason = match is_near {
                 true => "the baseline has this kind of failure only with another role, request or method",

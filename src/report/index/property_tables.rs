@@ -46,10 +46,9 @@ fn violated_row(result: &PropertyResult<'_>, (class, word): (&str, &str), runs: 
     let checks = (result.checks > 0).then(|| grouped(result.checks, "check"));
     let counts: Vec<String> = judged.into_iter().chain(checks).collect();
     format!(
-        "<tr class=\"{class}\"><td class=\"word\">{word}</td><td><b>{}</b> <small>{}</small></td><td class=\"runs\">{runs}</td>\
+        "<tr class=\"{class}\"><td class=\"word\">{word}</td><td><b>{}</b></td><td class=\"runs\">{runs}</td>\
          <td class=\"counts\">{}</td></tr>\n",
         escaped_text(result.name),
-        escaped_text(result.statement),
         counts.join("<br>")
     )
 }

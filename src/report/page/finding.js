@@ -84,6 +84,17 @@ const Finding = (() => {
     byId('chain').append(byId('besides'))
   }
 
+  function waits() {
+    for (const [name, sentences] of Run.waits) {
+      const line = element('tr')
+      const cell = element('td')
+      cell.append(...sentences.map(sentence => element('div', '', sentence)))
+      line.append(element('th', '', name), cell)
+      byId('waiters').append(line)
+    }
+    byId('waits').hidden = Run.waits.length === 0
+  }
+
   function besides() {
     const notes = byId('notes')
     const REMEDY = 'correct behaviour: '
@@ -256,6 +267,7 @@ const Finding = (() => {
   function build() {
     head()
     core()
+    waits()
     chain()
     besides()
     byId('finding').hidden = [...byId('finding').children].every(part => part.hidden)

@@ -1,5 +1,6 @@
 //! The chapters of a story: the events of each subject, with a sentence for each event.
 
+use crate::raft::note::Note;
 use crate::report::story::past::{self, Past};
 use crate::report::story::subjects::Subject;
 use crate::report::story::{Moment, Weight};
@@ -41,7 +42,61 @@ pub fn trigger(past: &Past<'_>) -> Option<Moment> {
     // The receiver may know only the length of a frame; its sender knows the content.
     let sent = past.cause(row).map(|sent| &past.events[sent].kind);
     let what = if let Some(EventKind::Sent { what, .. }) = sent { what } else { what };
-    Some(Moment::essential(row, format!("gets from {}: {what}", words::place(*from))))
+    Some(Moment::essential(row, format!("gets from {}: {}", words::place(*from), phrase::without_correlation(what))))
+}
+
+/// The step in which the violation was seen: its input, what the node noted, and its last message. An answer to a client is left
+/// out, because the operation says more.
+pub(crate) fn last_step(past: &Past<'_>) -> Vec<Moment> {
+    let violation = &past.events[past.last()];
+    let is_at_node = |moment: &Moment| matches!(past.events[moment.row].place, Place::Node(_));
+    let mut told = Vec::from_iter(trigger(past).filter(is_at_node));
+    let Some(input) = past.cause(past.last()).filter(|_| matches!(violation.place, Place::Node(_))) else {
+        return told;
+    };
+    let own = || (input..past.last()).rev().filter(|&row| past.events[row].place == violation.place);
+    let is_shown = |row: &usize| match &past.events[*row].kind {
+        EventKind::Tick | EventKind::Disk { .. } | EventKind::Started { .. } => *row == input,
+        kind => matches!(kind, EventKind::Note(_)),
+    };
+    let sent = own().find(|&row| matches!(past.events[row].kind, EventKind::Sent { to: Place::Node(_), .. }));
+    let rows = own().filter(is_shown).take(STEP_EVENTS_MAX).chain(sent);
+    told.extend(rows.map(|row| Moment::new(Weight::Helpful, row, in_words(past, row))));
+    told
+}
+
+/// The last events that changed the accused node, or any node if none is accused.
+pub(crate) fn recent(past: &Past<'_>) -> Vec<Moment> {
+    let accused = past.events[past.last()].place;
+    let is_change = |row: &usize| {
+        let event = &past.events[*row];
+        let is_routine = match &event.kind {
+            EventKind::Note(note) => matches!(note, Note::HighWatermark { .. } | Note::StaleAnswer),
+            EventKind::State { .. } => phrase::SnapshotEvent::of(&event.kind).is_none(),
+            kind => !matches!(kind, EventKind::Started { .. } | EventKind::Down { .. }),
+        };
+        !is_routine && (event.place == accused || !matches!(accused, Place::Node(_)))
+    };
+    let rows = (0..past.last()).rev().filter(is_change).take(RECENT_EVENTS_MAX);
+    let mut told = Vec::from_iter(rows.map(|row| Moment::new(Weight::Helpful, row, in_words(past, row))));
+    if let (Place::Node(node), Some(first)) = (accused, told.last().map(|moment| moment.row)) {
+        told.extend(records::cut(past, node.into()).into_iter().filter(|cut| cut.row >= first));
+    }
+    told
+}
+
+/// An event as a step of a story. A truncation of the log is told by its offsets.
+fn in_words(past: &Past<'_>, row: usize) -> String {
+    let event = &past.events[row];
+    match (&event.kind, event.place) {
+        (EventKind::Sent { to, what }, _) => format!("sends {}: {}", words::place(*to), phrase::without_correlation(what)),
+        (EventKind::Tick, _) => "its timer fires".to_owned(),
+        (EventKind::Disk { what }, Place::Node(node)) => {
+            let cut = records::cut(past, node.into()).pop().filter(|cut| cut.row == row);
+            cut.map_or_else(|| format!("its disk completes `{what}`"), |cut| cut.what)
+        }
+        _ => words::what(event),
+    }
 }
 
 /// The violation itself, without its message, because the output begins with that.
@@ -99,3 +154,6 @@ fn idle(past: &Past<'_>, of: u64) -> Vec<Moment> {
     let last = active.map(|(row, event)| Moment::essential(row, words::event(event)));
     last.into_iter().chain([Moment::essential(tick, format!("has ticked {ticks} times since"))]).collect()
 }
+
+const STEP_EVENTS_MAX: usize = 3;
+const RECENT_EVENTS_MAX: usize = 6;

@@ -12,15 +12,19 @@
 //! trace are about a subject ([`chapters`]): a record is appended, copied, committed, lost; an epoch has candidates, votes and a
 //! leader. The story has these events, the message that led to the violation, and the restarts between them.
 //!
-//! A violation without a subject has no story. Neither has a result of commit 50809fa, because it has no facts. Readers then get
-//! the chain of causes ([`crate::trace::timeline`]).
+//! The story of a violation without a subject is the last events of its node. A result of commit 50809fa has no facts, so its
+//! readers get the chain of causes ([`crate::trace::timeline`]).
+//!
+//! Beside the story stand the `picture` of the logs and, for a failure of progress, the `waits` of the nodes.
 
 pub mod beliefs;
 pub mod chapters;
 pub mod clients;
 pub mod elections;
+pub(crate) mod logs;
 mod moment;
 pub mod past;
+mod picture;
 pub mod records;
 pub mod remedy;
 mod snapshots;
@@ -29,6 +33,7 @@ mod story;
 pub mod subjects;
 pub mod text;
 mod voters;
+pub(crate) mod waits;
 
 pub use moment::{Moment, Weight};
 pub use stake::at_stake;

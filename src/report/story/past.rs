@@ -7,6 +7,7 @@ use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
 use crate::report::tracks::{Field, Track, tracks};
 use crate::trace::phrase::NodeFault;
+use crate::trace::states::{Change, NodeChange, NodeStates};
 use crate::trace::{Event, EventKind, Place};
 
 /// The events before a violation, and the violation.
@@ -14,14 +15,20 @@ pub struct Past<'e> {
     /// The last one is the violation.
     pub events: &'e [Event],
     tracks: BTreeMap<u32, BTreeMap<Field, Track>>,
+    pub(crate) states: &'e NodeStates,
 }
 
 impl<'e> Past<'e> {
     /// The past of the last violation of a trace; `None` if it has none.
     pub fn before_violation(events: &'e [Event]) -> Option<Past<'e>> {
+        Past::with_states(events, NodeStates::NONE)
+    }
+
+    /// The same for a whole trace.
+    pub(crate) fn with_states(events: &'e [Event], states: &'e NodeStates) -> Option<Past<'e>> {
         let last = events.iter().rposition(|event| matches!(event.kind, EventKind::Violated { .. }))?;
         let events = &events[..=last];
-        Some(Past { events, tracks: tracks(events) })
+        Some(Past { events, tracks: tracks(events), states })
     }
 
     /// The index of the violation.
@@ -51,6 +58,13 @@ impl<'e> Past<'e> {
         self.events.iter().enumerate().filter_map(|(row, event)| match (&event.kind, event.place) {
             (EventKind::Note(note), Place::Node(node)) => Some((row, node, note)),
             _ => None,
+        })
+    }
+
+    /// All changes of logs and voters, each with the index of the event that it follows and with its node.
+    pub(crate) fn changes(&self) -> impl Iterator<Item = (usize, u32, Change)> {
+        self.states.changes.iter().filter_map(|NodeChange { after, node, what }| {
+            Some((self.events.binary_search_by_key(&after, |event| event.id).ok()?, node, what))
         })
     }
 

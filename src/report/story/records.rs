@@ -2,11 +2,13 @@
 
 use crate::ids::Offset;
 use crate::raft::note::Note;
+use crate::report::story::logs::NodeLog;
 use crate::report::story::past::{Past, is_node, loses_data};
 use crate::report::story::{Moment, Weight};
-use crate::report::tracks::Field;
+use crate::report::tracks::{Field, ROLES};
 use crate::trace::entry_phrase::EntryEvent;
 use crate::trace::phrase::{DownCause, Fetch, SegmentOp, SnapshotEvent};
+use crate::trace::states::Change;
 use crate::trace::{Event, EventKind, words};
 
 /// The node that wrote the record, the nodes that copied or lost it, and its commit.
@@ -88,6 +90,20 @@ pub fn unsynced(past: &Past<'_>, of: u64) -> Vec<Moment> {
 
 /// The last time that a node shortened its log.
 pub fn cut(past: &Past<'_>, of: u64) -> Vec<Moment> {
+    let (mut log, mut last) = (NodeLog::default(), None);
+    for (row, _, change) in past.changes().filter(|(_, node, _)| u64::from(*node) == of) {
+        if let Change::Truncated { end } = change {
+            let is_down = past.value(of as u32, Field::Role, row).is_some_and(|role| ROLES[role as usize] == "down");
+            let verb = if is_down { "loses the end of its log" } else { "truncates its log" };
+            last = Some(Moment::essential(row, format!("{verb} from offset {end} on; it ended at {}", log.end())));
+        }
+        log.apply(change);
+    }
+    if log.end() > Offset::ZERO || last.is_some() { Vec::from_iter(last) } else { cut_of_files(past, of) }
+}
+
+/// The same from the operations on its files, for a trace without the changes of logs.
+fn cut_of_files(past: &Past<'_>, of: u64) -> Vec<Moment> {
     let is_cut = |kind: &EventKind| match kind {
         EventKind::Disk { what } => matches!(SegmentOp::parse(what), Some(SegmentOp::Truncate | SegmentOp::Remove)),
         other => EntryEvent::of(other) == Some(EntryEvent::Cut),

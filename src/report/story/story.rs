@@ -25,16 +25,20 @@ impl Story {
     /// The story of a violation with these details; `None` if the trace has no event of its subjects.
     pub fn of(details: &Details, events: &[Event]) -> Option<Story> {
         let past = Past::before_violation(events)?;
+        let moments = of_subjects(&past, details);
+        (!moments.is_empty()).then(|| Story::around(moments, &past, details))
+    }
+
+    /// The story of any violation. Without events of its subjects, it has the last events of the accused node.
+    pub(crate) fn of_past(past: &Past<'_>, details: &Details) -> Story {
+        let moments = of_subjects(past, details);
+        Story::around(if moments.is_empty() { chapters::recent(past) } else { moments }, past, details)
+    }
+
+    /// Adds the end of the story and the restarts to these moments.
+    fn around(mut moments: Vec<Moment>, past: &Past<'_>, details: &Details) -> Story {
         let subjects = subjects::of(details);
-        let mut moments: Vec<Moment> = subjects.iter().flat_map(|subject| chapters::of(&past, subject)).collect();
-        moments.extend(clients::acknowledged_twice(&past, details));
-        let background = [snapshots::of_accused(&past, details), voters::of(&past, details)].concat();
-        let has_subjects = !moments.is_empty() || background.iter().any(|moment| moment.weight == Weight::Essential);
-        moments.extend(background.into_iter().filter(|_| has_subjects));
-        moments.extend(chapters::last_stop(&past).filter(|stop| has_subjects || stop.weight == Weight::Essential));
-        if moments.is_empty() {
-            return None;
-        }
+        moments.extend(voters::miscounted(past));
         // The checker finds contradictory answers when the run ends. The story ends with the last of these answers.
         let answers = subjects.iter().filter_map(|subject| match subject {
             Subject::Answer { operation } => past.answer(*operation),
@@ -43,15 +47,27 @@ impl Story {
         let end = answers.map(|(row, _)| row).max();
         match end {
             Some(end) => moments.retain(|moment| moment.row <= end),
-            None => moments.extend(chapters::trigger(&past).into_iter().chain([chapters::violation(&past)])),
+            None => moments.extend(chapters::last_step(past).into_iter().chain([chapters::violation(past)])),
         }
         let end = end.unwrap_or(past.last());
-        moments.extend(restarts(&past, &moments, end));
+        moments.extend(restarts(past, &moments, end));
         // The sentence about a stale answer is about a leader that was deposed.
-        let has_remedy = details.kind != "stale_tail_read" || clients::is_from_earlier_epoch(&past, end);
+        let has_remedy = details.kind != "stale_tail_read" || clients::is_from_earlier_epoch(past, end);
         let remedy = remedy::of(details).filter(|_| has_remedy);
-        Some(Story { moments: shortened(moments), beliefs: beliefs::of(&past, end), remedy })
+        Story { moments: shortened(moments), beliefs: beliefs::of(past, end), remedy }
     }
+}
+
+/// The moments of the subjects, and of the snapshots, voters and stops around them; empty if the subjects have none.
+fn of_subjects(past: &Past<'_>, details: &Details) -> Vec<Moment> {
+    let mut moments: Vec<Moment> =
+        subjects::of(details).iter().flat_map(|subject| chapters::of(past, subject)).collect();
+    moments.extend(clients::acknowledged_twice(past, details));
+    let background = [snapshots::of_accused(past, details), voters::of(past, details)].concat();
+    let has_subjects = !moments.is_empty() || background.iter().any(|moment| moment.weight == Weight::Essential);
+    moments.extend(background.into_iter().filter(|_| has_subjects));
+    moments.extend(chapters::last_stop(past).filter(|stop| has_subjects || stop.weight == Weight::Essential));
+    moments
 }
 
 /// The restarts of each node between its first and its last moment. The event `end` counts as a moment, too.
@@ -78,4 +94,4 @@ fn shortened(mut moments: Vec<Moment>) -> Vec<Moment> {
 }
 
 /// The most moments in a story, so that a reader can survey them.
-const MOMENTS_MAX: usize = 12;
+const MOMENTS_MAX: usize = 14;

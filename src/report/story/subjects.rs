@@ -59,6 +59,7 @@ fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
             let last = ends.get(1).and_then(|end| end.checked_sub(1));
             vec![record(last, epochs.get(1).copied()), election(number("epoch"))]
         }
+        "wrong_leader_named" => vec![leader(number("led_epoch")), election(number("epoch"))],
         "voted_after_losing_votes" => {
             let votes = number("node").zip(number("lost_epoch")).map(|(node, epoch)| Subject::Votes { node, epoch });
             vec![votes, on_node(loss)]
@@ -72,6 +73,7 @@ fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
         "acknowledged_values_uncommitted" | "uncommitted_tail" | "consumer_told_uncommitted" => {
             vec![record(number("committed_offset"), None)]
         }
+        "acknowledged_beyond_log" | "fetch_beyond_log" => vec![on_node(|node| Subject::Cut { node })],
         "node_behind" => {
             vec![on_node(fetch), on_node(|node| Subject::Fetched { node }), Some(Subject::Roles)]
         }
@@ -87,7 +89,9 @@ fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
         }
         kind if OF_ROLES.contains(&kind) => vec![Some(Subject::Roles)],
         // A vote restarts the election timer.
-        "role_ends_early" | "role_ends_late" => vec![election(number("epoch")), Some(Subject::Roles)],
+        "role_ends_early" | "role_ends_late" | "removed_leader_leads_on" => {
+            vec![election(number("epoch")), Some(Subject::Roles)]
+        }
         "marker_too_low" => vec![election(number("lost_epoch")), on_node(loss)],
         "progress_wrong" => vec![number("voter_node").map(fetch)],
         "requests_without_pause" => vec![on_node(fetch), Some(Subject::Roles)],
@@ -144,6 +148,8 @@ fn numbers(facts: &Facts, name: &str) -> Vec<u64> {
 /// The kinds that the last changes of roles explain.
 const OF_ROLES: &[&str] = &[
     "no_leader",
+    "no_leader_in_outage",
+    "behind_in_outage",
     "leader_not_followed",
     "operations_unfinished",
     "until_not_true",

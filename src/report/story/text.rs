@@ -1,15 +1,36 @@
 //! A story as text, for terminals, `summary.txt` and build servers.
 
-use std::fmt::Write;
-
+use crate::check::Details;
 use crate::plain;
 use crate::report::story::beliefs::Belief;
-use crate::report::story::{Story, voters};
+use crate::report::story::past::Past;
+use crate::report::story::{Story, logs, picture, voters, waits};
 use crate::trace::{Event, Place, phrase, words};
 
 /// The story in lines; `events` is the trace from which it was made.
 pub fn lines(story: &Story, events: &[Event]) -> String {
-    let mut text = String::from("the events that led to it:\n\n");
+    let before = &events[..story.moments.last().map_or(0, |last| last.row + 1)];
+    let voters = |node| voters::on_node(before, node).map(|voters| voters.to_string());
+    moments(story, events) + &nodes(story, voters) + &remedy(story)
+}
+
+/// The same with the logs of the nodes. A failure of progress begins with who waits for whom.
+pub(crate) fn with_logs(story: &Story, past: &Past<'_>, details: &Details) -> String {
+    let logs = logs::at(past, story.moments.last().map_or(0, |last| last.row));
+    let waiters = waits::of(past).into_iter().flat_map(|(name, sentences)| {
+        let names = [name].into_iter().chain(std::iter::repeat(String::new()));
+        names.zip(sentences).map(|(name, sentence)| [name, plain::line(sentence)])
+    });
+    let (waiters, moments) = (table(waiters.collect()), moments(story, past.events));
+    let told = match waiters.is_empty() {
+        true => moments + &nodes(story, |node| logs.get(&node)?.voters_in_words()),
+        false => format!("who waits for whom:\n\n{waiters}\n{moments}"),
+    };
+    let picture = picture::lines(&logs, logs::contested(details, &logs));
+    format!("{told}{}{picture}{}", if picture.is_empty() { "" } else { "\n" }, remedy(story))
+}
+
+fn moments(story: &Story, events: &[Event]) -> String {
     let rows = story.moments.iter().map(|moment| {
         let event = &events[moment.row];
         // A fault that hits one node stands beside the name of this node.
@@ -19,36 +40,37 @@ pub fn lines(story: &Story, events: &[Event]) -> String {
         };
         [event.at.to_string(), place, plain::line(what)]
     });
-    text += &table(rows.collect());
-    text += "\nthe nodes at that moment:\n\n";
-    let before = &events[..story.moments.last().map_or(0, |last| last.row + 1)];
-    let rows = Vec::from_iter(story.beliefs.iter().map(|belief| cells(belief, voters::on_node(before, belief.node))));
-    let voters = if rows.iter().any(|[.., voters]| !voters.is_empty()) { "voters" } else { "" };
-    let names = ["node", "role", "epoch", "leader", "vote", "log end", "high watermark", voters].map(str::to_owned);
-    text += &table(std::iter::once(names).chain(rows).collect());
-    if let Some(remedy) = &story.remedy {
-        write!(text, "\ncorrect behaviour: {}\n", plain::line(remedy))
-            .expect("invariant: writing to a string succeeds");
-    }
-    text
+    format!("the events that led to it:\n\n{}", table(rows.collect()))
 }
 
-fn cells(belief: &Belief, voters: Option<Vec<u32>>) -> [String; 8] {
-    let voters = Vec::from_iter(voters.into_iter().flatten().map(|voter| format!("n{voter}"))).join(" ");
+fn nodes(story: &Story, voters: impl Fn(u32) -> Option<String>) -> String {
+    let rows = Vec::from_iter(story.beliefs.iter().map(|belief| cells(belief, voters(belief.node))));
+    let voters = if rows.iter().any(|[.., voters]| !voters.is_empty()) { "voters" } else { "" };
+    let names = ["node", "role", "epoch", "leader", "vote", "log end", "high watermark", voters].map(str::to_owned);
+    format!("\nthe nodes at that moment:\n\n{}", table(std::iter::once(names).chain(rows).collect()))
+}
+
+fn remedy(story: &Story) -> String {
+    let line = |remedy| plain::folded(&format!("\ncorrect behaviour: {}\n", plain::line(remedy)));
+    story.remedy.as_ref().map_or(String::new(), line)
+}
+
+fn cells(belief: &Belief, voters: Option<String>) -> [String; 8] {
     let number = |number: Option<u64>| number.map_or("-".to_owned(), |number| number.to_string());
     let node = |node: Option<u64>| node.map_or("-".to_owned(), |node| format!("n{node}"));
     let Belief { role, epoch, leader, vote, end, high_watermark, .. } = *belief;
-    let name = node(Some(belief.node.into()));
+    let (name, voters) = (node(Some(belief.node.into())), voters.filter(|_| role != "down").unwrap_or_default());
     [name, role.to_owned(), number(epoch), node(leader), node(vote), number(end), number(high_watermark), voters]
 }
 
-/// Lines with aligned columns.
+/// Lines with aligned columns. A long text in the last column goes on below its beginning.
 fn table<const N: usize>(rows: Vec<[String; N]>) -> String {
-    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
-    let widths: Vec<usize> = (0..N).map(width).collect();
+    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0) + 2;
+    let widths: Vec<usize> = (0..N - 1).map(width).collect();
     let line = |row: &[String; N]| {
-        let cells = row.iter().zip(&widths).map(|(cell, &width)| format!("{cell:<width$}"));
-        format!("  {}\n", cells.collect::<Vec<_>>().join("  ").trim_end())
+        let cells: String = row.iter().zip(&widths).map(|(cell, &width)| format!("{cell:<width$}")).collect();
+        let indent = 2 + widths.iter().sum::<usize>() + plain::HANGING;
+        plain::folded_at(format!("  {cells}{}", row[N - 1]).trim_end(), indent) + "\n"
     };
     rows.iter().map(line).collect()
 }

@@ -1,8 +1,11 @@
 //! The moments of changing voters: which node first had a set, and which sets the nodes of a violation have.
 
+use std::collections::BTreeMap;
+
 use crate::check::Details;
 use crate::report::story::past::{self, Past};
 use crate::report::story::{Moment, Weight};
+use crate::trace::states::{Change, NodeSet};
 use crate::trace::{Event, EventKind, Place, voter_phrase, words};
 
 /// The last changes of voters, each on its leader, and the last ones on the nodes that the violation names.
@@ -30,6 +33,23 @@ pub(super) fn of(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     rows.map(|row| Moment::new(weight, row, words::event(&past.events[row]))).collect()
 }
 
+/// For each running node that counts other voters than its log has, the event since which it does.
+pub(super) fn miscounted(past: &Past<'_>) -> Vec<Moment> {
+    let mut last = BTreeMap::new();
+    for (row, node, change) in past.changes() {
+        if let Change::Voters { counted, by_log } = change {
+            last.insert(node, (row, counted, by_log));
+        }
+    }
+    let has_ended = |node: u32, row: usize| {
+        let is_end = |event: &Event| event.place == Place::Node(node) && matches!(event.kind, EventKind::Down { .. });
+        past.events[row..].iter().any(is_end)
+    };
+    let wrong = last.into_iter().filter(|&(node, (row, counted, by_log))| counted != by_log && !has_ended(node, row));
+    let what = |counted, by_log| format!("counts the voters {counted}, although its log now has {by_log}");
+    wrong.map(|(_, (row, counted, by_log))| Moment::essential(row, what(counted, by_log))).collect()
+}
+
 /// The event from which on a node has the voters that it has at the event `row`.
 pub(super) fn in_force(past: &Past<'_>, node: u32, row: usize) -> Option<Moment> {
     let is_meant = |event: &Event| event.place == Place::Node(node) && voter_phrase::voters_of(&event.kind).is_some();
@@ -38,10 +58,10 @@ pub(super) fn in_force(past: &Past<'_>, node: u32, row: usize) -> Option<Moment>
 }
 
 /// The voters that a node has after these events; `None` if its process has told none.
-pub(super) fn on_node(events: &[Event], node: u32) -> Option<Vec<u32>> {
+pub(super) fn on_node(events: &[Event], node: u32) -> Option<NodeSet> {
     let own = events.iter().rev().filter(|event| event.place == Place::Node(node));
     let mut of_process = own.take_while(|event| !matches!(event.kind, EventKind::Down { .. }));
-    of_process.find_map(|event| voter_phrase::voters_of(&event.kind)).map(|(voters, _)| voters)
+    of_process.find_map(|event| voter_phrase::voters_of(&event.kind)).map(|(voters, _)| NodeSet::from_iter(voters))
 }
 
 const CHANGES_MAX: usize = 3;

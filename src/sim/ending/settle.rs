@@ -247,7 +247,9 @@ impl World<'_> {
             }
             let at_most = self.plan.until.as_ref().and_then(|until| until.at_most).unwrap_or(self.plan.duration);
             if elapsed >= at_most {
-                let kind = Kind::UntilNotTrue { owed: at_most, status: self.faults.script.status() };
+                let lacks_leader = self.foreign_nodes.evidence.has(Evidence::ROLE) && self.hosts.leader().is_none();
+                let leader = if lacks_leader { "; no node leads" } else { "" };
+                let kind = Kind::UntilNotTrue { owed: at_most, status: self.faults.script.status() + leader };
                 return !self.run_judge.violate(kind.violation(check::UNTIL, self.now, None));
             }
             return false;

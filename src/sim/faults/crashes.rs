@@ -70,6 +70,7 @@ impl World<'_> {
     pub(crate) fn went_down(&mut self, host: HostId, presence: HostState) {
         self.network.host_down(context!(self), host, presence);
         self.observers.peer_requests.forget(host);
+        self.observers.exchanges.forget(host);
         self.forget_foreign(host);
         self.close_spot_check(host);
         let state = &mut self.hosts[host];

@@ -235,6 +235,7 @@ impl World<'_> {
         let holder = Holder { file, disk: &state.disk };
         if let Some(cut) = state.marks.shown.as_mut().and_then(|shown| shown.write(Offset(from), &marks, holder)) {
             self.run_judge.judge.ledger_mut().enter_replaced(host.index(), cut);
+            self.observers.logs[host.index()].on_replaced(cut);
             self.record_text(host, || entry_phrase::cut(cut));
         }
         if let Some(last) = marks.last().filter(|_| file.is_some()) {

@@ -356,6 +356,7 @@ impl World<'_> {
         let acceptor = Endpoint::parse(address)
             .map_or(Acceptor::Refused, |to| self.hosts.acceptor_for_node(&self.plan, host, &to));
         self.hosts[host].work.connects();
+        self.follow_connect(host, acceptor.host(), || address.to_owned());
         self.network.connect(context!(self), host, connection, acceptor);
         Ok(())
     }

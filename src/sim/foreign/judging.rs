@@ -30,7 +30,9 @@ impl RunJudge {
         match &error {
             CoreError::Silent(why) => self.give_up(why.clone()),
             CoreError::Broken(rule, _) => {
-                let kind = Kind::CoreBroken { rule: rule.demand(), trouble: error.to_string() };
+                let (rule, trouble) = (rule.demand(), error.to_string());
+                let kind =
+                    if error.is_end() { Kind::CoreEnded { rule, trouble } } else { Kind::CoreBroken { rule, trouble } };
                 self.accuse(kind.violation(CORE, now, host.map(HostId::index)));
             }
         }

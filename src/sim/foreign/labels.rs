@@ -16,7 +16,9 @@ use crate::sim::HostId;
 use crate::sim::foreign::core::Rule;
 use crate::sim::foreign::entries::checked_epoch;
 use crate::sim::foreign::host::Breach;
+use crate::sim::observe::exchanges::{Answer, Ballot, Route};
 use crate::sim::world::World;
+use crate::trace::states::Purpose;
 
 /// The fields of the output `label`.
 #[derive(Clone, Debug, Deserialize)]
@@ -91,6 +93,7 @@ impl World<'_> {
     ) -> Result<(), Breach> {
         if self.recorder.is_on() {
             self.foreign_nodes.labels.texts.insert(bytes.clone(), label.text());
+            self.follow_label((host, to), label);
         }
         let is_judged = ["vote_request", "vote_response", "append_request", "append_response"].contains(&&*label.kind);
         if !is_judged || !self.foreign_nodes.evidence.has(Evidence::MESSAGES) {
@@ -123,6 +126,30 @@ impl World<'_> {
         };
         self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Labelled { epoch, acknowledged });
         Ok(())
+    }
+
+    /// Pairs requests and responses by their kinds: `append_request` and `append_response`, or `Heartbeat` and `HeartbeatResp`.
+    fn follow_label(&mut self, (host, to): (HostId, HostId), label: &Label) {
+        let answered = ["_response", "Response", "Resp"].iter().find_map(|end| label.kind.strip_suffix(end));
+        let name = answered.or(label.kind.strip_suffix("_request")).unwrap_or(&label.kind).to_owned();
+        let purpose = match name.as_str() {
+            "pre_vote" => Purpose::PreVote,
+            "vote" => Purpose::Vote,
+            "append" => Purpose::Other,
+            _ => Purpose::Message,
+        };
+        if answered.is_none() {
+            let log = label.last_epoch.map(Epoch).zip(label.end.map(Offset));
+            let ballot = label.epoch.zip(log).map(|(epoch, log)| Ballot { epoch: Epoch(epoch), log });
+            let route = Route { from: host, to: Some(to), purpose, name };
+            return self.observers.exchanges.on_request(route, self.now, &label.text(), ballot);
+        }
+        let route = Route { from: to, to: Some(host), purpose, name };
+        let answer = match (purpose, label.ok) {
+            (Purpose::PreVote | Purpose::Vote, Some(is_granted)) => self.vote_answer(&route, is_granted),
+            _ => Answer::Reaction(format!("answers {}", label.text())),
+        };
+        self.observers.exchanges.on_answer(&route, self.now, answer);
     }
 }
 

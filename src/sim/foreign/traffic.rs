@@ -15,9 +15,11 @@ use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::{Fact, Fields, Reads};
 use crate::sim::foreign::node::Peer;
 use crate::sim::net::{Acceptor, Packet};
+use crate::sim::observe::exchanges::Route;
 use crate::sim::observe::peer_requests::PeerMessage;
 use crate::sim::world::World;
 use crate::trace::EventKind;
+use crate::trace::states::Purpose;
 
 impl World<'_> {
     /// Sends a message that only the core understands, on a connection that is opened when it is needed.
@@ -31,6 +33,10 @@ impl World<'_> {
         self.continue_exchange(host, to, &bytes);
         if let Some(label) = self.hosts[host].foreign_mut().and_then(|node| node.label.take()) {
             self.on_label((host, to), &label, &bytes)?;
+        } else if self.recorder.is_on() {
+            // Without a label, answers cannot be told from requests.
+            let route = Route { from: host, to: Some(to), purpose: Purpose::Message, name: String::new() };
+            self.observers.exchanges.on_request(route, self.now, &PeerMessage::Nothing.describe(&bytes), None);
         }
         let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         if let Some(peer) = node.peers.get_mut(&to) {

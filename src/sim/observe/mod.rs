@@ -16,6 +16,7 @@
 //! | [`busy_loops`] | the messages, ticks and steps that make no progress |
 //! | [`coverage`] | the situations that a run reached |
 //! | [`circumstances`] | what was true when another core violated a property |
+//! | `logs`, `exchanges` | for reports: the changes of each log, and the requests that are repeated |
 //! | `leaders` | the elections of a run |
 //! | [`recorder`], `run_digest` | the trace, and the digest of all events |
 
@@ -25,8 +26,10 @@ pub(crate) mod change_frames;
 pub(crate) mod circumstances;
 pub(crate) mod client_frames;
 pub mod coverage;
+pub(crate) mod exchanges;
 pub(crate) mod inputs;
 mod leaders;
+mod logs;
 pub mod marks;
 mod memory;
 pub mod peer_requests;
@@ -55,6 +58,9 @@ pub(crate) struct Observers {
     pub audits: Stream,
     pub leaders: leaders::Leaders,
     pub coverage: coverage::Coverage,
+    /// By node.
+    pub logs: Vec<logs::RecordedLog>,
+    pub exchanges: exchanges::Exchanges,
 }
 
 impl Observers {
@@ -68,6 +74,8 @@ impl Observers {
             audits: decider.stream("audit"),
             leaders: leaders::Leaders::default(),
             coverage: coverage::Coverage::default(),
+            logs: (0..plan.voters + plan.observers).map(|_| logs::RecordedLog::default()).collect(),
+            exchanges: exchanges::Exchanges::default(),
         }
     }
 }

@@ -6,6 +6,7 @@ use crate::scenario::Fault;
 use crate::time::Instant;
 use crate::trace::core_log::{CoreLog, LogLine};
 use crate::trace::packed::PackedEvents;
+use crate::trace::states::{Change, NodeChange, NodeStates};
 use crate::trace::{Event, EventId, EventKind, Place};
 
 /// The recorded events, if the run is recorded.
@@ -17,6 +18,7 @@ pub struct Recorder {
     /// The cause of the next events.
     cause: Option<EventId>,
     log: CoreLog,
+    pub(crate) states: NodeStates,
 }
 
 impl Recorder {
@@ -62,6 +64,18 @@ impl Recorder {
     pub fn begin(&mut self, at: Instant, place: Place, kind: impl FnOnce() -> EventKind) {
         let id = self.record(at, place, kind);
         self.cause = id.or(self.cause);
+    }
+
+    /// Records a change of a node, behind the last event.
+    pub(crate) fn change(&mut self, node: u32, what: Change) {
+        let Some(after) = self.events().last().map(|event| event.id) else { return };
+        self.states.changes.push(NodeChange { after, node, what });
+    }
+
+    /// The text of a message, from the event of its sending; `None` if that event is packed already.
+    pub(crate) fn sent_text(&self, sent: EventId) -> Option<String> {
+        let row = (sent.0 as usize).checked_sub(self.earlier.as_ref().map_or(0, PackedEvents::count))?;
+        if let EventKind::Sent { what, .. } = &self.events().get(row)?.kind { Some(what.clone()) } else { None }
     }
 
     /// Records a line of a core's own log, behind the last event.

@@ -22,6 +22,7 @@ use crate::sim::hosts::Hosts;
 use crate::sim::hosts::addresses::for_clients;
 use crate::sim::hosts::config::client_listener;
 use crate::sim::net::{Arrival, Packet};
+use crate::sim::observe::peer_requests::PeerMessage;
 use crate::sim::observe::run_digest::EventClass;
 use crate::sim::queue::Queue;
 use crate::sim::world::{CLIENTS_MAX, ScheduledEvent, World};
@@ -282,12 +283,10 @@ impl World<'_> {
             }
             Output::Frame { connection, frame } => {
                 let bytes = frame.into_payload();
-                let to = self.network.peer(host, connection).map_or(Place::World, |peer| self.hosts.place(peer));
-                let place = self.hosts.place(host);
-                let sent = self.recorder.record(self.now, place, || EventKind::Sent {
-                    to,
-                    what: self.observers.peer_requests.describe_request(&bytes),
-                });
+                let sent = match self.recorder.is_on() {
+                    true => self.record_frame(host, connection, &bytes, &PeerMessage::Nothing, None),
+                    false => None,
+                };
                 self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded: None });
             }
             Output::Close { connection } => self.network.close(context!(self), host, connection),

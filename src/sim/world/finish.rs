@@ -12,6 +12,7 @@ use crate::scenario::drawn::Decisions;
 use crate::sim::hosts::Host;
 use crate::sim::world::World;
 use crate::trace::packed::PackedEvents;
+use crate::trace::states::NodeStates;
 use crate::trace::{EventKind, Place};
 
 /// A run that is over.
@@ -38,13 +39,15 @@ impl World<'_> {
         self.finish_packed().0
     }
 
-    /// The same, and the events that the recorder has packed. The trace of the outcome follows them.
-    pub(crate) fn finish_packed(mut self) -> (Finished, PackedEvents) {
+    /// The same, with the events that the recorder has packed, and the states. The trace of the outcome follows these events.
+    pub(crate) fn finish_packed(mut self) -> (Finished, PackedEvents, NodeStates) {
         let is_stopped = self.run_judge.violation().is_none() && !self.ending.settle.is_over();
         if self.run_judge.violation().is_none() && self.ending.settle.is_over() {
             self.judge_end();
         }
+        self.record_logs();
         if let Some(violation) = self.run_judge.violation() {
+            self.recorder.states.waits = self.waits();
             let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));
             let (property, message) = (violation.property, violation.message.clone());
             self.recorder.record(self.now, place, || EventKind::Violated { property, message });
@@ -61,6 +64,7 @@ impl World<'_> {
             exercised.retain(|mark, _| !mark.starts_with("property:"));
         }
         let (core_log, earlier) = (self.recorder.log_text(), self.recorder.earlier.take().unwrap_or_default());
+        let states = std::mem::take(&mut self.recorder.states);
         let outcome = Outcome {
             scenario: self.plan.name.clone(),
             seed: self.plan.seed,
@@ -86,7 +90,7 @@ impl World<'_> {
             actions: self.faults.enacted.actions().iter().map(|(at, action)| (*at, action.clone().into())).collect(),
             core_log,
         };
-        (finished, earlier)
+        (finished, earlier, states)
     }
 
     fn judge_end(&mut self) {

@@ -26,7 +26,7 @@ use crate::sim::observe::peer_requests::{PeerMessage, describe_answer};
 use crate::sim::observe::run_digest::EventClass;
 use crate::sim::observe::snapshot_frames::{ChunkRequest, SnapshotFrame, answer_of};
 use crate::sim::world::World;
-use crate::trace::{EventKind, Place, phrase};
+use crate::trace::{EventId, EventKind, Place, phrase};
 
 impl World<'_> {
     /// Passes a packet to its node or client.
@@ -51,7 +51,8 @@ impl World<'_> {
                     .text(bytes)
                     .unwrap_or_else(|| self.observers.peer_requests.describe_request(bytes)),
             };
-            self.recorder.begin(self.now, to, || EventKind::Received { from, what: described() });
+            let what = sent.and_then(|sent| self.recorder.sent_text(sent));
+            self.recorder.begin(self.now, to, || EventKind::Received { from, what: what.unwrap_or_else(described) });
             if let Some(frame) = of_snapshot {
                 self.snapshot_frame_arrives(&arrival, frame);
             }
@@ -76,7 +77,10 @@ impl World<'_> {
         let connection = arrival.connection;
         let input = match arrival.parcel {
             Packet::Syn => Input::Opened { connection, listener: self.hosts.listener_for(&self.plan, arrival.from) },
-            Packet::Accepted => Input::Opened { connection, listener: 0 },
+            Packet::Accepted => {
+                self.observers.exchanges.on_connected(arrival.host, arrival.from);
+                Input::Opened { connection, listener: 0 }
+            }
             Packet::Frame { bytes, decoded: Some(decoded), .. } if self.hosts[arrival.host].node().is_some() => {
                 Input::PeerFrame { connection, frame: bytes, decoded }
             }
@@ -107,6 +111,7 @@ impl World<'_> {
     pub(super) fn node_connects(&mut self, host: HostId, connection: ConnectionId, to: &Endpoint, purpose: Purpose) {
         let acceptor = self.hosts.acceptor_for_node(&self.plan, host, to);
         self.hosts[host].work.connects();
+        self.follow_connect(host, acceptor.host(), || to.to_string());
         // A node cannot know where an address leads after a move, so its requests count for the intended receiver.
         let peer = match purpose {
             Purpose::Probe => None,
@@ -144,18 +149,38 @@ impl World<'_> {
             Some(peer) if self.foreign_nodes.has_any() => self.continue_exchange(host, peer, &bytes),
             _ => {}
         }
-        let to = peer.map_or(Place::World, |peer| self.hosts.place(peer));
-        let place = self.hosts.place(host);
-        let described = || match (&of_snapshot, outcome, &heard) {
-            (Some(frame), ..) => frame.describe(),
-            (_, Some((api, error)), _) => describe_outcome(api, error),
-            (.., PeerMessage::Nothing) if !connection.is_outbound() => describe_answer(&bytes),
-            (.., PeerMessage::Nothing) => self.observers.peer_requests.describe_request(&bytes),
-            _ => heard.describe(&bytes),
-        };
-        let sent = self.recorder.record(self.now, place, || EventKind::Sent { to, what: described() });
-        let decoded = heard.into_decoded();
+        let sent = self.recorder.is_on().then(|| {
+            let text = match (&of_snapshot, outcome, &heard) {
+                (Some(frame), ..) => Some(frame.describe()),
+                (_, Some((api, error)), _) => Some(describe_outcome(api, error)),
+                (.., PeerMessage::Nothing) => None,
+                _ => Some(heard.describe(&bytes)),
+            };
+            self.record_frame(host, connection, &bytes, &heard, text)
+        });
+        let (sent, decoded) = (sent.flatten(), heard.into_decoded());
         self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded });
+    }
+
+    /// Records a frame of Kafka's protocol that leaves a node or a client. `text` is its content, if that was decoded.
+    #[cold]
+    pub(crate) fn record_frame(
+        &mut self,
+        host: HostId,
+        connection: ConnectionId,
+        frame: &Bytes,
+        heard: &PeerMessage,
+        text: Option<String>,
+    ) -> Option<EventId> {
+        let peer = self.network.peer(host, connection);
+        let what = if connection.is_outbound() {
+            let text = text.unwrap_or_else(|| self.observers.peer_requests.describe_request(frame));
+            self.follow_request((host, peer), frame, heard, text)
+        } else {
+            self.follow_response((host, peer), frame, heard, text)
+        };
+        let to = peer.map_or(Place::World, |peer| self.hosts.place(peer));
+        self.recorder.record(self.now, self.hosts.place(host), || EventKind::Sent { to, what })
     }
 
     /// Shows the judge a FetchSnapshot to a node, or its response. The exceptions are those of [`World::show_message`].

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use crate::check::Evidence;
 use crate::check::{Damage, IdleReason};
 use crate::digest::Digest;
 use crate::log::{DiskSeq, FileName, FileOp, FileRange, LoadId, QueuedOp};
@@ -129,9 +130,13 @@ impl World<'_> {
         self.digest.mark(self.now, u64::from(host.0), EventClass::FileOperation, op_digest(op));
         let place = self.hosts.place(host);
         let (foreign_nodes, recorder) = (&self.foreign_nodes, &mut self.recorder);
-        let what = || phrase::file_op(op, |file| foreign_nodes.path(host, file));
+        let what = || match op {
+            FileOp::SyncDirectory(_) if !foreign_nodes.evidence.has(Evidence::FILES) => phrase::SYNC_NAMES.to_owned(),
+            _ => phrase::file_op(op, |file| foreign_nodes.path(host, file)),
+        };
         recorder.begin(self.now, place, || EventKind::Disk { what: what() + remark });
         self.follow_entries(host, op);
+        self.record_log(host);
         self.show_snapshot_files(host);
         self.follow_segment_syncs(host, op);
         self.maybe_audit_after(host, op);

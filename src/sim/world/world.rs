@@ -138,6 +138,7 @@ impl<'p> World<'p> {
         if self.membership.may_change() {
             self.follow_voters();
         }
+        self.record_logs();
         self.record_faults();
         true
     }
@@ -330,6 +331,7 @@ impl<'p> World<'p> {
 
     pub(crate) fn notice_role(&mut self, host: HostId) {
         self.record_voters(host);
+        self.record_log(host);
         self.notice_moment(host);
         let Some(role) = self.hosts[host].role() else { return };
         let before = self.hosts[host].last_role.replace(role);

@@ -2,6 +2,7 @@
 
 use bytes::Bytes;
 
+use crate::check::kinds::first_difference;
 use crate::check::kinds::storage::Kind;
 use crate::check::storage::files_are_in_order::{Segment, bytes};
 use crate::check::{FilesAtRest, IdleReason};
@@ -24,7 +25,8 @@ pub(super) fn offset_index_is_true(disk: &FilesAtRest<'_>, segment: &Segment, re
     };
     let found: Vec<(u32, u32)> = bytes.chunks(8).map(|entry| (number(entry, 0), number(entry, 4))).collect();
     if rest == IdleReason::Closed && found != owed {
-        return Err(Kind::IndexDiffers { file, found: format!("{found:?}"), owed: format!("{owed:?}") });
+        let difference = first_difference("offset and position of entry", &found, &owed);
+        return Err(Kind::IndexDiffers { file, found: format!("{found:?}"), owed: format!("{owed:?}"), difference });
     }
     let is_true = |&(last, position): &(u32, u32)| {
         segment.batch_that_ends_with(last).is_some_and(|stored| stored.position == u64::from(position))

@@ -1,0 +1,59 @@
+//! The options in the help of a command: `-h` has the common ones with a sentence each, and `--help` has all of them in groups.
+
+use clap::{Arg, Command};
+
+use crate::plain::COLUMNS;
+
+/// The program, with a short and a long help for each command that has many options.
+pub(crate) fn with_groups(program: Command) -> Command {
+    let grouped = |program: Command, &(name, common, groups): &(&str, &'static str, Groups)| {
+        program.mut_subcommand(name, |command| {
+            let whole = command.get_after_help().cloned().unwrap_or_default();
+            let hint = format!("`kraftbed {name} --help` has all options, with examples.");
+            command.after_long_help(whole).after_help(hint).mut_args(|option| in_group(option, common, groups))
+        })
+    };
+    COMMANDS.iter().fold(program.term_width(COLUMNS), grouped)
+}
+
+fn in_group(option: Arg, common: &str, groups: Groups) -> Arg {
+    let is_in = |names: &str| option.get_long().is_some_and(|long| names.split(' ').any(|name| name == long));
+    let is_rare = !option.is_positional() && !is_in(common);
+    let heading = groups.iter().find(|(_, names)| is_in(names)).map(|(heading, _)| *heading);
+    let whole = option.get_long_help().or(option.get_help()).map(ToString::to_string).unwrap_or_default();
+    let first = whole.split_once(". ").map_or(whole.as_str(), |(first, _)| first).to_owned();
+    option.help(first).long_help(whole).hide_short_help(is_rare).help_heading(heading)
+}
+
+/// Headings, each with the names of its options. The other options stand under "Options".
+type Groups = &'static [(&'static str, &'static str)];
+
+/// Each command with the options that `-h` shows, and with its groups.
+const COMMANDS: &[(&str, &str, Groups)] = &[
+    ("run", "seed core trace verbose", SIMULATION),
+    ("sweep", "seeds seed-base jobs core max-fail verbose", SIMULATION),
+    ("shrink", "seed core file", SIMULATION),
+    ("check", "model format timeout output", HISTORY),
+    ("bench", "nodes record-bytes time", QUORUM),
+    ("torture", "rounds seed fault nodes dynamic", QUORUM),
+];
+
+const SIMULATION: Groups = &[
+    ("Runs", "seed seeds seed-base plant power-loss library partition check-determinism"),
+    ("Limits", "jobs until time-limit events-max max-fail complete"),
+    ("Another core", "core upgrade-to core-patch known run-commands debug"),
+    ("Replay, as the line `replay:` writes it", "commit scenario-hash core-build file-command expect-digest"),
+    ("Results", "verbose dry-run trace output junit index keep shrink baseline file"),
+];
+
+const HISTORY: Groups = &[
+    ("Reading the history", "model format initial failed-cas refusal nil-read order"),
+    ("Limits", "timeout memory steps jobs"),
+    ("Results", "output"),
+];
+
+const QUORUM: Groups = &[
+    ("The quorum", "nodes base-port dynamic clean override dir"),
+    ("Load and faults", "record-bytes in-flight batch-bytes time rounds seed first fault"),
+    ("Results", "compare tolerance threshold check next-ack-median next-ack-max output"),
+];

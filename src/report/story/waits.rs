@@ -1,0 +1,132 @@
+//! Who waits for whom when a run makes no progress: the state of each node, and the requests that it repeats.
+
+use std::time::Duration;
+
+use crate::raft::note::Note;
+use crate::raft::view::RoleKind;
+use crate::report::story::beliefs::{self, Belief};
+use crate::report::story::logs::{self, NodeLog};
+use crate::report::story::past::Past;
+use crate::trace::states::{Purpose, Wait};
+use crate::trace::{EventKind, Place, words};
+
+/// A node or a client, with sentences that follow its name.
+pub(crate) type Waiter = (String, Vec<String>);
+
+/// Every node, and the first clients that wait. Empty unless a property about progress is violated.
+pub(crate) fn of(past: &Past<'_>) -> Vec<Waiter> {
+    let is_progress =
+        |kind: &EventKind| matches!(kind, EventKind::Violated { property, .. } if crate::check::is_liveness(property));
+    let logs = logs::at(past, past.last());
+    if !is_progress(&past.events[past.last()].kind) || logs.is_empty() {
+        return Vec::new();
+    }
+    let beliefs = beliefs::of(past, past.last());
+    let has_leader = beliefs.iter().any(|belief| belief.role == RoleKind::Leader.name());
+    let nodes = beliefs.iter().map(|belief| {
+        let own = state(belief, logs.get(&belief.node), has_leader);
+        let place = Place::Node(belief.node);
+        (words::place(place), [own].into_iter().chain(cycle(past, belief.node)).chain(requests(past, place)).collect())
+    });
+    let mut clients = Vec::from_iter(past.states.waits.iter().map(|wait| wait.from));
+    clients.retain(|place| matches!(place, Place::Client(_)));
+    clients.dedup();
+    let clients = clients.into_iter().map(|client| (words::place(client), requests(past, client)));
+    // The operator has the last number.
+    let mut clients = Vec::from_iter(clients.filter(|(_, requests)| !requests.is_empty()));
+    clients.drain(1.min(clients.len())..clients.len().saturating_sub(1).max(1.min(clients.len())));
+    nodes.chain(clients).collect()
+}
+
+/// `is follower of n2 in epoch 3, with the voters n1 n2`.
+fn state(belief: &Belief, log: Option<&NodeLog>, has_leader: bool) -> String {
+    let Some(role) = RoleKind::ALL.into_iter().find(|role| role.name() == belief.role) else {
+        return format!("is {}", belief.role);
+    };
+    let leader = belief.leader.filter(|_| role == RoleKind::Follower).map(|leader| format!(" of n{leader}"));
+    let epoch = belief.epoch.map(|epoch| format!(" in epoch {epoch}"));
+    let voters = log.and_then(NodeLog::voters_in_words).map(|voters| format!(", with the voters {voters}"));
+    let is_observer = log.and_then(|log| log.voters).is_some_and(|(counted, _)| !counted.contains(belief.node));
+    let outside = is_observer.then(|| match role {
+        RoleKind::Follower | RoleKind::Unattached if !has_leader => "; it does not campaign, because it is no voter",
+        _ => "; it is no voter",
+    });
+    let parts = [leader, epoch, voters, outside.map(str::to_owned)];
+    format!("is {}{}", belief.role, parts.into_iter().flatten().collect::<String>())
+}
+
+/// The roles through which a node goes again and again, if it has done so lately.
+fn cycle(past: &Past<'_>, node: u32) -> Option<String> {
+    // Each role, the newest first, with its event and the reason that the node has noted just before.
+    let (mut roles, mut reason) = (Vec::new(), None);
+    for (row, _, note) in past.notes().filter(|(_, of, _)| *of == node) {
+        match note {
+            Note::Became { role, .. } => roles.push((*role, row, reason.take())),
+            Note::CheckQuorumFailed { .. } => reason = Some(words::note(note)),
+            _ => {}
+        }
+    }
+    roles.reverse();
+    let rounds = |length: usize| {
+        roles.iter().zip(roles.iter().skip(length)).take_while(|(one, other)| one.0 == other.0).count() / length + 1
+    };
+    let (length, rounds) =
+        (2..=CYCLE_ROLES_MAX).map(|length| (length, rounds(length))).find(|(_, n)| *n >= ROUNDS_MIN)?;
+    let at = |index: usize| past.events[roles[index].1].at;
+    let every = at(0).since(at(length * (rounds - 1))) / (rounds as u32 - 1);
+    let named = roles[..length].iter().rev().map(|(role, _, reason)| match reason {
+        Some(reason) => format!("{} ({reason})", role.name()),
+        None => role.name().to_owned(),
+    });
+    let is_current = past.events[past.last()].at.since(at(0)) <= every * 2;
+    is_current.then(|| {
+        format!("has been {}, {rounds} times, every {}", Vec::from_iter(named).join(", then "), rounded(every))
+    })
+}
+
+/// A sentence for each request of a node or client. Receivers that react alike share one.
+fn requests(past: &Past<'_>, from: Place) -> Vec<String> {
+    let now = past.events[past.last()].at;
+    let mut waits = Vec::from_iter(past.states.waits.iter().filter(|wait| wait.from == from));
+    waits.sort_by_key(|wait| std::cmp::Reverse(wait.sent_at));
+    // A request that is not repeated belongs to an earlier role, unless it is the last one.
+    let newest = waits.first().map(|wait| wait.sent_at);
+    let is_current = |wait: &&Wait| wait.every.is_some_and(|every| now.since(wait.sent_at) <= every * 3);
+    waits.retain(|wait| is_current(wait) || Some(wait.sent_at) == newest);
+    let key = |wait: &&'_ Wait| (wait.purpose, wait.request.clone(), wait.reaction.clone());
+    waits.sort_by_key(|wait| (key(wait), wait.to));
+    let sentence = |alike: &[&Wait]| {
+        let (wait, to) = (alike[0], Vec::from_iter(alike.iter().map(|wait| words::place(wait.to))).join(" "));
+        let request = match wait.purpose {
+            Purpose::Connection => format!("connects to {}", wait.request),
+            Purpose::PreVote => format!("asks {to} for a pre-vote ({})", wait.request),
+            Purpose::Vote => format!("asks {to} for a vote ({})", wait.request),
+            Purpose::Other | Purpose::Message => format!("sends {to} {}", wait.request),
+        };
+        let when = match wait.every.filter(|_| is_current(&wait)) {
+            Some(every) => format!(" every {}", rounded(every)),
+            None => format!(", last {} ago", rounded(now.since(wait.sent_at))),
+        };
+        match (wait.to, alike.len()) {
+            _ if wait.reaction.is_empty() => format!("{request}{when}"),
+            (Place::World, _) => format!("{request}{when}; no node {}", wait.reaction),
+            (_, 1) => format!("{request}{when}; {to} {}", wait.reaction),
+            _ => format!("{request}{when}; each {}", wait.reaction),
+        }
+    };
+    waits.chunk_by(|one, other| key(one) == key(other)).map(sentence).take(REQUESTS_MAX).collect()
+}
+
+/// A duration with two significant digits.
+fn rounded(duration: Duration) -> String {
+    let nanos = duration.as_nanos() as u64;
+    let unit = 10u64.pow(nanos.checked_ilog10().unwrap_or(0).saturating_sub(1));
+    format!("{:?}", Duration::from_nanos(nanos.saturating_add(unit / 2) / unit * unit))
+}
+
+/// A lone voter that resigns goes through five roles.
+const CYCLE_ROLES_MAX: usize = 8;
+const ROUNDS_MIN: usize = 3;
+
+/// The most sentences about the requests of one node.
+const REQUESTS_MAX: usize = 4;

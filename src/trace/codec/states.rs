@@ -1,0 +1,164 @@
+//! The states of the nodes as bytes. They follow the events in a trace of version 2.
+//!
+//! ```text
+//!  length ┤ per change: event − previous event │ node │ tag │ fields ├  count ┤ per wait: its fields ├
+//!  varint │             zigzag varint                                   varint
+//! ```
+
+use std::time::Duration;
+
+use crate::ids::Offset;
+use crate::time::Instant;
+use crate::trace::EventId;
+use crate::trace::codec::{DecodeError, Reader, Writer};
+use crate::trace::states::{Change, NodeChange, NodeSet, NodeStates, Purpose, Wait};
+
+/// Changes in the order of their events. They stay encoded in memory, because a long run has millions.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(crate) struct PackedChanges {
+    bytes: Vec<u8>,
+    last_event: u64,
+}
+
+impl PackedChanges {
+    pub const EMPTY: PackedChanges = PackedChanges { bytes: Vec::new(), last_event: 0 };
+
+    pub fn push(&mut self, NodeChange { after, node, what }: NodeChange) {
+        let mut writer = Writer { bytes: std::mem::take(&mut self.bytes) };
+        writer.difference(std::mem::replace(&mut self.last_event, after.0), after.0);
+        writer.number(node.into());
+        match what {
+            Change::Appended { epoch, first, end } => writer.numbers(&[0, epoch.0.into(), first.0, end.0]),
+            Change::Truncated { end } => writer.numbers(&[1, end.0]),
+            Change::VoterRecord { offset, voters } => writer.numbers(&[2, offset.0, voters.0.into()]),
+            Change::Durable { end } => writer.numbers(&[3, end.0]),
+            Change::Committed { end } => {
+                writer.number(4);
+                writer.optional(end.map(|end| end.0), Writer::number);
+            }
+            Change::Snapshot { end } => writer.numbers(&[5, end.0]),
+            Change::Voters { counted, by_log } => writer.numbers(&[6, counted.0.into(), by_log.0.into()]),
+        }
+        self.bytes = writer.bytes;
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = NodeChange> {
+        let (mut reader, mut event) = (Reader::new(&self.bytes), 0);
+        std::iter::from_fn(move || {
+            (reader.at < reader.bytes.len()).then(|| reader.change(&mut event).expect("invariant: changes can be read"))
+        })
+    }
+}
+
+impl Writer {
+    pub(super) fn states(&mut self, NodeStates { changes, waits }: &NodeStates) {
+        self.number(changes.bytes.len() as u64);
+        self.bytes.extend_from_slice(&changes.bytes);
+        self.number(waits.len() as u64);
+        for Wait { from, to, purpose, request, sent_at, every, reaction } in waits {
+            self.place(*from);
+            self.place(*to);
+            self.tagged_text(*purpose as u64, request);
+            self.number(sent_at.0);
+            self.optional(every.map(|every| every.as_nanos() as u64), Writer::number);
+            self.text(reaction);
+        }
+    }
+}
+
+impl Reader<'_> {
+    pub(super) fn states(&mut self) -> Result<NodeStates, DecodeError> {
+        let length = self.number("length of the changes")?;
+        let (begin, mut changes, mut event) = (self.at, PackedChanges::EMPTY, 0);
+        while ((self.at - begin) as u64) < length {
+            changes.push(self.change(&mut event)?);
+        }
+        let count = self.number("count of waits")?;
+        Ok(NodeStates { changes, waits: (0..count).map(|_| self.wait()).collect::<Result<_, _>>()? })
+    }
+
+    /// `event` is that of the previous change, and becomes that of this one.
+    fn change(&mut self, event: &mut u64) -> Result<NodeChange, DecodeError> {
+        *event = self.difference(*event, "event of a change")?;
+        let node = self.small("node")?;
+        let what = match self.number("change")? {
+            0 => Change::Appended { epoch: self.epoch()?, first: self.offset()?, end: self.offset()? },
+            1 => Change::Truncated { end: self.offset()? },
+            2 => Change::VoterRecord { offset: self.offset()?, voters: self.node_set()? },
+            3 => Change::Durable { end: self.offset()? },
+            4 => Change::Committed { end: self.optional("offset", |reader| reader.number("offset").map(Offset))? },
+            5 => Change::Snapshot { end: self.offset()? },
+            6 => Change::Voters { counted: self.node_set()?, by_log: self.node_set()? },
+            other => return Err(self.error("change", format!("tag {other}"))),
+        };
+        Ok(NodeChange { after: EventId(*event), node, what })
+    }
+
+    fn node_set(&mut self) -> Result<NodeSet, DecodeError> {
+        self.small("set of nodes").map(NodeSet)
+    }
+
+    fn wait(&mut self) -> Result<Wait, DecodeError> {
+        let (from, to, tag) = (self.place()?, self.place()?, self.number("purpose")?);
+        let purposes = [Purpose::Connection, Purpose::PreVote, Purpose::Vote, Purpose::Other, Purpose::Message];
+        let purpose = purposes.into_iter().find(|purpose| *purpose as u64 == tag);
+        let purpose = purpose.ok_or_else(|| self.error("purpose", format!("tag {tag}")))?;
+        let (request, sent_at) = (self.text("request")?, Instant(self.number("time")?));
+        let every = self.optional("interval", |reader| reader.number("interval").map(Duration::from_nanos))?;
+        Ok(Wait { from, to, purpose, request, sent_at, every, reaction: self.text("reaction")? })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ids::Epoch;
+    use crate::trace::{Place, codec};
+
+    fn sample() -> NodeStates {
+        let (end, voters) = (Offset(300), NodeSet(0b101));
+        let all = [
+            Change::Appended { epoch: Epoch(2), first: Offset(7), end },
+            Change::Truncated { end },
+            Change::VoterRecord { offset: end, voters },
+            Change::Durable { end },
+            Change::Committed { end: Some(end) },
+            Change::Committed { end: None },
+            Change::Snapshot { end },
+            Change::Voters { counted: voters, by_log: NodeSet(1) },
+        ];
+        let mut changes = PackedChanges::EMPTY;
+        (0..).zip(all).for_each(|(node, what)| changes.push(NodeChange { after: EventId(9), node, what }));
+        assert!(changes.iter().map(|change| change.what).eq(all));
+        let wait = Wait {
+            from: Place::Node(1),
+            to: Place::World,
+            purpose: Purpose::Vote,
+            request: "Vote@2 1@1".into(),
+            sent_at: Instant(5),
+            every: Some(Duration::from_secs(1)),
+            reaction: "refuses".into(),
+        };
+        NodeStates { changes, waits: vec![wait] }
+    }
+
+    #[test]
+    fn states_are_read_as_written_and_damage_is_no_panic() {
+        let mut bytes = Vec::new();
+        codec::write(0, std::iter::empty::<&crate::trace::Event>(), Some(&sample()), &mut bytes).unwrap();
+        assert_eq!(codec::decode_with_states(&bytes), Ok((Vec::new(), sample())));
+        for at in 0..bytes.len() {
+            assert!(codec::decode_with_states(&bytes[..at]).is_err(), "cut at {at}");
+            for flip in [1, 4, 0x80] {
+                let mut damaged = bytes.clone();
+                damaged[at] ^= flip;
+                codec::decode_with_states(&damaged).iter().for_each(|(_, states)| states.changes.iter().for_each(drop));
+            }
+        }
+    }
+
+    #[test]
+    fn a_trace_of_version_1_has_no_states() {
+        assert_eq!(codec::decode_with_states(b"KBED\x01\x00"), Ok((Vec::new(), NodeStates::default())));
+    }
+}

@@ -1,0 +1,125 @@
+//! The logs and voters of the nodes over time, and the requests that they repeat at the end of a run.
+//!
+//! [`EventKind`](crate::trace::EventKind) is released and gets no new variant, so these facts stand beside the events. Each change
+//! names the event that it follows. Traces of version 1 have none.
+
+use std::fmt;
+use std::time::Duration;
+
+use crate::ids::{Epoch, Offset};
+use crate::time::Instant;
+use crate::trace::codec::states::PackedChanges;
+use crate::trace::{EventId, Place};
+
+/// The part of a trace that is no event.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(crate) struct NodeStates {
+    pub changes: PackedChanges,
+    /// Empty unless the run ends in a violation.
+    pub waits: Vec<Wait>,
+}
+
+/// A change of one node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct NodeChange {
+    pub after: EventId,
+    pub node: u32,
+    pub what: Change,
+}
+
+/// The log is the one in the node's files, together with the records that its snapshot replaces.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Change {
+    Appended {
+        epoch: Epoch,
+        first: Offset,
+        end: Offset,
+    },
+    /// The log ends here: the node has removed the later records, or a fault has.
+    Truncated {
+        end: Offset,
+    },
+    /// The appended record at this offset changes the voters.
+    VoterRecord {
+        offset: Offset,
+        voters: NodeSet,
+    },
+    /// The records below this offset survive a power loss.
+    Durable {
+        end: Offset,
+    },
+    /// The node's high watermark; `None` if it knows none.
+    Committed {
+        end: Option<Offset>,
+    },
+    /// The end of the newest snapshot.
+    Snapshot {
+        end: Offset,
+    },
+    /// The voters that the node counts, and those that the judge reads from its log.
+    Voters {
+        counted: NodeSet,
+        by_log: NodeSet,
+    },
+}
+
+/// Nodes by their numbers, with one bit for each.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct NodeSet(pub u32);
+
+/// A request that a node or client has sent shortly before the violation, mostly several times.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Wait {
+    pub from: Place,
+    /// The world, if no node listens at the address.
+    pub to: Place,
+    pub purpose: Purpose,
+    /// The last request as the trace shows it, or the address of a connection.
+    pub request: String,
+    pub sent_at: Instant,
+    /// The mean time between two of these requests; `None` for a single one.
+    pub every: Option<Duration>,
+    /// The reaction of the receiver, as the rest of a sentence: `refuses, because its log is longer`. Empty if unknown.
+    pub reaction: String,
+}
+
+/// The reason for a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Purpose {
+    Connection,
+    PreVote,
+    Vote,
+    /// Any other request.
+    Other,
+    /// A message of another core that may need no answer.
+    Message,
+}
+
+impl NodeStates {
+    /// The states of a trace that has only events.
+    pub const NONE: &NodeStates = &NodeStates { changes: PackedChanges::EMPTY, waits: Vec::new() };
+}
+
+impl NodeSet {
+    /// The members, ascending.
+    pub fn nodes(self) -> impl Iterator<Item = u32> {
+        (0..u32::BITS).filter(move |&node| self.contains(node))
+    }
+
+    pub fn contains(self, node: u32) -> bool {
+        self.0.checked_shr(node).is_some_and(|bits| bits & 1 == 1)
+    }
+}
+
+impl FromIterator<u32> for NodeSet {
+    fn from_iter<I: IntoIterator<Item = u32>>(nodes: I) -> NodeSet {
+        NodeSet(nodes.into_iter().fold(0, |bits, node| bits | 1u32.checked_shl(node).unwrap_or(0)))
+    }
+}
+
+impl fmt::Display for NodeSet {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let names = Vec::from_iter(self.nodes().map(|node| format!("n{node}")));
+        f.write_str(if names.is_empty() { "none".to_owned() } else { names.join(" ") }.as_str())
+    }
+}
