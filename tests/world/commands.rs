@@ -564,7 +564,7 @@ fn a_time_limit_marks_a_sweep_as_partial() {
 #[test]
 fn an_interrupted_sweep_keeps_what_it_found() {
     let desk = Desk::new("interrupt");
-    let words = ["sweep", "standard", "--seeds", "1000000", "--plant", "restarts_as_leader", "--output", "json"];
+    let words = ["sweep", "standard", "--seeds", "1000000", "--plant", "restarts_as_leader", "-v", "--output", "json"];
     let mut sweep =
         desk.command(&words).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the program starts");
     // The first line of progress says that runs were made.

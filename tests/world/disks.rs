@@ -50,7 +50,7 @@ fn random_kills_hit_another_core_between_operations_without_a_sync() {
 
 #[test]
 fn a_sweep_counts_the_stops_of_our_own_node() {
-    let said = Desk::new("stops").call(&["sweep", "between_file_operations", "--seeds", "2"]);
+    let said = Desk::new("stops").call(&["sweep", "between_file_operations", "--seeds", "2", "--verbose"]);
     assert_eq!(said.code, 0, "{}{}", said.stdout, said.stderr);
     let line = said.stdout.lines().find(|line| line.starts_with("stops between file operations: "));
     assert!(line.is_some_and(|line| line.contains("before rename")), "{}", said.stdout);

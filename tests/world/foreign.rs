@@ -165,7 +165,7 @@ fn a_broken_rule_ends_the_run_and_is_shown() {
 #[test]
 fn core_check_says_what_to_mend() {
     let desk = Desk::new("core_check");
-    let good = desk.call(&["core", "check", &toy("")]);
+    let good = desk.call(&["core", "check", "--verbose", &toy("")]);
     assert_eq!(good.code, 0, "{}{}", good.stdout, good.stderr);
     assert_eq!(good.stdout.matches("kept    rule ").count(), 8, "{}", good.stdout);
     let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
@@ -399,7 +399,7 @@ fn a_core_without_observers_plays_voters_alone() {
         let text = SCENARIO.replace("\"voters\": 3", &format!("\"voters\": 3, \"observers\": {observers}"));
         std::fs::write(desk.folder.join(file), text).expect("the folder can be written");
     }
-    let told = desk.call(&["sweep", "about.json", "some.json", "--seeds", "4", "--core", &toy("")]);
+    let told = desk.call(&["sweep", "about.json", "some.json", "--seeds", "4", "--verbose", "--core", &toy("")]);
     assert_eq!(told.code, 0, "{}{}", told.stdout, told.stderr);
     assert!(told.stderr.contains("about.json is left out: the scenario is about observers"), "{}", told.stderr);
     assert!(told.stderr.contains("one scenario is played without observers"), "{}", told.stderr);

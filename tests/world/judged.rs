@@ -93,7 +93,7 @@ fn a_sweep_and_its_merged_shards_end_with_4_too() {
 
 #[test]
 fn core_check_tries_the_rules_of_an_adapter_that_offers_nothing() {
-    let told = desk("unjudged_check").call(&["core", "check", CORE]).stdout;
+    let told = desk("unjudged_check").call(&["core", "check", "--verbose", CORE]).stdout;
     assert!(told.contains("FAILED  check_calm, seed 1: no client was served"), "{told}");
     assert_eq!(told.matches("kept    rule ").count(), 7, "{told}");
     assert!(told.contains("rule 6, nodes share no state") && told.ends_with("\nFAILED: 2 runs failed\n"), "{told}");
@@ -102,14 +102,14 @@ fn core_check_tries_the_rules_of_an_adapter_that_offers_nothing() {
 #[test]
 fn the_last_lines_count_the_properties() {
     let desk = desk("judged_count");
-    let told = desk.call(&["run", "check_calm", "--core", "toy"]);
+    let told = desk.call(&["run", "check_calm", "--core", "toy", "--verbose"]);
     let stored: Value = serde_json::from_str(&read(&desk, "sim-results/check_calm/1/verdict.json")).expect("JSON");
     let [judged, all, cannot_apply, left_out, idle] = counts(&told)[..] else { panic!("{}", told.stdout) };
     let listed = |key: &str| stored[key].as_array().map_or(0, Vec::len);
     assert_eq!((all, cannot_apply, left_out), (kraftbed::check::all().len(), 21, 11));
     assert_eq!((listed("cannot_apply"), listed("unjudged")), (cannot_apply, cannot_apply + left_out));
     assert!(told.code == 0 && judged > 20 && judged + cannot_apply + left_out + idle == all, "{}", told.stdout);
-    assert_eq!(counts(&desk.call(&["sweep", "check_calm", "--seeds", "1", "--core", "toy"])), counts(&told));
+    assert_eq!(counts(&desk.call(&["sweep", "check_calm", "--seeds", "1", "--core", "toy", "-v"])), counts(&told));
     assert!(!desk.call(&["run", "check_calm"]).stdout.contains("were judged"), "kraftbed's own core shows everything");
 }
 
@@ -157,7 +157,7 @@ fn in_a_mixed_quorum_such_a_step_may_hit_only_our_own_nodes() {
 fn random_faults_that_are_left_out_are_named() {
     let desk = desk("left_out_faults");
     let faults = r#""datagram": true, "faults": { "swarm": ["clock"], "disk_full": "strong", "drop": "weak" }"#;
-    let told = run(&desk, faults, &["--core", CORE]);
+    let told = run(&desk, faults, &["--core", CORE, "--verbose"]);
     assert!(told.stderr.contains("because the core cannot take them: drop, reorder, drift\n"), "{}", told.stderr);
     assert!(told.stderr.contains("because they cannot affect the core: offset, jump, disk_full\n"), "{}", told.stderr);
     assert!(told.stdout.contains("faults: none"), "{}", told.stdout);

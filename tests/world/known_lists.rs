@@ -115,7 +115,8 @@ fn known_findings_are_counted_apart_and_cured() {
     assert_eq!(all.code, 1, "{}{}", all.stdout, all.stderr);
     let new = sweep("known.json");
     assert_eq!(new.code, 0, "{}{}", new.stdout, new.stderr);
-    assert!(new.stdout.contains("KNOWN votes_twice") && new.stdout.contains("ticket: TOY-1"), "{}", new.stdout);
+    let is_told = |line: &str| line.starts_with("KNOWN votes_twice: ") && line.ends_with("TOY-1");
+    assert!(new.stdout.lines().any(is_told), "{}", new.stdout);
     assert!(new.stdout.contains("10 runs: 10 passed, 0 failed"), "{}", new.stdout);
 
     let index = std::fs::read_to_string(desk.folder.join("sim-results/sweep/sweep.json")).expect("the result");

@@ -159,7 +159,7 @@ fn a_share_that_is_missing_is_named_and_has_not_passed() {
 fn a_share_that_was_interrupted_has_not_passed() {
     let desk = Desk::new("killed");
     put(&desk, "calm.json", CALM);
-    let words = ["sweep", "calm.json", "--seeds", "1000000", "--index", "shard", "--junit", "shard.xml"];
+    let words = ["sweep", "calm.json", "--seeds", "1000000", "--index", "shard", "--junit", "shard.xml", "--verbose"];
     let mut sweep = desk.command(&words).stderr(Stdio::piped()).stdout(Stdio::null()).spawn().expect("it starts");
     let mut progress = BufReader::new(sweep.stderr.take().expect("piped")).lines();
     assert!(progress.next().expect("a line").expect("text").contains("/1000000 runs"));
@@ -187,7 +187,7 @@ fn a_killed_job_leaves_no_earlier_result_of_its_share() {
     let desk = Desk::new("killed again");
     put(&desk, "calm.json", CALM);
     let job = |seeds: &str, number: &str| {
-        let mut job = desk.command(&["sweep", "calm.json", "--seeds", seeds, "--partition", "auto/2"]);
+        let mut job = desk.command(&["sweep", "calm.json", "--seeds", seeds, "--partition", "auto/2", "--verbose"]);
         job.env("KRAFTBED_SHARD", number).stdout(Stdio::null()).stderr(Stdio::piped());
         job
     };

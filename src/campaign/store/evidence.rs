@@ -31,7 +31,8 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) 
     let at_stake = at_stake.map_or(String::new(), |sentence| format!("what is at stake: {}\n", plain::line(sentence)));
     let story = details.zip(Past::with_states(trace, states));
     let story = story.map(|(details, past)| story::text::with_logs(&Story::of_past(&past, details), &past, details));
-    let told = at_stake
+    let told = details.and_then(super::panics::line).unwrap_or_default()
+        + &at_stake
         + &match (of_clients(plan, finished, violation), story) {
             (Some(conflict), Some(story)) => format!("{conflict}\n{story}"),
             (Some(told), None) | (None, Some(told)) => told,

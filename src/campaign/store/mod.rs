@@ -5,5 +5,6 @@ pub mod evidence;
 pub(crate) mod files;
 pub(crate) mod history;
 pub mod index;
+mod panics;
 pub mod place;
 pub mod results;

@@ -165,14 +165,7 @@ pub fn replay_of(folder: &Path) -> String {
 
 /// A panic of a node is a verdict, not a message on the terminal.
 pub fn silence_panics() {
-    let shown = std::panic::take_hook();
-    std::panic::set_hook(Box::new(move |panic| {
-        let is_in_node =
-            panic.location().is_some_and(|at| NODE_FOLDERS.iter().any(|folder| at.file().contains(folder)));
-        if !is_in_node {
-            shown(panic);
-        }
-    }));
+    super::panics::install_hook();
 }
 
 /// The content of `verdict.json`, with the file of the scenario and the command that repeats the run.
@@ -274,7 +267,3 @@ fn evidence_of(plan: &Plan) -> Evidence {
 
 /// The longest name that a replay takes from a result. The name of a folder has at most 255 bytes.
 const NAME_BYTES_MAX: usize = 128;
-
-/// Panics in these folders are a node's.
-const NODE_FOLDERS: [&str; 7] =
-    ["src/raft", "src/log", "src/node", "src/record", "src/protocol", "src/machine", "src/ids"];

@@ -89,7 +89,9 @@ pub(crate) fn recent(past: &Past<'_>) -> Vec<Moment> {
 fn in_words(past: &Past<'_>, row: usize) -> String {
     let event = &past.events[row];
     match (&event.kind, event.place) {
-        (EventKind::Sent { to, what }, _) => format!("sends {}: {}", words::place(*to), phrase::without_correlation(what)),
+        (EventKind::Sent { to, what }, _) => {
+            format!("sends {}: {}", words::place(*to), phrase::without_correlation(what))
+        }
         (EventKind::Tick, _) => "its timer fires".to_owned(),
         (EventKind::Disk { what }, Place::Node(node)) => {
             let cut = records::cut(past, node.into()).pop().filter(|cut| cut.row == row);

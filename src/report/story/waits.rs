@@ -1,4 +1,4 @@
-//! Who waits for whom when a run makes no progress: the state of each node, and the requests that it repeats.
+//! The account of a run that makes no progress: the state of each node, and the requests that it repeats.
 
 use std::time::Duration;
 
@@ -13,7 +13,7 @@ use crate::trace::{EventKind, Place, words};
 /// A node or a client, with sentences that follow its name.
 pub(crate) type Waiter = (String, Vec<String>);
 
-/// Every node, and the first clients that wait. Empty unless a property about progress is violated.
+/// Every node, and the first and the last client that wait. Empty unless a property about progress is violated.
 pub(crate) fn of(past: &Past<'_>) -> Vec<Waiter> {
     let is_progress =
         |kind: &EventKind| matches!(kind, EventKind::Violated { property, .. } if crate::check::is_liveness(property));
@@ -32,10 +32,9 @@ pub(crate) fn of(past: &Past<'_>) -> Vec<Waiter> {
     clients.retain(|place| matches!(place, Place::Client(_)));
     clients.dedup();
     let clients = clients.into_iter().map(|client| (words::place(client), requests(past, client)));
+    let mut clients = clients.filter(|(_, requests)| !requests.is_empty());
     // The operator has the last number.
-    let mut clients = Vec::from_iter(clients.filter(|(_, requests)| !requests.is_empty()));
-    clients.drain(1.min(clients.len())..clients.len().saturating_sub(1).max(1.min(clients.len())));
-    nodes.chain(clients).collect()
+    nodes.chain(clients.next()).chain(clients.next_back()).collect()
 }
 
 /// `is follower of n2 in epoch 3, with the voters n1 n2`.
@@ -47,7 +46,7 @@ fn state(belief: &Belief, log: Option<&NodeLog>, has_leader: bool) -> String {
     let epoch = belief.epoch.map(|epoch| format!(" in epoch {epoch}"));
     let voters = log.and_then(NodeLog::voters_in_words).map(|voters| format!(", with the voters {voters}"));
     let is_observer = log.and_then(|log| log.voters).is_some_and(|(counted, _)| !counted.contains(belief.node));
-    let outside = is_observer.then(|| match role {
+    let outside = is_observer.then_some(match role {
         RoleKind::Follower | RoleKind::Unattached if !has_leader => "; it does not campaign, because it is no voter",
         _ => "; it is no voter",
     });
