@@ -81,7 +81,7 @@ fn a_failure_says_whether_it_needs_all_that_posix_allows() {
     for (command, name, words) in
         [("run", "segment_name_not_synced", "passes"), ("sweep", "appends_not_synced", "also fails in this way")]
     {
-        let said = desk.call(&[command, name, if command == "run" { "--seed" } else { "--seeds" }, "1"]).stdout;
+        let said = desk.call(&[command, name, if command == "run" { "--seed" } else { "--seeds" }, "1", "-v"]).stdout;
         let words = format!("this seed {words} with --power-loss ordered");
         assert!(said.contains(&format!("\ndisks: {words}")), "{said}");
         assert!(read(&format!("{name}/1/report.html")).contains(&words));

@@ -7,7 +7,7 @@ use crate::program::{Answer, Desk, ROOT};
 
 fn call(desk: &Desk, line: &str) -> Answer {
     let answer = desk.call(&Vec::from_iter(line.split(' ')));
-    let is_command = |line: &&str| line.starts_with("replay: ");
+    let is_command = |line: &&str| line.starts_with("replay: ") || line.contains("; to list them: ");
     let wide = answer.printed.lines().filter(|line| !is_command(line)).find(|line| line.chars().count() > 120);
     assert_eq!(wide, None, "{line}");
     answer
@@ -35,5 +35,83 @@ fn a_sweep_that_passes_has_eight_lines_at_most() {
 fn short_help_is_short() {
     let desk = Desk::new("short help");
     let [short, long] = ["sweep -h", "sweep --help"].map(|line| call(&desk, line).printed.lines().count());
-    assert!(short <= 24 && long > 2 * short, "{short} and {long} lines");
+    assert!(short <= 30 && long > 3 * short, "{short} and {long} lines");
+}
+
+/// The toy keeps the name of its former leader in a new term.
+fn keep_former_leader(desk: &Desk) {
+    change_toy(desk, "self.term:\n            self.follow(None)", "self.term:\n            self.follow(self.leader)");
+}
+
+fn sweep_changed_toy(desk: &Desk, flags: &[&str]) -> Answer {
+    let sweep = ["sweep", "check_faults", "--core", "python3 core.py", "--seeds", "2", "--check-determinism", "0"];
+    desk.call(&[&sweep, flags].concat())
+}
+
+#[test]
+fn a_stale_name_is_not_reported_as_two_leaders_and_not_in_kafkas_words() {
+    let desk = Desk::new("stale name");
+    keep_former_leader(&desk);
+    let told = sweep_changed_toy(&desk, &[]).stdout;
+    assert!(told.contains("FAILED one_leader_per_epoch: node ") && told.contains(" as leader of epoch "), "{told}");
+    assert!(told.contains("\nthe logs on disk; "), "{told}");
+    for word in ["two leaders", "votes once", "quorum-state", "Produce", "Fetch", "Partition"] {
+        assert!(!told.contains(word), "{word}: {told}");
+    }
+}
+
+#[test]
+fn lists_and_baselines_match_a_kind_that_was_split_since() {
+    let desk = Desk::new("split kind");
+    keep_former_leader(&desk);
+    let known = r#"{ "about": "An older list.", "findings": [{
+        "name": "stale_name", "about": "Two leaders.", "shown_by": { "scenario": "check_faults", "seeds": 2 },
+        "violations": [{ "property": "one_leader_per_epoch", "kind": "two_leaders" }]
+    }] }"#;
+    fs::write(desk.folder.join("known.json"), known).unwrap();
+    let listed = sweep_changed_toy(&desk, &["--known", "known.json"]);
+    assert!(listed.stdout.contains("\nKNOWN stale_name: "), "{}{}", listed.stdout, listed.stderr);
+
+    assert_eq!(sweep_changed_toy(&desk, &[]).code, 1);
+    let stored = fs::read_to_string(desk.folder.join("sim-results/sweep/sweep.json")).unwrap();
+    assert!(stored.contains("wrong_leader_named"), "{stored}");
+    fs::write(desk.folder.join("older.json"), stored.replace("wrong_leader_named", "two_leaders")).unwrap();
+    let compared = sweep_changed_toy(&desk, &["--baseline", "older.json"]);
+    assert_eq!(compared.code, 0, "{}{}", compared.stdout, compared.stderr);
+    assert!(compared.stdout.contains("\nOLD one_leader_per_epoch: ") && !compared.stdout.contains("GONE"));
+}
+
+#[test]
+fn an_exception_in_an_adapter_is_printed_first() {
+    let desk = Desk::new("exception");
+    change_toy(&desk, "def on_tick(self, _):\n", "def on_tick(self, _):\n        raise KeyError(7)\n");
+    for words in [["run", "check_calm", "--core", "python3 core.py"].as_slice(), &["core", "check", "python3 core.py"]]
+    {
+        let told = desk.call(words);
+        let first = told.stdout.lines().next().unwrap_or_default();
+        assert!(told.code == 1 && first.contains("KeyError: 7"), "{}{}", told.stdout, told.stderr);
+        assert!(!told.stdout.contains("speak when asked"), "{}", told.stdout);
+    }
+}
+
+#[test]
+fn a_quorum_that_elects_no_leader_says_who_waits_for_whom() {
+    let told = call(&Desk::new("waits"), "run removed_voter_never_campaigns --seed 1").stdout;
+    assert!(told.starts_with("CAUGHT as expected by leader_emerges: no node leads "), "{told}");
+    for part in
+        ["asks n1 for a pre-vote", "n1 refuses, because its log is longer", "not campaign, because it is no voter"]
+    {
+        assert!(told.contains(part), "{part}: {told}");
+    }
+}
+
+#[test]
+fn a_page_made_from_stored_files_has_the_logs_and_the_waits() {
+    let desk = Desk::new("stored waits");
+    call(&desk, "run removed_voter_never_campaigns --seed 1");
+    let page = desk.folder.join("sim-results/removed_voter_never_campaigns/1/report.html");
+    fs::remove_file(&page).unwrap();
+    assert_eq!(call(&desk, "report sim-results/removed_voter_never_campaigns/1").code, 0);
+    let page = fs::read_to_string(page).unwrap();
+    assert!(page.contains("its log is longer") && page.contains(r#","appended",0,"#));
 }

@@ -45,7 +45,7 @@ pub fn trigger(past: &Past<'_>) -> Option<Moment> {
     Some(Moment::essential(row, format!("gets from {}: {}", words::place(*from), phrase::without_correlation(what))))
 }
 
-/// The step in which the violation was seen: its input, what the node noted, and its last message. An answer to a client is left
+/// The step in which the violation was seen: its input, what the node noted, and its only message. An answer to a client is left
 /// out, because the operation says more.
 pub(crate) fn last_step(past: &Past<'_>) -> Vec<Moment> {
     let violation = &past.events[past.last()];
@@ -55,12 +55,16 @@ pub(crate) fn last_step(past: &Past<'_>) -> Vec<Moment> {
         return told;
     };
     let own = || (input..past.last()).rev().filter(|&row| past.events[row].place == violation.place);
+    let is_sent = |row: &usize| matches!(past.events[*row].kind, EventKind::Sent { to: Place::Node(_), .. });
+    let sent = Vec::from_iter(own().filter(is_sent));
     let is_shown = |row: &usize| match &past.events[*row].kind {
-        EventKind::Tick | EventKind::Disk { .. } | EventKind::Started { .. } => *row == input,
-        kind => matches!(kind, EventKind::Note(_)),
+        // An operation of the disk that only releases messages is routine.
+        EventKind::Disk { .. } => *row == input && sent.is_empty(),
+        EventKind::Tick | EventKind::Started { .. } => *row == input,
+        // The trace does not say which of several messages was judged.
+        kind => matches!(kind, EventKind::Note(_)) || sent == [*row],
     };
-    let sent = own().find(|&row| matches!(past.events[row].kind, EventKind::Sent { to: Place::Node(_), .. }));
-    let rows = own().filter(is_shown).take(STEP_EVENTS_MAX).chain(sent);
+    let rows = own().filter(is_shown).take(STEP_EVENTS_MAX);
     told.extend(rows.map(|row| Moment::new(Weight::Helpful, row, in_words(past, row))));
     told
 }
@@ -92,6 +96,13 @@ fn in_words(past: &Past<'_>, row: usize) -> String {
         (EventKind::Sent { to, what }, _) => {
             format!("sends {}: {}", words::place(*to), phrase::without_correlation(what))
         }
+        (EventKind::Started { what, .. }, place) => {
+            let end = past.events[..row].iter().rev().find_map(|earlier| match &earlier.kind {
+                EventKind::Down { what } if earlier.place == place => Some(what),
+                _ => None,
+            });
+            end.map_or_else(|| words::what(event), |end| format!("starts again ({end}): {what}"))
+        }
         (EventKind::Tick, _) => "its timer fires".to_owned(),
         (EventKind::Disk { what }, Place::Node(node)) => {
             let cut = records::cut(past, node.into()).pop().filter(|cut| cut.row == row);
@@ -113,13 +124,11 @@ pub fn violation(past: &Past<'_>) -> Moment {
 /// The restarts of a node, its installs and its losses of data, between two of its moments.
 pub fn restarts(past: &Past<'_>, node: u32, (first, last): (usize, usize)) -> Vec<Moment> {
     let mut told = Vec::new();
-    let mut end = "";
     let is_install = |kind| matches!(phrase::SnapshotEvent::of(kind), Some((phrase::SnapshotEvent::Installed, _)));
     for (row, event) in past.events.iter().enumerate().take(last).skip(first) {
         match &event.kind {
-            EventKind::Down { what } if event.place == Place::Node(node) => end = what,
-            EventKind::Started { what, .. } if event.place == Place::Node(node) => {
-                told.push(Moment::new(Weight::Around, row, format!("starts again ({end}): {what}")));
+            EventKind::Started { .. } if event.place == Place::Node(node) => {
+                told.push(Moment::new(Weight::Around, row, in_words(past, row)));
             }
             EventKind::State { what } if event.place == Place::Node(node) && is_install(&event.kind) => {
                 told.push(Moment::new(Weight::Around, row, what.clone()));
@@ -157,5 +166,5 @@ fn idle(past: &Past<'_>, of: u64) -> Vec<Moment> {
     last.into_iter().chain([Moment::essential(tick, format!("has ticked {ticks} times since"))]).collect()
 }
 
-const STEP_EVENTS_MAX: usize = 3;
+const STEP_EVENTS_MAX: usize = 4;
 const RECENT_EVENTS_MAX: usize = 6;

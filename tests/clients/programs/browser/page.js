@@ -145,6 +145,14 @@ async function walk(file, folder) {
 
   await opensOnStory(page)
 
+  // The picture of the logs follows the selected step.
+  const records = async (/** @type {number} */ step) => {
+    await page.locator('#causes .step').nth(step).click()
+    await settled(page)
+    return page.locator('#cells .record').count()
+  }
+  assert.ok(await records(0) < await records(-1))
+
   // A click on a step, on the canvas, on a line of the list selects that event.
   await page.locator('#causes .step', { hasText: 'starts again' }).last().click()
   await settled(page)
