@@ -58,8 +58,11 @@ pub(crate) fn folded_at(line: &str, indent: usize) -> String {
         let words = &rest[..limit + letter.len_utf8()];
         let fits_below =
             |space: &usize| rest[space + 1..].chars().take_while(|it| *it != ' ').count() <= COLUMNS - indent;
-        let end =
-            words.rfind(' ').filter(|space| !words[..*space].trim().is_empty()).filter(fits_below).unwrap_or(limit);
+        // The first word in brackets stays with the next one, as in `(at 5s)`.
+        let opens =
+            |space: usize| words[..space].rsplit(' ').next().is_some_and(|it| it.starts_with('(') && !it.contains(')'));
+        let space = words.rmatch_indices(' ').map(|(space, _)| space).find(|space| !opens(*space));
+        let end = space.filter(|space| !words[..*space].trim().is_empty()).filter(fits_below).unwrap_or(limit);
         text += &format!("{}\n{:indent$}", rest[..end].trim_end(), "");
         (rest, room) = (rest[end..].trim_start(), COLUMNS - indent);
     }

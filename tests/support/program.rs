@@ -89,7 +89,11 @@ impl Answer {
 pub fn unfolded(text: &str) -> String {
     let (mut joined, mut before) = (String::new(), 0);
     for line in text.split_inclusive('\n') {
-        let word = line.split_whitespace().next().unwrap_or_default().chars().count();
+        // The first word in brackets is folded together with the next one.
+        let mut words = line.split_whitespace();
+        let first = words.next().unwrap_or_default();
+        let second = words.next().filter(|_| first.starts_with('(') && !first.contains(')'));
+        let word = first.chars().count() + second.map_or(0, |second| 1 + second.chars().count());
         if line.starts_with("    ") && before <= 120 && before + 1 + word > 120 && !text.starts_with('{') {
             joined.pop();
             joined = joined + " " + line.trim_start();
