@@ -317,6 +317,7 @@ impl Table {
             Change::Durable { end } => json!([row, place, "durable", end.0]),
             Change::Committed { end } => json!([row, place, "committed", end.map_or(-1, |end| end.0 as i64)]),
             Change::Snapshot { end } => json!([row, place, "snapshot", end.0]),
+            Change::Cleaned { start } => json!([row, place, "start", start.0]),
             Change::Voters { .. } => return None,
         })
     }

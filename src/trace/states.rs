@@ -56,6 +56,10 @@ pub(crate) enum Change {
     Snapshot {
         end: Offset,
     },
+    /// The node has removed the records below this offset from its files.
+    Cleaned {
+        start: Offset,
+    },
     /// The voters that the node counts, and those that the judge reads from its log.
     Voters {
         counted: NodeSet,

@@ -59,12 +59,10 @@ kinds! { on node;
         [was: "acknowledged_value_lost"]
     ValuesUncommitted "acknowledged_values_uncommitted" { end_offset: u64, committed_offset: Offset }
         ("values below offset {end_offset} are acknowledged, but the committed log ends at {committed_offset}")
-        [rule: "A leader acknowledges an append only after all its records are committed."]
-        [remedy: "the leader answers when its high watermark has reached {end_offset}, and not before"]
+        [rule: "A leader acknowledges an append only after all its records are committed, and names their true offsets."]
     CommandUncommitted "acknowledged_command_uncommitted" { offset: u64, committed_offset: Offset }
         ("a command at offset {offset} is acknowledged, but the committed log ends at {committed_offset}")
         [rule: "A leader acknowledges a put or a compare-and-set only after its record is committed."]
-        [remedy: "the leader answers when offset {offset} is below its high watermark, and not before"]
     AppendMisanswered "append_answered_wrongly" { answer: String }
         ("an append was answered with {answer}")
         [rule: "The acknowledgement of an append names the offset of its first record."]

@@ -32,7 +32,8 @@ kinds! { on node;
     VoteWithheld "vote_withheld" {} ("node {node} still may not vote, although all other nodes answer it")
         [rule: "When the faults are over, a voter that has lost data completes its recovery and may vote again."]
     NodeBehind "node_behind" { leader_end_offset: Offset, end_offset: Offset, durable_offset: Offset, high_watermark_offset: Option<Offset> }
-        ("the leader's log ends at {leader_end_offset}, that of node {node} at {end_offset}, durable {durable_offset}, high watermark {}",
+        ("node {node} has log end {end_offset}, durable end {durable_offset} and high watermark {}; expected {leader_end_offset} for \
+          each, the end of the leader's log",
          high_watermark_offset.map_or("unknown".into(), |to| to.to_string()))
         [rule: "When the faults are over, every node gets the leader's whole log, syncs it, and learns that it is \
                 committed."]

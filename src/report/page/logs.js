@@ -5,7 +5,7 @@
 const Logs = (() => {
   const { element } = Finding
   /** @typedef {{first: number, end: number, epoch: number}} Stretch */
-  /** @typedef {{stretches: Stretch[], voters: Map<number, string>, durable: number, committed: number, snapshot: number}} Log */
+  /** @typedef {{stretches: Stretch[], voters: Map<number, string>, durable: number, committed: number, snapshot: number, start: number}} Log */
   // Longer stretches of equal records are folded into one cell.
   const UNFOLDED_MAX = 3
   const COLOURS = 8
@@ -18,7 +18,7 @@ const Logs = (() => {
   /** @param {number} row */
   function after(row) {
     /** @type {Map<number, Log>} */
-    const logs = new Map(Nodes.places.map(place => [place, { stretches: [], voters: new Map(), durable: 0, committed: -1, snapshot: 0 }]))
+    const logs = new Map(Nodes.places.map(place => [place, { stretches: [], voters: new Map(), durable: 0, committed: -1, snapshot: 0, start: 0 }]))
     for (const [at, place, what, offset, ...rest] of changes) {
       if (at > row) break
       const log = logs.get(place)
@@ -28,7 +28,7 @@ const Logs = (() => {
       else if (what === 'appended') log.stretches.push({ first: offset, end: rest[0], epoch: rest[1] })
       else if (what === 'truncated') truncate(log, offset)
       else if (what === 'voters') log.voters.set(offset, rest[0])
-      else if (what === 'durable' || what === 'committed' || what === 'snapshot') log[what] = offset
+      else if (what === 'durable' || what === 'committed' || what === 'snapshot' || what === 'start') log[what] = offset
     }
     return logs
   }
@@ -43,7 +43,7 @@ const Logs = (() => {
   /** @param {Log[]} logs */
   function columnsOf(logs) {
     const alone = [...logs.flatMap(log => [...log.voters.keys()]), ...(contested === null ? [] : [contested])]
-    const marks = logs.flatMap(log => [log.durable, log.snapshot, Math.max(log.committed, 0), ...log.stretches.flatMap(({ first, end }) => [first, end])])
+    const marks = logs.flatMap(log => [log.durable, log.snapshot, log.start, Math.max(log.committed, 0), ...log.stretches.flatMap(({ first, end }) => [first, end])])
     const bounds = [...new Set([...marks, ...alone.flatMap(offset => [offset, offset + 1])])].sort((a, b) => a - b)
     const columns = bounds.slice(1).flatMap((end, index) => {
       const first = bounds[index]
@@ -59,7 +59,7 @@ const Logs = (() => {
     const voters = log.voters.get(first)
     const made = element('td', first === contested ? 'contested' : '')
     if (log.committed === end) made.classList.add('committed')
-    if (epoch === undefined && end > log.snapshot) return made
+    if ((epoch === undefined || first < log.start) && end > log.snapshot) return made
     const record = element('span', `record epoch${(epoch ?? 0) % COLOURS}`, `${epoch ?? ''}${voters === undefined ? '' : ' v'}`)
     const notes = [[end - first > 1, 'folded', `${end - first} records`], [end <= log.snapshot, 'snapshot', 'in a snapshot'],
       [end > Math.max(log.durable, log.snapshot), 'unsynced', 'not synced'], [voters !== undefined, 'voters', `changes the voters to ${voters}`]].filter(([holds]) => holds)

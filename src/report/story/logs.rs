@@ -18,6 +18,7 @@ pub(crate) struct NodeLog {
     pub durable: Offset,
     pub committed: Option<Offset>,
     pub snapshot: Offset,
+    pub start: Offset,
     /// The voters that the node counts, and those of its log.
     pub voters: Option<(NodeSet, NodeSet)>,
 }
@@ -61,6 +62,7 @@ impl NodeLog {
             Change::Durable { end } => self.durable = end,
             Change::Committed { end } => self.committed = end,
             Change::Snapshot { end } => self.snapshot = end,
+            Change::Cleaned { start } => self.start = start,
             Change::Voters { counted, by_log } => self.voters = Some((counted, by_log)),
         }
     }
@@ -69,7 +71,11 @@ impl NodeLog {
         self.stretches.last().map_or(Offset::ZERO, |(offsets, _)| offsets.end)
     }
 
+    /// `None` for a record that is neither in the node's files nor in its snapshot.
     pub fn epoch_at(&self, offset: Offset) -> Option<Epoch> {
+        if (self.snapshot..self.start).contains(&offset) {
+            return None;
+        }
         let index = self.stretches.partition_point(|(offsets, _)| offsets.end <= offset);
         self.stretches.get(index).filter(|(offsets, _)| offsets.contains(&offset)).map(|(_, epoch)| *epoch)
     }

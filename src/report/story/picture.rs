@@ -48,7 +48,7 @@ fn stretches(logs: &BTreeMap<u32, NodeLog>, contested: Option<Offset>) -> Vec<Ra
     for log in logs.values() {
         bounds.extend(log.stretches.iter().flat_map(|(offsets, _)| [offsets.start, offsets.end]));
         bounds.extend(log.voter_records.iter().flat_map(|(offset, _)| alone(*offset)));
-        bounds.extend([log.durable, log.snapshot, log.committed.unwrap_or_default()]);
+        bounds.extend([log.durable, log.snapshot, log.start.max(log.snapshot), log.committed.unwrap_or_default()]);
     }
     let pairs: Vec<Offset> = bounds.iter().copied().zip(bounds.iter().skip(1)).filter_map(middle_of_pair).collect();
     bounds.extend(pairs);
@@ -71,13 +71,16 @@ fn cell(log: &NodeLog, offsets: &Range<Offset>) -> String {
     if offsets.end <= log.snapshot { format!("[{number}]{signs}") } else { number + &signs }
 }
 
-/// The columns that fit into a line: the last ones, and those around the contested offset. `…` stands for the others.
+/// The columns that fit into a line: those around the contested offset, the end of each log, and the last ones. `…` stands for
+/// the others.
 fn fitting(mut columns: Vec<Vec<String>>) -> Vec<Vec<String>> {
     let is_contested = |column: &Vec<String>| column.last().is_some_and(|mark| mark == CONTESTED);
     let contested = columns.iter().position(is_contested).unwrap_or(usize::MAX);
     let mut ranked = Vec::from_iter((0..columns.len()).rev());
-    ranked.sort_by_key(|index| index.abs_diff(contested) > 2);
-    let mut room = COLUMNS - "  offset  …  …  ".chars().count();
+    let rows = 1..columns.first().map_or(0, |column| column.len() - 1);
+    let ends = BTreeSet::from_iter(rows.filter_map(|row| columns.iter().rposition(|column| !column[row].is_empty())));
+    ranked.sort_by_key(|index| (index.abs_diff(contested) > 2, !ends.contains(index)));
+    let mut room = COLUMNS.saturating_sub("  offset  ".len() + (ends.len() + 1) * "…  ".chars().count());
     let fits = |index: &usize| room.checked_sub(width(&columns[*index])).map(|rest| room = rest).is_some();
     let kept = BTreeSet::from_iter(ranked.into_iter().take_while(fits));
     for (_, column) in columns.iter_mut().enumerate().filter(|(index, _)| !kept.contains(index)) {
@@ -151,6 +154,22 @@ mod tests {
             "  voters at 26: n0 n1",
         ];
         assert_eq!(Vec::from_iter(picture.split_once(":\n\n").unwrap().1.lines()), rows);
+    }
+
+    #[test]
+    fn records_that_are_neither_in_a_file_nor_in_a_snapshot_are_a_hole() {
+        let changes = [Change::Snapshot { end: Offset(16) }, Change::Cleaned { start: Offset(17) }];
+        let cleaned = log([appended(1, 0..24), Change::Durable { end: Offset(24) }].into_iter().chain(changes));
+        let picture = lines(&BTreeMap::from([(0, cleaned)]), None);
+        assert!(picture.ends_with("  offset  0..15  16  17..23\n  n0      [1]        1\n"), "{picture}");
+    }
+
+    #[test]
+    fn a_short_log_beside_a_long_one_keeps_its_end() {
+        let epochs =
+            |count| log((0..count).map(|epoch| appended(epoch, u64::from(epoch) * 9..u64::from(epoch + 1) * 9)));
+        let picture = lines(&BTreeMap::from([(0, epochs(500)), (1, epochs(100))]), None);
+        assert!(picture.contains("…  891..899  …"), "{picture}");
     }
 
     #[test]

@@ -73,6 +73,7 @@ fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
         "acknowledged_values_uncommitted" | "uncommitted_tail" | "consumer_told_uncommitted" => {
             vec![record(number("committed_offset"), None)]
         }
+        "start_not_covered" => vec![record(number("covered_offset"), None)],
         "acknowledged_beyond_log" | "fetch_beyond_log" => vec![on_node(|node| Subject::Cut { node })],
         "node_behind" => {
             vec![on_node(fetch), on_node(|node| Subject::Fetched { node }), Some(Subject::Roles)]

@@ -50,7 +50,8 @@ fn state(belief: &Belief, log: Option<&NodeLog>, has_leader: bool) -> String {
         RoleKind::Follower | RoleKind::Unattached if !has_leader => "; it does not campaign, because it is no voter",
         _ => "; it is no voter",
     });
-    let parts = [leader, epoch, voters, outside.map(str::to_owned)];
+    let vote = belief.vote.filter(|_| !has_leader).map(|candidate| format!(", and has voted for n{candidate}"));
+    let parts = [leader, epoch, voters, vote, outside.map(str::to_owned)];
     format!("is {}{}", belief.role, parts.into_iter().flatten().collect::<String>())
 }
 
@@ -65,6 +66,7 @@ fn cycle(past: &Past<'_>, node: u32) -> Option<String> {
             _ => {}
         }
     }
+    roles.dedup_by_key(|(role, ..)| *role);
     roles.reverse();
     let rounds = |length: usize| {
         roles.iter().zip(roles.iter().skip(length)).take_while(|(one, other)| one.0 == other.0).count() / length + 1

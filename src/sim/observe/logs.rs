@@ -19,6 +19,7 @@ pub(crate) struct RecordedLog {
     durable: Offset,
     committed: Option<Offset>,
     snapshot: Offset,
+    start: Offset,
     voters: (NodeSet, NodeSet),
 }
 
@@ -102,6 +103,10 @@ impl RecordedLog {
         let snapshot = host.marks.shown.as_ref().map_or_else(|| host.marks.covered(), |shown| shown.covered(None));
         if std::mem::replace(&mut self.snapshot, snapshot) != snapshot {
             changes.push(Change::Snapshot { end: snapshot });
+        }
+        let start = host.disk.log_start();
+        if std::mem::replace(&mut self.start, start) != start {
+            changes.push(Change::Cleaned { start });
         }
     }
 }

@@ -38,6 +38,7 @@ impl PackedChanges {
             }
             Change::Snapshot { end } => writer.numbers(&[5, end.0]),
             Change::Voters { counted, by_log } => writer.numbers(&[6, counted.0.into(), by_log.0.into()]),
+            Change::Cleaned { start } => writer.numbers(&[7, start.0]),
         }
         self.bytes = writer.bytes;
     }
@@ -89,6 +90,7 @@ impl Reader<'_> {
             4 => Change::Committed { end: self.optional("offset", |reader| reader.number("offset").map(Offset))? },
             5 => Change::Snapshot { end: self.offset()? },
             6 => Change::Voters { counted: self.node_set()?, by_log: self.node_set()? },
+            7 => Change::Cleaned { start: self.offset()? },
             other => return Err(self.error("change", format!("tag {other}"))),
         };
         Ok(NodeChange { after: EventId(*event), node, what })
@@ -125,6 +127,7 @@ mod tests {
             Change::Committed { end: Some(end) },
             Change::Committed { end: None },
             Change::Snapshot { end },
+            Change::Cleaned { start: end },
             Change::Voters { counted: voters, by_log: NodeSet(1) },
         ];
         let mut changes = PackedChanges::EMPTY;
