@@ -22,7 +22,8 @@ pub fn descendants_cpu_time() -> Duration {
             Vec::from_iter(stat.rsplit_once(") ")?.1.split(' ').map(|field| field.parse::<u64>().unwrap_or(0)));
         Some((id, *fields.get(1)?, fields.get(11..13)?.iter().sum::<u64>(), fields.get(13..15)?.iter().sum::<u64>()))
     };
-    let all = Vec::from_iter(std::fs::read_dir("/proc").into_iter().flatten().flatten().filter_map(read));
+    let mut all = Vec::from_iter(std::fs::read_dir("/proc").into_iter().flatten().flatten().filter_map(read));
+    all.sort();
     let own_id = u64::from(std::process::id());
     let (mut open, mut ticks) = (vec![own_id], 0);
     while let Some(next) = open.pop() {

@@ -43,6 +43,7 @@ pub(crate) struct LeftOut {
 }
 
 impl LeftOut {
+    /// A sentence for each scenario and each part that is left out.
     pub fn lines(&self) -> impl Iterator<Item = &String> {
         self.scenarios.iter().chain(&self.parts)
     }

@@ -110,6 +110,7 @@ impl NodeSet {
         (0..u32::BITS).filter(move |&node| self.contains(node))
     }
 
+    /// False for a number that has no bit.
     pub fn contains(self, node: u32) -> bool {
         self.0.checked_shr(node).is_some_and(|bits| bits & 1 == 1)
     }

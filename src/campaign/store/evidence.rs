@@ -4,6 +4,7 @@
 //! the operations that conflict come first, as `check` shows them. The last log lines of the accused node follow, if its core has any.
 
 use crate::campaign::store::history::check_history;
+use crate::campaign::store::panics;
 use crate::check::{self, Fact, Subject, Violation};
 use crate::history::objects::Clock;
 use crate::outcome::Verdict;
@@ -31,7 +32,7 @@ pub(crate) fn of_failure(plan: &Plan, finished: &Finished, states: &NodeStates) 
     let at_stake = at_stake.map_or(String::new(), |sentence| format!("what is at stake: {}\n", plain::line(sentence)));
     let story = details.zip(Past::with_states(trace, states));
     let story = story.map(|(details, past)| story::text::with_logs(&Story::of_past(&past, details), &past, details));
-    let told = details.and_then(super::panics::line).unwrap_or_default()
+    let told = details.and_then(panics::line).unwrap_or_default()
         + &at_stake
         + &match (of_clients(plan, finished, violation), story) {
             (Some(conflict), Some(story)) => format!("{conflict}\n{story}"),

@@ -25,7 +25,7 @@ use crate::campaign::store::files::{
 };
 use crate::campaign::store::history::{linearizability, text_of_run};
 use crate::campaign::store::place::{self, Source};
-use crate::campaign::store::{build, evidence};
+use crate::campaign::store::{build, evidence, panics};
 use crate::check::{self, Evidence, kinds};
 use crate::foreign::builds;
 use crate::foreign::runner;
@@ -165,7 +165,7 @@ pub fn replay_of(folder: &Path) -> String {
 
 /// A panic of a node is a verdict, not a message on the terminal.
 pub fn silence_panics() {
-    super::panics::install_hook();
+    panics::install_hook();
 }
 
 /// The content of `verdict.json`, with the file of the scenario and the command that repeats the run.

@@ -332,7 +332,7 @@ mod tests {
     }
 
     #[test]
-    fn a_record_at_the_end_is_lost_only_if_a_leader_could_show_it() {
+    fn a_record_at_the_end_is_unread_only_if_a_leader_could_show_it() {
         let finish = |is_led: bool| {
             let (mut stage, _) = committed();
             told(&mut stage, &[12], at(2)).unwrap();
@@ -342,7 +342,7 @@ mod tests {
             stage.finish(settled())
         };
         finish(false).unwrap();
-        assert!(finish(true).unwrap_err().message.contains("value c0-12 was acknowledged at offset 2"));
+        assert!(finish(true).unwrap_err().message.contains("value c0-12 is committed at offset 2"));
     }
 
     #[test]

@@ -13,8 +13,9 @@ kinds! { on node;
         epoch: Epoch, nodes: [ReplicaId; 2], named_by_nodes: [usize; 2], naming_node: usize, named_node: ReplicaId,
         leader_node: Option<ReplicaId>, led_epoch: Option<Epoch>
     }
-        ("node {naming_node} names node {named_node} as leader of epoch {epoch}, but {} leads it; node {named_node} {}",
-         name(leader_node), led_epoch.map_or("has never led".into(), |led| format!("led epoch {led}")))
+        ("node {naming_node} names node {named_node} as leader of epoch {epoch}, but {}; node {named_node} {}",
+         leader_node.map_or_else(|| format!("node {} has named node {}", named_by_nodes[0], nodes[0]), |id| format!("node {id} leads it")),
+         led_epoch.map_or("has never led".into(), |led| format!("led epoch {led}")))
         [rule: "A node names as leader of an epoch only the node that has won that epoch."]
         [was: "two_leaders"]
 

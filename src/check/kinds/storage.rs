@@ -229,11 +229,10 @@ kinds! { on node;
 
 /// The first difference between two such files. A wrong entry says more than the count before it.
 fn checkpoint_difference(found: &str, expected: &str) -> String {
-    let [found, expected] = [found, expected].map(|text| Vec::from_iter(text.split('\n')));
-    match found.get(2..).zip(expected.get(2..)).filter(|(found, expected)| found != expected) {
-        Some((found, expected)) => first_difference("entry", found, expected),
-        None => first_difference("line", &found, &expected),
-    }
+    let entries = [found, expected].map(|text| Vec::from_iter(text.lines().skip(2)));
+    let lines = [found, expected].map(|text| Vec::from_iter(text.split('\n')));
+    let (noun, [found, expected]) = if entries[0] == entries[1] { ("line", lines) } else { ("entry", entries) };
+    first_difference(noun, &found, &expected)
 }
 
 fn epoch_or_none(epoch: &Option<Epoch>) -> String {

@@ -66,7 +66,7 @@ mod tests {
         Stage::led(NodesCatchUp::default()).finish(settled()).unwrap();
         let mut stage = Stage::led(NodesCatchUp::default());
         stage.node(2).high_watermark(0);
-        assert!(stage.finish(settled()).unwrap_err().message.ends_with("high watermark 0"));
+        assert!(stage.finish(settled()).unwrap_err().message.contains("and high watermark 0; expected "));
     }
 
     #[test]

@@ -477,8 +477,8 @@ mod tests {
 
     #[test]
     fn checkpoints_agree_with_the_batches() {
-        assert!(spoiled(CHECKPOINT, b"0\n1\n1 0\n").contains("the batches say"));
-        assert!(spoiled(CHECKPOINT, b"0\n3\n1 0\n4 2\n5 3\n").contains("the batches say"));
+        assert!(spoiled(CHECKPOINT, b"0\n1\n1 0\n").contains("entry 2 is missing, expected \"4 2\""));
+        assert!(spoiled(CHECKPOINT, b"0\n3\n1 0\n4 2\n5 3\n").contains("entry 3 is \"5 3\""));
         assert!(spoiled(POINT, b"0\n1\n__cluster_metadata 0 4\n").contains("the log ends at 3"));
         assert!(spoiled(POINT, b"0\n0\n").starts_with("node 0: recovery-point-offset-checkpoint is"));
     }
@@ -486,7 +486,7 @@ mod tests {
     #[test]
     fn indexes_are_true_and_complete() {
         assert!(spoiled(times(0, 1).0, &times(0, 2).1).contains("a batch of time 1002"));
-        assert!(spoiled(FileName::Index(Offset(0)), &[0, 0, 0, 1, 0, 0, 0, 9]).contains("the batches say []"));
+        assert!(spoiled(FileName::Index(Offset(0)), &[0, 0, 0, 1, 0, 0, 0, 9]).ends_with("expected none"));
         assert!(spoiled(FileName::Index(Offset(2)), &[0, 0, 0, 1, 0, 0, 0, 9]).contains("at byte 9"));
         let each = |base: u64| (log(base), batch(base, 1));
         let mut files: Vec<_> = (0..5).map(each).collect();
@@ -516,7 +516,7 @@ mod tests {
         };
         files(Some(entry(first))).unwrap();
         assert!(files(None).unwrap_err().message.ends_with("index is missing"));
-        assert!(files(Some(entry(first - 1))).unwrap_err().message.contains("the batches say"));
+        assert!(files(Some(entry(first - 1))).unwrap_err().message.contains("position of entry 1 is "));
         let open = |bytes: Vec<u8>| {
             let files =
                 [tidy()[2].clone(), (CHECKPOINT, b"0\n1\n1 0\n".to_vec()), (log(0), batches.concat()), (index, bytes)];

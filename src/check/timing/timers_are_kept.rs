@@ -457,7 +457,7 @@ mod tests {
         let campaigns = |millis| campaigns_at(answered(stage(RoleKind::Follower), 500), millis);
         campaigns(2500).unwrap();
         assert!(campaigns(2000).unwrap_err().message.contains("500ms before its timer may fire"));
-        assert!(campaigns(2600).unwrap_err().message.ends_with("had to end 100ms ago"));
+        assert!(campaigns(2600).unwrap_err().message.ends_with("100ms after its fetch timeout"));
     }
 
     #[test]
@@ -534,7 +534,13 @@ mod tests {
             stage
         };
         committed().becomes(0, RoleKind::Resigned, 2).unwrap();
-        assert!(committed().handle(0, 1020, StepInput::Tick).unwrap_err().message.ends_with("had to end 10ms ago"));
+        assert!(
+            committed()
+                .handle(0, 1020, StepInput::Tick)
+                .unwrap_err()
+                .message
+                .contains("10ms after it has committed its own removal")
+        );
     }
 
     #[test]

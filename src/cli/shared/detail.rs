@@ -17,6 +17,7 @@ pub(crate) enum Detail {
 }
 
 impl Arguments {
+    /// Brief, unless the flag is given.
     pub fn detail(&self) -> Detail {
         if self.verbose { Detail::Verbose } else { Detail::Brief }
     }

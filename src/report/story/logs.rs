@@ -47,6 +47,7 @@ pub(crate) fn contested(details: &Details, logs: &BTreeMap<u32, NodeLog>) -> Opt
 }
 
 impl NodeLog {
+    /// The changes of a node must come in their order.
     pub fn apply(&mut self, change: Change) {
         match change {
             Change::Appended { epoch, first, end } => match self.stretches.last_mut() {
@@ -67,6 +68,7 @@ impl NodeLog {
         }
     }
 
+    /// The offset after the last record.
     pub fn end(&self) -> Offset {
         self.stretches.last().map_or(Offset::ZERO, |(offsets, _)| offsets.end)
     }

@@ -30,9 +30,9 @@ mod tests {
     fn facts_are_filled_in() {
         let number = |number| Some(Fact::Number(number));
         let facts = Facts::default().with("node", number(3)).with("epoch", number(7));
-        let details = Details { kind: "two_votes".into(), facts };
+        let details = Details { kind: "epoch_not_durable".into(), facts };
         let remedy = of(&details).expect("a sentence");
-        assert!(remedy.starts_with("node 3 refuses the second candidate of epoch 7;"), "{remedy}");
+        assert!(remedy.starts_with("node 3 syncs epoch 7 to disk,"), "{remedy}");
         assert_eq!(of(&Details { facts: Facts::default(), ..details }), None, "a result may lack a fact");
     }
 }

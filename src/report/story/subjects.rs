@@ -51,7 +51,7 @@ fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
     let record = |offset: Option<u64>, epoch: Option<u64>| offset.map(|offset| Subject::Record { offset, epoch });
     let on_node = |subject: fn(u64) -> Subject| number("node").map(subject);
     let (loss, unsynced) = (|node| Subject::Loss { node }, |node| Subject::Unsynced { node });
-    let fetch = |node| Subject::Fetch { node, offset: None };
+    let (fetch, cut) = (|node| Subject::Fetch { node, offset: None }, |node| Subject::Cut { node });
     match kind {
         // The candidate lacks the voter's last record.
         "votes_for_shorter_log" | "pre_vote_for_shorter_log" => {
@@ -74,13 +74,12 @@ fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
             vec![record(number("committed_offset"), None)]
         }
         "start_not_covered" => vec![record(number("covered_offset"), None)],
-        "acknowledged_beyond_log" | "fetch_beyond_log" => vec![on_node(|node| Subject::Cut { node })],
+        "acknowledged_beyond_log" | "fetch_beyond_log" | "voters_differ_from_log" => vec![on_node(cut)],
         "node_behind" => {
             vec![on_node(fetch), on_node(|node| Subject::Fetched { node }), Some(Subject::Roles)]
         }
         kind if OF_DRILLS.contains(&kind) => vec![Some(Subject::Drill)],
         "answer_wrong" | "answer_late" => vec![Some(Subject::Question)],
-        "voters_differ_from_log" => vec![on_node(|node| Subject::Cut { node })],
         "idle_ticks" => vec![on_node(|node| Subject::Idle { node })],
         "successor_behind" => {
             // The last Fetch of a node may not have reached the leader.
@@ -108,9 +107,7 @@ fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
         }
         // The log has the value at both offsets.
         "value_twice" => numbers(facts, "offsets").into_iter().map(|offset| record(Some(offset), None)).collect(),
-        "committed_removed" => {
-            vec![record(number("offset"), number("epoch")), on_node(|node| Subject::Cut { node })]
-        }
+        "committed_removed" => vec![record(number("offset"), number("epoch")), on_node(cut)],
         "leader_lacks_committed" => {
             vec![record(number("offset"), number("record_epoch")), election(number("epoch"))]
         }

@@ -23,6 +23,7 @@ pub(crate) struct PackedChanges {
 impl PackedChanges {
     pub const EMPTY: PackedChanges = PackedChanges { bytes: Vec::new(), last_event: 0 };
 
+    /// Appends a change, which must not be earlier than the last one.
     pub fn push(&mut self, NodeChange { after, node, what }: NodeChange) {
         let mut writer = Writer { bytes: std::mem::take(&mut self.bytes) };
         writer.difference(std::mem::replace(&mut self.last_event, after.0), after.0);
@@ -43,6 +44,7 @@ impl PackedChanges {
         self.bytes = writer.bytes;
     }
 
+    /// The changes, the oldest first.
     pub fn iter(&self) -> impl Iterator<Item = NodeChange> {
         let (mut reader, mut event) = (Reader::new(&self.bytes), 0);
         std::iter::from_fn(move || {
