@@ -37,7 +37,7 @@ fn are_caught(test: &str, cases: &[Case]) {
         let mistake = MISTAKES.iter().find(|mistake| mistake.name.starts_with(name)).expect("a mistake of this name");
         let run = |core: &str| call(&folder, &["run", scenario, "--seed", &seed.to_string(), "--core", core]);
         let (_, told) = run(&mistake.put_into(&folder.join("core")));
-        assert!(told.contains(&format!("\nFAILED {property}: ")), "{name}: {told}");
+        assert!(told.starts_with(&format!("FAILED {property}: ")), "{name}: {told}");
         let (code, told) = run(name.split_once([':', '\'']).expect("a core").0);
         assert_eq!(code, 0, "{name}: {told}");
     }
