@@ -227,7 +227,10 @@ fn announce(arguments: &Arguments, options: &SweepSettings) -> Result<(), Unwrit
     let library = Library::choose(arguments.library.as_deref()).to_string();
     let are_files =
         !arguments.scenarios.is_empty() && arguments.scenarios.iter().all(|named| Path::new(named).exists());
-    let named = arguments.scenarios.join(" ");
+    let named = match arguments.scenarios.len() {
+        ..=3 => arguments.scenarios.join(" "),
+        _ => counted(options.scenarios.len(), "scenario"),
+    };
     let from = match () {
         () if named.is_empty() => library,
         () if are_files => named,
