@@ -89,7 +89,7 @@ struct PageData<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     log: Vec<(usize, u64, usize, &'a str)>,
     logs: LogsData,
-    /// Who waits for whom: names, each with its sentences.
+    /// The nodes and clients of a run without progress, each with sentences about its state and requests.
     waits: &'a [Waiter],
 }
 

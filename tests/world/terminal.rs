@@ -1,4 +1,4 @@
-//! What the terminal shows: little for a sweep that passes, and the way to the cause for a failure.
+//! The terminal shows little for a sweep that passes, and the way to the cause for a failure.
 #![expect(clippy::disallowed_methods, reason = "cores and results are files")]
 
 use std::fs;

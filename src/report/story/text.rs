@@ -14,7 +14,7 @@ pub fn lines(story: &Story, events: &[Event]) -> String {
     moments(story, events) + &nodes(story, voters) + &remedy(story)
 }
 
-/// The same with the logs of the nodes. A failure of progress begins with who waits for whom.
+/// The same with the logs of the nodes. A failure of progress begins with the requests that each node repeats.
 pub(crate) fn with_logs(story: &Story, past: &Past<'_>, details: &Details) -> String {
     let logs = logs::at(past, story.moments.last().map_or(0, |last| last.row));
     let waiters = waits::of(past).into_iter().flat_map(|(name, sentences)| {

@@ -1,6 +1,6 @@
 //! Follows the requests that nodes and clients repeat, and the answers that they get.
 //!
-//! After a violation, the recent ones enter the trace, so that a report can say who waits for whom. The reason for a refused vote
+//! After a violation, the recent ones enter the trace, so that a report can name the repeated ones. The reason for a refused vote
 //! comes from the voter's state at the time of its answer. All of this runs only if the run is recorded.
 
 use std::collections::{BTreeMap, VecDeque};
