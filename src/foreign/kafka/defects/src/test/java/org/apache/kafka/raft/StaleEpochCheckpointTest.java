@@ -1,0 +1,76 @@
+package org.apache.kafka.raft;
+
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.raft.internals.KafkaRaftLog;
+import org.apache.kafka.server.util.MockTime;
+import org.apache.kafka.server.util.Scheduler;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.mockito.Mockito.RETURNS_MOCKS;
+import static org.mockito.Mockito.mock;
+
+/** After a kill, the log names the epoch of its last record, not the epoch of a record that it has replaced. */
+class StaleEpochCheckpointTest {
+    @TempDir
+    Path tempDir;
+
+    @Test
+    void testKillAfterTruncation() throws IOException {
+        KafkaRaftLog log = open();
+        append(log, 1);
+        append(log, 3);
+
+        // The leader has epoch 1 at offset 1, so the follower truncates its record of epoch 3.
+        log.truncateTo(1);
+        appendEpochOneAndRestart(log);
+    }
+
+    @Test
+    void testKillAfterRecoveryDroppedAnEpoch() throws IOException {
+        KafkaRaftLog log = open();
+        append(log, 1);
+
+        // The node wins epoch 3, and is killed before its first append. The recovery drops that epoch.
+        log.initializeLeaderEpoch(3);
+        appendEpochOneAndRestart(open());
+    }
+
+    private void appendEpochOneAndRestart(KafkaRaftLog killed) throws IOException {
+        append(killed, 1);
+        killed.flush(false);
+        assertEquals(1, killed.lastFetchedEpoch());
+
+        try (KafkaRaftLog log = open()) {
+            assertEquals(2, log.endOffset().offset());
+            assertEquals(1, log.lastFetchedEpoch(), "The epoch for Fetch and Vote is not that of the last record");
+        }
+    }
+
+    private static void append(KafkaRaftLog log, int epoch) {
+        var record = new SimpleRecord(new byte[1]);
+        long offset = log.endOffset().offset();
+        log.appendAsFollower(MemoryRecords.withRecords(offset, Compression.NONE, epoch, record), epoch);
+    }
+
+    private KafkaRaftLog open() throws IOException {
+        var time = new MockTime();
+        var config = new MetadataLogConfig(new AbstractConfig(MetadataLogConfig.CONFIG_DEF, Map.of()));
+        var partition = new TopicPartition("__cluster_metadata", 0);
+        var dir = tempDir.resolve(partition.toString()).toFile();
+        // Each kill comes before the scheduler has run its tasks.
+        Scheduler scheduler = mock(Scheduler.class, RETURNS_MOCKS);
+        return KafkaRaftLog.createLog(partition, Uuid.METADATA_TOPIC_ID, dir, time, scheduler, config, 0);
+    }
+}
