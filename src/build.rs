@@ -52,10 +52,11 @@ fn watch(root: &Path, path: &Path) {
     }
 }
 
-/// Whether this is a page, a hidden file or a build folder.
+/// Whether this is a page, a hidden file or a build folder. The program writes the texts of tickets, so they are no pages.
 fn is_left_out(path: &Path) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    name.ends_with(".md") || name.starts_with('.') || name == "target"
+    let is_ticket = path.parent().is_some_and(|folder| folder.ends_with("defects/tickets"));
+    (name.ends_with(".md") && !is_ticket) || name.starts_with('.') || name == "target"
 }
 
 /// A digest of everything that decides what the program does: its sources, its libraries, the compiler and the target.

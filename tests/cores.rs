@@ -4,6 +4,10 @@
 //! run; with `KRAFTBED_REQUIRE_CLIENTS=1` they fail.
 #![expect(clippy::disallowed_methods, reason = "cores are built with other programs")]
 
+#[path = "cores/cures.rs"]
+mod cures;
+#[path = "cores/defects.rs"]
+mod defects;
 #[path = "cores/libraries.rs"]
 mod libraries;
 #[path = "support/mistakes.rs"]
@@ -234,7 +238,7 @@ fn an_observer_is_a_broker_and_is_not_accused_of_its_unsynced_log() {
     assert!(syncs_of_log("+controller_observers") > 10);
 }
 
-/// A finding on the page of findings, with the words of the command that shows it.
+/// A finding on the page of findings or in a ticket, with the words of the command that shows it.
 struct Shown {
     finding: &'static str,
     scenario: &'static str,
@@ -246,6 +250,7 @@ struct Shown {
 
 fn findings_of_the_page() -> Vec<Shown> {
     let sections = include_str!("../src/foreign/kafka/FINDINGS.md").split("\n### ").skip(1);
+    let sections = defects::tickets().into_iter().map(|(_, text)| text).chain(sections);
     let shown = |section: &'static str| {
         let (_, command) = section.split_once("$ kraftbed run ")?;
         let (scenario, rest) = command.split_once(" --seed ")?;

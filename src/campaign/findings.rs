@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::campaign::known::{FindingList, ListedFinding};
+use crate::campaign::known::{FindingList, ListedFinding, ShownBy};
 use crate::campaign::library::Library;
 use crate::campaign::sweep::plan_for;
 use crate::campaign::{Named, play};
@@ -65,7 +65,7 @@ pub(crate) fn search_lists(
     for list in lists {
         // A thread has processes of its own, and they end with it.
         let searches = std::thread::scope(|scope| {
-            let all = || found.iter().map(|searched| search_one(&searched.finding, list, library, tell)).collect();
+            let all = || found.iter().map(|searched| search_variants(&searched.finding, list, library, tell)).collect();
             scope.spawn(all).join().expect("invariant: no run panics")
         });
         let searches: Result<Vec<Search>, String> = searches;
@@ -74,18 +74,36 @@ pub(crate) fn search_lists(
     Ok(found)
 }
 
-/// Makes the runs that should show a finding, with the cures of all others.
-fn search_one(
+/// Looks for one variant of a finding after the other, until one is seen.
+fn search_variants(
     wanted: &ListedFinding,
     list: &FindingList,
     library: &Library,
     tell: &dyn Fn(&str),
 ) -> Result<Search, String> {
+    let mut search = search_one((wanted, &wanted.shown_by), list, library, tell)?;
+    for variant in &wanted.variants {
+        let Search::NotSeen { seeds: before } = search else { break };
+        search = match search_one((wanted, variant), list, library, tell)? {
+            Search::NotSeen { seeds } => Search::NotSeen { seeds: before + seeds },
+            other => other,
+        };
+    }
+    Ok(search)
+}
+
+/// Makes the runs that should show a finding, with the cures of all others.
+fn search_one(
+    (wanted, shown_by): (&ListedFinding, &ShownBy),
+    list: &FindingList,
+    library: &Library,
+    tell: &dyn Fn(&str),
+) -> Result<Search, String> {
     let core = list.core.as_deref().ok_or("the list names no \"core\" in which to look for its findings")?;
-    let mut found = library.find(&wanted.shown_by.scenario).map_err(|error| error.to_string())?;
+    let mut found = library.find(&shown_by.scenario).map_err(|error| error.to_string())?;
     play(&mut found, Some(core), tell).map_err(|trouble| trouble.to_string())?;
     let [named] = &found[..] else {
-        return Err(format!("{} is not one scenario that {core} can play", wanted.shown_by.scenario));
+        return Err(format!("{} is not one scenario that {core} can play", shown_by.scenario));
     };
     tell(&format!("{core}: {}", wanted.name));
     let is_other = |one: &&ListedFinding| one.name != wanted.name && (one.cure.is_none() || one.cure != wanted.cure);
@@ -94,7 +112,7 @@ fn search_one(
     // Behind the cure another finding may show in the same way, and must not count as this one coming back.
     let all =
         FindingList { findings: [std::slice::from_ref(wanted), &others.findings].concat(), ..FindingList::default() };
-    let seeds = wanted.shown_by.seeds;
+    let seeds = shown_by.seeds;
     let mut undecided = None;
     for seed in 1..=seeds {
         let run = |named: &Named| runner::run(&plan_for(named, seed, Plants::NONE), RunOptions::default()).outcome;

@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::campaign::known::Found;
+use crate::campaign::known::{FindingList, Found};
 use crate::campaign::sweep::{Sweep, SweepSettings, plan_for};
 use crate::check::{Violation, descriptions};
 use crate::foreign::runner;
@@ -17,7 +17,7 @@ pub(super) fn count_run(
     marks: &mut BTreeMap<String, u64>,
     outcome: &Outcome,
     violations: &[Violation],
-    found: &[Found],
+    (list, found): (&FindingList, &[Found]),
 ) {
     let checked = outcome.exercised.iter().filter(|(_, checks)| **checks > 0);
     let checked = checked.filter_map(|(mark, _)| mark.strip_prefix(CHECKS));
@@ -26,8 +26,10 @@ pub(super) fn count_run(
     let violated = violated.filter(|name| descriptions().any(|property| property.name == *name));
     let judged: BTreeSet<&str> = checked.chain(violated).collect();
     let known = found.iter().filter_map(|found| {
-        let violation = violations.iter().find(|violation| violation.message == found.message)?;
-        Some(format!("{KNOWN}{}:{}", violation.property, found.name))
+        let violated = violations.iter().find(|violation| violation.message == found.message).map(|it| it.property);
+        // A cure has prevented the violation.
+        let listed = || Some(&*list.findings.iter().find(|it| it.name == found.name)?.violations.first()?.property);
+        Some(format!("{KNOWN}{}:{}", violated.or_else(listed)?, found.name))
     });
     for mark in judged.into_iter().map(|name| format!("{JUDGED}{name}")).chain(known) {
         *marks.entry(mark).or_default() += 1;

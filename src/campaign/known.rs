@@ -4,10 +4,11 @@
 //! which it shows, their circumstances, and its *cure*: a setting of the adapter that takes it away. A run that ends in
 //! a known finding is made again with the cure, because a run ends at its first violation, and others may lie behind
 //! it. Without a cure, the violated property is waived in that run. The last of these runs gives the result of the
-//! seed. A violation that survives the cure was not that finding.
+//! seed. A violation that survives the cure was not that finding. `cures` has the two special kinds of cure.
 //!
 //! Where several cores play the nodes, each has its own list, and a finding belongs only to nodes of its core.
 
+mod cures;
 pub(crate) mod versions;
 
 use std::borrow::{Borrow, Cow};
@@ -24,6 +25,7 @@ use crate::check::kinds;
 use crate::check::{self, Details, Fact};
 use crate::foreign::lists::{self, ShippedList, Version};
 use crate::outcome::{Outcome, Verdict};
+use crate::plain::counted;
 use crate::report::schema::sweep::KnownViolation;
 use crate::scenario::drawn::Plan;
 use crate::scenario::power_loss::PowerLoss;
@@ -69,10 +71,18 @@ pub(crate) struct ListedFinding {
     pub ticket: Option<String>,
     /// The setting of the adapter that takes it away; `None` if there is none.
     pub cure: Option<String>,
+    /// Whether the adapter says that the cure cannot work with this build of the core.
+    #[serde(skip)]
+    pub is_cure_unfit: bool,
+    /// The finding of which this one is a further symptom.
+    pub same_cause_as: Option<String>,
     /// The strictest model of a power loss under which it shows: `posix`, or `ordered` as without the field.
     pub power_loss: Option<String>,
     /// The runs that show it.
     pub shown_by: ShownBy,
+    /// The runs that show other ways to its cause, which a fix of the first can leave open.
+    #[serde(default)]
+    pub variants: Vec<ShownBy>,
     /// The violations by which it shows.
     pub violations: Vec<ListedViolation>,
     /// The built-in lists that have it, by path; empty for a list of the user, which is for all cores.
@@ -268,7 +278,7 @@ impl FindingList {
             self.findings.iter().filter(is_open).filter(can_show).filter(|finding| finding.fits(named, outcome));
         // Two findings may show in the same way. The scenario of one shows that one.
         let first = fitting.next()?;
-        let is_shown = |finding: &&ListedFinding| finding.shown_by.scenario == named.name;
+        let is_shown = |finding: &&ListedFinding| finding.all_shown_by().any(|runs| runs.scenario == named.name);
         let found = std::iter::once(first).chain(fitting).find(is_shown).unwrap_or(first);
         Some((found, violation.message.as_str()))
     }
@@ -304,6 +314,10 @@ impl FindingList {
                 return Ok(Some(Cured { named, made, found }));
             };
             let (name, cure, message) = (finding.name.clone(), finding.cure.clone(), message.to_owned());
+            if finding.is_cure_unfit {
+                found.push(Found { name, cure: None, message });
+                return Ok(Some(Cured { named, made, found }));
+            }
             finding.cure(&mut named.to_mut().scenario, made.borrow());
             found.push(Found { name, cure, message });
             suspected = Some((finding, made.borrow().signature()));
@@ -330,24 +344,47 @@ impl FindingList {
         found.into_iter().map(violation).collect()
     }
 
-    /// The findings that have not occurred, although their scenarios had enough runs. Runs of a core that has the cure do not count.
-    /// `runs_of` has the number of runs of each scenario, by its path.
+    /// The findings that have not occurred, although the scenarios of all their variants had enough runs. `runs_of` has the number of
+    /// runs of each scenario, by its path.
     pub fn gone(&self, tally: &Tally, scenarios: &[Named], runs_of: &BTreeMap<String, u64>) -> Vec<&ListedFinding> {
-        let runs = |finding: &ListedFinding| {
+        let unseen = self.unseen(tally, scenarios, runs_of).into_iter();
+        unseen.filter(|(_, untried)| untried.is_empty()).map(|(finding, _)| finding).collect()
+    }
+
+    /// The findings that have not occurred, although one of their scenarios had enough runs; each with the variants that had too few.
+    /// Runs of a core that has the cure do not count.
+    pub fn unseen(
+        &self,
+        tally: &Tally,
+        scenarios: &[Named],
+        runs_of: &BTreeMap<String, u64>,
+    ) -> Vec<(&ListedFinding, Vec<&ShownBy>)> {
+        let is_tried = |finding: &ListedFinding, wanted: &ShownBy| {
             let is_open = |named: &Named| named.scenario.cores().any(|core| finding.is_open(core));
             let can_show = |named: &Named| !finding.needs_posix() || !named.scenario.is_always_ordered();
-            let shows_it =
-                |named: &&Named| named.name == finding.shown_by.scenario && is_open(named) && can_show(named);
-            scenarios.iter().filter(shows_it).filter_map(|named| runs_of.get(&named.path)).sum::<u64>()
+            let shows_it = |named: &&Named| named.name == wanted.scenario && is_open(named) && can_show(named);
+            scenarios.iter().filter(shows_it).filter_map(|named| runs_of.get(&named.path)).sum::<u64>() >= wanted.seeds
         };
-        let is_gone = |finding: &&ListedFinding| {
-            !tally.seen.contains_key(&finding.name) && runs(finding) >= finding.shown_by.seeds
-        };
-        self.findings.iter().filter(is_gone).collect()
+        let unseen = self.findings.iter().filter(|finding| !tally.seen.contains_key(&finding.name));
+        let tried = unseen.filter(|finding| finding.all_shown_by().any(|runs| is_tried(finding, runs)));
+        tried
+            .map(|finding| (finding, finding.all_shown_by().filter(|runs| !is_tried(finding, runs)).collect()))
+            .collect()
     }
 }
 
 impl ListedFinding {
+    /// The runs that show each of its variants.
+    pub fn all_shown_by(&self) -> impl Iterator<Item = &ShownBy> {
+        std::iter::once(&self.shown_by).chain(&self.variants)
+    }
+
+    /// Those runs in words: `10 runs of one and 3 runs of another`.
+    pub fn runs_in_words(&self) -> String {
+        let words = |runs: &ShownBy| format!("{} of {}", counted(runs.seeds, "run"), runs.scenario);
+        self.all_shown_by().map(words).collect::<Vec<_>>().join(" and ")
+    }
+
     /// Whether a run ended in one of its violations.
     fn fits(&self, named: &Named, outcome: &Outcome) -> bool {
         let (Verdict::Violated(violation), Some(details)) = (&outcome.verdict, &outcome.details) else { return false };
@@ -457,6 +494,10 @@ fn parse(from: &str, text: &str) -> Result<FindingList, String> {
         if known.findings[..index].iter().any(|other| other.name == finding.name) {
             return wrong("another one has the same name".to_owned());
         }
+        let is_other = |name: &&String| **name != finding.name && known.findings.iter().any(|it| it.name == **name);
+        if let Some(name) = finding.same_cause_as.as_ref().filter(|name| !is_other(name)) {
+            return wrong(format!("\"same_cause_as\" is {name:?}, expected the name of another finding"));
+        }
         if let Some(what) = mistake(finding) {
             return wrong(what);
         }
@@ -471,7 +512,7 @@ fn mistake(finding: &ListedFinding) -> Option<String> {
     if let Some(Err(why)) = finding.power_loss.as_deref().map(PowerLoss::parse) {
         return Some(format!("\"power_loss\": {why}"));
     }
-    if finding.shown_by.seeds == 0 {
+    if finding.all_shown_by().any(|runs| runs.seeds == 0) {
         return Some("\"seeds\" is 0, expected the number of runs after which it counts as gone".to_owned());
     }
     let words = circumstances::words();

@@ -6,37 +6,31 @@
 //! turn if another core than kraftbed's plays nodes.
 #![expect(clippy::disallowed_types, reason = "campaigns bring threads and clocks")]
 
-use std::borrow::Borrow;
-use std::cell::RefCell;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
-use std::convert::Infallible;
 use std::path::PathBuf;
-use std::rc::Rc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use crate::campaign::attempts::{Made, is_silent, run_with_cures};
 use crate::campaign::judged;
 use crate::campaign::known::{Cured, FindingList, Tally};
 use crate::campaign::library::Named;
 use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
-use crate::campaign::store::results::{self, Remarks};
-use crate::check::{CORE, Details, Violation};
-use crate::foreign::runner;
-use crate::foreign::{self, Tape};
+use crate::check::{Details, Violation};
+use crate::foreign::{self, runner};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plant::Plants;
-use crate::prng::Prng;
 use crate::report::index::baseline::Baseline;
 use crate::report::index::{Run, RunFailure, count_pairs, digest_of};
 use crate::report::schema::sweep::KnownViolation;
+use crate::scenario::FaultKind;
 use crate::scenario::drawn::Plan;
-use crate::scenario::{FaultKind, Scenario};
 use crate::sim::foreign::turns::in_turn;
 use crate::sim::observe::recorder::Trace;
-use crate::sim::runner::{Played, Runner};
+use crate::sim::runner::Played;
 use crate::sim::{Finished, RunOptions};
 use crate::trace::states::NodeStates;
 
@@ -93,7 +87,7 @@ impl SweepSettings {
     }
 
     /// How each run is run, if it is not recorded.
-    fn run(&self) -> RunOptions {
+    pub fn run(&self) -> RunOptions {
         RunOptions { events_max: self.events_max, ..RunOptions::default() }
     }
 }
@@ -288,7 +282,7 @@ impl Sweeper<'_> {
         let Cured { named, made, found } = cured;
         let failed = sweep.failed;
         sweep.count(&named, &made);
-        judged::count_run(&mut sweep.exercised, &made.outcome, violations, &found);
+        judged::count_run(&mut sweep.exercised, &made.outcome, violations, (&self.options.known, &found));
         let entry = run_made(scenario, &made.outcome, self.options.known.violations(found), wall_ms);
         let has_failed_anew = sweep.failed > failed && !self.options.is_in_baseline(&entry);
         self.failed_anew.fetch_add(u64::from(has_failed_anew), Ordering::Relaxed);
@@ -345,87 +339,6 @@ impl Drop for RunUnderway<'_> {
             shared.0.partial = true;
         }
     }
-}
-
-/// A run, and the digests of its two runs where they differ.
-struct Made {
-    outcome: Outcome,
-    digests: Option<(u64, u64)>,
-    /// Why its folder could not be written. The run counts all the same.
-    unwritten: Option<WriteError>,
-}
-
-impl Borrow<Outcome> for Made {
-    fn borrow(&self) -> &Outcome {
-        &self.outcome
-    }
-}
-
-/// Runs a seed, and again with a cure for each known finding. Returns the last run, and the violations of all.
-async fn run_with_cures<'a>(
-    named: &'a Named,
-    seed: u64,
-    options: &SweepSettings,
-    interrupted: &AtomicBool,
-) -> (Option<Cured<'a, Made>>, Vec<Violation>) {
-    let mut violations = Vec::new();
-    let run = async |named: &Named| {
-        let Ok(made) = run_one(named, seed, options, interrupted).await;
-        if let Some(Verdict::Violated(violation)) = made.as_ref().map(|made| &made.outcome.verdict) {
-            violations.push(violation.clone());
-        }
-        Ok::<_, Infallible>(made)
-    };
-    let Ok(cured) = options.known.take_turns(named, run).await;
-    (cured, violations)
-}
-
-/// Runs a seed, and runs it again if it was drawn for the check of determinism. `None` if a signal has cut the run short.
-async fn run_one(
-    named: &Named,
-    seed: u64,
-    options: &SweepSettings,
-    interrupted: &AtomicBool,
-) -> Result<Option<Made>, Infallible> {
-    let plan = plan_for(named, seed, options.plants);
-    let is_wanted = || !interrupted.load(Ordering::Relaxed);
-    let trace = if options.keep_all_below.is_some() { Trace::Recorded } else { Trace::default() };
-    let is_checked = is_made_twice(&named.scenario, seed, options.check_determinism);
-    let tape = Rc::new(RefCell::new(if is_checked { Tape::recording() } else { Tape::default() }));
-    let run = |options| {
-        runner::take_turns(&plan, Runner { is_wanted: &is_wanted, packs_events: true, ..Runner::new(options) }, &tape)
-    };
-    let Played { finished, earlier, states, .. } = run(RunOptions { trace, ..options.run() }).await;
-    if finished.outcome.is_stopped && !is_wanted() {
-        return Ok(None);
-    }
-    let root = options.keep_all_below.as_ref();
-    let remarks = Remarks { earlier: Some(&earlier), states: Some(&states), ..Remarks::default() };
-    let unwritten = root.and_then(|root| results::write_run(named, root, &plan, &finished, remarks).err());
-    let outcome = Outcome { trace: Vec::new(), ..finished.outcome };
-    if !is_checked || foreign::misfit(&outcome).is_some() {
-        return Ok(Some(Made { outcome, digests: None, unwritten }));
-    }
-    tape.borrow_mut().play();
-    let again = run(options.run()).await.finished.outcome;
-    let is_cut_short = again.is_stopped && !outcome.is_stopped && !is_wanted();
-    let is_comparable = !is_cut_short && !is_silent(&plan, &outcome) && !is_silent(&plan, &again);
-    let digests = (again.digest != outcome.digest && is_comparable).then_some((outcome.digest, again.digest));
-    // If the core breaks a rule only in the second run, that is the result of this seed.
-    let is_core = |outcome: &Outcome| matches!(&outcome.verdict, Verdict::Violated(lie) if lie.property == CORE);
-    let outcome = if is_core(&again) { again } else { outcome };
-    Ok(Some(Made { outcome, digests, unwritten }))
-}
-
-/// Whether a run is made twice. That depends on the scenario as well as the seed, because a sweep of many scenarios has few
-/// seeds of each.
-fn is_made_twice(scenario: &Scenario, seed: u64, (share, of): (u64, u64)) -> bool {
-    share > 0 && Prng::new(seed, scenario.hash()).chance(share, of)
-}
-
-/// Whether another core may not have answered in time, as on a busy machine. Such a run cannot be compared.
-fn is_silent(plan: &Plan, outcome: &Outcome) -> bool {
-    !plan.cores.is_empty() && matches!(outcome.verdict, Verdict::Undecided(_))
 }
 
 fn note_failure(failures: &mut BTreeMap<(bool, String), Failure>, named: &Named, outcome: &Outcome) {
@@ -551,16 +464,7 @@ const RECORDED_MAX: usize = 8;
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_sweep_of_one_seed_of_many_scenarios_compares_some() {
-        let is_checked = |number: &u32| {
-            let text = format!(r#"{{"about": "Calm {number}.", "version": 1, "voters": 1}}"#);
-            is_made_twice(&Scenario::parse("calm.json", &text, &[]).expect("a scenario"), 1, (5, 100))
-        };
-        let checked = (0..200).filter(is_checked).count();
-        assert!((3..=20).contains(&checked), "{checked} of 200");
-    }
+    use crate::scenario::Scenario;
 
     /// The other threads may have made runs for hours, whose results must not be lost.
     #[test]

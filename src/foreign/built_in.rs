@@ -101,6 +101,7 @@ pub(super) fn sources(folder: &str) -> Vec<(&'static str, &'static str)> {
     let own = SOURCES.iter().filter_map(|(path, text)| Some((path.strip_prefix(folder)?.strip_prefix('/')?, *text)));
     // Lists of findings change more often than the program.
     let own = own.filter(|(path, _)| !path.ends_with(".json"));
+    let own = own.filter(|(path, _)| folder == DEFECTS || !format!("{folder}/{path}").starts_with(DEFECTS));
     // `cargo package` leaves out a folder that has a `Cargo.toml`, so that file has another name here.
     own.map(|(path, text)| (path.trim_end_matches(".in"), text)).collect()
 }
@@ -185,6 +186,9 @@ static COMMANDS: Mutex<BTreeMap<String, String>> = Mutex::new(BTreeMap::new());
 
 /// The folder of a core's known findings: a file for each version, or one for all.
 pub(super) const KNOWN: &str = "known/";
+
+/// The folder of the tickets, tests and fixes for Kafka. They are no part of its adapter.
+pub(super) const DEFECTS: &str = "kafka/defects";
 
 /// Path and text of all sources.
 pub(super) const SOURCES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/cores.rs"));

@@ -177,11 +177,26 @@ pub(crate) fn compared_suites(index: &Index, exit: Exit, comparison: Option<&Com
         let (property, within) = swept.expects.as_ref().expect("invariant: only what is expected can escape");
         last.into_iter().for_each(|case| case.problem = Some(Problem::of_escape(property, runs, *within)));
     }
+    comparison.into_iter().for_each(|comparison| report_risen(&mut suites, index, comparison));
     suites.retain(|suite| !suite.cases.is_empty());
     // Missing runs and marks concern the whole sweep: its last case reports them.
     let last = suites.last_mut().and_then(|suite| suite.cases.last_mut()).filter(|case| case.problem.is_none());
     last.into_iter().for_each(|case| case.problem = Problem::of_gaps(index, exit));
     suites
+}
+
+/// A known finding that has become more frequent fails the first passed case that has met it.
+fn report_risen(suites: &mut [Suite], index: &Index, comparison: &Comparison) {
+    for risen in &comparison.report.more_frequent {
+        for run in index.runs.iter().filter(|run| run.known.iter().any(|found| found.name == risen.name)) {
+            let mut cases = suites[run.scenario].cases.iter_mut();
+            if let Some(case) = cases.find(|case| case.seed == run.seed && case.problem.is_none()) {
+                let (kind, text) = ("more_frequent".to_owned(), format!("replay: {}", risen.replay));
+                case.problem = Some(Problem { is_error: false, kind, message: risen.words(), text });
+                break;
+            }
+        }
+    }
 }
 
 /// Properties of all seeds of a scenario: its path, its hash, and the version that ran it.

@@ -5,6 +5,7 @@ use crate::outcome::Verdict;
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
 use crate::sim::faults::enacted::TimedAction;
+use crate::sim::foreign::answer::Prevented;
 use crate::sim::foreign::{CoreError, Cores, ForeignNodes};
 use crate::sim::observe::recorder::Trace;
 use crate::sim::roster::Roster;
@@ -44,6 +45,8 @@ pub(crate) struct Played {
     /// The events before the trace of the outcome. After a violation there are none, because its story needs the whole trace.
     pub earlier: PackedEvents,
     pub states: NodeStates,
+    /// The violations that cures of its cores have prevented.
+    pub prevented: Vec<Prevented>,
 }
 
 impl<'r> Runner<'r> {
@@ -67,7 +70,8 @@ impl<'r> Runner<'r> {
             return Played::not_begun(&plan, CoreError::Silent(why));
         }
         let foreign_nodes = ForeignNodes::new(cores, Roster::initial(&plan).node_count());
-        self.play(World::of(&plan, self.options.trace, foreign_nodes)).await
+        let played = self.play(World::of(&plan, self.options.trace, foreign_nodes)).await;
+        Played { prevented: cores.take_prevented(), ..played }
     }
 
     async fn play(&mut self, mut world: World<'_>) -> Played {
@@ -93,7 +97,7 @@ impl<'r> Runner<'r> {
         if is_spent && finished.outcome.is_stopped {
             finished.outcome.verdict = Verdict::Undecided(format!("after {most} events it is not over"));
         }
-        Played { finished, actions, earlier, states }
+        Played { finished, actions, earlier, states, prevented: Vec::new() }
     }
 }
 
@@ -103,7 +107,7 @@ impl Played {
         let mut world = World::of(plan, Trace::Digest, ForeignNodes::none());
         world.run_judge.accuse_core(world.now, None, error);
         let (finished, earlier, states) = world.finish_packed();
-        Played { finished, actions: Vec::new(), earlier, states }
+        Played { finished, actions: Vec::new(), earlier, states, prevented: Vec::new() }
     }
 }
 

@@ -56,7 +56,8 @@ fn call(folder: &Path, program: &str, words: &[&str]) -> Answer {
 
 #[test]
 fn pages_are_no_part_of_the_program() {
-    let pages = call(Path::new(ROOT), "git", &["ls-files", "src/*.md", "scenarios/*.md"]).stdout;
+    let pages =
+        call(Path::new(ROOT), "git", &["ls-files", "src/*.md", "scenarios/*.md", ":!*/defects/tickets/*"]).stdout;
     let pages: Vec<&str> = pages.lines().collect();
     let package = Package::new(&pages);
     let (_, mut program) = package.build();

@@ -171,7 +171,7 @@ fn each_mistake_in_kafka_violates_its_property() {
     }
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("mistakes");
     let (patch, switch) = (folder.join("patch"), folder.join("switch"));
-    write_patch(&patch, &switch);
+    write_patch(&patch, &switch, MISTAKES.iter().map(|it| (it.name, it.class, it.at, it.by)));
     let core = format!("{KAFKA} patch:{} +sync_on_start +sync_on_append", patch.display());
     open(&core, &|_| ()).unwrap_or_else(|trouble| panic!("{core}: {trouble}"));
     let mut wrong = Vec::new();
@@ -200,23 +200,28 @@ fn play(mistake: &Mistake, core: &str) -> Outcome {
     run(&fit(scenario.draw(mistake.seed, "mistake")), RunOptions::default()).outcome
 }
 
-fn write_patch(patch: &Path, switch: &Path) {
+/// Takes the name, class, place and replacement of each mistake.
+pub(super) fn write_patch<'a>(
+    patch: &Path,
+    switch: &Path,
+    mistakes: impl Iterator<Item = (&'a str, &'a str, &'a [&'a str], &'a str)>,
+) {
     let _ = fs::remove_dir_all(patch);
     fs::create_dir_all(patch).expect("target/tmp can be written");
     fs::write(patch.join("Switch.java"), SWITCH.replace("FILE", &format!("{switch:?}"))).expect("a file");
-    for mistake in MISTAKES {
-        let file = patch.join(format!("{}.java", mistake.class));
+    for (name, class, at, by) in mistakes {
+        let file = patch.join(format!("{class}.java"));
         if !file.exists() {
             let mut fetch = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
-            let fetched = fetch.args(["core", "source", KAFKA, mistake.class]).arg(patch).output().expect("it starts");
+            let fetched = fetch.args(["core", "source", KAFKA, class]).arg(patch).output().expect("it starts");
             assert!(fetched.status.success(), "{}", String::from_utf8_lossy(&fetched.stderr));
         }
         let mut source = fs::read_to_string(&file).expect("Kafka's source");
-        let found = mistake.at.iter().fold(0..0, |before, text| {
-            let behind = source[before.end..].find(text).unwrap_or_else(|| panic!("{}: no {text:?}", mistake.name));
+        let found = at.iter().fold(0..0, |before, text| {
+            let behind = source[before.end..].find(text).unwrap_or_else(|| panic!("{name}: no {text:?}"));
             before.end + behind..before.end + behind + text.len()
         });
-        let by = mistake.by.replace("ON", &format!("mistakes.Switch.isOn({:?})", mistake.name));
+        let by = by.replace("ON", &format!("mistakes.Switch.isOn({name:?})"));
         let by = by.replace('$', &source[found.clone()]);
         source.replace_range(found, &by);
         fs::write(&file, source).expect("a file");

@@ -8,7 +8,7 @@ use std::process::Command;
 
 use crate::{KAFKA, is_there};
 
-fn folder(name: &str) -> PathBuf {
+pub(super) fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).expect("target/tmp can be written");
@@ -16,14 +16,14 @@ fn folder(name: &str) -> PathBuf {
 }
 
 /// The exit code, and all that was printed.
-fn call(folder: &Path, line: &str) -> (i32, String) {
+pub(super) fn call(folder: &Path, line: &str) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
     let output = command.args(line.split(' ')).current_dir(folder).output().expect("the program starts");
     (output.status.code().unwrap_or(-1), String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned())
 }
 
 /// Fetches a class into the folder `my-patch`, and replaces a text in it.
-fn patch(folder: &Path, class: &str, (from, to): (&str, &str)) {
+pub(super) fn patch(folder: &Path, class: &str, (from, to): (&str, &str)) {
     let _ = fs::remove_dir_all(folder.join("my-patch"));
     let (code, printed) = call(folder, &format!("core source {KAFKA} {class} my-patch"));
     assert_eq!(code, 0, "{printed}");

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use crate::campaign::store::index;
 use crate::cli::shared::detail::Detail;
-use crate::cli::shared::stdout::{Unwritten, say_folded};
+use crate::cli::shared::stdout::{Unwritten, say_folded, say_lines};
 use crate::plain;
 use crate::report::index::baseline::{Baseline, Comparison};
 use crate::report::schema::baseline::{ComparedFailure, Status};
@@ -14,7 +14,7 @@ use crate::report::schema::baseline::{ComparedFailure, Status};
 #[group(skip)]
 pub(crate) struct Arguments {
     /// The results of an earlier sweep, or its sweep.json. Failures that it had too are counted apart, and fail the command
-    /// only if they have become more frequent.
+    /// only if they have become more frequent. So do known findings.
     #[arg(long, value_name = "FOLDER")]
     baseline: Option<PathBuf>,
 }
@@ -46,8 +46,12 @@ pub(crate) fn new_text(signature: &str, comparison: Option<&Comparison>, replay:
     comparison.into_iter().flat_map(|comparison| comparison.of_group(signature)).map(lines).collect()
 }
 
-/// Says the failures that are gone.
-pub(crate) fn say_gone(comparison: Option<&Comparison>) -> Result<(), Unwritten> {
+/// Says the known findings that have become more frequent, and the failures that are gone.
+pub(crate) fn say_changes(comparison: Option<&Comparison>) -> Result<(), Unwritten> {
+    for risen in comparison.into_iter().flat_map(|comparison| &comparison.report.more_frequent) {
+        say_folded(format_args!("FAILED: {}", plain::line(risen.words())))?;
+        say_lines(format_args!("replay: {}\n", plain::line(&risen.replay)))?;
+    }
     let mut gone = comparison.into_iter().flat_map(Comparison::gone);
     gone.try_for_each(|failure| say_folded(format_args!("GONE {}: {}", failure.signature, failure.reason)))
 }

@@ -13,7 +13,7 @@ use crate::campaign::known::Cured;
 use crate::check::{self, Evidence};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::stdout::{complain, remark, say, say_folded, say_lines};
-use crate::cli::simulate::{core_name, core_new, findings, known, show};
+use crate::cli::simulate::{core_name, core_new, findings, known, show, ticket};
 use crate::foreign;
 use crate::foreign::builds;
 use crate::foreign::check::{Played, RuleResult, SEED, check, rule_of};
@@ -69,6 +69,9 @@ not answer `hello`; 3 it does not answer later.")]
 Exit codes: 0 all is as listed; 1 a version shows a finding that its list lacks; 3 a run came to no verdict; 4 no findings are
 known; 7 a listed finding is gone.")]
     Findings(findings::Arguments),
+    /// Writes a folder about a defect in Kafka that can be filed as it is: the ticket's text, a JUnit test that needs only Maven, and the
+    /// fix.
+    Ticket(ticket::Arguments),
 }
 
 /// Runs it.
@@ -81,6 +84,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         Action::New(arguments) => core_new::run(arguments),
         Action::Source { core, class, folder } => run_source(core, class, &name::folder(folder)),
         Action::Findings(arguments) => findings::run(arguments),
+        Action::Ticket(arguments) => ticket::run(arguments),
     }
 }
 

@@ -12,7 +12,6 @@ use crate::cli::simulate::consent;
 use crate::foreign::{builds, built_in};
 use crate::outcome::Exit;
 use crate::plain;
-use crate::plain::counted;
 use crate::sim::foreign::core::split_settings;
 
 /// The arguments.
@@ -58,7 +57,8 @@ pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         if let (Some(file), [command]) = (known, &builds::commands([core])[..]) {
             consent.allow(&file.display().to_string(), command)?;
         }
-        let shown_by = list.findings.iter().flat_map(|finding| library.find(&finding.shown_by.scenario)).flatten();
+        let shown_by = list.findings.iter().flat_map(|finding| finding.all_shown_by());
+        let shown_by = shown_by.flat_map(|runs| library.find(&runs.scenario)).flatten();
         consent.allow_scenarios(&shown_by.collect::<Vec<_>>(), Some(core))?;
     }
     let tell = |line: &str| complain(format_args!("kraftbed: {line}"));
@@ -86,8 +86,8 @@ fn judge(found: &[FindingSearch], cores: &[&str]) -> Exit {
             is_new = true;
         }
         for list in searched.gone() {
-            let (core, runs) = (cores[list], counted(shown_by.seeds, "run"));
-            complain(format_args!("GONE {finding}: {runs} of {scenario} with {core} should have shown it"));
+            let (core, runs) = (cores[list], searched.finding.runs_in_words());
+            complain(format_args!("GONE {finding}: {runs} with {core} should have shown it"));
             is_gone = true;
         }
         for (core, search) in cores.iter().zip(&searched.searches) {

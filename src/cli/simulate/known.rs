@@ -41,10 +41,10 @@ impl Arguments {
         self.of_cores(BTreeSet::from([core]))
     }
 
-    /// Says so if the list was made for another core, or for an older version. The cores have been opened.
+    /// Says so if the list was made for another core or an older version, or if a cure does not fit. The cores have been opened.
     fn of_cores(&self, cores: BTreeSet<&str>) -> Result<FindingList, String> {
         let name = |core: &str| lists::name_and_version(core).0;
-        let known = FindingList::choose(self.known.as_deref(), cores.iter().copied())?;
+        let mut known = FindingList::choose(self.known.as_deref(), cores.iter().copied())?;
         if let (Some(file), Some(core)) = (&known.asked, known.core.as_ref().or(known.cores.first()))
             && !cores.iter().any(|played| name(played) == name(core))
         {
@@ -56,6 +56,9 @@ impl Arguments {
         let notes: BTreeSet<String> = cores.iter().filter_map(|core| lists::note(core)).collect();
         for note in notes.iter().filter(|_| known.asked.is_none()) {
             remark(note);
+        }
+        for line in known.note_unfit_cures(cores) {
+            complain(format_args!("kraftbed: {}", plain::line(line)));
         }
         Ok(known)
     }
@@ -102,13 +105,12 @@ pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings, detail: Detail) 
         say_folded(format_args!("seed {seed}: {}", plain::line(&message)))?;
         say_lines(format_args!("replay: {replay}\n"))?;
     }
-    for finding in options.known.gone(&result.known, &options.scenarios, &result.runs_of) {
-        let (name, shown_by) = (plain::line(&finding.name), &finding.shown_by);
-        say_folded(format_args!(
-            "GONE {name}: {} of {} should have shown it",
-            counted(shown_by.seeds, "run"),
-            shown_by.scenario
-        ))?;
+    for (finding, untried) in options.known.unseen(&result.known, &options.scenarios, &result.runs_of) {
+        let (name, runs) = (plain::line(&finding.name), finding.runs_in_words());
+        say_folded(match untried.is_empty() {
+            true => format!("GONE {name}: {runs} should have shown it"),
+            false => format!("not seen: {name}; it has several variants, and is gone only after {runs}"),
+        })?;
     }
     Ok(())
 }
@@ -150,7 +152,8 @@ pub(crate) fn run_cured(
     let mut last = None;
     let again =
         |named: &Named| last.insert(runner::play(&plan_for(named, seed, quirks), options)).finished.outcome.clone();
-    let Cured { named, made, found } = known.go_on((named, outcome.clone()), again);
+    let Cured { named, mut made, found } = known.go_on((named, outcome.clone()), again);
+    let is_uncured = known.pass_if_uncured(&named, &mut made);
     let mut text = String::new();
     if found.iter().all(|found| found.name != suspected.name) {
         let (name, cure) = (plain::line(&suspected.name), suspected.cure.as_deref().unwrap_or_default());
@@ -159,6 +162,7 @@ pub(crate) fn run_cured(
     for finding in found.iter().filter_map(|found| known.findings.iter().find(|finding| finding.name == found.name)) {
         let (name, about) = (plain::line(&finding.name), plain::line(finding.description()));
         let cure = match &finding.cure {
+            Some(cure) if finding.is_cure_unfit => format!("its cure +{cure} does not fit this build"),
             Some(cure) => format!("its cure is +{cure}"),
             None => "it has no cure, so the property is waived".to_owned(),
         };
@@ -166,6 +170,7 @@ pub(crate) fn run_cured(
     }
     let how = if found.iter().all(|found| found.cure.is_some()) { "with the cure" } else { "without the property" };
     text += &match made.verdict {
+        Verdict::Passed if is_uncured => "PASSED as far as the run came\n".to_owned(),
         Verdict::Passed => format!("PASSED when the run was repeated {how}\n"),
         Verdict::Violated(_) | Verdict::Undecided(_) => format!("the result above is that of the run repeated {how}\n"),
     };

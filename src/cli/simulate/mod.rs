@@ -23,3 +23,4 @@ pub mod show;
 pub mod shrink;
 pub mod sweep;
 mod sweep_summary;
+mod ticket;

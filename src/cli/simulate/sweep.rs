@@ -20,6 +20,7 @@ use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay};
 use crate::cli::simulate::{baseline, core_name, environment, known, left_out, power_loss, show, shrink};
 use crate::foreign::builds;
+use crate::foreign::kafka_build::adapter;
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
 use crate::plain;
@@ -304,18 +305,19 @@ fn options(arguments: &Arguments, index_folder: &Path) -> Result<(SweepSettings,
         scenarios = library.sound()?;
     }
     let detail = if arguments.output == "json" { Detail::Verbose } else { arguments.detail.detail() };
+    let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?.unwrap_or(1000);
+    let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
+    adapter::expect_runs(seeds / arguments.partition.share.1 / jobs.max(1) as u64);
     let left_out = arguments.core.fit(&mut scenarios, detail)?;
     arguments.power_loss.apply(&mut scenarios);
     let known = arguments.known.list_for(&scenarios)?;
-    let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?;
     let seed_base = environment::SEED.or_flag(arguments.seed_base, show::parse_seed)?;
-    let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?;
     let check_determinism = environment::CHECK_DETERMINISM.or_flag(arguments.check_determinism, parse_ratio)?;
     let settings = SweepSettings {
         scenarios,
-        seeds: seeds.unwrap_or(1000),
+        seeds,
         seed_base: seed_base.unwrap_or(1),
-        jobs: jobs.unwrap_or_else(show::default_jobs),
+        jobs,
         partition: arguments.partition.share,
         failures_max: arguments.max_fail,
         time_limit: environment::TIME_LIMIT.or_flag(arguments.time_limit, parse_limit)?,

@@ -89,7 +89,7 @@ impl Summary<'_> {
                 say_lines(failure_text(kept, self.result.runs, self.options) + &new)?;
             }
         }
-        baseline::say_gone(self.comparison)
+        baseline::say_changes(self.comparison)
     }
 }
 

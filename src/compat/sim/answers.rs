@@ -111,7 +111,7 @@ pub fn answer(line: &[u8]) -> Option<Answer> {
 /// The answer without the outputs of features, and 32 bits of its checksum.
 fn converted(answer: live::Answer) -> (Answer, u32) {
     let checksum = answer.checksum() as u32;
-    let live::Answer { kind, text, next, outputs } = answer;
+    let live::Answer { kind, text, next, outputs, .. } = answer;
     (Answer { kind, text, next, outputs: outputs.into_iter().filter_map(Output::of).collect() }, checksum)
 }
 

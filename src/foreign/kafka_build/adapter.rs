@@ -7,6 +7,7 @@ use std::fs;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use crate::foreign::built_in::sources;
 use crate::foreign::kafka_build::layout::{self, Library};
@@ -31,7 +32,13 @@ pub(crate) fn command(kafka: Kafka<'_>, tell: &dyn Fn(&str)) -> Result<String, S
     let from_folder = |path: &PathBuf| Path::new("..").join(path.strip_prefix(&root).unwrap_or(path));
     let entries = [PathBuf::from(CLASSES)].into_iter().chain(patch.iter().chain(&copies).map(from_folder));
     let class_path = plain::word(class_path(entries).as_bytes());
-    Ok(format!("cd {} && {JAVA} -cp {class_path} {MAIN}", word(&folder)))
+    let compiler = if IS_LONG.load(Ordering::Relaxed) { " -XX:TieredStopAtLevel=4" } else { "" };
+    Ok(format!("cd {} && {JAVA}{compiler} -cp {class_path} {MAIN}", word(&folder)))
+}
+
+/// Chooses the JVM's compiler for the commands that are made from here on, by the runs that each process will make.
+pub(crate) fn expect_runs(runs: u64) {
+    IS_LONG.store(runs > QUICK_RUNS_MAX, Ordering::Relaxed);
 }
 
 /// Such a command with one more option for the JVM.
@@ -135,6 +142,12 @@ fn is_of_adapter(location: &str) -> bool {
     let file = location.trim().strip_prefix("class ").map(|class| format!("/{class}.java"));
     file.is_some_and(|file| sources("kafka").iter().any(|(path, _)| path.ends_with(&file)))
 }
+
+/// Whether the JVM's optimizing compiler pays off.
+static IS_LONG: AtomicBool = AtomicBool::new(false);
+
+/// Up to about so many runs, a JVM with only its quick compiler needs less time.
+const QUICK_RUNS_MAX: u64 = 600;
 
 /// The software that provides javac, for the error if it is missing.
 pub(super) const NEEDS: &str = "a JDK from 17 on";

@@ -3,12 +3,14 @@
 //! [`name`] says which Kafka is meant. `maven` lists the jars of a version, and `layout` those of a folder. `adapter`
 //! copies them into the cache and compiles the adapter against the copies, so a running sweep does not notice that
 //! its checkout is built again. `patch` compiles the user's files. Each step is repeated only if its inputs change.
-//! [`source`] fetches a file to begin a patch with.
+//! [`source`] fetches a file to begin a patch with. [`ticket`] writes the report of a defect, with the fix that `edits` applies.
 
-pub(super) mod adapter;
+pub(crate) mod adapter;
+mod edits;
 mod jar;
 mod layout;
 mod maven;
 pub(crate) mod name;
 mod patch;
 pub(crate) mod source;
+pub(crate) mod ticket;

@@ -21,15 +21,20 @@ pub(crate) fn fetch(version: &str, class: &str, folder: &Path, tell: &dyn Fn(&st
     if file.exists() {
         return Err(format!("{} is there already; remove it to get Kafka's again", plain::line(file.display())));
     }
-    for sources in Request::sources(&module, version).jars(&root, tell)? {
-        let bytes = fs::read(&sources).map_err(tool::at(&sources))?;
-        if let Some(text) =
-            jar::entries(&bytes).iter().flatten().find(|it| it.path == source).and_then(jar::Entry::content)
-        {
-            return tool::write(&file, text).map(|()| file);
+    let lacks =
+        || format!("{module} {version} has no {source}; a patch can replace a class in Scala only by .class files");
+    tool::write(&file, read(&Request::sources(&module, version), &source, tell)?.ok_or_else(lacks)?).map(|()| file)
+}
+
+/// The file at this path in a jar of sources; `None` if the jar lacks it.
+pub(super) fn read(sources: &Request, path: &str, tell: &dyn Fn(&str)) -> Result<Option<Vec<u8>>, String> {
+    for file in sources.jars(&cache::root(tell)?, tell)? {
+        let bytes = fs::read(&file).map_err(tool::at(&file))?;
+        if let Some(entry) = jar::entries(&bytes).iter().flatten().find(|entry| entry.path == path) {
+            return Ok(entry.content());
         }
     }
-    Err(format!("{module} {version} has no {source}; a patch can replace a class in Scala only by .class files"))
+    Ok(None)
 }
 
 /// The top-level classes of Kafka's own jars: each one's module, and its path without `.class`.

@@ -3,6 +3,7 @@
 //! A changed core makes other runs from the same seeds, so seeds and numbers say nothing. Two failures are *alike* if they
 //! have the same signature, the same role and request, and for a crash the same method. Two bugs can still look alike. So
 //! a failure is *old* only if the baseline has one like it, and it has not become more frequent than chance explains.
+//! A new bug can also look like a known finding, so those must not become more frequent either.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,7 +11,7 @@ use crate::check::{Details, Fact, kinds};
 use crate::outcome::Exit;
 use crate::plain::counted;
 use crate::report::index::{Index, Run, RunFailure};
-use crate::report::schema::baseline::{BaselineReport, ComparedFailure, Status};
+use crate::report::schema::baseline::{BaselineReport, ComparedFailure, RisenFinding, Status};
 
 /// The failures of an earlier sweep.
 #[derive(Debug)]
@@ -18,6 +19,8 @@ pub(crate) struct Baseline {
     file: String,
     /// False for results that have only the property and a message.
     has_details: bool,
+    /// False after `--known none`, where known findings were failures.
+    counts_findings: bool,
     tally: Tally,
 }
 
@@ -32,16 +35,21 @@ pub(crate) struct Comparison {
 /// The runs of a sweep by the name of their scenario, and its unexpected failures by [`Baseline::likeness`].
 #[derive(Debug, Default)]
 struct Tally {
-    runs: BTreeMap<String, u64>,
+    runs: ByScenario,
     failures: BTreeMap<String, Alike>,
+    /// The runs that met each known finding.
+    findings: BTreeMap<String, ByScenario>,
 }
+
+/// Numbers of runs, by the name of their scenario.
+type ByScenario = BTreeMap<String, u64>;
 
 /// Failures that are alike.
 #[derive(Debug)]
 struct Alike {
     /// The failure of the smallest seed.
     smallest: (u64, RunFailure),
-    runs: BTreeMap<String, u64>,
+    runs: ByScenario,
 }
 
 /// Failed runs among all runs.
@@ -55,7 +63,8 @@ impl Baseline {
     /// `file` is where the index was read from.
     pub fn new(file: String, index: &Index) -> Baseline {
         let has_details = failures(index).all(|(_, failure)| failure.details.is_some());
-        let mut baseline = Baseline { file, has_details, tally: Tally::default() };
+        let counts_findings = index.maker.known_file.as_deref() != Some("none");
+        let mut baseline = Baseline { file, has_details, counts_findings, tally: Tally::default() };
         baseline.tally = baseline.tally(index);
         baseline
     }
@@ -80,13 +89,16 @@ impl Baseline {
         let matched = BTreeSet::from_iter(now.failures.values().filter_map(|it| Some(self.like(&it.smallest.1)?.0)));
         let absent = self.tally.failures.iter().filter(|(likeness, _)| !matched.contains(likeness));
         let gone = absent.filter_map(|(_, alike)| self.gone(alike, &now));
+        let more_frequent = self.risen_findings(index, &now);
+        let is_risen = !more_frequent.is_empty() && !matches!(rest.exit(), Exit::Nondeterminism);
         let report = BaselineReport {
+            more_frequent,
             failures: present.into_values().chain(gone).collect(),
             file: self.file.clone(),
             new: rest.failed(),
             old: old_runs.len() as u64,
             runs: self.tally.runs.values().sum(),
-            verdict: rest.exit(),
+            verdict: if is_risen { Exit::Violated } else { rest.exit() },
         };
         Comparison { report, old_runs }
     }
@@ -110,26 +122,41 @@ impl Baseline {
             return compared(failure, Status::New, reason.to_owned(), [0, runs]);
         };
         let counts = [then.runs.values().sum(), runs];
-        let common: Vec<&String> = now.runs.keys().filter(|name| self.tally.runs.contains_key(*name)).collect();
-        let rates = |names: &[&String]| (self.tally.rate(then, names), now.rate(alike, names));
-        // Each scenario is one more opportunity for chance, so its limit is stricter.
-        let each = common.iter().map(|name| (format!(" of {name}"), rates(&[*name]), ONE_IN * common.len() as u64));
-        let mut trials = [(String::new(), rates(&common), ONE_IN)].into_iter().chain(each);
-        if let Some((place, (before, after), _)) = trials.find(|(_, rates, one_in)| has_risen(*rates, *one_in)) {
-            let (after, before) = (after.words(), before.words());
-            let reason = format!("it has become more frequent: {after}{place}, and {before} in the baseline");
-            return compared(failure, Status::New, reason, counts);
+        if let Some(rates) = self.rise((&then.runs, &alike.runs), now, ONE_IN) {
+            return compared(failure, Status::New, format!("it has become more frequent: {rates}"), counts);
         }
         let before = Rate { failed: counts[0], of: self.tally.runs.values().sum() }.words();
         let how = if self.has_details { "" } else { "; the baseline names only the property" };
         compared(failure, Status::Old, format!("{before} of the baseline failed like this{how}"), counts)
     }
 
+    fn risen_findings(&self, index: &Index, now: &Tally) -> Vec<RisenFinding> {
+        // Each finding is one more opportunity for chance.
+        let (never, one_in) = (ByScenario::new(), ONE_IN * now.findings.len() as u64);
+        let risen = index.known().into_iter().filter(|_| self.counts_findings).filter_map(|found| {
+            let then = self.tally.findings.get(&found.name).unwrap_or(&never);
+            let rates = self.rise((then, now.findings.get(&found.name)?), now, one_in)?;
+            Some(RisenFinding { name: found.name, rates, replay: found.replay })
+        });
+        risen.collect()
+    }
+
+    /// Both rates in words, if the later runs are more than chance explains: in all scenarios that both sweeps ran, or in one.
+    fn rise(&self, (before, after): (&ByScenario, &ByScenario), now: &Tally, one_in: u64) -> Option<String> {
+        let common: Vec<&String> = now.runs.keys().filter(|name| self.tally.runs.contains_key(*name)).collect();
+        let rates = |names: &[&String]| (self.tally.rate(before, names), now.rate(after, names));
+        // Each scenario is one more opportunity for chance, so its limit is stricter.
+        let each = common.iter().map(|name| (format!(" of {name}"), rates(&[*name]), one_in * common.len() as u64));
+        let mut trials = [(String::new(), rates(&common), one_in)].into_iter().chain(each);
+        let (place, (before, after), _) = trials.find(|(_, rates, one_in)| has_risen(*rates, *one_in))?;
+        Some(format!("{}{place}, and {} in the baseline", after.words(), before.words()))
+    }
+
     /// `None` if this sweep has made no run of the scenarios that had the failure.
     fn gone(&self, then: &Alike, now: &Tally) -> Option<ComparedFailure> {
         let names: Vec<&String> = then.runs.keys().collect();
-        let runs = Some(now.rate(then, &names).of).filter(|runs| *runs > 0)?;
-        let (before, runs) = (self.tally.rate(then, &names), counted(runs, "run"));
+        let runs = Some(now.rate(&then.runs, &names).of).filter(|runs| *runs > 0)?;
+        let (before, runs) = (self.tally.rate(&then.runs, &names), counted(runs, "run"));
         let reason =
             format!("in its scenarios, {} of the baseline failed like this, and none of {runs} here", before.words());
         Some(compared(&then.smallest.1, Status::Gone, reason, [before.failed, 0]))
@@ -139,6 +166,9 @@ impl Baseline {
         let mut tally = Tally::default();
         let name = |run: &Run| index.scenarios[run.scenario].name.clone();
         index.runs.iter().for_each(|run| *tally.runs.entry(name(run)).or_default() += 1);
+        for (run, found) in index.runs.iter().flat_map(|run| run.known.iter().map(move |found| (run, found))) {
+            *tally.findings.entry(found.name.clone()).or_default().entry(name(run)).or_default() += 1;
+        }
         for (run, failure) in failures(index) {
             let first = || Alike { smallest: (run.seed, failure.clone()), runs: BTreeMap::new() };
             let alike = tally.failures.entry(self.likeness(failure)).or_insert_with(first);
@@ -183,19 +213,28 @@ impl Comparison {
 
     /// The result in a line.
     pub fn words(&self) -> String {
-        let BaselineReport { file, new, old, runs, .. } = &self.report;
+        let BaselineReport { file, new, old, runs, more_frequent, .. } = &self.report;
+        let risen: String =
+            more_frequent.iter().map(|finding| format!("; {} is more frequent", finding.name)).collect();
         format!(
-            "{} with a new failure, {old} with an old one; the baseline is {file}, of {}",
+            "{} with a new failure, {old} with an old one{risen}; the baseline is {file}, of {}",
             counted(*new, "run"),
             counted(*runs, "run")
         )
     }
 }
 
+impl RisenFinding {
+    /// The failure of the sweep, in a sentence.
+    pub fn words(&self) -> String {
+        format!("the known finding {} has become more frequent: {}", self.name, self.rates)
+    }
+}
+
 impl Tally {
-    fn rate(&self, alike: &Alike, scenarios: &[&String]) -> Rate {
-        let sum = |runs: &BTreeMap<String, u64>| scenarios.iter().filter_map(|name| runs.get(*name)).sum();
-        Rate { failed: sum(&alike.runs), of: sum(&self.runs) }
+    fn rate(&self, failed: &ByScenario, scenarios: &[&String]) -> Rate {
+        let sum = |runs: &ByScenario| scenarios.iter().filter_map(|name| runs.get(*name)).sum();
+        Rate { failed: sum(failed), of: sum(&self.runs) }
     }
 }
 

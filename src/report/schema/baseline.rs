@@ -18,6 +18,9 @@ pub(crate) struct BaselineReport {
     pub failures: Vec<ComparedFailure>,
     /// The earlier sweep's `sweep.json`.
     pub file: String,
+    /// The known findings that have become more frequent. They fail the sweep.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub more_frequent: Vec<RisenFinding>,
     /// The number of runs with a new failure.
     pub new: u64,
     /// The number of runs with an old failure.
@@ -43,6 +46,16 @@ pub(crate) struct ComparedFailure {
     pub runs: u64,
     pub signature: String,
     pub status: Status,
+}
+
+/// A known finding that more runs meet than in the baseline. A new mistake may look like it.
+#[derive(Debug, Serialize)]
+pub(crate) struct RisenFinding {
+    pub name: String,
+    /// Both rates, in words.
+    pub rates: String,
+    /// The command that shows it with its smallest seed.
+    pub replay: String,
 }
 
 /// A failure of this sweep, compared with the baseline.

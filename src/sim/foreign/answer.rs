@@ -25,6 +25,19 @@ pub(crate) struct Answer {
     pub next: Option<u64>,
     #[serde(default, deserialize_with = "outputs")]
     pub outputs: Vec<Output>,
+    /// A run is the same with and without these.
+    #[serde(default)]
+    pub cured: Vec<Prevented>,
+}
+
+/// A violation that a reporting cure has prevented.
+#[derive(Clone, Debug, Deserialize)]
+pub(crate) struct Prevented {
+    pub cure: String,
+    /// The name in the list of known findings.
+    pub finding: String,
+    /// The violation in words.
+    pub text: String,
 }
 
 /// Something that a node does or tells. The outputs from `Log` on belong to features.

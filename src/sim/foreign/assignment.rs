@@ -9,7 +9,7 @@ use crate::scenario::core_settings::{CoreSetting, TIMES, settings_of};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::foreign::aimed_reads::Acknowledged;
-use crate::sim::foreign::answer::Answer;
+use crate::sim::foreign::answer::{Answer, Prevented};
 use crate::sim::foreign::core::{Core, CoreError, Rule};
 use crate::sim::foreign::entries::Contents;
 use crate::sim::foreign::evidence::{all_evidence_of, evidence_of, has_facts};
@@ -95,6 +95,11 @@ impl Cores {
     /// The error that ended the run early. These cores must not be used again.
     pub fn error(&self) -> Option<&CoreError> {
         self.error.as_ref()
+    }
+
+    /// The reports of cures since the last call.
+    pub(crate) fn take_prevented(&mut self) -> Vec<Prevented> {
+        self.cores.iter_mut().flat_map(|core| core.prevented.drain(..)).collect()
     }
 
     /// The evidence that all nodes provide to the judge.

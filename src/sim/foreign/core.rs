@@ -6,7 +6,7 @@ use std::task::Poll;
 
 use serde::de::DeserializeOwned;
 
-use crate::sim::foreign::answer::Answer;
+use crate::sim::foreign::answer::{Answer, Prevented};
 use crate::sim::foreign::declared::Declared;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Fields, Hello, Message, PROTOCOL};
@@ -114,6 +114,8 @@ pub struct Core {
     hello: Hello,
     pub(super) declared: Declared,
     line: Vec<u8>,
+    /// The reports of cures in all answers so far.
+    pub(super) prevented: Vec<Prevented>,
 }
 
 impl fmt::Debug for Core {
@@ -137,7 +139,7 @@ impl Core {
             return broken(format!("the core speaks protocol {}, expected {PROTOCOL}", hello.protocol));
         }
         match Declared::parse(&answer) {
-            Ok(declared) => Ok(Core { pipe, hello, declared, line }),
+            Ok(declared) => Ok(Core { pipe, hello, declared, line, prevented: Vec::new() }),
             Err(what) => broken(what),
         }
     }
@@ -156,13 +158,14 @@ impl Core {
     pub(crate) async fn reply(&mut self, line: Vec<u8>) -> Result<Answer, CoreError> {
         self.line = line;
         let line = poll_fn(|_| (self.pipe)(&self.line)).await?;
-        let answer = reader::reply(&line).map_or_else(|| read(&self.line, &line), Ok)?;
+        let mut answer = reader::reply(&line).map_or_else(|| read(&self.line, &line), Ok)?;
         if let Some(kind) = &answer.kind {
             misfit(&line).map_or(Ok(()), Err)?;
             let text = answer.text.as_deref().unwrap_or("no reason");
             let what = format!("the core refuses a message with `{kind}`: {text}");
             return Err(Rule::ValidJson.broken(format!("{what}; it was asked {}", shown(&self.line))));
         }
+        self.prevented.append(&mut answer.cured);
         Ok(answer)
     }
 

@@ -1,7 +1,8 @@
-//! The parts of `hello_ok` that belong to features: the settings that seeds draw for a core, and its promises.
+//! The parts of `hello_ok` that belong to features: the settings that seeds draw for a core, its promises and its cures.
 
 use std::collections::BTreeMap;
 
+use serde::Deserialize;
 use serde_json::Value;
 
 use crate::check::Evidence;
@@ -19,6 +20,17 @@ pub(crate) struct Declared {
     settings: BTreeMap<String, [CoreSetting; 2]>,
     /// Each promise, with the switches that it needs.
     promises: Vec<(Promise, Vec<String>)>,
+    pub cures: DeclaredCures,
+}
+
+/// The adapter's switches for known findings, as far as they are special.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct DeclaredCures {
+    /// These change nothing in a run until they prevent a violation, and then report it.
+    pub reporting: Vec<String>,
+    /// These cannot work with this build of the core, each for its reason.
+    pub unfit: BTreeMap<String, String>,
 }
 
 /// A behaviour that Raft does not demand, and that the judge demands of a core that promises it.
@@ -85,7 +97,9 @@ impl Declared {
             // A later version may know more promises.
             promises.extend(Promise::ALL.into_iter().find(|it| it.name() == name).map(|promise| (promise, switches)));
         }
-        Ok(Declared { features, settings, promises })
+        let cures =
+            serde_json::from_value(fields(Feature::Cures)?.into()).map_err(|error| format!("`cures`: {error}"))?;
+        Ok(Declared { features, settings, promises, cures })
     }
 
     /// The value of each declared setting in a run, unless the text of the core gives it one. A scenario that expects a certain

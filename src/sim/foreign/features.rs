@@ -40,6 +40,8 @@ pub(crate) enum Feature {
     Promises,
     /// The core takes its own address and those of its peers from `start`.
     Addresses,
+    /// `hello_ok` has the field of this name, and answers may have `cured`.
+    Cures,
 }
 
 impl Feature {
@@ -60,6 +62,7 @@ impl Feature {
         Feature::Settings,
         Feature::Promises,
         Feature::Addresses,
+        Feature::Cures,
     ];
 
     /// Its name in `features`.
@@ -81,6 +84,7 @@ impl Feature {
             Feature::Settings => "settings",
             Feature::Promises => "promises",
             Feature::Addresses => "addresses",
+            Feature::Cures => "cures",
         }
     }
 

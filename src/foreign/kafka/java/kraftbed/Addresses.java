@@ -12,16 +12,16 @@ final class Addresses {
     private final String advertisedHost;
     private final boolean usesStableNames;
 
-    Addresses(Message start) {
+    Addresses(Message start, Cures cures) {
         boolean areFixed = start.hosts.isEmpty();
         hosts = areFixed ? start.nodes().sorted().map(id -> "n" + id).toList() : start.hosts;
-        usesStableNames = start.settings.path("stable_names").asBoolean();
+        usesStableNames = cures.has(Cure.STABLE_NAMES);
         boolean isName = !areFixed && !start.bootstrapHosts.equals(hosts);
-        if (isName ? start.settings.path("list_bootstrap_servers").asBoolean() : usesStableNames)
+        if (isName ? cures.has(Cure.LIST_BOOTSTRAP_SERVERS) : usesStableNames)
             bootstrapHosts = start.nodes().sorted().map(Addresses::stableName).toList();
         else
             bootstrapHosts = isName ? start.bootstrapHosts : hosts;
-        boolean advertisesOwn = areFixed || start.settings.path("advertise_own_host").asBoolean();
+        boolean advertisesOwn = areFixed || cures.has(Cure.ADVERTISE_OWN_HOST);
         advertisedHost = advertisesOwn ? hosts.get(start.node) : start.advertisedHost;
     }
 

@@ -1,7 +1,5 @@
 package kraftbed;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import kraftbed.disk.Folder;
 
 import org.apache.kafka.common.Uuid;
@@ -15,18 +13,24 @@ import java.util.Optional;
 
 /** Passes each call on to Kafka's FileQuorumStateStore, and remembers the vote in its file for the node's view. */
 final class ElectionFile implements QuorumStateStore {
+    private static final boolean IS_3_9 = Versions.version().startsWith("3.9");
+
     private final QuorumStateStore store =
         new FileQuorumStateStore(Folder.PATH.resolve(FileQuorumStateStore.DEFAULT_FILE_NAME).toFile());
-    /**
-     * A cure: the file keeps a vote when it gets the leader of that epoch, and a node that starts with both is told
-     * only the leader. Kafka 3.9 drops the vote, and later versions take a vote for themselves for a campaign.
-     */
-    private final boolean isVoteKept;
+    private final int node;
+    private final Cures cures;
+    /** The epoch whose vote the core was not told at its start. */
+    private int hiddenEpoch = -1;
     /** The content of the file, or null. */
     private ElectionState written;
 
-    ElectionFile(JsonNode settings) {
-        isVoteKept = settings.path("keep_vote").asBoolean();
+    ElectionFile(int node, Cures cures) {
+        this.node = node;
+        this.cures = cures;
+    }
+
+    ElectionState content() {
+        return written;
     }
 
     /** Whether the file has a later epoch than this one. */
@@ -47,12 +51,18 @@ final class ElectionFile implements QuorumStateStore {
 
     @Override public Optional<ElectionState> readElectionState() {
         written = store.readElectionState().orElse(null);
-        boolean isVoteHidden = isVoteKept && written != null && written.hasLeader();
-        return Optional.ofNullable(isVoteHidden ? Versions.withVote(written, Optional.empty()) : written);
+        if (!cures.has(Cure.KEEP_VOTE) || vote() == null || !written.hasLeader())
+            return Optional.ofNullable(written);
+        // Kafka 3.9 cannot read a vote beside a leader, and later versions take the node's own for a campaign.
+        if (!IS_3_9 && (vote() != node || written.leaderId() == node))
+            return Optional.of(written);
+        hiddenEpoch = written.epoch();
+        return Optional.of(Versions.withVote(written, Optional.empty()));
     }
 
     @Override public void writeElectionState(ElectionState state, KRaftVersion version) {
         boolean losesVote = vote() != null && written.epoch() == state.epoch() && state.optionalVotedKey().isEmpty();
+        boolean isVoteKept = state.epoch() == hiddenEpoch || cures.has(Cure.KEEP_VOTE) && IS_3_9 && state.hasLeader();
         ElectionState next = isVoteKept && losesVote ? Versions.withVote(state, written.optionalVotedKey()) : state;
         store.writeElectionState(next, version);
         written = next;

@@ -60,18 +60,14 @@ final class Incoming {
     /** By connection: the Fetch requests in a row that were refused. */
     private final Map<Integer, Integer> refusals = new HashMap<>();
     private final boolean slowsSearches;
-    /** A cure: a candidate asks again at once after INVALID_VOTER_KEY. */
-    private final boolean delaysWrongKey;
-    /** A cure: a refusal of FetchSnapshot has null for its records, and cannot be sent. */
-    private final boolean fillsSnapshotRefusals;
+    private final Cures cures;
 
     Incoming(Function<RaftRequest.Inbound, CompletionStage<ApiMessage>> handler, Outputs outputs, Time clock, ListenerName listener,
-        IntSupplier sendDelay, Message start) {
+        IntSupplier sendDelay, Message start, Cures cures) {
         this.handler = handler;
         this.chunkBytes = start.settings.path("snapshot_chunk_bytes").asInt(Integer.MAX_VALUE);
         this.slowsSearches = start.mayChangeVoters();
-        this.delaysWrongKey = start.settings.path("delay_wrong_key").asBoolean();
-        this.fillsSnapshotRefusals = start.settings.path("fill_snapshot_refusals").asBoolean();
+        this.cures = cures;
         this.sendDelay = sendDelay;
         this.outputs = outputs;
         this.clock = clock;
@@ -136,8 +132,9 @@ final class Incoming {
         // A peer that asks in an unknown version of ApiVersions understands version 0.
         short version = header.apiKey().isVersionSupported(header.apiVersion()) ? header.apiVersion() : 0;
         ResponseHeader head = new ResponseHeader(header.correlationId(), header.apiKey().responseHeaderVersion(version));
-        if (fillsSnapshotRefusals && body instanceof FetchSnapshotResponseData chunk)
-            chunk.topics().stream().flatMap(topic -> topic.partitions().stream()).filter(partition -> partition.unalignedRecords() == null)
+        if (cures.has(Cure.FILL_SNAPSHOT_REFUSALS) && body instanceof FetchSnapshotResponseData chunk)
+            chunk.topics().stream().flatMap(topic -> topic.partitions().stream())
+                .filter(partition -> partition.errorCode() != 0 && partition.unalignedRecords() == null)
                 .forEach(partition -> partition.setUnalignedRecords(FetchResponse.recordsOrFail(new FetchResponseData.PartitionData())));
         Send response = SendBuilder.buildResponseSend(head, body, version);
         int delayMs = hasRecords(body) ? sendDelay.getAsInt() : 0;
@@ -145,8 +142,8 @@ final class Incoming {
         if (slowsSearches && body instanceof FetchResponseData fetched
             && refusals.compute(connection, (key, count) -> !isRefusal(fetched) ? 0 : count == null ? 1 : count + 1) > QUICK_REFUSALS)
             delayMs = REFUSAL_DELAY_MS;
-        if (delaysWrongKey && body instanceof VoteResponseData vote && vote.topics().stream().flatMap(topic -> topic.partitions().stream())
-            .anyMatch(partition -> partition.errorCode() == Errors.INVALID_VOTER_KEY.code()))
+        if (cures.has(Cure.DELAY_WRONG_KEY) && body instanceof VoteResponseData vote && vote.topics().stream()
+            .flatMap(topic -> topic.partitions().stream()).anyMatch(partition -> partition.errorCode() == Errors.INVALID_VOTER_KEY.code()))
             delayMs = REFUSAL_DELAY_MS;
         if (delayMs > 0)
             late.add(new Late(clock.milliseconds() + delayMs, connection, response));

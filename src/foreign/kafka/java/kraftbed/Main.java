@@ -34,7 +34,7 @@ public final class Main {
         }
     }
 
-    private void answer(Message message) {
+    private void answer(Message message) throws IOException {
         Map<Integer, Node> nodes = worlds.computeIfAbsent(message.world, world -> new HashMap<>());
         int id = message.node;
         switch (message.type) {
@@ -63,7 +63,7 @@ public final class Main {
             outputs.tell("hello_ok", "protocol", 1, "name", "kafka", "version", Versions.version(),
                 "runtime", Build.runtime(), "libraries", Build.libraries(), "features", features(),
                 "wire", "kafka", "files", "kafka", "disk", "blocking", "operations", List.of("append", "read"),
-                "reads", "committed", "records", "new", "view", View.FACTS, "faults", FAULTS);
+                "reads", "committed", "records", "new", "view", View.FACTS, "faults", FAULTS, "cures", Cure.declaration());
         } catch (Misfit | LinkageError fault) {
             Misfit.recognise(fault);
             Misfit misfit = Misfit.take();
@@ -73,7 +73,7 @@ public final class Main {
 
     private static List<String> features() {
         List<String> features = new ArrayList<>(List.of("log", "recovery", "listener", "elections", "snapshots", "voters"));
-        features.add("addresses");
+        features.addAll(List.of("addresses", "cures"));
         if (Versions.HAS_UPGRADE)
             features.add("kraft_upgrade");
         if (Versions.HAS_AUTO_JOIN)
@@ -81,7 +81,7 @@ public final class Main {
         return features;
     }
 
-    private void step(Message message, Map<Integer, Node> nodes) {
+    private void step(Message message, Map<Integer, Node> nodes) throws IOException {
         int id = message.node;
         outputs.beginStep();
         long next = Node.NEVER;

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ final class Message {
                 while (json.nextToken() == JsonToken.FIELD_NAME) {
                     String file = json.currentName();
                     json.nextToken();
-                    files.put(file, json.getBinaryValue());
+                    files.put(file, bytes(json));
                 }
             }
             case "cluster_id" -> cluster = json.getText();
@@ -86,13 +87,18 @@ final class Message {
             case "connection" -> connection = json.getIntValue();
             case "msg_id" -> operation = json.getIntValue();
             case "limit" -> limit = json.getIntValue();
-            case "bytes", "value" -> bytes = json.getBinaryValue();
+            case "bytes", "value" -> bytes = bytes(json);
             case "end" -> end = json.getLongValue();
             case "values" -> {
                 while (json.nextToken() != JsonToken.END_ARRAY)
-                    values.add(json.getBinaryValue());
+                    values.add(bytes(json));
             }
             default -> json.skipChildren();
         }
+    }
+
+    /** The JDK decodes faster than Jackson. */
+    private static byte[] bytes(JsonParser json) throws IOException {
+        return Base64.getDecoder().decode(json.getText());
     }
 }

@@ -15,7 +15,6 @@ import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.QuorumState;
 import org.apache.kafka.raft.RaftRequest;
-import org.apache.kafka.raft.RaftResponse;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,7 +30,6 @@ import java.util.OptionalInt;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 
@@ -51,15 +49,14 @@ final class Node {
     private final Clients clients;
     private final Storage storage;
     private final KafkaRaftClient<byte[]> core;
-    private final View view;
+    private final Runnable view;
+    private final Runnable network;
     private final QuorumState quorum;
-    private final VoterCures cures;
-    /**
-     * Cures for a node that asks to be polled again and again while it has nothing to do. The cure of an observer must not hide a voter
-     * that does the same.
-     */
-    private final boolean restsAlways;
-    private final boolean restsAsObserver;
+    private final PollCures pollCures;
+    /** Whether the core asks to be polled again and again, and a cure lets it wait. */
+    private boolean isResting;
+    /** The length of that wait. It doubles while nothing happens. */
+    private long restMs = REST_MS_MIN;
     private final int logLevel;
     /** The time that an observer's thread loses after each message, and the end of that time. Otherwise polls take no time. */
     private final int pollDelayMs;
@@ -75,25 +72,23 @@ final class Node {
         QuorumConfig config = config(start.settings);
         SplittableRandom seeds = new SplittableRandom(31 * start.seed + id);
         long seed = seeds.nextLong();
-        boolean isBackoffRandom = start.settings.path("random_backoff").asBoolean();
-        random = isBackoffRandom ? new RandomBackoff(seed, config.electionBackoffMaxMs()) : new Random(seed);
-        Addresses addresses = new Addresses(start);
+        Cures cures = new Cures(start, outputs);
+        random = cures.has(Cure.RANDOM_BACKOFF) ? new RandomBackoff(seed, config.electionBackoffMaxMs()) : new Random(seed);
+        Addresses addresses = new Addresses(start, cures);
         outgoing = new Outgoing(outputs, addresses, clock);
-        incoming = new Incoming(this::handle, outputs, clock, LISTENER, sendDelay(start.settings, seeds.split()), start);
+        incoming = new Incoming(this::handle, outputs, clock, LISTENER, sendDelay(start.settings, cures, seeds.split()), start, cures);
         channel = new KafkaNetworkChannel(clock, LISTENER,
             Versions.networkClient(outgoing, Node::resolve, name, config.requestTimeoutMs(), clock), config.requestTimeoutMs(), name);
-        storage = new Storage(start, clock, new Random(seeds.nextLong()), outputs);
+        storage = new Storage(start, clock, new Random(seeds.nextLong()), outputs, cures);
         clients = new Clients(id, outputs, storage.snapshots);
         boolean isVoter = start.voters.contains(id);
-        restsAlways = start.settings.path("rest_when_idle").asBoolean();
-        restsAsObserver = start.settings.path("rest_as_observer").asBoolean();
         pollDelayMs = start.settings.path("observer_poll_delay_ms").asInt(0);
         // An observer of fixed voters is a broker: it cannot become a voter, has no listener for the quorum, and does not sync what it fetches.
         boolean isController = isVoter || start.mayChangeVoters() || start.settings.path("controller_observers").asBoolean();
         Endpoints listeners = isController ? listeners(start, addresses) : Endpoints.empty();
         // Kafka asks only its bootstrap servers for the leader, and every node of a static list may have been removed.
         List<InetSocketAddress> bootstrap = start.mayChangeVoters() ? addresses.bootstrap()
-            : isVoter ? List.of() : bootstrapServers(start, addresses, seeds.split());
+            : isVoter ? List.of() : bootstrapServers(start, cures, addresses, seeds.split());
         Uuid directory = start.directory == null ? new Uuid(1, id) : Uuid.fromString(start.directory);
         core = Versions.raftClient(storage.log, OptionalInt.of(id), directory, Clients.BYTES, channel, mailbox.asQueue(),
             new Buffers(), clock, clock, fetchWaitMs(start.settings, config), isController, start.cluster,
@@ -105,21 +100,23 @@ final class Node {
         TreeMap<Integer, InetSocketAddress> listed = new TreeMap<>();
         for (int voter : start.voters)
             listed.put(voter, addresses.of(voter));
+        storage.voters = new Voters(core, clients);
         Versions.initialize(core, listed, storage.elections, new Metrics(clock));
         quorum = Versions.quorum(core);
-        storage.voters = new Voters(core, clients);
-        cures = new VoterCures(start.settings, core, storage.voters, addresses, clock);
-        view = new View(core, storage.elections, storage.voters, start, outputs);
+        pollCures = new PollCures(cures, core, storage.voters, addresses, clock);
+        view = new View(core, storage.elections, storage.voters, start, outputs)::tell;
+        network = () -> outgoing.run(channel);
     }
 
     /** Returns the time at which the node wants to be asked again. */
     long step(Message message) throws Exception {
         storage.enter();
         LogLines.enter(outputs, logLevel);
-        outputs.setView(view::tell);
-        outputs.setNetwork(() -> outgoing.run(channel));
+        outputs.setView(view);
+        outputs.setNetwork(network);
         clock.set(message.now);
         Chance.seedThread(random.nextLong());
+        restMs = isResting && message.type.equals("tick") ? Math.min(2 * restMs, REST_MS_MAX) : REST_MS_MIN;
         switch (message.type) {
             case "opened", "frame", "closed" -> onConnection(message.connection, message);
             case "append" -> clients.append(message.operation, message.bytes, core);
@@ -171,8 +168,7 @@ final class Node {
     private CompletionStage<ApiMessage> handle(RaftRequest.Inbound request) {
         if (request.data() instanceof UpdateFeaturesRequestData upgrade)
             return storage.voters.upgrade(upgrade);
-        ApiMessage refusal = cures.onRequest(request.data());
-        return refusal != null ? CompletableFuture.completedFuture(refusal) : Versions.handle(core, request).thenApply(RaftResponse::data);
+        return pollCures.handle(request);
     }
 
     /** After a sync, the next poll is due at once: it has the time at which the disk is done. */
@@ -181,8 +177,7 @@ final class Node {
             return delayedUntil;
         if (outputs.hasSynced())
             return clock.milliseconds() + 1;
-        int restMs = restsAlways || restsAsObserver && !quorum.isVoter() ? REST_MS : 0;
-        long ofCore = Math.min(clock.milliseconds() + Math.max(restMs, mailbox.patience()), clock.nextExpiry());
+        long ofCore = Math.min(clock.milliseconds() + (isResting ? restMs : Math.max(0, mailbox.patience())), clock.nextExpiry());
         return Math.min(Math.min(ofCore, storage.tasks.deadline()), Math.min(outgoing.deadline(), incoming.deadline()));
     }
 
@@ -196,18 +191,20 @@ final class Node {
             outgoing.run(channel);
             if (delayedUntil > clock.milliseconds())
                 return;
-            cures.beforePoll();
+            pollCures.beforePoll();
+            mailbox.beforePoll();
             try {
                 core.poll();
             } catch (RuntimeException fault) {
-                if (!cures.survives(fault))
+                if (!pollCures.survives(fault, mailbox))
                     throw fault;
             }
             if (!mailbox.isWaiting() && !quorum.isVoter())
                 delayedUntil = clock.milliseconds() + pollDelayMs;
             idlePolls = mailbox.isWaiting() ? idlePolls + 1 : 0;
+            isResting = mailbox.patience() <= 0 && (isResting || idlePolls >= IDLE_POLLS_MAX) && pollCures.endsSpin();
         } while (core.isRunning() && !outputs.hasSynced()
-            && (!mailbox.isWaiting() || outgoing.isDue() || mailbox.patience() <= 0 && idlePolls < IDLE_POLLS_MAX));
+            && (!mailbox.isWaiting() || outgoing.isDue() || mailbox.patience() <= 0 && !isResting && idlePolls < IDLE_POLLS_MAX));
     }
 
     /** Kafka's names of the timeouts are those of the simulator with other separators. */
@@ -237,17 +234,17 @@ final class Node {
      * The controller.quorum.bootstrap.servers of an observer: some of the voters, so that the leader may be missing, but
      * two, because one may stay away. Without any, Kafka takes all voters, and so does the cure for KAFKA-19354.
      */
-    private static List<InetSocketAddress> bootstrapServers(Message start, Addresses addresses, SplittableRandom random) {
+    private static List<InetSocketAddress> bootstrapServers(Message start, Cures cures, Addresses addresses, SplittableRandom random) {
         List<Integer> voters = new ArrayList<>(start.voters);
         Collections.shuffle(voters, new Random(random.nextLong()));
         int drawn = random.nextBoolean() ? 0 : Math.max(2, 1 + random.nextInt(voters.size()));
-        int count = start.settings.path("bootstrap_from_all").asBoolean() ? 0 : start.settings.path("bootstrap_servers").asInt(drawn);
+        int count = cures.has(Cure.BOOTSTRAP_FROM_ALL) ? 0 : start.settings.path("bootstrap_servers").asInt(drawn);
         return voters.stream().limit(count).map(addresses::of).toList();
     }
 
     /** Half of the responses with records are sent at once. So are all with the cure for KAFKA-18723. */
-    private static IntSupplier sendDelay(JsonNode settings, SplittableRandom random) {
-        int longestMs = settings.path("send_at_once").asBoolean() ? 0 : settings.path("send_delay_ms").asInt(0);
+    private static IntSupplier sendDelay(JsonNode settings, Cures cures, SplittableRandom random) {
+        int longestMs = cures.has(Cure.SEND_AT_ONCE) ? 0 : settings.path("send_delay_ms").asInt(0);
         return () -> longestMs > 0 && random.nextBoolean() ? 1 + random.nextInt(longestMs) : 0;
     }
 
@@ -271,5 +268,6 @@ final class Node {
     private static final int SHUTDOWN_MS = 5000;
     /** After so many polls in which it neither acts nor waits, the core is spinning. */
     private static final int IDLE_POLLS_MAX = 10;
-    private static final int REST_MS = 10;
+    private static final int REST_MS_MIN = 10;
+    private static final int REST_MS_MAX = 80;
 }

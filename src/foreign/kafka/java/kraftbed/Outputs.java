@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Writes the answers. What a node does is written at once, in the order in which its core does it. */
 final class Outputs {
@@ -25,6 +27,8 @@ final class Outputs {
     private Runnable network = NO_NETWORK;
     /** Whether the core has waited for the disk in this step. */
     private boolean hasSynced;
+    /** The reports of cures in this step. */
+    private final List<Map<String, String>> cured = new ArrayList<>();
 
     Outputs(OutputStream stream) {
         try {
@@ -48,6 +52,17 @@ final class Outputs {
         this.view = view;
     }
 
+    void withoutView(Runnable work) {
+        Runnable hidden = view;
+        view = NO_VIEW;
+        work.run();
+        view = hidden;
+    }
+
+    void tellCured(String cure, String finding, String text) {
+        cured.add(new TreeMap<>(Map.of("cure", cure, "finding", finding, "text", text)));
+    }
+
     void setNetwork(Runnable network) {
         this.network = network;
     }
@@ -56,37 +71,36 @@ final class Outputs {
         return hasSynced;
     }
 
-    void beginStep() {
+    void beginStep() throws IOException {
         hasSynced = false;
-        write(() -> {
-            json.writeStartObject();
-            json.writeArrayFieldStart("outputs");
-        });
+        json.writeStartObject();
+        json.writeArrayFieldStart("outputs");
     }
 
     /** A misfit makes the answer an error, whatever the node has done before. */
-    void endStep(long next, Misfit misfit) {
+    void endStep(long next, Misfit misfit) throws IOException {
         view.run();
         view = NO_VIEW;
         network = NO_NETWORK;
-        write(() -> {
-            json.writeEndArray();
-            if (next != Node.NEVER)
-                json.writeNumberField("next", next);
-            if (misfit != null) {
-                json.writeStringField("type", "error");
-                json.writeNumberField("code", 10);
-                json.writeStringField("text", misfit.getMessage());
-            }
-            json.writeEndObject();
-        });
+        json.writeEndArray();
+        if (next != Node.NEVER)
+            json.writeNumberField("next", next);
+        if (!cured.isEmpty()) {
+            json.writeFieldName("cured");
+            write(cured);
+            cured.clear();
+        }
+        if (misfit != null) {
+            json.writeStringField("type", "error");
+            json.writeNumberField("code", 10);
+            json.writeStringField("text", misfit.getMessage());
+        }
+        json.writeEndObject();
     }
 
-    void tellNothing() {
-        write(() -> {
-            json.writeStartObject();
-            json.writeEndObject();
-        });
+    void tellNothing() throws IOException {
+        json.writeStartObject();
+        json.writeEndObject();
     }
 
     /** Writes an object of this type. Its fields are given as name, value, name, value. */
@@ -106,7 +120,7 @@ final class Outputs {
 
     /** Writes an output without a view before it. */
     void writeObject(String type, Object... fields) {
-        write(() -> {
+        try {
             json.writeStartObject();
             json.writeStringField("type", type);
             for (int i = 0; i < fields.length; i += 2) {
@@ -114,7 +128,9 @@ final class Outputs {
                 write(fields[i + 1]);
             }
             json.writeEndObject();
-        });
+        } catch (IOException error) {
+            throw new UncheckedIOException(error);
+        }
     }
 
     /** Does without Jackson's ways for objects and bytes, which take a tenth of a run's time. */
@@ -127,8 +143,10 @@ final class Outputs {
             write(Arrays.asList(elements));
         else if (value instanceof Map<?, ?> fields) {
             json.writeStartObject();
-            for (Map.Entry<?, ?> field : fields.entrySet())
-                json.writeStringField(field.getKey().toString(), field.getValue().toString());
+            for (Map.Entry<?, ?> field : fields.entrySet()) {
+                json.writeFieldName(field.getKey().toString());
+                write(field.getValue());
+            }
             json.writeEndObject();
         } else if (value instanceof List<?> elements) {
             json.writeStartArray();
@@ -144,18 +162,5 @@ final class Outputs {
     private void writeBase64(ByteBuffer bytes) throws IOException {
         ByteBuffer text = Base64.getEncoder().encode(bytes);
         json.writeRawUTF8String(text.array(), text.arrayOffset(), text.remaining());
-    }
-
-    private interface Writing {
-        void run() throws IOException;
-    }
-
-    /** Without standard output there is nothing left to do. */
-    private static void write(Writing writing) {
-        try {
-            writing.run();
-        } catch (IOException error) {
-            throw new UncheckedIOException(error);
-        }
     }
 }

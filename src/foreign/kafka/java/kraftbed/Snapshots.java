@@ -4,10 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.KafkaRaftClient;
-import org.apache.kafka.snapshot.RawSnapshotReader;
 import org.apache.kafka.snapshot.RawSnapshotWriter;
 
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -21,32 +19,21 @@ final class Snapshots {
     final boolean isOn;
     private final Outputs outputs;
     private final Tasks tasks;
+    private final Cures cures;
     /** Whether a snapshot leaves out the last record of a batch that has several (KAFKA-14619). */
     private final boolean isInsideBatch;
-    /** A cure: a log that has lost its epochs in a truncation names the epoch of its last snapshot. */
-    private final boolean hasEpochOfSnapshot;
-    /** Another: a follower truncates the records of later epochs than that of the snapshot which it will download. */
-    private final boolean truncatesFirst;
-    /** Another: a snapshot that is still being written when the core installs a later one gets no name. */
-    private final boolean dropsLate;
-    /** Another: the core reads its voters again after a snapshot, which may have removed the committed ones. */
-    private final boolean keepsVoters;
     /** The batches that were applied since the last snapshot, by their ends. */
     private final TreeMap<Long, Batch<byte[]>> applied = new TreeMap<>();
     /** The last snapshot that the core began to download. */
     private RawSnapshotWriter download;
     private long installedEnd;
 
-    Snapshots(JsonNode settings, Tasks tasks, Outputs outputs) {
+    Snapshots(JsonNode settings, Tasks tasks, Outputs outputs, Cures cures) {
         this.outputs = outputs;
+        this.cures = cures;
         this.tasks = tasks;
         isOn = settings.path("snapshots").asBoolean();
-        hasEpochOfSnapshot = settings.path("epoch_from_snapshot").asBoolean();
-        truncatesFirst = settings.path("truncate_before_download").asBoolean();
-        dropsLate = settings.path("drop_late_snapshots").asBoolean();
-        keepsVoters = settings.path("keep_committed_voters").asBoolean();
-        isInsideBatch = settings.path("snapshots_inside_batches").asBoolean()
-            && !settings.path("align_snapshots").asBoolean();
+        isInsideBatch = settings.path("snapshots_inside_batches").asBoolean() && !cures.has(Cure.ALIGN_SNAPSHOTS);
     }
 
     void onApplied(Batch<byte[]> batch) {
@@ -67,25 +54,24 @@ final class Snapshots {
                 writer.append(values);
                 tasks.scheduleOnce("freeze-snapshot", () -> {
                     try (writer) {
-                        if (dropsLate && end < installedEnd)
+                        if (cures.has(Cure.DROP_LATE_SNAPSHOTS) && end < installedEnd)
                             return;
                         long size = writer.freeze();
-                        if (keepsVoters)
-                            voters.reread();
+                        if (cures.has(Cure.KEEP_COMMITTED_VOTERS))
+                            voters.restoreBelow(end);
                         outputs.tell("snapshot", "event", "saved", "end", end, "epoch", last.epoch(), "size", size);
                     }
                 });
             }));
     }
 
-    /** Passes a call of the core on to its log, and reports the effect. */
-    Object onCall(Object log, Method method, Object[] arguments) throws ReflectiveOperationException {
+    /** Reports the effect of a call of the core on its log. Returns the result that the core gets. */
+    Object afterCall(Object log, Method method, Object result) {
+        if (!isOn)
+            return result;
         String name = method.getName();
-        if (name.equals("lastFetchedEpoch") && hasEpochOfSnapshot)
-            return lastEpoch(log, method);
-        Object result = method.invoke(log, arguments);
         if (name.equals("createNewSnapshotUnchecked"))
-            return ((Optional<?>) result).map(writer -> beginDownload(log, (RawSnapshotWriter) writer));
+            return ((Optional<?>) result).map(writer -> beginDownload((RawSnapshotWriter) writer));
         if (name.equals("truncateToLatestSnapshot") && (boolean) result) {
             installedEnd = download.snapshotId().offset();
             tell("installed", download);
@@ -95,19 +81,7 @@ final class Snapshots {
         return result;
     }
 
-    private static Object lastEpoch(Object log, Method lastFetchedEpoch) throws ReflectiveOperationException {
-        try {
-            return lastFetchedEpoch.invoke(log);
-        } catch (InvocationTargetException noEpoch) {
-            Optional<?> latest = (Optional<?>) Versions.callLog(log, "latestSnapshot");
-            return ((RawSnapshotReader) latest.orElseThrow(() -> noEpoch)).snapshotId().epoch();
-        }
-    }
-
-    private RawSnapshotWriter beginDownload(Object log, RawSnapshotWriter writer) {
-        var id = writer.snapshotId();
-        if (truncatesFirst && (int) Versions.callLog(log, "lastFetchedEpoch") > id.epoch())
-            Versions.callLog(log, "truncateToEndOffset", id);
+    private RawSnapshotWriter beginDownload(RawSnapshotWriter writer) {
         download = writer;
         tell("downloading", writer);
         return Versions.implement(RawSnapshotWriter.class, (method, arguments) -> {

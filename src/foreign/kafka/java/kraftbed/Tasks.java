@@ -16,17 +16,21 @@ import java.util.concurrent.TimeUnit;
  * and deletes files. Its tasks keep their order. Each runs between two polls of the core, late by a random time.
  */
 final class Tasks implements Scheduler {
+    private static final int LAG_MS_MAX = 20;
+    /** The beginning of the name of the task that rewrites the epoch checkpoint. */
+    private static final String CHECKPOINT = "leader-epoch-cache-flush";
+
     private final PriorityQueue<Task> tasks =
         new PriorityQueue<>(Comparator.<Task>comparingLong(task -> task.due).thenComparingLong(task -> task.number));
     private final Clock clock;
     private final Random random;
-    private final int lagMsMax;
+    private final Cures cures;
     private long count;
 
-    Tasks(Clock clock, Random random, int lagMsMax) {
+    Tasks(Clock clock, Random random, Cures cures) {
         this.clock = clock;
         this.random = random;
-        this.lagMsMax = lagMsMax;
+        this.cures = cures;
     }
 
     @Override public ScheduledFuture<?> schedule(String name, Runnable work, long delayMs, long periodMs) {
@@ -52,13 +56,17 @@ final class Tasks implements Scheduler {
     @Override public void resizeThreadPool(int size) { }
 
     long deadline() {
-        return tasks.isEmpty() ? Node.NEVER : tasks.peek().due + tasks.peek().lagMs;
+        return tasks.isEmpty() ? Node.NEVER : Math.max(clock.milliseconds(), tasks.peek().due + tasks.peek().lagMs);
     }
 
     private void add(Task task, long delayMs) {
         task.due = clock.milliseconds() + delayMs;
-        task.lagMs = random.nextInt(lagMsMax + 1);
+        task.lagMs = random.nextInt(LAG_MS_MAX + 1);
         task.number = count++;
+        if (cures.has(Cure.TASKS_AT_ONCE) && task.name.startsWith(CHECKPOINT)) {
+            task.lagMs = 0;
+            tasks.stream().filter(earlier -> earlier.due <= task.due).forEach(earlier -> earlier.lagMs = 0);
+        }
         tasks.add(task);
     }
 

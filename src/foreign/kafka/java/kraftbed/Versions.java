@@ -38,17 +38,28 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 
 /**
  * All that differs between Kafka 3.9 and 4.4 in what this adapter touches. Here Kafka is called by name and not by type, so that one source
  * is compiled for each version. What Kafka keeps to its package is reached in the same way.
  */
 final class Versions {
+    /** The methods of a class by name. The JDK would copy all of them for each search. */
+    private static final ClassValue<Map<String, Method>> METHODS = new ClassValue<>() {
+        @Override protected Map<String, Method> computeValue(Class<?> type) {
+            Map<String, Method> methods = new HashMap<>();
+            for (Method method : type.getDeclaredMethods()) {
+                if (!method.isSynthetic() && method.trySetAccessible())
+                    methods.putIfAbsent(method.getName(), method);
+            }
+            return methods;
+        }
+    };
     /** ReplicatedLog is named RaftLog since 4.3. */
     private static final Class<?> LOG = classNamed("org.apache.kafka.raft.RaftLog", "org.apache.kafka.raft.ReplicatedLog");
     /** Kafka moved it and others to `internals` in 4.4. */
@@ -101,10 +112,6 @@ final class Versions {
         return call(methodOf(log, isScala(log) ? "apply" : "createLog"), null, arguments.toArray());
     }
 
-    static void flush(Object log) {
-        callLog(log, "flush", true);
-    }
-
     static Object callLog(Object log, String method, Object... arguments) {
         return call(methodOf(LOG, method), log, arguments);
     }
@@ -145,14 +152,18 @@ final class Versions {
         }
     }
 
-    /** The same log, which does something more with the result of each call of one method. */
-    static Object after(Object log, String name, Consumer<Object> more) {
-        return asLog((method, values) -> {
-            Object result = method.invoke(log, values);
-            if (method.getName().equals(name))
-                more.accept(result);
-            return result;
-        });
+    /** The difference in words if this build lacks a member, or null. The class is named from org.apache.kafka.raft on. */
+    static String lack(String member) {
+        String owner = member.substring(0, member.lastIndexOf('.'));
+        String name = member.substring(owner.length() + 1);
+        try {
+            Class<?> type = owner.equals("Log") ? LOG : Class.forName("org.apache.kafka.raft." + owner);
+            boolean has = METHODS.get(type).containsKey(name)
+                || Arrays.stream(type.getDeclaredFields()).anyMatch(field -> field.getName().equals(name));
+            return has ? null : "it has no " + type.getSimpleName() + "." + name;
+        } catch (ClassNotFoundException missing) {
+            return "it has no class " + missing.getMessage();
+        }
     }
 
     /** The class of a vote moved in 4.0. */
@@ -208,9 +219,12 @@ final class Versions {
     }
 
     /** An object of an interface whose methods differ between versions. */
-    @SuppressWarnings("unchecked")
+    @SuppressWarnings({"unchecked", "deprecation"})
     static <T> T implement(Class<T> type, Handler handler) {
         return (T) Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+            // Otherwise each call of the method would walk the stack to check its caller.
+            if (!method.isAccessible())
+                method.setAccessible(true);
             try {
                 return handler.call(method, arguments);
             } catch (InvocationTargetException error) {
@@ -253,13 +267,10 @@ final class Versions {
     }
 
     private static Method methodOf(Class<?> type, String name) {
-        for (Method method : type.getDeclaredMethods()) {
-            if (method.getName().equals(name) && !method.isSynthetic()) {
-                method.setAccessible(true);
-                return method;
-            }
-        }
-        throw new Misfit("it has no method " + type.getName() + "." + name);
+        Method method = METHODS.get(type).get(name);
+        if (method == null)
+            throw new Misfit("it has no method " + type.getName() + "." + name);
+        return method;
     }
 
     private static Object call(Method method, Object target, Object... arguments) {

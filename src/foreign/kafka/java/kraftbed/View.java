@@ -20,6 +20,9 @@ final class View {
     private final Outputs outputs;
     private Object[] told;
     private List<Object> toldKeys;
+    /** The values from which the last view was made. Most calls find them unchanged. */
+    private long[] numbers = {};
+    private Object[] objects = {};
 
     View(KafkaRaftClient<?> core, ElectionFile votes, Voters voters, Message start, Outputs outputs) {
         this.core = core;
@@ -31,6 +34,13 @@ final class View {
     }
 
     void tell() {
+        long[] numbersNow = {quorum.epoch(), quorum.leaderIdOrSentinel(), core.highWatermark().orElse(-1), core.logEndOffset(),
+            voters.kraftVersion()};
+        Object[] objectsNow = {role(), voters.keys(), votes.content()};
+        if (Arrays.equals(numbers, numbersNow) && Arrays.equals(objects, objectsNow))
+            return;
+        numbers = numbersNow;
+        objects = objectsNow;
         Integer leader = quorum.leaderId().isPresent() ? quorum.leaderId().getAsInt() : null;
         // A follower removes its unfinished snapshot after it has written the next epoch, and before it enters that.
         boolean isVoteAhead = told != null && votes.isAfter(quorum.epoch());

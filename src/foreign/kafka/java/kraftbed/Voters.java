@@ -14,6 +14,8 @@ import org.apache.kafka.server.common.KRaftVersion;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /** The voters that the core has read from its log, and the controller's part in the upgrade of kraft.version. */
@@ -26,8 +28,8 @@ final class Voters {
 
     private final KafkaRaftClient<?> core;
     private final Clients clients;
-    private final KRaftControlRecordStateMachine history;
     private final List<Upgrade> upgrades = new ArrayList<>();
+    private KRaftControlRecordStateMachine history;
     /** The set from which the keys were taken. */
     private Object set;
     private List<Key> keys;
@@ -35,12 +37,11 @@ final class Voters {
     Voters(KafkaRaftClient<?> core, Clients clients) {
         this.core = core;
         this.clients = clients;
-        history = (KRaftControlRecordStateMachine) Versions.field(core, "partitionState");
     }
 
     /** Ascending. */
     List<Key> keys() {
-        var last = history.lastVoterSet();
+        var last = history().lastVoterSet();
         if (last != set) {
             set = last;
             keys = last.voterKeys().stream()
@@ -51,22 +52,28 @@ final class Voters {
     }
 
     int kraftVersion() {
-        return history.lastKraftVersion().featureLevel();
+        return history().lastKraftVersion().featureLevel();
+    }
+
+    boolean have(int id) {
+        return keys().stream().anyMatch(key -> key.id == id);
     }
 
     boolean areCommitted() {
-        return core.highWatermark().orElse(-1) > history.lastVoterSetOffset().orElse(-1);
+        return core.highWatermark().orElse(-1) > lastOffset();
     }
 
     /** Makes the core read its log again from this offset on, or its last snapshot if that is -1. */
     void rewind(long offset) {
-        Versions.setField(history, "nextOffset", Math.min(offset, (long) Versions.field(history, "nextOffset")));
+        Versions.setField(history(), "nextOffset", Math.min(offset, (long) Versions.field(history(), "nextOffset")));
     }
 
-    /** Makes the core read its last snapshot and the log above it now. */
-    void reread() {
+    /** Makes the core read its snapshot and its log again, if it has voters at the snapshot's end and none below. */
+    void restoreBelow(long end) {
+        if (lastOffset() < end || hasSetAt(end - 1) || !hasSetAt(end))
+            return;
         rewind(-1);
-        history.updateState();
+        Versions.invoke(history(), "updateState");
     }
 
     /** Passes kraft.version on to the core, as a controller does, but answers only after the commit. */
@@ -94,10 +101,25 @@ final class Voters {
     void answerUpgrades() {
         while (!upgrades.isEmpty()) {
             boolean isDeposed = upgrades.get(0).epoch != clients.epoch();
-            if (!isDeposed && history.kraftVersionAtOffset(clients.end() - 1).featureLevel() == 0)
+            if (!isDeposed && history().kraftVersionAtOffset(clients.end() - 1).featureLevel() == 0)
                 return;
             upgrades.remove(0).response.complete(response(isDeposed ? Errors.NOT_CONTROLLER : Errors.NONE, null));
         }
+    }
+
+    /** The core creates it in its initialization, during which a single voter already commits. */
+    private KRaftControlRecordStateMachine history() {
+        if (history == null)
+            history = (KRaftControlRecordStateMachine) Versions.field(core, "partitionState");
+        return history;
+    }
+
+    private long lastOffset() {
+        return ((OptionalLong) Versions.invoke(history(), "lastVoterSetOffset")).orElse(-1);
+    }
+
+    private boolean hasSetAt(long offset) {
+        return ((Optional<?>) Versions.invoke(history(), "voterSetAtOffset", offset)).isPresent();
     }
 
     private static CompletableFuture<ApiMessage> answered(Errors error, String text) {

@@ -1,5 +1,6 @@
 package kraftbed.disk;
 
+import kraftbed.Cures;
 import kraftbed.Misfit;
 
 import java.nio.ByteBuffer;
@@ -30,14 +31,14 @@ public final class Folder {
     /** The file behind each buffer that Kafka takes for a memory mapping. */
     final Map<ByteBuffer, Inode> mappings = new IdentityHashMap<>();
     final Outputs outputs;
-    final Cures cures;
+    final DiskCures cures;
     private final TreeMap<String, Inode> files = new TreeMap<>();
     /** Whether a name may not be durable. An earlier process may have left such names. */
     private boolean hasUnsyncedNames = true;
 
-    public Folder(Map<String, byte[]> contents, Outputs outputs, Cures cures) {
+    public Folder(Map<String, byte[]> contents, Outputs outputs, Cures switches) {
         this.outputs = outputs;
-        this.cures = cures;
+        cures = new DiskCures(switches);
         contents.forEach((name, bytes) -> files.put(name, new Inode(name, bytes, this)));
         files.values().forEach(cures::beforeRecovery);
         cures.beforeRecovery(this);
@@ -81,7 +82,7 @@ public final class Folder {
         if (replaced != null)
             replaced.name = null;
         changeNames("rename", "file", name(from), "to", file.name);
-        cures.afterTruncation(this, name(from));
+        cures.afterRename(this, name(from));
     }
 
     /** Returns whether there was such a file. */
@@ -98,12 +99,6 @@ public final class Folder {
         if (hasUnsyncedNames)
             outputs.tell("sync_names");
         hasUnsyncedNames = false;
-    }
-
-    /** Makes all files and names durable. */
-    void syncAll() {
-        files.values().forEach(Inode::sync);
-        syncNames();
     }
 
     /** The file, or null. */

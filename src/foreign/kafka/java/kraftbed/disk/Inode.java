@@ -45,7 +45,7 @@ final class Inode {
         length = end;
         change("truncate", "file", name, "length", end);
         if (isShorter && name != null)
-            folder.cures.afterTruncation(folder, name);
+            folder.cures.afterTruncation(this);
     }
 
     /** Kafka syncs both indexes with each sync of a segment. They seldom change, and then that takes no time. */

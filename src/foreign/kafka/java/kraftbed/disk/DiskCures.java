@@ -1,63 +1,64 @@
 package kraftbed.disk;
 
+import kraftbed.Cure;
+import kraftbed.Cures;
+
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** The cures for findings about Kafka's segments. They act on the disk, so Kafka's code stays as it is. */
-public final class Cures {
+final class DiskCures {
     private static final String SEGMENT = ".log";
+    private static final String SNAPSHOT = ".checkpoint";
     /** Places in the header of a record batch, which begins with its offset. */
     private static final int LENGTH_AT = 8;
     private static final int LENGTH_END = 12;
     private static final int LAST_OFFSET_DELTA_AT = 23;
     private static final int HEADER_BYTES = 61;
 
-    private final boolean isTruncationSynced;
-    private final boolean areOffsetsChecked;
-    private final boolean isInstallRepeated;
-    private final boolean areNamesSynced;
+    private final Cures cures;
 
-    /** Takes a test for whether the switch of a name is on. */
-    public Cures(Predicate<String> isOn) {
-        isTruncationSynced = isOn.test("sync_on_truncate");
-        areOffsetsChecked = isOn.test("check_offsets");
-        isInstallRepeated = isOn.test("repeat_install");
-        areNamesSynced = isOn.test("sync_names_on_start");
+    DiskCures(Cures cures) {
+        this.cures = cures;
     }
 
-    /** Kafka has shortened this file, or renamed it before its removal. */
-    void afterTruncation(Folder folder, String name) {
-        if (isTruncationSynced && name.endsWith(SEGMENT))
-            folder.syncAll();
+    void afterTruncation(Inode file) {
+        if (cures.has(Cure.SYNC_ON_TRUNCATE) && file.name.endsWith(SEGMENT))
+            file.sync();
+    }
+
+    /** Kafka renames a segment before it removes it. */
+    void afterRename(Folder folder, String former) {
+        if (cures.has(Cure.SYNC_ON_TRUNCATE) && former.endsWith(SEGMENT))
+            folder.syncNames();
     }
 
     void beforeRecovery(Folder folder) {
-        if (areNamesSynced)
+        List<String> names = folder.list(Folder.PATH).stream().map(path -> path.getFileName().toString()).toList();
+        if (cures.has(Cure.SYNC_NAMES_ON_START) && names.stream().anyMatch(name -> name.endsWith(SNAPSHOT)))
             folder.syncNames();
-        if (isInstallRepeated)
-            removeSegmentOfInstall(folder);
+        if (cures.has(Cure.REPEAT_INSTALL))
+            removeSegmentOfInstall(folder, names);
     }
 
     /**
      * Removes an empty last segment that begins at the end of a snapshot, unless it is the only one. Kafka then sees
      * that the snapshot is ahead of the log, and replaces the log again.
      */
-    private static void removeSegmentOfInstall(Folder folder) {
-        List<String> names = folder.list(Folder.PATH).stream().map(path -> path.getFileName().toString()).toList();
+    private static void removeSegmentOfInstall(Folder folder, List<String> names) {
         List<String> segments = names.stream().filter(name -> name.endsWith(SEGMENT)).toList();
         if (segments.size() < 2)
             return;
         String last = segments.get(segments.size() - 1);
         String prefix = last.replace(SEGMENT, "-");
-        boolean hasSnapshot = names.stream().anyMatch(name -> name.startsWith(prefix) && name.endsWith(".checkpoint"));
+        boolean hasSnapshot = names.stream().anyMatch(name -> name.startsWith(prefix) && name.endsWith(SNAPSHOT));
         if (hasSnapshot && folder.find(Folder.PATH.resolve(last)).length() == 0)
             folder.remove(Folder.PATH.resolve(last));
     }
 
     /** Erases the length of the first batch with a wrong offset, so that Kafka's recovery ends the log there. */
     void beforeRecovery(Inode file) {
-        if (!areOffsetsChecked || !file.name.endsWith(SEGMENT))
+        if (!cures.has(Cure.CHECK_OFFSETS) || !file.name.endsWith(SEGMENT))
             return;
         long expected = Long.parseLong(file.name.substring(0, file.name.length() - SEGMENT.length()));
         ByteBuffer bytes = file.read(0, file.length());

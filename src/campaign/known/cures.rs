@@ -1,0 +1,80 @@
+//! The two special kinds of cure that an adapter can declare.
+//!
+//! A *reporting* cure changes nothing in a run until it prevents the violation of its finding, and then says so. A sweep switches
+//! it on from the start, and needs no second run. An *unfit* cure cannot work with this build of the core. A run that meets its finding
+//! ends there: a waived property would let the consequences of the finding look like new failures.
+
+use std::borrow::Cow;
+use std::collections::BTreeSet;
+
+use crate::campaign::Named;
+use crate::campaign::known::{Cured, FindingList, Found, ListedFinding};
+use crate::foreign::builds;
+use crate::outcome::{Outcome, Verdict};
+use crate::sim::foreign::answer::Prevented;
+use crate::sim::foreign::core::with_setting;
+
+impl FindingList {
+    /// Notes the cures that do not fit these cores, which have been opened. Returns a line for the user about each.
+    pub fn note_unfit_cures<'a>(&mut self, cores: impl IntoIterator<Item = &'a str>) -> BTreeSet<String> {
+        let mut lines = BTreeSet::new();
+        for core in cores {
+            let unfit = builds::declared(core).cures.unfit;
+            for finding in self.findings.iter_mut().filter(|finding| finding.is_open(core)) {
+                let Some((cure, why)) = finding.cure.as_ref().and_then(|cure| unfit.get_key_value(cure)) else {
+                    continue;
+                };
+                finding.is_cure_unfit = true;
+                lines.insert(format!(
+                    "the cure +{cure} does not fit this build: {why}; a run that meets {} ends there",
+                    finding.name
+                ));
+            }
+        }
+        lines
+    }
+
+    /// Lets the last run of a seed pass if it has ended in a finding whose cure does not fit. Returns whether it has.
+    pub fn pass_if_uncured(&self, named: &Named, outcome: &mut Outcome) -> bool {
+        let is_uncured = self.finding(named, outcome).is_some_and(|(finding, _)| finding.is_cure_unfit);
+        if is_uncured {
+            (outcome.verdict, outcome.details) = (Verdict::Passed, None);
+        }
+        is_uncured
+    }
+
+    /// The cures of this list that every core of the scenario declares as reporting, and that are not yet on.
+    pub fn reporting_cures(&self, named: &Named) -> BTreeSet<&str> {
+        let cores: BTreeSet<&str> = named.scenario.cores().collect();
+        let declared: Vec<Vec<String>> = cores.iter().map(|core| builds::declared(core).cures.reporting).collect();
+        let open = self.findings.iter().filter(|finding| cores.iter().any(|core| finding.is_open(core)));
+        let cures = open.filter_map(|finding| finding.cure.as_ref());
+        cures.filter(|cure| declared.iter().all(|reporting| reporting.contains(cure))).map(String::as_str).collect()
+    }
+
+    /// The listed finding of a report; `None` if this list does not know it of these cores, so that the cure hides a new failure.
+    pub fn reported(&self, named: &Named, report: &Prevented) -> Option<&ListedFinding> {
+        let is_open = |finding: &&ListedFinding| named.scenario.cores().any(|core| finding.is_open(core));
+        let is_named = |it: &&ListedFinding| it.name == report.finding && it.cure.as_ref() == Some(&report.cure);
+        self.findings.iter().filter(is_named).find(is_open)
+    }
+}
+
+impl Named {
+    /// The scenario with these switches on all its cores.
+    pub(crate) fn with_cures<'a>(&self, cures: impl IntoIterator<Item = &'a str>) -> Cow<'_, Named> {
+        let mut named = Cow::Borrowed(self);
+        cures.into_iter().for_each(|cure| named.to_mut().scenario.change_cores(|core| with_setting(core, cure)));
+        named
+    }
+}
+
+impl<T> Cured<'_, T> {
+    /// Counts a finding that a cure has prevented. The scenario gets only the cures that have acted, which give the same run.
+    pub(crate) fn add_prevented(&mut self, Prevented { cure, finding, text }: Prevented) {
+        if self.found.iter().all(|found| found.name != finding) {
+            self.named.to_mut().scenario.change_cores(|core| with_setting(core, &cure));
+            self.found.push(Found { name: finding, cure: Some(cure), message: text });
+        }
+    }
+}

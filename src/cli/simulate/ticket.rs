@@ -1,0 +1,58 @@
+//! `kraftbed core ticket FINDING FOLDER`: writes the report of a defect in Kafka.
+
+use std::error::Error;
+use std::os::unix::ffi::OsStrExt;
+
+use crate::campaign::FindingList;
+use crate::cli::shared::stdout::{complain, say};
+use crate::cli::simulate::show;
+use crate::foreign::kafka_build::name;
+use crate::foreign::kafka_build::ticket::{self, FIXED, VERSION};
+use crate::outcome::Exit;
+use crate::plain;
+use crate::scenario::nearest;
+use crate::sim::foreign::CoreError;
+
+/// The arguments.
+#[derive(Debug, clap::Args)]
+#[group(skip)]
+pub(super) struct Arguments {
+    /// The finding's name, as a sweep prints it after KNOWN; or `all`, for one folder with every test and fix.
+    finding: String,
+    /// A new or empty folder.
+    folder: String,
+}
+
+/// Writes the folder, and says how to use it.
+pub(super) fn run(Arguments { finding, folder }: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    let (names, folder) = (defects(finding)?, name::folder(folder));
+    let tell = |line: &str| complain(format_args!("kraftbed: {line}"));
+    ticket::write(&names, &folder, &tell).map_err(CoreError::Silent)?;
+    let [pom, fixed] = ["pom.xml", FIXED].map(|part| plain::word(folder.join(part).as_os_str().as_bytes()));
+    say(format_args!("wrote {}: ticket.md, fix.patch, and a Maven project", plain::line(folder.display())))?;
+    say(format_args!("fails:    mvn -q -f {pom} test"))?;
+    say(format_args!("passes:   mvn -q -f {pom} test -Pfixed"))?;
+    say(format_args!("simulate: {} sweep --core kafka:{VERSION} --core-patch {fixed} --seeds 100", show::program()))?;
+    Ok(Exit::Passed)
+}
+
+/// The defects that a word stands for. A further symptom stands for its cause.
+fn defects(asked: &str) -> Result<Vec<&'static str>, String> {
+    let names = ticket::names();
+    if asked == "all" {
+        return Ok(names);
+    }
+    let findings: Vec<_> = FindingList::lists(None, "kafka")?.into_iter().flat_map(|list| list.findings).collect();
+    let listed = findings.iter().find(|finding| finding.name == asked);
+    let cause = listed.and_then(|finding| finding.same_cause_as.as_deref()).unwrap_or(asked);
+    if let Some(name) = names.iter().find(|name| **name == cause) {
+        return Ok(vec![name]);
+    }
+    let (shown, expected) = (plain::line(asked), format!("expected all, or one of {}", names.join(", ")));
+    Err(match (listed, nearest(asked, &names)) {
+        (Some(listed), _) if listed.ticket.is_some() => format!("{shown} has a ticket already: {}", listed.ticket()),
+        (Some(_), _) => format!("{shown} has no test and no fix; {expected}"),
+        (None, Some(near)) => format!("no finding in Kafka is called \"{shown}\"; did you mean {near}?"),
+        (None, None) => format!("no finding in Kafka is called \"{shown}\"; {expected}"),
+    })
+}
