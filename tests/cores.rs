@@ -33,7 +33,7 @@ use std::process::{Command, Stdio};
 
 use kraftbed::campaign::{Known, Library, Named};
 use kraftbed::foreign::{built_in, fit, fit_full, open, run, run_full};
-use kraftbed::history::Outcome as Answer;
+use kraftbed::history::{Invocation, Outcome as Answer};
 use kraftbed::outcome::{Outcome, Verdict};
 use kraftbed::plain::word;
 use kraftbed::scenario::Scenario;
@@ -238,6 +238,19 @@ fn an_observer_is_a_broker_and_is_not_accused_of_its_unsynced_log() {
     assert!(syncs_of_log("+controller_observers") > 10);
 }
 
+/// A former leader of Kafka names an old end of the log, and Kafka promises no more.
+#[test]
+fn no_client_asks_kafka_for_the_end_of_the_log() {
+    if is_there(KAFKA, &["javac", "mvn"]) {
+        let history = play_shipped("late_fetch_response", &format!("{KAFKA} +rest_as_observer"), 1).history;
+        assert!(
+            history.iter().any(|operation| matches!(operation.ask, Invocation::Read { .. })),
+            "the audit reads the log"
+        );
+        assert!(!history.iter().any(|operation| matches!(operation.ask, Invocation::Tail)));
+    }
+}
+
 /// A finding on the page of findings or in a ticket, with the words of the command that shows it.
 struct Shown {
     finding: &'static str,
@@ -294,7 +307,7 @@ fn every_command_of_the_page_shows_its_finding_and_the_cure_takes_it_away() {
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
-/// The column "power loss" of the page.
+/// The findings that need an unusual disk, and one that does not.
 #[test]
 fn metadata_in_order_takes_away_only_the_findings_that_need_posix() {
     if !is_there(KAFKA, &["javac", "mvn"]) {

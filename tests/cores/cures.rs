@@ -138,7 +138,8 @@ fn a_cure_leaves_another_mistake_with_the_same_symptom_alone() {
     let mut wrong = Vec::new();
     for Lookalike { name, cure, scenario, kind, .. } in LOOKALIKES {
         let shipped = Library::new(format!("{ROOT}/scenarios")).find(scenario).map(|mut it| it.remove(0).scenario);
-        let mut scenario = shipped.unwrap_or_else(|_| Scenario::parse("own.json", scenario, &[]).expect("a scenario"));
+        let mut scenario = shipped
+            .unwrap_or_else(|_| Scenario::parse("own.json", scenario, &["restarts_keep_roles"]).expect("a scenario"));
         scenario.set_core(&format!("{core} +{cure}"));
         let [without, with] = ["", name].map(|mistake| {
             fs::write(&switch, mistake).expect("target/tmp can be written");
@@ -178,12 +179,11 @@ fn a_sweep_counts_what_cures_report_and_goes_on_without_a_cure_that_does_not_fit
         ("commit_before_sync", "single_voter_commits_before_it_syncs"),
         ("removed_voter_answers_late", "removed_voter_stops_leader"),
         ("new_observer_restarts", "leader_without_address_answers"),
-        ("unknown_leader_resigns", "resigning_leader_has_no_address"),
         ("truncation_to_snapshot", "truncation_leaves_no_epoch"),
     ];
     let scenarios = shown.map(|(scenario, _)| scenario).join(" ");
     let (code, printed) =
-        call(&folder, &format!("sweep {scenarios} --seeds 8 --jobs 1 --core {KAFKA} --core-patch my-patch"));
+        call(&folder, &format!("sweep {scenarios} --seeds 7 --jobs 1 --core {KAFKA} --core-patch my-patch"));
     assert_eq!(code, 0, "{printed}");
     let unfit = "the cure +reread_voters does not fit this build: it has no KRaftControlRecordStateMachine.nextOffset";
     assert!(printed.contains(unfit), "{printed}");

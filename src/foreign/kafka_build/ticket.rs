@@ -1,13 +1,12 @@
 //! Writes the report of a defect in Kafka as a folder that needs only Maven: the ticket's text, a test that fails, and the fix.
 //!
 //! The parts are in `src/foreign/kafka/defects`. The fix is applied to Kafka's sources, which Maven fetches.
-#![expect(clippy::disallowed_methods, reason = "a ticket is a folder")]
 
 use std::path::Path;
 
 use crate::foreign::built_in::{DEFECTS, sources};
 use crate::foreign::kafka_build::maven::Request;
-use crate::foreign::kafka_build::{edits, source};
+use crate::foreign::kafka_build::{edits, layout, source};
 use crate::foreign::tool;
 use crate::plain;
 
@@ -18,7 +17,7 @@ pub(crate) fn names() -> Vec<&'static str> {
 
 /// Writes the folder for some of those defects. It must be empty or missing.
 pub(crate) fn write(names: &[&str], folder: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
-    if folder.read_dir().is_ok_and(|mut entries| entries.next().is_some()) {
+    if folder.is_dir() && !layout::files_below(folder)?.is_empty() {
         return Err(format!("{} has files already; expected a new or empty folder", plain::line(folder.display())));
     }
     let mut files = fixed_files(names, tell)?;

@@ -219,8 +219,8 @@ impl World<'_> {
 
     /// Lets clients finish their work without pauses.
     pub(crate) fn finish_clients(&mut self) {
-        // The node that returns from an outage may still name an old end of the log, if its core promises no more.
-        if self.plan.dense.outage && !self.foreign_nodes.evidence.has(Evidence::READS) {
+        // A former leader may still name an old end of the log, if its core promises no linearizable reads.
+        if !self.foreign_nodes.evidence.has(Evidence::READS) {
             self.clients.clients.iter_mut().for_each(Client::audit_without_tail);
         }
         for index in 0..self.clients.clients.len() {

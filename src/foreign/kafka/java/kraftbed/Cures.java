@@ -6,10 +6,10 @@ import java.util.Set;
 
 /** The cures that are switched on for one process of a node. */
 public final class Cures {
+    final int node;
     private final Set<Cure> on = EnumSet.noneOf(Cure.class);
     private final Set<String> reported = new HashSet<>();
     private final Outputs outputs;
-    private final int node;
 
     Cures(Message start, Outputs outputs) {
         this.outputs = outputs;

@@ -17,15 +17,13 @@ final class ElectionFile implements QuorumStateStore {
 
     private final QuorumStateStore store =
         new FileQuorumStateStore(Folder.PATH.resolve(FileQuorumStateStore.DEFAULT_FILE_NAME).toFile());
-    private final int node;
     private final Cures cures;
     /** The epoch whose vote the core was not told at its start. */
     private int hiddenEpoch = -1;
     /** The content of the file, or null. */
     private ElectionState written;
 
-    ElectionFile(int node, Cures cures) {
-        this.node = node;
+    ElectionFile(Cures cures) {
         this.cures = cures;
     }
 
@@ -54,7 +52,7 @@ final class ElectionFile implements QuorumStateStore {
         if (!cures.has(Cure.KEEP_VOTE) || vote() == null || !written.hasLeader())
             return Optional.ofNullable(written);
         // Kafka 3.9 cannot read a vote beside a leader, and later versions take the node's own for a campaign.
-        if (!IS_3_9 && (vote() != node || written.leaderId() == node))
+        if (!IS_3_9 && (vote() != cures.node || written.leaderId() == cures.node))
             return Optional.of(written);
         hiddenEpoch = written.epoch();
         return Optional.of(Versions.withVote(written, Optional.empty()));

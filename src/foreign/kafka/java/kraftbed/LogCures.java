@@ -48,7 +48,7 @@ final class LogCures {
     }
 
     private void syncBeforeCommit() {
-        if (append != Append.WRITTEN || !cures.has(Cure.SYNC_ON_APPEND) || voters.get().keys().size() > 1)
+        if (append != Append.WRITTEN || !cures.has(Cure.SYNC_ON_APPEND) || !voters.get().areOnly(cures.node))
             return;
         // The leader has the new high watermark already, and has told it to no listener and no peer.
         outputs.withoutView(() -> Versions.callLog(log, "flush", false));

@@ -29,7 +29,7 @@ final class Storage {
         folder = new Folder(start.files, outputs::tell, cures);
         enter();
         tasks = new Tasks(clock, random, cures);
-        elections = new ElectionFile(start.node, cures);
+        elections = new ElectionFile(cures);
         long segmentMs = random.nextBoolean() ? SEGMENT_MS_DEFAULT : 500 + random.nextInt(5000);
         Object kafkas = Versions.log(start.node, settings.path("segment_ms").asLong(segmentMs),
             settings.path("retention_bytes").asLong(NO_LIMIT), settings.path("retention_ms").asLong(NO_LIMIT), clock,

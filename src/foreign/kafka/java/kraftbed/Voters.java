@@ -59,6 +59,10 @@ final class Voters {
         return keys().stream().anyMatch(key -> key.id == id);
     }
 
+    boolean areOnly(int id) {
+        return keys().size() == 1 && have(id);
+    }
+
     boolean areCommitted() {
         return core.highWatermark().orElse(-1) > lastOffset();
     }
