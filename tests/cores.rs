@@ -263,7 +263,7 @@ struct Shown {
 
 fn findings_of_the_page() -> Vec<Shown> {
     let sections = include_str!("../src/foreign/kafka/FINDINGS.md").split("\n### ").skip(1);
-    let sections = defects::tickets().into_iter().map(|(_, text)| text).chain(sections);
+    let sections = defects::tickets().into_values().chain(sections);
     let shown = |section: &'static str| {
         let (_, command) = section.split_once("$ kraftbed run ")?;
         let (scenario, rest) = command.split_once(" --seed ")?;

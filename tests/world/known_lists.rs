@@ -239,22 +239,17 @@ fn a_known_finding_that_has_become_more_frequent_fails_against_a_baseline() {
     for (file, text) in [("foreign.json", SCENARIO), ("known.json", KNOWN)] {
         std::fs::write(desk.folder.join(file), text).expect("the folder can be written");
     }
-    let core = toy("--vote-twice");
-    let sweep = ["sweep", "foreign.json", "--seeds", "10", "--core", &core, "--known", "known.json", "--index", "base"];
-    assert_eq!(desk.call(&sweep).code, 0);
-    let read = std::fs::read_to_string(desk.folder.join("base/sweep.json")).expect("the result");
-    let mut index: serde_json::Value = serde_json::from_str(&read).expect("JSON");
-    let runs = index["runs"].as_array().expect("runs");
-    let known = runs.iter().find_map(|run| run.get("known")).expect("a run with the finding").clone();
-    assert!(runs.iter().filter(|run| run.get("known").is_some()).count() <= 4, "the baseline is rare enough");
-    index["runs"].as_array_mut().expect("runs").iter_mut().for_each(|run| run["known"] = known.clone());
-    std::fs::create_dir(desk.folder.join("risen")).expect("the folder can be made");
-    std::fs::write(desk.folder.join("risen/sweep.json"), index.to_string()).expect("the folder can be written");
-
-    let merge = |result: &str| desk.call(&["merge", result, "-o", "joined", "--baseline", "base", "--junit", "j.xml"]);
-    assert_eq!(merge("base").code, 0);
-    let risen = merge("risen");
-    let told = "the known finding votes_twice has become more frequent: 10 of 10 runs";
+    let sweep = |flag: &str, more: &[&str]| {
+        let core = toy(flag);
+        desk.call(
+            &[&["sweep", "foreign.json", "--seeds", "16", "--core", &core, "--known", "known.json"], more].concat(),
+        )
+    };
+    assert_eq!(sweep("", &["--index", "base"]).code, 0);
+    let risen = sweep("--vote-twice", &["--index", "risen", "--baseline", "base", "--junit", "j.xml"]);
+    let told = "the known finding votes_twice has become more frequent: ";
     assert!(risen.code == 1 && risen.stdout.contains(told), "{}{}", risen.stdout, risen.stderr);
     assert!(std::fs::read_to_string(desk.folder.join("j.xml")).expect("the report").contains(told));
+    let merge = |baseline: &str| desk.call(&["merge", "risen", "-o", "joined", "--baseline", baseline]).code;
+    assert_eq!([merge("base"), merge("risen")], [1, 0]);
 }
