@@ -379,12 +379,6 @@ impl ListedFinding {
         std::iter::once(&self.shown_by).chain(&self.variants)
     }
 
-    /// Those runs in words: `10 runs of one and 3 runs of another`.
-    pub fn runs_in_words(&self) -> String {
-        let words = |runs: &ShownBy| format!("{} of {}", counted(runs.seeds, "run"), runs.scenario);
-        self.all_shown_by().map(words).collect::<Vec<_>>().join(" and ")
-    }
-
     /// Whether a run ended in one of its violations.
     fn fits(&self, named: &Named, outcome: &Outcome) -> bool {
         let (Verdict::Violated(violation), Some(details)) = (&outcome.verdict, &outcome.details) else { return false };
@@ -436,6 +430,12 @@ impl ListedViolation {
         let is_kind = self.kind == details.kind || kinds::before_split(details).is_some_and(|it| it.kind == self.kind);
         is_kind && self.facts.iter().all(has) && self.circumstances.iter().all(holds)
     }
+}
+
+/// `10 runs of one and 3 runs of another`.
+pub(crate) fn runs_in_words<'a>(runs: impl IntoIterator<Item = &'a ShownBy>) -> String {
+    let words = |runs: &ShownBy| format!("{} of {}", counted(runs.seeds, "run"), runs.scenario);
+    runs.into_iter().map(words).collect::<Vec<_>>().join(" and ")
 }
 
 /// The core that the accused node had at a violation. If no node is accused, all cores that had played until then.

@@ -73,7 +73,7 @@ impl fmt::Display for RuleResult {
 /// A run of a scenario.
 #[derive(Debug)]
 pub struct Played {
-    outcome: Outcome,
+    pub(crate) outcome: Outcome,
     tape: Tape,
     core: String,
 }

@@ -229,7 +229,11 @@ fn a_finding_is_gone_only_with_all_its_variants() {
         desk.call(&[&["sweep", "--seeds", "2", "--core", &toy(""), "--known", "known.json"], scenarios].concat()).stdout
     };
     let half = sweep(&["foreign.json"]);
-    assert!(half.contains("not seen: votes_twice; it has several variants") && !half.contains("GONE"), "{half}");
+    assert!(
+        half.contains("not seen: votes_twice; another variant of it may remain, and needs 1 run of other\n")
+            && !half.contains("GONE"),
+        "{half}"
+    );
     assert!(sweep(&["foreign.json", "other.json"]).contains("GONE votes_twice: 1 run of foreign and 1 run of other"));
 }
 

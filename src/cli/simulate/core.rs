@@ -110,7 +110,8 @@ fn run_check(core: &str, known: &known::Arguments, detail: Detail) -> Result<Exi
     let play_cured = |name: &'static str, scenario: Scenario, run: &dyn Fn(&Scenario) -> Played| {
         let named = Named { name: name.to_owned(), path: name.to_owned(), scenario };
         let cured = known.run(&named, |named| Ok::<_, Infallible>(Some(run(&named.scenario))));
-        let Ok(Some(Cured { made, found, .. })) = cured else { unreachable!("every run is made") };
+        let Ok(Some(Cured { named, mut made, found })) = cured else { unreachable!("every run is made") };
+        known.pass_if_uncured(&named, &mut made.outcome);
         (made, found.iter().map(|found| format!("{}: {}", plain::line(&found.name), found.message)).collect())
     };
     let (mut exit, mut unwritten, mut broken, mut failed) = (Exit::Passed, None, BTreeSet::new(), 0u32);

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use crate::campaign::findings::{FindingSearch, Search, search_lists};
 use crate::campaign::general_sweep::GeneralSweep;
+use crate::campaign::known::runs_in_words;
 use crate::campaign::store::results;
 use crate::campaign::{FindingList, Library};
 use crate::cli::shared::stdout::{complain, say};
@@ -86,7 +87,7 @@ fn judge(found: &[FindingSearch], cores: &[&str]) -> Exit {
             is_new = true;
         }
         for list in searched.gone() {
-            let (core, runs) = (cores[list], searched.finding.runs_in_words());
+            let (core, runs) = (cores[list], runs_in_words(searched.finding.all_shown_by()));
             complain(format_args!("GONE {finding}: {runs} with {core} should have shown it"));
             is_gone = true;
         }

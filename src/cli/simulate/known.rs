@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use crate::campaign::known::{Cured, FindingList, ListedFinding};
+use crate::campaign::known::{Cured, FindingList, ListedFinding, runs_in_words};
 use crate::campaign::sweep::plan_for;
 use crate::campaign::{Named, Sweep, SweepSettings};
 use crate::cli::shared::detail::Detail;
@@ -106,10 +106,12 @@ pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings, detail: Detail) 
         say_lines(format_args!("replay: {replay}\n"))?;
     }
     for (finding, untried) in options.known.unseen(&result.known, &options.scenarios, &result.runs_of) {
-        let (name, runs) = (plain::line(&finding.name), finding.runs_in_words());
+        let name = plain::line(&finding.name);
         say_folded(match untried.is_empty() {
-            true => format!("GONE {name}: {runs} should have shown it"),
-            false => format!("not seen: {name}; it has several variants, and is gone only after {runs}"),
+            true => format!("GONE {name}: {} should have shown it", runs_in_words(finding.all_shown_by())),
+            false => {
+                format!("not seen: {name}; another variant of it may remain, and needs {}", runs_in_words(untried))
+            }
         })?;
     }
     Ok(())
@@ -170,7 +172,9 @@ pub(crate) fn run_cured(
     }
     let how = if found.iter().all(|found| found.cure.is_some()) { "with the cure" } else { "without the property" };
     text += &match made.verdict {
-        Verdict::Passed if is_uncured => "PASSED as far as the run came\n".to_owned(),
+        Verdict::Passed if is_uncured => {
+            "PASSED: the run has ended at this known finding, and nothing after it was checked\n".to_owned()
+        }
         Verdict::Passed => format!("PASSED when the run was repeated {how}\n"),
         Verdict::Violated(_) | Verdict::Undecided(_) => format!("the result above is that of the run repeated {how}\n"),
     };

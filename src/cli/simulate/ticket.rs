@@ -4,6 +4,7 @@ use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
 
 use crate::campaign::FindingList;
+use crate::campaign::known::ListedFinding;
 use crate::cli::shared::stdout::{complain, say};
 use crate::cli::simulate::show;
 use crate::foreign::kafka_build::name;
@@ -25,24 +26,37 @@ pub(super) struct Arguments {
 
 /// Writes the folder, and says how to use it.
 pub(super) fn run(Arguments { finding, folder }: &Arguments) -> Result<Exit, Box<dyn Error>> {
-    let (names, folder) = (defects(finding)?, name::folder(folder));
+    let findings: Vec<_> = FindingList::lists(None, "kafka")?.into_iter().flat_map(|list| list.findings).collect();
+    let (names, folder) = (defects(finding, &findings)?, name::folder(folder));
     let tell = |line: &str| complain(format_args!("kraftbed: {line}"));
     ticket::write(&names, &folder, &tell).map_err(CoreError::Silent)?;
     let [pom, fixed] = ["pom.xml", FIXED].map(|part| plain::word(folder.join(part).as_os_str().as_bytes()));
-    say(format_args!("wrote {}: ticket.md, fix.patch, and a Maven project", plain::line(folder.display())))?;
+    let defect = findings.iter().find(|listed| names == [listed.name.as_str()]);
+    let about = defect.map_or("all defects", |defect| &defect.name);
+    say(format_args!(
+        "wrote {}, about {about}: ticket.md, fix.patch, and a Maven project",
+        plain::line(folder.display())
+    ))?;
     say(format_args!("fails:    mvn -q -f {pom} test"))?;
     say(format_args!("passes:   mvn -q -f {pom} test -Pfixed"))?;
-    say(format_args!("simulate: {} sweep --core kafka:{VERSION} --core-patch {fixed} --seeds 100", show::program()))?;
+    let (program, runs) = (show::program(), defect.map_or("--seeds 100".to_owned(), runs_of_variants));
+    say(format_args!("simulate: {program} sweep {runs} --core kafka:{VERSION} --core-patch {fixed}"))?;
     Ok(Exit::Passed)
 }
 
+/// The arguments of a sweep that prints `GONE` if a fix is whole. Named scenarios take equal turns.
+fn runs_of_variants(defect: &ListedFinding) -> String {
+    let scenarios: Vec<&str> = defect.all_shown_by().map(|runs| runs.scenario.as_str()).collect();
+    let each = defect.all_shown_by().map(|runs| runs.seeds).max().unwrap_or(0);
+    format!("{} --seeds {}", scenarios.join(" "), each * scenarios.len() as u64)
+}
+
 /// The defects that a word stands for. A further symptom stands for its cause.
-fn defects(asked: &str) -> Result<Vec<&'static str>, String> {
+fn defects(asked: &str, findings: &[ListedFinding]) -> Result<Vec<&'static str>, String> {
     let names = ticket::names();
     if asked == "all" {
         return Ok(names);
     }
-    let findings: Vec<_> = FindingList::lists(None, "kafka")?.into_iter().flat_map(|list| list.findings).collect();
     let listed = findings.iter().find(|finding| finding.name == asked);
     let cause = listed.and_then(|finding| finding.same_cause_as.as_deref()).unwrap_or(asked);
     if let Some(name) = names.iter().find(|name| **name == cause) {

@@ -17,16 +17,18 @@ pub(crate) fn names() -> Vec<&'static str> {
 
 /// Writes the folder for some of those defects. It must be empty or missing.
 pub(crate) fn write(names: &[&str], folder: &Path, tell: &dyn Fn(&str)) -> Result<(), String> {
-    if folder.is_dir() && !layout::files_below(folder)?.is_empty() {
-        return Err(format!("{} has files already; expected a new or empty folder", plain::line(folder.display())));
+    if folder.is_file() || (folder.is_dir() && !layout::files_below(folder)?.is_empty()) {
+        let found = if folder.is_file() { "is a file" } else { "has files already" };
+        return Err(format!("{} {found}; expected a new or empty folder", plain::line(folder.display())));
     }
     let mut files = fixed_files(names, tell)?;
     files.push(("pom.xml".to_owned(), stored("pom.xml").to_owned()));
     let mut ticket = String::new();
     for name in names {
         let test = format!("{TESTS}/{}Test.java", name.split('_').map(capitalized).collect::<String>());
-        if stored(&test).contains("Quorums") {
-            files.push((format!("{TESTS}/Quorums.java"), stored(&format!("{TESTS}/Quorums.java")).to_owned()));
+        for helper in HELPERS.iter().filter(|helper| stored(&test).contains(&format!("{helper}."))) {
+            let path = format!("{TESTS}/{helper}.java");
+            files.push((path.clone(), stored(&path).to_owned()));
         }
         files.push((test.clone(), stored(&test).to_owned()));
         ticket += &format!("{}\n", stored(&format!("tickets/{name}.md")));
@@ -66,6 +68,9 @@ pub(crate) const VERSION: &str = "4.3.1";
 pub(crate) const FIXED: &str = "fixed";
 
 const TESTS: &str = "src/test/java/org/apache/kafka/raft";
+
+/// The classes that several tests use.
+const HELPERS: [&str; 2] = ["Logs", "Quorums"];
 
 const REPRODUCE: &str = "\
 ## To reproduce

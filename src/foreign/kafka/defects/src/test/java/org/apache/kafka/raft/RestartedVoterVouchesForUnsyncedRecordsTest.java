@@ -1,15 +1,8 @@
 package org.apache.kafka.raft;
 
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.record.internal.FileRecords;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.raft.internals.KafkaRaftLog;
-import org.apache.kafka.server.util.MockTime;
 import org.apache.kafka.server.util.Scheduler;
 
 import org.junit.jupiter.api.Test;
@@ -19,7 +12,6 @@ import org.mockito.stubbing.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -41,7 +33,7 @@ class RestartedVoterVouchesForUnsyncedRecordsTest {
     @Test
     void testRecoveredRecordsAreSynced() throws IOException {
         // A follower is killed between an append and its flush.
-        append(open(), 1);
+        Logs.append(open(), 1);
 
         // The node restarts, with a spy on the file of its segment.
         var segment = new AtomicReference<FileRecords>();
@@ -63,11 +55,11 @@ class RestartedVoterVouchesForUnsyncedRecordsTest {
     @Test
     void testSnapshotNameIsSyncedBeforeTheLogIsRemoved() throws IOException {
         // A follower is killed after the rename of a fetched snapshot, and before the sync of the directory.
-        append(open(), 1);
-        Files.createFile(logDir().resolve("00000000000000000050-0000000001.checkpoint"));
+        Logs.append(open(), 1);
+        Files.createFile(Logs.directory(tempDir).resolve("00000000000000000050-0000000001.checkpoint"));
 
         // The restart replaces the log by the snapshot. A power loss must not undo the rename and keep the removal.
-        Path oldSegment = logDir().resolve("00000000000000000000.log");
+        Path oldSegment = Logs.directory(tempDir).resolve("00000000000000000000.log");
         var syncedInTime = new AtomicBoolean();
         Answer<Object> watchSyncs = call -> {
             if (call.getMethod().getName().equals("flushDir") && Files.exists(oldSegment)) {
@@ -81,23 +73,9 @@ class RestartedVoterVouchesForUnsyncedRecordsTest {
         }
     }
 
-    private static void append(KafkaRaftLog log, int epoch) {
-        var record = new SimpleRecord(new byte[1]);
-        long offset = log.endOffset().offset();
-        log.appendAsFollower(MemoryRecords.withRecords(offset, Compression.NONE, epoch, record), epoch);
-    }
-
     private KafkaRaftLog open() throws IOException {
-        var time = new MockTime();
-        var config = new MetadataLogConfig(new AbstractConfig(MetadataLogConfig.CONFIG_DEF, Map.of()));
-        var partition = new TopicPartition("__cluster_metadata", 0);
-        var dir = logDir().toFile();
         // A background task can sync the directory by chance, but the start does not wait for one.
         Scheduler scheduler = mock(Scheduler.class, RETURNS_MOCKS);
-        return KafkaRaftLog.createLog(partition, Uuid.METADATA_TOPIC_ID, dir, time, scheduler, config, 0);
-    }
-
-    private Path logDir() {
-        return tempDir.resolve("__cluster_metadata-0");
+        return Logs.open(tempDir, scheduler);
     }
 }

@@ -1,13 +1,6 @@
 package org.apache.kafka.raft;
 
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.raft.internals.KafkaRaftLog;
-import org.apache.kafka.server.util.MockTime;
 import org.apache.kafka.server.util.Scheduler;
 
 import org.junit.jupiter.api.Test;
@@ -15,7 +8,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.mockito.Mockito.RETURNS_MOCKS;
@@ -29,8 +21,8 @@ class StaleEpochCheckpointTest {
     @Test
     void testKillAfterTruncation() throws IOException {
         KafkaRaftLog log = open();
-        append(log, 1);
-        append(log, 3);
+        Logs.append(log, 1);
+        Logs.append(log, 3);
 
         // The leader has epoch 1 at offset 1, so the follower truncates its record of epoch 3.
         log.truncateTo(1);
@@ -40,7 +32,7 @@ class StaleEpochCheckpointTest {
     @Test
     void testKillAfterRecoveryDroppedAnEpoch() throws IOException {
         KafkaRaftLog log = open();
-        append(log, 1);
+        Logs.append(log, 1);
 
         // The node wins epoch 3, and is killed before its first append. The recovery drops that epoch.
         log.initializeLeaderEpoch(3);
@@ -48,7 +40,7 @@ class StaleEpochCheckpointTest {
     }
 
     private void appendEpochOneAndRestart(KafkaRaftLog killed) throws IOException {
-        append(killed, 1);
+        Logs.append(killed, 1);
         killed.flush(false);
         assertEquals(1, killed.lastFetchedEpoch());
 
@@ -58,19 +50,9 @@ class StaleEpochCheckpointTest {
         }
     }
 
-    private static void append(KafkaRaftLog log, int epoch) {
-        var record = new SimpleRecord(new byte[1]);
-        long offset = log.endOffset().offset();
-        log.appendAsFollower(MemoryRecords.withRecords(offset, Compression.NONE, epoch, record), epoch);
-    }
-
     private KafkaRaftLog open() throws IOException {
-        var time = new MockTime();
-        var config = new MetadataLogConfig(new AbstractConfig(MetadataLogConfig.CONFIG_DEF, Map.of()));
-        var partition = new TopicPartition("__cluster_metadata", 0);
-        var dir = tempDir.resolve(partition.toString()).toFile();
         // Each kill comes before the scheduler has run its tasks.
         Scheduler scheduler = mock(Scheduler.class, RETURNS_MOCKS);
-        return KafkaRaftLog.createLog(partition, Uuid.METADATA_TOPIC_ID, dir, time, scheduler, config, 0);
+        return Logs.open(tempDir, scheduler);
     }
 }

@@ -1,11 +1,5 @@
 package org.apache.kafka.raft;
 
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.config.AbstractConfig;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.raft.internals.KafkaRaftLog;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.server.util.MockTime;
@@ -15,7 +9,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Map;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -38,9 +31,9 @@ class TruncationLeavesNoEpochTest {
         // One segment has two committed records and an uncommitted one. The node cleans up to a snapshot between them.
         var snapshotId = new OffsetAndEpoch(2, 1);
         try (KafkaRaftLog log = open()) {
-            append(log, 1);
-            append(log, 1);
-            append(log, divergedEpoch);
+            Logs.append(log, 1);
+            Logs.append(log, 1);
+            Logs.append(log, divergedEpoch);
             log.updateHighWatermark(new LogOffsetMetadata(2));
             try (var writer = log.createNewSnapshot(snapshotId).orElseThrow()) {
                 writer.freeze();
@@ -56,17 +49,7 @@ class TruncationLeavesNoEpochTest {
         }
     }
 
-    private static void append(KafkaRaftLog log, int epoch) {
-        var record = new SimpleRecord(new byte[1]);
-        long offset = log.endOffset().offset();
-        log.appendAsFollower(MemoryRecords.withRecords(offset, Compression.NONE, epoch, record), epoch);
-    }
-
     private KafkaRaftLog open() throws IOException {
-        var time = new MockTime();
-        var config = new MetadataLogConfig(new AbstractConfig(MetadataLogConfig.CONFIG_DEF, Map.of()));
-        var partition = new TopicPartition("__cluster_metadata", 0);
-        var dir = tempDir.resolve(partition.toString()).toFile();
-        return KafkaRaftLog.createLog(partition, Uuid.METADATA_TOPIC_ID, dir, time, time.scheduler, config, 0);
+        return Logs.open(tempDir, new MockTime().scheduler);
     }
 }
