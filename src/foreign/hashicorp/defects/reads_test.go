@@ -1,0 +1,43 @@
+// Defects of VerifyLeader, which applications call before a read that must not be stale.
+
+package defects
+
+import (
+	"testing"
+	"testing/synctest"
+)
+
+// verifyLeader needs as many confirmations as a majority of the voters has, but takes them from any server.
+func TestVerifyCountsNonvoters(t *testing.T) {
+	run(t, options{voters: 3, nonvoters: 1}, func(cl *cluster, a, b, c *node) {
+		cl.elect(a)
+		slowRequest := cl.hold(event{entries, c, cl.nodes[3]})
+		defer slowRequest.release()
+		cl.depose(a, b, c)
+		c.commit("acknowledged")
+
+		if a.VerifyLeader().Error() == nil {
+			cl.Fatalf("a nonvoter confirms the replaced leader: a reads %q after c has committed %q",
+				a.applied(), c.applied())
+		}
+	})
+}
+
+// notifyAll confirms all waiting calls of VerifyLeader, also those that began after the request was sent.
+func TestVerifyCountsEarlierResponses(t *testing.T) {
+	run(t, options{voters: 3}, func(cl *cluster, a, b, c *node) {
+		cl.elect(a)
+		slowResponse := cl.hold(event{heartbeat.response(), b, a})
+		slowResponse.await()
+		cl.depose(a, b, c)
+		c.commit("acknowledged")
+		verified := a.VerifyLeader()
+		synctest.Wait()
+		slowResponse.release()
+
+		if verified.Error() == nil {
+			cl.Fatalf("an old response confirms the replaced leader: a reads %q after c has committed %q",
+				a.applied(), c.applied())
+		}
+	})
+}

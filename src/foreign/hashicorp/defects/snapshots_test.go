@@ -1,0 +1,71 @@
+// Defects around snapshots. A small TrailingLogs keeps the logs of these tests short.
+
+package defects
+
+import (
+	"slices"
+	"testing"
+	"time"
+)
+
+// installSnapshot keeps a log that conflicts with the snapshot. appendEntries then finds the wrong term at the
+// snapshot's index, and the leader sends the snapshot again.
+func TestInstallKeepsConflictingLog(t *testing.T) {
+	run(t, options{voters: 3, trailingLogs: 2}, func(cl *cluster, a, b, _ *node) {
+		cl.elect(a)
+		cl.isolate(a)
+		a.propose("lost", "lost", "lost", "lost")
+		cl.elect(b)
+		b.commit("1", "2", "3")
+		cl.must(b.Snapshot().Error())
+		b.commit("4")
+		cl.heal()
+
+		if !eventually(func() bool { return slices.Equal(a.applied(), b.applied()) }) {
+			cl.Fatalf("a does not catch up in %v, with %d snapshots: it has applied %q, the leader %q",
+				patience, b.transport.snapshotsSent.Load(), a.applied(), b.applied())
+		}
+	})
+}
+
+// appendEntries takes the previous term from the snapshot only if no entry follows it. So a follower that has
+// compacted its log up to its snapshot cannot replace the first entry behind it.
+func TestAppendAtSnapshotRefused(t *testing.T) {
+	run(t, options{voters: 3, trailingLogs: 2}, func(cl *cluster, a, b, _ *node) {
+		cl.elect(a)
+		a.commit("1")
+		cl.isolate(a)
+		a.propose("lost", "lost")
+		cl.must(a.Snapshot().Error())
+		cl.elect(b)
+		b.commit("2")
+		cl.heal()
+
+		if !eventually(func() bool { return slices.Equal(a.applied(), b.applied()) }) {
+			cl.Fatalf("a refuses the entries behind its snapshot for %v: it has applied %q, the leader %q",
+				patience, a.applied(), b.applied())
+		}
+	})
+}
+
+// installSnapshot restores a snapshot even if the state machine is already beyond it.
+func TestOlderSnapshotInstalled(t *testing.T) {
+	run(t, options{voters: 3, trailingLogs: 1}, func(cl *cluster, a, _, c *node) {
+		cl.elect(a)
+		cl.lose(event{entries.response(), c, a})
+		a.commit("1")
+		slowWrite := cl.hold(event{kind: snapshotWrite, from: a})
+		a.Snapshot()
+		slowWrite.await()
+		a.commit("2")
+		time.Sleep(time.Second)
+		before := c.applied()
+		slowWrite.release()
+		cl.heal()
+		time.Sleep(patience)
+
+		if after := c.applied(); len(after) < len(before) {
+			cl.Fatalf("the state machine of c goes back from %q to %q, and stays there for %v", before, after, patience)
+		}
+	})
+}
