@@ -42,7 +42,8 @@ impl Mistake {
         match &self.place {
             Place::Toy(right, wrong) => {
                 copy(&Path::new(ADAPTERS).join("toy"), folder);
-                self.replace(&folder.join("toy.py"), right, wrong);
+                let is_in_core = fs::read_to_string(folder.join("toy.py")).expect("the toy").contains(right);
+                self.replace(&folder.join(if is_in_core { "toy.py" } else { "conversation.py" }), right, wrong);
                 format!("python3 '{}'", folder.join("toy.py").display())
             }
             Place::Adapter(file, right, wrong) => {

@@ -3,12 +3,13 @@
 
 use serde_json::Value;
 
-use crate::program::{Desk, ROOT};
+use crate::foreign::toy_in_one_file;
+use crate::program::Desk;
 
 /// The result of a run in which the leader's ticks carry out `begin` from second 3 on, and a message `ping` is answered by `answer`.
 fn run(name: &str, (begin, answer): (&str, &str), more: &str, code: i32) -> Value {
     let desk = Desk::new(name);
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let toy = toy_in_one_file();
     let tick = "    def on_tick(self, _):\n";
     assert!(toy.contains(tick), "the toy has ticks");
     let looping = format!(
@@ -80,7 +81,7 @@ fn long_exchanges_that_end_are_no_loop() {
 #[test]
 fn a_follower_that_copies_record_by_record_makes_progress() {
     let desk = Desk::new("loop_that_copies");
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let toy = toy_in_one_file();
     let slow = toy.replace("at + self.entries_max]", "at + 1]");
     assert_ne!(slow, toy, "the toy sends several entries at a time");
     let scenario = r#"{

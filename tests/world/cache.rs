@@ -7,7 +7,8 @@ use std::path::PathBuf;
 
 use serde_json::{Value, json};
 
-use crate::program::{Answer, Desk, ROOT};
+use crate::foreign::toy_in_one_file;
+use crate::program::{Answer, Desk};
 
 const CALM: &str =
     r#"{"about": "Calm.", "version": 1, "voters": 1, "workload": [{"clients": 1, "kind": "append", "operations": 2}]}"#;
@@ -42,7 +43,7 @@ impl Machine {
 
     /// Puts a jar with this hash into the local repository.
     fn publish(&self, hash: &str) {
-        let toy = fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).unwrap();
+        let toy = toy_in_one_file();
         let jar =
             toy.replace(r#""name": "toy","#, &format!(r#""name": "toy", "libraries": {{"kafka.jar": "{hash}"}},"#));
         fs::write(self.path("kafka.jar"), jar).unwrap();

@@ -10,7 +10,8 @@ use kraftbed::sim::foreign::{Core, Cores, Rule};
 use kraftbed::sim::recorder::Trace;
 use kraftbed::sim::{Finished, RunOptions, run_with};
 
-use crate::program::{Desk, ROOT};
+use crate::foreign::toy_in_one_file;
+use crate::program::Desk;
 use crate::swarm::SCENARIO;
 
 /// A run of one node whose core has these features. `answer` gets each `start` and `tick`, and the time a second later.
@@ -90,7 +91,7 @@ fn a_run_keeps_the_end_of_a_long_log() {
 #[test]
 fn log_lines_reach_the_terminal_the_page_and_perfetto() {
     let desk = Desk::new("core log");
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let toy = toy_in_one_file();
     let toy = toy.replace("recovered term", "</script> recovered term");
     let crash = r#"self.outputs.append({"type": "crashed", "text": "no"})"#;
     let toy = toy.replace("    def on_tick(self, _):\n", &format!("    def on_tick(self, _):\n        {crash}\n"));

@@ -6,6 +6,7 @@ use std::path::Path;
 use kraftbed::campaign::Known;
 use serde_json::{Value, json};
 
+use crate::foreign::toy_in_one_file;
 use crate::program::{Answer, Desk, ROOT};
 
 /// The toy under another name and version. A node fails at its first tick, in the life that the third argument counts from 0.
@@ -13,10 +14,10 @@ use crate::program::{Answer, Desk, ROOT};
 const ADAPTER: &str = r#"
 import json, sys
 name, version, life, path = sys.argv[1:]
-toy = {}
-exec(open(path).read().split("for line in sys.stdin")[0], toy)
+toy = {"__name__": "toy"}
+exec(open(path).read(), toy)
 toy["HELLO"].update(name=name, version=version)
-failures = {}
+adapter, failures = toy["Adapter"](toy["HELLO"], toy["Node"]), {}
 def answer(message):
     place = message.get("world"), message.get("node")
     if message["type"] == "start":
@@ -24,7 +25,7 @@ def answer(message):
         failures[place] = fails and ("second" if message["settings"].get("half_mended") else "first")
     if message["type"] == "tick" and failures[place]:
         return {"outputs": [{"type": "crashed", "text": failures[place]}]}
-    return toy["answer"](message)
+    return adapter.answer(message)
 for line in sys.stdin:
     print(json.dumps([answer(message) for message in json.loads(line)]), flush=True)
 "#;
@@ -52,7 +53,7 @@ fn desk(name: &str, cure: Option<&str>, circumstances: &[&str]) -> Desk {
         "name": "fails", "about": "A node fails.", "ticket": null, "cure": cure,
         "shown_by": { "scenario": "kill", "seeds": 10 }, "violations": [violation],
     }] });
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let toy = toy_in_one_file();
     let files = [("adapter.py", ADAPTER), ("toy.py", &toy), ("kill.json", SCENARIO), ("list.json", &list.to_string())];
     for (file, text) in files {
         std::fs::write(desk.folder.join(file), text).expect("the folder can be written");

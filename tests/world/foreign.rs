@@ -19,6 +19,17 @@ pub fn toy(flags: &str) -> String {
     format!("python3 {} {flags}", word(format!("{ROOT}/src/foreign/toy/toy.py"))).trim_end().to_owned()
 }
 
+/// The source of the toy with its conversation in place of the import, for tests that save a changed copy.
+pub fn toy_in_one_file() -> String {
+    let (toy, import) = (toy_file("toy.py"), "from conversation import Conversation, serve\n");
+    assert!(toy.contains(import), "the toy imports its conversation");
+    toy.replace(import, &toy_file("conversation.py"))
+}
+
+fn toy_file(name: &str) -> String {
+    std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/{name}")).expect("a file of the toy")
+}
+
 pub fn run_toy(flags: &str, seed: u64) -> Finished {
     let mut scenario = Scenario::parse("foreign.json", SCENARIO, &[]).expect("the text above is a scenario");
     scenario.set_core(&toy(flags));
@@ -168,10 +179,10 @@ fn core_check_says_what_to_mend() {
     let good = desk.call(&["core", "check", "--verbose", &toy("")]);
     assert_eq!(good.code, 0, "{}{}", good.stdout, good.stderr);
     assert_eq!(good.stdout.matches("kept    rule ").count(), 8, "{}", good.stdout);
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let toy = toy_in_one_file();
     // Each mistake: a text of the toy, the text in its place, and the number of the rule that this breaks.
     let mistakes = [
-        ("\":\")), flush=True)", "\":\")), flush=True)\n    print('more', flush=True)", 1),
+        ("\":\")), flush=True)", "\":\")), flush=True)\n        print('more', flush=True)", 1),
         ("{\"type\": \"error\", \"code\": 10", "{\"type\": \"sorry\", \"code\": 10", 3),
         ("message[\"now\"]\n", "message[\"now\"] + int(__import__('time').time() * 1000) % 5\n", 4),
         ("random.Random(start[\"seed\"])", "random", 4),
@@ -184,7 +195,7 @@ fn core_check_says_what_to_mend() {
         ("def on_tick(self, _):\n", "def on_tick(self, _):\n        if self.now > 3000: return\n", 8),
         ("\"read_ok\", in_reply_to=request[\"msg_id\"]", "\"read_ok\", in_reply_to=1 + request[\"msg_id\"]", 9),
         ("\"epoch\": self.term, ", "", 10),
-        ("\":\")), flush=True)", "\":\")), flush=True)\nsys.exit(3)", 11),
+        ("\":\")), flush=True)", "\":\")), flush=True)\n    sys.exit(3)", 11),
     ];
     let try_one = |number: usize| {
         let (of, by, rule) = mistakes[number];
@@ -204,9 +215,9 @@ fn core_check_says_what_to_mend() {
 #[test]
 fn core_check_says_what_is_wrong_with_a_greeting() {
     let desk = Desk::new("core_greeting");
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let toy = toy_in_one_file();
     let mistakes = [
-        ("for line in sys.stdin:", "print('ready', flush=True)\nfor line in sys.stdin:", "BROKEN  rule 1, "),
+        ("for line in sys.stdin:", "print('ready', flush=True)\n    for line in sys.stdin:", "BROKEN  rule 1, "),
         ("\"disk\": \"blocking\"", "\"disk\": \"sync\"", "BROKEN  rule 3, "),
     ];
     for (of, by, expected) in mistakes {
@@ -222,10 +233,10 @@ fn core_check_says_what_is_wrong_with_a_greeting() {
 #[test]
 fn a_core_that_spins_and_repeats_its_view_is_caught() {
     let desk = Desk::new("core_spins");
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let toy = toy_in_one_file();
     let tick = "def on_tick(self, _):\n";
     let spins = toy.replace(tick, &format!("{tick}        if self.now > 3000: return\n"));
-    let spins = spins.replace(" * (view != self.shown)", "");
+    let spins = spins.replace("if view != self.shown:", "if True:");
     std::fs::write(desk.folder.join("spins.py"), spins).expect("the folder can be written");
     let told = desk.call(&["core", "check", "python3 spins.py"]).stdout;
     assert!(told.contains("BROKEN  rule 8, "), "{told}");
@@ -234,7 +245,7 @@ fn a_core_that_spins_and_repeats_its_view_is_caught() {
 #[test]
 fn a_failed_run_of_core_check_can_be_replayed() {
     let desk = Desk::new("core_check_replay");
-    let text = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let text = toy_in_one_file();
     let deaf = text.replace(
         "if self.role != \"leader\":\n            return self.refuse",
         "if True:\n            return self.refuse",
@@ -253,7 +264,7 @@ fn a_failed_run_of_core_check_can_be_replayed() {
 #[test]
 fn a_core_may_abort_an_append() {
     let desk = Desk::new("core_aborts");
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let toy = toy_in_one_file();
     let begins = "        self.clients[len(self.log)] = request[\"msg_id\"]\n";
     let aborts = r#"        if request["msg_id"] % 20 == 7:
             return self.say("error", in_reply_to=request["msg_id"], code=14, text="aborted")
@@ -264,18 +275,36 @@ fn a_core_may_abort_an_append() {
     assert_eq!(told.code, 0, "{}{}", told.stdout, told.stderr);
 }
 
+#[test]
+fn an_exception_in_the_toy_is_a_crash_that_names_its_place_and_no_folder_or_address() {
+    let desk = Desk::new("core_raises");
+    let toy = toy_file("toy.py");
+    std::fs::write(desk.folder.join("conversation.py"), toy_file("conversation.py")).expect("a file");
+    for (method, statement, exception) in [
+        ("__init__", "assert False", "AssertionError"),
+        ("on_tick", "raise KeyError(object())", "KeyError: <object object>"),
+        ("on_ask", "self.post(0, 'text')", "TypeError: a bytes-like object is required, not 'str'"),
+    ] {
+        let mut lines = Vec::from_iter(toy.lines().map(str::to_owned));
+        let body = 1 + lines.iter().position(|line| line.contains(&format!("def {method}("))).expect(method);
+        lines.insert(body, format!("        {statement}"));
+        std::fs::write(desk.folder.join("raises.py"), lines.join("\n")).expect("a file");
+        let run = desk.json(&["run", "check_calm", "--core", "python3 raises.py"], 1);
+        assert_eq!(run["property"], "never_panics");
+        let expected = format!("panicked: {exception} at {method}(raises.py:{})", body + 1);
+        assert!(run["message"].as_str().is_some_and(|message| message.ends_with(&expected)), "{run}");
+    }
+    assert!(!desk.folder.join("__pycache__").exists());
+}
+
 /// A client keeps its connection to a node for many operations. After a crash it must not reach the next process.
 #[test]
 fn a_crashed_process_leaves_no_connections() {
     let desk = Desk::new("core_crashes");
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
-    let answer = "def answer(message, nodes={}):\n";
-    let crash = r#"
-    place = message.get("world"), message.get("node")
-    if message["type"] == "append" and 4800 < message["now"] < 4999 and nodes[place].role == "leader":
-        return {"outputs": [{"type": "crashed", "text": "an assertion"}]}
-"#;
-    std::fs::write(desk.folder.join("crashes.py"), toy.replace(answer, &format!("{answer}{crash}"))).expect("a file");
+    let toy = toy_in_one_file();
+    let append = "def on_append(self, request):\n";
+    let crash = "        assert not (4800 < self.now < 4999 and self.role == 'leader')\n";
+    std::fs::write(desk.folder.join("crashes.py"), toy.replace(append, &format!("{append}{crash}"))).expect("a file");
     let scenario = r#"{
         "about": "The leader's process crashes, and starts again at once.",
         "version": 1, "voters": 3, "waive": ["never_panics"],
@@ -292,14 +321,10 @@ fn a_crashed_process_leaves_no_connections() {
 #[test]
 fn a_process_that_crashes_after_the_faults_starts_again() {
     let desk = Desk::new("core_crashes_late");
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
-    let answer = "def answer(message, nodes={}):\n";
-    let crash = r#"
-    place = message.get("world"), message.get("node")
-    if message["type"] == "append" and 3000 <= message["now"] < 3200 and nodes[place].role == "leader":
-        return {"outputs": [{"type": "crashed", "text": "an assertion"}]}
-"#;
-    std::fs::write(desk.folder.join("crashes.py"), toy.replace(answer, &format!("{answer}{crash}"))).expect("a file");
+    let toy = toy_in_one_file();
+    let append = "def on_append(self, request):\n";
+    let crash = "        assert not (3000 <= self.now < 3200 and self.role == 'leader')\n";
+    std::fs::write(desk.folder.join("crashes.py"), toy.replace(append, &format!("{append}{crash}"))).expect("a file");
     let scenario = r#"{
         "about": "The clients finish their work after the faults, and the leader crashes.",
         "version": 1, "voters": 3, "waive": ["never_panics"],
@@ -328,7 +353,7 @@ fn a_sweep_demands_no_fault_for_which_a_core_leaves_no_room() {
 #[test]
 fn a_core_that_loses_disks_owes_no_notes() {
     let desk = Desk::new("core_notes");
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let toy = toy_in_one_file();
     let wiped = toy.replace("\"kill_in_recovery\"]", "\"kill_in_recovery\", \"wipe\"]");
     assert_ne!(wiped, toy, "the toy lists its faults");
     std::fs::write(desk.folder.join("wiped.py"), wiped).expect("a file");
@@ -361,7 +386,7 @@ fn a_leader_that_is_replaced_before_the_first_commit_is_no_change() {
 #[test]
 fn a_core_may_tell_only_some_facts() {
     let desk = Desk::new("core_facts");
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let toy = toy_in_one_file();
     let scenario = r#"{
         "about": "All nodes end just before the faults do.",
         "version": 1, "voters": 3, "settings": { "election_timeout": "3s" },
@@ -382,7 +407,7 @@ fn a_core_may_tell_only_some_facts() {
 #[test]
 fn spaces_between_answers_do_not_change_a_run() {
     let desk = Desk::new("core_spaces");
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let toy = toy_in_one_file();
     let spaced = toy.replace(", separators=(\",\", \":\")", "");
     assert_ne!(spaced, toy, "the toy writes no spaces");
     std::fs::write(desk.folder.join("spaced.py"), spaced).expect("a file");
@@ -433,8 +458,4 @@ fn the_page_quotes_the_toy() {
         }
         assert!(rest.is_empty(), "{rest} is not quoted");
     }
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
-    let (_, python) = page.split_once("```python\n").expect("the loop");
-    let (python, _) = python.split_once("```").expect("its end");
-    assert!(toy.ends_with(python), "the page shows the toy's last lines");
 }

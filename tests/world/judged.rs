@@ -3,7 +3,8 @@
 
 use serde_json::Value;
 
-use crate::program::{Answer, Desk, ROOT};
+use crate::foreign::toy_in_one_file;
+use crate::program::{Answer, Desk};
 
 /// An adapter that answers every message, and does nothing. It lists faults that cannot affect it.
 const IDLE: &str = r#"
@@ -116,7 +117,7 @@ fn the_last_lines_count_the_properties() {
 #[test]
 fn clients_alone_are_enough_for_a_pass() {
     let desk = desk("judged_clients");
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let toy = toy_in_one_file();
     let blind = toy.replacen(r#""role", "epoch", "leader", "vote", "high_watermark", "log_end""#, "", 1);
     std::fs::write(desk.folder.join("blind.py"), blind).expect("a file");
     let flags = ["--core", "python3 blind.py"];
@@ -178,7 +179,7 @@ fn frames_of_a_closed_connection_do_not_reach_the_core() {
 #[test]
 fn mistakes_in_showing_the_log_are_blamed_on_the_adapter() {
     let desk = desk("shown_wrongly");
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let toy = toy_in_one_file();
     let stored = r#"self.output("stored", file="journal""#;
     for (right, wrong, told) in [
         (stored, r#"self.output("stored", file="wal""#, r#"`stored` names the file "wal", but"#),

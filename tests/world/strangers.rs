@@ -6,7 +6,8 @@ use std::process::Command;
 
 use serde_json::json;
 
-use crate::program::{Answer, Desk, ROOT};
+use crate::foreign::toy_in_one_file;
+use crate::program::{Answer, Desk};
 
 /// Leaves a mark, and then plays the toy.
 const COMMAND: &str = "touch started; python3 toy.py";
@@ -39,7 +40,7 @@ fn folder_of_a_stranger(name: &str) -> Desk {
         json!({"name": "a", "about": "B.", "ticket": null, "cure": null, "shown_by": shown_by, "violations": []});
     let list = json!({"about": "A.", "core": COMMAND, "findings": [finding]});
     fs::write(desk.folder.join("known.json"), list.to_string()).unwrap();
-    fs::copy(format!("{ROOT}/src/foreign/toy/toy.py"), desk.folder.join("toy.py")).unwrap();
+    fs::write(desk.folder.join("toy.py"), toy_in_one_file()).unwrap();
     desk
 }
 
@@ -138,9 +139,9 @@ fn a_line_without_end_is_refused_by_its_limit() {
 fn the_output_of_a_core_is_bounded_and_stays_text() {
     let desk = folder_of_a_stranger("stranger text");
     let crash = r#"    if kind == "start":
-        print("x" * 2_000_000, file=sys.stderr, flush=True)
-        return {"outputs": [{"type": "crashed", "text": "oh\x1b[2J\nPASSED " + "y" * 1_000_000}]}
-    if kind == "start":"#;
+                print("x" * 2_000_000, file=sys.stderr, flush=True)
+                return {"outputs": [{"type": "crashed", "text": "oh\x1b[2J\nPASSED " + "y" * 1_000_000}]}
+            if kind == "start":"#;
     let toy = fs::read_to_string(desk.folder.join("toy.py")).unwrap();
     let toy =
         toy.replacen("    if kind == \"start\":", crash, 1).replace(r#""name": "toy""#, r#""name": "\x1b[2J\nPASSED""#);

@@ -3,7 +3,8 @@
 
 use std::fs;
 
-use crate::program::{Answer, Desk, ROOT};
+use crate::foreign::toy_in_one_file;
+use crate::program::{Answer, Desk};
 
 fn call(desk: &Desk, line: &str) -> Answer {
     let answer = desk.call(&Vec::from_iter(line.split(' ')));
@@ -15,7 +16,7 @@ fn call(desk: &Desk, line: &str) -> Answer {
 
 /// Saves the toy with one change as the program `core`.
 fn change_toy(desk: &Desk, right: &str, wrong: &str) {
-    let toy = fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).unwrap();
+    let toy = toy_in_one_file();
     assert_eq!(toy.matches(right).count(), 1, "{right}");
     fs::write(desk.folder.join("core.py"), toy.replace(right, wrong)).unwrap();
 }
@@ -84,7 +85,7 @@ fn lists_and_baselines_match_a_kind_that_was_split_since() {
 #[test]
 fn an_exception_in_an_adapter_is_printed_first() {
     let desk = Desk::new("exception");
-    change_toy(&desk, "def on_tick(self, _):\n", "def on_tick(self, _):\n        raise KeyError(7)\n");
+    change_toy(&desk, "if kind == \"kill\":", "if kind == \"tick\": raise KeyError(7)\n        if kind == \"kill\":");
     for words in [["run", "check_calm", "--core", "python3 core.py"].as_slice(), &["core", "check", "python3 core.py"]]
     {
         let told = desk.call(words);

@@ -3,14 +3,15 @@
 
 use serde_json::{Value, json};
 
-use crate::program::{Desk, ROOT};
+use crate::foreign::toy_in_one_file;
+use crate::program::Desk;
 
 const LATER: &str = "python3 later.py";
 
 /// A desk with `later.py`, version 2 of the toy with this change.
 fn desk(name: &str, (of, by): (&str, &str)) -> Desk {
     let desk = Desk::new(name);
-    let toy = std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/toy.py")).expect("the toy");
+    let toy = toy_in_one_file();
     assert!(toy.contains(of));
     let later = toy.replace(r#""version": "1""#, r#""version": "2""#).replace(of, by);
     std::fs::write(desk.folder.join("later.py"), later).expect("a file");

@@ -1,63 +1,23 @@
 #!/usr/bin/env python3
-"""A small Raft behind kraftbed's protocol (src/foreign/README.md). `--vote-twice` plants a mistake; its cure is `+vote_once`.
+"""A small Raft for kraftbed. To test your own core, replace HELLO and the class Node (src/foreign/README.md).
 
-To test your own core, replace HELLO and the class Node. The class Conversation and the lines below Node stay as they are.
+`--vote-twice` injects a bug, and the setting `+vote_once` is its workaround.
 """
 import base64, json, random, sys, zlib
+
+sys.dont_write_bytecode = True  # kraftbed's cache would take a __pycache__ for a change of this folder.
+from conversation import Conversation, serve
 
 VOTE_TWICE = "--vote-twice" in sys.argv
 HELLO = {
     "type": "hello_ok", "protocol": 1, "name": "toy", "version": "1", "wire": "opaque", "files": "opaque",
     "disk": "blocking", "operations": ["append", "read"], "reads": "committed", "observers": False,
     "runtime": "Python " + sys.version.split()[0], "features": ["log", "entries", "labels", "settings"],
-    "settings": {"entries_max": [4, 100]},
+    "settings": {"entries_max": [4, 100], "vote_once": [False, False]},
     "view": ["role", "epoch", "leader", "vote", "high_watermark", "log_end"],
     "faults": ["cut", "cut_one_way", "isolate", "reset", "stall", "jitter", "drop", "duplicate", "reorder", "pause", "drift",
                "kill", "power", "torn", "lost_sectors", "lost_entries", "slow_sync", "failed_sync", "kill_in_recovery"],
 }
-
-
-class Conversation:
-    """The outputs of one node. A subclass has `view`, `next`, and a method `on_TYPE` for each type of message."""
-
-    def __init__(self, start):
-        self.is_logging = start["settings"].get("log")
-        self.outputs, self.unsynced, self.shown = [], [], None
-
-    def step(self, message):
-        self.now = message["now"]
-        getattr(self, "on_" + message["type"])(message)
-        self.flush()
-        outputs, self.outputs = self.outputs, []
-        return {"next": self.next, "outputs": outputs}
-
-    def output(self, type, **fields):
-        self.outputs.append({"type": type, **fields})
-
-    def note(self, text):
-        if self.is_logging:
-            self.output("log", level="INFO", text=text)
-
-    def write(self, file, at, data):
-        self.output("write", file=file, at=at, bytes=base64.b64encode(data).decode())
-        self.unsynced += [file] * (file not in self.unsynced)
-
-    def flush(self):
-        """Syncs the written files, and brings the view up to date."""
-        for file in self.unsynced:
-            self.output("sync", file=file)
-        view = self.view()
-        self.outputs += [{"type": "view", **view}] * (view != self.shown)
-        self.unsynced, self.shown = [], view
-
-    def say(self, type, **fields):
-        """An output for a client or a peer. It waits until the disk holds what it rests on."""
-        self.flush()
-        self.output(type, **fields)
-
-    def post(self, dest, data, label):
-        self.say("label", **label)
-        self.output("send", dest=dest, bytes=base64.b64encode(data).decode())
 
 
 class Node(Conversation):
@@ -221,20 +181,5 @@ class Node(Conversation):
         self.say("read_ok", in_reply_to=request["msg_id"], records=records[: request["limit"]], end=self.commit)
 
 
-def answer(message, nodes={}):
-    kind, place = message["type"], (message.get("world"), message.get("node"))
-    if kind == "hello":
-        return HELLO
-    if kind == "start":
-        nodes[place] = Node(message)
-    if kind in ("start", "tick", "message", "append", "read"):
-        return nodes[place].step(message)
-    if kind not in ("kill", "end"):
-        return {"type": "error", "code": 10, "text": f"no {kind} here"}
-    for gone in [node for node in nodes if node == place or kind == "end" and node[0] == place[0]]:
-        del nodes[gone]
-    return {}
-
-
-for line in sys.stdin:
-    print(json.dumps([answer(message) for message in json.loads(line)], separators=(",", ":")), flush=True)
+if __name__ == "__main__":
+    serve(HELLO, Node)
