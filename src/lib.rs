@@ -1,6 +1,6 @@
-//! kraftbed finds bugs in Raft implementations. It runs a cluster in a deterministic simulator, with faults of the network,
-//! the disks, the clocks and the processes, and judges every step. The nodes run Apache Kafka's Raft code (KRaft), etcd's,
-//! raft-rs, your own core, or kraftbed's own KRaft node, which also runs on real sockets.
+//! kraftbed finds bugs in Raft implementations by running them in a deterministic simulator. It runs Apache Kafka's
+//! KRaft, etcd's raft, hashicorp/raft, raft-rs, openraft, its own KRaft node, or your Raft. Yours can use goroutines or
+//! tokio; in any other language, it must work without threads or a clock of its own.
 //!
 //! # Entry points
 //!

@@ -7,7 +7,7 @@ use crate::scenario::json::Value;
 use crate::scenario::reader::{DAY, Object, Reader};
 use crate::scenario::text::show_duration;
 
-/// The values of the keys. `scenarios/README.md` explains each.
+/// The values of the keys. `scenarios/schema.json` explains each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct SnapshotKeys {
     /// Whether `cleanup` is `delete`.

@@ -166,7 +166,7 @@ fn a_static_quorum_becomes_dynamic_as_the_page_shows() {
     (1..=3).for_each(|id| quorum.launch_as(id, &with_list));
     produce(&mut client(&quorum, 3), &numbers(0..3));
     assert_refused(&quorum, 1, &format!("{REMOVE} 3"), "The quorum is static: first run `features upgrade");
-    let mut shown = page("### Make a static quorum dynamic", "### In a static quorum");
+    let mut shown = page("### Make a static quorum dynamic", "## Break it");
     let [upgrade, describe] = [(); 2].map(|()| shown.next().expect("a command").replace("localhost:9092", "ALL"));
     assert_eq!(done(&quorum, 1, &format!("{upgrade} --dry-run")), "kraft.version can be upgraded to 1.\n");
     assert!(done(&quorum, 1, &describe).contains("FinalizedVersionLevel: 0 "));

@@ -31,7 +31,7 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 
 fn fixtures() -> Vec<PathBuf> {
     let mut files = files(&folder());
-    files.retain(|path| !path.ends_with(VERDICTS) && !path.ends_with(PAGE));
+    files.retain(|path| !path.ends_with(VERDICTS) && !path.ends_with(PAGE) && !path.ends_with("README.md"));
     files
 }
 
@@ -94,8 +94,7 @@ fn every_fixture_has_its_verdict() {
     assert_eq!(text, fs::read_to_string(&golden).unwrap_or_default(), "UPDATE_GOLDENFILES=1 writes {VERDICTS} anew");
 }
 
-/// The page that tells users how to write a history shows histories of every format and of every model, and says what they
-/// come to.
+/// The page of formats shows, or links to, a history of every format and of every model.
 #[test]
 fn every_example_of_the_page_is_what_it_says() {
     let page = fs::read_to_string(folder().join(PAGE)).expect("a page beside the histories");
@@ -103,10 +102,6 @@ fn every_example_of_the_page_is_what_it_says() {
     let (mut formats, mut models) = (Vec::new(), Vec::new());
     while let (Some(_), Some(block)) = (blocks.next(), blocks.next()) {
         let (said, text) = block.split_once('\n').expect("an example has lines");
-        // Commands and their output: tests/world/readme.rs compares them.
-        if said == "console" {
-            continue;
-        }
         let checked = check(text.as_bytes(), &options(Hints::default()), &|_, _| ()).unwrap_or_else(|error| {
             panic!("{PAGE}, {said}: {error}");
         });
@@ -119,6 +114,13 @@ fn every_example_of_the_page_is_what_it_says() {
         assert!(checked.answers > 0, "{PAGE}: nothing can be said of\n{text}");
         formats.extend(checked.format);
         models.extend(checked.models);
+    }
+    for path in fixtures() {
+        if page.contains(&format!("]({})", path.file_name().expect("a name").display())) {
+            let linked = checked(&path, Hints::default()).unwrap_or_else(|error| panic!("{PAGE}: {error}"));
+            formats.extend(linked.format);
+            models.extend(linked.models);
+        }
     }
     for format in Format::ALL {
         assert!(formats.contains(&format), "{PAGE} has no example of {}", format.name());
@@ -315,7 +317,7 @@ fn recorded_histories_have_their_known_verdicts() {
 const VERDICTS: &str = "verdicts.txt";
 
 /// How histories are written.
-const PAGE: &str = "README.md";
+const PAGE: &str = "FORMATS.md";
 
 /// A map cannot hold a key twice, nor a set an element: Clojure's reader refuses them, and so does this one.
 #[test]

@@ -27,7 +27,7 @@ fn read(path: &str) -> String {
 #[test]
 fn limits_are_the_same_in_reader_schema_and_page() {
     let schema: serde_json::Value = serde_json::from_str(&read("scenarios/schema.json")).expect("is JSON");
-    let page = read("scenarios/README.md");
+    let page = read("scenarios/REFERENCE.md");
     let work = "/definitions/work/properties";
     let limits = [
         ("voters", "/properties", VOTERS_MAX, "`voters`"),

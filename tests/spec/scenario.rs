@@ -99,20 +99,24 @@ fn bare_names_are_unique() {
 
 #[test]
 fn every_block_of_the_language_by_example_is_a_scenario() {
-    let readme = read("scenarios/README.md");
-    let blocks: Vec<&str> = readme.split("```json\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
+    let pages = read("scenarios/README.md") + &read("scenarios/REFERENCE.md");
+    let blocks: Vec<&str> = pages.split("```json\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
     assert!(blocks.len() >= 10, "the language has more to show");
     for block in &blocks {
-        let scenario = parse("scenarios/README.md", block);
+        let scenario = parse("example.json", block);
         for seed in 0..20 {
             scenario.draw(seed, "example");
         }
         let block = serde_json::from_str(block).expect("is JSON");
         assert_eq!(Schema::shipped().objection(&block), None);
     }
-    let words = keys::settings().into_iter().chain(keys::SCENARIO.iter().copied());
-    for word in words.chain(keys::ACTIONS.iter().copied()).chain(keys::CONDITION.iter().copied()) {
-        assert!(readme.contains(word), "the README does not mention {word}");
+    for word in keys::SCENARIO.iter().chain(keys::ACTIONS).chain(keys::CONDITION) {
+        assert!(pages.contains(word), "the pages do not mention {word}");
+    }
+    let settings = &Schema::shipped().root["definitions"]["settings"]["properties"];
+    for name in keys::settings() {
+        let description = settings[name]["description"].as_str().unwrap_or_default();
+        assert!(description.contains("Default: "), "the schema does not give the default of {name}");
     }
 }
 
@@ -166,8 +170,8 @@ fn what_the_reader_takes_the_schema_takes() {
     let mut prng = Prng::new(1, 0);
     let (mut taken, mut refused) = (0, 0);
     let texts: Vec<String> = shipped().keys().map(|name| read(&format!("scenarios/{name}.json"))).collect();
-    let readme = read("scenarios/README.md");
-    let blocks = readme.split("```json\n").skip(1).filter_map(|rest| rest.split("```").next());
+    let pages = read("scenarios/README.md") + &read("scenarios/REFERENCE.md");
+    let blocks = pages.split("```json\n").skip(1).filter_map(|rest| rest.split("```").next());
     for text in texts.iter().map(String::as_str).chain(blocks) {
         for _ in 0..100 {
             let mut value = serde_json::from_str(text).expect("is JSON");

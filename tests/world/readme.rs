@@ -2,19 +2,23 @@
 //! output that the page shows. Of the others, the flags are looked up in `--help`.
 //!
 //! The test takes the reader's other steps, too. It saves a block that follows "Save this as `NAME`:" under that
-//! name, and runs the lines with `cp` and `sed`.
+//! name, and runs the lines with `cp` and `sed`. Further tests check the links and the counts on the pages.
 #![expect(clippy::disallowed_methods, reason = "the reader of a page saves files")]
 
-use std::path::Path;
+use std::collections::BTreeSet;
+use std::path::{Path, PathBuf};
 
 use crate::program::{Answer, Desk, ROOT};
 
-/// Every page, from the root of the repository.
-const PAGES: [&str; 8] = [
+/// The README and the guides that it must name, from the root of the repository.
+const GUIDES: [&str; 11] = [
     "README.md",
     "scenarios/README.md",
     "sim-results/README.md",
     "src/foreign/README.md",
+    "src/foreign/CORES.md",
+    "src/foreign/go-kit/README.md",
+    "src/foreign/tokio-kit/README.md",
     "src/foreign/kafka/README.md",
     "src/server/README.md",
     "tests/README.md",
@@ -108,7 +112,7 @@ impl Command {
 
 /// The program's commands on a page, in order.
 fn commands(page: &str) -> Vec<Command> {
-    let text = std::fs::read_to_string(Path::new(ROOT).join(page)).expect("the page is there");
+    let text = read(page);
     let (mut commands, mut preparations) = (Vec::new(), Vec::new());
     let mut parts = text.split("\n```");
     while let (Some(before), Some(block)) = (parts.next(), parts.next()) {
@@ -138,11 +142,40 @@ fn words_of(line: &str) -> Vec<String> {
     words.map(str::to_owned).collect()
 }
 
+fn read(page: impl AsRef<Path>) -> String {
+    let path = Path::new(ROOT).join(page);
+    std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
+}
+
+/// Every Markdown file of the manual.
+fn pages() -> Vec<PathBuf> {
+    let starts = ["README.md", "scenarios", "sim-results/README.md", "sim-results/REFERENCE.md", "src", "tests"];
+    let (mut open, mut pages) = (starts.map(|name| Path::new(ROOT).join(name)).to_vec(), Vec::new());
+    while let Some(path) = open.pop() {
+        if path.extension().is_some_and(|extension| extension == "md") {
+            pages.push(path);
+        } else if path.is_dir() && !path.ends_with("target") && !path.ends_with("node_modules") {
+            open.extend(std::fs::read_dir(path).expect("a folder").map(|entry| entry.expect("an entry").path()));
+        }
+    }
+    pages
+}
+
+/// A page without its blocks of code.
+fn prose(page: &Path) -> String {
+    read(page).split("\n```").step_by(2).collect()
+}
+
 fn holds(page: &str) {
-    let desk = Desk::new(&format!("pages/{}", page.replace('/', "-")));
+    all_hold(&page.replace('/', "-"), commands(page));
+}
+
+/// Runs the commands in order, in a new folder of this name.
+fn all_hold(folder: &str, commands: Vec<Command>) {
+    let desk = Desk::new(&format!("pages/{folder}"));
     let histories = std::os::unix::fs::symlink(format!("{ROOT}/tests"), desk.folder.join("tests"));
     histories.expect("a link can be made");
-    for mut command in commands(page) {
+    for mut command in commands {
         match command.words[0].as_str() {
             // These need a JDK, so tests/cores.rs runs them.
             _ if command.words.iter().any(|word| word.starts_with("kafka:")) => command.has_flags(&desk),
@@ -194,6 +227,7 @@ fn readme_of_the_server_names_flags_that_exist() {
 #[test]
 fn readme_of_the_cores_shows_what_its_commands_print() {
     holds("src/foreign/README.md");
+    holds("src/foreign/CORES.md");
 }
 
 #[test]
@@ -202,45 +236,129 @@ fn readme_of_the_histories_shows_what_its_commands_print() {
 }
 
 #[test]
-fn readme_is_short_and_names_every_page() {
-    let front = std::fs::read_to_string(Path::new(ROOT).join("README.md")).expect("there is a README");
+fn readme_is_short_and_names_every_guide() {
+    let front = read("README.md");
     assert!(front.lines().count() <= 100, "README.md is a front page: {} lines", front.lines().count());
-    for page in &PAGES[1..] {
+    for page in &GUIDES[1..] {
         assert!(front.contains(&format!("]({page})")), "README.md does not name {page}");
     }
 }
 
 #[test]
 fn readme_pages_show_every_kind_of_command() {
-    let commands: Vec<Command> = PAGES.iter().flat_map(|page| commands(page)).collect();
+    let commands: Vec<Command> = GUIDES.iter().flat_map(|page| commands(page)).collect();
     for verb in ["sweep", "run", "list", "hunt", "report", "export", "check", "serve", "quorum", "torture", "bench"] {
         assert!(commands.iter().any(|command| command.words[0] == verb), "no page shows `{verb}`");
     }
 }
 
 #[test]
+fn readme_table_has_commands_that_need_only_shipped_files() {
+    let front = read("README.md");
+    let cells = front.split("| `kraftbed ").skip(1).filter_map(|rest| rest.split('`').next());
+    let lines: Vec<&str> = cells.collect();
+    assert!(lines.len() >= 10, "the table of tasks has only {lines:?}");
+    // Both orders, so that no command needs or obstructs another.
+    let command = |line: &&str| Command { words: words_of(line), output: Vec::new(), preparations: Vec::new() };
+    all_hold("table", lines.iter().map(command).collect());
+    all_hold("table-backwards", lines.iter().rev().map(command).collect());
+}
+
+#[test]
+fn readme_help_and_crate_begin_with_the_same_paragraph() {
+    let paragraph = |text: &str, number: usize| {
+        text.split("\n\n").nth(number).expect("a paragraph").split_whitespace().collect::<Vec<_>>().join(" ")
+    };
+    let front = paragraph(&read("README.md"), 1);
+    assert_eq!(paragraph(&read("src/lib.rs").replace("//!", ""), 0), front);
+    // The help begins with the `description` of Cargo.toml.
+    assert_eq!(paragraph(&Desk::new("pages/help").call(&["--help"]).stdout, 0), front);
+}
+
+#[test]
+fn readme_pages_count_the_properties_of_the_program() {
+    let desk = Desk::new("pages/properties");
+    let listed = desk.json(&["list", "properties"], 0);
+    let listed = listed["properties"].as_array().expect("a list");
+    // These two are expectations of a scenario, which results do not count either.
+    let all = listed.iter().filter(|entry| entry["name"] != "until" && entry["name"] != "leader_changes").count();
+    let for_kafka = all - listed.iter().filter(|entry| entry["not_for_kafka"].is_string()).count();
+    assert_eq!(desk.call(&["run", "light", "--core", "toy", "--until", "100ms"]).code, 0);
+    let verdict = read(desk.folder.join("sim-results/light/1-until/verdict.json"));
+    let verdict: serde_json::Value = serde_json::from_str(&verdict).expect("JSON");
+    let counts = [all, for_kafka, all - verdict["cannot_apply"].as_array().expect("a list").len()];
+    assert_eq!(numbers_before(&read("README.md"), " properties"), counts);
+    for page in pages() {
+        for count in numbers_before(&prose(&page), " properties") {
+            assert!(counts.contains(&count), "{} counts {count} properties, not one of {counts:?}", page.display());
+        }
+    }
+}
+
+#[test]
+fn readme_pages_count_the_findings_of_the_program() {
+    let refusal = Desk::new("pages/findings").call(&["core", "ticket", "unknown", "ticket"]).stderr;
+    let tickets = refusal.split_once("one of ").expect("the error lists the findings").1.split(',').count();
+    // The program has a ticket for each defect but the cosmetic ones.
+    let findings = read("src/foreign/kafka/FINDINGS.md");
+    let count = tickets + findings.matches("\n| cosmetic |").count();
+    for page in [read("README.md"), findings] {
+        assert_eq!(numbers_before(&page, " defects** in Kafka"), [count]);
+    }
+}
+
+#[test]
+fn readme_pages_name_the_cores_of_the_program() {
+    let listed = Desk::new("pages/cores").json(&["list", "cores"], 0);
+    let names = listed["cores"].as_array().expect("a list").iter().filter_map(|core| core["name"].as_str());
+    let mut libraries: BTreeSet<&str> = names.filter_map(|name| name.split(':').next()).collect();
+    libraries.retain(|name| !["(default)", "toy"].contains(name));
+    let front = read("README.md").to_lowercase();
+    let named = front.split_once("it runs ").and_then(|(_, rest)| rest.split_once(", its own"));
+    let (named, _) = named.expect("the first paragraph lists the libraries");
+    assert_eq!(named.split(", ").count(), libraries.len(), "README.md names {named}; the program has {libraries:?}");
+    for library in libraries {
+        assert!(named.contains(library), "README.md does not name {library}");
+        assert!(read("src/foreign/CORES.md").contains(&format!("`{library}")), "CORES.md does not name {library}");
+    }
+}
+
+/// The numbers that stand directly before these words.
+fn numbers_before(text: &str, words: &str) -> Vec<usize> {
+    let digits = |at: usize| text[..at].rsplit(|letter: char| !letter.is_ascii_digit()).next();
+    text.match_indices(words).filter_map(|(at, _)| digits(at)?.parse().ok()).collect()
+}
+
+#[test]
 fn readme_links_lead_to_files_and_headings() {
-    for page in PAGES {
-        let path = Path::new(ROOT).join(page);
-        let text = std::fs::read_to_string(&path).expect("the page is there");
-        let links = text.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
-        for link in links.filter(|link| !link.is_empty() && !link.contains("://")) {
-            assert!(path.with_file_name(link).exists(), "{page} links to {link}");
+    let mut broken = Vec::new();
+    for page in pages() {
+        let text = prose(&page);
+        let links = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
+        for link in links.filter(|link| !link.contains("://")) {
+            let (file, anchor) = link.split_once('#').unwrap_or((link, ""));
+            let target = if file.is_empty() { page.clone() } else { page.with_file_name(file) };
+            if !target.exists() || (!anchor.is_empty() && !anchors(&target).iter().any(|heading| heading == anchor)) {
+                broken.push(format!("{} links to {link}", page.display()));
+            }
         }
-        for link in text.split("](").skip(1).filter_map(|rest| rest.split(')').next()) {
-            let Some((file, anchor)) = link.split_once('#').filter(|_| !link.contains("://")) else { continue };
-            let target = if file.is_empty() { path.clone() } else { path.with_file_name(file) };
-            assert!(anchors(&target).iter().any(|heading| heading == anchor), "{page} links to {link}");
-        }
-        for binary in text.split("cargo test --test ").skip(1).filter_map(|rest| rest.split([' ', '`', '\n']).next()) {
-            assert!(Path::new(ROOT).join(format!("tests/{binary}.rs")).is_file(), "{page} calls {binary}");
+    }
+    assert!(broken.is_empty(), "{}", broken.join("\n"));
+}
+
+#[test]
+fn readme_pages_name_suites_that_exist() {
+    for page in GUIDES {
+        let text = read(page);
+        for suite in text.split("cargo test --test ").skip(1).filter_map(|rest| rest.split([' ', '`', '\n']).next()) {
+            assert!(Path::new(ROOT).join(format!("tests/{suite}.rs")).is_file(), "{page} calls {suite}");
         }
     }
 }
 
 /// The anchors that GitHub gives to the headings of a page.
 fn anchors(page: &Path) -> Vec<String> {
-    let text = std::fs::read_to_string(page).expect("the page is there");
+    let text = prose(page);
     let headings = text.lines().filter_map(|line| line.strip_prefix('#')?.trim_start_matches('#').strip_prefix(' '));
     let is_dropped = |letter: char| !letter.is_alphanumeric() && !" -_".contains(letter);
     headings.map(|heading| heading.to_lowercase().replace(is_dropped, "").replace(' ', "-")).collect()

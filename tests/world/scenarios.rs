@@ -36,12 +36,12 @@ pub fn options(wanted: &[&str], each: u64) -> SweepOptions {
 /// Readers run the examples first. Unlike the scenarios that ship, these have Kafka's timeouts.
 #[test]
 fn examples_of_the_page_pass() {
-    let page = std::fs::read_to_string(format!("{ROOT}/scenarios/README.md")).expect("the page is there");
+    let page = [include_str!("../../scenarios/README.md"), include_str!("../../scenarios/REFERENCE.md")].concat();
     let properties: Vec<&str> = check::all().into_iter().map(|(name, _)| name).collect();
     let fence = "`".repeat(3);
     let begin = format!("{fence}json\n");
     for text in page.split(&begin).skip(1).filter_map(|rest| rest.split(&fence).next()) {
-        let scenario = Scenario::parse("scenarios/README.md", text, &properties).expect("a scenario");
+        let scenario = Scenario::parse("example.json", text, &properties).expect("a scenario");
         if !scenario.quirks().is_empty() {
             continue;
         }

@@ -256,7 +256,7 @@ fn progress(files: usize) -> ProgressBar {
 
 const AFTER_HELP: &str = "\
 Reads Jepsen's and Knossos' EDN and the same in JSON, lines of a Jepsen log and history.txt, Porcupine's key-value maps, JSON lines
-as kraftbed writes them, and histories in eight columns: tests/histories/README.md shows how each is written, with examples.
+as kraftbed writes them, and histories in eight columns: tests/histories/FORMATS.md shows how each is written, with examples.
 A note counts what was skipped in a file, and names the first line and column. A file without any operation cannot be read.
 A history in which no read was answered has nothing to check. It fails the command only if all others are like it.
 With --output json, the verdict on such a history is linearizable, and it counts both as that and as nothing_to_check.

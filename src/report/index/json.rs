@@ -1,6 +1,6 @@
 //! `sweep.json`: an index as a file, a run a line, and back.
 //!
-//! [`SweepFile`] is the schema, `sim-results/README.md` its page. A new key keeps the version; a key that is removed or changes
+//! [`SweepFile`] is the schema. A new key keeps the version; a key that is removed or changes
 //! its meaning raises it. The file also has sums that can be counted from the runs, for readers that only need them. kraftbed
 //! counts them again when it reads the file, and refuses it if they differ.
 

@@ -8,7 +8,7 @@ pub fn samples() -> Vec<Vec<u8>> {
     let files = super::files(&["tests/histories"]).into_iter();
     let is_history = |path: &std::path::Path| {
         let name = path.file_name().expect("a name").to_string_lossy();
-        !["README.md", "verdicts.txt"].contains(&&*name) && !name.ends_with(".gz")
+        !["README.md", "FORMATS.md", "verdicts.txt"].contains(&&*name) && !name.ends_with(".gz")
     };
     files.filter(|(path, _)| is_history(path)).map(|(_, text)| text).collect()
 }

@@ -32,7 +32,7 @@ fn decided(history: &ObjectHistory) -> Decision {
 
 #[test]
 fn as_many_unanswered_operations_as_the_limit_says_are_decided() {
-    assert_eq!(WIDTH_MAX, 32_768, "scenarios/README.md names it");
+    assert_eq!(WIDTH_MAX, 32_768, "scenarios/REFERENCE.md names it");
     assert_eq!(decided(&history(WIDTH_MAX, 2)).verdict, Verdict::Linearizable, "five of them happened");
     assert!(matches!(decided(&history(WIDTH_MAX, 1)).verdict, Verdict::NotLinearizable(_)), "1 was not written again");
 }
