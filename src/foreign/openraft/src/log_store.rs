@@ -1,0 +1,100 @@
+//! openraft's `RaftLogStorage`. `append` returns before its sync, as the trait recommends; other changes wait for it.
+
+use std::ops::RangeBounds;
+use std::{io, iter};
+
+use kit::{Start, facts, tasks};
+use openraft::storage::{IOFlushed, RaftLogStorage};
+use openraft::{LogIdOptionExt, LogState, RaftLogReader};
+use tokio::sync::mpsc;
+
+use crate::store::{Change, SharedStore};
+use crate::types::{Entry, LogId, Types, Vote};
+
+pub struct LogStore {
+    store: SharedStore,
+    unflushed: mpsc::UnboundedSender<IOFlushed<Types>>,
+    saves_committed: bool,
+}
+
+impl LogStore {
+    pub fn new(store: SharedStore, start: &Start) -> Self {
+        let (unflushed, callbacks) = mpsc::unbounded_channel();
+        tasks::spawn(flush(store.clone(), callbacks));
+        Self { store, unflushed, saves_committed: start.is_on("save_committed") }
+    }
+
+    async fn change_durably(&self, change: Change) -> io::Result<()> {
+        self.store.lock().change(change);
+        let synced = self.store.lock().log_file.sync();
+        synced.await;
+        Ok(())
+    }
+}
+
+impl RaftLogStorage<Types> for LogStore {
+    type LogReader = SharedStore;
+
+    async fn get_log_reader(&mut self) -> SharedStore {
+        self.store.clone()
+    }
+
+    async fn get_log_state(&mut self) -> io::Result<LogState<Types>> {
+        let log = &self.store.lock().log;
+        Ok(LogState { last_purged_log_id: log.purged, last_log_id: log.last() })
+    }
+
+    async fn save_vote(&mut self, vote: &Vote) -> io::Result<()> {
+        self.change_durably(Change::Vote(*vote)).await
+    }
+
+    async fn append<I: IntoIterator<Item = Entry>>(&mut self, entries: I, flushed: IOFlushed<Types>) -> io::Result<()> {
+        self.store.lock().change(Change::Append(entries.into_iter().collect()));
+        self.unflushed.send(flushed).map_err(|_| io::Error::other("the task that syncs the log has ended"))
+    }
+
+    async fn truncate_after(&mut self, last: Option<LogId>) -> io::Result<()> {
+        self.change_durably(Change::Truncate { end: last.next_index() }).await
+    }
+
+    async fn purge(&mut self, last: LogId) -> io::Result<()> {
+        self.change_durably(Change::Purge { last }).await?;
+        facts::cleaned(last.index + 1);
+        Ok(())
+    }
+
+    /// Saving is optional, and the record becomes durable with the next sync.
+    async fn save_committed(&mut self, last: Option<LogId>) -> io::Result<()> {
+        self.store.lock().on_commit(last);
+        if self.saves_committed {
+            self.store.lock().change(Change::Commit { last });
+        }
+        Ok(())
+    }
+
+    async fn read_committed(&mut self) -> io::Result<Option<LogId>> {
+        Ok(self.store.lock().log.committed)
+    }
+}
+
+impl RaftLogReader<Types> for SharedStore {
+    async fn try_get_log_entries<R: RangeBounds<u64>>(&mut self, range: R) -> io::Result<Vec<Entry>> {
+        // A read from a real disk lets other tasks run.
+        tasks::scheduling_point().await;
+        Ok(self.lock().log.entries.range(range).map(|(_, entry)| entry.clone()).collect())
+    }
+
+    async fn read_vote(&mut self) -> io::Result<Option<Vote>> {
+        Ok(self.lock().log.vote)
+    }
+}
+
+/// One sync serves all appends that came during the sync before.
+async fn flush(store: SharedStore, mut callbacks: mpsc::UnboundedReceiver<IOFlushed<Types>>) {
+    while let Some(first) = callbacks.recv().await {
+        let batch = Vec::from_iter(iter::successors(Some(first), |_| callbacks.try_recv().ok()));
+        let synced = store.lock().log_file.sync();
+        synced.await;
+        batch.into_iter().for_each(|callback| callback.io_completed(Ok(())));
+    }
+}

@@ -1,0 +1,153 @@
+//! The application around one `Raft`: it serves clients and the operator, and does what openraft leaves to it.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use std::time::Duration;
+
+use kit::network::Caller;
+use kit::{Bytes, Core, Failure, Hello, NodeId, Start, tasks};
+use openraft::async_runtime::WatchReceiver;
+use openraft::errors::{ClientWriteError, Fatal, RaftError};
+use openraft::{ReadPolicy, ServerState};
+use tokio::sync::Mutex;
+
+use crate::log_store::LogStore;
+use crate::network::{Network, Request};
+use crate::settings;
+use crate::state_machine::StateMachine;
+use crate::store::SharedStore;
+use crate::types::{LogId, Raft, members};
+
+#[derive(Clone)]
+pub struct Node {
+    id: NodeId,
+    pub raft: Raft,
+    election_timeout: Duration,
+    /// The last entry at the start, if this node has restored its leadership.
+    restored_up_to: Option<LogId>,
+    /// Held during each call of `change_membership`.
+    changing: Arc<Mutex<()>>,
+}
+
+impl Core for Node {
+    type Request = Request;
+
+    fn hello() -> Hello {
+        settings::hello()
+    }
+
+    async fn start(start: Start) -> Self {
+        let store = SharedStore::recover(&start);
+        let restored_up_to = store.lock().last_as_leader();
+        let (log, machine) = (LogStore::new(store.clone(), &start), StateMachine::recover(store));
+        let raft = Raft::new(start.node, Arc::new(settings::config(&start)), Network, log, machine).await;
+        let raft = raft.unwrap_or_else(|error| panic!("openraft cannot start: {error}"));
+        let node = Self {
+            id: start.node,
+            raft,
+            election_timeout: start.election_timeout(),
+            restored_up_to,
+            changing: Arc::default(),
+        };
+        tasks::spawn(node.clone().supervise());
+        node
+    }
+
+    async fn on_request(&self, request: Request, caller: Caller) {
+        request.answer(self, caller).await;
+    }
+
+    async fn append(&self, value: Bytes) -> Result<u64, Failure> {
+        match self.raft.client_write(value).await {
+            Ok(response) => Ok(response.log_id.index),
+            Err(RaftError::APIError(ClientWriteError::ForwardToLeader(_))) => Err(Failure::Refused),
+            Err(_) => Err(Failure::Unknown),
+        }
+    }
+
+    async fn read(&self) -> Result<(), Failure> {
+        let index = match self.raft.current_leader().await {
+            Some(leader) if leader != self.id => Request::ReadIndex.call(leader, self.election_timeout).await.flatten(),
+            _ => return self.read_index().await.map(drop).ok_or(Failure::Refused),
+        };
+        let index = index.ok_or(Failure::Refused)?;
+        let applied = self.raft.wait(Some(self.election_timeout)).applied_index_at_least(Some(index), "read").await;
+        applied.map(drop).or(Err(Failure::Refused))
+    }
+
+    async fn change_voters(&self, voters: BTreeSet<NodeId>) -> Result<(), Failure> {
+        if !self.raft.is_leader() {
+            return Err(Failure::Refused);
+        }
+        let _changing = self.changing.try_lock();
+        // The call writes two entries, and the first may survive an error.
+        self.raft.change_membership(voters, KEEP_AS_LEARNERS).await.map(drop).or(Err(Failure::Unknown))
+    }
+
+    async fn resign(&self) {
+        if let Some(successor) = self.successor() {
+            let _ = self.raft.trigger().transfer_leader(successor).await;
+        }
+    }
+
+    async fn shutdown(&self) {
+        if self.successor().is_some() {
+            self.resign().await;
+            let wait = self.raft.wait(Some(self.election_timeout));
+            let _ = wait.metrics(|metrics| metrics.current_leader.is_some_and(|id| id != self.id), "handover").await;
+        }
+        let _ = self.raft.shutdown().await;
+    }
+}
+
+impl Node {
+    /// The last entry that a linearizable read must see. `None` unless a quorum confirms this node as leader.
+    pub async fn read_index(&self) -> Option<u64> {
+        let linearizer = self.raft.get_read_linearizer(ReadPolicy::ReadIndex).await.ok()?;
+        let read = *linearizer.await_ready(&self.raft).await.ok()?.read_log_id().log_id();
+        // openraft documents that a restored leader reads old states, unless each commit is durable.
+        (Some(read) >= self.restored_up_to).then_some(read.index)
+    }
+
+    /// Completes changes of voters while openraft runs, and crashes the node if openraft stops with an error.
+    async fn supervise(self) {
+        let mut server = self.raft.server_metrics();
+        loop {
+            let state = server.borrow_and_update().clone();
+            let members = members(state.membership_config.membership());
+            let is_complete = members.outgoing.is_empty() && members.voters.contains(&self.id);
+            if state.state == ServerState::Leader && !is_complete {
+                self.complete_change().await;
+                tokio::time::sleep(self.election_timeout / 4).await;
+            } else if server.changed().await.is_err() {
+                break;
+            }
+        }
+        match self.raft.metrics().borrow_watched().running_state.clone() {
+            Ok(()) | Err(Fatal::Stopped) => {}
+            Err(error) => panic!("openraft has stopped: {error}"),
+        }
+    }
+
+    /// openraft stays in a joint configuration whose call has failed, and lets a demoted leader go on leading.
+    async fn complete_change(&self) {
+        let _changing = self.changing.lock().await;
+        let state = self.raft.server_metrics().borrow_watched().clone();
+        let members = members(state.membership_config.membership());
+        if !members.outgoing.is_empty() {
+            let _ = self.raft.change_membership(members.voters, KEEP_AS_LEARNERS).await;
+        } else if !members.voters.contains(&self.id) && state.membership_config == state.committed_membership_config {
+            self.resign().await;
+        }
+    }
+
+    /// If this node leads: the other voter with the longest log.
+    fn successor(&self) -> Option<NodeId> {
+        let metrics = self.raft.metrics().borrow_watched().clone();
+        let matched = metrics.replication?;
+        let voters = members(metrics.membership_config.membership()).voters;
+        voters.into_iter().filter(|voter| *voter != self.id).max_by_key(|voter| matched.get(voter))
+    }
+}
+
+const KEEP_AS_LEARNERS: bool = true;

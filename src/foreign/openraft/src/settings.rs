@@ -1,0 +1,60 @@
+//! What the adapter declares to the simulator, and how the settings of a run become openraft's `Config`.
+
+use kit::{Fact, Feature, Hello, Setting, Start};
+use openraft::{Config, SnapshotPolicy};
+
+pub fn hello() -> Hello {
+    let mut hello = Hello::new("openraft", locked("version").expect("invariant: Cargo.lock lists openraft"));
+    hello.libraries.extend(option_env!("KRAFTBED_LIBRARY_HASH").or(locked("checksum")).map(|hash| ("openraft", hash)));
+    hello.view.extend(Fact::ALL);
+    hello.observers = true;
+    hello.faults.extend(["resign", "shutdown"]);
+    hello.features.extend([Feature::Entries, Feature::Labels, Feature::Snapshots, Feature::Members]);
+    hello.features.extend([Feature::JointChanges, Feature::InitialState, Feature::ResumedLeadership]);
+    hello.settings.extend([
+        ("pre_vote", Setting::ON_OR_OFF),
+        ("save_committed", Setting::ON_OR_OFF),
+        ("payload_entries", Setting::Number(1, 300)),
+        ("entries_kept", Setting::Number(0, 100)),
+        ("no_leader_restore", Setting::OFF),
+    ]);
+    hello.promises.extend([
+        ("datagram_reads", vec![]),
+        ("prompt_handover", vec![]),
+        ("harmless_isolation", vec!["pre_vote"]),
+    ]);
+    hello
+}
+
+pub fn config(start: &Start) -> Config {
+    let defaults = Config::default();
+    let timeout_ms = start.election_timeout().as_millis() as u64;
+    let snapshot_policy = match start.number("snapshot_bytes") {
+        Some(bytes) if start.is_on("snapshots") => SnapshotPolicy::LogsSinceLast(bytes.div_ceil(ENTRY_BYTES).max(1)),
+        _ => SnapshotPolicy::Never,
+    };
+    let config = Config {
+        // A follower first waits for the leader's lease, which is the maximum. So it campaigns after 1.5 to 2 timeouts.
+        election_timeout_min: timeout_ms / 2,
+        election_timeout_max: timeout_ms,
+        heartbeat_interval: timeout_ms / 3,
+        install_snapshot_timeout: timeout_ms,
+        backoff: format!("{}ms ...{}ms", timeout_ms.div_ceil(10), timeout_ms / 2),
+        snapshot_policy,
+        max_payload_entries: start.number("payload_entries").unwrap_or(defaults.max_payload_entries),
+        max_in_snapshot_log_to_keep: start.number("entries_kept").unwrap_or(defaults.max_in_snapshot_log_to_keep),
+        enable_pre_vote: Some(start.is_on("pre_vote")),
+        enable_leader_restore: Some(!start.is_on("no_leader_restore")),
+        ..defaults
+    };
+    config.validate().unwrap_or_else(|error| panic!("openraft refuses the settings: {error}"))
+}
+
+/// A field of openraft's entry in the lock file of this build.
+fn locked(field: &str) -> Option<&'static str> {
+    let lines = include_str!("../Cargo.lock").lines().skip_while(|line| *line != r#"name = "openraft""#);
+    lines.take_while(|line| !line.is_empty()).find_map(|line| line.strip_prefix(field)?.split('"').nth(1))
+}
+
+/// Scenarios give the distance between snapshots in bytes, and openraft takes it in entries.
+const ENTRY_BYTES: u64 = 100;

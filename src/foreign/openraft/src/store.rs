@@ -1,0 +1,218 @@
+//! A node's vote, log and snapshot: in memory and in two journals. The log store and the state machine share them.
+//!
+//! The facts for the judge come from here too. openraft derives a node's role from its vote, and its calls to the
+//! storage come in the true order, whereas its metrics lag and skip states.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+
+use kit::facts::{self, Members, Role, Stored, View};
+use kit::journal::Journal;
+use kit::{NodeId, Start, machine};
+use openraft::{EntryPayload, LogIdOptionExt};
+use serde::{Deserialize, Serialize};
+
+use crate::types::{Entry, LeaderId, LogId, Membership, SnapshotMeta, Vote, describe, epoch, members};
+
+#[derive(Clone)]
+pub struct SharedStore(Arc<Mutex<Store>>);
+
+impl SharedStore {
+    pub fn recover(start: &Start) -> Self {
+        Self(Arc::new(Mutex::new(Store::recover(start))))
+    }
+
+    pub fn lock(&self) -> MutexGuard<'_, Store> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+pub struct Store {
+    pub log: Log,
+    pub snapshot: Option<SavedSnapshot>,
+    pub log_file: Journal<Change>,
+    pub snapshot_file: Journal<SavedSnapshot>,
+    node: NodeId,
+    role: Role,
+    high_watermark: u64,
+}
+
+impl Store {
+    fn recover(start: &Start) -> Self {
+        let mut log = Log::default();
+        Journal::read(start, LOG_FILE).into_iter().for_each(|change| log.apply(change));
+        let snapshot: Option<SavedSnapshot> = Journal::read(start, SNAPSHOT_FILE).pop();
+        let mut found = Stored::default().vote(log.epoch(), log.voted_for);
+        found = found.entries(log.purged.next_index(), log.entries.values().map(describe));
+        if let Some(snapshot) = &snapshot {
+            found = found.snapshot(snapshot.state);
+        }
+        facts::recovered(&found);
+
+        let role = match log.leader() == Some(start.node) {
+            true if start.is_on("no_leader_restore") => Role::Resigned,
+            true => Role::Leader,
+            false => Role::Follower,
+        };
+        let (log_file, snapshot_file) = (Journal::open(start, LOG_FILE), Journal::open(start, SNAPSHOT_FILE));
+        let high_watermark = log.committed.next_index();
+        let mut store = Self { log, snapshot, log_file, snapshot_file, node: start.node, role, high_watermark };
+        if store.log.last().is_none() {
+            store.write(Change::Append(vec![first_entry(start)]));
+            store.log_file.sync_blocking();
+        }
+        store.show();
+        store
+    }
+
+    /// Changes the log without a sync.
+    pub fn change(&mut self, change: Change) {
+        if let Change::Vote(vote) = &change {
+            self.role = match vote.leader_id.node_id == self.node {
+                true if vote.committed => Role::Leader,
+                true => Role::Candidate,
+                false => Role::Follower,
+            };
+        }
+        self.write(change);
+        self.show();
+    }
+
+    /// Writes a snapshot without a sync. One that was built while a newer one was installed is dropped.
+    pub fn save_snapshot(&mut self, snapshot: SavedSnapshot) {
+        if snapshot.state.end > self.snapshot_end() {
+            self.snapshot_file.append(&snapshot, &Stored::default().snapshot(snapshot.state));
+            self.snapshot = Some(snapshot);
+            self.show();
+        }
+    }
+
+    pub fn on_commit(&mut self, last: Option<LogId>) {
+        self.high_watermark = last.next_index();
+        self.show();
+    }
+
+    fn write(&mut self, change: Change) {
+        let content = Stored::default();
+        let content = match &change {
+            Change::Vote(vote) => content.vote(epoch(vote.leader_id), self.log.voted_for_after(vote)),
+            Change::Append(entries) => match entries.first() {
+                Some(first) => content.entries(first.log_id.index, entries.iter().map(describe)),
+                None => content,
+            },
+            Change::Truncate { end } => content.entries(*end, []),
+            Change::Purge { last } => content.start(last.index + 1),
+            Change::Commit { .. } => content,
+        };
+        self.log_file.append(&change, &content);
+        self.log.apply(change);
+    }
+
+    fn show(&self) {
+        facts::members(self.members());
+        facts::view(View {
+            role: self.role,
+            epoch: self.log.epoch(),
+            leader: self.log.leader(),
+            vote: self.log.voted_for,
+            high_watermark: self.high_watermark.max(self.snapshot_end()),
+            log_end: self.log.last().next_index().max(self.snapshot_end()),
+        });
+    }
+
+    pub fn last_as_leader(&self) -> Option<LogId> {
+        self.log.last().filter(|_| self.role == Role::Leader)
+    }
+
+    fn members(&self) -> Members {
+        let in_log = self.log.memberships.range(self.snapshot_end()..).next_back().map(|(_, last)| last);
+        let in_snapshot = self.snapshot.as_ref().map(|snapshot| snapshot.meta.last_membership.membership());
+        members(in_log.or(in_snapshot).expect("invariant: the first entry is a membership"))
+    }
+
+    fn snapshot_end(&self) -> u64 {
+        self.snapshot.as_ref().map_or(0, |snapshot| snapshot.state.end)
+    }
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+pub struct SavedSnapshot {
+    pub meta: SnapshotMeta,
+    pub state: machine::Snapshot,
+}
+
+/// A record of the log's journal.
+#[derive(Serialize, Deserialize)]
+pub enum Change {
+    Vote(Vote),
+    Append(Vec<Entry>),
+    Truncate { end: u64 },
+    Purge { last: LogId },
+    Commit { last: Option<LogId> },
+}
+
+/// The result of all changes.
+#[derive(Default)]
+pub struct Log {
+    pub vote: Option<Vote>,
+    pub entries: BTreeMap<u64, Entry>,
+    pub purged: Option<LogId>,
+    pub committed: Option<LogId>,
+    voted_for: Option<NodeId>,
+    memberships: BTreeMap<u64, Membership>,
+}
+
+impl Log {
+    fn apply(&mut self, change: Change) {
+        match change {
+            Change::Vote(vote) => (self.voted_for, self.vote) = (self.voted_for_after(&vote), Some(vote)),
+            Change::Append(entries) => {
+                for entry in entries {
+                    if let EntryPayload::Membership(membership) = &entry.payload {
+                        self.memberships.insert(entry.log_id.index, membership.clone());
+                    }
+                    self.entries.insert(entry.log_id.index, entry);
+                }
+            }
+            Change::Truncate { end } => {
+                self.entries.split_off(&end);
+                self.memberships.split_off(&end);
+            }
+            Change::Purge { last } => {
+                self.entries = self.entries.split_off(&(last.index + 1));
+                self.purged = Some(last);
+            }
+            Change::Commit { last } => self.committed = last,
+        }
+    }
+
+    pub fn last(&self) -> Option<LogId> {
+        self.entries.last_key_value().map(|(_, entry)| entry.log_id).or(self.purged)
+    }
+
+    /// openraft calls a vote *committed* when its candidate has won.
+    pub fn leader(&self) -> Option<NodeId> {
+        self.vote.filter(|vote| vote.committed).map(|vote| vote.leader_id.node_id)
+    }
+
+    fn epoch(&self) -> u64 {
+        self.vote.map_or(0, |vote| epoch(vote.leader_id))
+    }
+
+    /// A node that only learns of a leader stores a committed vote too. That is no vote in Raft's sense.
+    fn voted_for_after(&self, vote: &Vote) -> Option<NodeId> {
+        match vote.committed {
+            true => self.voted_for.filter(|_| epoch(vote.leader_id) == self.epoch()),
+            false => Some(vote.leader_id.node_id),
+        }
+    }
+}
+
+/// All nodes begin with this entry. `Raft::initialize` takes no learners, and gives it another id on each node.
+fn first_entry(start: &Start) -> Entry {
+    let membership = Membership::new_with_defaults(vec![start.voters.clone()], start.observers.iter().copied());
+    Entry { log_id: LogId::new(LeaderId { term: 0, node_id: 0 }, 0), payload: EntryPayload::Membership(membership) }
+}
+
+const LOG_FILE: &str = "log";
+const SNAPSHOT_FILE: &str = "snapshots";

@@ -1,0 +1,377 @@
+//! A small Raft for tokio: elections and log replication, as in figure 2 of the Raft paper. Its voters never change.
+//!
+//! One task owns the state, and takes events from a channel. Each call to a peer has a task of its own. A [`Host`]
+//! supplies the network, the disk and the state machine. Entries are counted from 0, and an *end* is a number of entries.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+// The only line that knows the kit. `tokio::spawn` works too, but its tasks are reordered and stalled less often.
+use kit::tasks::spawn;
+use serde::{Deserialize, Serialize};
+use tokio::sync::{mpsc, oneshot};
+use tokio::time::{Instant, sleep_until};
+
+pub type NodeId = u64;
+
+pub trait Host: Send + Sync + 'static {
+    /// `None` if no response comes in time.
+    fn call(&self, peer: NodeId, request: Request) -> impl Future<Output = Option<Response>> + Send;
+    /// Returns when the change is durable.
+    fn save(&self, change: &Change) -> impl Future<Output = ()> + Send;
+    fn apply(&self, index: usize, entry: &Entry);
+    /// For monitoring: the state may have changed.
+    fn observe(&self, state: &State);
+}
+
+pub struct Config {
+    pub id: NodeId,
+    pub peers: Vec<NodeId>,
+    pub election_timeout: Duration,
+    pub batch_entries_max: usize,
+}
+
+/// The handle of a running node.
+pub struct Raft(mpsc::UnboundedSender<Event>);
+
+impl Raft {
+    pub fn start(config: Config, durable: Durable, host: impl Host) -> Self {
+        let (events, inbox) = mpsc::unbounded_channel();
+        let state = State { durable, role: Role::Follower, leader: None, commit_end: 0 };
+        host.observe(&state);
+        let node = Node { config, state, host: Arc::new(host), events: events.clone(), deadline: Instant::now() };
+        spawn(node.run(inbox));
+        Self(events)
+    }
+
+    pub async fn on_request(&self, peer: NodeId, request: Request) -> Option<Response> {
+        let (reply, response) = oneshot::channel();
+        self.0.send(Event::Request(peer, request, reply)).ok()?;
+        response.await.ok()
+    }
+
+    /// Returns the index of the new entry when it is applied.
+    pub async fn propose(&self, command: Option<Vec<u8>>) -> Result<usize, ProposeError> {
+        let (client, result) = oneshot::channel();
+        self.0.send(Event::Proposal(command, client)).or(Err(ProposeError::NotLeader))?;
+        result.await.unwrap_or(Err(ProposeError::LeadershipLost))
+    }
+}
+
+pub enum ProposeError {
+    NotLeader,
+    /// A later leader may still commit the entry.
+    LeadershipLost,
+}
+
+#[derive(Serialize, Deserialize)]
+pub enum Request {
+    Vote { term: u64, log: Position },
+    Append { term: u64, previous: Position, entries: Vec<Entry>, commit_end: usize },
+}
+
+#[derive(Clone, Copy, Serialize, Deserialize)]
+pub enum Response {
+    Vote { term: u64, is_granted: bool },
+    Appended { term: u64, end: usize },
+    Refused { term: u64, retry_from: usize },
+}
+
+/// The end of a log, and the term of its last entry. A greater position is more up to date.
+#[derive(Clone, Copy, PartialEq, PartialOrd, Serialize, Deserialize)]
+pub struct Position {
+    pub term: u64,
+    pub end: usize,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+pub struct Entry {
+    pub term: u64,
+    pub command: Option<Vec<u8>>,
+}
+
+#[derive(Serialize, Deserialize)]
+pub enum Change {
+    Vote { term: u64, vote: Option<NodeId> },
+    Entries { from: usize, entries: Vec<Entry> },
+}
+
+/// The result of all saved changes.
+#[derive(Default)]
+pub struct Durable {
+    pub term: u64,
+    pub vote: Option<NodeId>,
+    pub log: Vec<Entry>,
+}
+
+impl Durable {
+    pub fn apply(&mut self, change: Change) {
+        match change {
+            Change::Vote { term, vote } => (self.term, self.vote) = (term, vote),
+            Change::Entries { from, entries } => drop(self.log.splice(from.., entries)),
+        }
+    }
+
+    fn position(&self, end: usize) -> Position {
+        Position { term: self.log[..end].last().map_or(0, |entry| entry.term), end }
+    }
+
+    fn last(&self) -> Position {
+        self.position(self.log.len())
+    }
+}
+
+pub struct State {
+    pub durable: Durable,
+    pub role: Role,
+    pub leader: Option<NodeId>,
+    pub commit_end: usize,
+}
+
+pub enum Role {
+    Follower,
+    Candidate { votes: BTreeSet<NodeId> },
+    Leader { followers: BTreeMap<NodeId, Progress>, clients: BTreeMap<usize, Client> },
+}
+
+#[derive(Clone, Copy)]
+pub struct Progress {
+    next: usize,
+    matched_end: usize,
+    open_calls: usize,
+}
+
+type Client = oneshot::Sender<Result<usize, ProposeError>>;
+
+enum Event {
+    Request(NodeId, Request, oneshot::Sender<Response>),
+    CallEnded { peer: NodeId, call_term: u64, response: Option<Response> },
+    Proposal(Option<Vec<u8>>, Client),
+}
+
+struct Node<H> {
+    config: Config,
+    state: State,
+    host: Arc<H>,
+    events: mpsc::UnboundedSender<Event>,
+    /// The time of a leader's next heartbeat, or of another node's next election.
+    deadline: Instant,
+}
+
+impl<H: Host> Node<H> {
+    async fn run(mut self, mut inbox: mpsc::UnboundedReceiver<Event>) {
+        self.postpone_election();
+        loop {
+            tokio::select! {
+                Some(event) = inbox.recv() => self.on_event(event).await,
+                () = sleep_until(self.deadline) => match self.state.role {
+                    Role::Leader { .. } => self.send_heartbeats(),
+                    _ => self.campaign().await,
+                },
+            }
+            self.host.observe(&self.state);
+        }
+    }
+
+    async fn on_event(&mut self, event: Event) {
+        match event {
+            Event::Request(peer, request, reply) => {
+                let _ = reply.send(self.on_request(peer, request).await);
+            }
+            Event::CallEnded { peer, call_term, response } => {
+                if let Some(Response::Vote { term, .. } | Response::Refused { term, .. }) = response {
+                    self.on_term(term).await;
+                }
+                match response {
+                    _ if call_term != self.state.durable.term => {}
+                    Some(Response::Vote { is_granted: true, .. }) => self.count_vote(peer).await,
+                    Some(Response::Vote { .. }) => {}
+                    _ => self.on_append_ended(peer, response),
+                }
+            }
+            Event::Proposal(command, client) => match &mut self.state.role {
+                Role::Leader { clients, .. } => {
+                    clients.insert(self.state.durable.log.len(), client);
+                    self.append(command).await;
+                }
+                _ => drop(client.send(Err(ProposeError::NotLeader))),
+            },
+        }
+    }
+
+    async fn on_request(&mut self, peer: NodeId, request: Request) -> Response {
+        let (Request::Vote { term: peer_term, .. } | Request::Append { term: peer_term, .. }) = request;
+        self.on_term(peer_term).await;
+        let Durable { term, vote, .. } = self.state.durable;
+        match request {
+            Request::Vote { log, .. } => {
+                let is_up_to_date = log >= self.state.durable.last();
+                let is_granted = peer_term == term && vote.is_none_or(|vote| vote == peer) && is_up_to_date;
+                if is_granted {
+                    self.save(Change::Vote { term, vote: Some(peer) }).await;
+                    self.postpone_election();
+                }
+                Response::Vote { term, is_granted }
+            }
+            Request::Append { .. } if peer_term < term => Response::Refused { term, retry_from: 0 },
+            Request::Append { previous, entries, commit_end, .. } => {
+                (self.state.role, self.state.leader) = (Role::Follower, Some(peer));
+                self.postpone_election();
+                self.on_entries(previous, entries, commit_end).await
+            }
+        }
+    }
+
+    async fn on_entries(&mut self, previous: Position, mut entries: Vec<Entry>, commit_end: usize) -> Response {
+        let Durable { term, ref log, .. } = self.state.durable;
+        if previous.end > log.len() {
+            return Response::Refused { term, retry_from: log.len() };
+        }
+        let own = self.state.durable.position(previous.end);
+        if own != previous {
+            return Response::Refused { term, retry_from: log.partition_point(|entry| entry.term < own.term) };
+        }
+        // A late request must not cut off newer entries, so the log changes only from the first difference on.
+        let end = previous.end + entries.len();
+        let known = log[previous.end..].iter().zip(&entries).take_while(|(own, new)| own.term == new.term).count();
+        if known < entries.len() {
+            self.save(Change::Entries { from: previous.end + known, entries: entries.split_off(known) }).await;
+        }
+        self.commit(commit_end.min(end));
+        Response::Appended { term, end }
+    }
+
+    async fn on_term(&mut self, term: u64) {
+        if term > self.state.durable.term {
+            if matches!(self.state.role, Role::Leader { .. }) {
+                self.postpone_election();
+            }
+            (self.state.role, self.state.leader) = (Role::Follower, None);
+            self.save(Change::Vote { term, vote: None }).await;
+        }
+    }
+
+    async fn campaign(&mut self) {
+        let term = self.state.durable.term + 1;
+        tracing::info!(term, "campaigning");
+        (self.state.role, self.state.leader) = (Role::Candidate { votes: BTreeSet::new() }, None);
+        self.save(Change::Vote { term, vote: Some(self.config.id) }).await;
+        self.postpone_election();
+        for &peer in &self.config.peers {
+            self.call(peer, Request::Vote { term, log: self.state.durable.last() });
+        }
+        self.count_vote(self.config.id).await;
+    }
+
+    async fn count_vote(&mut self, voter: NodeId) {
+        let Role::Candidate { votes } = &mut self.state.role else { return };
+        votes.insert(voter);
+        if votes.len() < self.majority() {
+            return;
+        }
+        tracing::info!(term = self.state.durable.term, "leading");
+        let progress = Progress { next: self.state.durable.log.len(), matched_end: 0, open_calls: 0 };
+        let followers = self.config.peers.iter().map(|&peer| (peer, progress)).collect();
+        self.state.role = Role::Leader { followers, clients: BTreeMap::new() };
+        self.state.leader = Some(self.config.id);
+        self.host.observe(&self.state);
+        self.send_heartbeats();
+        // The entries of earlier terms are committed with this one.
+        self.append(None).await;
+    }
+
+    async fn append(&mut self, command: Option<Vec<u8>>) {
+        let entries = vec![Entry { term: self.state.durable.term, command }];
+        self.save(Change::Entries { from: self.state.durable.log.len(), entries }).await;
+        self.make_progress();
+    }
+
+    fn on_append_ended(&mut self, peer: NodeId, response: Option<Response>) {
+        let Role::Leader { followers, .. } = &mut self.state.role else { return };
+        let progress = followers.get_mut(&peer).expect("invariant: every peer is a follower");
+        progress.open_calls -= 1;
+        match response {
+            Some(Response::Appended { end, .. }) => {
+                progress.matched_end = progress.matched_end.max(end);
+                progress.next = progress.matched_end;
+            }
+            Some(Response::Refused { retry_from, .. }) => progress.next = retry_from.max(progress.matched_end),
+            _ => return,
+        }
+        self.make_progress();
+    }
+
+    /// Commits the entries that a majority has, and sends more to each follower that has no open call.
+    fn make_progress(&mut self) {
+        let Role::Leader { followers, .. } = &self.state.role else { return };
+        let log_end = self.state.durable.log.len();
+        let mut ends: Vec<_> = followers.values().map(|progress| progress.matched_end).chain([log_end]).collect();
+        ends.sort_unstable();
+        let replicated = self.state.durable.position(ends[ends.len() - self.majority()]);
+        // An entry of an earlier term can be overwritten although a majority has it: figure 8 of the paper.
+        if replicated.term == self.state.durable.term {
+            self.commit(replicated.end);
+        }
+        self.replicate(|progress| progress.open_calls == 0 && progress.next < log_end);
+    }
+
+    fn send_heartbeats(&mut self) {
+        self.deadline = Instant::now() + self.config.election_timeout / 4;
+        self.replicate(|_| true);
+    }
+
+    fn replicate(&mut self, is_due: impl Fn(&Progress) -> bool) {
+        let State { role: Role::Leader { followers, .. }, durable, commit_end, .. } = &mut self.state else { return };
+        let mut requests = Vec::new();
+        for (&peer, progress) in followers.iter_mut().filter(|(_, progress)| is_due(progress)) {
+            progress.open_calls += 1;
+            let previous = durable.position(progress.next);
+            let entries = durable.log[progress.next..].iter().take(self.config.batch_entries_max).cloned().collect();
+            requests.push((peer, Request::Append { term: durable.term, previous, entries, commit_end: *commit_end }));
+        }
+        requests.into_iter().for_each(|(peer, request)| self.call(peer, request));
+    }
+
+    fn commit(&mut self, end: usize) {
+        let indexes = self.state.commit_end..end;
+        self.state.commit_end = self.state.commit_end.max(end);
+        self.host.observe(&self.state);
+        for index in indexes {
+            self.host.apply(index, &self.state.durable.log[index]);
+            if let Role::Leader { clients, .. } = &mut self.state.role
+                && let Some(client) = clients.remove(&index)
+            {
+                let _ = client.send(Ok(index));
+            }
+        }
+    }
+
+    fn call(&self, peer: NodeId, request: Request) {
+        let (host, events, call_term) = (self.host.clone(), self.events.clone(), self.state.durable.term);
+        spawn(async move {
+            let is_append = matches!(request, Request::Append { .. });
+            let response = host.call(peer, request).await;
+            // Only appends count as open calls, so a vote that has timed out needs no event.
+            if is_append || response.is_some() {
+                let _ = events.send(Event::CallEnded { peer, call_term, response });
+            }
+        });
+    }
+
+    async fn save(&mut self, change: Change) {
+        self.host.save(&change).await;
+        self.state.durable.apply(change);
+        self.host.observe(&self.state);
+    }
+
+    fn postpone_election(&mut self) {
+        let timeout = self.config.election_timeout;
+        self.deadline = Instant::now() + rand::random_range(timeout..timeout * 2);
+    }
+
+    fn majority(&self) -> usize {
+        let voters = self.config.peers.len() + 1;
+        voters / 2 + 1
+    }
+}

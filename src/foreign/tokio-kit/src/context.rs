@@ -1,0 +1,85 @@
+//! The kit's state of the node that is running. It belongs to the thread for one step, so tasks need no handle to it.
+//!
+//! **Invariant**: no code of the adapter runs inside [`with`], so the state is never borrowed twice.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use rand::SeedableRng;
+use rand::rngs::Xoshiro256PlusPlus;
+
+use crate::protocol::{self, Output};
+use crate::{Feature, Hello, facts, files, machine, network, tasks};
+
+pub struct Context {
+    pub hello: Rc<Hello>,
+    pub random: Xoshiro256PlusPlus,
+    pub calls: network::Calls,
+    pub syncs: files::Syncs,
+    pub machine: machine::Machine,
+    pub shown: facts::Shown,
+    pub stalls: Option<tasks::Stalls>,
+    pub is_logging: bool,
+    /// The node has crashed or stopped, and its further outputs are dropped.
+    pub is_down: bool,
+    /// The outputs of this step in JSON, with commas between them.
+    pub outputs: Vec<u8>,
+}
+
+impl Context {
+    pub fn new(hello: Rc<Hello>, seed: u64) -> Self {
+        Self {
+            hello,
+            random: SeedableRng::seed_from_u64(seed),
+            calls: network::Calls::new(seed),
+            syncs: files::Syncs::default(),
+            machine: machine::Machine::default(),
+            shown: facts::Shown::default(),
+            stalls: None,
+            is_logging: false,
+            is_down: false,
+            outputs: Vec::new(),
+        }
+    }
+
+    pub fn emit(&mut self, output: Output) {
+        let is_declared = match output {
+            Output::Label(_) => self.hello.features.contains(&Feature::Labels),
+            Output::Stored { .. } | Output::Recovered(_) => self.hello.features.contains(&Feature::Entries),
+            _ => true,
+        };
+        if self.is_down || !is_declared {
+            return;
+        }
+        if !self.outputs.is_empty() {
+            self.outputs.push(b',');
+        }
+        protocol::write(&mut self.outputs, &output);
+        self.is_down = matches!(output, Output::Crashed { .. } | Output::Stopped);
+    }
+}
+
+/// Runs `step` as the node of this context.
+pub fn enter<T>(context: &Rc<RefCell<Context>>, step: impl FnOnce() -> T) -> T {
+    CURRENT.set(Some(context.clone()));
+    let result = step();
+    CURRENT.set(None);
+    result
+}
+
+pub fn emit(output: Output) {
+    with(|context| context.emit(output));
+}
+
+pub fn with<T>(action: impl FnOnce(&mut Context) -> T) -> T {
+    try_with(action).expect("the kit works only in the tasks of a node, not in other threads or in `spawn_blocking`")
+}
+
+/// `None` if no node is running on this thread.
+pub fn try_with<T>(action: impl FnOnce(&mut Context) -> T) -> Option<T> {
+    CURRENT.with_borrow(|current| Some(action(&mut *current.as_ref()?.try_borrow_mut().ok()?)))
+}
+
+thread_local! {
+    static CURRENT: RefCell<Option<Rc<RefCell<Context>>>> = const { RefCell::new(None) };
+}

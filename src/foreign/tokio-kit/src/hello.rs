@@ -1,0 +1,119 @@
+//! What a core declares in its answer to `hello`. kraftbed's manual describes each field.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+#[derive(Serialize)]
+pub struct Hello {
+    pub name: &'static str,
+    pub version: &'static str,
+    /// A hash for each library, by its name.
+    pub libraries: BTreeMap<&'static str, &'static str>,
+    pub reads: Reads,
+    /// The fields of [`View`](crate::facts::View) that the adapter fills. The others are not sent.
+    pub view: Vec<Fact>,
+    /// Whether the core has nodes that copy the log and do not vote.
+    pub observers: bool,
+    pub faults: Vec<&'static str>,
+    pub features: Vec<Feature>,
+    pub settings: BTreeMap<&'static str, Setting>,
+    /// Each promise, with the switches that it needs.
+    pub promises: BTreeMap<&'static str, Vec<&'static str>>,
+    protocol: u32,
+    wire: &'static str,
+    files: &'static str,
+    disk: &'static str,
+    operations: [&'static str; 2],
+    records: &'static str,
+}
+
+impl Hello {
+    /// A core with linearizable reads that shows no fact, and takes the faults that need no code in the adapter.
+    pub fn new(name: &'static str, version: &'static str) -> Self {
+        let network = ["cut", "cut_one_way", "isolate", "reset", "stall", "jitter", "drop", "duplicate", "reorder"];
+        let process = ["pause", "kill", "kill_in_recovery", "drift"];
+        let disk = ["slow_sync", "failed_sync", "power", "torn", "lost_sectors", "lost_entries"];
+        Self {
+            name,
+            version,
+            libraries: BTreeMap::new(),
+            reads: Reads::Linearizable,
+            view: Vec::new(),
+            observers: false,
+            faults: [&network[..], &process, &disk].concat(),
+            features: vec![
+                Feature::Log,
+                Feature::Settings,
+                Feature::Promises,
+                Feature::BackgroundSyncs,
+                Feature::TaskStalls,
+            ],
+            settings: BTreeMap::new(),
+            promises: BTreeMap::new(),
+            protocol: 1,
+            wire: "opaque",
+            files: "opaque",
+            disk: "blocking",
+            operations: ["append", "read"],
+            records: "new",
+        }
+    }
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Reads {
+    Linearizable,
+    /// A read may miss the newest records.
+    Committed,
+}
+
+#[derive(Clone, Copy, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Fact {
+    Role,
+    Epoch,
+    Leader,
+    Vote,
+    HighWatermark,
+    LogEnd,
+}
+
+impl Fact {
+    pub const ALL: [Self; 6] = [Self::Role, Self::Epoch, Self::Leader, Self::Vote, Self::HighWatermark, Self::LogEnd];
+}
+
+#[derive(Clone, Copy, PartialEq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Feature {
+    Log,
+    Settings,
+    Promises,
+    BackgroundSyncs,
+    TaskStalls,
+    /// The adapter describes its storage by [`Stored`](crate::facts::Stored). Otherwise the kit drops these.
+    Entries,
+    /// The adapter describes its messages by [`Label`](crate::network::Label). Otherwise the kit drops these.
+    Labels,
+    Snapshots,
+    Members,
+    MembersWhenApplied,
+    JointChanges,
+    InitialState,
+    SeparateVoteWrites,
+    ResumedLeadership,
+}
+
+/// The lowest and the highest value that a run draws. A `+` word can choose any other.
+#[derive(Serialize)]
+#[serde(untagged)]
+pub enum Setting {
+    Switch(bool, bool),
+    Number(u64, u64),
+}
+
+impl Setting {
+    pub const ON_OR_OFF: Self = Self::Switch(false, true);
+    pub const OFF: Self = Self::Switch(false, false);
+}

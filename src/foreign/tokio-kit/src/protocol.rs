@@ -1,0 +1,106 @@
+//! The simulator's messages and a node's outputs, as they are written in JSON.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+use crate::facts::{Members, SnapshotEvent, Stored, ViewChange};
+use crate::network::Label;
+use crate::{Bytes, Hello, NodeId};
+
+/// The fields of all kinds of messages. serde reads a struct much faster than an enum with a tag.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub struct Input {
+    #[serde(rename = "type")]
+    pub kind: Kind,
+    pub world: u64,
+    pub node: NodeId,
+    pub now: u64,
+    pub seed: u64,
+    pub voters: BTreeSet<NodeId>,
+    pub observers: BTreeSet<NodeId>,
+    pub settings: BTreeMap<String, serde_json::Value>,
+    pub files: BTreeMap<String, Bytes>,
+    pub src: NodeId,
+    #[serde(alias = "value")]
+    pub bytes: Bytes,
+    pub msg_id: u64,
+    pub limit: u64,
+    pub id: u64,
+    pub one_in: u32,
+    pub max_ms: u64,
+}
+
+#[derive(Deserialize)]
+#[serde(field_identifier, rename_all = "snake_case")]
+pub enum Kind {
+    Hello,
+    Start,
+    Tick,
+    Message,
+    Synced,
+    Append,
+    Read,
+    ChangeVoters,
+    Resign,
+    Shutdown,
+    StallTasks,
+    ResumeTasks,
+    Kill,
+    End,
+    Unknown(String),
+}
+
+impl Default for Kind {
+    fn default() -> Self {
+        Self::Unknown(String::new())
+    }
+}
+
+/// The answers that are no list of outputs.
+#[derive(Serialize)]
+#[serde(tag = "type", rename_all = "snake_case")]
+pub enum Answer<'a> {
+    HelloOk(&'a Hello),
+    Error { code: u8, text: &'a str },
+}
+
+#[derive(Serialize)]
+#[serde(tag = "type", rename_all = "snake_case")]
+#[rustfmt::skip]
+pub enum Output<'a> {
+    Label(Label),
+    Send { dest: NodeId, bytes: Bytes },
+    Write { file: &'a str, at: usize, bytes: Bytes },
+    Truncate { file: &'a str, length: usize },
+    Rename { file: &'a str, to: &'a str },
+    Remove { file: &'a str },
+    Sync { file: &'a str },
+    SyncNames,
+    BeginSync { id: u64, #[serde(skip_serializing_if = "Option::is_none")] file: Option<&'a str> },
+    Stored { file: &'a str, #[serde(flatten)] content: &'a Stored },
+    Recovered(&'a Stored),
+    View(ViewChange),
+    Members(&'a Members),
+    Applied { end: u64, digest: u32 },
+    Restored { end: u64, epoch: u64 },
+    Snapshot { event: SnapshotEvent, end: u64, epoch: u64 },
+    Cleaned { start: u64 },
+    AppendOk { in_reply_to: u64, offset: u64 },
+    ReadOk { in_reply_to: u64, records: Vec<(u64, Bytes)>, end: u64 },
+    ChangeOk { in_reply_to: u64 },
+    Error { in_reply_to: u64, code: u8, text: &'a str },
+    Log { level: &'a str, text: &'a str },
+    Stopped,
+    Crashed { text: &'a str },
+}
+
+pub fn write(line: &mut Vec<u8>, value: &impl Serialize) {
+    serde_json::to_writer(line, value).expect("invariant: the keys of all maps are texts");
+}
+
+// Maelstrom's error codes.
+pub const NOT_SUPPORTED: u8 = 10;
+pub const TEMPORARILY_UNAVAILABLE: u8 = 11;
+pub const CRASH: u8 = 13;
