@@ -257,29 +257,33 @@ struct Shown {
     scenario: &'static str,
     seed: u64,
     core: &'static str,
-    /// The line that begins with `FAILED`.
-    failure: &'static str,
+    /// The line that begins with `FAILED`, where the output is shown.
+    failure: Option<&'static str>,
 }
 
+/// A finding has a ticket's text, a section, or a row whose last column has the arguments of its run.
 fn findings_of_the_page() -> Vec<Shown> {
-    let sections = include_str!("../src/foreign/kafka/FINDINGS.md").split("\n### ").skip(1);
-    let sections = defects::tickets().into_values().chain(sections);
-    let shown = |section: &'static str| {
-        let (_, command) = section.split_once("$ kraftbed run ")?;
-        let (scenario, rest) = command.split_once(" --seed ")?;
-        let (seed, rest) = rest.split_once(" --core ")?;
-        let core = rest.split_once(" --known none\n")?.0.trim_matches('\'');
+    let page = include_str!("../src/foreign/kafka/FINDINGS.md");
+    let sections = defects::tickets().into_values().chain(page.split("\n### ").skip(1));
+    let rows = page.lines().filter(|line| line.rsplit_once(" | `").is_some_and(|(_, last)| last.contains(" --seed ")));
+    let shown = |text: &'static str| {
+        let (named, arguments) = match text.strip_suffix("` |") {
+            Some(row) => (row.split_once('`')?.1, row.rsplit_once('`')?.1),
+            None => {
+                (text.split_once("\n\n`")?.1, text.split_once("$ kraftbed run ")?.1.split_once(" --known none\n")?.0)
+            }
+        };
+        let (scenario, rest) = arguments.split_once(" --seed ")?;
+        let (seed, core) = rest.split_once(" --core ")?;
         Some(Shown {
-            finding: section.split_once("\n\n`")?.1.split_once('`')?.0,
+            finding: named.split_once('`')?.0,
             scenario,
             seed: seed.parse().ok()?,
-            core,
-            failure: rest.lines().find(|line| line.starts_with("FAILED "))?,
+            core: core.trim_matches('\''),
+            failure: text.lines().find(|line| line.starts_with("FAILED ")),
         })
     };
-    sections
-        .map(|section| shown(section).unwrap_or_else(|| panic!("no name, command and output in\n{section}")))
-        .collect()
+    sections.chain(rows).map(|text| shown(text).unwrap_or_else(|| panic!("no name and command in\n{text}"))).collect()
 }
 
 #[test]
@@ -298,8 +302,10 @@ fn every_command_of_the_page_shows_its_finding_and_the_cure_takes_it_away() {
             Ok(Some(run_full(&fit_full(named.scenario.draw_full(seed, &named.name)), RunOptions::default()).outcome))
         };
         let Ok(Some(cured)) = known.run(&named, run) else { panic!("{finding}: no run") };
-        let is_shown =
-            cured.found.first().is_some_and(|first| first.name == finding && failure.contains(&first.message));
+        let is_shown = cured
+            .found
+            .first()
+            .is_some_and(|first| first.name == finding && failure.is_none_or(|it| it.contains(&first.message)));
         if !is_shown || cured.made.verdict != Verdict::Passed {
             wrong.push(format!("{finding}: found {:?}, and then {:?}", cured.found, cured.made.verdict));
         }

@@ -443,7 +443,7 @@ fn a_core_with_messages_of_its_own_plays_all_nodes_or_none() {
 /// The page's conversation is the toy's. `…` stands for anything.
 #[test]
 fn the_page_quotes_the_toy() {
-    let page = std::fs::read_to_string(format!("{ROOT}/src/foreign/README.md")).expect("the page of the protocol");
+    let page = std::fs::read_to_string(format!("{ROOT}/src/foreign/PROTOCOL.md")).expect("the page of the protocol");
     let (_, quoted) = page.split_once("```text\n>").expect("a conversation");
     let (quoted, _) = quoted.split_once("```").expect("its end");
     let mut process = Process::start(&toy(""), std::time::Duration::from_secs(30)).expect("there is a Python");
@@ -457,5 +457,27 @@ fn the_page_quotes_the_toy() {
             rest = &rest[at + part.len()..];
         }
         assert!(rest.is_empty(), "{rest} is not quoted");
+    }
+}
+
+#[test]
+fn the_tutorial_quotes_the_toy_and_each_stage_misses_the_bug_of_the_next() {
+    let page = std::fs::read_to_string(format!("{ROOT}/src/foreign/README.md")).expect("the tutorial");
+    let blocks = page.split("```python\n").skip(1).map(|rest| rest.split_once("```").expect("its end").0);
+    let (stages, quoted): (Vec<&str>, Vec<&str>) = blocks.partition(|block| block.starts_with("from toy import"));
+    let toy = toy_in_one_file();
+    for line in quoted.iter().flat_map(|block| block.lines()) {
+        assert!(toy.contains(line), "the toy lacks {line}");
+    }
+    assert_eq!(stages.len(), 3);
+    let desk = Desk::new("tutorial_stages");
+    std::fs::write(desk.folder.join("toy.py"), toy).expect("a file");
+    let hello =
+        |stage: &str| stage[stage.find("serve(").expect("a call")..stage.rfind(',').expect("a node")].to_owned();
+    for pair in stages.windows(2) {
+        let core = pair[1].replace(&hello(pair[1]), &hello(pair[0]));
+        std::fs::write(desk.folder.join("stage.py"), core).expect("a file");
+        let told = desk.call(&["sweep", "--core", "python3 stage.py", "--seeds", "5"]);
+        assert_eq!(told.code, 0, "{}{}", told.stdout, told.stderr);
     }
 }
