@@ -1,4 +1,4 @@
-//! Other cores than ours, each a process that speaks the protocol of `src/foreign/README.md`.
+//! Other cores than ours, each a process that speaks the protocol of `src/foreign/PROTOCOL.md`.
 //!
 //! The simulator asks a core through a function from bytes to bytes ([`crate::sim::foreign`]). Here that function is a
 //! [`Process`]: it starts the command, waits a limited time for each answer, and keeps the end of its standard error.

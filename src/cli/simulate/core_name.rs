@@ -19,7 +19,7 @@ use crate::sim::foreign::core::{split_settings, with_setting};
 #[group(skip)]
 pub struct Arguments {
     /// Let another core play the nodes: one of `kraftbed list cores`, such as toy, etcd, raft-rs or kafka:VERSION,
-    /// or a command that speaks the protocol of src/foreign/README.md. It also replaces a core that
+    /// or a command that speaks the protocol of src/foreign/PROTOCOL.md. It also replaces a core that
     /// a scenario gives to all nodes.
     #[arg(long, value_parser = parse, allow_hyphen_values = true)]
     pub(super) core: Option<String>,

@@ -20,7 +20,7 @@ pub use crate::scenario::core_settings::{is_switch, split_settings, with_setting
 /// other runs have their turn, and then the pipe is called with the same line again.
 pub type Pipe = Box<dyn FnMut(&[u8]) -> Poll<Result<Vec<u8>, CoreError>>>;
 
-/// A rule of the protocol, by its number in `src/foreign/README.md`. It is displayed with its title on that page.
+/// A rule of the protocol, by its number in `src/foreign/PROTOCOL.md`. It is displayed with its title on that page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rule {
     SpeakWhenAsked = 1,

@@ -1,4 +1,4 @@
-//! The messages of the protocol as types, and their JSON. `src/foreign/README.md` describes the meaning of each.
+//! The messages of the protocol as types, and their JSON. `src/foreign/PROTOCOL.md` describes the meaning of each.
 //!
 //! A field that is absent, one that is `null` and one that has a value are three things in a view: unchanged, unknown,
 //! known. [`Facts`] keeps them apart.
