@@ -1,0 +1,138 @@
+// The clients' operations, and their state machine: a list of values, of which a snapshot keeps only the checksum.
+
+package kit
+
+import (
+	"errors"
+	"hash/crc32"
+)
+
+// ErrRefused says that an operation has not happened and never will, for example because the node does not lead.
+// It may be wrapped. After any other error, the judge assumes that the operation may still take effect.
+var ErrRefused = errors.New("refused")
+
+// The protocol's error codes.
+const (
+	codeNotSupported = 10
+	codeRefused      = 11
+	codeUncertain    = 13
+)
+
+// A Snapshot is the state machine after the entry with this index and term.
+type Snapshot struct {
+	Index, Term uint64
+	Digest      uint32
+}
+
+type machine struct {
+	index  uint64
+	digest uint32
+	unread output // The records that no read has had. The simulator remembers the others.
+
+	// Changes wait here while the node starts, because they must follow its first view.
+	restored   *Snapshot
+	hasApplied bool
+}
+
+// Apply gives a committed entry to the state machine. The Raft's own entries have a nil value, or are left out.
+func (n *Node) Apply(index uint64, value []byte) {
+	m := &n.machine
+	m.index, m.digest, m.hasApplied = index, crc32.Update(m.digest, crc32.IEEETable, value), true
+	if value != nil {
+		m.unread.raw("[").integer(index - 1).base64(value).close("],")
+	}
+	n.reportMachine()
+}
+
+// Digest returns the state for a [Snapshot]: the checksum of all values so far.
+func (n *Node) Digest() uint32 { return n.machine.digest }
+
+// Restore replaces the state machine, at a start or with the leader's snapshot.
+func (n *Node) Restore(snapshot Snapshot) {
+	if n.server != nil {
+		n.reportSnapshot("installed", snapshot)
+	}
+	n.machine = machine{index: snapshot.Index, digest: snapshot.Digest, restored: &snapshot}
+	n.reportMachine()
+}
+
+// SnapshotSaved tells the simulator that a snapshot of the node's own is durable. Traces show it, and faults aim at it.
+func (n *Node) SnapshotSaved(snapshot Snapshot) { n.reportSnapshot("saved", snapshot) }
+
+// Compacted tells the simulator that the log has dropped its entries up to this index. Some scenarios wait for that.
+func (n *Node) Compacted(index uint64) { n.report("cleaned").number("start", index).end() }
+
+func (n *Node) reportSnapshot(event string, snapshot Snapshot) {
+	n.report("snapshot").text("event", event).number("end", snapshot.Index).number("epoch", snapshot.Term).end()
+}
+
+func (n *Node) reportMachine() {
+	if n.server == nil {
+		return
+	}
+	m := &n.machine
+	if m.restored != nil {
+		n.report("restored").number("end", m.restored.Index).number("epoch", m.restored.Term).end()
+	}
+	if m.hasApplied {
+		n.report("applied").number("end", m.index).number("digest", uint64(m.digest)).end()
+	}
+	m.restored, m.hasApplied = nil, false
+}
+
+func (n *Node) onAppend(m *message) {
+	value := m.Value
+	n.serve(m, codeUncertain, func(id uint64) error {
+		index, err := n.server.Append(value)
+		if err == nil {
+			n.report("append_ok").number("in_reply_to", id).number("offset", index-1).end()
+		}
+		return err
+	})
+}
+
+func (n *Node) onRead(m *message) {
+	wantsRecords := m.Limit > 0
+	n.serve(m, codeRefused, func(id uint64) error {
+		if server, can := n.server.(Reader); can {
+			if err := server.AwaitRead(); err != nil {
+				return err
+			}
+		}
+		n.report("read_ok").number("in_reply_to", id).number("end", n.machine.index).key("records").raw("[")
+		if unread := &n.machine.unread; wantsRecords {
+			n.out.bytes, unread.bytes = append(n.out.bytes, unread.bytes...), unread.bytes[:0]
+		}
+		n.out.close("]").end()
+		return nil
+	})
+}
+
+func (n *Node) onChangeVoters(m *message) {
+	wanted := m.Voters
+	n.serve(m, codeUncertain, func(id uint64) error {
+		err := n.server.(VoterChanger).ChangeVoters(wanted)
+		if err == nil {
+			n.report("change_ok").number("in_reply_to", id).end()
+		}
+		return err
+	})
+}
+
+// serve runs an operation in a new goroutine, and reports its error. The code is for errors other than ErrRefused.
+func (n *Node) serve(m *message, code uint64, operation func(id uint64) error) {
+	id := uint64(m.Operation)
+	go func() {
+		err := ErrRefused
+		if n.server != nil {
+			err = operation(id)
+		}
+		if errors.Is(err, ErrRefused) {
+			code = codeRefused
+		}
+		if err != nil {
+			text := err.Error()
+			n.report("error").number("in_reply_to", id).number("code", code).text("text", text).end()
+		}
+	}()
+}

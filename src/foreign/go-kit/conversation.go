@@ -1,0 +1,160 @@
+// The conversation with the simulator: a line of messages in, a line of answers out. kraftbed's
+// src/foreign/PROTOCOL.md describes them.
+
+package kit
+
+import (
+	"bufio"
+	cryptorand "crypto/rand"
+	"fmt"
+	"io"
+	"log"
+	"math"
+	"math/rand/v2"
+	"os"
+	"runtime"
+	"runtime/debug"
+	"sync/atomic"
+	"time"
+)
+
+// A process hosts all nodes of several runs, which the protocol calls worlds.
+type process struct {
+	core   Core
+	hello  map[string]any
+	start  func(*Node) Server
+	nodes  map[place]*Node
+	out    output
+	isCore map[uintptr]bool // By the address of a call.
+
+	// The watchdog reads these.
+	stepping atomic.Pointer[Node]
+	steps    atomic.Uint64
+}
+
+type place struct{ world, node int }
+
+// Main serves the simulator until standard input ends. It calls start at each start of a node, to recover the storage
+// and start the Raft. Lines of the package log become the node's log lines, and os.Stdout goes to standard error.
+func Main[S Server](core Core, start func(*Node) S) {
+	if !hasOverlay {
+		exit("this adapter was built without the kit's overlay; build it with: go run kraftbed/kit/build -o core .")
+	}
+	if core.Packages == nil {
+		core.Packages = []string{"main"}
+	}
+	if core.Facts == nil {
+		core.Facts = []Fact{FactRole, FactTerm, FactLeader, FactVote, FactCommitIndex, FactLastIndex}
+	}
+	p := &process{core: core, hello: core.hello(*new(S)), nodes: map[place]*Node{}, isCore: map[uintptr]bool{}}
+	p.start = func(n *Node) Server { return start(n) }
+
+	runtime.GOMAXPROCS(1)
+	if os.Getenv("GOGC") == "" {
+		debug.SetGCPercent(300)
+	}
+	answers := os.Stdout
+	os.Stdout, time.Local, cryptorand.Reader = os.Stderr, time.UTC, seededReader{}
+	log.SetFlags(0)
+	log.SetOutput(logWriter{p})
+	go p.watchForSpinning()
+	if err := p.converse(os.Stdin, answers); err != nil {
+		exit(err.Error())
+	}
+}
+
+func (p *process) converse(from io.Reader, to io.Writer) error {
+	lines := bufio.NewScanner(from)
+	lines.Buffer(make([]byte, 1<<20), math.MaxInt)
+	for lines.Scan() {
+		p.out.bytes = append(p.out.bytes[:0], '[')
+		if err := readMessages(lines.Bytes(), p.answer); err != nil {
+			return fmt.Errorf("standard input has %.60q, expected a JSON array of messages: %w", lines.Bytes(), err)
+		}
+		p.out.close("]\n")
+		if _, err := to.Write(p.out.bytes); err != nil {
+			return err
+		}
+	}
+	return lines.Err()
+}
+
+func (p *process) answer(m *message) {
+	at := place{m.World, m.Node}
+	switch m.Type {
+	case "hello":
+		p.out.json(p.hello)
+	case "start":
+		p.kill(at)
+		p.nodes[at] = newNode(p, m)
+		p.nodes[at].step(m, (*Node).onStart)
+	case "kill":
+		p.kill(at)
+		p.out.raw("{},")
+	case "end":
+		for at := range p.nodes {
+			if at.world == m.World {
+				p.kill(at)
+			}
+		}
+		p.out.raw("{},")
+	default:
+		if n, handler := p.nodes[at], handlers[m.Type]; handler == nil {
+			p.refuse("the kit knows no message of type " + m.Type)
+		} else if n == nil {
+			p.refuse(fmt.Sprintf("a %s for node %d, which has not started", m.Type, m.Node))
+		} else {
+			n.step(m, handler)
+		}
+	}
+}
+
+// handlers run on the goroutine of the conversation. They must not block, and must not keep the message.
+var handlers = map[string]func(*Node, *message){
+	"tick":          func(*Node, *message) {},
+	"message":       (*Node).onMessage,
+	"synced":        (*Node).onSynced,
+	"append":        (*Node).onAppend,
+	"read":          (*Node).onRead,
+	"change_voters": (*Node).onChangeVoters,
+	"resign":        (*Node).onResign,
+	"shutdown":      (*Node).onShutdown,
+	"stall_tasks":   (*Node).onStallTasks,
+	"resume_tasks":  (*Node).onResumeTasks,
+}
+
+func (p *process) kill(at place) {
+	if n := p.nodes[at]; n != nil {
+		n.scheduler.Kill()
+		delete(p.nodes, at)
+	}
+}
+
+func (p *process) refuse(reason string) {
+	p.out.begin("error").number("code", codeNotSupported).text("text", reason).end()
+}
+
+func exit(reason string) {
+	fmt.Fprintln(os.Stderr, reason)
+	os.Exit(1)
+}
+
+type seededReader struct{}
+
+func (seededReader) Read(into []byte) (int, error) {
+	for i := range into {
+		into[i] = byte(rand.Uint32())
+	}
+	return len(into), nil
+}
+
+type logWriter struct{ *process }
+
+func (w logWriter) Write(line []byte) (int, error) {
+	n := w.stepping.Load()
+	if n == nil {
+		return os.Stderr.Write(line)
+	}
+	n.Logf("%s", line)
+	return len(line), nil
+}

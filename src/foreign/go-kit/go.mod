@@ -1,0 +1,3 @@
+module kraftbed/kit
+
+go 1.25.0

@@ -1,0 +1,140 @@
+// A node from its start to its end, and one step of it.
+
+package kit
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+// None stands for no node.
+const None = -1
+
+// A Node is one simulated process. A restart makes a new Node, which has only the files of the old one.
+type Node struct {
+	ID int
+	// The first members of the cluster, the same at every start.
+	Voters, Observers []int
+
+	process  *process
+	out      *output
+	settings map[string]any
+	server   Server // nil while the node starts.
+	hasEnded bool
+
+	scheduler scheduler
+	shown     shown
+	machine   machine
+	disk      disk
+	calls     calls
+	sockets   sockets
+	receive   func(peer int, message []byte)
+}
+
+func newNode(p *process, start *message) *Node {
+	n := &Node{ID: start.Node, Voters: start.Voters, Observers: start.Observers}
+	n.process, n.out, n.settings, n.disk.found = p, &p.out, start.Settings, start.Files
+	n.shown.hasMembers = n.IsOn("members")
+	n.scheduler.init(n, start.Seed)
+	return n
+}
+
+// Peers returns the first voters without this node.
+func (n *Node) Peers() []int {
+	return slices.DeleteFunc(slices.Clone(n.Voters), func(id int) bool { return id == n.ID })
+}
+
+// IsOn reads a switch of [Core.Settings] or of the protocol, such as "log" or "snapshots".
+func (n *Node) IsOn(name string) bool { return n.settings[name] == true }
+
+// Number reads a number of [Core.Settings] or of the protocol, such as "snapshot_bytes".
+func (n *Node) Number(name string, otherwise int) int {
+	if number, isSet := n.settings[name].(float64); isSet {
+		return int(number)
+	}
+	return otherwise
+}
+
+// ElectionTimeout is the scenario's. The judge's deadlines assume that the Raft uses it.
+func (n *Node) ElectionTimeout() time.Duration {
+	return time.Duration(n.Number("election_timeout_ms", 1000)) * time.Millisecond
+}
+
+// RequestTimeout is the scenario's time to wait for a response.
+func (n *Node) RequestTimeout() time.Duration {
+	return time.Duration(n.Number("request_timeout_ms", 2000)) * time.Millisecond
+}
+
+// Logf adds a line to the trace, in runs that keep one.
+func (n *Node) Logf(format string, arguments ...any) {
+	if n.IsOn("log") {
+		line := strings.TrimSpace(fmt.Sprintf(format, arguments...))
+		n.out.begin("log").text("text", line).end()
+	}
+}
+
+// step answers one message. No time passes in it.
+func (n *Node) step(m *message, handler func(*Node, *message)) {
+	n.process.steps.Add(1)
+	n.process.stepping.Store(n)
+	n.out.raw(`{"outputs":[`)
+	n.scheduler.Enter(int64(m.Now) * int64(time.Millisecond))
+	if !n.hasEnded {
+		n.run(m, handler)
+	}
+	next, hasTimer := n.scheduler.Leave()
+	n.out.close("],")
+	if hasTimer && !n.hasEnded {
+		n.out.number("next", uint64((time.Duration(next) + time.Millisecond - 1).Milliseconds()))
+	}
+	n.out.end()
+	n.process.stepping.Store(nil)
+}
+
+func (n *Node) run(m *message, handler func(*Node, *message)) {
+	// View runs on this goroutine too, which must outlive the node.
+	defer func() {
+		if cause := recover(); cause != nil {
+			n.reportCrash(cause)
+		}
+	}()
+	n.scheduler.points = 0
+	handler(n, m)
+	n.scheduler.Run()
+	n.ShowView()
+}
+
+func (n *Node) onStart(*message) {
+	n.calls.init()
+	n.sockets.node = n
+	go func() {
+		n.server = n.process.start(n)
+		n.ShowView()
+		n.reportMachine()
+	}()
+}
+
+func (n *Node) onResign(*message) {
+	if server, can := n.server.(Resigner); can {
+		go server.Resign()
+	}
+}
+
+func (n *Node) onShutdown(*message) {
+	go func() {
+		if server, can := n.server.(Stopper); can {
+			server.Shutdown()
+		}
+		n.report("stopped").end()
+		n.hasEnded = true
+		n.scheduler.Halt()
+	}()
+}
+
+// report begins an output, behind the view on which it rests.
+func (n *Node) report(kind string) *output {
+	n.ShowView()
+	return n.out.begin(kind)
+}

@@ -1,0 +1,198 @@
+// A small TCP on messages that may be lost, doubled and reordered.
+//
+// Each end numbers its segments, and sends them again until they are acknowledged. Every message costs a step, so
+// acknowledgements travel with the data; only a segment that arrives twice gets one of its own. An idle end sends a
+// keep-alive, so that a reader without a deadline learns that its peer is gone.
+
+package kit
+
+import (
+	"math/rand/v2"
+	"slices"
+	"sync"
+	"syscall"
+	"time"
+)
+
+type segment struct {
+	kind     segmentKind
+	from, to port
+	number   uint64
+	received uint64 // The sender has all segments below this number.
+	label    Label
+	data     []byte
+}
+
+type segmentKind uint64
+
+const (
+	emptySegment segmentKind = iota // Opens a connection, accepts it, or keeps it alive.
+	dataSegment
+	closeSegment
+	ackSegment   // Has no number.
+	resetSegment // Has no number.
+)
+
+// A port names one end of a connection. It is random, so that a restarted node does not use it again.
+type port uint64
+
+const unknownPort port = 0
+
+// Times are counted in rounds, so that all connections of a node share one timer.
+const (
+	roundsPerElectionTimeout = 4
+	keepAliveRounds          = 12
+	giveUpRounds             = 24
+	resentSegmentsMax        = 16 // In one round.
+)
+
+// sockets has the connections of a node.
+type sockets struct {
+	node     *Node
+	listener *Listener
+	conns    []*Conn
+	hasTimer bool
+}
+
+// A stream is one end of a connection.
+type stream struct {
+	node           *Node
+	peer           int
+	local, remote  port
+	sent, received uint64
+	unacknowledged []packet // The last ones sent.
+	quietRounds    int      // Since the last acknowledgement, or since the stream began to wait for one.
+	early          map[uint64]*segment
+	unread         []*segment
+	changed        sync.Cond
+	isClosed       bool
+	failure        error
+}
+
+func (s *sockets) open(peer int, remote port) *Conn {
+	c := &Conn{stream: stream{node: s.node, peer: peer, local: 1 + rand.N[port](1<<42), remote: remote}}
+	c.changed.L, c.early = noLock{}, map[uint64]*segment{}
+	s.conns = append(s.conns, c)
+	if !s.hasTimer {
+		s.hasTimer = true
+		go s.runRounds()
+	}
+	if remote == unknownPort {
+		c.transmit(emptySegment, nil, Label{Kind: "tcp_open"})
+	} else {
+		c.received++
+		c.transmit(emptySegment, nil, Label{Kind: "tcp_accept"})
+	}
+	return c
+}
+
+func (s *sockets) runRounds() {
+	for len(s.conns) > 0 {
+		time.Sleep(s.node.ElectionTimeout() / roundsPerElectionTimeout)
+		s.conns = slices.DeleteFunc(s.conns, (*Conn).isGone)
+		for _, c := range s.conns {
+			c.onRound()
+		}
+	}
+	s.hasTimer = false
+}
+
+func (s *sockets) onSegment(peer int, arrived *segment) {
+	for _, c := range s.conns {
+		if c.peer == peer && c.isReceiverOf(arrived) && !c.isGone() {
+			c.onSegment(arrived)
+			return
+		}
+	}
+	if l := s.listener; arrived.to == unknownPort && l != nil && !l.isClosed {
+		l.backlog = append(l.backlog, s.open(peer, arrived.from))
+		l.changed.Broadcast()
+	} else if arrived.kind != resetSegment {
+		reset := segment{kind: resetSegment, from: arrived.to, to: arrived.from}
+		s.node.send(peer, reset.packet(), Label{Kind: "tcp_reset"})
+	}
+}
+
+func (s *stream) isReceiverOf(arrived *segment) bool {
+	if arrived.to == unknownPort {
+		return arrived.from == s.remote
+	}
+	return arrived.to == s.local && (arrived.from == s.remote || s.remote == unknownPort)
+}
+
+func (s *stream) isGone() bool { return s.failure != nil || s.isClosed && len(s.unacknowledged) == 0 }
+
+func (s *stream) onSegment(arrived *segment) {
+	if arrived.kind == resetSegment {
+		s.fail(syscall.ECONNRESET)
+		return
+	}
+	s.remote = arrived.from
+	for s.sent-uint64(len(s.unacknowledged)) < arrived.received {
+		s.unacknowledged, s.quietRounds = dropFirst(s.unacknowledged), 0
+	}
+	switch {
+	case arrived.kind == ackSegment:
+	case arrived.number < s.received:
+		ack := segment{kind: ackSegment, from: s.local, to: s.remote, received: s.received}
+		s.node.send(s.peer, ack.packet(), Label{Kind: "tcp_ack"})
+	case arrived.number > s.received:
+		s.early[arrived.number] = arrived
+	default:
+		for next := arrived; next != nil; next = s.early[s.received] {
+			delete(s.early, s.received)
+			s.received++
+			if next.kind != emptySegment {
+				s.unread = append(s.unread, next)
+			}
+		}
+		s.changed.Broadcast()
+	}
+}
+
+func (s *stream) onRound() {
+	s.quietRounds++
+	switch {
+	case s.quietRounds >= giveUpRounds:
+		s.fail(syscall.ETIMEDOUT)
+	case len(s.unacknowledged) == 0 && s.quietRounds >= keepAliveRounds:
+		s.transmit(emptySegment, nil, Label{Kind: "tcp_keep_alive"})
+	case s.quietRounds%2 == 0:
+		// The Raft has sent the message once, and the judge has seen its label then.
+		for _, p := range s.unacknowledged[:min(len(s.unacknowledged), resentSegmentsMax)] {
+			s.node.send(s.peer, p, Label{Kind: "tcp_resend"})
+		}
+	}
+}
+
+func (s *stream) transmit(kind segmentKind, data []byte, label Label) {
+	if len(s.unacknowledged) == 0 {
+		s.quietRounds = 0
+	}
+	p := (&segment{kind, s.local, s.remote, s.sent, s.received, label, data}).packet()
+	s.sent, s.unacknowledged = s.sent+1, append(s.unacknowledged, p)
+	s.node.send(s.peer, p, label)
+}
+
+func (s *stream) fail(err error) {
+	s.failure = err
+	s.changed.Broadcast()
+}
+
+func (s *segment) packet() packet {
+	const usualHeaderBytes = 48
+	p := append(make(packet, 0, usualHeaderBytes+len(s.data)), segmentPacket)
+	p = p.withNumbers(uint64(s.kind), uint64(s.from), uint64(s.to), s.number, s.received, s.label.LastIndex)
+	return append(p.withText(string(s.label.Kind)), s.data...)
+}
+
+func parseSegment(p packet) *segment {
+	s := &segment{kind: segmentKind(p.takeNumber()), from: port(p.takeNumber()), to: port(p.takeNumber())}
+	s.number, s.received = p.takeNumber(), p.takeNumber()
+	s.label = Label{LastIndex: p.takeNumber(), Kind: Kind(p.takeText())}
+	s.data = p
+	return s
+}
+
+// dropFirst keeps the capacity, so that a short queue needs no new memory.
+func dropFirst[Element any](queue []Element) []Element { return slices.Delete(queue, 0, 1) }

@@ -1,0 +1,71 @@
+// Descriptions of the files' content, for the feature Entries. The judge cannot read a Raft's own format.
+
+package kit
+
+import "hash/crc32"
+
+// Stored describes a write, or all that a node has recovered. Parts that are nil have not changed.
+type Stored struct {
+	Vote     *Vote
+	Log      *Log
+	Snapshot *Snapshot
+	// Compacted says that the file has no entries up to this index any more.
+	Compacted uint64
+}
+
+// A Vote is the current term, and the node that has got the vote in it, or None.
+type Vote struct {
+	Term uint64
+	For  int
+}
+
+// A Log replaces all entries behind the index After.
+type Log struct {
+	After   uint64
+	Entries []Entry
+}
+
+type Entry struct {
+	Term    uint64
+	Value   []byte   // The client's value, or nil for an entry of the Raft's own.
+	Members *Members // Set if the entry changes the voters.
+}
+
+// Recovered describes all that the node has found in its files. Call it once while the node starts, before any write.
+func (n *Node) Recovered(content Stored) {
+	if n.process.core.has(Entries) {
+		n.out.begin("recovered").stored(content).end()
+	}
+}
+
+// Describe says what the last Write, Truncate or Rename has stored. Call it directly after that, before the sync.
+func (f File) Describe(change Stored) {
+	if f.node.process.core.has(Entries) && change != (Stored{}) {
+		f.node.out.begin("stored").text("file", f.name).stored(change).end()
+	}
+}
+
+func (o *output) stored(s Stored) *output {
+	if s.Vote != nil {
+		o.number("epoch", s.Vote.Term).node("vote", s.Vote.For)
+	}
+	if s.Snapshot != nil {
+		o.key("snapshot").raw("{").number("end", s.Snapshot.Index).number("epoch", s.Snapshot.Term)
+		o.number("digest", uint64(s.Snapshot.Digest)).end()
+	}
+	if s.Compacted > 0 {
+		o.number("start", s.Compacted)
+	}
+	if s.Log != nil {
+		o.number("from", s.Log.After).key("entries").raw("[")
+		for _, entry := range s.Log.Entries {
+			o.raw("[").integer(entry.Term).integer(uint64(crc32.ChecksumIEEE(entry.Value)))
+			if entry.Members != nil {
+				o.raw("{").members(*entry.Members).end()
+			}
+			o.close("],")
+		}
+		o.close("],")
+	}
+	return o
+}
