@@ -48,7 +48,7 @@ var edits = []edit{
 
 	// A node can end while the process goes on.
 	{"runtime/runtime2.go", "*synctestBubble", extendLine, "; simSemaphore *uint32"},
-	{"runtime/sema.go", "root.queue(addr,", extendLine, "; if reason.isSyncWait() { gp.simSemaphore = addr }"},
+	{"runtime/sema.go", "root.queue(addr,", extendLine, "; if simIsSyncWait(reason) { gp.simSemaphore = addr }"},
 	{"runtime/panic.go", "preprintpanics(&p)", replace, "simCrash(e); preprintpanics(&p)"},
 	{"runtime/panic.go", "func sync_fatal(", extendLine, "simCrash(s)"},
 	{"runtime/panic.go", "func internal_sync_fatal(", extendLine, "simCrash(s)"},
@@ -60,9 +60,7 @@ var edits = []edit{
 	{"math/rand/rand.go", "runtime_rand runtime.rand", replace, "runtime_rand runtime.simForProgram"},
 	{"math/rand/v2/rand.go", "runtime_rand runtime.rand", replace, "runtime_rand runtime.simForProgram"},
 	{"runtime/rand.go", "func rand(", extendLine, "if n := simNodeOf(getg()); n != nil { return n.simForMaps() }"},
-	{"runtime/alg.go", "func alginit(", extendLine,
-		"var fixed simRandom; for i := range hashkey { hashkey[i] = uintptr(fixed.next()) }; return"},
-	// A full table is split by the hashes of its keys, which fails where simHash makes them equal.
+	// A full table is split by the hashes of its keys, which fails where simHashMask makes them equal.
 	{"internal/runtime/maps/table.go", "const maxTableCapacity = 1024", extendLine, "* 32"},
 	// A mutex changes its order when a goroutine has waited for long, which must be by the node's clock.
 	{"runtime/sema.go", "func internal_sync_nanotime(", extendLine, "return time_runtimeNano()"},
@@ -97,7 +95,7 @@ func editedFiles(library string) (map[string]string, error) {
 		return nil, err
 	}
 	files["runtime/sim.go"] = runtimeFile
-	for _, e := range edits {
+	for _, e := range append(edits, fixedHashKeys(library)) {
 		if _, isRead := files[e.file]; !isRead {
 			text, err := os.ReadFile(filepath.Join(library, e.file))
 			if err != nil {
@@ -110,6 +108,16 @@ func editedFiles(library string) (map[string]string, error) {
 		}
 	}
 	return files, nil
+}
+
+// fixedHashKeys gives maps the same hash function in every process and on every processor.
+func fixedHashKeys(library string) edit {
+	const code = "for i := range hashkey { hashkey[i] = uintptr(uint64(2*i+1) * 0x9e3779b97f4a7c15) }; return"
+	const sinceGo127 = "internal/runtime/maps/runtime_alg.go"
+	if _, err := os.Stat(filepath.Join(library, sinceGo127)); err == nil {
+		return edit{sinceGo127, "func AlgInit(", extendLine, code}
+	}
+	return edit{"runtime/alg.go", "func alginit(", extendLine, code}
 }
 
 func (e edit) apply(text string) (string, error) {
@@ -127,9 +135,12 @@ func (e edit) apply(text string) (string, error) {
 	return before + e.anchor + line + " " + e.code + "\n" + after, nil
 }
 
-// editedMaps sends every hash of a map's key through simHash.
+// editedMaps applies simHashMask to every hash of a map's key. Since Go 1.27, small keys have calls of their own.
 func editedMaps(library string) (map[string]string, error) {
 	const folder, anchor = "internal/runtime/maps/", "typ.Hasher("
+	calls := strings.NewReplacer("it."+anchor, "simHashMask(it.typ.Key) & it."+anchor,
+		anchor, "simHashMask(typ.Key) & "+anchor,
+		"hash = memHash", "hash = simHashMask(typ.Key) & memHash")
 	entries, err := os.ReadDir(filepath.Join(library, folder))
 	if err != nil {
 		return nil, err
@@ -143,7 +154,6 @@ func editedMaps(library string) (map[string]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		calls := strings.NewReplacer("it."+anchor, "simHash(it.typ, ", anchor, "simHash(typ, ")
 		if edited := calls.Replace(string(text)); edited != string(text) {
 			files[folder+entry.Name()] = edited
 		}

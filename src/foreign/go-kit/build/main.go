@@ -10,9 +10,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -20,28 +23,35 @@ import (
 type toolchain struct{ GOROOT, GOVERSION, GOMODCACHE string }
 
 func main() {
-	if err := build(os.Args[1:]); err != nil {
+	tools, err := findToolchain()
+	if err == nil {
+		err = tools.build(os.Args[1:])
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
 }
 
-func build(arguments []string) error {
-	var tools toolchain
+func findToolchain() (tools toolchain, err error) {
 	values, err := exec.Command("go", "env", "-json", "GOROOT", "GOVERSION", "GOMODCACHE").Output()
 	if err == nil {
 		err = json.Unmarshal(values, &tools)
 	}
 	if err != nil {
-		return fmt.Errorf("go env: %w", err)
+		return tools, fmt.Errorf("go env: %w", err)
 	}
-	files, err := editedFiles(filepath.Join(tools.GOROOT, "src"))
+	return tools, nil
+}
+
+func (t toolchain) build(arguments []string) error {
+	files, err := editedFiles(filepath.Join(t.GOROOT, "src"))
 	if err != nil {
-		return fmt.Errorf("the kit does not fit %s: %w", tools.GOVERSION, err)
+		return t.refusal(err.Error())
 	}
-	root, err := tools.rootForOverlay()
+	root, err := t.rootForOverlay()
 	if err != nil {
-		return fmt.Errorf("cannot copy %s out of the module cache: %w", tools.GOVERSION, err)
+		return fmt.Errorf("cannot copy %s out of the module cache: %w", t.GOVERSION, err)
 	}
 	folder, err := os.MkdirTemp("", "kraftbed-overlay")
 	if err != nil {
@@ -55,11 +65,30 @@ func build(arguments []string) error {
 	arguments = append([]string{"build", "-overlay", overlay}, arguments...)
 	command := exec.Command(filepath.Join(root, "bin", "go"), arguments...)
 	command.Env = append(os.Environ(), "GOROOT="+root, "GOTOOLCHAIN=local")
-	command.Stdout, command.Stderr = os.Stdout, os.Stderr
-	if command.Run() != nil {
-		return errors.New("go build has failed")
+	output, err := command.CombinedOutput()
+	if cause, isInOverlay := errorInOverlay(string(output), files); err != nil && isInOverlay {
+		return t.refusal(strings.TrimPrefix(cause, folder+string(filepath.Separator)))
+	}
+	os.Stderr.Write(output)
+	if err != nil {
+		return fmt.Errorf("go build: %w", err)
 	}
 	return nil
+}
+
+func (t toolchain) refusal(cause string) error {
+	return fmt.Errorf("the kit does not fit %s: %s; use Go 1.25, 1.26 or 1.27", t.GOVERSION, cause)
+}
+
+// errorInOverlay returns the compiler's first error in an edited package. Go heads a package's errors with "# path".
+func errorInOverlay(output string, files map[string]string) (line string, isFound bool) {
+	for _, file := range slices.Sorted(maps.Keys(files)) {
+		if _, lines, isFound := strings.Cut(output, "# "+path.Dir(file)+"\n"); isFound {
+			line, _, _ = strings.Cut(lines, "\n")
+			return line, true
+		}
+	}
+	return "", false
 }
 
 // rootForOverlay copies a toolchain that Go has downloaded, once: Go refuses overlays below its module cache.
