@@ -40,21 +40,22 @@ func (n *Node) OpenJournal(name string) (*Journal, [][]byte) {
 
 // Append returns when the record is durable. Without the feature [Entries], the description may be empty.
 func (j *Journal) Append(record []byte, description Stored) {
-	j.Write(record, description)
+	j.Write(record)
+	j.Describe(description)
 	j.Sync()
 }
 
-// Write is Append without the sync. It does not block.
-func (j *Journal) Write(record []byte, description Stored) {
+// Write, Describe and Sync are the parts of Append. Only Sync blocks.
+func (j *Journal) Write(record []byte) {
 	frame := append(make([]byte, headerBytes, headerBytes+len(record)), record...)
 	binary.LittleEndian.PutUint32(frame[checksumBytes:], uint32(len(record)))
 	binary.LittleEndian.PutUint32(frame, crc32.ChecksumIEEE(frame[checksumBytes:]))
 	j.file.Write(j.size, frame)
-	j.file.Describe(description)
 	j.size += len(frame)
 }
 
-func (j *Journal) Sync() { j.file.Sync() }
+func (j *Journal) Describe(description Stored) { j.file.Describe(description) }
+func (j *Journal) Sync()                       { j.file.Sync() }
 
 func firstRecord(content []byte) (record []byte, isWhole bool) {
 	if len(content) < headerBytes {

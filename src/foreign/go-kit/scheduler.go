@@ -120,3 +120,6 @@ func (n *Node) onResumeTasks(*message) {
 		s.stalls = nil
 	}
 }
+
+// HasStalls says whether the fault task_stall is active at this node.
+func (n *Node) HasStalls() bool { return n.scheduler.stalls != nil }

@@ -1,0 +1,103 @@
+// Command probe is the core of the kit's tests. The value of an append names an action, which logs what it sees.
+package main
+
+import (
+	"fmt"
+	"io"
+	"log"
+	"math/rand/v2"
+	"runtime"
+	"sync"
+	"time"
+
+	"kraftbed/kit"
+)
+
+type probe struct {
+	*kit.Node
+	mu sync.Mutex
+}
+
+func main() {
+	kit.Main(kit.Core{Name: "probe", Version: "1"}, func(n *kit.Node) *probe { return &probe{Node: n} })
+}
+
+func (p *probe) View() kit.View {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return kit.View{Role: kit.Follower, Leader: kit.None, Vote: kit.None}
+}
+
+func (p *probe) Append(action []byte) (uint64, error) {
+	actions[string(action)](p)
+	return 1, nil
+}
+
+var actions = map[string]func(*probe){
+	"race":   race,
+	"panic":  func(*probe) { panic("on purpose") },
+	"fatal":  func(*probe) { log.Fatal("on purpose") },
+	"unlock": func(p *probe) { p.mu.Unlock() },
+	"lock":   func(p *probe) { p.mu.Lock() },
+	"count":  func(*probe) { log.Print(runtime.NumGoroutine()) },
+	"poll":   poll,
+	"spin":   spin,
+	"write":  write,
+	"read":   read,
+}
+
+// race shows the order of goroutines, of select and of maps, and random numbers.
+func race(p *probe) {
+	var group sync.WaitGroup
+	names, addresses := map[string]int{}, map[*int]bool{}
+	for i := range 20 {
+		group.Go(func() {
+			runtime.GC()
+			p.mu.Lock()
+			defer p.mu.Unlock()
+			names[fmt.Sprint(i)], addresses[&i] = rand.N(100), true
+			select {
+			case <-time.After(0):
+				log.Print(i)
+			case <-time.After(0):
+			}
+		})
+	}
+	group.Wait()
+	for name, number := range names {
+		log.Print(name, " ", number)
+	}
+	for address := range addresses {
+		log.Print(*address)
+	}
+}
+
+func poll(p *probe) {
+	for p.View().Role != kit.Leader {
+	}
+}
+
+func spin(*probe) {
+	for begin := time.Now(); time.Since(begin) < time.Second; {
+	}
+}
+
+func write(p *probe) {
+	conn, err := p.Dial(1, time.Minute)
+	if err != nil {
+		panic(err)
+	}
+	defer conn.Close()
+	for digit := range 10 {
+		fmt.Fprint(conn, digit)
+	}
+}
+
+func read(p *probe) {
+	conn, err := p.Listen().Accept()
+	if err != nil {
+		panic(err)
+	}
+	text, err := io.ReadAll(conn)
+	log.Println(string(text), err)
+}

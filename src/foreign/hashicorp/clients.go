@@ -1,0 +1,63 @@
+// The operations of clients and of the operator, as calls of the library's API.
+
+package main
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/hashicorp/raft"
+	"kraftbed/kit"
+)
+
+const transferAttempts = 3
+
+func (s *server) Append(value []byte) (uint64, error) {
+	future := s.raft.Apply(value, 0)
+	if err := await(future); err != nil {
+		return 0, err
+	}
+	return future.Index(), nil
+}
+
+// AwaitRead needs one barrier in each term, after which the state machine has all entries of earlier leaders.
+// Later reads only verify that the node still leads.
+func (s *server) AwaitRead() error {
+	term := s.raft.CurrentTerm()
+	if s.barrierTerm != term || s.node.IsOn(barrierReads) {
+		err := await(s.raft.Barrier(0))
+		if err == nil {
+			s.barrierTerm = term
+		}
+		return err
+	}
+	err := await(s.raft.VerifyLeader())
+	if err == nil && s.raft.CurrentTerm() != term {
+		return raft.ErrLeadershipLost
+	}
+	return err
+}
+
+func (s *server) Resign() {
+	for range transferAttempts {
+		if s.raft.State() != raft.Leader || s.raft.LeadershipTransfer().Error() == nil {
+			return
+		}
+	}
+}
+
+func (s *server) Shutdown() {
+	s.Resign()
+	check(s.raft.Shutdown().Error())
+}
+
+// await marks the errors that the library returns before it has written an entry.
+func await(future raft.Future) error {
+	err := future.Error()
+	for _, refusal := range []error{raft.ErrNotLeader, raft.ErrLeadershipTransferInProgress, raft.ErrEnqueueTimeout} {
+		if errors.Is(err, refusal) {
+			return fmt.Errorf("%w: %w", kit.ErrRefused, err)
+		}
+	}
+	return err
+}

@@ -1,0 +1,107 @@
+// Cures: switches that take one known finding away, so that a run can go on to whatever lies behind it. All are off
+// until a run has met the finding. known/all.json names the cure of each finding.
+
+package main
+
+import (
+	"fmt"
+	"io"
+	"reflect"
+	"slices"
+
+	"github.com/hashicorp/raft"
+	"kraftbed/kit"
+)
+
+const (
+	queueHeartbeats      = "queue_heartbeats"
+	barrierReads         = "barrier_reads"
+	dropConflictingLog   = "drop_conflicting_log"
+	trustSnapshot        = "trust_snapshot"
+	skipOlderSnapshots   = "skip_older_snapshots"
+	resignBeforeDemotion = "resign_before_demotion"
+	voteForNonvoters     = "vote_for_nonvoters"
+)
+
+var cures = []string{
+	queueHeartbeats, barrierReads, dropConflictingLog, trustSnapshot, skipOlderSnapshots, resignBeforeDemotion,
+	voteForNonvoters,
+}
+
+// queuesHeartbeat leaves a heartbeat to the main goroutine if either of the two could change term or role meanwhile.
+func (s *server) queuesHeartbeat(request *raft.AppendEntriesRequest) bool {
+	term := s.raft.CurrentTerm()
+	return s.node.IsOn(queueHeartbeats) && request.Term >= term &&
+		(request.Term > term || s.store.values.Term != term || s.raft.State() != raft.Follower || s.node.HasStalls())
+}
+
+// intercepts may change a request. It returns true if it has answered in the library's place.
+func (s *server) intercepts(rpc raft.RPC) bool {
+	switch request := rpc.Command.(type) {
+	case *raft.AppendEntriesRequest:
+		s.skipEntriesOfSnapshot(request)
+	case *raft.RequestVoteRequest:
+		s.passAsVoter(&request.RPCHeader)
+	case *raft.RequestPreVoteRequest:
+		s.passAsVoter(&request.RPCHeader)
+	case *raft.InstallSnapshotRequest:
+		if s.node.IsOn(skipOlderSnapshots) && request.LastLogIndex < s.shown.CommitIndex {
+			go func() {
+				_, err := io.Copy(io.Discard, rpc.Reader)
+				rpc.Respond(&raft.InstallSnapshotResponse{Term: s.raft.CurrentTerm(), Success: true}, err)
+			}()
+			return true
+		}
+	}
+	return false
+}
+
+// skipEntriesOfSnapshot spares the library the lookup of compacted entries. They are committed, so they match.
+func (s *server) skipEntriesOfSnapshot(request *raft.AppendEntriesRequest) {
+	previous, covered := request.PrevLogEntry, s.store.newestSnapshot().Index
+	if !s.node.IsOn(trustSnapshot) || previous > covered || previous == s.store.end() {
+		return
+	}
+	if _, isThere := s.store.logs[max(previous, 1)]; isThere {
+		return
+	}
+	request.LeaderCommitIndex = min(request.LeaderCommitIndex, previous+uint64(len(request.Entries)))
+	request.Entries = slices.DeleteFunc(request.Entries, func(entry *raft.Log) bool { return entry.Index <= covered })
+	request.PrevLogEntry = 0
+}
+
+// passAsVoter gives a candidate the id of a voter. The library checks the id, and votes for the address.
+func (s *server) passAsVoter(candidate *raft.RPCHeader) {
+	if voters := s.Members().Voters; s.node.IsOn(voteForNonvoters) && !slices.Contains(voters, nodeOf(candidate.ID)) {
+		candidate.ID = []byte(idOf(voters[0]))
+	}
+}
+
+// conflictingLog returns the entries to delete together with storing a snapshot, and makes the library forget them.
+func (s *server) conflictingLog(snapshot kit.Snapshot) *span {
+	if !s.node.IsOn(dropConflictingLog) || snapshot.Index <= s.store.newestSnapshot().Index ||
+		s.store.logs[snapshot.Index].Term == snapshot.Term || s.store.last <= s.shown.CommitIndex {
+		return nil
+	}
+	*field[uint64](s.raft, "lastLogIndex"), *field[uint64](s.raft, "lastLogTerm") = snapshot.Index, snapshot.Term
+	return &span{s.store.first, s.store.last}
+}
+
+func (s *server) resignsInsteadOfDemoting(changed int) bool {
+	if !s.node.IsOn(resignBeforeDemotion) || changed != s.node.ID {
+		return false
+	}
+	go s.Resign()
+	return true
+}
+
+// field returns the address of a private field.
+func field[Type any](of *raft.Raft, path ...string) *Type {
+	value := reflect.ValueOf(of).Elem()
+	for _, name := range path {
+		if value = value.FieldByName(name); !value.IsValid() {
+			panic(fmt.Sprintf("the adapter needs the field %s, which this version of the library lacks", name))
+		}
+	}
+	return reflect.NewAt(value.Type(), value.Addr().UnsafePointer()).Interface().(*Type)
+}

@@ -1,0 +1,94 @@
+// Starts the library on one node, and shows its state.
+
+package main
+
+import (
+	"log"
+	"time"
+
+	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/raft"
+	"kraftbed/kit"
+)
+
+type server struct {
+	node  *kit.Node
+	raft  *raft.Raft
+	store *store
+
+	shown       kit.View
+	ledTerm     uint64 // The last term that this node has led.
+	barrierTerm uint64 // The last term in which this node has committed a barrier.
+}
+
+// entryBytes converts the scenario's distance between snapshots, because the library counts entries.
+const entryBytes = 64
+
+func start(node *kit.Node) *server {
+	s := &server{node: node, store: openStore(node)}
+	config := configOf(node)
+	transport := newTransport(s, config.Logger)
+	if s.store.values.Term == 0 {
+		s.store.bootstrap(config, transport)
+	}
+	var err error
+	s.raft, err = raft.NewRaft(config, machine{node}, s.store, s.store, snapshots{s}, transport)
+	check(err)
+	// A filter runs within each change of role or leader, so no such change is missed.
+	s.raft.RegisterObserver(raft.NewObserver(nil, false, func(*raft.Observation) bool {
+		node.ShowView()
+		return false
+	}))
+	return s
+}
+
+func configOf(node *kit.Node) *raft.Config {
+	config, timeout := raft.DefaultConfig(), node.ElectionTimeout()
+	config.LocalID = idOf(node.ID)
+	config.ElectionTimeout, config.HeartbeatTimeout, config.LeaderLeaseTimeout = timeout, timeout, timeout/2
+	// An idle leader sends an append after this time. The default, a twentieth, would cause most steps of a run.
+	config.CommitTimeout = timeout / 5
+	config.PreVoteDisabled, config.BatchApplyCh = !node.IsOn("pre_vote"), node.IsOn("batch_apply")
+	config.MaxAppendEntries = node.Number("append_entries", config.MaxAppendEntries)
+	config.TrailingLogs = uint64(node.Number("trailing_logs", int(config.TrailingLogs)))
+	config.ShutdownOnRemove, config.NoLegacyTelemetry = false, true
+	config.SnapshotInterval = 365 * 24 * time.Hour
+	if node.IsOn("snapshots") {
+		config.SnapshotInterval = timeout / 4
+		config.SnapshotThreshold = uint64(1 + node.Number("snapshot_bytes", 0)/entryBytes)
+	}
+	config.Logger = hclog.NewNullLogger()
+	if node.IsOn("log") {
+		config.Logger = hclog.New(&hclog.LoggerOptions{Output: log.Writer(), Level: hclog.Debug, DisableTime: true})
+	}
+	return config
+}
+
+func (s *server) View() kit.View {
+	_, leader := s.raft.LeaderWithID()
+	view := kit.View{
+		Role:   kit.Follower,
+		Term:   s.raft.CurrentTerm(),
+		Leader: nodeOf(leader),
+		Vote:   kit.None,
+		// A snapshot is committed, but the library does not raise its commit index for one.
+		CommitIndex: max(s.raft.CommitIndex(), s.store.newestSnapshot().Index),
+		LastIndex:   s.store.end(),
+	}
+	if vote := s.store.wholeVote; vote.Term == view.Term {
+		view.Vote = vote.For
+	}
+	// The library's state Candidate begins before the term is raised, and includes the pre-vote.
+	switch state := s.raft.State(); {
+	case state == raft.Leader:
+		view.Role, view.Leader, s.ledTerm = kit.Leader, s.node.ID, view.Term
+	case state == raft.Candidate && (view.Term > s.shown.Term || s.shown.Role == kit.Candidate):
+		view.Role = kit.Candidate
+	case state == raft.Candidate:
+		view.Role = kit.Prospective
+	case view.Term == s.ledTerm:
+		view.Role = kit.Resigned
+	}
+	s.shown = view
+	return view
+}

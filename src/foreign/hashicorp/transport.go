@@ -1,0 +1,76 @@
+// The library's NetworkTransport on the kit's connections.
+
+package main
+
+import (
+	"net"
+	"time"
+
+	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/raft"
+	"kraftbed/kit"
+)
+
+// A transport shows each request to the cures before the library gets it. Without a cure it changes nothing.
+type transport struct {
+	*raft.NetworkTransport
+	server   *server
+	requests chan raft.RPC
+}
+
+const pooledConnsMax = 3
+
+func newTransport(s *server, logger hclog.Logger) *transport {
+	network := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
+		Stream:                  streams{s.node.Listen(), s.node},
+		Logger:                  logger,
+		MaxPool:                 pooledConnsMax,
+		MaxRPCsInFlight:         s.node.Number("rpcs_in_flight", raft.DefaultMaxRPCsInFlight),
+		Timeout:                 s.node.RequestTimeout(),
+		MsgpackUseNewTimeFormat: true,
+	})
+	t := &transport{network, s, make(chan raft.RPC)}
+	go func() {
+		for rpc := range network.Consumer() {
+			if !s.intercepts(rpc) {
+				t.requests <- rpc
+			}
+		}
+	}()
+	return t
+}
+
+func (t *transport) Consumer() <-chan raft.RPC { return t.requests }
+
+func (t *transport) SetHeartbeatHandler(fastPath func(raft.RPC)) {
+	t.NetworkTransport.SetHeartbeatHandler(func(rpc raft.RPC) {
+		if t.server.queuesHeartbeat(rpc.Command.(*raft.AppendEntriesRequest)) {
+			t.requests <- rpc
+		} else {
+			fastPath(rpc)
+		}
+	})
+}
+
+// streams is the transport's StreamLayer.
+type streams struct {
+	*kit.Listener
+	node *kit.Node
+}
+
+func (s streams) Dial(address raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
+	conn, err := s.node.Dial(nodeOf(address), timeout)
+	if err != nil {
+		return nil, err
+	}
+	conn.Describe = new(requests).label
+	return conn, nil
+}
+
+func (s streams) Accept() (net.Conn, error) {
+	accepted, err := s.Listener.Accept()
+	if conn, isOpen := accepted.(*kit.Conn); isOpen {
+		conn.Describe = func(response []byte) kit.Label { return labelResponse(conn.LastRead(), response) }
+	}
+	return accepted, err
+}
