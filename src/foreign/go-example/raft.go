@@ -93,6 +93,7 @@ type Raft struct {
 	role        Role
 	leader      int
 	commitIndex int
+	lastApplied int
 	deadline    time.Time // Of the next election.
 	votes       int
 	followers   []*follower
@@ -306,11 +307,12 @@ func (r *Raft) commitReplicated() {
 }
 
 func (r *Raft) commit(index int) {
-	for r.commitIndex < index {
-		r.commitIndex++
-		r.Apply(r.commitIndex, r.log[r.commitIndex-1].Command)
-		r.changed.Broadcast()
+	r.commitIndex = max(r.commitIndex, index)
+	for r.lastApplied < r.commitIndex {
+		r.lastApplied++
+		r.Apply(r.lastApplied, r.log[r.lastApplied-1].Command)
 	}
+	r.changed.Broadcast()
 }
 
 // State.
