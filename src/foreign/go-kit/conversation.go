@@ -51,7 +51,9 @@ func Main[S Server](core Core, start func(*Node) S) {
 
 	runtime.GOMAXPROCS(1)
 	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(300)
+		debug.SetGCPercent(150)
+		// Untouched memory costs nothing, and makes collections of a small heap rarer.
+		defer runtime.KeepAlive(make([]byte, 16<<20))
 	}
 	answers := os.Stdout
 	os.Stdout, time.Local, cryptorand.Reader = os.Stderr, time.UTC, seededReader{}

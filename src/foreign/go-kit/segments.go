@@ -40,11 +40,14 @@ const unknownPort port = 0
 
 // Times are counted in rounds, so that all connections of a node share one timer.
 const (
-	roundsPerElectionTimeout = 4
-	keepAliveRounds          = 12
-	giveUpRounds             = 24
-	resentSegmentsMax        = 16 // In one round.
+	roundsPerRequestTimeout = 4
+	keepAliveRounds         = 32
+	giveUpRounds            = 20
+	resentSegmentsMax       = 16 // In one round.
 )
+
+// The pauses grow, so that a slow network does not get ever more messages.
+var resendRounds = []int{2, 4, 8, 16}
 
 // sockets has the connections of a node.
 type sockets struct {
@@ -88,7 +91,7 @@ func (s *sockets) open(peer int, remote port) *Conn {
 
 func (s *sockets) runRounds() {
 	for len(s.conns) > 0 {
-		time.Sleep(s.node.ElectionTimeout() / roundsPerElectionTimeout)
+		time.Sleep(s.node.RequestTimeout() / roundsPerRequestTimeout)
 		s.conns = slices.DeleteFunc(s.conns, (*Conn).isGone)
 		for _, c := range s.conns {
 			c.onRound()
@@ -153,11 +156,13 @@ func (s *stream) onSegment(arrived *segment) {
 func (s *stream) onRound() {
 	s.quietRounds++
 	switch {
+	case len(s.unacknowledged) == 0:
+		if s.quietRounds >= keepAliveRounds {
+			s.transmit(emptySegment, nil, Label{Kind: "tcp_keep_alive"})
+		}
 	case s.quietRounds >= giveUpRounds:
 		s.fail(syscall.ETIMEDOUT)
-	case len(s.unacknowledged) == 0 && s.quietRounds >= keepAliveRounds:
-		s.transmit(emptySegment, nil, Label{Kind: "tcp_keep_alive"})
-	case s.quietRounds%2 == 0:
+	case slices.Contains(resendRounds, s.quietRounds):
 		// The Raft has sent the message once, and the judge has seen its label then.
 		for _, p := range s.unacknowledged[:min(len(s.unacknowledged), resentSegmentsMax)] {
 			s.node.send(s.peer, p, Label{Kind: "tcp_resend"})

@@ -5,6 +5,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"time"
 
 	"github.com/hashicorp/raft"
 	"kraftbed/kit"
@@ -46,8 +47,14 @@ func (s *server) Resign() {
 	}
 }
 
+// Shutdown lets a leader wait for its successor, which may need this node's vote.
 func (s *server) Shutdown() {
-	s.Resign()
+	if s.raft.State() == raft.Leader && s.raft.LeadershipTransfer().Error() == nil {
+		timeout := s.node.ElectionTimeout()
+		for begin := time.Now(); s.shown.Leader == kit.None && time.Since(begin) < timeout; {
+			time.Sleep(timeout / 50)
+		}
+	}
 	check(s.raft.Shutdown().Error())
 }
 

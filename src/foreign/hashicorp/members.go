@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/hashicorp/raft"
 	"kraftbed/kit"
@@ -24,9 +25,9 @@ func (s *server) ChangeVoters(wanted []int) error {
 	if s.resignsInsteadOfDemoting(changed[0]) {
 		return fmt.Errorf("%w: another leader must demote this one", kit.ErrRefused)
 	}
-	// The library takes the request only when the last change is committed. With the index of the configuration,
-	// it refuses a request that another change has overtaken.
-	id, index, timeout := idOf(changed[0]), s.configurationIndex(), s.node.ElectionTimeout()/2
+	// The library takes the request only when the last change is committed, and the timeout turns that wait into
+	// a refusal. With the index of the configuration, it also refuses a request that another one has overtaken.
+	id, index, timeout := idOf(changed[0]), s.configurationIndex(), time.Millisecond
 	if slices.Contains(wanted, changed[0]) {
 		return await(s.raft.AddVoter(id, raft.ServerAddress(id), index, timeout))
 	}

@@ -43,9 +43,11 @@ func start(node *kit.Node) *server {
 }
 
 func configOf(node *kit.Node) *raft.Config {
-	config, timeout := raft.DefaultConfig(), node.ElectionTimeout()
+	// An election takes a connection, two calls and six syncs, and the library never extends its timeout.
+	// On slow networks that does not fit into the scenario's.
+	config, timeout := raft.DefaultConfig(), node.ElectionTimeout()*3/2
 	config.LocalID = idOf(node.ID)
-	config.ElectionTimeout, config.HeartbeatTimeout, config.LeaderLeaseTimeout = timeout, timeout, timeout/2
+	config.ElectionTimeout, config.HeartbeatTimeout, config.LeaderLeaseTimeout = timeout, timeout, timeout
 	// An idle leader sends an append after this time. The default, a twentieth, would cause most steps of a run.
 	config.CommitTimeout = timeout / 5
 	config.PreVoteDisabled, config.BatchApplyCh = !node.IsOn("pre_vote"), node.IsOn("batch_apply")
