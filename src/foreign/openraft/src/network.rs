@@ -3,8 +3,9 @@
 use std::time::Duration;
 
 use kit::NodeId;
+use kit::files::{self, Target};
 use kit::network::{self, Caller, Label, LogEnd};
-use openraft::errors::{NetworkError, RPCError, ReplicationClosed, StreamingError};
+use openraft::errors::{RPCError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::RPCOption;
 use openraft::raft::{AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, VoteRequest, VoteResponse};
 use openraft::raft::{TransferLeaderRequest, TransferLeaderResponse};
@@ -13,7 +14,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::node::Node;
-use crate::store::SavedSnapshot;
+use crate::store::{LOG_FILE, SavedSnapshot};
 use crate::types::{Snapshot, Types, Vote, epoch, last_epoch};
 
 #[derive(Serialize, Deserialize)]
@@ -58,6 +59,9 @@ impl Request {
             Self::Snapshot(vote, snapshot) => {
                 let end = snapshot.state.end;
                 let response = raft.install_full_snapshot(vote, snapshot.into()).await.ok()?;
+                if node.syncs_after_snapshot {
+                    files::sync(Target::File(LOG_FILE)).await;
+                }
                 // The leader counts this response as it counts one to an append.
                 let confirmed = (response.vote == vote).then_some(end);
                 caller.reply(Label::append_response(epoch(response.vote.leader_id), confirmed), response);
@@ -103,9 +107,9 @@ impl RaftNetworkFactory<Types> for Network {
 pub struct Peer(NodeId);
 
 impl Peer {
-    async fn call<R: DeserializeOwned>(&self, request: Request, option: RPCOption) -> Result<R, NetworkError<Types>> {
+    async fn call<R: DeserializeOwned>(&self, request: Request, option: RPCOption) -> Result<R, Unreachable<Types>> {
         let response = request.call(self.0, option.hard_ttl()).await;
-        response.ok_or_else(|| NetworkError::new(&AnyError::error("the call has timed out")))
+        response.ok_or_else(|| Unreachable::new(&AnyError::error("the call has timed out")))
     }
 }
 

@@ -8,25 +8,24 @@ use kit::network::Caller;
 use kit::{Bytes, Core, Failure, Hello, NodeId, Start, tasks};
 use openraft::async_runtime::WatchReceiver;
 use openraft::errors::{ClientWriteError, Fatal, RaftError};
-use openraft::{ReadPolicy, ServerState};
-use tokio::sync::Mutex;
+use openraft::{Precondition, ReadPolicy, ServerState};
 
 use crate::log_store::LogStore;
 use crate::network::{Network, Request};
 use crate::settings;
 use crate::state_machine::StateMachine;
 use crate::store::SharedStore;
-use crate::types::{LogId, Raft, members};
+use crate::types::{LogId, Raft, StoredMembership, members};
 
 #[derive(Clone)]
 pub struct Node {
     id: NodeId,
     pub raft: Raft,
+    /// A cure: openraft confirms a snapshot at once if its log has these entries, even before they are synced.
+    pub syncs_after_snapshot: bool,
     election_timeout: Duration,
     /// The last entry at the start, if this node has restored its leadership.
     restored_up_to: Option<LogId>,
-    /// Held during each call of `change_membership`.
-    changing: Arc<Mutex<()>>,
 }
 
 impl Core for Node {
@@ -44,10 +43,10 @@ impl Core for Node {
         let raft = raft.unwrap_or_else(|error| panic!("openraft cannot start: {error}"));
         let node = Self {
             id: start.node,
+            syncs_after_snapshot: start.is_on("sync_after_snapshot"),
             raft,
             election_timeout: start.election_timeout(),
             restored_up_to,
-            changing: Arc::default(),
         };
         tasks::spawn(node.clone().supervise());
         node
@@ -76,12 +75,12 @@ impl Core for Node {
     }
 
     async fn change_voters(&self, voters: BTreeSet<NodeId>) -> Result<(), Failure> {
-        if !self.raft.is_leader() {
+        let membership = self.raft.server_metrics().borrow_watched().membership_config.clone();
+        // openraft can go from one joint configuration to the next. The protocol demands a refusal.
+        if !self.raft.is_leader() || !members(membership.membership()).outgoing.is_empty() {
             return Err(Failure::Refused);
         }
-        let _changing = self.changing.try_lock();
-        // The call writes two entries, and the first may survive an error.
-        self.raft.change_membership(voters, KEEP_AS_LEARNERS).await.map(drop).or(Err(Failure::Unknown))
+        self.change(&membership, voters).await
     }
 
     async fn resign(&self) {
@@ -117,8 +116,8 @@ impl Node {
             let members = members(state.membership_config.membership());
             let is_complete = members.outgoing.is_empty() && members.voters.contains(&self.id);
             if state.state == ServerState::Leader && !is_complete {
-                self.complete_change().await;
                 tokio::time::sleep(self.election_timeout / 4).await;
+                self.complete_change().await;
             } else if server.changed().await.is_err() {
                 break;
             }
@@ -131,14 +130,22 @@ impl Node {
 
     /// openraft stays in a joint configuration whose call has failed, and lets a demoted leader go on leading.
     async fn complete_change(&self) {
-        let _changing = self.changing.lock().await;
         let state = self.raft.server_metrics().borrow_watched().clone();
+        if state.membership_config != state.committed_membership_config {
+            return;
+        }
         let members = members(state.membership_config.membership());
         if !members.outgoing.is_empty() {
-            let _ = self.raft.change_membership(members.voters, KEEP_AS_LEARNERS).await;
-        } else if !members.voters.contains(&self.id) && state.membership_config == state.committed_membership_config {
+            let _ = self.change(&state.membership_config, members.voters).await;
+        } else if !members.voters.contains(&self.id) {
             self.resign().await;
         }
+    }
+
+    async fn change(&self, from: &StoredMembership, voters: BTreeSet<NodeId>) -> Result<(), Failure> {
+        let unchanged = Precondition::LastMembershipLogId { last_membership_log_id: *from.log_id() };
+        // The call writes two entries, and the first may survive an error.
+        self.raft.change_membership_if(voters, KEEP_AS_LEARNERS, [unchanged]).await.map(drop).or(Err(Failure::Unknown))
     }
 
     /// If this node leads: the other voter with the longest log.

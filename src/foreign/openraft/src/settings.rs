@@ -13,15 +13,17 @@ pub fn hello() -> Hello {
     hello.features.extend([Feature::JointChanges, Feature::InitialState, Feature::ResumedLeadership]);
     hello.settings.extend([
         ("pre_vote", Setting::ON_OR_OFF),
+        ("check_quorum", Setting::ON_OR_OFF),
         ("save_committed", Setting::ON_OR_OFF),
         ("payload_entries", Setting::Number(1, 300)),
         ("entries_kept", Setting::Number(0, 100)),
         ("no_leader_restore", Setting::OFF),
+        ("sync_after_snapshot", Setting::OFF),
     ]);
     hello.promises.extend([
         ("datagram_reads", vec![]),
         ("prompt_handover", vec![]),
-        ("harmless_isolation", vec!["pre_vote"]),
+        ("harmless_isolation", vec!["pre_vote", "check_quorum"]),
     ]);
     hello
 }
@@ -39,10 +41,12 @@ pub fn config(start: &Start) -> Config {
         election_timeout_max: timeout_ms,
         heartbeat_interval: timeout_ms / 3,
         install_snapshot_timeout: timeout_ms,
-        backoff: format!("{}ms ...{}ms", timeout_ms.div_ceil(10), timeout_ms / 2),
+        // Retries renew the leases of followers. The longest delay lets them replace a leader that hears no response.
+        backoff: format!("{}ms ...{}ms", timeout_ms / 4, 3 * timeout_ms),
         snapshot_policy,
         max_payload_entries: start.number("payload_entries").unwrap_or(defaults.max_payload_entries),
         max_in_snapshot_log_to_keep: start.number("entries_kept").unwrap_or(defaults.max_in_snapshot_log_to_keep),
+        quorum_loss_probe_interval: start.is_on("check_quorum").then_some(3 * timeout_ms),
         enable_pre_vote: Some(start.is_on("pre_vote")),
         enable_leader_restore: Some(!start.is_on("no_leader_restore")),
         ..defaults

@@ -214,5 +214,5 @@ fn first_entry(start: &Start) -> Entry {
     Entry { log_id: LogId::new(LeaderId { term: 0, node_id: 0 }, 0), payload: EntryPayload::Membership(membership) }
 }
 
-const LOG_FILE: &str = "log";
+pub const LOG_FILE: &str = "log";
 const SNAPSHOT_FILE: &str = "snapshots";

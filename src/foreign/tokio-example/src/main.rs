@@ -55,16 +55,15 @@ impl Core for Adapter {
     }
 
     async fn append(&self, value: Bytes) -> Result<u64, Failure> {
-        match self.0.propose(Some(value.to_vec())).await {
+        match self.0.propose(value.to_vec()).await {
             Ok(index) => Ok(index as u64),
             Err(ProposeError::NotLeader) => Err(Failure::Refused),
             Err(ProposeError::LeadershipLost) => Err(Failure::Unknown),
         }
     }
 
-    /// When a new empty entry is applied, so are all that were committed before the read began.
     async fn read(&self) -> Result<(), Failure> {
-        self.0.propose(None).await.map(drop).or(Err(Failure::Refused))
+        self.0.read_barrier().await.then_some(()).ok_or(Failure::Refused)
     }
 }
 
@@ -106,7 +105,7 @@ impl Host for Simulated {
             role: match state.role {
                 Role::Follower => facts::Role::Follower,
                 Role::Candidate { .. } => facts::Role::Candidate,
-                Role::Leader { .. } => facts::Role::Leader,
+                Role::Leader(_) => facts::Role::Leader,
             },
             epoch: state.durable.term,
             leader: state.leader,

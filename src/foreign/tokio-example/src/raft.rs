@@ -1,7 +1,7 @@
 //! A small Raft for tokio: elections and log replication, as in figure 2 of the Raft paper. Its voters never change.
 //!
 //! One task owns the state, and takes events from a channel. Each call to a peer has a task of its own. A [`Host`]
-//! supplies the network, the disk and the state machine. Entries are counted from 0, and an *end* is a number of entries.
+//! supplies the network, the disk and the state machine. Indexes begin at 0, and an *end* is a number of entries.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -52,10 +52,16 @@ impl Raft {
     }
 
     /// Returns the index of the new entry when it is applied.
-    pub async fn propose(&self, command: Option<Vec<u8>>) -> Result<usize, ProposeError> {
+    pub async fn propose(&self, command: Vec<u8>) -> Result<usize, ProposeError> {
         let (client, result) = oneshot::channel();
         self.0.send(Event::Proposal(command, client)).or(Err(ProposeError::NotLeader))?;
         result.await.unwrap_or(Err(ProposeError::LeadershipLost))
+    }
+
+    /// Waits until all that was committed before this call is applied. Returns false if the node does not lead.
+    pub async fn read_barrier(&self) -> bool {
+        let (reader, confirmed) = oneshot::channel();
+        self.0.send(Event::Read(reader)).is_ok() && confirmed.await.is_ok()
     }
 }
 
@@ -132,13 +138,26 @@ pub struct State {
 pub enum Role {
     Follower,
     Candidate { votes: BTreeSet<NodeId> },
-    Leader { followers: BTreeMap<NodeId, Progress>, clients: BTreeMap<usize, Client> },
+    Leader(Leader),
 }
 
-#[derive(Clone, Copy)]
-pub struct Progress {
+#[derive(Default)]
+pub struct Leader {
+    followers: BTreeMap<NodeId, Progress>,
+    /// Proposals that wait for the next write.
+    unsaved: Vec<Entry>,
+    /// By the index of their entry.
+    clients: BTreeMap<usize, Client>,
+    /// By their number. A read waits until a majority has answered a request that was sent after it.
+    readers: BTreeMap<u64, oneshot::Sender<()>>,
+    last_read: u64,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Progress {
     next: usize,
     matched_end: usize,
+    confirmed_read: u64,
     open_calls: usize,
 }
 
@@ -146,8 +165,14 @@ type Client = oneshot::Sender<Result<usize, ProposeError>>;
 
 enum Event {
     Request(NodeId, Request, oneshot::Sender<Response>),
-    CallEnded { peer: NodeId, call_term: u64, response: Option<Response> },
-    Proposal(Option<Vec<u8>>, Client),
+    CallEnded { peer: NodeId, term: u64, call: Call, response: Option<Response> },
+    Proposal(Vec<u8>, Client),
+    Read(oneshot::Sender<()>),
+}
+
+enum Call {
+    Vote,
+    Append { last_read: u64 },
 }
 
 struct Node<H> {
@@ -166,11 +191,18 @@ impl<H: Host> Node<H> {
             tokio::select! {
                 Some(event) = inbox.recv() => self.on_event(event).await,
                 () = sleep_until(self.deadline) => match self.state.role {
-                    Role::Leader { .. } => self.send_heartbeats(),
+                    Role::Leader(_) => self.send_heartbeats(),
                     _ => self.campaign().await,
                 },
             }
-            self.host.observe(&self.state);
+            // Events that have arrived meanwhile share one write.
+            for _ in 0..inbox.len() {
+                if let Ok(event) = inbox.try_recv() {
+                    self.on_event(event).await;
+                }
+            }
+            self.save_proposals().await;
+            self.make_progress();
         }
     }
 
@@ -179,24 +211,30 @@ impl<H: Host> Node<H> {
             Event::Request(peer, request, reply) => {
                 let _ = reply.send(self.on_request(peer, request).await);
             }
-            Event::CallEnded { peer, call_term, response } => {
+            Event::CallEnded { peer, term, call, response } => {
                 if let Some(Response::Vote { term, .. } | Response::Refused { term, .. }) = response {
                     self.on_term(term).await;
                 }
-                match response {
-                    _ if call_term != self.state.durable.term => {}
-                    Some(Response::Vote { is_granted: true, .. }) => self.count_vote(peer).await,
-                    Some(Response::Vote { .. }) => {}
-                    _ => self.on_append_ended(peer, response),
+                match (call, response) {
+                    _ if term != self.state.durable.term => {}
+                    (Call::Vote, Some(Response::Vote { is_granted: true, .. })) => self.count_vote(peer),
+                    (Call::Vote, _) => {}
+                    (Call::Append { last_read }, _) => self.on_append_ended(peer, response, last_read),
                 }
             }
             Event::Proposal(command, client) => match &mut self.state.role {
-                Role::Leader { clients, .. } => {
-                    clients.insert(self.state.durable.log.len(), client);
-                    self.append(command).await;
+                Role::Leader(leader) => {
+                    leader.clients.insert(self.state.durable.log.len() + leader.unsaved.len(), client);
+                    leader.unsaved.push(Entry { term: self.state.durable.term, command: Some(command) });
                 }
                 _ => drop(client.send(Err(ProposeError::NotLeader))),
             },
+            Event::Read(reader) => {
+                if let Role::Leader(leader) = &mut self.state.role {
+                    leader.last_read += 1;
+                    leader.readers.insert(leader.last_read, reader);
+                }
+            }
         }
     }
 
@@ -217,6 +255,7 @@ impl<H: Host> Node<H> {
             Request::Append { .. } if peer_term < term => Response::Refused { term, retry_from: 0 },
             Request::Append { previous, entries, commit_end, .. } => {
                 (self.state.role, self.state.leader) = (Role::Follower, Some(peer));
+                self.host.observe(&self.state);
                 self.postpone_election();
                 self.on_entries(previous, entries, commit_end).await
             }
@@ -244,7 +283,7 @@ impl<H: Host> Node<H> {
 
     async fn on_term(&mut self, term: u64) {
         if term > self.state.durable.term {
-            if matches!(self.state.role, Role::Leader { .. }) {
+            if matches!(self.state.role, Role::Leader(_)) {
                 self.postpone_election();
             }
             (self.state.role, self.state.leader) = (Role::Follower, None);
@@ -259,37 +298,39 @@ impl<H: Host> Node<H> {
         self.save(Change::Vote { term, vote: Some(self.config.id) }).await;
         self.postpone_election();
         for &peer in &self.config.peers {
-            self.call(peer, Request::Vote { term, log: self.state.durable.last() });
+            self.call(peer, Call::Vote, Request::Vote { term, log: self.state.durable.last() });
         }
-        self.count_vote(self.config.id).await;
+        self.count_vote(self.config.id);
     }
 
-    async fn count_vote(&mut self, voter: NodeId) {
+    fn count_vote(&mut self, voter: NodeId) {
         let Role::Candidate { votes } = &mut self.state.role else { return };
         votes.insert(voter);
         if votes.len() < self.majority() {
             return;
         }
         tracing::info!(term = self.state.durable.term, "leading");
-        let progress = Progress { next: self.state.durable.log.len(), matched_end: 0, open_calls: 0 };
+        let progress = Progress { next: self.state.durable.log.len(), ..Progress::default() };
         let followers = self.config.peers.iter().map(|&peer| (peer, progress)).collect();
-        self.state.role = Role::Leader { followers, clients: BTreeMap::new() };
+        // The entries of earlier terms are committed with this one.
+        let unsaved = vec![Entry { term: self.state.durable.term, command: None }];
+        self.state.role = Role::Leader(Leader { followers, unsaved, ..Leader::default() });
         self.state.leader = Some(self.config.id);
         self.host.observe(&self.state);
         self.send_heartbeats();
-        // The entries of earlier terms are committed with this one.
-        self.append(None).await;
     }
 
-    async fn append(&mut self, command: Option<Vec<u8>>) {
-        let entries = vec![Entry { term: self.state.durable.term, command }];
-        self.save(Change::Entries { from: self.state.durable.log.len(), entries }).await;
-        self.make_progress();
+    async fn save_proposals(&mut self) {
+        let Role::Leader(leader) = &mut self.state.role else { return };
+        let entries = std::mem::take(&mut leader.unsaved);
+        if !entries.is_empty() {
+            self.save(Change::Entries { from: self.state.durable.log.len(), entries }).await;
+        }
     }
 
-    fn on_append_ended(&mut self, peer: NodeId, response: Option<Response>) {
-        let Role::Leader { followers, .. } = &mut self.state.role else { return };
-        let progress = followers.get_mut(&peer).expect("invariant: every peer is a follower");
+    fn on_append_ended(&mut self, peer: NodeId, response: Option<Response>, last_read: u64) {
+        let Role::Leader(leader) = &mut self.state.role else { return };
+        let progress = leader.followers.get_mut(&peer).expect("invariant: every peer is a follower");
         progress.open_calls -= 1;
         match response {
             Some(Response::Appended { end, .. }) => {
@@ -299,21 +340,28 @@ impl<H: Host> Node<H> {
             Some(Response::Refused { retry_from, .. }) => progress.next = retry_from.max(progress.matched_end),
             _ => return,
         }
-        self.make_progress();
+        progress.confirmed_read = progress.confirmed_read.max(last_read);
     }
 
-    /// Commits the entries that a majority has, and sends more to each follower that has no open call.
+    /// Commits entries, confirms reads, and calls each follower that is behind and has no open call.
     fn make_progress(&mut self) {
-        let Role::Leader { followers, .. } = &self.state.role else { return };
-        let log_end = self.state.durable.log.len();
-        let mut ends: Vec<_> = followers.values().map(|progress| progress.matched_end).chain([log_end]).collect();
-        ends.sort_unstable();
-        let replicated = self.state.durable.position(ends[ends.len() - self.majority()]);
+        let Role::Leader(leader) = &self.state.role else { return };
+        let (log_end, last_read) = (self.state.durable.log.len(), leader.last_read);
+        let replicated = self.reached_by_majority(log_end, leader.followers.values().map(|peer| peer.matched_end));
+        let confirmed = self.reached_by_majority(last_read, leader.followers.values().map(|peer| peer.confirmed_read));
         // An entry of an earlier term can be overwritten although a majority has it: figure 8 of the paper.
-        if replicated.term == self.state.durable.term {
-            self.commit(replicated.end);
+        if self.state.durable.position(replicated).term == self.state.durable.term {
+            self.commit(replicated);
+            self.confirm_reads(confirmed);
         }
-        self.replicate(|progress| progress.open_calls == 0 && progress.next < log_end);
+        self.replicate(|peer| peer.open_calls == 0 && (peer.next < log_end || peer.confirmed_read < last_read));
+    }
+
+    fn confirm_reads(&mut self, last: u64) {
+        let Role::Leader(leader) = &mut self.state.role else { return };
+        while let Some(reader) = leader.readers.first_entry().filter(|reader| *reader.key() <= last) {
+            let _ = reader.remove().send(());
+        }
     }
 
     fn send_heartbeats(&mut self) {
@@ -322,15 +370,16 @@ impl<H: Host> Node<H> {
     }
 
     fn replicate(&mut self, is_due: impl Fn(&Progress) -> bool) {
-        let State { role: Role::Leader { followers, .. }, durable, commit_end, .. } = &mut self.state else { return };
+        let State { role: Role::Leader(leader), durable, commit_end, .. } = &mut self.state else { return };
         let mut requests = Vec::new();
-        for (&peer, progress) in followers.iter_mut().filter(|(_, progress)| is_due(progress)) {
+        for (&peer, progress) in leader.followers.iter_mut().filter(|(_, progress)| is_due(progress)) {
             progress.open_calls += 1;
             let previous = durable.position(progress.next);
             let entries = durable.log[progress.next..].iter().take(self.config.batch_entries_max).cloned().collect();
             requests.push((peer, Request::Append { term: durable.term, previous, entries, commit_end: *commit_end }));
         }
-        requests.into_iter().for_each(|(peer, request)| self.call(peer, request));
+        let last_read = leader.last_read;
+        requests.into_iter().for_each(|(peer, request)| self.call(peer, Call::Append { last_read }, request));
     }
 
     fn commit(&mut self, end: usize) {
@@ -339,23 +388,19 @@ impl<H: Host> Node<H> {
         self.host.observe(&self.state);
         for index in indexes {
             self.host.apply(index, &self.state.durable.log[index]);
-            if let Role::Leader { clients, .. } = &mut self.state.role
-                && let Some(client) = clients.remove(&index)
+            if let Role::Leader(leader) = &mut self.state.role
+                && let Some(client) = leader.clients.remove(&index)
             {
                 let _ = client.send(Ok(index));
             }
         }
     }
 
-    fn call(&self, peer: NodeId, request: Request) {
-        let (host, events, call_term) = (self.host.clone(), self.events.clone(), self.state.durable.term);
+    fn call(&self, peer: NodeId, call: Call, request: Request) {
+        let (host, events, term) = (self.host.clone(), self.events.clone(), self.state.durable.term);
         spawn(async move {
-            let is_append = matches!(request, Request::Append { .. });
             let response = host.call(peer, request).await;
-            // Only appends count as open calls, so a vote that has timed out needs no event.
-            if is_append || response.is_some() {
-                let _ = events.send(Event::CallEnded { peer, call_term, response });
-            }
+            let _ = events.send(Event::CallEnded { peer, term, call, response });
         });
     }
 
@@ -368,6 +413,12 @@ impl<H: Host> Node<H> {
     fn postpone_election(&mut self) {
         let timeout = self.config.election_timeout;
         self.deadline = Instant::now() + rand::random_range(timeout..timeout * 2);
+    }
+
+    fn reached_by_majority<T: Ord + Copy>(&self, own: T, peers: impl Iterator<Item = T>) -> T {
+        let mut values: Vec<T> = peers.chain([own]).collect();
+        values.sort_unstable();
+        values[values.len() - self.majority()]
     }
 
     fn majority(&self) -> usize {
