@@ -34,6 +34,8 @@ type Core struct {
 	Settings map[string]Setting
 	// Promises has the names of the protocol's promises, each with the switches that it needs.
 	Promises map[string][]string
+	// ReportingCures names the switches that call [Node.Cured]. A sweep turns them on from the start.
+	ReportingCures []string
 	// SourceHash identifies sources that have no checksum in go.sum.
 	SourceHash string
 }
@@ -96,7 +98,8 @@ func Range(low, high int) Setting { return Setting{low, high} }
 
 // hello answers the first message. Only the type of the server matters.
 func (c *Core) hello(server Server) map[string]any {
-	features := append([]Feature{"log", "settings", "promises", "background_syncs", "task_stalls"}, c.Features...)
+	features := []Feature{"log", "settings", "promises", "cures", "background_syncs", "task_stalls"}
+	features = append(features, c.Features...)
 	faults := strings.Fields(`cut cut_one_way isolate reset stall jitter drop duplicate reorder pause drift kill power
 		torn lost_sectors lost_entries slow_sync failed_sync kill_in_recovery`)
 	reads := "committed"
@@ -125,6 +128,7 @@ func (c *Core) hello(server Server) map[string]any {
 		"wire": "opaque", "files": "opaque", "disk": "blocking", "observers": c.HasObservers,
 		"operations": []string{"append", "read"}, "reads": reads, "records": "new", "view": c.Facts,
 		"faults": faults, "features": features, "settings": settings, "promises": promises,
+		"cures": map[string][]string{"reporting": append([]string{}, c.ReportingCures...)},
 	}
 }
 

@@ -23,6 +23,7 @@ type Node struct {
 	settings map[string]any
 	server   Server // nil while the node starts.
 	hasEnded bool
+	cured    []Cure // In this step.
 
 	scheduler scheduler
 	shown     shown
@@ -75,6 +76,16 @@ func (n *Node) Logf(format string, arguments ...any) {
 	}
 }
 
+// A Cure is a switch that has just prevented the violation of a known finding.
+type Cure struct {
+	Switch  string `json:"cure"`
+	Finding string `json:"finding"`
+	Text    string `json:"text"`
+}
+
+// Cured lets a sweep count a frequent finding without a second run.
+func (n *Node) Cured(cure Cure) { n.cured = append(n.cured, cure) }
+
 // step answers one message. No time passes in it.
 func (n *Node) step(m *message, handler func(*Node, *message)) {
 	n.process.steps.Add(1)
@@ -88,6 +99,10 @@ func (n *Node) step(m *message, handler func(*Node, *message)) {
 	n.out.close("],")
 	if hasTimer && !n.hasEnded {
 		n.out.number("next", uint64((time.Duration(next) + time.Millisecond - 1).Milliseconds()))
+	}
+	if n.cured != nil {
+		n.out.key("cured").json(n.cured)
+		n.cured = nil
 	}
 	n.out.end()
 	n.process.stepping.Store(nil)

@@ -1,5 +1,5 @@
-// Cures: switches that take one known finding away, so that a run can go on to whatever lies behind it. All are off
-// until a run has met the finding. known/all.json names the cure of each finding.
+// Cures: switches that take one known finding away, so that a run can go on to whatever lies behind it. known/all.json
+// names the cure of each finding. Only clear_old_candidate is on before a run has met its finding, which most runs do.
 
 package main
 
@@ -8,12 +8,18 @@ import (
 	"io"
 	"reflect"
 	"slices"
+	"strings"
+	"syscall"
 
 	"github.com/hashicorp/raft"
 	"kraftbed/kit"
 )
 
 const (
+	endOldTransfer       = "end_old_transfer"
+	retryAfterReset      = "retry_after_reset"
+	waitForSlowDisk      = "wait_for_slow_disk"
+	clearOldCandidate    = "clear_old_candidate"
 	queueHeartbeats      = "queue_heartbeats"
 	barrierReads         = "barrier_reads"
 	dropConflictingLog   = "drop_conflicting_log"
@@ -25,7 +31,25 @@ const (
 
 var cures = []string{
 	queueHeartbeats, barrierReads, dropConflictingLog, trustSnapshot, skipOlderSnapshots, resignBeforeDemotion,
-	voteForNonvoters,
+	voteForNonvoters, clearOldCandidate, endOldTransfer, retryAfterReset, waitForSlowDisk,
+}
+
+// candidateOfHalfVote is the stored candidate between the two writes of a vote. The library leaves the old one there.
+func (s *store) candidateOfHalfVote(term uint64) []byte {
+	if s.node.IsOn(clearOldCandidate) && term != s.values.VoteTerm {
+		return nil
+	}
+	return s.values.Candidate
+}
+
+func (s *store) reportClearedCandidate(vote kit.Vote) {
+	if old := s.wholeVote.For; s.node.IsOn(clearOldCandidate) && old != kit.None && old != vote.For {
+		const text = "node %d would store a vote of epoch %d for node %d, and then one for node %d"
+		s.node.Cured(kit.Cure{
+			Switch: clearOldCandidate, Finding: "torn_vote_skips_log_check",
+			Text: fmt.Sprintf(text, s.node.ID, vote.Term, old, vote.For),
+		})
+	}
 }
 
 // queuesHeartbeat leaves a heartbeat to the main goroutine if either of the two could change term or role meanwhile.
@@ -93,6 +117,35 @@ func (s *server) resignsInsteadOfDemoting(changed int) bool {
 	}
 	go s.Resign()
 	return true
+}
+
+// onObservation is called within each change of role or leader.
+func (s *server) onObservation(observed *raft.Observation) {
+	if observed.Data == raft.Leader && s.node.IsOn(endOldTransfer) {
+		*field[int32](s.raft, "leaderState", "leadershipTransferInProgress") = 0
+	}
+}
+
+// retried repeats a call that has met a pooled connection to a peer that has restarted since.
+func (s *server) retried(call func() error) error {
+	for retries := 0; ; retries++ {
+		err := call()
+		// MessagePack's errors do not wrap their cause.
+		isReset := err != nil && strings.Contains(err.Error(), syscall.ECONNRESET.Error())
+		if !isReset || !s.node.IsOn(retryAfterReset) || retries == pooledConnsMax {
+			return err
+		}
+	}
+}
+
+// fitTimeoutToDisk extends an election timeout that ends before the candidate has stored its term and its vote.
+func (s *server) fitTimeoutToDisk() {
+	const syncsOfCandidate = 3
+	config, needed := s.raft.ReloadableConfig(), syncsOfCandidate*s.store.syncTime
+	if s.node.IsOn(waitForSlowDisk) && config.ElectionTimeout < needed {
+		config.ElectionTimeout = 2 * needed
+		check(s.raft.ReloadConfig(config))
+	}
 }
 
 // field returns the address of a private field.

@@ -30,13 +30,14 @@ func main() {
 		settings[cure] = kit.Off()
 	}
 	kit.Main(kit.Core{
-		Name:         "hashicorp",
-		Version:      version(),
-		SourceHash:   folderHash,
-		Packages:     []string{library},
-		Features:     []kit.Feature{kit.Entries, kit.Labels, kit.Snapshots, kit.InitialState, kit.SeparateVoteWrites},
-		HasObservers: true,
-		Settings:     settings,
+		Name:           "hashicorp",
+		Version:        version(),
+		SourceHash:     folderHash,
+		Packages:       []string{library},
+		Features:       []kit.Feature{kit.Entries, kit.Labels, kit.Snapshots, kit.InitialState, kit.SeparateVoteWrites},
+		HasObservers:   true,
+		Settings:       settings,
+		ReportingCures: []string{clearOldCandidate},
 		Promises: map[string][]string{
 			"prompt_handover": {}, "leader_steps_down": {}, "datagram_reads": {}, "harmless_isolation": {"pre_vote"},
 		},

@@ -35,7 +35,8 @@ func start(node *kit.Node) *server {
 	s.raft, err = raft.NewRaft(config, machine{node}, s.store, s.store, snapshots{s}, transport)
 	check(err)
 	// A filter runs within each change of role or leader, so no such change is missed.
-	s.raft.RegisterObserver(raft.NewObserver(nil, false, func(*raft.Observation) bool {
+	s.raft.RegisterObserver(raft.NewObserver(nil, false, func(observed *raft.Observation) bool {
+		s.onObservation(observed)
 		node.ShowView()
 		return false
 	}))

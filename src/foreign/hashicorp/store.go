@@ -7,14 +7,16 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/hashicorp/raft"
 	"kraftbed/kit"
 )
 
 type store struct {
-	node    *kit.Node
-	journal *kit.Journal
+	node     *kit.Node
+	journal  *kit.Journal
+	syncTime time.Duration // Of the last transaction.
 
 	values      values
 	wholeVote   kit.Vote // The last vote of which both writes are durable.
@@ -49,7 +51,7 @@ func openStore(node *kit.Node) *store {
 		check(decode(record, &t))
 		s.apply(t)
 	}
-	s.wholeVote = *s.vote()
+	s.wholeVote = kit.Vote{Term: s.values.VoteTerm, For: nodeOf(s.values.Candidate)}
 	found := kit.Stored{Vote: s.vote(), Log: s.logAfter(0)}
 	if len(s.snapshots) > 0 {
 		found.Snapshot = &s.snapshots[0].State
@@ -115,7 +117,7 @@ func (s *store) SetUint64(key []byte, value uint64) error {
 	case termKey:
 		changed.Term = value
 	case voteTermKey:
-		changed.VoteTerm = value
+		changed.VoteTerm, changed.Candidate = value, s.candidateOfHalfVote(value)
 	default:
 		return unknownKey(key)
 	}
@@ -137,7 +139,9 @@ func (s *store) Set(key, value []byte) error {
 	changed := s.values
 	changed.Candidate = value
 	s.commit(transaction{Values: &changed})
-	s.wholeVote = kit.Vote{Term: changed.VoteTerm, For: nodeOf(value)}
+	vote := kit.Vote{Term: changed.VoteTerm, For: nodeOf(value)}
+	s.reportClearedCandidate(vote)
+	s.wholeVote = vote
 	return nil
 }
 
@@ -151,7 +155,9 @@ func (s *store) commit(t transaction) {
 	s.journal.Write(encode(t))
 	s.apply(t)
 	s.journal.Describe(s.describe(t))
+	begin := time.Now()
 	s.journal.Sync()
+	s.syncTime = time.Since(begin)
 }
 
 func (s *store) apply(t transaction) {

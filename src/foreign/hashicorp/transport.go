@@ -52,6 +52,13 @@ func (t *transport) SetHeartbeatHandler(fastPath func(raft.RPC)) {
 	})
 }
 
+func (t *transport) RequestVote(
+	id raft.ServerID, to raft.ServerAddress, request *raft.RequestVoteRequest, response *raft.RequestVoteResponse,
+) error {
+	t.server.fitTimeoutToDisk()
+	return t.server.retried(func() error { return t.NetworkTransport.RequestVote(id, to, request, response) })
+}
+
 // streams is the transport's StreamLayer.
 type streams struct {
 	*kit.Listener
