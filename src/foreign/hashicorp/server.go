@@ -86,7 +86,8 @@ func (s *server) View() kit.View {
 	case state == raft.Leader:
 		view.Role, view.Leader, s.ledTerm = kit.Leader, s.node.ID, view.Term
 	case state == raft.Candidate && (view.Term > s.shown.Term || s.shown.Role == kit.Candidate):
-		view.Role = kit.Candidate
+		// LeaderWithID can still name the leader of the term before.
+		view.Role, view.Leader = kit.Candidate, kit.None
 	case state == raft.Candidate:
 		view.Role = kit.Prospective
 	case view.Term == s.ledTerm:
