@@ -14,7 +14,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::node::Node;
-use crate::store::{LOG_FILE, SavedSnapshot};
+use crate::store::{LOG_FILE, SavedSnapshot, SharedStore};
 use crate::types::{Snapshot, Types, Vote, epoch, last_epoch};
 
 #[derive(Serialize, Deserialize)]
@@ -94,21 +94,24 @@ impl Request {
     }
 }
 
-pub struct Network;
+pub struct Network(pub SharedStore);
 
 impl RaftNetworkFactory<Types> for Network {
     type Network = Peer;
 
     async fn new_client(&mut self, node: NodeId, (): &()) -> Peer {
-        Peer(node)
+        Peer { node, store: self.0.clone() }
     }
 }
 
-pub struct Peer(NodeId);
+pub struct Peer {
+    node: NodeId,
+    store: SharedStore,
+}
 
 impl Peer {
     async fn call<R: DeserializeOwned>(&self, request: Request, option: RPCOption) -> Result<R, Unreachable<Types>> {
-        let response = request.call(self.0, option.hard_ttl()).await;
+        let response = request.call(self.node, option.hard_ttl()).await;
         response.ok_or_else(|| Unreachable::new(&AnyError::error("the call has timed out")))
     }
 }
@@ -121,6 +124,8 @@ impl RaftNetworkV2<Types> for Peer {
         request: AppendEntriesRequest<Types>,
         option: RPCOption,
     ) -> CallResult<AppendEntriesResponse<Types>> {
+        // A leader can tell its followers of a commit before it tells its storage.
+        self.store.lock().on_commit(request.leader_commit);
         Ok(self.call(Request::Append(request), option).await?)
     }
 

@@ -38,8 +38,8 @@ impl Core for Node {
     async fn start(start: Start) -> Self {
         let store = SharedStore::recover(&start);
         let restored_up_to = store.lock().last_as_leader();
-        let (log, machine) = (LogStore::new(store.clone(), &start), StateMachine::recover(store));
-        let raft = Raft::new(start.node, Arc::new(settings::config(&start)), Network, log, machine).await;
+        let (log, machine) = (LogStore::new(store.clone(), &start), StateMachine::recover(store.clone()));
+        let raft = Raft::new(start.node, Arc::new(settings::config(&start)), Network(store), log, machine).await;
         let raft = raft.unwrap_or_else(|error| panic!("openraft cannot start: {error}"));
         let node = Self {
             id: start.node,

@@ -88,8 +88,10 @@ impl Store {
     }
 
     pub fn on_commit(&mut self, last: Option<LogId>) {
-        self.high_watermark = last.next_index();
-        self.show();
+        if last.next_index() > self.high_watermark {
+            self.high_watermark = last.next_index();
+            self.show();
+        }
     }
 
     fn write(&mut self, change: Change) {

@@ -47,6 +47,7 @@ impl Core for Adapter {
     async fn on_request(&self, request: Request, caller: Caller) {
         let Some(response) = self.0.on_request(caller.node, request).await else { return };
         let label = match response {
+            Response::PreVote { term, is_granted } => Label::pre_vote_response(term, is_granted),
             Response::Vote { term, is_granted } => Label::vote_response(term, is_granted),
             Response::Appended { term, end } => Label::append_response(term, Some(end as u64)),
             Response::Refused { term, .. } => Label::append_response(term, None),
@@ -74,10 +75,10 @@ struct Simulated {
 
 impl Host for Simulated {
     async fn call(&self, peer: NodeId, request: Request) -> Option<Response> {
+        let log_end = |log: raft::Position| LogEnd { end: log.end as u64, last_epoch: log.term };
         let label = match request {
-            Request::Vote { term, log } => {
-                Label::vote_request(term, LogEnd { end: log.end as u64, last_epoch: log.term })
-            }
+            Request::PreVote { term, log } => Label::pre_vote_request(term, log_end(log)),
+            Request::Vote { term, log } => Label::vote_request(term, log_end(log)),
             Request::Append { term, previous, ref entries, commit_end } => {
                 let from = previous.end as u64;
                 Label::append_request(term, from..from + entries.len() as u64, commit_end as u64)
@@ -104,6 +105,7 @@ impl Host for Simulated {
         facts::view(View {
             role: match state.role {
                 Role::Follower => facts::Role::Follower,
+                Role::PreCandidate { .. } => facts::Role::Prospective,
                 Role::Candidate { .. } => facts::Role::Candidate,
                 Role::Leader(_) => facts::Role::Leader,
             },

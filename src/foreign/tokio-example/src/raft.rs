@@ -1,4 +1,4 @@
-//! A small Raft for tokio: elections and log replication, as in figure 2 of the Raft paper. Its voters never change.
+//! A small Raft for tokio: figure 2 of the Raft paper, with pre-votes and linearizable reads. Its voters never change.
 //!
 //! One task owns the state, and takes events from a channel. Each call to a peer has a task of its own. A [`Host`]
 //! supplies the network, the disk and the state machine. Indexes begin at 0, and an *end* is a number of entries.
@@ -73,15 +73,26 @@ pub enum ProposeError {
 
 #[derive(Serialize, Deserialize)]
 pub enum Request {
+    PreVote { term: u64, log: Position },
     Vote { term: u64, log: Position },
     Append { term: u64, previous: Position, entries: Vec<Entry>, commit_end: usize },
 }
 
 #[derive(Clone, Copy, Serialize, Deserialize)]
 pub enum Response {
+    PreVote { term: u64, is_granted: bool },
     Vote { term: u64, is_granted: bool },
     Appended { term: u64, end: usize },
     Refused { term: u64, retry_from: usize },
+}
+
+impl Response {
+    fn term(self) -> u64 {
+        match self {
+            Self::PreVote { term, .. } | Self::Vote { term, .. } => term,
+            Self::Appended { term, .. } | Self::Refused { term, .. } => term,
+        }
+    }
 }
 
 /// The end of a log, and the term of its last entry. A greater position is more up to date.
@@ -137,6 +148,7 @@ pub struct State {
 
 pub enum Role {
     Follower,
+    PreCandidate { votes: BTreeSet<NodeId> },
     Candidate { votes: BTreeSet<NodeId> },
     Leader(Leader),
 }
@@ -192,7 +204,7 @@ impl<H: Host> Node<H> {
                 Some(event) = inbox.recv() => self.on_event(event).await,
                 () = sleep_until(self.deadline) => match self.state.role {
                     Role::Leader(_) => self.send_heartbeats(),
-                    _ => self.campaign().await,
+                    _ => self.ask_for_pre_votes().await,
                 },
             }
             // Events that have arrived meanwhile share one write.
@@ -212,11 +224,12 @@ impl<H: Host> Node<H> {
                 let _ = reply.send(self.on_request(peer, request).await);
             }
             Event::CallEnded { peer, term, call, response } => {
-                if let Some(Response::Vote { term, .. } | Response::Refused { term, .. }) = response {
-                    self.on_term(term).await;
+                if let Some(response) = response {
+                    self.on_term(response.term()).await;
                 }
                 match (call, response) {
                     _ if term != self.state.durable.term => {}
+                    (Call::Vote, Some(Response::PreVote { is_granted: true, .. })) => self.count_pre_vote(peer).await,
                     (Call::Vote, Some(Response::Vote { is_granted: true, .. })) => self.count_vote(peer),
                     (Call::Vote, _) => {}
                     (Call::Append { last_read }, _) => self.on_append_ended(peer, response, last_read),
@@ -239,10 +252,13 @@ impl<H: Host> Node<H> {
     }
 
     async fn on_request(&mut self, peer: NodeId, request: Request) -> Response {
-        let (Request::Vote { term: peer_term, .. } | Request::Append { term: peer_term, .. }) = request;
+        let peer_term = match request {
+            Request::PreVote { term, .. } | Request::Vote { term, .. } | Request::Append { term, .. } => term,
+        };
         self.on_term(peer_term).await;
         let Durable { term, vote, .. } = self.state.durable;
         match request {
+            Request::PreVote { log, .. } => Response::PreVote { term, is_granted: log >= self.state.durable.last() },
             Request::Vote { log, .. } => {
                 let is_up_to_date = log >= self.state.durable.last();
                 let is_granted = peer_term == term && vote.is_none_or(|vote| vote == peer) && is_up_to_date;
@@ -291,10 +307,30 @@ impl<H: Host> Node<H> {
         }
     }
 
+    /// A node whose log is too short to win must not raise the term: it could keep a slower node from ever winning.
+    async fn ask_for_pre_votes(&mut self) {
+        (self.state.role, self.state.leader) = (Role::PreCandidate { votes: BTreeSet::new() }, None);
+        self.host.observe(&self.state);
+        self.postpone_election();
+        let (term, log) = (self.state.durable.term, self.state.durable.last());
+        for &peer in &self.config.peers {
+            self.call(peer, Call::Vote, Request::PreVote { term, log });
+        }
+        self.count_pre_vote(self.config.id).await;
+    }
+
+    async fn count_pre_vote(&mut self, voter: NodeId) {
+        let Role::PreCandidate { votes } = &mut self.state.role else { return };
+        votes.insert(voter);
+        if votes.len() >= self.majority() {
+            self.campaign().await;
+        }
+    }
+
     async fn campaign(&mut self) {
         let term = self.state.durable.term + 1;
         tracing::info!(term, "campaigning");
-        (self.state.role, self.state.leader) = (Role::Candidate { votes: BTreeSet::new() }, None);
+        self.state.role = Role::Candidate { votes: BTreeSet::new() };
         self.save(Change::Vote { term, vote: Some(self.config.id) }).await;
         self.postpone_election();
         for &peer in &self.config.peers {

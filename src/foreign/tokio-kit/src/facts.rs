@@ -15,6 +15,8 @@ use crate::{Fact, NodeId, context};
 pub fn view(view: View) {
     context::with(|context| {
         let (before, declared) = (context.shown.view.replace(view), &context.hello.view);
+        // A leader and a vote belong to their epoch, so a new epoch gets a complete view.
+        let before = before.filter(|before| before.epoch == view.epoch);
         macro_rules! changed {
             ($field:ident, $fact:ident) => {
                 (before.is_none_or(|before| before.$field != view.$field) && declared.contains(&Fact::$fact))

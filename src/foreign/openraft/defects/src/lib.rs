@@ -42,7 +42,7 @@ async fn restored_leader_reuses_log_id() -> Result {
 
 /// - A late append gives node 2 a committed entry, whose flush takes long.
 /// - The leader has purged that entry, and sends a snapshot. Node 2 needs none, and confirms it at once.
-/// - Node 2 loses power. The leader finds that a confirmed entry is gone, and panics.
+/// - Node 2 loses power. The leader finds that a confirmed entry is gone, and fails a `debug_assert`.
 #[tokio::test(start_paused = true)]
 async fn skipped_snapshot_confirms_unflushed_log() -> Result {
     let router = Router::new_cluster(Config::default(), 3).await?;
