@@ -53,7 +53,7 @@ func (p *process) watchForSpinning() {
 		if n := p.stepping.Load(); n == nil || step != p.steps.Load() {
 			step, rounds = p.steps.Load(), 0
 		} else if rounds >= watchdogRounds {
-			const text = "%s\nnode %d: this goroutine spins or waits for real I/O; time passes only when all are blocked"
+			const text = "%s\nnode %d: this goroutine spins or waits for real I/O; time passes only when all block"
 			exit(fmt.Sprintf(text, stackOf(n.scheduler.Running()), n.ID))
 		}
 	}

@@ -119,8 +119,8 @@ func (s *server) resignsInsteadOfDemoting(changed int) bool {
 	return true
 }
 
-// onObservation is called within each change of role or leader.
-func (s *server) onObservation(observed *raft.Observation) {
+// forgetOldTransfer lets a new leader begin without a transfer in progress.
+func (s *server) forgetOldTransfer(observed *raft.Observation) {
 	if observed.Data == raft.Leader && s.node.IsOn(endOldTransfer) {
 		*field[int32](s.raft, "leaderState", "leadershipTransferInProgress") = 0
 	}

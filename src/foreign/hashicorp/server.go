@@ -36,7 +36,7 @@ func start(node *kit.Node) *server {
 	check(err)
 	// A filter runs within each change of role or leader, so no such change is missed.
 	s.raft.RegisterObserver(raft.NewObserver(nil, false, func(observed *raft.Observation) bool {
-		s.onObservation(observed)
+		s.forgetOldTransfer(observed)
 		node.ShowView()
 		return false
 	}))

@@ -41,7 +41,8 @@ type digest uint32
 func (d digest) Persist(to raft.SnapshotSink) error {
 	own := to.(*sink)
 	own.isOwn = true
-	return binary.Write(to, binary.BigEndian, kit.Snapshot{Index: own.meta.Index, Term: own.meta.Term, Digest: uint32(d)})
+	state := kit.Snapshot{Index: own.meta.Index, Term: own.meta.Term, Digest: uint32(d)}
+	return binary.Write(to, binary.BigEndian, state)
 }
 
 func (digest) Release() {}

@@ -168,7 +168,9 @@ func (s *store) apply(t transaction) {
 		s.addSnapshot(*t.Snapshot)
 	}
 	if gone := t.Deleted; gone != nil {
-		maps.DeleteFunc(s.logs, func(index uint64, _ raft.Log) bool { return gone.First <= index && index <= gone.Last })
+		maps.DeleteFunc(s.logs, func(index uint64, _ raft.Log) bool {
+			return gone.First <= index && index <= gone.Last
+		})
 		s.first, s.last = 0, 0
 		if kept := slices.Collect(maps.Keys(s.logs)); len(kept) > 0 {
 			s.first, s.last = slices.Min(kept), slices.Max(kept)
