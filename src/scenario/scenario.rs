@@ -204,6 +204,11 @@ impl Scenario {
         self.waived.push(property.to_owned());
     }
 
+    /// The properties that are waived in addition to those of the text.
+    pub(crate) fn waived(&self) -> &[String] {
+        &self.waived
+    }
+
     /// Chooses what a power loss may do, whatever the text says.
     pub(crate) fn set_power_loss(&mut self, model: PowerLoss) {
         self.power_loss = Some(model);

@@ -39,7 +39,7 @@ const COMMANDS: &[(&str, &str, Groups)] = &[
 ];
 
 const SIMULATION: Groups = &[
-    ("Runs", "seed seeds seed-base plant power-loss library partition check-determinism"),
+    ("Runs", "seed seeds seed-base plant power-loss waive library partition check-determinism"),
     ("Limits", "jobs until time-limit events-max max-fail complete"),
     ("Another core", "core upgrade-to core-patch known run-commands debug"),
     ("Replay, as the line `replay:` writes it", "commit scenario-hash core-build file-command expect-digest"),

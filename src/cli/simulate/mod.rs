@@ -15,7 +15,7 @@ mod left_out;
 pub mod list;
 pub mod merge;
 pub mod origin;
-mod power_loss;
+mod overrides;
 pub mod report;
 pub mod run;
 pub mod shards;

@@ -14,7 +14,7 @@ use crate::check;
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_folded, say_lines};
-use crate::cli::simulate::{core_name, debug, environment, known, origin, power_loss, show};
+use crate::cli::simulate::{core_name, debug, environment, known, origin, overrides, show};
 use crate::foreign;
 use crate::foreign::runner;
 use crate::outcome::{Exit, Outcome, Verdict};
@@ -61,7 +61,7 @@ pub struct Arguments {
     #[command(flatten)]
     core: core_name::Arguments,
     #[command(flatten)]
-    power_loss: power_loss::Arguments,
+    overrides: overrides::Arguments,
     #[command(flatten)]
     known: known::Arguments,
     #[command(flatten)]
@@ -239,7 +239,7 @@ fn prepare(arguments: &Arguments) -> Result<Option<(Named, FindingList)>, Box<dy
     arguments
         .core
         .fit(&mut found, if arguments.output == "json" { Detail::Verbose } else { arguments.detail.detail() })?;
-    arguments.power_loss.apply(&mut found);
+    arguments.overrides.apply(&mut found);
     let known = arguments.known.list_for(&found)?;
     if found.is_empty() && is_any {
         return Ok(None);

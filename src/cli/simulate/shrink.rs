@@ -17,7 +17,7 @@ use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
-use crate::cli::simulate::{core_name, environment, origin, power_loss, show};
+use crate::cli::simulate::{core_name, environment, origin, overrides, show};
 use crate::foreign::{self, builds};
 use crate::outcome::{Exit, Verdict};
 use crate::plain;
@@ -42,7 +42,7 @@ pub struct Arguments {
     #[command(flatten)]
     core: core_name::Arguments,
     #[command(flatten)]
-    power_loss: power_loss::Arguments,
+    overrides: overrides::Arguments,
     #[command(flatten)]
     origin: origin::Arguments,
     /// Where the smaller scenario goes. [default: smaller.json in the folder of the run's result]
@@ -89,7 +89,7 @@ fn scenario(arguments: &Arguments) -> Result<Named, Box<dyn Error>> {
     let mut found = Library::choose(arguments.library.as_deref()).find(wanted)?;
     arguments.origin.check_commands(&found, &arguments.core)?;
     arguments.core.fit(&mut found, Detail::Brief)?;
-    arguments.power_loss.apply(&mut found);
+    arguments.overrides.apply(&mut found);
     let named = match found.len() {
         0 => return Err(format!("the core cannot play \"{wanted}\"").into()),
         1 => found.remove(0),

@@ -18,7 +18,7 @@ use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, say_folded, say_lines};
 use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay};
-use crate::cli::simulate::{baseline, core_name, environment, known, left_out, power_loss, show, shrink};
+use crate::cli::simulate::{baseline, core_name, environment, known, left_out, overrides, show, shrink};
 use crate::foreign::builds;
 use crate::foreign::kafka_build::adapter;
 use crate::outcome::Exit;
@@ -63,7 +63,7 @@ pub struct Arguments {
     #[command(flatten)]
     core: core_name::Arguments,
     #[command(flatten)]
-    power_loss: power_loss::Arguments,
+    overrides: overrides::Arguments,
     #[command(flatten)]
     known: known::Arguments,
     #[command(flatten)]
@@ -309,7 +309,7 @@ fn options(arguments: &Arguments, index_folder: &Path) -> Result<(SweepSettings,
     let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
     adapter::expect_runs(seeds / arguments.partition.share.1 / jobs.max(1) as u64);
     let left_out = arguments.core.fit(&mut scenarios, detail)?;
-    arguments.power_loss.apply(&mut scenarios);
+    arguments.overrides.apply(&mut scenarios);
     let known = arguments.known.list_for(&scenarios)?;
     let seed_base = environment::SEED.or_flag(arguments.seed_base, show::parse_seed)?;
     let check_determinism = environment::CHECK_DETERMINISM.or_flag(arguments.check_determinism, parse_ratio)?;

@@ -1,0 +1,42 @@
+//! The flags of `run`, `sweep` and `shrink` that override keys of a scenario: `--power-loss` and `--waive`.
+
+use crate::campaign::Named;
+use crate::check;
+use crate::cli::shared::stdout::remark;
+use crate::scenario::nearest;
+use crate::scenario::power_loss::PowerLoss;
+
+/// The arguments.
+#[derive(Debug, clap::Args)]
+#[group(skip)]
+pub(crate) struct Arguments {
+    /// The model of a power loss: posix (all that POSIX allows) or ordered (metadata stays in order, close to ext4 and XFS).
+    /// [default: that of the scenario, or else posix]
+    #[arg(long, value_name = "MODEL", value_parser = PowerLoss::parse)]
+    power_loss: Option<PowerLoss>,
+    /// Do not check this property, to see the failures behind a bug that ends most runs early. May be given several times.
+    #[arg(long, value_name = "PROPERTY", value_parser = parse_property, value_delimiter = ',')]
+    waive: Vec<&'static str>,
+}
+
+impl Arguments {
+    /// Gives the values of the flags to these scenarios.
+    pub fn apply(&self, scenarios: &mut [Named]) {
+        if let Some(model) = self.power_loss {
+            scenarios.iter_mut().for_each(|named| named.scenario.set_power_loss(model));
+        }
+        for property in &self.waive {
+            remark(format_args!("{property} is waived, so no run is checked for it"));
+            scenarios.iter_mut().for_each(|named| named.scenario.waive(property));
+        }
+    }
+}
+
+fn parse_property(text: &str) -> Result<&'static str, String> {
+    let names = Vec::from_iter(check::all().into_iter().chain(check::OF_SCENARIOS).map(|(name, _)| name));
+    match nearest(text, &names) {
+        Some(name) if name == text => Ok(name),
+        Some(near) => Err(format!("no such property; did you mean {near}?")),
+        None => Err("expected one of `kraftbed list properties`".to_owned()),
+    }
+}
