@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
+use crate::check::allowances::Allowances;
 use crate::check::step::{Inbound, Outbound, SnapshotAnswer, SnapshotFetch, Step};
 use crate::check::{Disks, Drill, Examined, FilesAtRest, Handover, Interests, Ledger, State};
 use crate::history::Operation;
@@ -296,6 +297,11 @@ impl Seen<'_> {
     /// The state of the node after the observation; `None` while it is down.
     pub(crate) fn state(&self) -> Option<State> {
         self.ledger.node(self.observation.node)?.state
+    }
+
+    /// The rules that are relaxed for the node of the observation.
+    pub(crate) fn allowances(&self) -> Allowances {
+        self.ledger.node(self.observation.node).map(|mirror| mirror.allowances).unwrap_or_default()
     }
 
     /// Whether the observation is of a node with another core than kraftbed's.

@@ -262,7 +262,7 @@ impl Stage {
 
     /// Another core than kraftbed's plays this node.
     pub fn has_other_core(&mut self, node: usize) {
-        self.judge.note_foreign(node);
+        self.judge.note_foreign(node, Default::default());
     }
 
     /// The cores of the run provide only this evidence.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::check::allowances::Allowances;
 use crate::check::event::{Observation, Seen};
 use crate::check::property::Property;
 use crate::check::{Canary, Detailed, End, Interests, Ledger, Violation};
@@ -64,8 +65,9 @@ impl Judge {
     }
 
     /// Notes that another core plays this node, so that no habit of kraftbed's own node is demanded of it.
-    pub(crate) fn note_foreign(&mut self, node: usize) {
-        self.ledger.mirror(node).is_foreign = true;
+    pub(crate) fn note_foreign(&mut self, node: usize, allowances: Allowances) {
+        let mirror = self.ledger.mirror(node);
+        (mirror.is_foreign, mirror.allowances) = (true, allowances);
     }
 
     /// Judges the end of the run.

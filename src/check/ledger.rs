@@ -15,6 +15,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use crate::check::allowances::Allowances;
 use crate::check::event::{Observation, ObservedEvent};
 use crate::check::node_voters::{NodeVoters, WrittenVoters};
 use crate::check::{BatchMark, Damage, DiskView, Evidence, Interests, MarkLog, NodeTime};
@@ -35,6 +36,8 @@ pub struct Ledger {
     /// The votes of a node in an epoch.
     pub(super) granted: BTreeMap<(Epoch, usize), Vec<Grant>>,
     pub(super) voter_records: Vec<Arc<WrittenVoters>>,
+    /// The entries with which every node of a core with the feature `initial_state` begins. No leader has written them.
+    pub(crate) initial_entries: Vec<BatchMark>,
     epoch_max: Epoch,
     epoch_max_before: Epoch,
     /// The evidence that the cores of the run provide; `None` for all of it.
@@ -84,6 +87,7 @@ pub struct Mirror {
     pub(super) known_committed: Offset,
     /// Whether another core than kraftbed's plays it.
     pub(super) is_foreign: bool,
+    pub(super) allowances: Allowances,
     /// Whether it is between steps 2 and 6 of an install (R16).
     is_installing: bool,
     /// For another core, the last epochs that it won, each with its last batch at that moment. All have the same batch.

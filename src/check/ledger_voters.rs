@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::check::Evidence;
 use crate::check::{BatchMark, DiskView, Ledger, MarkLog, Mirror, WrittenVoters};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::voters::VoterSet;
@@ -68,6 +69,14 @@ impl Ledger {
     pub(crate) fn offset_of(&self, node: usize, voters: &VoterSet) -> Option<Offset> {
         let records = self.node(node)?.voters.records().iter().rev();
         records.take_while(|record| record.voters.keys().eq(voters.keys())).last().map(|record| record.offset)
+    }
+
+    /// The sets that may also commit this batch for a node. A core with its own files may count a change of voters, and the
+    /// entries before it, by the former voters: their majorities overlap with the new ones (Raft thesis 4.1).
+    pub(crate) fn former_majorities(&self, node: usize, mark: &BatchMark) -> Option<&[VoterSet]> {
+        let voters = &self.node(node).filter(|_| !self.is_shown(Evidence::FILES))?.voters;
+        let last = voters.records().last().filter(|last| mark.base <= last.offset)?;
+        Some(voters.majorities(|record| record.offset < last.offset))
     }
 
     /// Whether this voter has said on the wire that it grants its vote of the epoch to that candidate.

@@ -51,6 +51,7 @@
 //! nodes itself. The built-in properties see the private events of `event.rs`, which also cover snapshots, changes of
 //! voters and the outputs of other cores.
 
+mod allowances;
 mod built_in;
 mod clients;
 mod election;
@@ -95,6 +96,7 @@ pub use registry::{all, is_liveness, missing, unjudged};
 pub(crate) use registry::{by_missing, cannot_apply, inapplicable, judged_count, judged_words};
 pub use step::{ClientResponse, NodeSettings, NodeTime};
 
+pub(crate) use allowances::Allowances;
 pub(crate) use built_in::{Description, ExercisedBy, Subject};
 pub(crate) use node_voters::WrittenVoters;
 pub(crate) use registry::{descriptions, judging, not_for_kafka, only_for_ours};

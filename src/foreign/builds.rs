@@ -1,4 +1,4 @@
-//! Remembers which build of each core this process has started, for results and replay lines.
+//! Remembers which build of each core this process has started, for results, replay lines and warnings.
 #![expect(clippy::disallowed_types, reason = "threads share processes")]
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,6 +16,16 @@ use crate::sim::foreign::declared::Declared;
 /// Keeps a core's answer to `hello`.
 pub(super) fn remember(core: &str, greeting: &[u8]) {
     GREETINGS.lock().unwrap_or_else(PoisonError::into_inner).insert(core.to_owned(), greeting.to_vec());
+}
+
+/// Keeps the warnings about the cores of a run.
+pub(super) fn remember_warnings(warnings: impl Iterator<Item = String>) {
+    WARNINGS.lock().unwrap_or_else(PoisonError::into_inner).extend(warnings);
+}
+
+/// The warnings of all runs so far, each once.
+pub(crate) fn warnings() -> BTreeSet<String> {
+    WARNINGS.lock().unwrap_or_else(PoisonError::into_inner).clone()
 }
 
 /// The builds of these cores, each once. A core that has not answered `hello` has none.
@@ -74,3 +84,5 @@ fn without_switches<Core: AsRef<str>>(cores: impl IntoIterator<Item = Core>) -> 
 
 /// The latest answer to `hello`, by core.
 static GREETINGS: Mutex<BTreeMap<String, Vec<u8>>> = Mutex::new(BTreeMap::new());
+
+static WARNINGS: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());

@@ -53,6 +53,7 @@ pub(crate) async fn take_turns(plan: &Plan, mut runner: Runner<'_>, tape: &Rc<Re
             Err(error) => return Played::not_begun(plan, error),
         };
         let mut played = runner.with_cores(plan, &mut team.cores).await;
+        builds::remember_warnings(team.cores.warnings());
         let finished = &mut played.finished;
         let standard_error: String = team.hubs.iter().map(|hub| hub.take_log()).collect();
         if !finished.core_log.is_empty() && !standard_error.is_empty() {

@@ -50,7 +50,7 @@ pub fn either(words: &[&str]) -> String {
 }
 
 /// How many letters must be put in, taken out, replaced or swapped with their neighbour to turn one word into the other.
-fn edits(from: &str, to: &str) -> usize {
+pub(crate) fn edits(from: &str, to: &str) -> usize {
     let (from, to): (Vec<char>, Vec<char>) = (from.chars().collect(), to.chars().collect());
     let mut table = vec![vec![0; to.len() + 1]; from.len() + 1];
     for row in 0..=from.len() {

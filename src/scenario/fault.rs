@@ -5,7 +5,7 @@
 //! 1. Add a row under `unreleased`. No swarm draws it, because that would change the faults of all seeds.
 //! 2. Inject it: at random times in `sim/faults/nemesis.rs`, or with a message or disk operation in `sim/net.rs` or
 //!    `sim/world/storage.rs`. Count it with `FaultCounts::add`.
-//! 3. Describe it in `scenarios/README.md` and `scenarios/schema.json`.
+//! 3. Describe it in `scenarios/REFERENCE.md` and `scenarios/schema.json`.
 //!
 //! Such a kind is traced as `EventKind::Fault` without a kind, and its count is the entry `fault:NAME` of
 //! `Outcome::exercised`.
@@ -150,6 +150,8 @@ faults! {
         Move: "move", Network, Nemesis, Nothing, "one node or all restart at other addresses (no swarm draws it)";
         Advertise: "advertise", Network, Nemesis, Nothing,
             "a node restarts, and advertises a wrong address (no swarm draws it)";
+        TaskStall: "task_stall", Process, Nemesis, Nothing,
+            "single goroutines or tasks of another core stall (on wherever pause is)";
     }
 }
 

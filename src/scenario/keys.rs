@@ -75,7 +75,7 @@ pub const CONDITION: &[&str] = &[
     "at_most",
 ];
 
-/// The actions of `do`. `heal` and `upgrade` may stand alone as strings. The faults from `slow_sync` to `reorder` are those of
+/// The actions of `do`. `heal` and `upgrade` may stand alone as strings. The faults from `slow_sync` to `task_stall` are those of
 /// [`crate::scenario::impairment`].
 pub const ACTIONS: &[&str] = &[
     "crash",
@@ -101,6 +101,7 @@ pub const ACTIONS: &[&str] = &[
     "drop",
     "duplicate",
     "reorder",
+    "task_stall",
     "add_voter",
     "remove_voter",
     "upgrade",

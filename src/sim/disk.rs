@@ -102,6 +102,11 @@ impl File {
         self.parted.is_some() || self.platter_length != self.cache.len()
     }
 
+    /// Whether all changes are durable but appends behind this many bytes.
+    pub(crate) fn is_synced_up_to(&self, bytes: usize) -> bool {
+        self.parted.is_none() && self.platter_length >= bytes
+    }
+
     /// Keeps the durable bytes apart before cache bytes below `from` change.
     fn part(&mut self, from: usize) {
         let known_from = self.parted.as_ref().map_or(self.platter_length, |parted| parted.from);
@@ -301,6 +306,16 @@ impl Disk {
                 }
             }
         }
+    }
+
+    /// Syncs a file that had this many bytes when the sync began, and has only grown since.
+    pub(crate) fn sync_first(&mut self, bytes: usize, file: FileName) {
+        let Some(&number) = self.names.get(&file).filter(|&&it| !self.files[it].is_synced_up_to(bytes + 1)) else {
+            return;
+        };
+        self.carry_out(&FileOp::Sync { file });
+        self.files[number].platter_length = bytes;
+        self.files.journal.iter_mut().for_each(|journal| journal.twin.files[number].platter_length = bytes);
     }
 
     /// Whether an operation makes a file, or makes one longer.

@@ -99,7 +99,8 @@ impl BuiltIn for EpochsAndVotesMoveForward {
         };
         memory_moves_forward(&before, &state).or_else(|kind| self.violated(seen, kind))?;
         let is_new = state.epoch > seen.ledger.epoch_max_before();
-        let campaigns = matches!(state.role, RoleKind::Candidate | RoleKind::Leader);
+        let campaigns =
+            matches!(state.role, RoleKind::Candidate | RoleKind::Leader) || mirror.allowances.separate_vote_writes;
         let begins_to_recover =
             state.withholds_vote && (before.epoch == Epoch::ZERO || seen.kinds.overlap(Interests::VOTERS));
         if is_new && !campaigns && before.role != RoleKind::Resigned && !begins_to_recover {

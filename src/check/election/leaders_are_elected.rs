@@ -60,13 +60,17 @@ impl BuiltIn for LeadersAreElected {
         self.elections += 1;
         let (own, epoch) = (view.key.id, view.epoch);
         // Only Kafka's files name the leader. Another process that leads several voters from its start has asked none of them.
-        let leads_from_start = !seen.ledger.is_shown(Evidence::FILES) && mirror.before.is_none();
+        let leads_from_start =
+            !seen.ledger.is_shown(Evidence::FILES) && mirror.before.is_none() && !mirror.allowances.resumed_leadership;
         if self.led_before[node] == Some(epoch) || leads_from_start && mirror.voters_before(epoch).len() > 1 {
             return self.violated(seen, Kind::LeadsAgain { epoch });
         }
+        let has_own_vote = !mirror.allowances.separate_vote_writes
+            || (mirror.election.epoch, mirror.election.vote.map(|key| key.id)) == (epoch, Some(own));
         for voters in mirror.voters.majorities(|record| record.epoch < epoch) {
-            let grants =
-                voters.keys().filter(|voter| voter.admits(view.key) || seen.ledger.has_granted(epoch, *voter, own));
+            let grants = voters
+                .keys()
+                .filter(|voter| voter.admits(view.key) && has_own_vote || seen.ledger.has_granted(epoch, *voter, own));
             let grants: Vec<usize> = grants.map(|voter| voter.id.0 as usize).collect();
             if grants.len() < voters.majority() {
                 let (votes_needed, voters) = (voters.majority(), voters.len());

@@ -23,7 +23,10 @@ fn role_is_valid(view: &View<'_>, mirror: Option<&Mirror>) -> Result<(), Kind> {
     let campaigns = matches!(view.role, RoleKind::Prospective | RoleKind::Candidate | RoleKind::Leader);
     let (role, epoch) = (view.role, view.epoch);
     // A leader that removes itself resigns after the commit, which `voter_changes_finish` judges.
-    let has_led = |mirror: &Mirror| role == RoleKind::Leader && mirror.before.is_some_and(|before| before.role == role);
+    let has_led = |mirror: &Mirror| {
+        let resumes = mirror.allowances.resumed_leadership && mirror.voters_before(epoch).contains(view.key);
+        role == RoleKind::Leader && (resumes || mirror.before.is_some_and(|before| before.role == role))
+    };
     if campaigns && !mirror.is_some_and(|mirror| mirror.may_campaign() || has_led(mirror)) {
         return Err(Kind::CampaignsAsObserver { epoch, role });
     }
@@ -34,7 +37,8 @@ fn role_is_valid(view: &View<'_>, mirror: Option<&Mirror>) -> Result<(), Kind> {
         return Err(Kind::LeaderNamesOther { epoch, leader_node: view.leader });
     }
     let vote_node = view.vote.map(|key| key.id);
-    if view.role == RoleKind::Candidate && vote_node != Some(view.key.id) {
+    let votes_later = vote_node.is_none() && mirror.is_some_and(|mirror| mirror.allowances.separate_vote_writes);
+    if view.role == RoleKind::Candidate && vote_node != Some(view.key.id) && !votes_later {
         return Err(Kind::CandidateVotedForOther { epoch, vote_node });
     }
     if view.role == RoleKind::Follower && view.leader.is_none_or(|leader| leader == view.key.id) {

@@ -60,6 +60,8 @@ impl BuiltIn for VoteUniqueness {
                 self.votes.retain(|&(voter, _), (candidate, _)| voter != node || candidate.0 as usize != node);
                 Ok(())
             }
+            // Such a request is no vote. `leaders_are_elected` looks for the winner's own vote on its disk.
+            ObservedEvent::Asked { .. } if seen.allowances().separate_vote_writes => Ok(()),
             ObservedEvent::Asked { request: Request::Vote(vote) } if !vote.pre_vote => match vote.candidate {
                 Some(candidate) => self.cast(seen, vote, candidate.id),
                 None => Ok(()),

@@ -93,7 +93,8 @@ kinds! { on node;
         [remedy: "node {node} starts in epoch {disk_epoch}, which is on its disk"]
     EpochWithoutCampaign "epoch_without_campaign" { epoch: Epoch, role: RoleKind }
         ("node {node} is the first node in epoch {epoch}, and enters it as {}", role.name())
-        [rule: "Only a candidate, or a leader that has resigned, begins a new epoch. A pre-vote begins none."]
+        [rule: "Only a candidate, or a leader that has resigned, begins a new epoch. A pre-vote begins none. \
+                Another core may declare `initial_state` or `separate_vote_writes`."]
 
     // roles_are_valid
     CampaignsAsObserver "campaigns_without_being_voter" { epoch: Epoch, role: RoleKind }
@@ -114,7 +115,7 @@ kinds! { on node;
         [rule: "A leader names itself as the leader of its epoch."]
     CandidateVotedForOther "candidate_voted_for_another" { epoch: Epoch, vote_node: Option<ReplicaId> }
         ("node {node} is a candidate in epoch {epoch}, but voted for {}", name(vote_node))
-        [rule: "A candidate has voted for itself in its epoch."]
+        [rule: "A candidate has voted for itself in its epoch, unless its core declares `separate_vote_writes`."]
     FollowsWrongly "follows_itself_or_no_node" { epoch: Epoch, leader_node: Option<ReplicaId> }
         ("node {node} follows {} in epoch {epoch}", name(leader_node))
         [rule: "A follower knows its leader, and that leader is another node."]

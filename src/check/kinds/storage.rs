@@ -118,7 +118,8 @@ kinds! { on node;
         [rule: "After a graceful stop, a node starts with its whole log and counts all of it as flushed."]
     RecordsInvented "records_invented" { offset: Offset, epoch: Epoch }
         ("recovery of node {node} kept offset {offset} of epoch {epoch}, which was never written")
-        [rule: "A node that starts has only batches in its log that were written to it before."]
+        [rule: "A node that starts has only batches in its log that were written to it before, unless its core \
+                declares `initial_state`."]
     EndInvented "log_end_invented" { end_offset: Offset, stored_offset: Offset }
         ("recovery of node {node} ends its log at {end_offset}, but its files have whole batches only up to {stored_offset}")
         [rule: "A node that starts has a whole batch in its files for every offset below the end of its log."]

@@ -55,6 +55,10 @@ kinds! { on node;
         ("node {node} changes the voters from {from_nodes:?} to {to_nodes:?} in one record, at offset {voters_offset}")
         [rule: "A voter record adds or removes one voter at most, and none in the first batch of an epoch. A voter with another \
                 directory id is another voter. A larger change must be joint: first both sets count, then only the new one."]
+    JointJump "joint_change_keeps_no_set" { voters_offset: Offset, from_sets: String, to_sets: String }
+        ("node {node} goes from a majority of {from_sets} to a majority of {to_sets} in one record, at offset {voters_offset}")
+        [rule: "A record that enters or leaves a joint configuration keeps one set of the record before it, so that the \
+                majorities of both records overlap."]
     VersionFell "kraft_version_fell" { voters_offset: Offset }
         ("node {node} lowers kraft.version at offset {voters_offset}")
         [rule: "The kraft.version of a log never falls."]

@@ -13,6 +13,7 @@ use crate::check::event::Seen;
 use crate::check::kinds::replication::Kind;
 use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests};
 use crate::ids::ReplicaKey;
+use crate::raft::VoterSet;
 
 #[derive(Debug, Default)]
 pub struct CommittedIsDurableOnMajority {
@@ -43,7 +44,9 @@ impl BuiltIn for CommittedIsDurableOnMajority {
             self.judged += 1;
             let holders =
                 Vec::from_iter(voters.keys().filter(|&key| holds(seen, key, mark)).map(|key| key.id.0 as usize));
-            if holders.len() < voters.majority() {
+            let is_held = |set: &VoterSet| set.keys().filter(|&key| holds(seen, key, mark)).count() >= set.majority();
+            let former = || seen.ledger.former_majorities(seen.observation.node, mark);
+            if holders.len() < voters.majority() && !former().is_some_and(|sets| sets.iter().all(is_held)) {
                 let (offset, epoch, voters) = (mark.base, mark.epoch, voters.len());
                 return self
                     .violated(seen, Kind::CommittedOnMinority { offset, epoch, durable_nodes: holders, voters });

@@ -74,10 +74,14 @@ impl CommittedStays {
         // it may never lose a record that it knew as committed. It may have moved on since it decided to truncate, but the disk
         // works in order: the epoch of that decision is the newest one in its files.
         let (epoch, known) = (mirror.election.epoch, mirror.state.and_then(|state| state.high_watermark));
+        // If the tail conflicts with a committed entry, a majority without this node has that entry and all before it. openraft
+        // then cuts back to its own high watermark before it installs a snapshot.
+        let conflicts = |mark: &BatchMark| seen.ledger.committed_at(mark.base).is_some_and(|owed| owed != mark);
+        let is_needed = seen.ledger.is_shown(Evidence::FILES) || !removed.iter().any(conflicts);
         let is_committed = |mark: &&BatchMark| {
             seen.ledger.committed().find(mark.base).is_some_and(|index| {
-                let is_binding =
-                    seen.ledger.committed_in(index) <= epoch || known.is_some_and(|known| mark.base < known);
+                let is_binding = is_needed && seen.ledger.committed_in(index) <= epoch
+                    || known.is_some_and(|known| mark.base < known);
                 seen.ledger.committed()[index] == **mark && is_binding
             })
         };

@@ -6,14 +6,28 @@
 //!
 //! Source: Raft §5.4.2; KAFKA-12619.
 
-use crate::check::event::Seen;
+use std::collections::BTreeMap;
+
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
+use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Mirror};
+use crate::ids::{Epoch, Offset, ReplicaKey};
 use crate::raft::view::RoleKind;
 
 #[derive(Debug, Default)]
 pub struct LeaderCommitsOwnEpoch {
     moves: u64,
+    /// For a core with tasks, the end of the log that each node has acknowledged in each epoch. A leader counts as acknowledging
+    /// the same.
+    acknowledged: BTreeMap<(Epoch, usize), Offset>,
+}
+
+impl LeaderCommitsOwnEpoch {
+    /// Whether a majority has acknowledged a batch in the batch's own epoch. A stalled task may show that commit in a later one.
+    fn was_committed_in_its_epoch(&self, mirror: &Mirror, mark: &BatchMark) -> bool {
+        let has_it = |key: &ReplicaKey| self.acknowledged.get(&(mark.epoch, key.id.0 as usize)) >= Some(&mark.end);
+        mirror.majorities().iter().all(|voters| voters.keys().filter(has_it).count() >= voters.majority())
+    }
 }
 
 impl BuiltIn for LeaderCommitsOwnEpoch {
@@ -25,11 +39,19 @@ impl BuiltIn for LeaderCommitsOwnEpoch {
     };
 
     fn interests(&self) -> Interests {
-        Interests::HIGH_WATERMARK
+        Interests::HIGH_WATERMARK | Interests::LABELLED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
+        if let ObservedEvent::Labelled { epoch, acknowledged } = seen.observation.what {
+            let acknowledged = acknowledged.filter(|_| seen.allowances().task_stalls);
+            for (node, end) in acknowledged.into_iter().flat_map(|(leader, end)| [(leader, end), (node, end)]) {
+                let known = self.acknowledged.entry((epoch, node)).or_default();
+                *known = end.max(*known);
+            }
+            return Ok(());
+        }
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         let Some(state) = mirror.state.filter(|state| state.role == RoleKind::Leader) else { return Ok(()) };
         let before = mirror.before.and_then(|before| before.high_watermark);
@@ -39,7 +61,8 @@ impl BuiltIn for LeaderCommitsOwnEpoch {
         let committed = seen.ledger.committed();
         let Some(mark) = committed.find_end(to).map(|index| committed[index]) else { return Ok(()) };
         self.moves += 1;
-        if mark.epoch == state.epoch {
+        let is_recovered = mirror.allowances.resumed_leadership && !seen.kinds.overlap(Interests::COMMITTED);
+        if mark.epoch == state.epoch || is_recovered || self.was_committed_in_its_epoch(mirror, &mark) {
             return Ok(());
         }
         self.violated(seen, Kind::CommitsOlderEpoch { epoch: state.epoch, offset: to, record_epoch: mark.epoch })

@@ -32,6 +32,9 @@ struct Written {
     mark: BatchMark,
     before: Option<(Offset, Epoch)>,
     by: usize,
+    /// The incarnation that wrote it, if a later one may write another batch in its place: the node resumes its leadership, and
+    /// no other node has had the batch.
+    replaceable_after: Option<u32>,
 }
 
 impl OffsetAndEpochIdentifyContent {
@@ -39,10 +42,16 @@ impl OffsetAndEpochIdentifyContent {
         let by = seen.observation.node;
         let before = before.map(|mark| (mark.base, mark.epoch));
         let key = (mark.base, mark.epoch);
-        let Some(known) = self.known(seen.ledger, key) else {
-            self.written.insert(key, Written { mark, before, by });
+        let incarnation = seen.observation.incarnation;
+        let is_lost = |known: &Written| known.by == by && known.replaceable_after.is_some_and(|it| it < incarnation);
+        let Some(known) = self.known(seen.ledger, key).filter(|known| !is_lost(known)) else {
+            let replaceable_after = seen.allowances().resumed_leadership.then_some(incarnation);
+            self.written.insert(key, Written { mark, before, by, replaceable_after });
             return Ok(());
         };
+        if known.by != by && known.replaceable_after.is_some() {
+            self.written.insert(key, Written { replaceable_after: None, ..known });
+        }
         self.compared += 1;
         let ((offset, epoch), nodes) = (key, [known.by, by]);
         if known.mark != mark {
@@ -72,7 +81,12 @@ impl OffsetAndEpochIdentifyContent {
             let index = committed.find(base).filter(|&index| index < self.settled)?;
             let mark = Some(committed[index]).filter(|mark| mark.epoch == epoch)?;
             let above = self.settled_by.partition_point(|&(from, _)| from <= index);
-            Some(Written { mark, before: before(committed, index), by: self.settled_by[above - 1].1 })
+            Some(Written {
+                mark,
+                before: before(committed, index),
+                by: self.settled_by[above - 1].1,
+                replaceable_after: None,
+            })
         })
     }
 

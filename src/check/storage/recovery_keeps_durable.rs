@@ -83,7 +83,9 @@ impl RecoveryKeepsDurable {
         }
         let mirror = seen.ledger.node(seen.observation.node).filter(|_| seen.kinds.overlap(Interests::LOG));
         let is_known = |mark: &BatchMark| {
-            seen.ledger.committed().at(mark.base).as_ref() == Some(mark) || self.written.contains(&entry(mark))
+            seen.ledger.committed().at(mark.base).as_ref() == Some(mark)
+                || self.written.contains(&entry(mark))
+                || seen.ledger.initial_entries.contains(mark)
         };
         match mirror.and_then(|mirror| mirror.added().find(|mark| !is_known(mark))) {
             Some(mark) => Err(Kind::RecordsInvented { offset: mark.base, epoch: mark.epoch }),

@@ -102,7 +102,7 @@ impl SaidOnlyDurable {
     fn on_answered(
         &mut self,
         disk: &DiskView<'_>,
-        node: usize,
+        seen: &Seen<'_>,
         request: &Request,
         response: &Response,
     ) -> Result<(), Kind> {
@@ -122,6 +122,11 @@ impl SaidOnlyDurable {
                 disk_node: election.and_then(|(_, durable)| durable).map(|key| key.id),
             });
         }
+        // The log at the time of a vote is kept only until the next vote.
+        if seen.allowances().task_stalls && seen.state().is_some_and(|state| state.epoch > vote.epoch) {
+            return Ok(());
+        }
+        let node = seen.observation.node;
         let known = self.vote(disk, node, (vote.epoch, candidate.id));
         // When the node voted, a cut of its log could still wait for the disk. It is done before the vote is granted.
         let own = known.log.min(last_of(disk));
@@ -216,12 +221,20 @@ fn candidacy_is_durable(
     vote: &VoteRequest,
 ) -> Result<(), Kind> {
     epoch_is_durable(disk, vote.epoch, None)?;
+    if let Some(mirror) = mirror.filter(|mirror| mirror.allowances.separate_vote_writes) {
+        let campaigns = mirror.state.is_some_and(|state| state.role == RoleKind::Candidate);
+        if !campaigns || mirror.election.vote.is_none() {
+            return Ok(());
+        }
+    }
     let voted = disk.quorum.and_then(|quorum| quorum.vote).map(|key| key.id);
     if disk.quorum.is_some_and(|quorum| quorum.epoch == vote.epoch) && voted != Some(own) && !leads(disk, own) {
         return Err(Kind::CandidacyNotDurable { epoch: vote.epoch, disk_node: voted });
     }
     let follows = |leader| leader != own;
     let has_left = disk.quorum.is_some_and(|quorum| quorum.epoch > vote.epoch || quorum.leader.is_some_and(follows));
+    let with_tasks = mirror.filter(|mirror| mirror.allowances.task_stalls).and_then(|mirror| mirror.state);
+    let has_left = has_left || with_tasks.is_some_and(|it| it.epoch > vote.epoch || it.leader.is_some_and(follows));
     let Some(offset) = vote.last_offset.filter(|_| !has_left) else { return Ok(()) };
     log_is_durable(disk, mirror, offset, vote.last_epoch).map_err(|undurable| match undurable {
         Undurable::End(durable_offset) => Kind::CandidateLogNotDurable { offset, durable_offset },
@@ -276,7 +289,7 @@ impl BuiltIn for SaidOnlyDurable {
         let Some(disk) = disks.of(node) else { return Ok(()) };
         let judged = match what {
             ObservedEvent::Asked { request } => self.on_asked(&disk, seen, request),
-            ObservedEvent::Answered { request, response } => self.on_answered(&disk, node, request, response),
+            ObservedEvent::Answered { request, response } => self.on_answered(&disk, seen, request, response),
             // A FetchSnapshot and its response name an epoch, and claim no log.
             ObservedEvent::AskedFetchSnapshot { request } => epoch_is_durable(&disk, request.epoch, None),
             ObservedEvent::AnsweredFetchSnapshot { response, .. } => {

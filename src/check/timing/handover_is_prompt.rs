@@ -18,7 +18,7 @@ use std::time::Duration;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
 use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Handover, Interests, Ledger, State};
-use crate::ids::ReplicaId;
+use crate::ids::{Epoch, ReplicaId};
 use crate::raft::message::{ErrorCode, Request, Response, ResponseBody};
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
@@ -48,6 +48,8 @@ struct Owed {
     refuser: Option<usize>,
     /// The first node that campaigned after the time in which the best successor was alone.
     late_campaigner: Option<usize>,
+    /// The epoch of the first candidate.
+    campaign_epoch: Option<Epoch>,
     /// Whether several elections may be needed.
     is_contested: bool,
     /// Whether there is another leader.
@@ -86,6 +88,7 @@ impl BuiltIn for HandoverIsPrompt {
                 informed: Vec::new(),
                 refuser: None,
                 late_campaigner: None,
+                campaign_epoch: None,
                 is_contested: false,
                 is_led: false,
                 upkeep: Duration::ZERO,
@@ -170,6 +173,9 @@ impl Owed {
     fn sees(&mut self, at: Instant, node: usize, state: &State) -> Option<Kind> {
         let Handover { epoch, prompt, alone_for, .. } = self.handover;
         let took = at.since(self.since);
+        if matches!(state.role, RoleKind::Candidate | RoleKind::Leader) && state.epoch > epoch {
+            self.campaign_epoch.get_or_insert(state.epoch);
+        }
         if matches!(state.role, RoleKind::Prospective | RoleKind::Candidate) {
             let has_another = !self.named.is_empty() && !self.is_first(node);
             self.is_contested |= self.campaigner.is_none() && has_another && !self.has_heard;
@@ -194,7 +200,9 @@ impl Owed {
         // The best successor may still have waited for a disk when the second one campaigned.
         self.is_contested |= !self.upkeep.is_zero() && self.late_campaigner.is_some();
         let owed = self.led_within();
-        let is_prompt = took <= owed && (self.is_contested || state.epoch == epoch.next());
+        // A core with its own messages names no successors, and its epochs need not be consecutive.
+        let first_epoch = self.campaign_epoch.filter(|_| self.named.is_empty()).unwrap_or(epoch.next());
+        let is_prompt = took <= owed && (self.is_contested || state.epoch == first_epoch);
         let (told, successors) = (self.told, self.named.len());
         // A message may have to wait for its connection, but not for long.
         if told < successors && took > prompt / 6 + self.upkeep {

@@ -4,7 +4,7 @@
 //! Otherwise a record of that epoch is committed, the previous voter record is committed, and at most one key is added or removed.
 //! `kraft.version` never falls.
 //!
-//! Another core may make a joint change instead: one record has the former set and any new one, and the next only the new one. A
+//! Another core may make a joint change instead: a record has two sets, and shares one with the record before it and one with the next. A
 //! change that is joint, or that counts only when it is applied, need not wait for a commit in the leader's epoch.
 //!
 //! Source: Raft thesis 4.1, with Ongaro's correction of 2015; KIP-853.
@@ -14,6 +14,7 @@ use std::sync::Arc;
 use crate::check::event::Seen;
 use crate::check::kinds::voters::{Kind, nodes};
 use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, Mirror, WrittenVoters};
+use crate::raft::VoterSet;
 
 #[derive(Debug, Default)]
 pub(crate) struct VotersChangeOneByOne {
@@ -62,24 +63,25 @@ fn judge(ledger: &Ledger, writer: &Mirror, record: &WrittenVoters) -> Result<(),
     let WrittenVoters { offset: voters_offset, epoch, .. } = *record;
     let previous = written(writer).iter().rfind(|earlier| earlier.offset < voters_offset);
     let before = previous.map_or(writer.voters.before(|_| false), |previous| &previous.voters);
-    let is_step = match (previous.and_then(|previous| previous.joint.as_ref()), &record.joint) {
-        (None, None) if record.begins_epoch => record.voters.keys().eq(before.keys()),
-        (None, None) => record.voters.is_near(before),
-        (None, Some([_, former])) => former.keys().eq(before.keys()),
-        (Some([new, _]), None) => record.voters.keys().eq(new.keys()),
-        (Some(_), Some(_)) => false,
-    };
-    if !is_step {
+    let sets = [previous.map_or(std::slice::from_ref(before), |previous| previous.majorities()), record.majorities()];
+    let is_joint = sets.iter().any(|sets| sets.len() > 1);
+    let keeps_set = sets[0].iter().any(|old| sets[1].iter().any(|new| old.keys().eq(new.keys())));
+    if is_joint && !keeps_set {
+        let words =
+            |sets: &[VoterSet]| Vec::from_iter(sets.iter().map(|set| format!("{:?}", nodes(set)))).join(" and ");
+        return Err(Kind::JointJump { voters_offset, from_sets: words(sets[0]), to_sets: words(sets[1]) });
+    }
+    if !keeps_set && (record.begins_epoch || !record.voters.is_near(before)) {
         return Err(Kind::VotersJump { voters_offset, from_nodes: nodes(before), to_nodes: nodes(&record.voters) });
     }
     if previous.is_some_and(|previous| record.kraft_version < previous.kraft_version) {
         return Err(Kind::VersionFell { voters_offset });
     }
-    if record.begins_epoch {
+    let repeats_voters = keeps_set && !is_joint && !ledger.is_shown(Evidence::FILES);
+    if record.begins_epoch || repeats_voters {
         return Ok(());
     }
     let committed = ledger.committed();
-    let is_joint = record.joint.is_some() || previous.is_some_and(|previous| previous.joint.is_some());
     let first = committed.get(committed.partition_point(|mark| mark.epoch < epoch));
     if first.is_none_or(|first| first.epoch != epoch) && !is_joint && writer.voters.applied.is_none() {
         return Err(Kind::ChangeBeforeOwnCommit { voters_offset, epoch });

@@ -106,6 +106,7 @@ fn run_check(core: &str, known: &known::Arguments, detail: Detail) -> Result<Exi
         Ok(()) | Err(CoreError::Broken(..)) => {}
         Err(silent) => return Err(silent.into()),
     }
+    core_name::warn_of_undeclared(core);
     let known = known.list_for_core(core)?;
     let play_cured = |name: &'static str, scenario: Scenario, run: &dyn Fn(&Scenario) -> Played| {
         let named = Named { name: name.to_owned(), path: name.to_owned(), scenario };

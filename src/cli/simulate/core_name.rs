@@ -8,7 +8,7 @@ use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::remark;
 use crate::cli::simulate::consent;
 use crate::foreign::kafka_build::name::{Kafka, with_patch};
-use crate::foreign::{built_in, lists};
+use crate::foreign::{builds, built_in, lists};
 use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, settings_of};
 use crate::scenario::nearest;
 use crate::sim::foreign::CoreError;
@@ -80,7 +80,21 @@ impl Arguments {
             left_out.lines().for_each(remark);
         }
         scenarios.iter().for_each(warn_of_settings);
+        core.iter().chain(&self.upgrade_to).for_each(|core| warn_of_undeclared(core));
         Ok(left_out)
+    }
+}
+
+/// Warns of each `+` word that a started core has not declared. [`parse`] has checked those of the older shipped adapters.
+pub(super) fn warn_of_undeclared(core: &str) {
+    if !lists::other_switches(&lists::name_and_version(core).0).is_empty() {
+        return;
+    }
+    let declared = builds::declared(core);
+    let known = declared.setting_names();
+    for (name, _) in settings_of(core).filter(|(name, _)| !known.contains(name)) {
+        let near = nearest(name, &known).map(|near| format!("; did you mean \"+{near}\"?")).unwrap_or_default();
+        remark(format_args!("the core does not declare \"+{name}\" in its `settings`, and may ignore it{near}"));
     }
 }
 
@@ -96,7 +110,9 @@ fn warn_of_settings(named: &Named) {
 pub fn parse(text: &str) -> Result<String, String> {
     let (command, switches) = split_settings(text);
     if command.is_empty() {
-        return Err("expected toy, etcd, raft-rs, kafka:VERSION, kafka:PATH or a command".to_owned());
+        return Err(
+            "expected toy, etcd, raft-rs, hashicorp, openraft, kafka:VERSION, kafka:PATH or a command".to_owned()
+        );
     }
     if command.starts_with('+') {
         return Err(format!("{command:?} is a switch; expected the core before it"));
@@ -120,7 +136,7 @@ pub fn parse(text: &str) -> Result<String, String> {
     }
 }
 
-/// The error in a setting, for a core with these switches. If it has none, its settings are not known.
+/// The error in a setting, for a core with these switches. Other cores declare their settings when they start.
 fn mistake(core: &str, switches: &[&str], (name, value): (&str, CoreSetting)) -> Option<String> {
     let numbers = lists::numbers(core);
     match value {
@@ -133,7 +149,7 @@ fn mistake(core: &str, switches: &[&str], (name, value): (&str, CoreSetting)) ->
         CoreSetting::Switch(_) if numbers.contains(&name) => {
             Some(format!("\"+{name}\" is a number of {core}; expected \"+{name}=NUMBER\""))
         }
-        _ if switches.is_empty() || switches.contains(&name) || numbers.contains(&name) => None,
+        _ if numbers.is_empty() || switches.contains(&name) || numbers.contains(&name) => None,
         _ => {
             let kind = if matches!(value, CoreSetting::Switch(_)) { "switch" } else { "setting" };
             let near = nearest(name, &[switches, numbers].concat()).map(|near| format!("; did you mean \"+{near}\"?"));

@@ -1,7 +1,8 @@
-//! The released impairments, whose kind is a `FaultKind`.
+//! The released impairments, whose kind is a `FaultKind`. `task_stall` has none, and is shown as `pause`.
 
 use std::time::Duration;
 
+use crate::scenario::Fault;
 use crate::scenario::json::Value;
 use crate::scenario::reader::{Object, Reader};
 use crate::scenario::script::impairment::{self as live, Receiver, Size};
@@ -82,11 +83,12 @@ impl Impairment {
     }
 
     pub(super) fn of(live::Impairment { kind, by, odds, lasting }: live::Impairment) -> Impairment {
-        Impairment { kind: kind.released().expect("invariant: every impairment is released"), by, odds, lasting }
+        Impairment { kind: kind.released().unwrap_or(FaultKind::Pause), by, odds, lasting }
     }
 
     pub(super) fn live(self) -> live::Impairment {
         let Impairment { kind, by, odds, lasting } = self;
-        live::Impairment { kind: kind.into(), by, odds, lasting }
+        let kind = if kind == FaultKind::Pause { Fault::TaskStall } else { kind.into() };
+        live::Impairment { kind, by, odds, lasting }
     }
 }

@@ -72,6 +72,7 @@ pub(crate) const IMPAIRMENTS: &[Entry] = &[
     link(Fault::Drop),
     link(Fault::Duplicate),
     link(Fault::Reorder),
+    Entry { size: Size::Longer, by: (100_000_000, 100_000_000), odds: Some((1, 50)), ..node(Fault::TaskStall) },
 ];
 
 const ALL: Option<(u64, u64)> = Some((1, 1));

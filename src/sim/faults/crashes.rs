@@ -114,6 +114,7 @@ impl World<'_> {
         self.hosts[host].timer = None;
         self.network.host_continues(context!(self), host);
         self.hosts[host].arm_timer(&mut self.queue, self.now);
+        self.send_notice(host);
         self.kick_disk(host);
     }
 }

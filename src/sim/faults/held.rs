@@ -34,7 +34,7 @@ impl<T> Default for Impaired<T> {
 
 impl<T: Copy + PartialEq> Impaired<T> {
     /// The impairment of that kind on a node or link.
-    pub(super) fn of(&self, kind: Fault, on: T) -> Option<Impairment> {
+    pub(crate) fn of(&self, kind: Fault, on: T) -> Option<Impairment> {
         let held = self.all.iter().find(|held| held.impairment.kind == kind && held.on == on);
         held.map(|held| held.impairment)
     }

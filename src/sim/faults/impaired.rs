@@ -104,6 +104,10 @@ impl World<'_> {
             match kind {
                 Fault::Drift => self.hosts[host].drift(&mut self.queue, self.now, impairment.by.0),
                 Fault::Jump => self.hosts[host].clock.jump(impairment.by.0),
+                Fault::TaskStall => {
+                    self.stall_tasks(host);
+                    continue;
+                }
                 _ => continue,
             }
             self.faults.counts.add(kind);
@@ -153,6 +157,7 @@ impl World<'_> {
                 Fault::Drift => self.hosts[host].drift(&mut self.queue, self.now, drift_ppm_before),
                 Fault::Jump => self.hosts[host].clock.jump(-impairment.by.0),
                 Fault::SlowSync => self.hosts[host].end_slow_sync(&mut self.queue, &self.plan, self.now),
+                Fault::TaskStall => self.resume_tasks(host),
                 _ => {}
             }
             self.recorder.fault(self.now, None, || format!("{} on n{} ends", impairment.kind.name(), host.0));
@@ -246,6 +251,7 @@ fn in_words(impairment: &Impairment, victim: &str) -> String {
         Fault::SlowSync => format!("each sync of {victim} takes {size} longer"),
         Fault::FailedSync => format!("each sync of {victim} fails"),
         Fault::DiskFull => format!("the disk of {victim} is full"),
+        Fault::TaskStall => format!("tasks of {victim} stall for up to {size} at {hit} in {all} scheduling points"),
         Fault::Drift => format!("the clocks of {victim} drift by {size}"),
         Fault::Jump => format!("the wall clock of {victim} jumps by {size}"),
         Fault::Jitter if hit == all => format!("each frame between {victim} takes {size} longer"),

@@ -254,6 +254,7 @@ impl World<'_> {
             Fault::DiskFull => self.inject_full_disk(),
             Fault::Move => self.inject_move(),
             Fault::Advertise => self.inject_advertise(),
+            Fault::TaskStall => self.inject_task_stall(),
             ambient => unreachable!("{ambient:?} is not injected by the nemesis"),
         }
     }
@@ -470,6 +471,17 @@ impl World<'_> {
         let Some(victim) = self.victim(Fault::DiskFull) else { return };
         let lasting = Some(self.faults.nemesis.random_duration(&self.plan, 3));
         self.impair(&Impairment { kind: Fault::DiskFull, by: (0, 0), odds: (1, 1), lasting }, &[victim]);
+    }
+
+    /// The rarer the stalls are, the longer they may be, so that the node still gets its work done.
+    fn inject_task_stall(&mut self) {
+        let Some(victim) = self.victim(Fault::TaskStall) else { return };
+        let lasting = Some(self.faults.nemesis.random_duration(&self.plan, 8));
+        let one_in = 1 << self.faults.nemesis.stream.between(2, 7);
+        let longest =
+            (self.plan.settings.election_timeout * one_in / 32).min(Duration::from_secs(60)).as_nanos() as i64;
+        let (by, odds) = ((longest, longest), (1, one_in.into()));
+        self.impair(&Impairment { kind: Fault::TaskStall, by, odds, lasting }, &[victim]);
     }
 
     fn inject_jump(&mut self) {

@@ -163,6 +163,12 @@ pub(crate) enum Output {
     ChangeOk {
         in_reply_to: u64,
     },
+    /// Sync a file, or else the names, while the node goes on.
+    BeginSync {
+        id: u64,
+        #[serde(default)]
+        file: Option<String>,
+    },
 }
 
 /// The voters in force and the node's vote, with their directory ids.

@@ -102,6 +102,11 @@ impl Cores {
         self.cores.iter_mut().flat_map(|core| core.prevented.drain(..)).collect()
     }
 
+    /// The warnings about the spelling in their answers so far.
+    pub(crate) fn warnings(&self) -> impl Iterator<Item = String> {
+        self.cores.iter().flat_map(Core::warnings)
+    }
+
     /// The evidence that all nodes provide to the judge.
     pub fn evidence(&self) -> Evidence {
         let ours = if self.hellos().next().is_some() { Evidence::NONE } else { Evidence::OURS };

@@ -68,6 +68,7 @@ fn fold(output: &Output, digest: &mut Digest) {
         Output::Label(label) => label.fold(digest),
         Output::Members(members) => members.fold(digest),
         Output::ChangeOk { in_reply_to } => digest.word(*in_reply_to),
+        Output::BeginSync { id, file } => add(digest, &[18, *id], &[file.as_deref().unwrap_or_default().as_bytes()]),
     }
 }
 

@@ -1,17 +1,19 @@
 //! A core behind its pipe: asks one message at a time, and finds out whether the answer keeps the rules.
 
+use std::collections::BTreeSet;
 use std::fmt;
 use std::future::poll_fn;
 use std::task::Poll;
 
 use serde::de::DeserializeOwned;
 
-use crate::sim::foreign::answer::{Answer, Prevented};
+use crate::sim::foreign::answer::{Answer, Output, Prevented};
 use crate::sim::foreign::declared::Declared;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::messages::{Fields, Hello, Message, PROTOCOL};
-use crate::sim::foreign::reader;
+use crate::sim::foreign::spelling::misspelt;
 use crate::sim::foreign::turns::wait;
+use crate::sim::foreign::{labels, reader};
 
 pub use crate::compat::sim::foreign_core::*;
 pub use crate::scenario::core_settings::{is_switch, split_settings, with_setting};
@@ -116,6 +118,8 @@ pub struct Core {
     line: Vec<u8>,
     /// The reports of cures in all answers so far.
     pub(super) prevented: Vec<Prevented>,
+    /// The kinds of its labels so far.
+    label_kinds: BTreeSet<String>,
 }
 
 impl fmt::Debug for Core {
@@ -139,7 +143,9 @@ impl Core {
             return broken(format!("the core speaks protocol {}, expected {PROTOCOL}", hello.protocol));
         }
         match Declared::parse(&answer) {
-            Ok(declared) => Ok(Core { pipe, hello, declared, line, prevented: Vec::new() }),
+            Ok(declared) => {
+                Ok(Core { pipe, hello, declared, line, prevented: Vec::new(), label_kinds: BTreeSet::new() })
+            }
             Err(what) => broken(what),
         }
     }
@@ -166,7 +172,20 @@ impl Core {
             return Err(Rule::ValidJson.broken(format!("{what}; it was asked {}", shown(&self.line))));
         }
         self.prevented.append(&mut answer.cured);
+        for output in &answer.outputs {
+            if let Output::Label(label) = output
+                && !self.label_kinds.contains(&label.kind)
+            {
+                self.label_kinds.insert(label.kind.clone());
+            }
+        }
         Ok(answer)
+    }
+
+    /// A warning for each misspelt feature, promise or kind of label.
+    pub(super) fn warnings(&self) -> impl Iterator<Item = String> {
+        let of_labels = self.label_kinds.iter().filter_map(|kind| misspelt("label", kind, &labels::KINDS));
+        self.declared.warnings.iter().cloned().chain(of_labels)
     }
 
     /// An error that was found in the answer to the last message.

@@ -11,6 +11,7 @@ use crate::prng::Prng;
 use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, is_switch};
 use crate::scenario::drawn::Plan;
 use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::spelling::misspelt;
 
 /// The features of a core, with their declarations.
 #[derive(Clone, Debug, Default)]
@@ -21,6 +22,8 @@ pub(crate) struct Declared {
     /// Each promise, with the switches that it needs.
     promises: Vec<(Promise, Vec<String>)>,
     pub cures: DeclaredCures,
+    /// A warning for each misspelt feature or promise.
+    pub(super) warnings: Vec<String>,
 }
 
 /// The adapter's switches for known findings, as far as they are special.
@@ -89,17 +92,21 @@ impl Declared {
         let settings =
             fields(Feature::Settings)?.into_iter().map(|(name, ends)| Ok((name.clone(), range(&name, &ends)?)));
         let settings: BTreeMap<_, _> = settings.collect::<Result<_, String>>()?;
+        let known = Vec::from_iter(Feature::ALL.iter().map(|feature| feature.name()));
+        let listed = greeting[0]["features"].as_array().into_iter().flatten().filter_map(Value::as_str);
+        let mut warnings = Vec::from_iter(listed.filter_map(|name| misspelt("feature", name, &known)));
         let mut promises = Vec::new();
         for (name, switches) in fields(Feature::Promises)? {
             let switches: Vec<String> = serde_json::from_value(switches.clone()).map_err(|_| {
                 format!("the promise `{name}` has {switches}, expected a list of the switches that it needs")
             })?;
+            warnings.extend(misspelt("promise", &name, &Promise::ALL.map(Promise::name)));
             // A later version may know more promises.
             promises.extend(Promise::ALL.into_iter().find(|it| it.name() == name).map(|promise| (promise, switches)));
         }
         let cures =
             serde_json::from_value(fields(Feature::Cures)?.into()).map_err(|error| format!("`cures`: {error}"))?;
-        Ok(Declared { features, settings, promises, cures })
+        Ok(Declared { features, settings, promises, cures, warnings })
     }
 
     /// The value of each declared setting in a run, unless the text of the core gives it one. A scenario that expects a certain
@@ -120,6 +127,13 @@ impl Declared {
         let chosen =
             self.settings.iter().map(|(name, ends)| (name, CoreSetting::of(core, name).unwrap_or(value(name, *ends))));
         chosen.map(|(name, value)| (name.clone(), value)).collect()
+    }
+
+    /// The names of its settings, of the switches that its promises need, and of its special cures.
+    pub(crate) fn setting_names(&self) -> Vec<&str> {
+        let of_promises = self.promises.iter().flat_map(|(_, switches)| switches);
+        let cures = self.cures.reporting.iter().chain(self.cures.unfit.keys());
+        self.settings.keys().chain(of_promises).chain(cures).map(String::as_str).collect()
     }
 
     /// Whether the core makes this promise with some of its settings.

@@ -19,6 +19,7 @@ use crate::raft::Note;
 use crate::record::{BatchBuilder, ControlRecord, RecordBatch};
 use crate::sim::HostId;
 use crate::sim::foreign::core::Rule;
+use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::members::Members;
 use crate::sim::foreign::snapshots::checked_id;
@@ -196,6 +197,7 @@ impl World<'_> {
         let what = ObservedEvent::SnapshotStored { id, machine: told.digest, replayed: self.replayed_digest(id.end) };
         self.run_judge.show(&self.hosts, self.now, Some(host), what);
         let (state, committed) = (&mut self.hosts[host], self.run_judge.judge().ledger().committed());
+        state.foreign_mut().into_iter().for_each(|node| node.snapshot_end = id.end);
         let holder = Holder { file, disk: &state.disk };
         state.marks.shown.iter_mut().for_each(|shown| shown.snapshot(id.end, committed, holder));
         Ok(())
@@ -212,6 +214,12 @@ impl World<'_> {
         if from >= 1 << 53 {
             return Err((Rule::ValidJson, format!("offset {from}, where all integers are below 2^53")));
         }
+        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
+        // The snapshot stands for the entries below its end, whatever the log still has there.
+        let covered = node.snapshot_end.0.saturating_sub(from);
+        let (from, entries) = (from + covered, entries.get(covered as usize..).unwrap_or_default());
+        let is_initial =
+            file.is_some() && !node.has_facts && self.foreign_nodes.has_feature(host, Feature::InitialState);
         let (mut marks, mut records) = (Vec::with_capacity(entries.len()), Vec::new());
         for (at, Entry(epoch, crc, members)) in (from..).zip(entries) {
             let mark = BatchMark { base: Offset(at), end: Offset(at + 1), epoch: checked_epoch(*epoch)?, crc: *crc };
@@ -223,13 +231,22 @@ impl World<'_> {
                 return Err((Rule::ReferencesExist, what));
             }
             self.foreign_nodes.contents.learn(&mark);
-            records.extend(members.as_ref().map(|members| self.written_members(members, mark)).transpose()?);
+            marks.push(mark);
+            let initial = &mut self.run_judge.judge.ledger_mut().initial_entries;
+            if is_initial && initial.len() as u64 == at && initial.last().is_none_or(|last| last.epoch == mark.epoch) {
+                initial.push(mark);
+            }
+            if initial.contains(&mark) {
+                continue;
+            }
+            if let Some(members) = members {
+                records.extend(self.written_members(members, mark)?);
+            }
             if mark.epoch > self.foreign_nodes.contents.newest_epoch {
                 self.foreign_nodes.contents.newest_epoch = mark.epoch;
                 let (place, note) = (self.hosts.place(host), Note::Leads { epoch: mark.epoch, start: mark.base });
                 self.recorder.record(self.now, place, || EventKind::Note(note));
             }
-            marks.push(mark);
         }
         let state = &mut self.hosts[host];
         let holder = Holder { file, disk: &state.disk };

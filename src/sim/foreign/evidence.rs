@@ -1,6 +1,6 @@
 //! The evidence that another core provides to the judge, and the parts of a world that depend on it.
 
-use crate::check::Evidence;
+use crate::check::{Allowances, Evidence};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
 use crate::sim::foreign::ForeignNodes;
@@ -11,6 +11,15 @@ use crate::sim::foreign::messages::{Fact, Format, Hello, Operation, Reads};
 use crate::sim::world::World;
 
 impl ForeignNodes<'_> {
+    /// The rules that the features of a node's core relax.
+    pub(super) fn allowances(&self, host: HostId) -> Allowances {
+        Allowances {
+            separate_vote_writes: self.has_feature(host, Feature::SeparateVoteWrites),
+            resumed_leadership: self.has_feature(host, Feature::ResumedLeadership),
+            task_stalls: self.has_feature(host, Feature::TaskStalls),
+        }
+    }
+
     /// Whether the node has another core, which makes this promise with the settings of this run. An upgrade must keep it.
     pub(crate) fn promises(&self, plan: &Plan, host: HostId, promise: Promise) -> bool {
         let first = plan.cores.get(&host.0).map_or("", String::as_str);

@@ -42,6 +42,16 @@ pub(crate) enum Feature {
     Addresses,
     /// `hello_ok` has the field of this name, and answers may have `cured`.
     Cures,
+    /// The output `begin_sync`, and the message `synced`.
+    BackgroundSyncs,
+    /// A node has several goroutines or tasks, and stalls single ones between `stall_tasks` and `resume_tasks`.
+    TaskStalls,
+    /// A new node stores an epoch and entries before its first view.
+    InitialState,
+    /// The core stores its epoch and its vote in several writes.
+    SeparateVoteWrites,
+    /// A leader that restarts may lead its epoch again.
+    ResumedLeadership,
 }
 
 impl Feature {
@@ -63,6 +73,11 @@ impl Feature {
         Feature::Promises,
         Feature::Addresses,
         Feature::Cures,
+        Feature::BackgroundSyncs,
+        Feature::TaskStalls,
+        Feature::InitialState,
+        Feature::SeparateVoteWrites,
+        Feature::ResumedLeadership,
     ];
 
     /// Its name in `features`.
@@ -85,6 +100,11 @@ impl Feature {
             Feature::Promises => "promises",
             Feature::Addresses => "addresses",
             Feature::Cures => "cures",
+            Feature::BackgroundSyncs => "background_syncs",
+            Feature::TaskStalls => "task_stalls",
+            Feature::InitialState => "initial_state",
+            Feature::SeparateVoteWrites => "separate_vote_writes",
+            Feature::ResumedLeadership => "resumed_leadership",
         }
     }
 

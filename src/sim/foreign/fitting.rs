@@ -6,6 +6,7 @@ use crate::check::{self, Evidence};
 use crate::client::{Kind, Reads};
 use crate::scenario::Fault;
 use crate::scenario::drawn::{Plan, Work};
+use crate::scenario::fault::STRENGTHS;
 use crate::scenario::script::{Action, Condition, Target};
 use crate::sim::HostId;
 use crate::sim::foreign::evidence::{evidence_of, has_facts};
@@ -16,13 +17,19 @@ use crate::sim::roster::Roster;
 
 impl Cores {
     /// The plan that these cores can play: without faults that one of them cannot take, without observers where one has
-    /// none, without properties that cannot be judged, and with clients that append and read.
+    /// none, without properties that cannot be judged, and with clients that append and read. Where whole processes pause, single
+    /// tasks stall too.
     pub(crate) fn fitted(&self, mut plan: Plan) -> Plan {
         let replaces_disks = self.replaces_disks(&plan);
         let roster = Roster::initial(&plan);
         let hellos: Vec<&Hello> = self.hellos().collect();
+        let has_tasks = !hellos.is_empty() && self.without(Feature::TaskStalls).is_none();
+        if has_tasks && plan.faults.contains_key(&Fault::Pause) {
+            plan.faults.entry(Fault::TaskStall).or_insert(STRENGTHS.len() as u8);
+        }
         plan.faults.retain(|&kind, _| {
             hellos.iter().all(|hello| faults::takes(hello, kind))
+                || (kind == Fault::TaskStall && has_tasks)
                 || (kind == Fault::Wipe && replaces_disks)
                 || (kind.is_about_addresses() && self.without(Feature::Addresses).is_none())
         });

@@ -23,6 +23,7 @@ use crate::sim::foreign::gateway::{Done, Gateway};
 use crate::sim::foreign::judging::content;
 use crate::sim::foreign::messages::{Address, Fields, Format, Message, Records, Setting, Start, address_fields};
 use crate::sim::foreign::node::{Foreign, ToldRecords};
+use crate::sim::foreign::notices::Notice;
 use crate::sim::foreign::snapshots::{add_snapshot_settings, checked_id};
 use crate::sim::foreign::traffic::not_open;
 use crate::sim::foreign::{ForeignNodes, order};
@@ -96,7 +97,7 @@ impl World<'_> {
         node.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
         node.told = hello.filter(|hello| hello.records == Records::New).map(|_| ToldRecords::default());
         node.quorum_at_start = QuorumState::parse(&content(&state.disk, FileName::QuorumState)).ok();
-        self.run_judge.judge.note_foreign(host.index());
+        self.run_judge.judge.note_foreign(host.index(), self.foreign_nodes.allowances(host));
         state.state = State::Foreign(Box::new(node));
         let contents = state.disk.names.iter().map(|(&file, &number)| {
             (self.foreign_nodes.name(host, file), Blob(Bytes::copy_from_slice(&state.disk.files[number].cache)))
@@ -123,13 +124,14 @@ impl World<'_> {
         if plan.varies_addresses() {
             self.foreign_nodes.extend_question(&address_fields(&self.hosts[host], plan));
         }
+        self.stall_tasks(host);
     }
 
     /// Gives an input to the node's process, or keeps it while the process waits for its disk or its core.
     pub(crate) fn foreign_step(&mut self, host: HostId, input: Input) {
         let from = match &input {
             Input::Opened { connection, .. } | Input::Frame { connection, .. } => self.network.peer(host, *connection),
-            Input::DiskDone { .. } => return self.foreign_resumes(host),
+            Input::DiskDone { seq } => return self.on_synced(host, *seq),
             _ => None,
         };
         match self.hosts[host].foreign_mut() {
@@ -139,9 +141,14 @@ impl World<'_> {
         }
     }
 
-    /// The disk is done: outputs behind the sync are carried out, then the inputs that arrived meanwhile.
-    fn foreign_resumes(&mut self, host: HostId) {
+    /// After a blocking sync, the outputs behind it are carried out, and then the inputs that arrived meanwhile.
+    fn on_synced(&mut self, host: HostId, seq: DiskSeq) {
         let Some(node) = self.hosts[host].foreign_mut() else { return };
+        if let Some(id) = node.background_syncs.finish(seq) {
+            self.show_foreign(host);
+            self.notify(host, Notice::Synced { id });
+            return self.kick_disk(host);
+        }
         node.is_blocked = false;
         let behind = std::mem::take(&mut node.after_sync);
         self.execute_foreign(host, behind);
@@ -149,6 +156,7 @@ impl World<'_> {
     }
 
     fn drain_inbox(&mut self, host: HostId) {
+        self.send_notice(host);
         self.ask_for_snapshot(host);
         self.send_own_request(host);
         while let Some(node) = self.hosts[host].foreign_mut().filter(|node| !node.is_busy())
@@ -303,6 +311,7 @@ impl World<'_> {
             | Output::Rename { .. }
             | Output::Remove { .. }
             | Output::Sync { .. }
+            | Output::BeginSync { .. }
             | Output::SyncNames {} => return self.file_output(host, output),
             Output::AppendOk { in_reply_to, offset } => {
                 self.client_told(host, in_reply_to, Done::Appended { at: Offset(offset) })?;
@@ -371,8 +380,15 @@ impl World<'_> {
         self.client_told(host, number, Done::Read { records, end })
     }
 
-    /// Writes are in the operating system's hands at once; a sync takes its time, and the process waits for it.
+    /// Writes are in the operating system's hands at once; a sync takes its time.
     fn file_output(&mut self, host: HostId, output: Output) -> Result<Next, Breach> {
+        let background_id = if let Output::BeginSync { id, .. } = output { Some(id) } else { None };
+        if background_id.is_some() && !self.foreign_nodes.has_feature(host, Feature::BackgroundSyncs) {
+            return Err((
+                Rule::ValidJson,
+                "the output `begin_sync`, but `features` lacks `background_syncs`".to_owned(),
+            ));
+        }
         let op = match output {
             Output::Write { file, at, bytes } => {
                 FileOp::Write { file: self.foreign_nodes.file_named(host, &file)?, at, bytes: vec![bytes.0] }
@@ -382,7 +398,9 @@ impl World<'_> {
                 FileOp::Rename { from: self.file_there(host, &file)?, to: self.foreign_nodes.file_named(host, &to)? }
             }
             Output::Remove { file } => FileOp::Remove { file: self.foreign_nodes.file_named(host, &file)? },
-            Output::Sync { file } => FileOp::Sync { file: self.file_there(host, &file)? },
+            Output::Sync { file } | Output::BeginSync { file: Some(file), .. } => {
+                FileOp::Sync { file: self.file_there(host, &file)? }
+            }
             _ => FileOp::SyncDirectory(Directory::Partition),
         };
         self.admit_file_op(host, &op)?;
@@ -390,7 +408,11 @@ impl World<'_> {
             self.die_in_boot(host, kind);
             return Ok(Next::Nothing);
         }
+        let Host { state: State::Foreign(node), disk, .. } = &mut self.hosts[host] else {
+            unreachable!("only a process has outputs")
+        };
         if !matches!(op, FileOp::Sync { .. } | FileOp::SyncDirectory(_)) {
+            node.background_syncs.follow(&op, disk)?;
             if self.stops_before(host, &op) {
                 return Ok(Next::Nothing);
             }
@@ -398,12 +420,16 @@ impl World<'_> {
             self.carry_out(host, &op);
             return Ok(Next::Output);
         }
-        let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
-        node.is_blocked = true;
         node.syncs += 1;
-        let completes = Some(DiskSeq(node.syncs));
-        self.hosts[host].disk.push(QueuedOp { op, completes }, self.recorder.cause());
-        Ok(Next::Disk)
+        let seq = DiskSeq(node.syncs);
+        disk.push(QueuedOp { op: op.clone(), completes: Some(seq) }, self.recorder.cause());
+        let Some(id) = background_id else {
+            node.is_blocked = true;
+            return Ok(Next::Disk);
+        };
+        node.background_syncs.begin(id, seq, &op, disk);
+        self.kick_disk(host);
+        Ok(Next::Output)
     }
 
     fn file_there(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {

@@ -164,5 +164,9 @@ fn vote_request(candidate: HostId, epoch: Epoch, (last_epoch, end): (Epoch, Offs
     })
 }
 
+/// The kinds that the protocol defines.
+pub(super) const KINDS: [&str; 6] =
+    ["vote_request", "vote_response", "append_request", "append_response", "pre_vote_request", "pre_vote_response"];
+
 /// The most characters of a kind that a trace keeps.
 const KIND_CHARS_MAX: usize = 40;

@@ -24,6 +24,9 @@ pub(crate) struct Members {
     outgoing: Vec<u32>,
 }
 
+/// All voters, and the two sets of a joint change.
+type Sets = (VoterSet, Option<[VoterSet; 2]>);
+
 impl Members {
     /// Adds its content to the checksum of an answer.
     pub(super) fn fold(&self, digest: &mut Digest) {
@@ -35,7 +38,7 @@ impl Members {
 impl World<'_> {
     /// Handles the output `members`.
     pub(super) fn on_members(&mut self, host: HostId, members: &Members) -> Result<(), Breach> {
-        let (all, joint) = self.checked_members(members)?;
+        let Some((all, joint)) = self.checked_members(members)? else { return Ok(()) };
         if let Some(node) = self.hosts[host].foreign_mut() {
             node.members = joint.map_or_else(|| vec![all.clone()], Vec::from);
             (node.keys.voters, node.has_unjudged_voters) = (all, true);
@@ -43,11 +46,11 @@ impl World<'_> {
         Ok(())
     }
 
-    /// The record of an entry that changes the members.
-    pub(super) fn written_members(&self, members: &Members, batch: BatchMark) -> Result<WrittenVoters, Breach> {
-        let (voters, joint) = self.checked_members(members)?;
+    /// The record of an entry that names the members; `None` in a static quorum.
+    pub(super) fn written_members(&self, members: &Members, batch: BatchMark) -> Result<Option<WrittenVoters>, Breach> {
+        let Some((voters, joint)) = self.checked_members(members)? else { return Ok(None) };
         let (offset, epoch) = (batch.base, batch.epoch);
-        Ok(WrittenVoters { offset, epoch, batch, voters, joint, kraft_version: 0, begins_epoch: false })
+        Ok(Some(WrittenVoters { offset, epoch, batch, voters, joint, kraft_version: 0, begins_epoch: false }))
     }
 
     /// Tells the judge how far a node has applied its log, if its voters follow that.
@@ -61,12 +64,17 @@ impl World<'_> {
         }
     }
 
-    /// All voters, and the two sets of a joint change.
-    fn checked_members(&self, members: &Members) -> Result<(VoterSet, Option<[VoterSet; 2]>), Breach> {
-        if !self.membership.changes_members() {
-            return Err((Rule::ValidJson, "an output names members, but `start` has no setting `members`".to_owned()));
-        }
+    /// A core may repeat the voters of a static quorum, which changes nothing.
+    fn checked_members(&self, members: &Members) -> Result<Option<Sets>, Breach> {
         let (Members { voters, outgoing }, nodes) = (members, self.hosts.len());
+        if !self.membership.changes_members() {
+            let fixed = self.roster.voters();
+            if outgoing.is_empty() && voters.len() == fixed.len() && fixed.iter().all(|it| voters.contains(&it.0)) {
+                return Ok(None);
+            }
+            let what = format!("an output changes the voters to {voters:?}, but `start` has no setting `members`");
+            return Err((Rule::ValidJson, what));
+        }
         if voters.is_empty() || voters.iter().chain(outgoing).any(|node| *node as usize >= nodes) {
             return Err((Rule::ReferencesExist, format!("the voters must be one or more of the nodes below {nodes}")));
         }
@@ -75,6 +83,6 @@ impl World<'_> {
             VoterSet::new((0..nodes as u32).filter(is_voter).map(voter).collect())
         };
         let joint = (!outgoing.is_empty()).then(|| [voters, outgoing].map(|half| set(&|node| half.contains(node))));
-        Ok((set(&|node| voters.contains(node) || outgoing.contains(node)), joint))
+        Ok(Some((set(&|node| voters.contains(node) || outgoing.contains(node)), joint)))
     }
 }

@@ -1,6 +1,6 @@
 //! Nodes with another core than ours: another program plays them, in any language.
 //!
-//! The program speaks the protocol of `src/foreign/README.md`. The simulator neither starts it nor waits for it: it
+//! The program speaks the protocol of `src/foreign/PROTOCOL.md`. The simulator neither starts it nor waits for it: it
 //! gets a [`Pipe`], a function from the bytes of a line to the bytes of the answer. The caller decides how the pipe
 //! answers: by a process with a timeout, or by a function of a test.
 //!
@@ -21,6 +21,7 @@
 //! - If the `voters` may change, the operator's requests pass the gateway.
 //! - A core with its own files and messages can show its `entries`, give its messages `labels`, and change its `members`. It has
 //!   `declared` its settings and promises, and all that together is its `evidence`. `order` checks the places of such outputs.
+//! - A core with goroutines or tasks has `background_syncs` and `task_stalls`, and learns of both by `notices`.
 //! - The simulator has `own_requests` to such a core, among them `aimed_reads`.
 //! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
 //!   not judged.
@@ -28,6 +29,7 @@
 pub(crate) mod aimed_reads;
 pub(crate) mod answer;
 pub mod assignment;
+mod background_syncs;
 pub mod blob;
 mod checksum;
 pub mod core;
@@ -45,11 +47,14 @@ pub(crate) mod labels;
 mod members;
 pub mod messages;
 pub mod node;
+mod notices;
 mod order;
 pub(crate) mod own_requests;
 pub mod reader;
 mod reports;
 mod snapshots;
+mod spelling;
+mod task_stalls;
 mod traffic;
 pub mod turns;
 mod upgrade;

@@ -13,10 +13,12 @@ use crate::protocol::ConnectionId;
 use crate::raft::{Note, RoleKind, View, VoterSet};
 use crate::sim::HostId;
 use crate::sim::foreign::answer::Output;
+use crate::sim::foreign::background_syncs::BackgroundSyncs;
 use crate::sim::foreign::entries::checked_epoch;
 use crate::sim::foreign::gateway::Gateway;
 use crate::sim::foreign::labels::Label;
 use crate::sim::foreign::messages::{Fact, Facts};
+use crate::sim::foreign::notices::Notice;
 use crate::sim::foreign::own_requests::OwnRequest;
 use crate::sim::foreign::snapshots::Application;
 use crate::sim::foreign::voters::Keys;
@@ -42,6 +44,8 @@ pub struct Foreign {
     role: RoleKind,
     epoch: Epoch,
     leader: Option<ReplicaId>,
+    /// The last value of the fact `leader`. Unlike the field above, it can be forgotten.
+    told_leader: Option<ReplicaId>,
     vote: Option<ReplicaId>,
     high_watermark: Option<Offset>,
     log_end: Offset,
@@ -61,6 +65,11 @@ pub struct Foreign {
     pub behind: VecDeque<ReleasedOutput>,
     /// Outputs that happen after the sync.
     pub(crate) after_sync: VecDeque<Output>,
+    pub(crate) background_syncs: BackgroundSyncs,
+    /// Those that wait until the node is idle.
+    pub(crate) notices: VecDeque<Notice>,
+    /// The end of the last snapshot that it has stored or recovered.
+    pub(crate) snapshot_end: Offset,
     /// The end of the records that its state machine has.
     pub(crate) applied: Offset,
     /// The last epoch that its application was told to lead.
@@ -143,6 +152,7 @@ impl Foreign {
             role: RoleKind::Unattached,
             epoch: Epoch::ZERO,
             leader: None,
+            told_leader: None,
             vote: None,
             high_watermark: None,
             log_end: Offset::ZERO,
@@ -154,6 +164,9 @@ impl Foreign {
             is_asked: false,
             behind: VecDeque::new(),
             after_sync: VecDeque::new(),
+            background_syncs: BackgroundSyncs::default(),
+            notices: VecDeque::new(),
+            snapshot_end: Offset::ZERO,
             applied: Offset::ZERO,
             leads_in: None,
             application: None,
@@ -181,7 +194,8 @@ impl Foreign {
         let (epoch_before, leader_before) = (self.epoch, self.leader);
         self.epoch = facts.epoch.map_or(Ok(self.epoch), checked_epoch).map_err(|(_, what)| what)?;
         self.role = facts.role.unwrap_or(self.role);
-        self.leader = facts.leader.map_or(self.leader, |leader| leader.map(ReplicaId));
+        self.told_leader = facts.leader.map_or(self.told_leader, |leader| leader.map(ReplicaId));
+        self.leader = self.told_leader;
         if self.epoch == epoch_before {
             self.leader = self.leader.or(leader_before);
         }

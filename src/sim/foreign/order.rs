@@ -23,7 +23,9 @@ pub(super) fn check(outputs: &[Output], has_labels: bool) -> Result<(), Breach> 
             (Output::Write { file, .. } | Output::Truncate { file, .. } | Output::Rename { to: file, .. }, None) => {
                 unsynced.push(file.as_str());
             }
-            (Output::Sync { file }, None) => unsynced.retain(|changed| *changed != file.as_str()),
+            (Output::Sync { file } | Output::BeginSync { file: Some(file), .. }, None) => {
+                unsynced.retain(|changed| *changed != file.as_str())
+            }
             (Output::Stored(stored), None) => {
                 if let Some(file) = stored.file.as_deref().filter(|file| !unsynced.contains(file)) {
                     return broken(format!(

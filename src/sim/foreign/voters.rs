@@ -53,7 +53,7 @@ impl Cores {
         plan.quorum.bootstrap_name &= self.without(Feature::Addresses).is_none();
     }
 
-    /// Why the cores cannot play the steps and conditions about voters and addresses.
+    /// Why the cores cannot play the steps and conditions about voters, addresses and tasks.
     pub(super) fn refuse_changes(&self, plan: &Plan) -> Option<String> {
         let counts = plan.conditions().any(|condition| condition.voters.is_some());
         let changes = counts || plan.actions().any(Action::is_about_voters);
@@ -61,6 +61,8 @@ impl Cores {
         let reuses_key = !plan.beyond_budget && plan.actions().any(has_former_key);
         let forgetful = self.hellos().find(|hello| !hello.lists(Fault::Wipe));
         let of_kafka = plan.actions().any(|it| it.refused().is_some() || matches!(it, Action::Reformat { .. }));
+        let stalls_tasks =
+            |it: &Action| matches!(it, Action::Impair { impairment, .. } if impairment.kind == Fault::TaskStall);
         let needs = [
             (changes && !self.changes_members(), self.with_fixed_voters(), "changes voters"),
             (of_kafka, self.with_fixed_voters(), "formats disks or expects errors as Kafka does"),
@@ -71,6 +73,7 @@ impl Cores {
                 "waits for nodes that join by themselves",
             ),
             (plan.actions().any(Action::is_about_addresses), self.without(Feature::Addresses), "changes addresses"),
+            (plan.actions().any(stalls_tasks), self.without(Feature::TaskStalls), "stalls single tasks"),
             (reuses_key, forgetful, "gives an empty disk its former key"),
         ];
         let (hello, what) =
@@ -130,6 +133,9 @@ impl World<'_> {
     /// Shows the judge the voters of a node at the end of a step. Within a step, a core may write records before it reads them.
     pub(super) fn report_voters(&mut self, host: HostId) {
         let (may_change, has_members) = (self.membership.may_change(), self.membership.changes_members());
+        if self.has_waiting_tasks(host) {
+            return;
+        }
         let Some(node) = self.hosts[host].foreign_mut().filter(|node| may_change && node.is_announced) else { return };
         if !std::mem::take(&mut node.has_unjudged_voters) {
             return;

@@ -122,7 +122,10 @@ impl World<'_> {
         let state = &mut self.hosts[host];
         self.observers.coverage.carries_out(op, &state.disk);
         let remark = if self.recorder.is_on() && state.disk.is_cleaning(op) { phrase::BELOW_SNAPSHOT } else { "" };
-        state.disk.carry_out(op);
+        match (op, state.foreign_mut().and_then(|node| node.background_syncs.next_covers())) {
+            (&FileOp::Sync { file }, Some(bytes)) => state.disk.sync_first(bytes, file),
+            _ => state.disk.carry_out(op),
+        }
         state.marks.follow(op, &state.disk);
         let committed = self.run_judge.judge().ledger().committed();
         state.marks.follow_snapshots(&state.disk, committed);

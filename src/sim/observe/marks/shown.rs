@@ -38,6 +38,8 @@ enum Change {
 struct Pending {
     change: Change,
     file: FileName,
+    /// The length of the file after the change.
+    file_bytes: usize,
     is_synced: bool,
 }
 
@@ -126,9 +128,13 @@ impl ShownLog {
     /// A state that a node finds after a kill is as durable as the last write of its kind before. After a power loss it is durable.
     fn add(&mut self, change: Change, Holder { file, disk }: Holder<'_>) {
         let last = self.pending.iter().rfind(|pending| pending.change.is_like(&change));
-        match file.map(|file| (file, false)).or(last.map(|last| (last.file, last.is_synced))) {
-            Some((file, is_synced)) => self.pending.push(Pending { change, file, is_synced }),
-            None => self.make_durable(change),
+        match (file, last) {
+            (Some(file), _) => {
+                let file_bytes = disk.names.get(&file).map_or(0, |&number| disk.files[number].cache.len());
+                self.pending.push(Pending { change, file, file_bytes, is_synced: false });
+            }
+            (None, Some(last)) => self.pending.push(Pending { change, ..*last }),
+            (None, None) => self.make_durable(change),
         }
         self.settle(disk);
     }
@@ -136,7 +142,8 @@ impl ShownLog {
     fn settle(&mut self, disk: &Disk) {
         for mut next in std::mem::take(&mut self.pending) {
             let number = disk.names.get(&next.file);
-            next.is_synced |= number.is_none_or(|&number| !disk.files[number].is_dirty());
+            let file = number.map(|&number| &disk.files[number]);
+            next.is_synced |= file.is_none_or(|file| !file.is_dirty() || file.is_synced_up_to(next.file_bytes));
             let follows_gap = matches!(next.change, Change::Log(_))
                 && self
                     .pending
