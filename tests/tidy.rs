@@ -26,14 +26,17 @@ const MANIFEST: &str = include_str!("../Cargo.toml");
 const IGNORED: &str = include_str!("../.gitignore");
 
 /// The crate, read once.
-static CRATE: LazyLock<Vec<Source>> =
-    LazyLock::new(|| sources("src").into_iter().filter(|source| !source.path.starts_with(ADAPTER)).collect());
+static CRATE: LazyLock<Vec<Source>> = LazyLock::new(|| {
+    sources("src").into_iter().filter(|source| !ADAPTERS.iter().any(|it| source.path.starts_with(it))).collect()
+});
 
-/// Its tests, these ones included, and the adapter of raft-rs.
-static TESTS: LazyLock<Vec<Source>> = LazyLock::new(|| sources("tests").into_iter().chain(sources(ADAPTER)).collect());
+/// Its tests, these ones included, and the adapters in Rust.
+static TESTS: LazyLock<Vec<Source>> =
+    LazyLock::new(|| sources("tests").into_iter().chain(ADAPTERS.into_iter().flat_map(sources)).collect());
 
-/// A crate of its own.
-const ADAPTER: &str = "src/foreign/raft-rs";
+/// Crates of their own.
+const ADAPTERS: [&str; 4] =
+    ["src/foreign/raft-rs", "src/foreign/openraft", "src/foreign/tokio-kit", "src/foreign/tokio-example"];
 
 fn source(path: &str) -> &'static Source {
     let found = CRATE.iter().find(|source| source.path == path);

@@ -82,7 +82,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        core: [toy, etcd, raft-rs, kafka]
+        core: [toy, etcd, raft-rs, hashicorp, openraft, kafka]
     env:
       SEEDS: 5000
     steps:

@@ -1,7 +1,7 @@
 //! Tries an adapter rule by rule, and says what to fix.
 //!
 //! The core first plays two runs, one without faults and one with ten kinds of faults, as far as it can take them. Then
-//! other processes get the same messages: at another time, with pauses, and for two worlds at a time. The answers must
+//! other processes get the same messages: at another time, with pauses, for two worlds at a time, and for single nodes. The answers must
 //! be the same bytes.
 #![expect(clippy::disallowed_methods, reason = "time must pass for a core that has a clock")]
 
@@ -137,6 +137,7 @@ const TRIALS: &[(Rule, &str, Trial)] = &[
     (Rule::NoClock, "pauses between messages change no answer", slowly),
     (Rule::FilesAreOutputs, "restarted nodes know only their files", twice),
     (Rule::Strangers, "two worlds at a time get the same answers as one", in_two_worlds),
+    (Rule::Strangers, "a node gives the same answers as the first one of a process", each_as_first),
     (Rule::ValidJson, "unknown fields are ignored, unknown messages refused", with_unknown_fields),
 ];
 
@@ -269,6 +270,21 @@ fn in_two_worlds(command: &str, tape: &Tape) -> Result<(), CoreError> {
     Ok(())
 }
 
+/// Single nodes from a `start` to their end, each alone in a new process. Code that runs once in a process, such as the first use of
+/// a cache, takes random numbers from the node that comes first. That need not show in the first node of the tape.
+fn each_as_first(command: &str, tape: &Tape) -> Result<(), CoreError> {
+    let messages = Vec::from_iter(tape.lines.iter().map(|(asked, _)| only(asked)));
+    let starts = (0..messages.len()).filter(|&index| messages[index]["type"] == "start");
+    for start in starts.take(NEW_PROCESSES_MAX) {
+        let run = (start..messages.len()).take_while(|&index| messages[index]["type"] != "end");
+        let own = run.filter(|&index| messages[index]["node"] == messages[start]["node"]);
+        let life = own.take_while(|&index| messages[index]["type"] != "kill");
+        let life = Tape::of(life.map(|index| tape.lines[index].clone()).collect());
+        replay(&mut greeted(command)?, &life, Rule::Strangers)?;
+    }
+    Ok(())
+}
+
 fn with_unknown_fields(command: &str, tape: &Tape) -> Result<(), CoreError> {
     let mut process = greeted(command)?;
     for (asked, answer) in tape.lines.iter().take(FEW) {
@@ -323,7 +339,8 @@ fn advice(rule: Rule) -> &'static str {
             "Take the time only from `now`. Look for clocks, sleeps and time-outs of the core and its libraries."
         }
         Rule::Strangers => {
-            "Keep a map from (world, node) to a node, and no state beside it: no shared counter, cache or random generator."
+            "Keep a map from (world, node) to a node, and no state beside it: no shared counter, cache or random generator. \
+             Fill caches that take random numbers before the first node starts."
         }
         Rule::FilesAreOutputs => {
             "After `kill`, and after `end`, drop all state of the node. A node must write the state that it needs again to its files."
@@ -357,6 +374,9 @@ const RULES: [Rule; 11] = [
 
 /// The number of messages in a short trial, and of pauses in a long one.
 const FEW: usize = 20;
+
+/// Some cores take seconds to start.
+const NEW_PROCESSES_MAX: usize = 7;
 
 /// Long enough to be seen by a clock of milliseconds.
 const PAUSE: Duration = Duration::from_millis(30);

@@ -12,8 +12,8 @@ use std::sync::{LazyLock, Mutex, PoisonError};
 use serde_json::Value;
 
 use crate::foreign::built_in::{KNOWN, SOURCES};
-use crate::foreign::etcd_build;
 use crate::foreign::kafka_build::name::{Kafka, Origin};
+use crate::foreign::library;
 use crate::sim::foreign::core::split_settings;
 use crate::sim::foreign::messages::Hello;
 
@@ -118,8 +118,8 @@ pub(crate) fn name_and_version(core: &str) -> (String, String) {
     match Kafka::parse(core).map(|kafka| kafka.origin) {
         Some(Origin::Version(version)) => ("kafka".to_owned(), version.to_owned()),
         Some(Origin::Folder(_)) => said().unwrap_or_else(|| ("kafka".to_owned(), String::new())),
-        None => said().unwrap_or_else(|| match etcd_build::origin(core) {
-            Some(Origin::Version(version)) => ("etcd".to_owned(), version.to_owned()),
+        None => said().unwrap_or_else(|| match library::origin(core) {
+            Some((project, Origin::Version(version))) => (project.name().to_owned(), version.to_owned()),
             _ => (core.split(':').next().unwrap_or(core).to_owned(), String::new()),
         }),
     }

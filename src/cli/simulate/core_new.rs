@@ -1,4 +1,4 @@
-//! `kraftbed core new FOLDER --language LANGUAGE`: copies an adapter that comes with kraftbed, as a start for the user's own.
+//! `kraftbed core new FOLDER`: copies an adapter that comes with kraftbed, as a start for the user's own.
 
 use std::error::Error;
 use std::fs;
@@ -20,14 +20,17 @@ use crate::plain;
 pub(super) struct Arguments {
     /// The folder for the adapter. It is created if it is missing, and no file in it is replaced.
     folder: PathBuf,
-    /// The language of the adapter.
+    /// The language, for a core that is stepped from outside.
     #[arg(long, value_enum, ignore_case = true, default_value_t = Language::Python)]
     language: Language,
+    /// The kit, for a core with goroutines or async tasks. A small Raft comes with it.
+    #[arg(long, value_enum, ignore_case = true, conflicts_with = "language")]
+    kit: Option<Kit>,
 }
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
 enum Language {
-    /// The toy, a whole Raft in one file.
+    /// The toy, a small Raft and the conversation with kraftbed.
     Python,
     /// The adapter of etcd's raft, with every feature.
     Go,
@@ -35,10 +38,25 @@ enum Language {
     Rust,
 }
 
+#[derive(Clone, Copy, Debug, ValueEnum)]
+enum Kit {
+    /// Goroutines, mutexes, timers and blocking calls.
+    Go,
+    /// Async Rust on tokio.
+    Tokio,
+}
+
+/// The files to copy, and the next steps.
+struct Template {
+    sources: Vec<(String, &'static str)>,
+    replace: &'static str,
+    build: Option<String>,
+    command: String,
+}
+
 /// Runs it.
-pub(super) fn run(Arguments { folder, language }: &Arguments) -> Result<Exit, Box<dyn Error>> {
-    let sources =
-        built_in::template(language.to_possible_value().expect("invariant: no language is hidden").get_name());
+pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    let (folder, Template { sources, replace, build, command }) = (&arguments.folder, template(arguments));
     if folder.exists() && !folder.is_dir() {
         return Err(format!("{} is a file; expected a folder, or a name that is free", folder.display()).into());
     }
@@ -51,28 +69,50 @@ pub(super) fn run(Arguments { folder, language }: &Arguments) -> Result<Exit, Bo
         fs::create_dir_all(parent).map_err(|error| format!("{}: {error}", parent.display()))?;
         files::put(&file, text.as_bytes())?;
     }
-    // A path that begins with a dot is neither an option nor a program of the system.
-    let word = |below: &str| plain::word(Path::new(".").join(folder).join(below).as_os_str().as_bytes());
-    let (replace, build, command) = match language {
-        Language::Python => ("HELLO and the class Node in toy.py", None, format!("python3 {}", word("toy.py"))),
-        Language::Go => (
-            "hello in hello.go, and newNode and step in node.go",
-            Some(format!("go build -C {} -o core .", word(""))),
-            word("core"),
-        ),
-        Language::Rust => (
-            "hello, Node::start and Node::step in src/node.rs",
-            Some(format!(
-                "cargo build --release --manifest-path {} --target-dir {}",
-                word("Cargo.toml"),
-                word("target")
-            )),
-            word("target/release/adapter"),
-        ),
-    };
     say(format_args!("wrote {} to {}", plain::counted(sources.len(), "file"), plain::line(folder.display())))?;
     say(format_args!("To put your own core in, replace {replace}. Try it after each step:"))?;
     build.map_or(Ok(()), say)?;
     say(format_args!("{} core check {}", show::program(), plain::word(command)))?;
     Ok(Exit::Passed)
+}
+
+fn template(Arguments { folder, language, kit }: &Arguments) -> Template {
+    // A path that begins with a dot is neither an option nor a program of the system.
+    let word = |below: &str| plain::word(Path::new(".").join(folder).join(below).as_os_str().as_bytes());
+    match (kit, language) {
+        (Some(Kit::Go), _) => Template {
+            sources: built_in::files("go-example", Some("go-kit")),
+            replace: "raft/raft.go, and adapt raft/adapter.go",
+            build: Some(format!("go run -C {} kraftbed/kit/build -o core .", word("raft"))),
+            command: word("raft/core"),
+        },
+        (Some(Kit::Tokio), _) => Template {
+            sources: built_in::files("tokio-example", Some("tokio-kit")),
+            replace: "raft/src/raft.rs, and adapt raft/src/main.rs",
+            build: Some(format!("(cd {} && cargo build --release --target-dir target)", word("raft"))),
+            command: word("raft/target/release/adapter"),
+        },
+        (None, Language::Python) => Template {
+            sources: built_in::files("toy", None),
+            replace: "HELLO and the class Node in toy.py",
+            build: None,
+            command: format!("python3 {}", word("toy.py")),
+        },
+        (None, Language::Go) => Template {
+            sources: built_in::files("etcd", None),
+            replace: "hello in hello.go, and newNode and step in node.go",
+            build: Some(format!("go build -C {} -o core .", word(""))),
+            command: word("core"),
+        },
+        (None, Language::Rust) => Template {
+            sources: built_in::files("raft-rs", None),
+            replace: "hello, Node::start and Node::step in src/node.rs",
+            build: Some(format!(
+                "cargo build --release --manifest-path {} --target-dir {}",
+                word("Cargo.toml"),
+                word("target")
+            )),
+            command: word("target/release/adapter"),
+        },
+    }
 }

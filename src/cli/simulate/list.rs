@@ -95,6 +95,8 @@ fn cores() -> Result<Vec<ListEntry>, String> {
         core("etcd:3.6.0", "The same library in another version, from 3.6.0 on."),
         core("etcd:PATH", "The same library from a checkout."),
         core("raft-rs", "TiKV's Raft library, the crate raft 0.7.0. Its adapter is the example in Rust."),
+        core("hashicorp", "hashicorp/raft 1.8.0, with its goroutines. Also with :VERSION, from 1.7.2 on, or :PATH."),
+        core("openraft", "openraft 0.10.0-alpha.37, with its tokio tasks. Also with a later :VERSION, or :PATH."),
     ];
     for list in FindingList::lists(None, "kafka")? {
         let Some(name) = &list.core else { continue };
