@@ -8,6 +8,8 @@
 mod cures;
 #[path = "cores/defects.rs"]
 mod defects;
+#[path = "cores/kits.rs"]
+mod kits;
 #[path = "cores/libraries.rs"]
 mod libraries;
 #[path = "support/mistakes.rs"]

@@ -22,6 +22,8 @@ mod cores;
 mod decisions;
 #[path = "world/dense.rs"]
 mod dense;
+#[path = "world/designs.rs"]
+mod designs;
 #[path = "world/determinism.rs"]
 mod determinism;
 #[path = "world/dialects.rs"]

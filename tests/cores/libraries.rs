@@ -11,7 +11,7 @@ use crate::library_mistakes::MISTAKES;
 /// The beginning of a mistake's name, a scenario, a seed, and the property that fails.
 type Case = (&'static str, &'static str, u64, &'static str);
 
-fn folder(name: &str) -> PathBuf {
+pub fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("libraries").join(name);
     let _ = std::fs::remove_dir_all(&folder);
     std::fs::create_dir_all(&folder).expect("a folder");
@@ -19,7 +19,7 @@ fn folder(name: &str) -> PathBuf {
 }
 
 /// The exit code and the standard output.
-fn call(folder: &Path, arguments: &[&str]) -> (i32, String) {
+pub fn call(folder: &Path, arguments: &[&str]) -> (i32, String) {
     let output = Command::new(env!("CARGO_BIN_EXE_kraftbed")).args(arguments).current_dir(folder).output();
     let output = output.expect("the built program starts");
     eprint!("{}", String::from_utf8_lossy(&output.stderr));
@@ -106,7 +106,7 @@ fn etcd_is_held_to_its_promises() {
 }
 
 /// The names of the known findings that a run meets. It must pass with their cures.
-fn findings(core: &str, scenario: &str, seed: &str) -> Vec<String> {
+pub fn findings(core: &str, scenario: &str, seed: &str) -> Vec<String> {
     let arguments = ["run", scenario, "--seed", seed, "--core", core, "--output", "json"];
     let (code, told) = call(&folder(&format!("{core} {scenario}")), &arguments);
     assert_eq!(code, 0, "{told}");
@@ -131,25 +131,26 @@ fn raft_rs_has_its_findings() {
 }
 
 /// Follows the lines that `core new` prints. The page's test does that for Python.
-fn copy_passes_the_check(language: &str) {
-    let folder = folder(language);
-    let (code, told) = call(&folder, &["core", "new", "my raft", "--language", language]);
+pub fn copy_passes_the_check(flag: &str, language: &str) -> PathBuf {
+    let folder = folder(&format!("new{flag}-{language}"));
+    let (code, told) = call(&folder, &["core", "new", "my raft", flag, language]);
     assert_eq!(code, 0, "{told}");
     let commands = told.lines().skip(2).collect::<Vec<_>>().join(" && ");
     let output = Command::new("sh").args(["-c", &commands]).current_dir(&folder).output().expect("a shell");
     let (told, errors) = (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
     assert!(output.status.success() && told.contains("\nPASSED"), "{commands}: {told}{errors}");
-    assert_eq!(call(&folder, &["core", "new", "my raft", "--language", language]).0, 2, "no file is replaced");
+    assert_eq!(call(&folder, &["core", "new", "my raft", flag, language]).0, 2, "no file is replaced");
+    folder
 }
 
 #[test]
 fn the_copy_in_go_passes_the_check() {
     if is_there("etcd", &["go"]) {
-        copy_passes_the_check("go");
+        copy_passes_the_check("--language", "go");
     }
 }
 
 #[test]
 fn the_copy_in_rust_passes_the_check() {
-    copy_passes_the_check("rust");
+    copy_passes_the_check("--language", "rust");
 }

@@ -178,7 +178,7 @@ fn core_check_says_what_to_mend() {
     let desk = Desk::new("core_check");
     let good = desk.call(&["core", "check", "--verbose", &toy("")]);
     assert_eq!(good.code, 0, "{}{}", good.stdout, good.stderr);
-    assert_eq!(good.stdout.matches("kept    rule ").count(), 8, "{}", good.stdout);
+    assert_eq!(good.stdout.matches("kept    rule ").count(), 9, "{}", good.stdout);
     let toy = toy_in_one_file();
     // Each mistake: a text of the toy, the text in its place, and the number of the rule that this breaks.
     let mistakes = [

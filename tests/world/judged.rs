@@ -96,7 +96,7 @@ fn a_sweep_and_its_merged_shards_end_with_4_too() {
 fn core_check_tries_the_rules_of_an_adapter_that_offers_nothing() {
     let told = desk("unjudged_check").call(&["core", "check", "--verbose", CORE]).stdout;
     assert!(told.contains("FAILED  check_calm, seed 1: no client was served"), "{told}");
-    assert_eq!(told.matches("kept    rule ").count(), 7, "{told}");
+    assert_eq!(told.matches("kept    rule ").count(), 8, "{told}");
     assert!(told.contains("rule 6, nodes share no state") && told.ends_with("\nFAILED: 2 runs failed\n"), "{told}");
 }
 

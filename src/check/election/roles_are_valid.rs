@@ -24,8 +24,7 @@ fn role_is_valid(view: &View<'_>, mirror: Option<&Mirror>) -> Result<(), Kind> {
     let (role, epoch) = (view.role, view.epoch);
     // A leader that removes itself resigns after the commit, which `voter_changes_finish` judges.
     let has_led = |mirror: &Mirror| {
-        let resumes = mirror.allowances.resumed_leadership && mirror.voters_before(epoch).contains(view.key);
-        role == RoleKind::Leader && (resumes || mirror.before.is_some_and(|before| before.role == role))
+        role == RoleKind::Leader && mirror.before.map_or(mirror.allowances.resumed_leadership, |it| it.role == role)
     };
     if campaigns && !mirror.is_some_and(|mirror| mirror.may_campaign() || has_led(mirror)) {
         return Err(Kind::CampaignsAsObserver { epoch, role });

@@ -13,7 +13,7 @@ use crate::check::event::Seen;
 use crate::check::kinds::replication::Kind;
 use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests};
 use crate::ids::ReplicaKey;
-use crate::raft::VoterSet;
+use crate::raft::voters::VoterSet;
 
 #[derive(Debug, Default)]
 pub struct CommittedIsDurableOnMajority {

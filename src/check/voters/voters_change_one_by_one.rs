@@ -14,7 +14,7 @@ use std::sync::Arc;
 use crate::check::event::Seen;
 use crate::check::kinds::voters::{Kind, nodes};
 use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, Mirror, WrittenVoters};
-use crate::raft::VoterSet;
+use crate::raft::voters::VoterSet;
 
 #[derive(Debug, Default)]
 pub(crate) struct VotersChangeOneByOne {
