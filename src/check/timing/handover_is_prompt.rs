@@ -48,7 +48,7 @@ struct Owed {
     refuser: Option<usize>,
     /// The first node that campaigned after the time in which the best successor was alone.
     late_campaigner: Option<usize>,
-    /// The epoch of the first candidate.
+    /// The epoch of the first candidate, for a core with its own messages. Its epochs need not be consecutive.
     campaign_epoch: Option<Epoch>,
     /// Whether several elections may be needed.
     is_contested: bool,
@@ -114,6 +114,12 @@ impl BuiltIn for HandoverIsPrompt {
             }
             _ => {}
         }
+        if let Some(State { role: RoleKind::Candidate | RoleKind::Leader, epoch, .. }) = seen.state()
+            && epoch > owed.handover.epoch
+            && !seen.ledger.is_shown(Evidence::WIRE)
+        {
+            owed.campaign_epoch.get_or_insert(epoch);
+        }
         let found = match seen.state() {
             Some(state) => owed.sees(at, node, &state),
             None => owed.sees_down(at, node),
@@ -173,9 +179,6 @@ impl Owed {
     fn sees(&mut self, at: Instant, node: usize, state: &State) -> Option<Kind> {
         let Handover { epoch, prompt, alone_for, .. } = self.handover;
         let took = at.since(self.since);
-        if matches!(state.role, RoleKind::Candidate | RoleKind::Leader) && state.epoch > epoch {
-            self.campaign_epoch.get_or_insert(state.epoch);
-        }
         if matches!(state.role, RoleKind::Prospective | RoleKind::Candidate) {
             let has_another = !self.named.is_empty() && !self.is_first(node);
             self.is_contested |= self.campaigner.is_none() && has_another && !self.has_heard;
@@ -200,8 +203,7 @@ impl Owed {
         // The best successor may still have waited for a disk when the second one campaigned.
         self.is_contested |= !self.upkeep.is_zero() && self.late_campaigner.is_some();
         let owed = self.led_within();
-        // A core with its own messages names no successors, and its epochs need not be consecutive.
-        let first_epoch = self.campaign_epoch.filter(|_| self.named.is_empty()).unwrap_or(epoch.next());
+        let first_epoch = self.campaign_epoch.unwrap_or(epoch.next());
         let is_prompt = took <= owed && (self.is_contested || state.epoch == first_epoch);
         let (told, successors) = (self.told, self.named.len());
         // A message may have to wait for its connection, but not for long.
@@ -251,7 +253,6 @@ impl Owed {
 mod tests {
     use super::*;
     use crate::check::fixture::{Stage, answer, end, settled};
-    use crate::ids::Epoch;
     use crate::raft::message::ResponseBody;
 
     /// The leader of epoch 2 is asked to resign, with these limits in milliseconds.
