@@ -136,5 +136,15 @@ const INPUTS: [&str; 4] = ["Cargo.toml", "Cargo.lock", "scenarios", "src"];
 
 /// Cargo watches a folder only with all that is in it, so here the script names each entry but the pages. A new entry
 /// directly in such a folder counts from the next change of a watched file, or from the next commit.
-const FOLDERS_OF_PAGES: [&str; 6] =
-    ["scenarios", "src", "src/compat", "src/foreign", "src/foreign/kafka", "src/server"];
+const FOLDERS_OF_PAGES: [&str; 10] = [
+    "scenarios",
+    "src",
+    "src/compat",
+    "src/foreign",
+    "src/foreign/go-kit",
+    "src/foreign/hashicorp",
+    "src/foreign/kafka",
+    "src/foreign/openraft",
+    "src/foreign/tokio-kit",
+    "src/server",
+];
