@@ -1,4 +1,4 @@
-//! What the adapter declares to the simulator, and how the settings of a run become openraft's `Config`.
+//! The adapter's declarations, and how the settings of a run become openraft's `Config`.
 
 use kit::{Fact, Feature, Hello, Setting, Start};
 use openraft::{Config, SnapshotPolicy};

@@ -11,7 +11,7 @@ use crate::{Bytes, Hello, NodeId};
 
 /// One node, from its start until it is killed. Each call of an async method has a task of its own.
 pub trait Core: Sized + Send + Sync + 'static {
-    /// What other nodes pass to [`call`](crate::network::call).
+    /// The request that other nodes pass to [`call`](crate::network::call).
     type Request: DeserializeOwned + Send;
 
     fn hello() -> Hello;
@@ -54,7 +54,7 @@ pub enum Failure {
     Unsupported,
 }
 
-/// What a node knows when its process starts.
+/// The identity and settings of a node when its process starts.
 pub struct Start {
     pub node: NodeId,
     /// The first voters. They are the same in every start.

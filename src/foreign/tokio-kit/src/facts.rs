@@ -92,7 +92,7 @@ pub enum Role {
     Resigned,
 }
 
-/// What a write changes, or what a recovery finds.
+/// The state that a write changes, or that a recovery finds.
 #[derive(Default, Serialize)]
 pub struct Stored {
     #[serde(flatten)]
@@ -158,7 +158,7 @@ pub enum SnapshotEvent {
     Installed,
 }
 
-/// What the simulator was told last.
+/// The facts that the simulator was told last.
 #[derive(Default)]
 pub(crate) struct Shown {
     view: Option<View>,

@@ -26,7 +26,7 @@ pub fn remove(file: &str) {
     context::emit(Output::Remove { file });
 }
 
-/// What a sync makes durable.
+/// The part of the disk that a sync makes durable.
 #[derive(Clone, Copy)]
 pub enum Target<'a> {
     File(&'a str),

@@ -1,4 +1,4 @@
-//! What a core declares in its answer to `hello`. kraftbed's manual describes each field.
+//! A core's declarations in its answer to `hello`. kraftbed's manual describes each field.
 
 use std::collections::BTreeMap;
 

@@ -42,7 +42,7 @@ impl Caller {
     }
 }
 
-/// What a message means. The judge holds votes and acknowledgements against the disk, and traces show the label.
+/// The meaning of a message. The judge checks votes and acknowledgements against the disk, and traces show the label.
 #[derive(Clone, Copy, Default, Serialize)]
 pub struct Label {
     kind: &'static str,
