@@ -103,7 +103,7 @@ fn search_one(
     let mut found = library.find(&shown_by.scenario).map_err(|error| error.to_string())?;
     play(&mut found, Some(core), tell).map_err(|trouble| trouble.to_string())?;
     let [named] = &found[..] else {
-        return Err(format!("{} is not one scenario that {core} can play", shown_by.scenario));
+        return Err(format!("{} is not one scenario that {core} can run", shown_by.scenario));
     };
     tell(&format!("{core}: {}", wanted.name));
     let is_other = |one: &&ListedFinding| one.name != wanted.name && (one.cure.is_none() || one.cure != wanted.cure);

@@ -507,7 +507,7 @@ fn parse(from: &str, text: &str) -> Result<FindingList, String> {
 
 fn mistake(finding: &ListedFinding) -> Option<String> {
     if let Some(cure) = finding.cure.as_deref().filter(|cure| !is_switch(cure)) {
-        return Some(format!("\"cure\" is {cure:?}, expected the name of a switch: small letters, digits and _"));
+        return Some(format!("\"cure\" is {cure:?}, expected the name of a flag: small letters, digits and _"));
     }
     if let Some(Err(why)) = finding.power_loss.as_deref().map(PowerLoss::parse) {
         return Some(format!("\"power_loss\": {why}"));
@@ -544,7 +544,7 @@ mod tests {
     fn what_could_never_fit_is_refused() {
         assert!(parse("list", LIST).is_ok());
         for (of, by, told) in [
-            ("a_1", "a-1", r#"list: the finding "one": "cure" is "a-1", expected the name of a switch"#),
+            ("a_1", "a-1", r#"list: the finding "one": "cure" is "a-1", expected the name of a flag"#),
             (": 10", ": 0", r#""seeds" is 0, expected"#),
             ("until", "untill", r#"no property is called "untill"; did you mean "until"?"#),
             ("]}]}", "]}, {}]}", "list: missing field `name` at line 2"),

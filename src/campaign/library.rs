@@ -102,8 +102,8 @@ pub(crate) fn fit_to_cores(
     }
     told.parts.extend(match without_observers {
         0 => None,
-        1 => Some("one scenario is played without observers, because the core has none".to_owned()),
-        several => Some(format!("{several} scenarios are played without observers, because the core has none")),
+        1 => Some("one scenario runs without observers, because the core has none".to_owned()),
+        several => Some(format!("{several} scenarios run without observers, because the core has none")),
     });
     Ok(told)
 }

@@ -145,12 +145,12 @@ pub(crate) fn judged_words(exercised: &BTreeMap<String, u64>, left_out: &[String
     let foreign = names().filter(|name| !on.contains(name) && cannot_apply(name, shown)).count();
     let others = all - on.len() - foreign;
     let count = judged_count(exercised, left_out);
-    format!("{count} ({foreign} cannot apply, {others} left out, {idle} with nothing to judge)")
+    format!("{count} ({foreign} cannot apply, {others} left out, {idle} with nothing to check)")
 }
 
 /// The same without the reasons.
 pub(crate) fn judged_count(exercised: &BTreeMap<String, u64>, left_out: &[String]) -> String {
-    format!("{} of {} properties were judged", judged(exercised, left_out), PROPERTIES.len())
+    format!("{} of {} properties were checked", judged(exercised, left_out), PROPERTIES.len())
 }
 
 fn judged(exercised: &BTreeMap<String, u64>, left_out: &[String]) -> usize {

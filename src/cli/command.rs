@@ -63,7 +63,7 @@ enum Command {
     /// Converts a run for Perfetto, ShiViz, Jepsen or Porcupine.
     #[command(after_help = examples::EXPORT)]
     Export(export::Arguments),
-    /// Shows which property catches each planted bug, and after how many runs.
+    /// Shows which property catches each injected bug, and after how many runs.
     #[command(after_help = examples::HUNT)]
     Hunt(hunt::Arguments),
     /// Makes an HTML page of a run or of a recorded history.
@@ -71,7 +71,7 @@ enum Command {
     Report(report::Arguments),
     /// Checks whether recorded histories are linearizable.
     Check(check::Arguments),
-    /// Lists scenarios, faults, properties, planted bugs or cores.
+    /// Lists scenarios, faults, properties, injected bugs or cores.
     #[command(after_help = examples::LIST)]
     List(list::Arguments),
     /// Runs one node on real ports.
@@ -95,7 +95,7 @@ enum Command {
     /// Makes a static quorum dynamic, like kafka-features.sh.
     #[command(after_help = examples::FEATURES)]
     Features(features::Arguments),
-    /// Begins an adapter for your core, checks it, looks for findings, or fetches a source of Kafka.
+    /// Creates or checks an adapter, reproduces known findings, or fetches Kafka's source.
     Core(core::Arguments),
     /// Runs a quorum under load and faults, and checks it after every round.
     #[command(after_help = examples::TORTURE)]
@@ -186,7 +186,7 @@ Examples:
   kraftbed sweep --seeds 100 --core etcd    a hundred of another core; `kraftbed list cores` names them
   kraftbed help sweep                       the options of a command
 
-Exit codes: 0 passed, 1 safety violated, 2 usage or scenario error, 3 undecided, 4 nothing run or judged,
-5 no progress, 6 nondeterminism, 7 threshold or coverage missed, 101 panic of the testbed, 130/143 interrupted.
+Exit codes: 0 passed, 1 safety violated, 2 usage or scenario error, 3 undecided, 4 nothing run or checked,
+5 no progress, 6 nondeterminism, 7 threshold or coverage missed, 101 panic of kraftbed, 130/143 interrupted.
 `quorum`, `serve`, `storage`, `features`, `dump-log` and the two producers have Kafka's exit codes: 1 is any failure.
 `quorum` and `serve` end with 2 if an argument is wrong.";

@@ -105,7 +105,9 @@ pub fn hunt<'a>(options: &'a HuntOptions, interrupted: &'a AtomicBool) -> impl I
 
 /// Reads the name of a planted bug.
 pub fn parse_plant(text: &str) -> Result<Quirk, String> {
-    show::parse_plant(text)?.released().ok_or_else(|| format!("the plant \"{text}\" is newer than the type `Quirk`"))
+    show::parse_plant(text)?
+        .released()
+        .ok_or_else(|| format!("the injected bug \"{text}\" is newer than the type `Quirk`"))
 }
 
 /// The one line that replays a run.

@@ -97,7 +97,7 @@ pub(super) fn read(reader: &Reader<'_>, root: &Value) -> Result<Vec<String>, Sce
             return Err(reader.refuse(&node, format!("the name {name:?}"), "small letters, digits and _"));
         }
         if TIMES.contains(&name) {
-            return Err(reader.refuse(&node, "a time that the judge must know too", r#"it in "settings""#));
+            return Err(reader.refuse(&node, "a time that the checker needs too", r#"it in "settings""#));
         }
         let first = match &node.value.shape {
             Shape::List(ends) => ends.first().unwrap_or(node.value),

@@ -73,7 +73,7 @@ impl Plan {
         }
         if !self.plants.is_empty() {
             let names: Vec<&str> = self.plants.each().map(|plant| plant.name()).collect();
-            write_line(f, "planted", &names.join(", "))?;
+            write_line(f, "injected", &names.join(", "))?;
         }
         if !self.waive.is_empty() {
             write_line(f, if self.cores.is_empty() { "waived" } else { "unjudged" }, &self.waive.join(", "))?;
@@ -109,7 +109,7 @@ impl Plan {
         let lines = [
             ("core", if self.cores.is_empty() { String::new() } else { self.core_words() }),
             ("settings", Vec::from_iter(changed).join(", ")),
-            ("planted", Vec::from_iter(self.plants.each().map(|plant| plant.name())).join(", ")),
+            ("injected", Vec::from_iter(self.plants.each().map(|plant| plant.name())).join(", ")),
         ];
         lines.iter().filter(|(_, text)| !text.is_empty()).try_for_each(|(subject, text)| write_line(f, subject, text))
     }

@@ -369,7 +369,7 @@ fn check_whole(reader: &Reader<'_>, object: &Object<'_>, plan: &Plan) -> Result<
         let node = reader.require(&expect, "violates")?;
         return Err(reader.refuse(
             &node,
-            "a violation without a planted bug",
+            "a violation without an injected bug",
             r#""plant" with the bug that causes it, or "beyond_budget": true"#,
         ));
     }
@@ -478,7 +478,7 @@ fn read_waive(reader: &Reader<'_>, node: &Node<'_>) -> Result<Vec<String>, Scena
 
 fn read_plant(reader: &Reader<'_>, node: &Node<'_>) -> Result<Plants, ScenarioError> {
     let entries = match &node.value.shape {
-        Shape::List(_) => reader.list(node, "a list of planted bugs")?,
+        Shape::List(_) => reader.list(node, "a list of injected bugs")?,
         _ => vec![node.clone()],
     };
     let known = Plant::ALL.iter().map(|plant| plant.name()).collect::<Vec<_>>();

@@ -185,7 +185,8 @@ fn a_sweep_counts_what_cures_report_and_goes_on_without_a_cure_that_does_not_fit
     let (code, printed) =
         call(&folder, &format!("sweep {scenarios} --seeds 7 --jobs 1 --core {KAFKA} --core-patch my-patch"));
     assert_eq!(code, 0, "{printed}");
-    let unfit = "the cure +reread_voters does not fit this build: it has no KRaftControlRecordStateMachine.nextOffset";
+    let unfit =
+        "the workaround +reread_voters does not fit this build: it has no KRaftControlRecordStateMachine.nextOffset";
     assert!(printed.contains(unfit), "{printed}");
     // A repeated run would count the findings too, with the judge's words in place of the cure's.
     let index = fs::read_to_string(folder.join("sim-results/sweep/sweep.json")).expect("the result");

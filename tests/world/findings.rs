@@ -80,7 +80,7 @@ fn a_finding_matches_only_in_its_circumstances() {
     let desk = desk("circumstances", Some("mended"), &["voter", "restarted_after_kill"]);
     let known = run(&desk, FAILS_AFTER_RESTART);
     assert!(known.code == 0 && headline(&known).starts_with("KNOWN fails: "), "{}", known.stdout);
-    assert!(known.stdout.ends_with("\nPASSED when the run was repeated with the cure\n"), "{}", known.stdout);
+    assert!(known.stdout.ends_with("\nPASSED when the run was repeated with the workaround\n"), "{}", known.stdout);
     let counts = ["PASSED", "KNOWN", "replay: "].map(|word| known.stdout.matches(word).count());
     assert_eq!(counts, [1, 1, 1], "{}", known.stdout);
     // The cure would take this failure away too.

@@ -427,7 +427,7 @@ fn a_core_without_observers_plays_voters_alone() {
     let told = desk.call(&["sweep", "about.json", "some.json", "--seeds", "4", "--verbose", "--core", &toy("")]);
     assert_eq!(told.code, 0, "{}{}", told.stdout, told.stderr);
     assert!(told.stderr.contains("about.json is left out: the scenario is about observers"), "{}", told.stderr);
-    assert!(told.stderr.contains("one scenario is played without observers"), "{}", told.stderr);
+    assert!(told.stderr.contains("one scenario runs without observers"), "{}", told.stderr);
     assert!(told.stdout.contains("4 runs: 4 passed"), "{}", told.stdout);
 }
 
@@ -437,7 +437,7 @@ fn a_core_with_messages_of_its_own_plays_all_nodes_or_none() {
     let core = format!(r#""core": {{ "0": "{}" }}, "voters""#, toy(""));
     std::fs::write(desk.folder.join("mixed.json"), SCENARIO.replace("\"voters\"", &core)).expect("a file");
     let told = desk.call(&["run", "mixed.json"]).stderr;
-    assert!(told.contains("only toy understands its messages, so it must play all nodes"), "{told}");
+    assert!(told.contains("only toy understands its messages, so all nodes must run it"), "{told}");
 }
 
 /// The page's conversation is the toy's. `…` stands for anything.

@@ -40,7 +40,7 @@ fn run(desk: &Desk, keys: &str, flags: &[&str]) -> Answer {
 
 /// The numbers in the line before the last: properties that were judged, all, those that cannot apply, left out, and with nothing to judge.
 fn counts(told: &Answer) -> Vec<usize> {
-    let line = told.stdout.lines().rev().nth(1).filter(|line| line.contains(" properties were judged"));
+    let line = told.stdout.lines().rev().nth(1).filter(|line| line.contains(" properties were checked"));
     let line = line.unwrap_or_else(|| panic!("no count in {}{}", told.stdout, told.stderr));
     line.split([' ', '(']).filter_map(|word| word.parse().ok()).collect()
 }
@@ -80,7 +80,7 @@ fn a_sweep_and_its_merged_shards_end_with_4_too() {
             folder,
         ]);
         assert_eq!((told.code, counts(&told)[0]), (4, 0), "{}", told.stdout);
-        assert!(!told.stdout.contains("UNDECIDED") && !told.stdout.contains("not judged without"), "{}", told.stdout);
+        assert!(!told.stdout.contains("UNDECIDED") && !told.stdout.contains("not checked without"), "{}", told.stdout);
     }
     let told = desk.call(&["merge", "one", "two", "--output", "both", "--junit", "junit.xml"]);
     assert_eq!((told.code, counts(&told)[0]), (4, 0), "{}", told.stdout);
@@ -89,7 +89,7 @@ fn a_sweep_and_its_merged_shards_end_with_4_too() {
     assert!(read(&desk, "both/sweep.json").contains("\n  \"verdict\": \"nothing_selected\""));
     assert!(!told.stdout.contains("UNDECIDED") && told.stdout.ends_with("\nNOTHING_SELECTED\n"), "{}", told.stdout);
     let page = read(&desk, "both/index.html");
-    assert!(page.contains("4 undecided") && page.contains(&format!("○ {} not judged", kraftbed::check::all().len())));
+    assert!(page.contains("4 undecided") && page.contains(&format!("○ {} not checked", kraftbed::check::all().len())));
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn the_last_lines_count_the_properties() {
     assert_eq!((listed("cannot_apply"), listed("unjudged")), (cannot_apply, cannot_apply + left_out));
     assert!(told.code == 0 && judged > 20 && judged + cannot_apply + left_out + idle == all, "{}", told.stdout);
     assert_eq!(counts(&desk.call(&["sweep", "check_calm", "--seeds", "1", "--core", "toy", "-v"])), counts(&told));
-    assert!(!desk.call(&["run", "check_calm"]).stdout.contains("were judged"), "kraftbed's own core shows everything");
+    assert!(!desk.call(&["run", "check_calm"]).stdout.contains("were checked"), "kraftbed's own core shows everything");
 }
 
 #[test]

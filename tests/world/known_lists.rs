@@ -50,7 +50,7 @@ fn lists_and_cores_are_read_as_people_write_them() {
     assert_eq!(refused.code, 2, "{}", refused.stderr);
     let told = "typo.json: the finding \"votes_twice\": \"cure\" is \"vote-once\"";
     assert!(refused.stderr.contains(told), "{}", refused.stderr);
-    assert!(run("foreign.json", "etcd.json").stderr.contains("lists findings of etcd, which plays no node here"));
+    assert!(run("foreign.json", "etcd.json").stderr.contains("lists findings of etcd, which runs on no node here"));
     // The flag takes the place of the core of all nodes, and the line that replays the cured run has its switch.
     let replaced = desk.json(&["run", "of_all.json", "--seed", &seed, "--core", &core, "--known", "notepad.json"], 0);
     assert!(replaced["known"]["replay"].to_string().contains("--vote-twice +vote_once'"), "{replaced}");
@@ -134,7 +134,11 @@ fn known_findings_are_counted_apart_and_cured() {
     assert_eq!(told["known"]["findings"][0]["name"], "votes_twice");
     let run = desk.call(&["run", "foreign.json", "--seed", seed, "--core", &core, "--known", "known.json"]);
     assert_eq!(run.code, 0, "{}{}", run.stdout, run.stderr);
-    assert!(run.stdout.contains("\nKNOWN ") && run.stdout.ends_with("repeated with the cure\n"), "{}", run.stdout);
+    assert!(
+        run.stdout.contains("\nKNOWN ") && run.stdout.ends_with("repeated with the workaround\n"),
+        "{}",
+        run.stdout
+    );
     assert!(told["known"]["replay"].to_string().contains("+vote_once'"), "that replay line carries the cure: {told}");
 
     // With this setting, two candidates meet in the one faulty run of the check.

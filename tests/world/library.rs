@@ -72,7 +72,7 @@ fn known_bugs_are_planted_beside_scenarios_of_the_user() {
     // A bug without a scenario there is not passed over.
     let missing = desk.call(&["hunt", "restarts_as_leader", "canary", "--standard-seeds", "0"]);
     assert_eq!((missing.code, missing.stdout.as_str()), (2, ""), "{}", missing.stderr);
-    assert!(missing.stderr.contains("no planted scenario for canary is among"), "{}", missing.stderr);
+    assert!(missing.stderr.contains("no scenario for the injected bug canary is among"), "{}", missing.stderr);
     // The library may be another folder, and the scenario may have a seed of its own.
     let pinned = r#"{ "about": "Mine, smaller.", "version": 1, "seed": 4531, "voters": 1, "duration": "1s", "otherwise": "neutral",
         "steps": [{ "at": "60ms", "do": { "kill": 0, "lasting": "1s" } }],

@@ -246,7 +246,7 @@ fn an_index_that_contradicts_itself_is_refused() {
             ",\"verdict\":\"passed\"",
             "says \"verdict\" is \"violated\", and its runs come to \"passed\"",
         ),
-        (signature, "another", "expected what its property, kind and facts come to"),
+        (signature, "another", "expected the signature of its property, kind and facts"),
     ];
     for (from, to, expected) in changes {
         assert!(one.contains(from), "{from} in {one}");
@@ -315,7 +315,7 @@ fn what_is_no_shard_of_one_sweep_is_refused() {
     put(&desk, "bare/sweep.json", "{\"version\": 1}");
     let refusals = [
         (["one", "one"], "one and one overlap: both ran scenarios/light.json with seed 1"),
-        (["one", "planted"], "the list of plants differs: none in one, restarts_as_leader in planted"),
+        (["one", "planted"], "the list of injected bugs differs: none in one, restarts_as_leader in planted"),
         (["one", "later"], "--seed-base differs: 1 in one, 100 in later"),
         (["third", "half"], "the number of shares differs: 3 in third, 2 in half"),
         (["third", "turned"], "their lists of scenarios differ, first at scenarios/light.json"),

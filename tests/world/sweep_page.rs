@@ -106,7 +106,7 @@ fn a_violated_property_comes_first_and_its_group_names_three_scenarios() {
     let page = read(&desk, "sim-results/sweep/index.html");
     let first = properties(&page).lines().find(|line| line.starts_with("<tr")).expect("a row");
     assert_eq!(first, row(&page, "leaders_are_elected"));
-    assert!(first.contains("in 5 runs: <a href=\"#way0\">") && first.contains("judged in 5 runs"), "{first}");
+    assert!(first.contains("in 5 runs: <a href=\"#way0\">") && first.contains("checked in 5 runs"), "{first}");
     let group = between(&page, "<article id=\"way0\"", "</article>");
     let (named, folded) = group.split_once("<summary>and 2 more scenarios</summary>").expect("a fold");
     assert_eq!([named, folded].map(|part| part.matches("&nbsp;×1").count()), [3, 2], "{group}");

@@ -26,7 +26,7 @@ impl FindingList {
                 };
                 finding.is_cure_unfit = true;
                 lines.insert(format!(
-                    "the cure +{cure} does not fit this build: {why}; a run that meets {} ends there",
+                    "the workaround +{cure} does not fit this build: {why}; a run that meets {} ends there",
                     finding.name
                 ));
             }

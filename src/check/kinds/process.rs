@@ -48,6 +48,6 @@ kinds! { on node;
     // canary
     Planted "planted" {}
         ("this failure is planted, to prove that failures are reported")
-        [rule: "No rule is broken: the planted bug `canary` fails one seed in a hundred on purpose, to show that \
+        [rule: "No rule is broken: the injected bug `canary` fails one seed in a hundred on purpose, to show that \
                 failures are reported."]
 }

@@ -113,8 +113,8 @@ kinds! { on node;
         ("the machine of node {node} at offset {offset} has digest {:08x}, but the values of the committed entries give {:08x}; \
           they were equal at offset {agreed_offset}",
          digests[0].0, digests[1].0)
-        [rule: "A state machine applies the value of each committed entry once, in order. The judge knows a value by the \
-                checksum of its entry, which is the CRC-32 of that value."]
+        [rule: "A state machine applies the value of each committed entry once, in order. The checker knows a value by \
+                the checksum of its entry, which is the CRC-32 of that value."]
     MachinesDiffer "machines_differ" { offset: Offset, digests: [Checksum; 2], other_node: usize, agreed_offset: Offset }
         ("the machine of node {node} at offset {offset} has digest {:016x}, that of node {other_node} is {:016x}; no difference \
           was seen up to offset {agreed_offset}", digests[0].0, digests[1].0)

@@ -108,7 +108,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     };
     if exit == Exit::NothingSelected {
         complain(
-            "kraftbed: nothing was checked: in no history was a read answered, or anything else that says what was there",
+            "kraftbed: nothing was checked: no history has an answered read, or another operation that observes a value",
         );
     }
     Ok(show::unless_unwritten(exit, unsaid.or(said.err())))

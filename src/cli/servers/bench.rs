@@ -38,7 +38,7 @@ pub struct Arguments {
     #[arg(long, value_delimiter = ',', default_value = "10,100,1024")]
     #[arg(value_parser = numbers::whole::<u32>(1..=1_000_000))]
     record_bytes: Vec<u32>,
-    /// Records under way at a time, or RECORDS/CLIENTS. Fewer are under way if they need more than 1 GiB.
+    /// Records in flight at a time, or RECORDS/CLIENTS. Fewer are in flight if they need more than 1 GiB.
     #[arg(long, value_delimiter = ',', default_value = "1,64,1000,16000,64/64,1000/250", value_parser = parse_load)]
     in_flight: Vec<Load>,
     /// How long each load is measured.
@@ -69,8 +69,8 @@ pub struct Arguments {
     /// A bound that every row must keep, such as 'p99<30ms' or 'throughput>1MB/s'; may be given several times.
     #[arg(long, value_name = "BOUND", value_parser = Threshold::parse)]
     threshold: Vec<Threshold>,
-    /// Write a history of each load, reads included, and check it; exit with 1 if no log could have given these answers. (It
-    /// takes some of the client's time.)
+    /// Write a history of each load, reads included, and check it; exit with 1 if it is not linearizable. Recording
+    /// slows the client down.
     #[arg(long)]
     check: bool,
     /// One JSON object on stdout.

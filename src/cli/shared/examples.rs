@@ -6,8 +6,8 @@ Examples:
   kraftbed run my.json --seed 7 --trace    a scenario of yours, every event printed
   kraftbed run standard --seed 7 --until 14.2s
 
-Exit codes: 0 passed, or a planted bug was caught as its scenario says; 1 safety violated; 3 undecided; 4 the scenario
-is left out, or nothing was judged; 5 no progress; 6 the digest is not the expected one.";
+Exit codes: 0 passed, or an injected bug was caught as its scenario says; 1 safety violated; 3 undecided; 4 the scenario
+is left out, or nothing was checked; 5 no progress; 6 the digest is not the expected one.";
 
 pub const SWEEP: &str = "\
 Examples:
@@ -16,8 +16,8 @@ Examples:
   kraftbed sweep standard --time-limit 10m --complete
   kraftbed sweep --partition slice:1/4 --index shard-1    a quarter of the runs; `merge` joins the quarters
 
-Exit codes: 0 all passed; 1 safety violated; 3 undecided; 4 nothing was run, or a run judged nothing; 5 no progress;
-6 a seed gave two different runs; 7 some event never occurred, a planted bug was never caught, or, with --complete,
+Exit codes: 0 all passed; 1 safety violated; 3 undecided; 4 nothing was run, or a run checked nothing; 5 no progress;
+6 a seed gave two different runs; 7 some event never occurred, an injected bug was never caught, or, with --complete,
 the time was too short.";
 
 pub const SHRINK: &str = "\
@@ -34,7 +34,7 @@ Examples:
 
 pub const HUNT: &str = "\
 Examples:
-  kraftbed hunt                            every planted bug; takes minutes
+  kraftbed hunt                            every injected bug; takes minutes
   kraftbed hunt restarts_as_leader --standard-seeds 0
 
 Exit codes: 0 all as expected; 7 a bug was not caught, or a harmless variant failed.";

@@ -66,7 +66,7 @@ not answer `hello`; 3 it does not answer later.")]
     /// Looks for the known findings of a core in each of its versions, and prints a table in Markdown: after how many runs each is
     /// seen. Takes minutes.
     #[command(after_help = "\
-Exit codes: 0 all is as listed; 1 a version shows a finding that its list lacks; 3 a run came to no verdict; 4 no findings are
+Exit codes: 0 all is as listed; 1 a version shows a finding that its list lacks; 3 a run is undecided; 4 no findings are
 known; 7 a listed finding is gone.")]
     Findings(findings::Arguments),
     /// Writes a folder about a defect in Kafka that can be filed as it is: the ticket's text, a JUnit test that needs only Maven, and the
@@ -158,7 +158,7 @@ fn gains(core: &str) -> Vec<String> {
     let others = unjudged.iter().filter(|property| check::cannot_apply(property, shown)).count();
     let (all, declared) = (check::all().len(), builds::declared(core));
     let mut lines = vec![format!(
-        "judged  by {} of {all} properties; {others} are about Kafka's formats or kraftbed's own node, and cannot apply",
+        "checked by {} of {all} properties; {others} are about Kafka's formats or kraftbed's own node, and cannot apply",
         all - unjudged.len()
     )];
     let gained = check::by_missing(unjudged.into_iter(), shown).into_iter();

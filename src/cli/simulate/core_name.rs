@@ -18,13 +18,13 @@ use crate::sim::foreign::core::{split_settings, with_setting};
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Arguments {
-    /// Let another core play the nodes: one of `kraftbed list cores`, such as toy, etcd, raft-rs or kafka:VERSION,
+    /// Run another core on the nodes: one of `kraftbed list cores`, such as toy, etcd, raft-rs or kafka:VERSION,
     /// or a command that speaks the protocol of src/foreign/PROTOCOL.md. It also replaces a core that
     /// a scenario gives to all nodes.
     #[arg(long, value_parser = parse, allow_hyphen_values = true)]
     pub(super) core: Option<String>,
-    /// Let the nodes of the other core come back from a restart with this core, on the same disk. The scenario's `upgrade`
-    /// or the seed says from when on.
+    /// Upgrade the nodes of another core to this one when they restart, on the same disk. The scenario's `upgrade`,
+    /// or else the seed, decides when the upgrades begin.
     #[arg(long, value_name = "CORE", value_parser = parse, allow_hyphen_values = true)]
     pub(super) upgrade_to: Option<String>,
     #[command(flatten)]
@@ -115,7 +115,7 @@ pub fn parse(text: &str) -> Result<String, String> {
         );
     }
     if command.starts_with('+') {
-        return Err(format!("{command:?} is a switch; expected the core before it"));
+        return Err(format!("{command:?} is a flag; expected the core before it"));
     }
     if let Some((before, last)) = command.rsplit_once(' ')
         && last.starts_with('+')
@@ -141,10 +141,10 @@ fn mistake(core: &str, switches: &[&str], (name, value): (&str, CoreSetting)) ->
     let numbers = lists::numbers(core);
     match value {
         _ if TIMES.contains(&name) => {
-            Some(format!("\"+{name}\" is a time that the judge must know too; set it in the scenario's \"settings\""))
+            Some(format!("\"+{name}\" is a time that the checker needs too; set it in the scenario's \"settings\""))
         }
         CoreSetting::Number(_) if switches.contains(&name) => {
-            Some(format!("\"+{name}\" is a switch of {core}, and takes no number"))
+            Some(format!("\"+{name}\" is a flag of {core}, and takes no number"))
         }
         CoreSetting::Switch(_) if numbers.contains(&name) => {
             Some(format!("\"+{name}\" is a number of {core}; expected \"+{name}=NUMBER\""))
@@ -179,8 +179,8 @@ mod tests {
         assert_eq!(read("kafka:4.0.0"), "kafka:4.0.0");
         assert_eq!(read("python3 'my core.py' +any"), "python3 'my core.py' +any");
         assert!(read(" ").starts_with("refused: expected toy"));
-        assert!(read("+vote_once").starts_with("refused: \"+vote_once\" is a switch"));
+        assert!(read("+vote_once").starts_with("refused: \"+vote_once\" is a flag"));
         let wrong = read("kafka:4.3.1 +sync_on_strat");
-        assert_eq!(wrong, "refused: kafka has no switch \"+sync_on_strat\"; did you mean \"+sync_on_start\"?");
+        assert_eq!(wrong, "refused: kafka has no flag \"+sync_on_strat\"; did you mean \"+sync_on_start\"?");
     }
 }

@@ -20,7 +20,7 @@ use crate::plain;
 pub(super) struct Arguments {
     /// The folder for the adapter. It is created if it is missing, and no file in it is replaced.
     folder: PathBuf,
-    /// The language, for a core that is stepped from outside.
+    /// The language, for a core without threads, clock or I/O.
     #[arg(long, value_enum, ignore_case = true, default_value_t = Language::Python)]
     language: Language,
     /// The kit, for a core with goroutines or async tasks. A small Raft comes with it.
@@ -30,7 +30,7 @@ pub(super) struct Arguments {
 
 #[derive(Clone, Copy, Debug, ValueEnum)]
 enum Language {
-    /// The toy, a small Raft and the conversation with kraftbed.
+    /// The toy, a small Raft with its adapter.
     Python,
     /// The adapter of etcd's raft, with every feature.
     Go,

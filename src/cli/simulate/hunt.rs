@@ -20,10 +20,11 @@ use crate::report::schema::hunt::{HuntOutput, HuntedPlant};
 /// Arguments of `hunt`.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// Planted bugs. Without them, all.
+    /// Injected bugs, from `kraftbed list plants`. Without them, all.
     #[arg(value_parser = show::parse_plant)]
     plants: Vec<Plant>,
-    /// Runs of the scenario `standard` for each planted bug. For a bug about snapshots, these runs take small ones and clean.
+    /// Runs of the scenario `standard` for each injected bug. For a bug about snapshots, they take small snapshots
+    /// and clean their logs.
     #[arg(long, default_value_t = 200, value_parser = numbers::whole(0..=u64::MAX))]
     standard_seeds: u64,
     /// The number of parallel runs. Without it, one for each processor.
@@ -49,7 +50,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         planted.retain(|named| named.scenario.quirks().each().any(|plant| arguments.plants.contains(&plant)));
         let is_planted = |plant| planted.iter().any(|named| named.scenario.quirks().contains(plant));
         if let Some(plant) = arguments.plants.iter().find(|&&plant| !is_planted(plant)) {
-            return Err(format!("no planted scenario for {plant} is among {library}").into());
+            return Err(format!("no scenario for the injected bug {plant} is among {library}").into());
         }
     }
     // The folder of `--library` may have no scenario of that name.

@@ -24,7 +24,7 @@ use crate::sim::runner::Played;
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Arguments {
-    /// The known findings of the core: a file, or none. A run that ends in one is repeated with the finding's cure, and the
+    /// The known findings of the core: a file, or none. A run that ends in one is repeated with its workaround, and the
     /// repeated run gives the verdict. [default: the list for the name and version that the core reports]
     #[arg(long, value_name = "FILE")]
     known: Option<PathBuf>,
@@ -50,7 +50,7 @@ impl Arguments {
         {
             let (file, core) = (plain::line(file.display()), plain::line(core));
             complain(format_args!(
-                "kraftbed: {file} lists findings of {core}, which plays no node here; they apply to the cores that do"
+                "kraftbed: {file} lists findings of {core}, which runs on no node here; they apply to the cores that do"
             ));
         }
         let notes: BTreeSet<String> = cores.iter().filter_map(|core| lists::note(core)).collect();
@@ -159,18 +159,20 @@ pub(crate) fn run_cured(
     let mut text = String::new();
     if found.iter().all(|found| found.name != suspected.name) {
         let (name, cure) = (plain::line(&suspected.name), suspected.cure.as_deref().unwrap_or_default());
-        text += &format!("this is not the known finding {name}: the violation also occurs with its cure, +{cure}\n");
+        text +=
+            &format!("this is not the known finding {name}: the violation also occurs with its workaround, +{cure}\n");
     }
     for finding in found.iter().filter_map(|found| known.findings.iter().find(|finding| finding.name == found.name)) {
         let (name, about) = (plain::line(&finding.name), plain::line(finding.description()));
         let cure = match &finding.cure {
-            Some(cure) if finding.is_cure_unfit => format!("its cure +{cure} does not fit this build"),
-            Some(cure) => format!("its cure is +{cure}"),
-            None => "it has no cure, so the property is waived".to_owned(),
+            Some(cure) if finding.is_cure_unfit => format!("its workaround +{cure} does not fit this build"),
+            Some(cure) => format!("its workaround is +{cure}"),
+            None => "it has no workaround, so the property is waived".to_owned(),
         };
         text += &format!("KNOWN {name}: {about}\nticket: {}; {cure}\n", plain::line(finding.ticket()));
     }
-    let how = if found.iter().all(|found| found.cure.is_some()) { "with the cure" } else { "without the property" };
+    let how =
+        if found.iter().all(|found| found.cure.is_some()) { "with the workaround" } else { "without the property" };
     text += &match made.verdict {
         Verdict::Passed if is_uncured => {
             "PASSED: the run has ended at this known finding, and nothing after it was checked\n".to_owned()

@@ -30,5 +30,5 @@ pub(super) fn say_all(options: &SweepSettings, left_out: &LeftOut) -> Result<(),
     let shown = foreign.and_then(|named| runner::evidence(&plan_for(named, options.seed_base, options.plants)));
     let unjudged = show::unjudged(&index::unjudged(options), shown.unwrap_or(Evidence::ALL));
     left_out.lines().chain(&unjudged).try_for_each(say_folded)?;
-    say_folded(format_args!("{} would be played; no run was made", counted(options.scenarios.len(), "scenario")))
+    say_folded(format_args!("{} would be run; no run was made", counted(options.scenarios.len(), "scenario")))
 }

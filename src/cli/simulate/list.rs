@@ -38,7 +38,7 @@ enum What {
     Faults,
     /// Properties that are checked.
     Properties,
-    /// Planted bugs.
+    /// Bugs that --plant injects into kraftbed's own core.
     Plants,
     /// The Raft implementations that come with kraftbed, for --core.
     Cores,
@@ -66,7 +66,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     for ListEntry { about, name, needs, not_for_kafka, step } in entries {
         let needs = needs.map(|needs| format!(" Needs {needs}.")).unwrap_or_default();
         let step = step.map(|action| format!(" (step: {action})")).unwrap_or_default();
-        let reason = not_for_kafka.map(|reason| format!(" Not judged for Kafka: {reason}.")).unwrap_or_default();
+        let reason = not_for_kafka.map(|reason| format!(" Not checked for Kafka: {reason}.")).unwrap_or_default();
         say(format_args!("{name:<width$} {about}{needs}{reason}{step}"))?;
     }
     Ok(Exit::Passed)
@@ -89,7 +89,7 @@ fn cores() -> Result<Vec<ListEntry>, String> {
     let core =
         |name: &str, about: &str| ListEntry { needs: built_in::needs(name).map(str::to_owned), ..entry(name, about) };
     let mut cores = vec![
-        core("(default)", "kraftbed's own Kafka Raft. It plays the nodes unless --core names another core."),
+        core("(default)", "kraftbed's own Kafka Raft. The nodes run it unless --core names another core."),
         core("toy", "A small Raft in Python, the example for an adapter of your own."),
         core("etcd", &format!("etcd's Raft library, {}.", built_in::etcd_library())),
         core("etcd:3.6.0", "The same library in another version, from 3.6.0 on."),

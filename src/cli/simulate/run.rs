@@ -55,7 +55,7 @@ pub struct Arguments {
     expect_digest: Option<u64>,
     #[command(flatten)]
     origin: origin::Arguments,
-    /// Switch on a planted bug, in addition to that of the scenario.
+    /// Inject this bug of `kraftbed list plants`, in addition to the scenario's.
     #[arg(long, value_parser = show::parse_plant)]
     plant: Vec<Plant>,
     #[command(flatten)]
@@ -282,7 +282,7 @@ fn properties(named: &Named, plan: &Plan) -> Vec<(&'static str, String)> {
 fn say_escape(outcome: &Outcome, expect: &Expect) -> Result<(), Unwritten> {
     let (Verdict::Passed, Some(property)) = (&outcome.verdict, &expect.violates) else { return Ok(()) };
     let within = counted(expect.seeds_to_catch(), "run");
-    say(format_args!("{property} has not caught the planted bug; the scenario allows {within} for that"))
+    say(format_args!("{property} has not caught the injected bug; the scenario allows {within} for that"))
 }
 
 /// A virtual time: a duration since the start, in seconds where no unit is given.

@@ -28,8 +28,8 @@ use crate::usage::{cpu_time, peak_rss_bytes};
 /// The properties that a core leaves unjudged: a line for all that lack the same, and one for those that cannot apply.
 pub(super) fn unjudged(properties: &[String], shown: Evidence) -> Vec<String> {
     let line = |(missing, properties): (Vec<&str>, Vec<&str>)| match missing.is_empty() {
-        true => format!("not judged: {}", properties.join(", ")),
-        false => format!("not judged without {}: {}", missing.join(" and "), properties.join(", ")),
+        true => format!("not checked: {}", properties.join(", ")),
+        false => format!("not checked without {}: {}", missing.join(" and "), properties.join(", ")),
     };
     let others = Some(check::inapplicable(properties, shown).join(", ")).filter(|names| !names.is_empty());
     let others = others
@@ -65,8 +65,8 @@ pub(crate) fn parse_plant(text: &str) -> Result<Plant, String> {
     Plant::parse(text).ok_or_else(|| {
         let known: Vec<&str> = Plant::ALL.iter().map(|plant| plant.name()).collect();
         match crate::scenario::nearest(text, &known) {
-            Some(nearest) => format!("no plant is called \"{text}\"; did you mean \"{nearest}\"?"),
-            None => format!("no plant is called \"{text}\"; `kraftbed list plants` shows them"),
+            Some(nearest) => format!("no injected bug is called \"{text}\"; did you mean \"{nearest}\"?"),
+            None => format!("no injected bug is called \"{text}\"; `kraftbed list plants` shows them"),
         }
     })
 }

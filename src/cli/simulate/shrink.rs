@@ -36,7 +36,7 @@ pub struct Arguments {
     /// The seed: decimal, 0x…, or a git hash. 1 unless the scenario pins one.
     #[arg(long, short = 's', value_parser = show::parse_seed, allow_hyphen_values = true)]
     seed: Option<u64>,
-    /// Switch on a planted bug, in addition to that of the scenario.
+    /// Inject this bug of `kraftbed list plants`, in addition to the scenario's.
     #[arg(long, value_parser = show::parse_plant)]
     plant: Vec<Plant>,
     #[command(flatten)]
@@ -91,7 +91,7 @@ fn scenario(arguments: &Arguments) -> Result<Named, Box<dyn Error>> {
     arguments.core.fit(&mut found, Detail::Brief)?;
     arguments.overrides.apply(&mut found);
     let named = match found.len() {
-        0 => return Err(format!("the core cannot play \"{wanted}\"").into()),
+        0 => return Err(format!("the core cannot run \"{wanted}\"").into()),
         1 => found.remove(0),
         count => return Err(format!("\"{wanted}\" stands for {count} scenarios; `shrink` takes one").into()),
     };
@@ -119,7 +119,7 @@ fn say_not_shrunk(named: &Named, plan: &Plan, why: NotShrunk) -> Result<Exit, Bo
                 complain(format_args!("kraftbed: {run} does not fail"));
                 return Ok(Exit::NothingSelected);
             };
-            complain(format_args!("kraftbed: {run} came to no verdict: {}", plain::line(why)));
+            complain(format_args!("kraftbed: {run} is undecided: {}", plain::line(why)));
             Ok(finished.outcome.exit())
         }
         NotShrunk::Unreadable(error) => {

@@ -57,7 +57,7 @@ pub struct Arguments {
     /// Stop a run after this many events; it is then undecided. [default: 100000000]
     #[arg(long, value_parser = numbers::whole(1..=u64::MAX))]
     events_max: Option<u64>,
-    /// Switch on a planted bug in every run.
+    /// Inject this bug of `kraftbed list plants` in every run.
     #[arg(long, value_parser = show::parse_plant)]
     plant: Vec<Plant>,
     #[command(flatten)]
@@ -80,7 +80,7 @@ pub struct Arguments {
     /// Where sweep.json and index.html go. [default: sim-results/sweep, and with --partition auto sim-results/shards/M-of-N]
     #[arg(long, value_name = "FOLDER")]
     index: Option<PathBuf>,
-    /// Begin no run after this many failures, without those that the baseline has too.
+    /// Begin no run after this many failures. Failures that the baseline has too do not count.
     #[arg(long, value_name = "N", value_parser = numbers::whole(1..=u64::MAX))]
     max_fail: Option<u64>,
     /// Exit with 7, not with 0, if a time limit cut the sweep short.

@@ -95,7 +95,7 @@ fn facts(index: &Index, builds: &[CoreBuild]) -> String {
     facts.push(("swept", shards.join("; ")));
     facts.extend(index.maker.core.iter().map(|core| ("core", core.clone())));
     facts.extend(builds.iter().map(CoreBuild::fact));
-    facts.extend((!index.maker.plants.is_empty()).then(|| ("planted", index.maker.plants.join(", "))));
+    facts.extend((!index.maker.plants.is_empty()).then(|| ("injected", index.maker.plants.join(", "))));
     facts.extend(index.never_exercised().into_iter().map(|mark| ("never exercised", mark.to_owned())));
     facts.extend(index.escapes().into_iter().map(|told| ("not caught", told)));
     facts.extend(index.missing_words().map(|missing| ("missing", missing)));
@@ -150,7 +150,7 @@ fn known(index: &Index) -> String {
         let (runs, all) = (digits(runs), grouped(index.runs.len() as u64, "run"));
         format!(
             "<article id=\"known{number}\" class=\"unsure\">\n<h3>Known: {name}</h3>\n<p>{message}</p>\n<dl>\n\
-             <dt>runs</dt><dd><b>{runs}</b> of {all}. Each went on with the finding's cure or, if there is none, without the \
+             <dt>runs</dt><dd><b>{runs}</b> of {all}. Each went on with its workaround or, if there is none, without the \
              violated property.</dd>\n<dt>ticket</dt><dd>{ticket}</dd>\n<dt>smallest seed</dt><dd>{seed} of {scenario}</dd>\n\
              <dt>replay</dt><dd><code>{replay}</code></dd>\n</dl>\n</article>\n"
         )

@@ -215,7 +215,7 @@ impl Index {
 /// The sentence about a planted bug that none of `runs` runs caught.
 pub fn not_caught(property: &str, runs: u64, within: u64) -> String {
     let (runs, within) = (counted(runs, "run"), counted(within, "run"));
-    format!("{property} caught nothing in {runs}; the scenario allows {within} to catch the planted bug")
+    format!("{property} caught nothing in {runs}; the scenario allows {within} to catch the injected bug")
 }
 
 /// A run's part of the digest of a sweep.

@@ -102,7 +102,7 @@ fn same_maker((first, whole): (&str, &Index), (from, part): (&str, &Index)) -> R
         ("the version of kraftbed", one.version.clone(), other.version.clone()),
         ("the commit of kraftbed", one.commit.clone(), other.commit.clone()),
         ("the program's digest", format!("0x{:016x}", one.program), format!("0x{:016x}", other.program)),
-        ("the list of plants", plants(&one.plants), plants(&other.plants)),
+        ("the list of injected bugs", plants(&one.plants), plants(&other.plants)),
         ("--events-max", most(one.events_max), most(other.events_max)),
         ("--known", known(&one.known_file), known(&other.known_file)),
         ("the core", core(&one.core), core(&other.core)),

@@ -283,7 +283,7 @@ fn read_run(number: usize, told: &RunLine, scenarios: &[ScenarioLine]) -> Result
         return Err(misfit(place("verdict"), &told.verdict, &expected));
     }
     if let Some(trouble) = trouble.as_deref().filter(|trouble| trouble.signature != signature_due(trouble)) {
-        return Err(misfit(place("signature"), &trouble.signature, "what its property, kind and facts come to"));
+        return Err(misfit(place("signature"), &trouble.signature, "the signature of its property, kind and facts"));
     }
     let scenario = scenarios.iter().position(|scenario| scenario.path == told.scenario);
     Ok(Run {

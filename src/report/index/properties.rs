@@ -113,7 +113,7 @@ fn needs(exercised_by: ExercisedBy) -> Option<&'static str> {
         ExercisedBy::Cleaning => "`cleanup` set to `delete`",
         ExercisedBy::VoterChanges => "a dynamic quorum",
         ExercisedBy::Outage => "`outage` in `faults`",
-        ExercisedBy::CanaryPlant => "the planted bug `canary`",
+        ExercisedBy::CanaryPlant => "the injected bug `canary`",
     })
 }
 

@@ -42,7 +42,7 @@ fn violated(index: &Index, results: &[PropertyResult<'_>]) -> String {
 }
 
 fn violated_row(result: &PropertyResult<'_>, (class, word): (&str, &str), runs: &str) -> String {
-    let judged = result.runs.map(|runs| format!("judged in {}", grouped(runs, "run")));
+    let judged = result.runs.map(|runs| format!("checked in {}", grouped(runs, "run")));
     let checks = (result.checks > 0).then(|| grouped(result.checks, "check"));
     let counts: Vec<String> = judged.into_iter().chain(checks).collect();
     format!(
@@ -113,7 +113,7 @@ fn not_judged(results: &[PropertyResult<'_>]) -> String {
     };
     let rows: String = by_reason.iter().map(row).collect();
     format!(
-        "<details id=\"unjudged\" open><summary><b class=\"unsure\">○ {count} not judged</b></summary>\n\
+        "<details id=\"unjudged\" open><summary><b class=\"unsure\">○ {count} not checked</b></summary>\n\
          <table>\n{rows}</table></details>\n"
     )
 }

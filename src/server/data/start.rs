@@ -326,7 +326,7 @@ impl fmt::Display for StartError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             StartError::Planted(plant) => {
-                write!(f, "the planted bug {plant} is for the simulator; a server runs without")
+                write!(f, "the injected bug {plant} is only for the simulator")
             }
             StartError::OtherNode { found, configured } => {
                 write!(f, "the log directory belongs to node {found}, but this node is configured as {configured}")

@@ -98,7 +98,7 @@ impl Declared {
         let mut promises = Vec::new();
         for (name, switches) in fields(Feature::Promises)? {
             let switches: Vec<String> = serde_json::from_value(switches.clone()).map_err(|_| {
-                format!("the promise `{name}` has {switches}, expected a list of the switches that it needs")
+                format!("the promise `{name}` has {switches}, expected a list of the flags that it needs")
             })?;
             warnings.extend(misspelt("promise", &name, &Promise::ALL.map(Promise::name)));
             // A later version may know more promises.

@@ -67,7 +67,7 @@ impl Cores {
             }
             if plan.workload.is_empty() && self.evidence().has(Evidence::CLIENTS) && !has_facts(evidence_of(hello)) {
                 return Some(format!(
-                    "the scenario has no clients, and {name} tells no facts, so nothing would be judged"
+                    "the scenario has no clients, and {name} reports no state, so nothing would be checked"
                 ));
             }
             if roster.observers().next().is_some() && !hello.observers {
@@ -80,10 +80,10 @@ impl Cores {
         if names.len() > 1
             && let Some(hello) = self.hellos().find(|hello| hello.wire == Format::Opaque)
         {
-            return Some(format!("only {} understands its messages, so it must play all nodes", hello.name));
+            return Some(format!("only {} understands its messages, so all nodes must run it", hello.name));
         }
         if !plan.plants.is_empty() && !self.of.contains(&None) {
-            return Some("the scenario plants a bug into kraftbed's own core, which plays no node".to_owned());
+            return Some("the scenario injects a bug into kraftbed's own core, which runs on no node".to_owned());
         }
         self.refuse_steps(plan)
     }
@@ -108,7 +108,7 @@ impl Cores {
         ];
         let shown = self.evidence();
         let missing = needs.into_iter().find(|&(is_needed, needed, _)| is_needed && !shown.has(needed));
-        missing.map(|(_, _, what)| format!("the scenario {what}, which the core does not tell"))
+        missing.map(|(_, _, what)| format!("the scenario {what}, which the core does not report"))
     }
 }
 
