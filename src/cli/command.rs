@@ -19,6 +19,7 @@ use crate::cli::servers::storage;
 use crate::cli::servers::torture;
 use crate::cli::servers::verifiable_producer;
 use crate::cli::shared::examples;
+use crate::cli::shared::long_help;
 use crate::cli::shared::manual;
 use crate::cli::shared::numbers;
 use crate::cli::shared::option_groups;
@@ -75,7 +76,7 @@ enum Command {
     #[command(after_help = examples::LIST)]
     List(list::Arguments),
     /// Runs one node on real ports.
-    #[command(after_help = examples::SERVE)]
+    #[command(after_help = examples::SERVE, after_long_help = long_help::serve())]
     Serve(serve::Arguments),
     /// Measures a producer's throughput, like kafka-producer-perf-test.sh.
     #[command(long_about = producer_perf_test::LONG_ABOUT)]

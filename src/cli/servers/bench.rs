@@ -59,8 +59,8 @@ pub struct Arguments {
     /// A property for every node; may be given several times.
     #[arg(long = "override", value_name = "KEY=VALUE", value_parser = key_and_value)]
     overrides: Vec<(String, String)>,
-    /// An earlier result. If the rate or the median time, beside those of the floor, is worse by more than the tolerance, the exit
-    /// code is 7.
+    /// An earlier result, from sim-results/bench. If the rate or the median time, relative to the floor, is worse by
+    /// more than the tolerance, the exit code is 7.
     #[arg(long, value_name = "FILE")]
     compare: Option<PathBuf>,
     /// The tolerance: how much worse a figure may be than in the earlier result.

@@ -31,10 +31,11 @@ pub struct Arguments {
     /// Which lines of the log go to stderr: debug, info, warn or error.
     #[arg(long, value_name = "LEVEL", default_value = "info")]
     log_level: Level,
-    /// Serves /metrics (Prometheus) and /healthz there.
+    /// Serves /healthz there, and /metrics for Prometheus, which has the name and the meaning of each metric.
     #[arg(long, value_name = "HOST:PORT")]
     metrics: Option<String>,
     /// While this node leads, it loads itself, and prints throughput and latency every five seconds.
+    /// The arguments and the output are those of Kafka's test-kraft-server-start.sh.
     #[arg(long)]
     self_load: bool,
     /// Records a second of that load.

@@ -69,7 +69,7 @@ struct Format {
     initial_controllers: Option<String>,
     /// Vouch that this node's ID has never voted in the cluster. Without that, a voter with an empty directory first asks all
     /// other voters, because it may have lost its disk and its vote. Also for a directory that is formatted and was never
-    /// used. (Not in Kafka.)
+    /// used. Never use it for a replaced disk. (Not in Kafka.)
     #[arg(long)]
     new_voter: bool,
 }

@@ -42,8 +42,7 @@ pub struct Arguments {
     /// A kind of fault; may be given several times. Without it, all kinds.
     #[arg(long = "fault", value_name = "NAME", value_parser = parse_fault)]
     faults: Vec<Fault>,
-    /// The quorum is dynamic, and the faults include remove_leader, replace_disk, shrink_and_grow, kill_during_change, move_node
-    /// and move_all. Each of these implies this option.
+    /// Make the quorum dynamic, and add the faults that change or move voters. Each of these faults implies this option.
     #[arg(long)]
     dynamic: bool,
     /// The nodes clean their logs, and retain 1 MiB. A node that is away falls behind the leader's log, and needs a snapshot.

@@ -16,6 +16,9 @@ Examples:
   kraftbed sweep standard --time-limit 10m --complete
   kraftbed sweep --partition slice:1/4 --index shard-1    a quarter of the runs; `merge` joins the quarters
 
+KRAFTBED_SEEDS, KRAFTBED_SEED, KRAFTBED_JOBS, KRAFTBED_TIME_LIMIT and KRAFTBED_CHECK_DETERMINISM give the defaults of
+these flags. KRAFTBED_SHARD, from 0, and KRAFTBED_SHARDS tell `--partition auto` its share.
+
 Exit codes: 0 all passed; 1 safety violated; 3 undecided; 4 nothing was run, or a run checked nothing; 5 no progress;
 6 a seed gave two different runs; 7 some event never occurred, an injected bug was never caught, or, with --complete,
 the time was too short.";
@@ -39,6 +42,10 @@ Examples:
 
 Exit codes: 0 all as expected; 7 a bug was not caught, or a harmless variant failed.";
 
+pub(crate) const FINDINGS: &str = "\
+Exit codes: 0 all is as listed; 1 a version shows a finding that its list lacks; 3 a run is undecided; 4 no findings are
+known; 7 a listed finding is gone.";
+
 pub const REPORT: &str = "\
 Examples:
   kraftbed report sim-results/standard/7   the page of a run
@@ -60,28 +67,58 @@ Examples:
   kraftbed storage random-uuid
   kraftbed storage format -t CLUSTER-ID -c node1.properties
   kraftbed storage format -t CLUSTER-ID -c controller1.properties --standalone
-  kraftbed storage info -c node1.properties";
+  kraftbed storage info -c node1.properties
+
+Unlike kafka-storage.sh, this command has no version-mapping and no feature-dependencies. For a listener without a host,
+--standalone takes the name of the machine, not localhost.";
 
 pub const QUORUM: &str = "\
 Examples:
   kraftbed quorum start                    three nodes on this machine, until Ctrl-C
   kraftbed quorum --bootstrap-server localhost:9092 describe --status
   kraftbed quorum --bootstrap-server localhost:9092 --command-config controller2.properties add-controller
-  kraftbed quorum --bootstrap-server localhost:9092 remove-controller --controller-id 2";
+  kraftbed quorum --bootstrap-server localhost:9092 remove-controller --controller-id 2
+
+Unlike kafka-metadata-quorum.sh, this command repeats a change that has timed out, for default.api.timeout.ms. For a
+listener without a host, add-controller takes the name of the machine, not localhost. A wrong argument gives exit code
+2, not 1, unless a link gives the program the name of Kafka's script.";
 
 pub(crate) const FEATURES: &str = "\
 Example:
-  kraftbed features --bootstrap-server localhost:9092 upgrade --feature kraft.version=1";
+  kraftbed features --bootstrap-server localhost:9092 upgrade --feature kraft.version=1
+
+Unlike kafka-features.sh, this command has only describe and upgrade, and only for kraft.version.";
 
 pub const DUMP_LOG: &str = "\
 Example:
-  kraftbed dump-log --files n1/__cluster_metadata-0/00000000000000000000.log --print-data-log";
+  kraftbed dump-log --files n1/__cluster_metadata-0/00000000000000000000.log --print-data-log
+
+Unlike kafka-dump-log.sh, this command does not decode Kafka's metadata, producer snapshots or transaction indexes. It
+exits with 0 even for a damaged snapshot. Invalid bytes at the end of an active segment are reserved zeros.";
 
 pub const VERIFIABLE_PRODUCER: &str = "\
 Example:
   kraftbed verifiable-producer --bootstrap-server localhost:9092 --topic __cluster_metadata --max-messages 1000";
 
 pub const TORTURE: &str = "\
+Faults:
+  kill_leader         kills the leader, and starts it again once another node leads
+  stop_leader         pauses the leader (SIGSTOP) until another node leads
+  kill_follower       kills a follower, and starts it again
+  wipe                kills a node, removes its directory, and starts it at once
+  rolling_restart     stops each node in turn, and starts it again
+  kill_all            kills all nodes at once, and starts them again
+  cut_connections     cuts the clients' connections in the middle of a frame
+  strangers           connects clients that send garbage, or more than a node accepts
+
+Faults of a dynamic quorum, after which all nodes are voters again:
+  remove_leader       removes the leader from the voters
+  replace_disk        gives a node an empty disk, and replaces its old voter by the new one
+  shrink_and_grow     removes all voters but one, and wipes some of them
+  kill_during_change  kills the leader while it removes a voter, and again while it adds that voter
+  move_node           restarts a voter at another address
+  move_all            stops all voters, and starts them at other addresses
+
 Examples:
   kraftbed torture --rounds 20 --seed 1    every kind of fault in turn
   kraftbed torture --fault wipe --rounds 100

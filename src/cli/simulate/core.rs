@@ -13,6 +13,7 @@ use crate::campaign::known::Cured;
 use crate::check::{self, Evidence};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::stdout::{complain, remark, say, say_folded, say_lines};
+use crate::cli::shared::{examples, long_help};
 use crate::cli::simulate::{core_name, core_new, findings, known, show, ticket};
 use crate::foreign;
 use crate::foreign::builds;
@@ -65,9 +66,7 @@ not answer `hello`; 3 it does not answer later.")]
     },
     /// Looks for the known findings of a core in each of its versions, and prints a table in Markdown: after how many runs each is
     /// seen. Takes minutes.
-    #[command(after_help = "\
-Exit codes: 0 all is as listed; 1 a version shows a finding that its list lacks; 3 a run is undecided; 4 no findings are
-known; 7 a listed finding is gone.")]
+    #[command(after_help = examples::FINDINGS, after_long_help = long_help::findings())]
     Findings(findings::Arguments),
     /// Writes a folder about a defect in Kafka that can be filed as it is: the ticket's text, a JUnit test that needs only Maven, and the
     /// fix.
