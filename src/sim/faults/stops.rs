@@ -4,8 +4,8 @@
 //! ever hits a node that has created one file and not yet renamed another. A *stop* is a kill or a power loss that waits for such
 //! a [`FileMoment`]. A step can plan one. In a third of the runs, half of the random kills and power losses do.
 //!
-//! If the scenario asks for snapshots, some of them wait for a [`Task`] instead. A random victim is seldom about to install a
-//! snapshot, so each download draws a stop of its own.
+//! If the scenario asks for snapshots, a third of them wait for a [`Task`] instead. A random victim is seldom about to
+//! install a snapshot, so half of the downloads draw a stop of their own, mostly in the install.
 //!
 //! **Invariants**
 //! - a node has at most one planned stop. It stays through restarts of the node, until it hits or the faults end.
