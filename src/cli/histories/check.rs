@@ -255,13 +255,21 @@ fn progress(files: usize) -> ProgressBar {
 }
 
 const AFTER_HELP: &str = "\
-Reads Jepsen's and Knossos' EDN and the same in JSON, lines of a Jepsen log and history.txt, Porcupine's key-value maps, JSON lines
-as kraftbed writes them, and histories in eight columns: tests/histories/FORMATS.md shows how each is written, with examples.
-A note counts what was skipped in a file, and names the first line and column. A file without any operation cannot be read.
+Reads Jepsen's and Knossos' EDN and the same in JSON, lines of a Jepsen log and history.txt, Porcupine's key-value
+maps, JSON lines as kraftbed writes them, and histories in eight columns. tests/histories/FORMATS.md has examples. A
+note counts what was skipped in a file, and names the first line and column. A file without any operation cannot be
+read.
+
 A history in which no read was answered has nothing to check. It fails the command only if all others are like it.
-With --output json, the verdict on such a history is linearizable, and it counts both as that and as nothing_to_check.
-Exit codes: 0 all are linearizable, 1 one is not, 2 one cannot be read, 3 one is undecided, 4 none had anything to check, 130
-interrupted, with the verdicts so far.";
+With --output json, the verdict on such a history is linearizable, and it counts both as that and as
+nothing_to_check.
+
+With --failed-cas refused, a failed cas found another value if it has no :error, or one of :did-not-succeed,
+:cas-failed, :value-mismatch, :precondition-failed and 22. --refusal adds one. Of an error in a vector, the first
+element counts; of a map, its :type; of a text, the part before a colon or a number.
+
+Exit codes: 0 all are linearizable, 1 one is not, 2 one cannot be read, 3 one is undecided, 4 none had anything to
+check, 130 interrupted, with the verdicts so far.";
 
 /// How often a progress bar moves.
 const TICK: Duration = Duration::from_millis(200);

@@ -31,6 +31,12 @@ Examples:
 Exit codes: 0 a smaller scenario was written; 4 the run does not fail.";
 
 pub const EXPORT: &str = "\
+Formats, and the tools that open them:
+  perfetto   ui.perfetto.dev
+  shiviz     ShiViz, which is slow with large files and so gets the last 2,000 events
+  jepsen     Knossos, or `kraftbed check`; add --model producer to check the order of a producer's appends
+  porcupine  Porcupine, with the reader in sim-results/examples/porcupine/read.go
+
 Examples:
   kraftbed export sim-results/standard/7 --to perfetto    for ui.perfetto.dev
   kraftbed export sim-results/standard/7 --to jepsen -o history.edn";

@@ -39,8 +39,8 @@ pub struct Arguments {
 enum Action {
     /// Tries the rules of the protocol one by one, and says how to fix each broken one.
     #[command(after_help = "\
-Exit codes: 0 all rules were kept, as far as they were tried; 1 a rule was broken, or a run failed; 2 the core does not start, or does
-not answer `hello`; 3 it does not answer later.")]
+Exit codes: 0 all rules were kept, as far as they were tried; 1 a rule was broken, or a run failed; 2 the core does not
+start, or does not answer `hello`; 3 it does not answer later.")]
     Check {
         /// A command that speaks the protocol of src/foreign/PROTOCOL.md; or one of `kraftbed list cores`.
         #[arg(value_name = "COMMAND", value_parser = core_name::parse)]

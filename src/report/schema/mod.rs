@@ -13,6 +13,9 @@
 //! | [`bench::BenchResult`] | `bench --output json`, and the file that `bench --compare` reads |
 //! | [`perf::PerfOutput`] | `producer-perf-test --output json` |
 //!
+//! Results with another core have two further keys. `core_builds` has the name, version, runtime and libraries of each
+//! core. `cannot_apply` lists the unchecked properties that are about Kafka's formats or kraftbed's own node.
+//!
 //! A reader and a writer share the type. Fields are declared in the order in which they are written: alphabetical, but for the
 //! top level of `sweep.json`. A new field does not raise the version of a file; readers give it a default, because the results
 //! of earlier versions lack it.

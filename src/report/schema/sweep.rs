@@ -70,8 +70,13 @@ pub struct SweepFile {
     pub faults: BTreeMap<String, u64>,
     /// Two kinds of fault, and the number of runs with both. A kind with itself has the number of runs with that kind.
     pub fault_pairs: Vec<(String, String, u64)>,
-    /// How often each mark was reached: `property:NAME`, `note:NAME`, `left:ROLE`, `fault:KIND`. Three groups of marks count
-    /// runs: `judged:NAME` those in which a property was checked, `known:PROPERTY:FINDING` those in which a known finding
+    /// How often each mark was reached. The prefix says what it counts: `property:` checks, `fault:` faults, `hit:` the
+    /// roles that they hit, `note:` events of replicas, `left:` and `changed:` changes of role, `answered:` errors,
+    /// `truncated:` and `recovery_cut:` cuts of logs, `snapshot:` and `stopped_in:` work on snapshots and stops in it,
+    /// `voters:` changes of voters, and `limit:` limits that were reached.
+    ///
+    /// Three groups of marks count runs:
+    /// `judged:NAME` those in which a property was checked, `known:PROPERTY:FINDING` those in which a known finding
     /// violated it, and `core_lacks:EVIDENCE` those whose core does not provide that evidence. Earlier versions lack these.
     pub exercised: BTreeMap<String, u64>,
     /// The marks that these scenarios should reach.
