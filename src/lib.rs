@@ -472,5 +472,5 @@ pub(crate) mod usage;
 pub use crate::compat::lib::root::*;
 
 #[cfg(doc)]
-#[doc = include_str!("compat/README.md")]
-pub mod upgrading {}
+#[path = "compat/upgrading.rs"]
+pub mod upgrading;

@@ -1,4 +1,4 @@
-//! Items that only commit 50809fa had. `README.md` in this folder lists the changes that cannot be undone.
+//! Items that only commit 50809fa had. `upgrading.rs` in this folder lists the changes that cannot be undone.
 
 use std::path::Path;
 use std::rc::Rc;

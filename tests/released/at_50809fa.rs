@@ -1,6 +1,6 @@
 //! The items that only commit 50809fa had. Generated, but for the last line; never edit it.
 //!
-//! Its other items are those of 5de6e88, and `src/compat/README.md` lists how they changed.
+//! Its other items are those of 5de6e88, and `src/compat/upgrading.rs` lists how they changed.
 
 use crate::*;
 
