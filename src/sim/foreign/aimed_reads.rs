@@ -1,5 +1,7 @@
-//! Reads at the two moments at which a core with linearizable reads may answer from an old state: at a leader that has just won, and
-//! at the nodes of an earlier epoch when a later one has acknowledged its first append.
+//! Reads at the two moments at which a core may answer from an old state, if it has `entries` and linearizable reads.
+//!
+//! A new leader gets a read at once. When it has acknowledged its first append, the nodes that are still in an earlier
+//! epoch get one.
 //!
 //! Clients seldom read there, because they wait for their appends. `tail_reads_linearizable` reports a stale answer.
 

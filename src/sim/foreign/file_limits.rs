@@ -1,5 +1,8 @@
 //! The limits for the files of other cores. Simulated disks are in memory, also the bytes that a sparse write skips.
 //!
+//! Truncated bytes count until the `sync`, and a removed file until `sync_names`. A file that is removed with unsynced
+//! changes counts until its node loses power.
+//!
 //! Measuring all disks at each write would be slow. So growth is added up, and the disks are measured only when that sum passes
 //! a limit.
 

@@ -5,6 +5,13 @@
 //! or it makes progress: a log grows, a high watermark rises, or a client is served. Its messages are counted since its last
 //! progress, so the limit depends neither on the latency nor on the load.
 //!
+//! | kind | limit |
+//! |---|---|
+//! | `messages_without_progress` | An exchange may have 1,000 + 2 × nodes × (nodes + records) messages without progress. *Records* is the length of the longest log, or without `log_end` the number of client operations. At most 100 messages of 4 KiB or more may repeat the previous one on their link |
+//! | `ticks_without_progress` | 1,000 ticks in a row that have outputs and ask for the next tick at once |
+//! | `idle_ticks` | 1,000 such ticks without outputs. Fewer are reported at the end of the run |
+//! | `too_many_steps` | 50,000 messages to one node within a second, and a few for each operation and each committed batch |
+//!
 //! Exchanges are followed only in worlds with another core. `requests_keep_rules` judges the pauses of kraftbed's own nodes. The
 //! limit of steps holds for all nodes.
 

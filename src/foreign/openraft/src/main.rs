@@ -1,4 +1,12 @@
 //! The adapter of openraft: the unmodified library, with its own tasks and timers, on the tokio kit.
+//!
+//! | part | the adapter |
+//! |---|---|
+//! | storage | has one journal for the log and one for snapshots. `append` returns before its sync. All nodes begin with the same first entry, in place of `Raft::initialize`. |
+//! | network | sends one append at a time on each stream, and a snapshot in one message. |
+//! | reads | uses `ReadIndex`, also for followers. A restored leader refuses reads until its log is committed again, because openraft documents stale reads there. |
+//! | changes of voters | refuses one during a joint configuration, completes one that was interrupted, and lets a demoted leader hand over. |
+//! | facts | takes them from the calls to the storage and the network. A term can have several leaders, so epoch 302 stands for node 2 in term 3. |
 
 mod log_store;
 mod network;

@@ -1,4 +1,12 @@
 //! The adapter's declarations, and how the settings of a run become openraft's `Config`.
+//!
+//! | setting | in openraft |
+//! |---|---|
+//! | `pre_vote` | `enable_pre_vote` |
+//! | `check_quorum` | `quorum_loss_probe_interval`, three election timeouts |
+//! | `payload_entries` | `max_payload_entries` |
+//! | `entries_kept` | `max_in_snapshot_log_to_keep` |
+//! | `save_committed` | The storage writes the committed log id. |
 
 use kit::{Fact, Feature, Hello, Setting, Start};
 use openraft::{Config, SnapshotPolicy};
