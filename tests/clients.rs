@@ -1,8 +1,9 @@
 //! Unmodified Kafka clients against a quorum of three processes. Where a tool is missing, its tests are ignored, and the
 //! last lines of output say which tool it is and how to install it; with `KRAFTBED_REQUIRE_CLIENTS=1` they fail.
 //!
-//! Where `KRAFTBED_CLIENTS_BOOTSTRAP` names a Kafka, the same clients write to it and read from it instead, to topics that
-//! begin with `KRAFTBED_CLIENTS_TOPIC` and that it makes by itself; what takes a quorum of ours is then ignored.
+//! With `KRAFTBED_CLIENTS_BOOTSTRAP=HOST:PORT`, the clients use that Kafka instead, and tests that need faults or a quorum
+//! of ours are ignored. Kafka creates the topics by itself. Their names begin with `KRAFTBED_CLIENTS_TOPIC`, or else with
+//! `kraftbed-clients`.
 //!
 //! | file | is |
 //! |---|---|
