@@ -1,6 +1,7 @@
 //! The user's cache folder, and the built cores in it.
 //!
-//! kraftbed runs the programs that lie there, so it uses no folder that another user owns or can write.
+//! kraftbed runs the programs that lie there, so it uses no folder that another user owns or can write. In that
+//! case, and without a home, builds go to a private folder `kraftbed-UID` in the temporary folder.
 //!
 //! The folder of a core is called `NAME-RECIPE-CONTENT`. `RECIPE` is a hash of its sources and of the settings of its
 //! build, and `CONTENT` a hash of all its files. So a folder shows by itself whether it is whole, and a build with other

@@ -272,6 +272,7 @@ fn no_file_makes_an_importer_panic() {
 }
 
 /// The collection of recorded histories is not part of the repository: `KRAFTBED_CORPUS` names its folder, or it lies beside it.
+/// Its `README.md` needs a table of six columns: the file first, the verdict fifth, and the number of operations last.
 #[test]
 fn recorded_histories_have_their_known_verdicts() {
     let beside = Path::new(env!("CARGO_MANIFEST_DIR")).join("../shared/data/histories");

@@ -4,6 +4,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 
 use crate::cli::servers::allow_vote;
+use crate::cli::shared::examples;
 use crate::cli::shared::stdout::{complain, say_lines};
 use crate::server::data::initial_voters::InitialVoters;
 use crate::server::data::release::Bootstrap;
@@ -26,6 +27,7 @@ enum Action {
     /// Print a random UUID.
     RandomUuid,
     /// Let a stopped node vote although it waits for nodes that are lost. Explains the risk first. (Not in Kafka.)
+    #[command(after_help = examples::ALLOW_VOTE)]
     AllowVote(allow_vote::Arguments),
 }
 

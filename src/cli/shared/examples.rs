@@ -78,6 +78,19 @@ Examples:
 Unlike kafka-storage.sh, this command has no version-mapping and no feature-dependencies. For a listener without a host,
 --standalone takes the name of the machine, not localhost.";
 
+pub(crate) const ALLOW_VOTE: &str = "\
+Steps:
+  - Keep the intact voters running, so that one of them is elected.
+  - In a dynamic quorum, start the node once and stop it. Then add --replica-directory-id with the id of the lost disk,
+    which `storage info` shows on an intact voter. Once there is a leader, replace the other lost disks with
+    `quorum remove-controller` and `quorum add-controller`.
+  - If another node still does not vote, run this command there, too.
+  - Stop no other node, and replace no other disk, before `quorum describe --replication` shows no lag for this one.
+  - A node that was given up, or an observer, may have committed records that the new leader lacks, and then gets no
+    new ones. Stop it, delete the *.checkpoint files in its __cluster_metadata-0, and start it again.
+
+The epoch jumps to about 180 million. The node cannot know which epochs were used, so it derives one from the clock.";
+
 pub const QUORUM: &str = "\
 Examples:
   kraftbed quorum start                    three nodes on this machine, until Ctrl-C

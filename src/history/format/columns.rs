@@ -10,7 +10,10 @@
 //! 7 3 28 t 4 7 7053042428 0     the log ended at 7, and so its first seven values hash
 //! ```
 //!
-//! Times are places in one order of events.
+//! Times are places in one order of events, and -1000000 stands for no value. The kind `d` is a delete.
+//!
+//! The hash of no value is 0. Each value changes it to `(rotate_left(hash, 5) ^ value) * 0x517cc1b727220a95`, in 64
+//! bits, with or without a sign.
 
 use crate::history::Model;
 use crate::history::format::allowance::Allowance;
