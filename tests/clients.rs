@@ -1,9 +1,9 @@
 //! Unmodified Kafka clients against a quorum of three processes. Where a tool is missing, its tests are ignored, and the
 //! last lines of output say which tool it is and how to install it; with `KRAFTBED_REQUIRE_CLIENTS=1` they fail.
 //!
-//! With `KRAFTBED_CLIENTS_BOOTSTRAP=HOST:PORT`, the clients use that Kafka instead, and tests that need faults or a quorum
-//! of ours are ignored. Kafka creates the topics by itself. Their names begin with `KRAFTBED_CLIENTS_TOPIC`, or else with
-//! `kraftbed-clients`.
+//! With `KRAFTBED_CLIENTS_BOOTSTRAP=HOST:PORT`, the clients use that Kafka instead, and tests that need faults or a
+//! quorum of ours are ignored. Kafka creates the topics by itself. Their names begin with `KRAFTBED_CLIENTS_TOPIC`, or
+//! else with `kraftbed-clients`.
 //!
 //! | file | is |
 //! |---|---|

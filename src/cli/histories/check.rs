@@ -107,9 +107,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         false => total.say(took),
     };
     if exit == Exit::NothingSelected {
-        complain(
-            "kraftbed: nothing was checked: no history has an answered read, or another operation that observes a value",
-        );
+        complain("kraftbed: nothing was checked: no history has an answered operation that observes a value");
     }
     Ok(show::unless_unwritten(exit, unsaid.or(said.err())))
 }

@@ -42,7 +42,7 @@ pub struct Arguments {
     /// A kind of fault; may be given several times. Without it, all kinds.
     #[arg(long = "fault", value_name = "NAME", value_parser = parse_fault)]
     faults: Vec<Fault>,
-    /// Make the quorum dynamic, and add the faults that change or move voters. Each of these faults implies this option.
+    /// Make the quorum dynamic, and add the faults that change or move voters. Each of them implies this option.
     #[arg(long)]
     dynamic: bool,
     /// The nodes clean their logs, and retain 1 MiB. A node that is away falls behind the leader's log, and needs a snapshot.

@@ -150,8 +150,8 @@ fn known(index: &Index) -> String {
         let (runs, all) = (digits(runs), grouped(index.runs.len() as u64, "run"));
         format!(
             "<article id=\"known{number}\" class=\"unsure\">\n<h3>Known: {name}</h3>\n<p>{message}</p>\n<dl>\n\
-             <dt>runs</dt><dd><b>{runs}</b> of {all}. Each went on with its workaround or, if there is none, without the \
-             violated property.</dd>\n<dt>ticket</dt><dd>{ticket}</dd>\n<dt>smallest seed</dt><dd>{seed} of {scenario}</dd>\n\
+             <dt>runs</dt><dd><b>{runs}</b> of {all}. Each went on with its workaround or, if there is none, without \
+             the violated property.</dd>\n<dt>ticket</dt><dd>{ticket}</dd>\n<dt>smallest seed</dt><dd>{seed} of {scenario}</dd>\n\
              <dt>replay</dt><dd><code>{replay}</code></dd>\n</dl>\n</article>\n"
         )
     };

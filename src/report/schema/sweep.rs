@@ -75,9 +75,9 @@ pub struct SweepFile {
     /// `truncated:` and `recovery_cut:` cuts of logs, `snapshot:` and `stopped_in:` work on snapshots and stops in it,
     /// `voters:` changes of voters, and `limit:` limits that were reached.
     ///
-    /// Three groups of marks count runs:
-    /// `judged:NAME` those in which a property was checked, `known:PROPERTY:FINDING` those in which a known finding
-    /// violated it, and `core_lacks:EVIDENCE` those whose core does not provide that evidence. Earlier versions lack these.
+    /// Three groups of marks count runs: `judged:NAME` those in which a property was checked, `known:PROPERTY:FINDING`
+    /// those in which a known finding violated it, and `core_lacks:EVIDENCE` those whose core does not provide that
+    /// evidence. Earlier versions lack these.
     pub exercised: BTreeMap<String, u64>,
     /// The marks that these scenarios should reach.
     pub expected: Vec<String>,

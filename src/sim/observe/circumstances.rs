@@ -1,7 +1,8 @@
 //! The circumstances of a violation in a run with another core: what was true of the accused node and of the quorum.
 //!
 //! They become the fact `circumstances` of the violation. An entry in a list of known findings can demand some of them, so that
-//! it does not match another mistake that violates the same property. `kraftbed core findings --help` defines each word.
+//! it does not match another mistake that violates the same property.
+//! `kraftbed core findings --help` defines each word.
 
 use std::collections::{BTreeMap, BTreeSet};
 
