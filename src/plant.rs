@@ -201,6 +201,17 @@ only_plants {
     AnyAnswerProvesAddress "any_answer_proves_address": "a leader records an address of a voter at which another node answers",
     MovedVotersNotSearched "moved_voters_not_searched": "a voter asks for votes only at the recorded addresses",
     LeaderAddressNeverChanges "leader_address_never_changes": "a follower keeps the first address that it has heard for its leader (KAFKA-20514)",
+    // Wrong decisions, which do harm only after further coincidences, and broken promises of settings.
+    DivergingFetchCounts "diverging_fetch_counts": "a leader counts the offset of a fetch whose log diverges from its own",
+    ObserversConfirmReads "observers_confirm_reads": "a leader counts the fetches of observers when it confirms a read",
+    AddsVoterThatIsBehind "adds_voter_that_is_behind": "a leader adds a voter that has not caught up",
+    DryRunUpgrades "dry_run_upgrades": "a leader raises kraft.version in a dry run",
+    RemovedNodeRejoins "removed_node_rejoins": "a node that has replaced its former key joins again after each removal",
+    FormerKeyForgotten "former_key_forgotten": "a node takes a new key, and does not write its former one to disk",
+    SnapshotBeforeIndexes "snapshot_before_indexes": "a snapshot gets its name before the indexes that recovery then relies on are synced",
+    RetentionIgnored "retention_ignored": "cleaning removes all that a snapshot covers, whatever the retention",
+    SnapshotIntervalIgnored "snapshot_interval_ignored": "a node takes snapshots only by size, and never by time",
+    DamageKeepsIndex "damage_keeps_index": "a node finds damage in an old segment, and leaves the index by which recovery skips it",
 }
 }
 

@@ -4,6 +4,9 @@
 //! seed of its own has one run, in the first round. The scenario and the seed of a run depend only on its number, so the shares of a
 //! sweep add up to the whole, and a longer sweep begins with the runs of a shorter one.
 //!
+//! A short sweep must not forget the scenarios of low weight. So the first round takes their runs early: every third run is the first of
+//! its scenario until all have had one, and the folders take turns.
+//!
 //! Without weights, all runs of a round have the same seed. With weights, each run has its own, because scenarios that share a seed
 //! draw the same faults and settings.
 
@@ -27,8 +30,8 @@ impl Schedule<'_> {
     /// The schedule of so many runs, from this seed on.
     pub fn new(scenarios: &[Named], runs: u64, seed_base: u64, partition: (u64, u64)) -> Schedule<'_> {
         let weights: Vec<u64> = scenarios.iter().map(|named| named.scenario.weight()).collect();
-        let first_round = round_of(&weights);
-        let mut round = first_round.clone();
+        let mut round = round_of(&weights);
+        let first_round = with_early_first_runs(&round, scenarios);
         round.retain(|&scenario| scenarios[scenario].scenario.seed().is_none());
         let all = if round.is_empty() { runs.min(first_round.len() as u64) } else { runs };
         Schedule { scenarios, first_round, round, all, seed_base, partition }
@@ -80,6 +83,25 @@ fn round_of(weights: &[u64]) -> Vec<usize> {
     places.into_iter().map(|(_, scenario)| scenario).collect()
 }
 
+/// The same runs in the order of the first round.
+fn with_early_first_runs(round: &[usize], scenarios: &[Named]) -> Vec<usize> {
+    if round.len() == scenarios.len() {
+        return round.to_vec();
+    }
+    let folder = |named: &Named| named.path.rsplit_once('/').map_or("", |(folder, _)| folder).to_owned();
+    let folders = Vec::from_iter(scenarios.iter().map(folder));
+    let mut firsts = Vec::from_iter(0..scenarios.len());
+    firsts.sort_by_cached_key(|&scenario| folders[..scenario].iter().filter(|it| **it == folders[scenario]).count());
+    let mut has_run = vec![false; scenarios.len()];
+    let mut others = round.iter().copied().filter(|&scenario| std::mem::replace(&mut has_run[scenario], true));
+    let mut order = Vec::new();
+    for first in firsts {
+        order.extend(others.by_ref().take(2).chain([first]));
+    }
+    order.extend(others);
+    order
+}
+
 fn greatest_common_divisor(one: u64, other: u64) -> u64 {
     if other == 0 { one } else { greatest_common_divisor(other, one % other) }
 }
@@ -106,9 +128,19 @@ mod tests {
     #[test]
     fn a_scenario_has_as_many_runs_in_a_round_as_its_weight() {
         let made = runs(&Schedule::new(&scenarios(&[1, 4, 1]), 9, 10, (1, 1)));
-        assert_eq!(made, [(1, 10), (0, 11), (1, 12), (1, 13), (2, 14), (1, 15), (1, 16), (0, 17), (1, 18)]);
+        assert_eq!(made, [(1, 10), (1, 11), (0, 12), (1, 13), (1, 14), (2, 15), (1, 16), (0, 17), (1, 18)]);
         let made = runs(&Schedule::new(&scenarios(&[1, 1]), 5, 10, (1, 1)));
         assert_eq!(made, [(0, 10), (1, 10), (0, 11), (1, 11), (0, 12)]);
+    }
+
+    #[test]
+    fn every_folder_and_every_scenario_runs_early() {
+        let mut scenarios = scenarios(&[500, 1, 1, 1, 1]);
+        for (named, path) in scenarios.iter_mut().zip(["dense/a", "disks/a", "disks/b", "disks/c", "voters/a"]) {
+            named.path = path.to_owned();
+        }
+        let made = runs(&Schedule::new(&scenarios, 15, 1, (1, 1)));
+        assert_eq!(Vec::from_iter(made.iter().map(|run| run.0).filter(|&scenario| scenario > 0)), [1, 4, 2, 3]);
     }
 
     /// Otherwise, the job with the slowest scenario would take the longest, and have fewer runs within a time limit.

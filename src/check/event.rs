@@ -7,12 +7,16 @@ use std::time::Duration;
 use bytes::Bytes;
 
 use crate::check::allowances::Allowances;
+use crate::check::core_step::CoreStep;
+use crate::check::deliveries::Delivery;
+use crate::check::files::Files;
 use crate::check::step::{Inbound, Outbound, SnapshotAnswer, SnapshotFetch, Step};
 use crate::check::{Disks, Drill, Examined, FilesAtRest, Handover, Interests, Ledger, State};
+use crate::client::quorum_info::QuorumInfo;
 use crate::history::Operation;
 use crate::ids::{Epoch, Listener, Offset, ReplicaId, ReplicaKey};
 use crate::log::snapshot::Snapshot;
-use crate::log::{Discarded, Recovered, SnapshotId};
+use crate::log::{Discarded, FileName, FileOp, Recovered, SnapshotId};
 use crate::raft::message::{Request, Response, VoterChange};
 use crate::raft::note::{Note, SnapshotNote};
 use crate::raft::view::{Progress, View};
@@ -91,6 +95,14 @@ pub(crate) enum ObservedEvent<'a> {
     Inbound {
         connection: u64,
         what: Inbound<'a>,
+    },
+    /// A message of another node has reached the node.
+    Delivered(&'a Delivery),
+    /// A linearizable read has reached the node.
+    ReadArrived,
+    /// The node gives the result of such a read.
+    ReadAnswered {
+        arrived_at: Instant,
     },
     /// The progress of the replicas, as this leader would report it now.
     Progress(&'a [Progress]),
@@ -198,6 +210,13 @@ pub(crate) enum ObservedEvent<'a> {
         end: Offset,
         next: Offset,
     },
+    /// kraftbed's own node is about to carry out this operation on these files.
+    FileOperation {
+        op: &'a FileOp,
+        files: &'a dyn Files,
+    },
+    /// This segment of the running process is damaged, and its recovery has skipped it; `None` when that has ended.
+    SkippedDamage(Option<FileName>),
     /// A recovery has found damage that no fault has caused.
     Discarded(&'a Discarded),
     /// After the faults, a snapshot or a cleaning needs one more sync for a segment, which takes this long at most.
@@ -211,7 +230,15 @@ pub(crate) enum ObservedEvent<'a> {
     /// The node starts, and its peers reach it at this listener, whichever it advertises.
     Listens(&'a Listener),
     /// A request to change the voters has reached the node.
-    ChangeArrived,
+    ChangeArrived {
+        change: &'a VoterChange,
+    },
+    /// The node asks a leader to make it a voter, although auto join is off.
+    AsksToJoin,
+    /// The operator's DescribeQuorum has reached the node.
+    DescribeArrived,
+    /// The node answers it; `None` for a refusal.
+    Described(Option<&'a QuorumInfo>),
     /// The node answers such a request. `records_at_arrival` counts the voter records that the ledger had when it
     /// arrived. `alone_in` is the epoch that the node led then, unless another such request has been open there since.
     ChangeAnswered {
@@ -267,6 +294,16 @@ pub(crate) enum ObservedEvent<'a> {
     Labelled {
         epoch: Epoch,
         acknowledged: Option<(usize, Offset)>,
+    },
+    /// A node with another core is about to handle an input.
+    CoreStep(&'a CoreStep),
+    /// A message with the label `timeout_now` leaves for this node.
+    OrdersCampaign {
+        successor: usize,
+    },
+    /// The core refuses an append. It has applied the records below this offset.
+    AppendRefused {
+        applied: Offset,
     },
     /// A core with the feature `entries` has applied the log up to `end`. These are the digests of its machine, and of
     /// the replay.
@@ -345,6 +382,8 @@ pub(crate) struct StoredBytes {
     pub bytes: u64,
     /// The retention; `None` if cleaning is off.
     pub bytes_max: Option<u64>,
+    /// Whether the oldest snapshot is older than the retention.
+    pub is_oldest_expired: bool,
     /// The node's own time.
     pub now: Instant,
     /// The node may keep its snapshots until then, because one was requested.

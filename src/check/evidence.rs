@@ -52,7 +52,9 @@ impl Evidence {
     pub(crate) const ISOLATION: Evidence = Evidence(1 << 19);
     /// The promise that a leader that is cut off steps down.
     pub(crate) const STEP_DOWN: Evidence = Evidence(1 << 20);
-    pub const ALL: Evidence = Evidence((1 << 21) - 1);
+    /// The promise that the voters confirm the leader for each read.
+    pub(crate) const CONFIRMED_READS: Evidence = Evidence(1 << 21);
+    pub const ALL: Evidence = Evidence((1 << 22) - 1);
 
     /// The evidence for a drill that tests this promise.
     pub(super) const fn of_drill(promise: Evidence) -> [Evidence; 6] {
@@ -131,4 +133,5 @@ const WORDS: &[(Evidence, &str)] = &[
     (Evidence::HANDOVER, "the promise `prompt_handover`"),
     (Evidence::ISOLATION, "the promise `harmless_isolation`"),
     (Evidence::STEP_DOWN, "the promise `leader_steps_down`"),
+    (Evidence::CONFIRMED_READS, "the promise `confirmed_reads`"),
 ];

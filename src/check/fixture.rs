@@ -3,6 +3,8 @@
 use std::time::Duration;
 
 use crate::check::built_in::boxed;
+use crate::check::core_step::{CoreStep, Promises};
+use crate::check::deliveries::{Content, Delivery};
 use crate::check::event::{Observation, ObservedEvent};
 use crate::check::step::{ClientRequest, ResponseFrame, Step, StepInput};
 use crate::check::{
@@ -262,7 +264,24 @@ impl Stage {
 
     /// Another core than kraftbed's plays this node.
     pub fn has_other_core(&mut self, node: usize) {
-        self.judge.note_foreign(node, Default::default());
+        self.judge.note_foreign(node, Default::default(), Default::default());
+    }
+
+    /// The same, for a core that makes these promises.
+    pub(crate) fn has_promised(&mut self, node: usize, promises: Promises) {
+        self.judge.note_foreign(node, Default::default(), promises);
+    }
+
+    /// A message that was just sent reaches the node.
+    pub(crate) fn deliver(&mut self, node: usize, sender: u32, epoch: u32, content: Content) -> Result<(), Violation> {
+        let delivery = Delivery { sender: key(sender), epoch: Some(Epoch(epoch)), sent_at: self.at, content };
+        self.see(node, ObservedEvent::Delivered(&delivery))
+    }
+
+    /// A node with another core has run for so many milliseconds, and is about to handle a tick.
+    pub(crate) fn core_ticks(&mut self, node: usize, millis: u64) -> Result<(), Violation> {
+        let step = CoreStep { running: Duration::from_millis(millis), may_hand_over: false };
+        self.see(node, ObservedEvent::CoreStep(&step))
     }
 
     /// The cores of the run provide only this evidence.

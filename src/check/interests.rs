@@ -99,6 +99,17 @@ impl Interests {
     pub(crate) const DIGEST: Interests = Interests(1 << 49);
     pub(crate) const SNAPSHOT_STORED: Interests = Interests(1 << 50);
     pub(crate) const LISTENS: Interests = Interests(1 << 51);
+    pub(crate) const DELIVERED: Interests = Interests(1 << 52);
+    pub(crate) const FILE_OPERATION: Interests = Interests(1 << 53);
+    pub(crate) const SKIPPED_DAMAGE: Interests = Interests(1 << 54);
+    pub(crate) const CORE_STEP: Interests = Interests(1 << 55);
+
+    /// A linearizable read arrived, or was answered.
+    pub(crate) const READ: Interests = Interests(1 << 56);
+    /// The same for the operator's DescribeQuorum.
+    pub(crate) const DESCRIBE: Interests = Interests(1 << 57);
+    /// Another core ordered a campaign, or refused an append.
+    pub(crate) const TRANSFER: Interests = Interests(1 << 58);
 
     /// The number of kinds that a set has room for.
     pub(super) const KINDS_MAX: usize = u64::BITS as usize;
@@ -151,10 +162,19 @@ impl Interests {
             E::Labelled { .. } => Interests::LABELLED,
             E::Digest { .. } => Interests::DIGEST,
             E::SnapshotStored { .. } => Interests::SNAPSHOT_STORED,
+            E::Delivered(_) => Interests::DELIVERED,
+            E::FileOperation { .. } => Interests::FILE_OPERATION,
+            E::SkippedDamage(_) => Interests::SKIPPED_DAMAGE,
+            E::CoreStep(_) => Interests::CORE_STEP,
+            E::ReadArrived | E::ReadAnswered { .. } => Interests::READ,
+            E::DescribeArrived | E::Described(_) => Interests::DESCRIBE,
+            E::OrdersCampaign { .. } | E::AppendRefused { .. } => Interests::TRANSFER,
             E::LogStart { .. } | E::KeptLogCleaned { .. } => Interests::LOG_START,
-            E::ChangeArrived | E::ChangeAnswered { .. } | E::MembersAnswered { .. } | E::MistakeAnswered { .. } => {
-                Interests::CHANGE
-            }
+            E::ChangeArrived { .. }
+            | E::AsksToJoin
+            | E::ChangeAnswered { .. }
+            | E::MembersAnswered { .. }
+            | E::MistakeAnswered { .. } => Interests::CHANGE,
             E::ToldApplied { .. } | E::ToldRead { .. } | E::ToldLeadership { .. } => Interests::TOLD_LISTENER,
             E::ToldVoters { .. } | E::ToldMembers(_) => Interests::TOLD_VOTERS,
         }

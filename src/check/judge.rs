@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::check::allowances::Allowances;
+use crate::check::core_step::Promises;
 use crate::check::event::{Observation, Seen};
 use crate::check::property::Property;
 use crate::check::{Canary, Detailed, End, Interests, Ledger, Violation};
@@ -65,9 +66,9 @@ impl Judge {
     }
 
     /// Notes that another core plays this node, so that no habit of kraftbed's own node is demanded of it.
-    pub(crate) fn note_foreign(&mut self, node: usize, allowances: Allowances) {
+    pub(crate) fn note_foreign(&mut self, node: usize, allowances: Allowances, promises: Promises) {
         let mirror = self.ledger.mirror(node);
-        (mirror.is_foreign, mirror.allowances) = (true, allowances);
+        (mirror.is_foreign, mirror.allowances, mirror.promises) = (true, allowances, promises);
     }
 
     /// Judges the end of the run.

@@ -16,10 +16,13 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::check::allowances::Allowances;
+use crate::check::core_step::Promises;
+use crate::check::deliveries::Heard;
 use crate::check::event::{Observation, ObservedEvent};
 use crate::check::node_voters::{NodeVoters, WrittenVoters};
 use crate::check::{BatchMark, Damage, DiskView, Evidence, Interests, MarkLog, NodeTime};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
+use crate::log::SnapshotSettings;
 use crate::raft::message::{Request, ResponseBody};
 use crate::raft::note::{Note, SnapshotNote};
 use crate::raft::view::{RoleKind, View};
@@ -42,6 +45,8 @@ pub struct Ledger {
     epoch_max_before: Epoch,
     /// The evidence that the cores of the run provide; `None` for all of it.
     pub(crate) evidence: Option<Evidence>,
+    /// The settings of snapshots that all nodes have, if the driver tells them.
+    pub(crate) snapshots: Option<SnapshotSettings>,
 }
 
 /// The key of a voter, if it was seen, and that of its candidate.
@@ -88,6 +93,8 @@ pub struct Mirror {
     /// Whether another core than kraftbed's plays it.
     pub(super) is_foreign: bool,
     pub(super) allowances: Allowances,
+    pub(super) promises: Promises,
+    pub(super) heard: Vec<Heard>,
     /// Whether it is between steps 2 and 6 of an install (R16).
     is_installing: bool,
     /// For another core, the last epochs that it won, each with its last batch at that moment. All have the same batch.
@@ -162,6 +169,7 @@ impl Ledger {
                     return kinds | Interests::COMMITTED;
                 }
             }
+            ObservedEvent::Delivered(delivery) => self.mirror(node).hear(delivery, observation.at),
             ObservedEvent::SnapshotNoted(note) => self.record_snapshot(node, note),
             _ => {}
         }

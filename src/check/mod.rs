@@ -3,6 +3,7 @@
 //! A driver feeds a [`Judge`] with [`Observation`]s; the judge calls every [`Property`] that subscribes to the event. Properties
 //! judge from outside: by a node's files and the part of them that survives a power loss ([`DiskView`]), by messages on the
 //! wire, and by the answers to clients. A replica's own cursors ([`View`](crate::raft::view::View)) are judged, and are never evidence.
+//! Some properties judge a decision when it is made, by the messages that have reached the node (`deliveries.rs`).
 //!
 //! ```text
 //!                      ┌─ Ledger: the last look at every node, the committed batches, the votes
@@ -54,10 +55,13 @@
 mod allowances;
 mod built_in;
 mod clients;
+pub(crate) mod core_step;
+pub(crate) mod deliveries;
 mod election;
 pub(crate) mod event;
 mod evidence;
 mod facts;
+pub(crate) mod files;
 #[cfg(test)]
 mod fixture;
 mod interests;

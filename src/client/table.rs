@@ -339,7 +339,7 @@ mod tests {
         let (producers, machine) = (ProducerTable::new(1), machine.save().into());
         let state = Some(SnapshotState { producers, times: Bytes::new(), machine_name: "kv".into(), machine });
         let id = SnapshotId { end: Offset(end), epoch: Epoch(1) };
-        (id, Snapshot { id, written: Timestamp(0), controls: Vec::new(), state }.encode())
+        (id, Snapshot { id, written: Timestamp(0), controls: Vec::new(), state }.encode(1 << 10))
     }
 
     #[test]

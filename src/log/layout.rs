@@ -34,7 +34,7 @@ use bytes::Bytes;
 use crate::ids::{DirectoryId, Epoch, Offset};
 use crate::log::checkpoint;
 use crate::log::segment::Segment;
-use crate::log::snapshot::Snapshot;
+use crate::log::snapshot::{PIECE_BYTES, Snapshot};
 use crate::log::{
     DiskOp, DiskSeq, EpochIndex, EpochStart, Measure, MetaProperties, QuorumState, SnapshotFile, SnapshotId, Stored,
 };
@@ -120,7 +120,7 @@ impl Layout {
 
     /// The operations that write the bootstrap checkpoint of a dynamic quorum. They come before those of [`Layout::format`].
     pub(crate) fn bootstrap(voters: &[VoterRecord]) -> Vec<FileOp> {
-        let (file, bytes) = (FileName::TAKEN_SNAPSHOT, vec![Snapshot::bootstrap(voters).encode()]);
+        let (file, bytes) = (FileName::TAKEN_SNAPSHOT, vec![Snapshot::bootstrap(voters).encode(PIECE_BYTES)]);
         vec![
             FileOp::Remove { file },
             FileOp::Write { file, at: 0, bytes },

@@ -212,7 +212,8 @@ impl Recovery {
         options: RecoveryOptions,
         settings: SnapshotSettings,
     ) -> Recovery {
-        let recovery = Recovery::new(listing, options);
+        let mut recovery = Recovery::new(listing, options);
+        recovery.scan.read_bytes = settings.verify_bytes as u64;
         Recovery { search: Some(Search::new(&recovery.files, recovery.scan.start(), settings)), ..recovery }
     }
 

@@ -5,7 +5,8 @@ use std::time::Duration;
 
 use crate::ids::Offset;
 use crate::log::SnapshotId;
-use crate::plant::Plants;
+use crate::log::snapshot::PIECE_BYTES;
+use crate::plant::{Plant, Plants};
 use crate::time::Timestamp;
 
 /// When a node takes snapshots, and which records it keeps. The defaults are Kafka's, except that nothing is removed.
@@ -23,7 +24,9 @@ pub(crate) struct SnapshotSettings {
     pub retention: Option<Duration>,
     /// The most bytes of a snapshot in one write or one response, 1 MiB. (`controller.quorum.fetch.snapshot.max.bytes`.)
     pub chunk_bytes: usize,
-    /// The segments that recovery has skipped are verified later, this many bytes at a time, 1 MiB.
+    /// The most bytes of a state in one record of a snapshot, 256 KiB.
+    pub piece_bytes: usize,
+    /// Recovery reads this many bytes of a segment at a time, 1 MiB. So does the later verification of those that it has skipped.
     pub verify_bytes: usize,
     /// The pause before each of these reads, 250 ms.
     pub verify_pause: Duration,
@@ -64,6 +67,7 @@ impl Default for SnapshotSettings {
             retention_bytes: Some(100 << 20),
             retention: Some(Duration::from_secs(7 * 24 * 3600)),
             chunk_bytes: 1 << 20,
+            piece_bytes: PIECE_BYTES,
             verify_bytes: 1 << 20,
             verify_pause: Duration::from_millis(250),
             plants: Plants::NONE,
@@ -100,6 +104,7 @@ impl SnapshotSettings {
                 Cleanup::Delete => {
                     self.retention_bytes.is_some_and(|most| most < bytes)
                         || self.retention.is_some_and(|most| most < age)
+                        || self.plants.contains(Plant::RetentionIgnored)
                 }
             };
             if !is_due || next > needed {

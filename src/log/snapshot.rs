@@ -102,14 +102,14 @@ impl Snapshot {
         }
     }
 
-    /// The bytes of the file.
-    pub fn encode(&self) -> Bytes {
+    /// The bytes of the file. A record has at most `piece_bytes` of a section.
+    pub fn encode(&self, piece_bytes: usize) -> Bytes {
         let control =
             |base, records: &[ControlRecord]| BatchBuilder::control(base, self.id.epoch, self.written, records);
         let header = ControlRecord::SnapshotHeader { last_contained: self.written };
         let mut batch = control(Offset::ZERO, &[&[header], &self.controls[..]].concat());
         let mut parts = Vec::new();
-        for value in self.values() {
+        for value in self.values(piece_bytes) {
             batch.gather(&mut parts);
             let mut builder = BatchBuilder::new(self.written);
             builder.push(None, Some(&value));
@@ -121,7 +121,7 @@ impl Snapshot {
     }
 
     /// The values of the data records.
-    pub fn values(&self) -> Vec<Bytes> {
+    pub fn values(&self, piece_bytes: usize) -> Vec<Bytes> {
         let Some(state) = &self.state else { return Vec::new() };
         let mut first = MARK.to_vec();
         first.put_u16(VERSION);
@@ -130,7 +130,7 @@ impl Snapshot {
         first.put_slice(state.machine_name.as_bytes());
         let mut values = vec![first.into()];
         for (section, bytes) in (1u8..).zip([&state.producers.save()[..], &state.times, &state.machine]) {
-            values.extend(bytes.chunks(PIECE_BYTES).map(|piece| Bytes::from([&[section], piece].concat())));
+            values.extend(bytes.chunks(piece_bytes).map(|piece| Bytes::from([&[section], piece].concat())));
         }
         values
     }
@@ -193,4 +193,4 @@ const MARK: &[u8] = b"kraftbed";
 const VERSION: u16 = 1;
 
 /// The most bytes of a section in one record. Kafka reads batches of up to 8 MiB.
-const PIECE_BYTES: usize = 256 << 10;
+pub(crate) const PIECE_BYTES: usize = 256 << 10;

@@ -131,7 +131,7 @@ mod tests {
     fn saved(kind: MachineKind) -> (AppliedState, Bytes) {
         let mut state = AppliedState::new(kind, 10, Plants::NONE);
         apply(&mut state, 0..ID.end.0);
-        let bytes = state.snapshot(ID, Timestamp(7)).encode();
+        let bytes = state.snapshot(ID, Timestamp(7)).encode(16);
         (state, bytes)
     }
 

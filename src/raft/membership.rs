@@ -97,7 +97,8 @@ fn follow_replacement(role: &Role, ctx: &mut Context) {
     let named = ctx.voters().find(ctx.key.id).and_then(|voter| voter.key.directory);
     let is_current = matches!(role, Role::Follower(follower) if follower.is_caught_up);
     ctx.membership.is_replacing |= is_current && named.is_some_and(|named| ctx.membership.former.contains(&named));
-    ctx.membership.is_replacing &= !ctx.voters.at(ctx.committed).contains(ctx.key);
+    ctx.membership.is_replacing &=
+        !ctx.voters.at(ctx.committed).contains(ctx.key) || ctx.plants().contains(Plant::RemovedNodeRejoins);
 }
 
 /// The next change that makes this observer a voter, if it joins by itself: first a voter with its id goes. (Kafka:
@@ -138,7 +139,8 @@ pub(super) fn take_new_key(ctx: &mut Context) -> bool {
         }
     };
     ctx.key.directory = Some(membership.meta.directory_id);
-    let (meta, formers) = (membership.meta.clone(), membership.former.clone());
+    let (meta, mut formers) = (membership.meta.clone(), membership.former.clone());
+    formers.retain(|_| !ctx.plants().contains(Plant::FormerKeyForgotten));
     ctx.disk_seq += 1;
     ctx.emit(Effect::ReplaceKey { seq: DiskSeq(ctx.disk_seq), meta, former: formers });
     ctx.frames_wait_for = DiskSeq(ctx.disk_seq);

@@ -16,6 +16,7 @@
 //! | `script` | `any` and `one_of` | the first |
 //! | `answers`, `compression 0` | answers that clients lose, the compression that a client uses | none |
 //! | `goals`, `operator` | the time and the kind of the operator's random goals; the nodes that get its requests | the longest pause; the leader |
+//! | `slips` | for each request of the operator, whether a dry run or one with a wrong id replaces it, and which | none |
 //! | `spot checks` | for each critical moment and fault, whether a node gets one, and which; its questions | none |
 //! | `outage` | the victim of the outage, and its fault | the leader stays down |
 //! | `ties` | for each event: its place among the events of the same instant | order of scheduling |

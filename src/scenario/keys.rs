@@ -168,6 +168,7 @@ pub const STREAMS: &[&str] = &[
     "restart N",
     "role N",
     "script",
+    "slips",
     "spot checks",
     "stops",
     "ties",

@@ -9,4 +9,5 @@ pub(super) mod honest_clients_are_served;
 pub(super) mod kv_linearizable;
 pub(super) mod log_linearizable;
 pub(super) mod producers_in_order;
+pub(super) mod reads_are_confirmed;
 pub(super) mod tail_reads_linearizable;

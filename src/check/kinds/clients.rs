@@ -155,4 +155,11 @@ kinds! { on node;
         ("a replica that asked for at most {asked_bytes} bytes gets {given_bytes}")
         [rule: "The answer to a Fetch has no more bytes of records than the request allows, unless it holds a single \
                 batch."]
+
+    // reads_are_confirmed
+    ReadUnconfirmed "read_not_confirmed" { waited: Duration }
+        ("node {node} answers a read {waited:?} after it arrived, but no majority of the voters has confirmed the leader since then")
+        [rule: "A linearizable read is answered only when a leader has got messages of its epoch from a majority of the voters, \
+                each sent after the read arrived. Otherwise another leader may have committed further records."]
+        [remedy: "node {node} waits for newer messages of the voters"]
 }

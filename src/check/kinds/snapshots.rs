@@ -1,5 +1,7 @@
 //! The kinds of violation of the properties in `check/snapshots/`.
 
+use std::time::Duration;
+
 use crate::check::facts::Checksum;
 use crate::check::kinds::table::kinds;
 use crate::ids::{Epoch, Offset};
@@ -45,4 +47,13 @@ kinds! { on node;
         [rule: "A node whose files exceed the retention removes its oldest snapshot, unless a follower or a client has just asked \
                 for one."]
         [remedy: "node {node} removes {file}, and the segments below the next snapshot"]
+    RemovedWithinRetention "removed_within_retention" { file: FileName, bytes: u64 }
+        ("node {node} removes {file}, although the retention keeps it: it is young enough, and its log and snapshots have {bytes} bytes")
+        [rule: "Cleaning removes the oldest snapshot, and the segments below the next one, only if the files are larger than the \
+                retention, or that snapshot is older. A log that is kept has two snapshots."]
+        [remedy: "node {node} keeps {file}"]
+    SnapshotOverdue "snapshot_overdue" { bytes: u64, late: Duration }
+        ("node {node} has applied {bytes} bytes since its last snapshot, and the next one was due {late:?} ago")
+        [rule: "A node takes a snapshot when it has applied the configured number of bytes, or when an applied record has been in no \
+                snapshot for the configured interval."]
 }

@@ -1,5 +1,7 @@
 //! The kinds of violation of the properties in `check/storage/`.
 
+use std::time::Duration;
+
 use crate::check::kinds::table::{first_difference, kinds, name};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::log::FileName;
@@ -92,6 +94,13 @@ kinds! { on node;
         [rule: "When a disk operation counts as complete, no segment file is left that begins after the end of the \
                 log."]
 
+    // dependencies_are_durable
+    DependencyNotDurable "dependency_not_durable" { action: &'static str, file: FileName, unsynced_file: FileName }
+        ("node {node} {action} {file}, while a power loss could undo the last change of {unsynced_file}")
+        [rule: "A file is durable, with its name, before a file that depends on it is created or changed, and before a file that it \
+                replaces is removed. A power loss may keep the later operation and undo the earlier one."]
+        [remedy: "node {node} first syncs {unsynced_file} and its directory"]
+
     // recovery_keeps_durable
     DurableCut "durable_records_cut" { end_offset: Offset, durable_offset: Offset, cuts: Vec<String> }
         ("recovery of node {node} kept offsets up to {end_offset}, but those up to {durable_offset} are durable; cuts: {cuts:?}")
@@ -106,6 +115,10 @@ kinds! { on node;
         ("recovery of node {node} reports missing synced data (recovering above epoch {epoch}), but none is missing")
         [rule: "A node that starts reports a loss of synced data only if such data is missing."]
         [remedy: "node {node} starts as an ordinary voter, because no synced data is missing"]
+    DamageUnnoticed "damage_unnoticed" { file: FileName, late: Duration }
+        ("node {node} has damage in {file}, which its recovery has skipped; its next read or the removal of the index was due {late:?} ago")
+        [rule: "A node reads the segments that its recovery has skipped. If one is damaged, the node removes that segment or its \
+                time index, so that the next recovery reads it."]
     DamageFound "damage_without_fault" { file: FileName, reason: String }
         ("recovery of node {node} discards {file}, although no fault has damaged its disk: {reason}")
         [rule: "A kill or a power loss at any moment leaves no damaged snapshot, and no hole between the segments of a log."]

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use crate::check::kinds::table::{kinds, state};
-use crate::ids::{Epoch, ReplicaId};
+use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::view::RoleKind;
 
 kinds! { on node;
@@ -72,6 +72,14 @@ kinds! { on node;
         [rule: "In a cluster without faults, a leader that is asked to stop waits until another node leads, and then \
                 stops at once."]
         [remedy: "node {node} stops as soon as another node leads"]
+    SuccessorNotCaughtUp "successor_not_caught_up" { successor_node: usize, epoch: Epoch, matched_offset: Offset, end_offset: Offset }
+        ("node {node} leads epoch {epoch} and orders node {successor_node} to campaign, which has acknowledged its log only below \
+          {matched_offset} of {end_offset}")
+        [rule: "A leader orders a follower to campaign only when that follower has acknowledged the leader's whole log."]
+        [remedy: "node {node} first sends its entries to node {successor_node}"]
+    HandoverNeverEnds "handover_never_ends" { epoch: Epoch, action: &'static str, took: Duration, owed: Duration }
+        ("node {node} still leads epoch {epoch} and {action}, {took:?} after it was asked to hand over; the limit is {owed:?}")
+        [rule: "A leader gives up a handover that does not succeed in time, and takes appends again."]
 
     // cut_off_follower_disturbs_nobody
     CutOffUnnoticed "cut_off_unnoticed" { cut_off_node: usize }
@@ -88,6 +96,10 @@ kinds! { on node;
         ("node {leader_node} was cut off while it led epoch {epoch}, and led it for more than {owed:?}")
         [rule: "A leader steps down if it does not hear from a majority of the voters in time."]
         [remedy: "node {leader_node} steps down within {owed}"]
+    LeadsWithoutVoters "leads_without_voters" { epoch: Epoch, silent_nodes: Vec<usize>, owed: Duration }
+        ("node {node} still leads epoch {epoch}, although it has not heard from the voters {silent_nodes:?} for more than {owed:?}")
+        [rule: "A leader stays only as long as a majority of the voters sends it messages of its epoch. Observers do not count."]
+        [remedy: "node {node} steps down within {owed}"]
     CutOffLeaderNotReplaced "cut_off_leader_not_replaced" { leader_node: usize, epoch: Epoch, owed: Duration }
         ("node {leader_node}, leader of epoch {epoch}, was cut off, and no other led within {owed:?}")
         [rule: "When only the leader is cut off, the other voters elect a new leader in time."]

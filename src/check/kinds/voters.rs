@@ -1,7 +1,9 @@
 //! The kinds of violation of the properties in `check/voters/`.
 
+use std::time::Duration;
+
 use crate::check::kinds::table::kinds;
-use crate::ids::{Epoch, Offset};
+use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::voters::VoterSet;
 
 kinds! { on node;
@@ -98,6 +100,28 @@ kinds! { on node;
         [rule: "A node that has lost its quorum-state may have forgotten votes and acknowledgements. In a dynamic quorum it never \
                 uses that directory id again."]
         [remedy: "node {node} takes a new directory id, and is an observer until a leader adds it"]
+
+    // voter_changes_have_reasons
+    ChangeNotRequested "change_not_requested" { change: String, voters_offset: Offset }
+        ("node {node} writes a record at offset {voters_offset} to {change}, but no request for that has reached it")
+        [rule: "A leader changes the voters only as a request says, with the directory id in that request. A dry run changes nothing."]
+    NewVoterBehind "new_voter_behind" { voter_node: ReplicaId, voters_offset: Offset, epoch: Epoch, behind_for: Option<Duration> }
+        ("node {node} makes node {voter_node} a voter at offset {voters_offset}, but that directory has not caught up {}",
+         behind_for.map_or(format!("in epoch {epoch}"), |time| format!("for {time:?}")))
+        [rule: "A leader adds only a replica that has fetched with that directory id, and has caught up with the leader's log. \
+                Otherwise the new voters may lack a majority that can commit."]
+        [remedy: "node {node} refuses the change"]
+    RemovedNodeRejoins "removed_node_rejoins" {} ("node {node} was removed from the voters, and asks to be added again without auto join")
+        [rule: "Without auto join, a node asks to become a voter only to replace its former directory id, and only once."]
+        [remedy: "node {node} stays an observer"]
+
+    // quorum_is_described_truly
+    QuorumDescribedWrongly "quorum_described_wrongly" { field: &'static str, found: String, own: String }
+        ("node {node} has {found} as the {field} in DescribeQuorum, but its own is {own}")
+        [rule: "Only a leader answers DescribeQuorum, with its own id, epoch, high watermark and voters."]
+    ReplicaDescribedWrongly "replica_described_wrongly" { replica_node: ReplicaId, field: &'static str, found: String, reason: String }
+        ("node {node} has {found} as the {field} of node {replica_node} in DescribeQuorum, but {reason}")
+        [rule: "The offset and the times that DescribeQuorum has for a replica follow from the fetches of that replica in this epoch."]
 }
 
 /// The voters as a fact.

@@ -89,7 +89,7 @@ impl BuiltIn for RequestsKeepRules {
             }
             ObservedEvent::SnapshotNoted(SnapshotNote::Installing { .. }) => self.installing.push(node),
             ObservedEvent::SnapshotNoted(SnapshotNote::Installed { .. }) => self.installing.retain(|&of| of != node),
-            ObservedEvent::ChangeArrived => self.forwarding.push(node),
+            ObservedEvent::ChangeArrived { .. } => self.forwarding.push(node),
             ObservedEvent::ChangeAnswered { .. } => {
                 if let Some(place) = self.forwarding.iter().position(|&of| of == node) {
                     self.forwarding.remove(place);

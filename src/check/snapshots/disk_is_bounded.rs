@@ -1,29 +1,40 @@
-//! A node removes old snapshots and segments, so that its files stay within the limits of its settings.
+//! A node takes snapshots, and removes old snapshots and segments, when its settings say so: no later, and no earlier.
 //!
 //! If a node has too much when it names a snapshot, its oldest snapshot or segments below that one are gone before the
-//! same process names the next one. With cleaning, too much is more than the retention in segments and snapshots, with
+//! same process names the next one. With cleaning, too much is more than the retention in size or in age, with
 //! two snapshots at least. Without, it is more than two snapshots. A snapshot may stay for two fetch timeouts after a
-//! request (R14).
+//! request (R14). `interval` judges when snapshots are taken, and `retention` the files that must stay.
 //!
 //! Source: KIP-630; KAFKA-12205 (snapshots below the start were never removed).
+
+mod interval;
+mod retention;
 
 use crate::check::event::StoredBytes;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::snapshots::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, of_node};
-use crate::log::FileName;
+use crate::ids::Offset;
+use crate::log::{FileName, FileOp};
+use crate::raft::note::SnapshotNote;
+
+use interval::Unsaved;
+use retention::Retention;
 
 #[derive(Debug, Default)]
 pub(crate) struct DiskIsBounded {
     /// For each node, the incarnation that last had too much, and its files then.
     excess: Vec<Option<(u32, StoredBytes)>>,
+    /// By node.
+    processes: Vec<(Unsaved, Retention)>,
     judged: u64,
 }
 
 impl BuiltIn for DiskIsBounded {
     const DESCRIPTION: Description = Description {
         name: "disk_is_bounded",
-        statement: "A node whose files exceed the retention removes its oldest files before it takes the next one (KIP-630).",
+        statement: "A node takes snapshots as often as its settings say, and removes its oldest files when they exceed the \
+                    retention, and no earlier (KIP-630).",
         needs: &[Evidence::OURS],
         not_for_kafka: Some("Kafka cleans on a timer, and does not tell which snapshots its followers need"),
         exercised_by: ExercisedBy::Snapshots,
@@ -32,13 +43,20 @@ impl BuiltIn for DiskIsBounded {
 
     fn interests(&self) -> Interests {
         Interests::STORED
+            | Interests::STEP
+            | Interests::APPLIED
+            | Interests::SNAPSHOT_NOTED
+            | Interests::FILE_OPERATION
+            | Interests::DOWN
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
-        let ObservedEvent::Stored(stored) = seen.observation.what else { return Ok(()) };
+        let ObservedEvent::Stored(stored) = seen.observation.what else {
+            return self.follow(seen).map_or(Ok(()), |kind| self.violated(seen, kind));
+        };
         let incarnation = seen.observation.incarnation;
         let is_excess = match stored.bytes_max {
-            Some(most) => stored.bytes > most && stored.snapshots.len() > 1,
+            Some(most) => (stored.bytes > most || stored.is_oldest_expired) && stored.snapshots.len() > 1,
             None => stored.snapshots.len() > 2,
         };
         let is_needed = stored.needed_until > Some(stored.now);
@@ -61,6 +79,32 @@ impl BuiltIn for DiskIsBounded {
     }
 }
 
+impl DiskIsBounded {
+    fn follow(&mut self, seen: &Seen<'_>) -> Option<Kind> {
+        let node = seen.observation.node;
+        let (settings, mirror) = (seen.ledger.snapshots.as_ref()?, seen.ledger.node(node)?);
+        let (unsaved, retention) = of_node(&mut self.processes, node);
+        let runs = mirror.state.is_some() && !seen.ledger.is_installing(node);
+        match seen.observation.what {
+            ObservedEvent::Down { .. } => (*unsaved, *retention) = Default::default(),
+            ObservedEvent::Step(step) => {
+                retention.latest = retention.latest.max(step.now.wall);
+                return unsaved.overdue(&mirror.time).filter(|_| runs);
+            }
+            ObservedEvent::Applied { batches, .. } => unsaved.on_applied(settings, &mirror.time, batches),
+            ObservedEvent::SnapshotNoted(SnapshotNote::Saved { .. } | SnapshotNote::Restored { .. }) => {
+                *unsaved = Unsaved::default()
+            }
+            ObservedEvent::SnapshotNoted(SnapshotNote::Damaged { .. }) => retention.expired_below = Offset(u64::MAX),
+            ObservedEvent::FileOperation { op: &FileOp::Remove { file }, files } if runs => {
+                return retention.on_removal(settings, files, file);
+            }
+            _ => {}
+        }
+        None
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -80,6 +124,7 @@ mod tests {
                 start: Offset::ZERO,
                 bytes: 200,
                 bytes_max: Some(100),
+                is_oldest_expired: false,
                 now: Instant(5),
                 needed_until,
             };

@@ -1,6 +1,7 @@
 //! Properties of a node's files, and of the part of them that survives a power loss.
 
 pub(super) mod completed_is_durable;
+pub(super) mod dependencies_are_durable;
 pub(super) mod files_are_in_order;
 pub(super) mod flushed_is_durable;
 pub(super) mod recovery_keeps_durable;

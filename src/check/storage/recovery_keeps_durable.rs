@@ -11,6 +11,8 @@
 //! - no snapshot is damaged, and the segments have no hole, unless a fault has caused it;
 //! - the recovered quorum-state is at least the durable one.
 //!
+//! `verification` judges the search for damage in the segments that a recovery has skipped.
+//!
 //! Another core reads its files itself, and is judged by its files and its first view after each start:
 //! - its repairs cut no durable batch, and keep none that was never written;
 //! - the log end that it tells is at least the durable end, and at most the end of the batches in its files;
@@ -21,7 +23,9 @@
 //! Source: rules R11 and R12 of [`crate::raft`]; `UnifiedLog`'s recovery, where Java's recovery can lose committed
 //! data silently.
 
-use std::collections::BTreeSet;
+mod verification;
+
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::storage::Kind;
@@ -29,6 +33,8 @@ use crate::check::{BatchMark, BuiltIn, Damage, Description, Detailed, DiskView, 
 use crate::ids::{Epoch, Offset};
 use crate::log::{EpochStart, Recovered};
 use crate::record::RecordBatch;
+
+use verification::Unfound;
 
 #[derive(Debug, Default)]
 pub struct RecoveryKeepsDurable {
@@ -40,6 +46,7 @@ pub struct RecoveryKeepsDurable {
     closed: BTreeSet<usize>,
     /// Nodes that have named a snapshot.
     with_snapshot: BTreeSet<usize>,
+    unfound: BTreeMap<usize, Unfound>,
     recoveries: u64,
 }
 
@@ -92,6 +99,19 @@ impl RecoveryKeepsDurable {
             None if !seen.ledger.is_shown(Evidence::FILES) => election_is_kept(disk, recovered),
             None => epochs_fit_batches(disk, recovered, self.with_snapshot.contains(&seen.observation.node)),
         }
+    }
+
+    fn follow_verification(&mut self, seen: &Seen<'_>) -> Option<Kind> {
+        let node = seen.observation.node;
+        match seen.observation.what {
+            ObservedEvent::SkippedDamage(Some(file)) => _ = self.unfound.insert(node, Unfound::new(file)),
+            ObservedEvent::Step(step) if seen.state().is_some() => {
+                let unfound = self.unfound.get_mut(&node)?;
+                return unfound.on_step(&seen.ledger.node(node)?.time, step, seen.ledger.snapshots?.verify_pause);
+            }
+            _ => _ = self.unfound.remove(&node),
+        }
+        None
     }
 
     /// A node that closed its log knows how far it is durable.
@@ -212,7 +232,9 @@ impl BuiltIn for RecoveryKeepsDurable {
     };
 
     fn interests(&self) -> Interests {
-        Interests::STARTED
+        Interests::STEP
+            | Interests::SKIPPED_DAMAGE
+            | Interests::STARTED
             | Interests::AUDITED
             | Interests::LOG
             | Interests::CLOSED
@@ -221,6 +243,9 @@ impl BuiltIn for RecoveryKeepsDurable {
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        if seen.kinds.overlap(Interests::STEP | Interests::SKIPPED_DAMAGE) {
+            return self.follow_verification(seen).map_or(Ok(()), |kind| self.violated(seen, kind));
+        }
         match seen.observation.what {
             ObservedEvent::Discarded(found) => {
                 return self.violated(seen, Kind::DamageFound { file: found.file, reason: found.reason.clone() });

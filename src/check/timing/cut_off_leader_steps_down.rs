@@ -1,22 +1,28 @@
 //! A leader that is cut off from a quiet cluster resigns, and the others elect another.
 //!
 //! A leader from which no majority fetches resigns within one and a half fetch timeouts. `answers_are_right` judges its answers
-//! to clients in the meantime: it must neither acknowledge nor confirm anything.
+//! to clients in the meantime: it must neither acknowledge nor confirm anything. For another core, `hearing` judges the same during the faults.
 //!
 //! Source: KIP-595, "Leader Progress Timeout", and KAFKA-15489 (check-quorum).
+
+mod hearing;
 
 use std::time::Duration;
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Drill, Evidence, Interests};
+use crate::check::{BuiltIn, Description, Detailed, Drill, Evidence, Interests, of_node};
 use crate::ids::Epoch;
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
 
+use hearing::Hearing;
+
 #[derive(Debug, Default)]
 pub struct CutOffLeaderStepsDown {
     cut: Option<Cut>,
+    /// By node.
+    hearing: Vec<Hearing>,
     drills: u64,
 }
 
@@ -42,7 +48,7 @@ impl BuiltIn for CutOffLeaderStepsDown {
     };
 
     fn interests(&self) -> Interests {
-        Interests::DRILLED | Interests::ELECTION
+        Interests::DRILLED | Interests::ELECTION | Interests::CORE_STEP | Interests::DELIVERED | Interests::VOTERS
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -59,9 +65,10 @@ impl BuiltIn for CutOffLeaderStepsDown {
                 let owed = cut.owes(seen.observation.at);
                 return owed.map_or(Ok(()), |kind| self.violated(seen, kind));
             }
+            _ if seen.is_foreign() => self.hear(seen).map_or(Ok(()), |kind| self.violated(seen, kind))?,
             _ => {}
         }
-        let state = seen.state();
+        let state = seen.state().filter(|_| seen.kinds.overlap(Interests::ELECTION));
         if let (Some(cut), Some(state)) = (&mut self.cut, state) {
             // A step in time is accepted here; a missing one is reported when the drill ends.
             let took = seen.observation.at.since(cut.at);
@@ -74,6 +81,20 @@ impl BuiltIn for CutOffLeaderStepsDown {
 
     fn exercised(&self) -> u64 {
         self.drills
+    }
+}
+
+impl CutOffLeaderStepsDown {
+    fn hear(&mut self, seen: &Seen<'_>) -> Option<Kind> {
+        let (mirror, hearing) =
+            (seen.ledger.node(seen.observation.node)?, of_node(&mut self.hearing, seen.observation.node));
+        let leader = mirror.state.filter(|state| state.role == RoleKind::Leader);
+        match seen.observation.what {
+            ObservedEvent::CoreStep(step) => return hearing.on_step(mirror, leader, step),
+            ObservedEvent::Delivered(delivery) => hearing.on_delivery(&leader?, delivery),
+            _ => hearing.count_anew(),
+        }
+        None
     }
 }
 
@@ -119,5 +140,20 @@ mod tests {
         assert!(stage.drill(Drill::Healed).unwrap_err().message.contains("no other led within 1ms"));
         // A leader that is reconnected early need not have resigned.
         cut(9).drill(Drill::Healed).unwrap();
+    }
+
+    #[test]
+    fn another_core_stays_only_by_the_messages_of_voters() {
+        let stays_by = |sender| {
+            let mut stage = Stage::led(CutOffLeaderStepsDown::default());
+            let steps_down_within = Some(Duration::from_millis(300));
+            stage.has_promised(0, crate::check::core_step::Promises { steps_down_within, ..Default::default() });
+            (1..=5).try_for_each(|tick| {
+                stage.deliver(0, sender, 2, crate::check::deliveries::Content::Nothing)?;
+                stage.core_ticks(0, tick * 100)
+            })
+        };
+        stays_by(1).unwrap();
+        assert!(stays_by(3).unwrap_err().message.ends_with("from the voters [1, 2] for more than 300ms"));
     }
 }

@@ -11,7 +11,11 @@
 //! A node that names a snapshot or cleans its log syncs for each segment, and its votes wait behind that (R1). Each of these syncs
 //! extends the limits.
 //!
+//! `transfers` has the promises of a core whose leader orders its successor to campaign.
+//!
 //! Source: KIP-595, EndQuorumEpoch.
+
+mod transfers;
 
 use std::time::Duration;
 
@@ -23,9 +27,12 @@ use crate::raft::message::{ErrorCode, Request, Response, ResponseBody};
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
 
+use transfers::Transfers;
+
 #[derive(Debug, Default)]
 pub struct HandoverIsPrompt {
     owed: Option<Owed>,
+    transfers: Transfers,
     handovers: u64,
 }
 
@@ -73,10 +80,15 @@ impl BuiltIn for HandoverIsPrompt {
             | Interests::DOWN
             | Interests::ELECTION_MESSAGE
             | Interests::SEGMENT_SYNC
+            | Interests::CORE_STEP
+            | Interests::TRANSFER
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let Observation { at, node, .. } = *seen.observation;
+        if seen.kinds.overlap(Interests::CORE_STEP | Interests::TRANSFER) {
+            return self.transfers.observe(seen).map_or(Ok(()), |kind| self.violated(seen, kind));
+        }
         if let ObservedEvent::HandedOver(&handover) = seen.observation.what {
             self.owed = Some(Owed {
                 since: at,

@@ -18,7 +18,7 @@
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::{Kind, nodes};
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, Mirror};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, Mirror, WrittenVoters};
 use crate::ids::Epoch;
 use crate::raft::message::{ChangeError, VoterChange};
 use crate::raft::view::RoleKind;
@@ -92,11 +92,18 @@ impl VoterChangesAreTrue {
 fn untrue_refusal(seen: &Seen<'_>, change: &VoterChange, error: i16, records: usize, epoch: Epoch) -> Option<Kind> {
     seen.state().filter(|state| state.role == RoleKind::Leader && state.epoch == epoch)?;
     let mut written = seen.ledger.voter_records()[records..].iter();
-    if let Some(record) = written.find(|it| it.epoch == epoch && has_effect(change, &it.voters)) {
+    let leader = seen.ledger.node(seen.observation.node)?;
+    let is_new = |record: &WrittenVoters| match change {
+        VoterChange::Add { .. } | VoterChange::Remove { .. } => {
+            !has_effect(change, leader.voters.before(|earlier| earlier.offset < record.offset))
+        }
+        VoterChange::Update { .. } | VoterChange::Upgrade { .. } => true,
+    };
+    if let Some(record) = written.find(|it| it.epoch == epoch && has_effect(change, &it.voters) && is_new(it)) {
         let offset = record.offset;
         return Some(Kind::RefusedChangeMade { change: in_words(change), error: error.to_string(), offset });
     }
-    is_unfounded(seen.ledger.node(seen.observation.node)?, change, error)
+    is_unfounded(leader, change, error)
         .then(|| Kind::ChangeRefusedWrongly { change: in_words(change), error: error.to_string() })
 }
 

@@ -21,13 +21,18 @@ func label(m *pb.Message, out *output) {
 		begin("pre_vote_response").truth("ok", ok)
 	case pb.MsgApp:
 		begin("append_request").number("from", index).number("end", index+uint64(len(m.Entries))).
-			number("high_watermark", get(m.Commit))
+			number("last_epoch", get(m.LogTerm)).number("high_watermark", get(m.Commit))
+	case pb.MsgSnap:
+		begin("Snap").number("end", get(m.Snapshot.Metadata.Index))
+	case pb.MsgTimeoutNow:
+		begin("timeout_now")
 	case pb.MsgAppResp:
 		begin("append_response").truth("ok", ok).number("end", index)
 	case pb.MsgProp, pb.MsgReadIndex:
 		out.tell("label").word("kind", strings.TrimPrefix(pb.MessageType_name[int32(kind)], "Msg"))
 	default:
-		begin(strings.TrimPrefix(pb.MessageType_name[int32(kind)], "Msg"))
+		// The end 0 says that the message has no entries.
+		begin(strings.TrimPrefix(pb.MessageType_name[int32(kind)], "Msg")).number("end", 0)
 	}
 	out.end()
 }

@@ -32,6 +32,8 @@ type node struct {
 	unsavedBytes uint64
 	// The snapshots that were sent since the last tick.
 	snapshotsSent []sentSnapshot
+	// With the setting async_storage, the committed entries that wait for the state machine.
+	unapplied []lateEntries
 }
 
 // view is what the core believes.
@@ -80,6 +82,7 @@ func (n *node) config(id uint64) *raft.Config {
 		PreVote: n.settings.isOn("pre_vote"), CheckQuorum: n.settings.isOn("check_quorum"), StepDownOnRemoval: true,
 		MaxSizePerMsg: messageBytes, MaxInflightBytes: max(messageBytes, n.settings.number("inflight_bytes", 1<<24)),
 		MaxInflightMsgs: int(max(1, n.settings.number("inflight_messages", 256))), MaxUncommittedEntriesSize: uncommittedBytesMax,
+		MaxCommittedSizePerReady: n.settings.number("apply_bytes", 0), AsyncStorageWrites: n.settings.isOn("async_storage"),
 		Logger: &raft.DefaultLogger{Logger: log.New(lines, "", 0)},
 	}
 }
@@ -106,12 +109,7 @@ func (n *node) step(m *message) int64 {
 			n.stopAt += 2 * ticksOfElection * n.tickMs
 		}
 	}
-	for n.core.HasReady() {
-		ready := n.core.Ready()
-		n.act(&ready)
-		n.core.Advance(ready)
-	}
-	n.tellView()
+	n.work()
 	n.maybeSnapshot()
 	isSucceeded := n.told.role == "follower"
 	if m.Now >= n.stopAt || n.stopAt != never && isSucceeded {
@@ -121,11 +119,23 @@ func (n *node) step(m *message) int64 {
 	return n.tickAt
 }
 
+// work goes on until the core asks for nothing more.
+func (n *node) work() {
+	for n.core.HasReady() {
+		ready := n.core.Ready()
+		n.act(&ready)
+	}
+	n.tellView()
+}
+
 func (n *node) receive(bytes []byte) {
 	received := &pb.Message{}
 	check(unmarshal(bytes, received))
 	n.confirmSnapshots(get(received.From))
 	kind := get(received.Type)
+	if kind == pb.MsgSnap {
+		n.applyAll()
+	}
 	isTakenOnce := kind == pb.MsgProp || kind == pb.MsgReadIndex && n.settings.isOn("drop_repeated_reads")
 	if !isTakenOnce || n.clients.admit(received.Entries[0].Data) {
 		_ = n.core.Step(pass(received)) // An error says that the message is of no use here.
@@ -137,6 +147,7 @@ func (n *node) tick(now int64) {
 	if now < n.tickAt {
 		return
 	}
+	n.applyDue()
 	n.reportSnapshots()
 	wasTransferring := n.core.BasicStatus().LeadTransferee != raft.None
 	n.core.Tick()
@@ -153,14 +164,22 @@ func (n *node) act(ready *raft.Ready) {
 	n.tellView()
 	n.journal.sync(ready)
 	for _, sent := range ready.Messages {
-		n.send(pointer(sent))
+		n.route(pointer(sent))
 	}
 	if !raft.IsEmptySnap(ready.Snapshot) {
 		n.install(ready.Snapshot)
 	}
-	n.apply(ready.CommittedEntries)
+	isAsync := n.settings.isOn("async_storage")
+	if !isAsync {
+		n.apply(ready.CommittedEntries)
+	}
 	n.clients.confirm(ready.ReadStates)
 	n.clients.follow(n.core.BasicStatus())
+	if isAsync {
+		n.finishWrites(ready)
+	} else {
+		n.core.Advance(*ready)
+	}
 }
 
 func (n *node) send(sent *pb.Message) {

@@ -45,6 +45,9 @@ impl Layout {
             SnapshotOp::Discard(file) => out.extend([FileOp::Remove { file }, SYNC_NAMES]),
             SnapshotOp::Name { id, file, roll_bytes } => {
                 self.leave_to_indexes(id.end, out);
+                if plants.contains(Plant::SnapshotBeforeIndexes) {
+                    out.retain(|op| !matches!(op, FileOp::Sync { file: FileName::TimeIndex(_) }));
+                }
                 self.name(FileName::TAKEN_SNAPSHOT, id, file, out);
                 self.rolls_next = self.segments.last().is_some_and(|active| active.bytes() >= roll_bytes);
             }
@@ -52,6 +55,7 @@ impl Layout {
             SnapshotOp::Clean(cleaning) => self.clean(cleaning, plants, out),
             SnapshotOp::Distrust(offset) => {
                 let file = self.segment_at(offset).map(|segment| FileName::TimeIndex(segment.base()));
+                let file = file.filter(|_| !plants.contains(Plant::DamageKeepsIndex));
                 out.extend(file.map(|file| FileOp::Remove { file }).into_iter().chain([SYNC_NAMES]));
             }
         }

@@ -29,6 +29,8 @@ pub(super) struct Scan {
     /// The index of the current file, and the position in it.
     current: usize,
     at: u64,
+    /// The bytes of one read, unless a batch is larger.
+    pub read_bytes: u64,
     /// The last supplied bytes.
     window: Window,
     /// Bytes that are no batch. They are harmless if they are reserved space.
@@ -92,6 +94,7 @@ impl Scan {
             files: files.iter().filter_map(segment).collect(),
             current: 0,
             at: 0,
+            read_bytes: CHUNK_BYTES,
             window: Window::default(),
             suspect: None,
             stop: None,
@@ -262,7 +265,7 @@ impl Scan {
         }
         let bytes = self.window.from(self.at);
         let Some(claimed) = bytes.get(8..12).filter(|_| bytes.len() >= HEADER_BYTES) else {
-            return Ok(Next::Read(self.range(self.at, remaining.min(CHUNK_BYTES))));
+            return Ok(Next::Read(self.range(self.at, remaining.min(self.read_bytes))));
         };
         let claimed = u32::from_be_bytes(claimed.try_into().expect("invariant: four bytes"));
         let size = u64::from(claimed) + 12;
@@ -270,7 +273,7 @@ impl Scan {
             return Ok(self.suspect(format!("batch length: expected 49 to {}, found {claimed}", remaining - 12)));
         }
         if (bytes.len() as u64) < size {
-            return Ok(Next::Read(self.range(self.at, remaining.min(CHUNK_BYTES).max(size))));
+            return Ok(Next::Read(self.range(self.at, remaining.min(self.read_bytes).max(size))));
         }
         let batch = match RecordBatch::parse(&bytes.slice(..size as usize)) {
             Ok(batch) => batch,
@@ -343,7 +346,7 @@ impl Scan {
             let is_first = suspect.zero_until == self.at;
             let wanted = if is_first { rest.min(END_MARK.len() as u64) } else { 1 };
             if (bytes.len() as u64) < wanted {
-                let range = self.range(suspect.zero_until, rest.min(CHUNK_BYTES));
+                let range = self.range(suspect.zero_until, rest.min(self.read_bytes));
                 self.suspect = Some(suspect);
                 return Next::Read(range);
             }

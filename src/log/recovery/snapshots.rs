@@ -173,7 +173,9 @@ impl Recovery {
 
     /// Begins to read the segments from `start` on.
     pub(super) fn begin_scan(&mut self, start: Offset) {
+        let read_bytes = self.scan.read_bytes;
         self.scan = Scan::new(&self.files, start, &self.options);
+        self.scan.read_bytes = read_bytes;
         let Some(search) = &mut self.search else { return };
         search.found.skipped_end = self.scan.start();
         self.scan.follow(search.found.newest.as_ref(), self.texts.checkpoint.as_ref());

@@ -62,7 +62,10 @@ impl Node {
         {
             *voters = self.replica.voters().records();
         }
-        self.inbox.push_back(Input::SnapshotTaken { id, bytes: snapshot.encode() });
+        self.inbox.push_back(Input::SnapshotTaken {
+            id,
+            bytes: snapshot.encode(self.replica.snapshot_settings().piece_bytes),
+        });
         self.planted_snapshot = self.config.raft.quirks.contains(Plant::LeaderRestoresSnapshot).then_some(snapshot);
     }
 

@@ -9,7 +9,7 @@ use std::time::Duration;
 use bytes::Bytes;
 
 use crate::ids::Offset;
-use crate::log::{Cleaning, Cleanup, DiskOp, FileName, SnapshotFile, SnapshotId, SnapshotOp};
+use crate::log::{Cleaning, Cleanup, DiskOp, FileName, SnapshotFile, SnapshotId, SnapshotOp, SnapshotSettings};
 use crate::plant::Plant;
 use crate::raft::SnapshotNote;
 use crate::raft::context::Context;
@@ -55,7 +55,9 @@ fn try_begin(ctx: &mut Context) {
     if new_bytes == 0 || snapshots.is_kafkas {
         return;
     }
-    snapshots.save_at = snapshots.save_at.or_else(|| Some(now + snapshots.settings().snapshot_interval?));
+    let SnapshotSettings { snapshot_interval, plants, .. } = *snapshots.settings();
+    let interval = snapshot_interval.filter(|_| !plants.contains(Plant::SnapshotIntervalIgnored));
+    snapshots.save_at = snapshots.save_at.or_else(|| Some(now + interval?));
     if new_bytes < snapshots.settings().snapshot_bytes && snapshots.save_at.is_none_or(|at| now < at) {
         return;
     }

@@ -103,12 +103,12 @@ impl Drills {
 
 impl ForeignNodes<'_> {
     /// Whether all nodes hold their elections as KIP-595 says. Other cores count only with the election timeout.
-    fn keeps_kafkas_timers(&self) -> bool {
+    pub(crate) fn keeps_kafkas_timers(&self) -> bool {
         self.evidence.has(Evidence::ELECTIONS | Evidence::WIRE)
     }
 
     /// The time that another core may need on top of each limit, or be early by: its clock counts milliseconds.
-    fn rounding(&self) -> Duration {
+    pub(crate) fn rounding(&self) -> Duration {
         if self.has_any() { ROUNDING } else { Duration::ZERO }
     }
 

@@ -298,6 +298,7 @@ impl World<'_> {
         self.correct_addresses(outage.as_ref().map(|outage| outage.absent));
         for host in self.roster.nodes() {
             self.hosts[host].dies_in_boot_after = None;
+            self.end_skipped_damage(host);
             self.go_on(host);
             self.reconnect_peers(host);
             if !self.hosts[host].is_started() && !outage.as_ref().is_some_and(|it| it.keeps_down(host)) {

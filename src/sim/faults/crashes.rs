@@ -55,6 +55,7 @@ impl World<'_> {
         assert!(!state.is_started(), "a disk was replaced under a running process");
         state.disk = Disk::new(self.plan.power_loss);
         state.wipes += 1;
+        state.skipped_damage = None;
         state.marks.shown = None;
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
         state.marks.damage = Damage::Wiped;
@@ -71,6 +72,7 @@ impl World<'_> {
         self.network.host_down(context!(self), host, presence);
         self.observers.peer_requests.forget(host);
         self.observers.exchanges.forget(host);
+        self.observers.frame_times.forget(host);
         self.forget_foreign(host);
         self.close_spot_check(host);
         let state = &mut self.hosts[host];

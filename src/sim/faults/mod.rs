@@ -13,7 +13,7 @@
 //! | `moves` | nodes that restart at other addresses, or advertise wrong ones |
 //! | `stops` | kills and power losses that wait for a moment between two file operations |
 //! | `budget` | the losses of disks and the changes of voters that a quorum survives |
-//! | [`rot`] | damage to synced bytes |
+//! | [`rot`], `skipped_damage` | damage to synced bytes, and that which no recovery reads |
 //! | [`enacted`] | what nemesis and script did, as actions that steps can repeat |
 //! | [`fault_counts`] | how many faults of each kind took effect |
 //!
@@ -34,6 +34,7 @@ mod moves;
 pub mod nemesis;
 pub mod rot;
 pub mod script;
+pub(crate) mod skipped_damage;
 pub(crate) mod stops;
 pub mod targets;
 mod voter_steps;

@@ -4,8 +4,7 @@
 //! point, missing records look like a torn write, and the log's format cannot tell the difference.
 //!
 //! The newest snapshot may be damaged, too. Damage loses nothing if an older snapshot and the log make up for it, or if a
-//! snapshot replaces the damaged segment. A damaged segment that recovery would skip also loses its `.timeindex`, as if the node
-//! had just found the damage.
+//! snapshot replaces the damaged segment. `skipped_damage` has the damage that no recovery reads.
 
 use crate::check::Damage;
 use crate::ids::Offset;
@@ -16,6 +15,7 @@ use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::decide::Stream;
 use crate::sim::disk::Disk;
+use crate::sim::faults::skipped_damage::{SkippedDamage, is_skipped};
 use crate::sim::image::SECTOR_BYTES;
 use crate::sim::observe::marks::{DamagePoint, Marks};
 use crate::sim::world::World;
@@ -49,7 +49,7 @@ impl World<'_> {
     /// whether it did.
     pub(crate) fn rot(&mut self, victim: HostId) -> bool {
         let state = &self.hosts[victim];
-        let is_sound = state.marks.damage == Damage::None && !state.marks.has_rot;
+        let is_sound = state.marks.damage == Damage::None && !state.marks.has_rot && state.skipped_damage.is_none();
         if !self.may_vote_later(victim) || !state.is_started() || !is_sound {
             return false;
         }
@@ -68,8 +68,14 @@ impl World<'_> {
         let (corruption, rotten) = match newest.filter(|_| below <= state.marks.cleaned() || state.stream.chance(1, 3))
         {
             Some(id) => (corrupt_snapshot(&mut state.disk, &mut state.marks, id, &mut state.stream), None),
-            None => corrupt(&mut state.disk, &state.marks, below, &mut state.stream),
+            None => corrupt(&mut state.disk, &state.marks, below, &mut state.stream, &mut state.skipped_damage),
         };
+        self.faults.counts.add(Fault::Rot);
+        self.recorder
+            .fault(self.now, Some(Fault::Rot), || NodeFault::Corruption.detailed(victim.0, format!("{corruption:?}")));
+        if state.skipped_damage.is_some() {
+            return true;
+        }
         let committed = self.run_judge.judge().ledger().committed();
         match is_made_up_for(&state.marks, &state.disk, corruption, rotten) {
             true => state.marks.rot_harmlessly(&state.disk, rotten, committed),
@@ -80,9 +86,6 @@ impl World<'_> {
             // writes a marker. So the damage ends as after a wipe: when the node has a quorum-state again.
             state.marks.damage = Damage::Wiped;
         }
-        self.faults.counts.add(Fault::Rot);
-        self.recorder
-            .fault(self.now, Some(Fault::Rot), || NodeFault::Corruption.detailed(victim.0, format!("{corruption:?}")));
         self.see_damage(victim);
         true
     }
@@ -157,8 +160,14 @@ fn batches_below(marks: &Marks, point: Offset) -> usize {
 }
 
 /// Damages one of the first `below` batches, or the files that describe them. Returns the kind of damage, and where
-/// damaged bytes of the log begin.
-fn corrupt(disk: &mut Disk, marks: &Marks, below: usize, stream: &mut Stream) -> (Corruption, Option<DamagePoint>) {
+/// damaged bytes of the log begin. Damage that recovery would skip goes to `skipped` instead of the disk.
+fn corrupt(
+    disk: &mut Disk,
+    marks: &Marks,
+    below: usize,
+    stream: &mut Stream,
+    skipped: &mut Option<SkippedDamage>,
+) -> (Corruption, Option<DamagePoint>) {
     let log = marks.view().log;
     // Other nodes may lack the newest batches, so half of the time one of those is chosen.
     let least = if stream.chance(1, 2) { below.saturating_sub(NEWEST) } else { 0 }.max(marks.cleaned());
@@ -167,18 +176,7 @@ fn corrupt(disk: &mut Disk, marks: &Marks, below: usize, stream: &mut Stream) ->
     let number = disk.names[&FileName::Segment(segment)];
     let mut bytes = disk.files[number].cache.clone();
     let at = from + stream.index(to - from);
-    let corruption = match stream.index(8) {
-        0 => Corruption::Flip,
-        1 => Corruption::Cut,
-        2 if bytes[at] != 0 => Corruption::Zeros,
-        2 => Corruption::Cut,
-        3 => Corruption::Segment,
-        4 if lower_epoch(marks, index).is_some() => Corruption::Epoch,
-        4 => Corruption::Flip,
-        5 => Corruption::RecoveryPoint,
-        6 => Corruption::LaterEpoch,
-        _ => Corruption::QuorumState,
-    };
+    let corruption = draw_corruption(stream, bytes[at], lower_epoch(marks, index));
     match corruption {
         // Half of the flips hit the few bytes that the checksum does not cover.
         Corruption::Flip if at.is_multiple_of(2) => bytes[from + at / 2 % UNCHECKED_BYTES] ^= 1 << stream.index(8),
@@ -214,12 +212,30 @@ fn corrupt(disk: &mut Disk, marks: &Marks, below: usize, stream: &mut Stream) ->
     let changed = before.iter().zip(&bytes).position(|(before, after)| before != after);
     let is_shorter = bytes.len() < before.len();
     let rotten = changed.or(is_shorter.then_some(bytes.len())).map(|at| DamagePoint { segment, at });
-    disk.files[number].settle(bytes);
-    if rotten.is_some() && segment < marks.covered() {
-        disk.names.remove(&FileName::TimeIndex(segment));
+    let is_in_place = matches!(corruption, Corruption::Flip | Corruption::Zeros | Corruption::LaterEpoch);
+    if let Some(point) = rotten.filter(|&point| is_in_place && is_skipped(disk, point, marks.covered())) {
+        *skipped = Some(SkippedDamage { point, bytes: bytes.into() });
+        return (corruption, None);
     }
+    disk.files[number].settle(bytes);
     settle_names(disk);
     (corruption, rotten)
+}
+
+/// Zeros need a byte that is not zero, and a lower epoch needs one.
+fn draw_corruption(stream: &mut Stream, byte: u8, lower_epoch: Option<u32>) -> Corruption {
+    match stream.index(8) {
+        0 => Corruption::Flip,
+        1 => Corruption::Cut,
+        2 if byte != 0 => Corruption::Zeros,
+        2 => Corruption::Cut,
+        3 => Corruption::Segment,
+        4 if lower_epoch.is_some() => Corruption::Epoch,
+        4 => Corruption::Flip,
+        5 => Corruption::RecoveryPoint,
+        6 => Corruption::LaterEpoch,
+        _ => Corruption::QuorumState,
+    }
 }
 
 /// An epoch that no batch at this place of the log can have.

@@ -44,15 +44,21 @@ pub(crate) enum Promise {
     HarmlessIsolation,
     LeaderStepsDown,
     DatagramReads,
+    ConfirmedReads,
+    CaughtUpSuccessor,
+    HandoverGivesUp,
 }
 
 impl Promise {
-    pub(crate) const ALL: [Promise; 5] = [
+    pub(crate) const ALL: [Promise; 8] = [
         Promise::CalmAnswers,
         Promise::PromptHandover,
         Promise::HarmlessIsolation,
         Promise::LeaderStepsDown,
         Promise::DatagramReads,
+        Promise::ConfirmedReads,
+        Promise::CaughtUpSuccessor,
+        Promise::HandoverGivesUp,
     ];
 
     /// Its name in `promises`.
@@ -63,6 +69,9 @@ impl Promise {
             Promise::HarmlessIsolation => "harmless_isolation",
             Promise::LeaderStepsDown => "leader_steps_down",
             Promise::DatagramReads => "datagram_reads",
+            Promise::ConfirmedReads => "confirmed_reads",
+            Promise::CaughtUpSuccessor => "caught_up_successor",
+            Promise::HandoverGivesUp => "handover_gives_up",
         }
     }
 
@@ -72,7 +81,10 @@ impl Promise {
             Promise::PromptHandover => Evidence::HANDOVER,
             Promise::HarmlessIsolation => Evidence::ISOLATION,
             Promise::LeaderStepsDown => Evidence::STEP_DOWN,
-            Promise::CalmAnswers | Promise::DatagramReads => Evidence::NONE,
+            Promise::ConfirmedReads => Evidence::CONFIRMED_READS,
+            Promise::CalmAnswers | Promise::DatagramReads | Promise::CaughtUpSuccessor | Promise::HandoverGivesUp => {
+                Evidence::NONE
+            }
         }
     }
 }

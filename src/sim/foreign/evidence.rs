@@ -1,5 +1,6 @@
 //! The evidence that another core provides to the judge, and the parts of a world that depend on it.
 
+use crate::check::core_step::Promises;
 use crate::check::{Allowances, Evidence};
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;
@@ -17,6 +18,20 @@ impl ForeignNodes<'_> {
             separate_vote_writes: self.has_feature(host, Feature::SeparateVoteWrites),
             resumed_leadership: self.has_feature(host, Feature::ResumedLeadership),
             task_stalls: self.has_feature(host, Feature::TaskStalls),
+        }
+    }
+
+    /// The promises of a node's core that are judged during the faults, by the messages that reach the node.
+    pub(super) fn standing_promises(&self, plan: &Plan, host: HostId) -> Promises {
+        let makes = |promise| self.evidence.has(Evidence::MESSAGES) && self.promises(plan, host, promise);
+        let timeouts = plan.settings.election_timeout * 3 + self.rounding();
+        // Kafka restarts its timer of 1.5 fetch timeouts when a majority has fetched since the last restart.
+        let of_kafka = self.keeps_kafkas_timers().then(|| plan.settings.fetch_timeout * 3 + self.rounding());
+        Promises {
+            steps_down_within: of_kafka.or(makes(Promise::LeaderStepsDown).then_some(timeouts)),
+            handover_ends_within: makes(Promise::HandoverGivesUp).then_some(timeouts),
+            caught_up_successor: makes(Promise::CaughtUpSuccessor),
+            confirmed_reads: makes(Promise::ConfirmedReads),
         }
     }
 

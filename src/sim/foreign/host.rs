@@ -76,6 +76,7 @@ impl World<'_> {
         let (core_words, core) = (self.choose_core(host), self.foreign_nodes.core_text(&self.plan, host).to_owned());
         let (plan, config, key) = (&Rc::clone(&self.plan), self.hosts[host].config(&self.plan), self.hosts[host].key());
         self.hosts[host].format_for_core(plan);
+        let promises = self.foreign_nodes.standing_promises(plan, host);
         let state = &mut self.hosts[host];
         state.begin_boot(plan);
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
@@ -97,7 +98,7 @@ impl World<'_> {
         node.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
         node.told = hello.filter(|hello| hello.records == Records::New).map(|_| ToldRecords::default());
         node.quorum_at_start = QuorumState::parse(&content(&state.disk, FileName::QuorumState)).ok();
-        self.run_judge.judge.note_foreign(host.index(), self.foreign_nodes.allowances(host));
+        self.run_judge.judge.note_foreign(host.index(), self.foreign_nodes.allowances(host), promises);
         state.state = State::Foreign(Box::new(node));
         let contents = state.disk.names.iter().map(|(&file, &number)| {
             (self.foreign_nodes.name(host, file), Blob(Bytes::copy_from_slice(&state.disk.files[number].cache)))
@@ -217,6 +218,7 @@ impl World<'_> {
 
     /// Asks the node's core. The answer comes when the current event is over, before the next one.
     pub(super) fn send_to_core(&mut self, host: HostId, kind: &'static str, fields: Fields<'_>) {
+        self.begin_core_step(host, kind, &fields);
         let state = &self.hosts[host];
         let (now, incarnation) = (state.clock.read(self.now).monotonic.0 / NANOS_PER_MILLI, state.incarnation);
         let to = Some(Address { world: WORLD, node: Some(host.0), now: Some(now) });
@@ -294,6 +296,7 @@ impl World<'_> {
         }
         self.show_foreign(host);
         self.report_voters(host);
+        self.end_core_step(host);
         self.hosts[host].arm_timer(&mut self.queue, self.now);
     }
 

@@ -1,6 +1,7 @@
 //! The feature `labels`: a core with its own messages tells the kind of each, and the numbers by which it promises something.
 //!
-//! The judge gets votes as if they were Kafka's, and traces get a text in place of the bytes.
+//! The judge gets votes as if they were Kafka's, and traces get a text in place of the bytes. When a message arrives, its label
+//! is found again by its bytes.
 
 use std::collections::BTreeMap;
 
@@ -8,6 +9,7 @@ use bytes::Bytes;
 use serde::Deserialize;
 
 use crate::check::Evidence;
+use crate::check::deliveries::{Content, Delivery, Entries};
 use crate::check::event::ObservedEvent;
 use crate::digest::Digest;
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
@@ -18,6 +20,7 @@ use crate::sim::foreign::entries::checked_epoch;
 use crate::sim::foreign::host::Breach;
 use crate::sim::observe::exchanges::{Answer, Ballot, Route};
 use crate::sim::world::World;
+use crate::time::Instant;
 use crate::trace::states::Purpose;
 
 /// The fields of the output `label`.
@@ -39,6 +42,8 @@ pub(crate) struct Labels {
     claims: BTreeMap<(HostId, Epoch), (Epoch, Offset)>,
     /// The text of each message, if the run is recorded.
     texts: BTreeMap<Bytes, String>,
+    /// By sender and receiver: the latest messages, and those before them, each by the digest of its bytes.
+    sent: BTreeMap<(HostId, HostId), [BTreeMap<u64, Delivery>; 2]>,
 }
 
 impl Label {
@@ -64,11 +69,26 @@ impl Label {
             (_, Some(end), _, Some(true)) => format!(" accepted below {end}"),
             (Some(from), Some(end), ..) => format!(" {from}..{end}"),
             (_, Some(end), Some(last_epoch), _) => format!(" {end}@{last_epoch}"),
-            (_, end, ..) => end.map_or(String::new(), |end| format!(" {end}")),
+            (_, end, ..) => end.filter(|&end| end > 0).map_or(String::new(), |end| format!(" {end}")),
         };
         let name: String = name.chars().filter(|letter| !letter.is_control()).take(KIND_CHARS_MAX).collect();
         let epoch = self.epoch.map_or(String::new(), |epoch| format!("@{epoch}"));
         format!("{name}{epoch}{offsets}{}", self.high_watermark.map_or(String::new(), |to| format!(" hw={to}")))
+    }
+
+    fn content(&self) -> Content {
+        let entries = |from: u64, end, epoch_before: Option<u32>| {
+            Content::Entries(Entries { from: Offset(from), end: Offset(end), epoch_before: epoch_before.map(Epoch) })
+        };
+        match (self.kind.as_str(), self.ok, self.end) {
+            ("append_request", _, Some(end)) => entries(self.from.unwrap_or(0), end, self.last_epoch),
+            ("append_request", ..) => Content::Undescribed,
+            (kind, ..) if kind != "append_response" && KINDS.contains(&kind) => Content::Nothing,
+            (_, Some(true), Some(end)) => Content::Match(Offset(end)),
+            (_, Some(_), _) => Content::Nothing,
+            (_, None, Some(end)) => entries(self.from.unwrap_or(0), end, None),
+            (_, None, None) => Content::Undescribed,
+        }
     }
 
     fn require<T>(&self, name: &str, field: Option<T>) -> Result<T, Breach> {
@@ -80,6 +100,24 @@ impl Labels {
     /// The text of a message that had a label.
     pub(crate) fn text(&self, message: &Bytes) -> Option<String> {
         self.texts.get(message).cloned()
+    }
+
+    /// The statement of a message that arrives. Equal messages count as sent when the last one was.
+    pub(crate) fn delivery(&self, link: (HostId, HostId), message: &Bytes) -> Option<Delivery> {
+        let (sent, digest) = (self.sent.get(&link)?, Digest::of(message));
+        sent.iter().find_map(|sent| sent.get(&digest)).copied()
+    }
+
+    fn remember(&mut self, link: (HostId, HostId), message: &Bytes, label: &Label, sent_at: Instant) {
+        let [latest, earlier] = self.sent.entry(link).or_default();
+        if latest.len() >= REMEMBERED_MIN {
+            *earlier = std::mem::take(latest);
+        }
+        let (sender, epoch) = (ReplicaKey::of(ReplicaId(link.0.0)), label.epoch.map(Epoch));
+        let delivery = Delivery { sender, epoch, sent_at, content: label.content() };
+        // A transport that sends a message again may no longer know what it means.
+        let known = latest.entry(Digest::of(message)).or_insert(delivery);
+        *known = if epoch.is_some() || known.epoch.is_none() { delivery } else { *known };
     }
 }
 
@@ -95,8 +133,19 @@ impl World<'_> {
             self.foreign_nodes.labels.texts.insert(bytes.clone(), label.text());
             self.follow_label((host, to), label);
         }
-        let is_judged = ["vote_request", "vote_response", "append_request", "append_response"].contains(&&*label.kind);
-        if !is_judged || !self.foreign_nodes.evidence.has(Evidence::MESSAGES) {
+        if !self.foreign_nodes.evidence.has(Evidence::MESSAGES) {
+            return Ok(());
+        }
+        self.foreign_nodes.labels.remember((host, to), bytes, label, self.now);
+        if label.kind == "timeout_now" {
+            self.run_judge.show(
+                &self.hosts,
+                self.now,
+                Some(host),
+                ObservedEvent::OrdersCampaign { successor: to.index() },
+            );
+        }
+        if !["vote_request", "vote_response", "append_request", "append_response"].contains(&&*label.kind) {
             return Ok(());
         }
         let epoch = checked_epoch(label.require("epoch", label.epoch)?)?;
@@ -165,8 +214,18 @@ fn vote_request(candidate: HostId, epoch: Epoch, (last_epoch, end): (Epoch, Offs
 }
 
 /// The kinds that the protocol defines.
-pub(super) const KINDS: [&str; 6] =
-    ["vote_request", "vote_response", "append_request", "append_response", "pre_vote_request", "pre_vote_response"];
+pub(super) const KINDS: [&str; 7] = [
+    "vote_request",
+    "vote_response",
+    "append_request",
+    "append_response",
+    "pre_vote_request",
+    "pre_vote_response",
+    "timeout_now",
+];
+
+/// The label of a message is known until so many others have been sent on its link.
+const REMEMBERED_MIN: usize = 1 << 15;
 
 /// The most characters of a kind that a trace keeps.
 const KIND_CHARS_MAX: usize = 40;

@@ -22,7 +22,7 @@
 //! - A core with its own files and messages can show its `entries`, give its messages `labels`, and change its `members`. It has
 //!   `declared` its settings and promises, and all that together is its `evidence`. `order` checks the places of such outputs.
 //! - A core with goroutines or tasks has `background_syncs` and `task_stalls`, and learns of both by `notices`.
-//! - The simulator has `own_requests` to such a core, among them `aimed_reads`.
+//! - The simulator has `own_requests` to such a core, among them `aimed_reads`. `steps` shows the judge each step, for its promises.
 //! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
 //!   not judged.
 
@@ -54,6 +54,7 @@ pub mod reader;
 mod reports;
 mod snapshots;
 mod spelling;
+mod steps;
 mod task_stalls;
 mod traffic;
 pub mod turns;

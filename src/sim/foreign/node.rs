@@ -21,6 +21,7 @@ use crate::sim::foreign::messages::{Fact, Facts};
 use crate::sim::foreign::notices::Notice;
 use crate::sim::foreign::own_requests::OwnRequest;
 use crate::sim::foreign::snapshots::Application;
+use crate::sim::foreign::steps::Steps;
 use crate::sim::foreign::voters::Keys;
 use crate::time::Instant;
 
@@ -82,6 +83,7 @@ pub struct Foreign {
     pub(crate) has_recovered: bool,
     /// The label of its next `send`.
     pub(crate) label: Option<Box<Label>>,
+    pub(crate) steps: Steps,
     /// The sets that it counts by the feature `members`, the new one first.
     pub(crate) members: Vec<VoterSet>,
     /// The simulator's own requests: those that wait until the node is idle, and those that it has, by their numbers.
@@ -173,6 +175,7 @@ impl Foreign {
             quorum_at_start: None,
             has_recovered: false,
             label: None,
+            steps: Steps::default(),
             members: vec![config.raft.voters.clone()],
             unsent: VecDeque::new(),
             unanswered: BTreeMap::new(),

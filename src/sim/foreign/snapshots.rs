@@ -108,7 +108,7 @@ impl World<'_> {
         let idle = self.hosts[host].foreign_mut().filter(|node| !node.is_busy());
         let Some(snapshot) = idle.and_then(|node| node.application.as_mut()?.due.take()) else { return };
         self.send_to_core(host, "snapshot", Fields::Nothing {});
-        self.foreign_nodes.extend_question(&snapshot_fields(snapshot.id, snapshot.values()));
+        self.foreign_nodes.extend_question(&snapshot_fields(snapshot.id, snapshot.values(self.snapshots.piece_bytes)));
     }
 
     /// Handles the output `restored`.

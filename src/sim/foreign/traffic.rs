@@ -121,6 +121,7 @@ impl World<'_> {
     }
 
     pub(super) fn client_told(&mut self, host: HostId, number: u64, done: Done) -> Result<(), Breach> {
+        self.show_result(host, number, &done);
         if self.own_request_is_done(host, number, Some(&done)) {
             return Ok(());
         }
@@ -187,7 +188,7 @@ pub(super) fn not_open(number: u64) -> Breach {
 }
 
 /// The protocol's error `temporarily-unavailable`. The client then asks the leader.
-const NOT_LEADER: u32 = 11;
+pub(super) const NOT_LEADER: u32 = 11;
 
 /// Messages to a node that wait for the connection. Further ones are lost.
 const WAITING_MAX: usize = 1000;

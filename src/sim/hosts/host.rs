@@ -20,6 +20,7 @@ use crate::sim::clock::Clock;
 use crate::sim::decide::{Decider, Stream};
 use crate::sim::disk::Disk;
 use crate::sim::faults::moments::LastView;
+use crate::sim::faults::skipped_damage::SkippedDamage;
 use crate::sim::faults::stops::Stop;
 use crate::sim::foreign::Foreign;
 use crate::sim::hosts::addresses::Addresses;
@@ -71,6 +72,7 @@ pub(crate) struct Host {
     pub task: Option<Task>,
     /// The reads of the running process.
     pub loads: Loads,
+    pub skipped_damage: Option<SkippedDamage>,
 
     // The faults that wait for their moment.
     /// The number of repairs in recovery after which the process dies, and how: by a kill or a power loss.
@@ -233,6 +235,7 @@ impl Host {
             timer: None,
             stream: decider.stream(&format!("disk {}", id.0)),
             wipes: 0,
+            skipped_damage: None,
             work: WorkCounter::default(),
             settings,
             identity: Identity::new(plan, id),

@@ -25,6 +25,8 @@ pub(crate) struct Identity {
     pub has_former_key: bool,
     /// Whether the node itself has changed its directory id. It then asks the leader to replace its former key (R24).
     pub replaces_key: bool,
+    /// The keys that it has given up on its present disk, and must replace by itself.
+    pub given_up: Vec<ReplicaKey>,
     /// Whether its configuration has the static list.
     pub has_list: bool,
     /// The offset of the voter record that is in force in its process.
@@ -47,6 +49,7 @@ impl Identity {
             directory: meta_of(plan, host, 0).directory_id,
             has_former_key: false,
             replaces_key: false,
+            given_up: Vec::new(),
             has_list: !plan.quorum.is_dynamic,
             voters_offset: None,
             controllers: controllers.to_vec(),
@@ -123,6 +126,7 @@ impl Host {
         };
         let identity = &mut self.identity;
         (identity.directory, identity.has_former_key) = (meta_of(plan, self.id, disk).directory_id, true);
+        identity.given_up.clear();
         (identity.format, identity.controllers) = (format, controllers);
     }
 

@@ -69,9 +69,20 @@ impl World<'_> {
             (other.alone_in, alone_in) = (None, None);
         }
         let (process, records) = ((node, host.starts), self.run_judge.judge().ledger().voter_records().len());
+        self.run_judge.show(&self.hosts, self.now, Some(node), ObservedEvent::ChangeArrived { change: &change });
         open.push(ArrivedChange { process, connection, api, start, change, at: self.now, records, alone_in });
         self.observers.arrived_changes = open;
-        self.run_judge.show(&self.hosts, self.now, Some(node), ObservedEvent::ChangeArrived);
+    }
+
+    /// Shows the judge a request that leaves a node, if the node asks to be added although auto join is off.
+    pub(crate) fn change_leaves(&mut self, node: HostId, frame: &Bytes) {
+        if !self.plan.quorum.auto_join
+            && let Some((.., VoterChange::Add { key, waits_for_commit: false, .. })) =
+                read(frame, &self.observers.peer_requests.names)
+            && key.id.0 == node.0
+        {
+            self.run_judge.show(&self.hosts, self.now, Some(node), ObservedEvent::AsksToJoin);
+        }
     }
 
     /// Shows the judge a frame that leaves a node, if it answers such a request. Returns its API and its error.

@@ -16,6 +16,7 @@ use crate::protocol::Api;
 use crate::protocol::codec::{RequestStart, skip_client_id};
 use crate::protocol::errors::{NONE, OFFSET_OUT_OF_RANGE};
 use crate::protocol::fields::{Fields, NO_TAGS, NULL, ONE_ELEMENT};
+use crate::protocol::special::LATEST;
 use crate::sim::observe::snapshot_frames::ChunkRequest;
 use crate::time::Timestamp;
 
@@ -35,13 +36,20 @@ pub fn request(frame: &[u8]) -> Option<ClientRequest> {
         Api::Metadata => Some(ClientRequest::Metadata),
         Api::Produce => produce(fields),
         Api::Fetch => fetch(fields),
-        Api::ListOffsets => {
-            let _replica_and_isolation_level = fields.bytes(5)?;
-            skip_to_partition(&mut fields)?;
-            Some(ClientRequest::ListOffsets { epoch: Epoch::from_i32(fields.i32()?) })
-        }
+        Api::ListOffsets => list_offsets(fields).map(|(epoch, _)| ClientRequest::ListOffsets { epoch }),
         _ => None,
     }
+}
+
+/// Whether this ListOffsets asks for the end of the log.
+pub fn reads_end(frame: &[u8]) -> bool {
+    let timestamp = || {
+        let mut fields = Fields { rest: frame };
+        skip_client_id(&mut fields)?;
+        fields.expect(NO_TAGS)?;
+        list_offsets(fields).map(|(_, timestamp)| timestamp)
+    };
+    matches!(request(frame), Some(ClientRequest::ListOffsets { .. })) && timestamp() == Some(LATEST)
 }
 
 /// A frame that a node sends to a client.
@@ -87,6 +95,13 @@ impl ResponseFrame for ToClient<'_> {
         };
         Offset::from_i64(fields.i64()?)
     }
+}
+
+/// The leader epoch and the timestamp.
+fn list_offsets(mut fields: Fields<'_>) -> Option<(Option<Epoch>, i64)> {
+    let _replica_and_isolation_level = fields.bytes(5)?;
+    skip_to_partition(&mut fields)?;
+    Some((Epoch::from_i32(fields.i32()?), fields.i64()?))
 }
 
 fn produce(mut fields: Fields<'_>) -> Option<ClientRequest> {

@@ -12,6 +12,7 @@
 //! | `voters` | the voter records that a node finds or writes |
 //! | [`audit`] | the recovery of a copy of a disk, as a power loss would leave it |
 //! | `spot_checks` | requests to single nodes under faults, compared with their state |
+//! | `deliveries`, `files` | the messages that reach a node, and its disk before each operation |
 //! | `memory` | the sizes of the structures in the memory of a node |
 //! | [`busy_loops`] | the messages, ticks and steps that make no progress |
 //! | [`coverage`] | the situations that a run reached |
@@ -26,7 +27,9 @@ pub(crate) mod change_frames;
 pub(crate) mod circumstances;
 pub(crate) mod client_frames;
 pub mod coverage;
+pub(crate) mod deliveries;
 pub(crate) mod exchanges;
+mod files;
 pub(crate) mod inputs;
 mod leaders;
 mod logs;
@@ -52,6 +55,7 @@ use crate::sim::hosts::config::node_config;
 pub(crate) struct Observers {
     pub peer_requests: peer_requests::PeerRequests,
     pub arrived_changes: Vec<change_frames::ArrivedChange>,
+    pub frame_times: deliveries::FrameTimes,
     pub replay: replay::Replay,
     pub spot_checks: spot_checks::SpotChecks,
     /// Draws the audits, and the looks at files.
@@ -69,6 +73,7 @@ impl Observers {
         Observers {
             peer_requests: peer_requests::PeerRequests::new(Names::of(&node_config(plan, HostId(0)))),
             arrived_changes: Vec::new(),
+            frame_times: deliveries::FrameTimes::default(),
             replay: replay::Replay::default(),
             spot_checks: spot_checks::SpotChecks::new(decider),
             audits: decider.stream("audit"),

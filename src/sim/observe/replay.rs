@@ -3,8 +3,10 @@
 //! The committed batches are copied from the disks before any node can remove them: when a snapshot gets its name.
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use crate::check::event::{ObservedEvent, StoredBytes};
+use crate::check::files::Files;
 use crate::check::{BatchMark, Damage, MarkLog};
 use crate::ids::Offset;
 use crate::log::snapshot::Snapshot;
@@ -138,12 +140,16 @@ impl World<'_> {
                 _ => {}
             }
         }
+        let now = state.clock.read(self.now);
+        let age_ms = |oldest: &SnapshotId| Some(now.wall.0 - state.disk.written(*oldest)?.0);
+        let is_expired = |most: Duration| snapshots.first().and_then(age_ms) > Some(most.as_millis() as i64);
         Some(StoredBytes {
+            is_oldest_expired: settings.retention.is_some_and(is_expired),
             snapshots,
             start: state.disk.log_start(),
             bytes,
             bytes_max: settings.retention_bytes.filter(|_| settings.cleanup == Cleanup::Delete),
-            now: state.clock.read(self.now).monotonic,
+            now: now.monotonic,
             needed_until: node.replica().snapshot_requested_at().map(|at| at + 2 * self.plan.settings.fetch_timeout),
         })
     }

@@ -85,7 +85,7 @@ impl World<'_> {
         self.queue.push(at, ScheduledEvent::ClientTimer { client: self.clients.operator_number() as u32 });
     }
 
-    fn begin_call(&mut self, to: HostId, change: Option<(ChangeRequest, usize)>) {
+    fn begin_call(&mut self, to: HostId, change: Option<(ChangeRequest, Option<usize>)>) {
         let Some(operator) = &mut self.operator else { return };
         // A leader may wait for a new voter and then for the commit, and a follower for that leader.
         let patience = self.plan.settings.request_timeout * if change.is_some() { 3 } else { 1 };
@@ -221,7 +221,9 @@ impl World<'_> {
         let forwards =
             !others.is_empty() && operator.wishes[place].refusal.is_none() && operator.receivers.chance(1, 3);
         let to = if forwards { others[operator.receivers.index(others.len())] } else { leader };
-        let what = in_words(&request, &self.hosts);
+        let slip = operator.wishes[place].refusal.is_none().then(|| self.draw_slip(&request)).flatten();
+        let (request, place) = slip.map_or((request, Some(place)), |slip| (slip, None));
+        let what = in_words(&request, place, &self.hosts);
         self.recorder.fault(self.now, None, || format!("the operator asks n{} to {what}", to.0));
         self.begin_call(to, Some((request, place)));
     }
@@ -229,10 +231,10 @@ impl World<'_> {
     fn on_outcome(
         &mut self,
         from: HostId,
-        (request, place): (&ChangeRequest, usize),
+        (request, place): (&ChangeRequest, Option<usize>),
         response: Option<ChangeResponse>,
     ) {
-        let (what, node) = (in_words(request, &self.hosts), from.0);
+        let (what, node) = (in_words(request, place, &self.hosts), from.0);
         self.recorder.fault(self.now, None, || match &response {
             None => format!("the operator gets no answer from n{node} to its request to {what}"),
             Some(ChangeResponse { error: NONE, .. }) => format!("the operator's request to {what} succeeds at n{node}"),
@@ -242,6 +244,7 @@ impl World<'_> {
             }
         });
         let error = response.map_or(REQUEST_TIMED_OUT, |response| response.error);
+        let Some(place) = place else { return };
         let Some(wish) = self.operator.as_mut().and_then(|operator| operator.wishes.get_mut(place)) else { return };
         wish.last_error = Some(error);
         let is_unknown = ChangeError::leaves_outcome_open(error);
@@ -269,8 +272,11 @@ impl World<'_> {
     }
 }
 
-fn in_words(request: &ChangeRequest, hosts: &Hosts) -> String {
+fn in_words(request: &ChangeRequest, place: Option<usize>, hosts: &Hosts) -> String {
     match request {
+        ChangeRequest::Add { key, .. } if place.is_none() => format!("add n{} with a wrong directory id", key.id),
+        ChangeRequest::Remove { key } if place.is_none() => format!("remove n{} with a wrong directory id", key.id),
+        ChangeRequest::Upgrade { is_dry_run: true, .. } => "upgrade the quorum, as a dry run".to_owned(),
         ChangeRequest::Add { key, .. } => Goal::Add(HostId(key.id.0)).to_string(),
         ChangeRequest::Remove { key } if *key == hosts.present_key(*key) => Goal::Remove(HostId(key.id.0)).to_string(),
         ChangeRequest::Remove { key } => format!("remove the dead key of n{}", key.id),

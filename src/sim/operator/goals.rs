@@ -9,7 +9,6 @@ use std::time::Duration;
 
 use crate::check::event::{ObservedEvent, Unfinished};
 use crate::ids::ReplicaKey;
-use crate::log::FileName;
 use crate::protocol::errors;
 use crate::sim::HostId;
 use crate::sim::decide::Decider;
@@ -28,6 +27,7 @@ impl Operator {
             due: None,
             next_goal_at: None,
             goals: decider.stream("goals"),
+            slips: decider.stream("slips"),
             receivers: decider.stream("operator"),
         }
     }
@@ -53,6 +53,10 @@ impl fmt::Display for Goal {
 }
 
 impl World<'_> {
+    pub(crate) fn is_operator(&self, host: HostId) -> bool {
+        self.operator.as_ref().is_some_and(|operator| operator.host == host)
+    }
+
     /// Gives the operator a goal, behind its others. With `refusal` it is a mistake, which is sent whatever the budget says, and must
     /// get this error. Any unknown outcome counts as REQUEST_TIMED_OUT, so with that error the request is sent only once.
     pub(crate) fn operator_wants(&mut self, goal: Goal, refusal: Option<i16>) {
@@ -98,7 +102,7 @@ impl World<'_> {
     fn random_goal(&mut self) -> Option<Goal> {
         let (leader, is_dynamic) =
             (self.hosts.leader(), self.membership.is_dynamic() || self.membership.changes_members());
-        let dead: Vec<HostId> = self.dead_keys().map(|key| HostId(key.id.0)).collect();
+        let dead: Vec<HostId> = self.keys_to_replace().map(|key| HostId(key.id.0)).collect();
         let (voters, observers) = (self.roster.voters(), self.roster.observers().collect::<Vec<_>>());
         let draws = &mut self.operator.as_mut()?.goals;
         if !is_dynamic {
@@ -120,18 +124,18 @@ impl World<'_> {
         self.membership.committed.iter().copied().filter(|&key| !key.admits(self.hosts.present_key(key)))
     }
 
-    /// After the faults, gives the operator the next dead key that the node itself does not replace (R24).
+    /// The dead keys but those that a node has given up, and must replace by itself (R24).
+    fn keys_to_replace(&self) -> impl Iterator<Item = ReplicaKey> {
+        self.dead_keys().filter(|key| !self.hosts[HostId(key.id.0)].identity.given_up.contains(key))
+    }
+
+    /// After the faults, gives the operator the next of these keys.
     pub(crate) fn replace_dead_keys(&mut self) {
         if self.operator.as_ref().is_none_or(|operator| !operator.wishes.is_empty()) || self.plan.quorum.auto_join {
             return;
         }
-        let is_former = |key: &ReplicaKey| {
-            let disk = &self.hosts[HostId(key.id.0)].disk;
-            let meta = disk.names.get(&FileName::MetaProperties).map_or(&[][..], |&file| &disk.files[file].cache);
-            key.directory.is_some_and(|directory| String::from_utf8_lossy(meta).contains(&directory.to_text()))
-        };
         let is_settled = |key: &ReplicaKey| self.hosts[HostId(key.id.0)].view().is_some_and(|view| !view.is_unsure);
-        let left = self.dead_keys().find(|key| is_settled(key) && !is_former(key));
+        let left = self.keys_to_replace().find(is_settled);
         left.into_iter().for_each(|key| self.operator_wants(Goal::Add(HostId(key.id.0)), None));
     }
 

@@ -10,6 +10,7 @@
 //! |---|---|
 //! | `goals` | the goals: those of steps, random ones, and the dead keys that are left after the faults |
 //! | `calls` | the requests for a goal, each on a connection of its own |
+//! | `slips` | dry runs and requests with wrong ids, which must change nothing |
 //! | `members` | the requests to a core that does not speak Kafka's protocol |
 //!
 //! The operator is the last client of a world whose voters may change. Other worlds have none.
@@ -17,6 +18,7 @@
 mod calls;
 mod goals;
 mod members;
+mod slips;
 
 use std::collections::VecDeque;
 
@@ -54,6 +56,8 @@ pub(crate) struct Operator {
     /// Draws the random goals. Steps that replace them leave the other draws as they are.
     goals: Stream,
     receivers: Stream,
+    /// Draws the requests that must change nothing.
+    slips: Stream,
 }
 
 /// A goal that is not reached yet.
@@ -70,7 +74,7 @@ struct Wish {
 struct Call {
     connection: ConnectionId,
     to: HostId,
-    /// The request, and the place of its goal among the wishes. `None` for DescribeQuorum.
-    change: Option<(ChangeRequest, usize)>,
+    /// The request, and the place of its goal among the wishes unless it is a slip. `None` for DescribeQuorum.
+    change: Option<(ChangeRequest, Option<usize>)>,
     is_sent: bool,
 }

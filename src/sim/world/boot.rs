@@ -51,7 +51,10 @@ impl World<'_> {
                 boot.recovery.get_or_insert_with(|| Recovery::with_snapshots(&disk.listing(), options, snapshots));
             match catch_unwind(AssertUnwindSafe(|| recovery.demand())) {
                 Err(panic) => return self.node_panicked(host, &panic_message(&*panic)),
-                Ok(Ok(Demand::Read(range))) => recovery.supply(disk.read(range)),
+                Ok(Ok(Demand::Read(range))) => {
+                    recovery.supply(disk.read(range));
+                    state.recovery_reads(range);
+                }
                 Ok(Ok(Demand::File(op))) => return self.boot_op(host, op),
                 Ok(Ok(Demand::Finished)) => {
                     // Most recoveries need fewer repairs than a random death waits for. It then comes after the last one.
@@ -164,6 +167,7 @@ impl World<'_> {
             let what = ObservedEvent::Started { view: &view, recovered: &shown };
             self.run_judge.show(&self.hosts, self.now, Some(host), what);
         }
+        self.show_skipped_damage(host);
         self.execute_leading_notes(host);
         self.hosts[host].last_role = None;
         self.execute(host);

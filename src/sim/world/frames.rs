@@ -53,6 +53,7 @@ impl World<'_> {
             };
             let what = sent.and_then(|sent| self.recorder.sent_text(sent));
             self.recorder.begin(self.now, to, || EventKind::Received { from, what: what.unwrap_or_else(described) });
+            self.show_arrival(&arrival, bytes, decoded.as_ref(), of_snapshot.as_ref());
             if let Some(frame) = of_snapshot {
                 self.snapshot_frame_arrives(&arrival, frame);
             }
@@ -140,10 +141,14 @@ impl World<'_> {
             None => self.observers.peer_requests.hear(host, connection, &bytes),
         };
         self.show_message(host, connection, &heard);
+        if connection.is_outbound() && matches!(heard, PeerMessage::Nothing) {
+            self.change_leaves(host, &bytes);
+        }
         let outcome = self.change_is_answered(host, connection, &bytes);
         match peer {
             Some(client) if is_to_client => {
                 self.show_inbound(host, connection, Inbound::Responded(&ToClient(&bytes)));
+                self.show_response((host, client), connection, &bytes);
                 self.judge_spot_check(host, client, &bytes);
             }
             Some(peer) if self.foreign_nodes.has_any() => self.continue_exchange(host, peer, &bytes),
@@ -252,6 +257,9 @@ impl World<'_> {
             self.run_judge.show(&self.hosts, self.now, Some(host), what);
         }
         if let PeerMessage::Asked(asked) = heard {
+            if let Request::Fetch(_) = asked.request {
+                self.observers.frame_times.fetches.insert(host, self.now);
+            }
             let pause = shortest_pause(&self.plan.settings);
             self.show_outbound(
                 host,

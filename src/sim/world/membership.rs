@@ -102,10 +102,11 @@ impl World<'_> {
                     self.observers.coverage.voters(VoterMark::Reverted);
                 }
             }
-            VoterNote::NewKey { key, .. } => {
+            VoterNote::NewKey { former, key } => {
                 let identity = &mut self.hosts[host].identity;
                 identity.directory = key.directory.expect("invariant: a node knows its own directory id");
                 (identity.has_former_key, identity.replaces_key) = (true, true);
+                identity.given_up.push(former);
                 self.observers.coverage.voters(VoterMark::NewKey);
             }
             VoterNote::Joining { .. } => self.observers.coverage.voters(VoterMark::Joining),

@@ -4,9 +4,12 @@
 
 use std::time::Duration;
 
+use crate::digest::Digest;
 use crate::ids::Offset;
 use crate::log::file::Replaced;
+use crate::log::snapshot::PIECE_BYTES;
 use crate::log::{Cleanup, FileName, FileOp, SnapshotId, SnapshotSettings};
+use crate::prng::Prng;
 use crate::raft::SnapshotNote;
 use crate::scenario::drawn::Plan;
 use crate::scenario::script::moment::Task;
@@ -92,6 +95,9 @@ impl World<'_> {
 pub(super) fn snapshot_settings(plan: &Plan, cores: &ForeignNodes<'_>) -> SnapshotSettings {
     let keys = &plan.snapshots;
     let cleans = keys.cleans && cores.all_have_snapshots();
+    // With `mixed_settings`, the thresholds that no setting has are drawn too, so that small snapshots and logs pass them.
+    let mut prng = Prng::new(plan.seed, Digest::of(b"thresholds"));
+    let mut divisor = |bits: u64| if plan.dense.mixed_settings { 1u32 << prng.below(bits + 1) } else { 1 };
     SnapshotSettings {
         cleanup: if cleans { Cleanup::Delete } else { Cleanup::Keep },
         snapshot_bytes: keys.snapshot_bytes(plan.duration),
@@ -99,8 +105,9 @@ pub(super) fn snapshot_settings(plan: &Plan, cores: &ForeignNodes<'_>) -> Snapsh
         retention_bytes: Some(keys.retention_bytes),
         retention: Some(keys.retention),
         chunk_bytes: keys.chunk_bytes as usize,
-        verify_bytes: 8 << 10,
-        verify_pause: Duration::from_secs(1),
+        piece_bytes: if plan.dense.mixed_settings { 512 / divisor(5) as usize } else { PIECE_BYTES },
+        verify_bytes: (8 << 10) / divisor(5) as usize,
+        verify_pause: Duration::from_secs(1) / divisor(4),
         plants: plan.plants,
     }
 }

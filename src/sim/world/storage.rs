@@ -119,6 +119,8 @@ impl World<'_> {
     }
 
     pub(crate) fn carry_out(&mut self, host: HostId, op: &FileOp) {
+        self.show_file_operation(host, op);
+        self.follow_skipped_damage(host, op);
         let state = &mut self.hosts[host];
         self.observers.coverage.carries_out(op, &state.disk);
         let remark = if self.recorder.is_on() && state.disk.is_cleaning(op) { phrase::BELOW_SNAPSHOT } else { "" };
@@ -174,7 +176,7 @@ impl World<'_> {
         if takes > FAST_READ {
             self.ending.settle.read_until = self.ending.settle.read_until.max(self.now + takes);
             if state.stream.chance(1, 2) {
-                state.loads.fill(number, state.disk.load(range));
+                state.loads.fill(number, state.load(range));
             }
         }
         let incarnation = state.incarnation;
@@ -191,7 +193,7 @@ impl World<'_> {
         }
         let early = state.loads.take_early(load);
         let (load, range) = state.loads.end(load);
-        let bytes = early.unwrap_or_else(|| state.disk.load(range));
+        let bytes = early.unwrap_or_else(|| state.load(range));
         self.digest.mark(self.now, u64::from(host.0), EventClass::Load, range.at);
         self.node_step(host, Input::Loaded { load, bytes });
     }

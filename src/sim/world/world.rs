@@ -108,6 +108,7 @@ impl<'p> World<'p> {
             clients,
             operator,
         };
+        world.run_judge.judge.ledger_mut().snapshots = Some(world.snapshots);
         world.fit_to_cores();
         world
     }

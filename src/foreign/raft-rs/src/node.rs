@@ -41,7 +41,8 @@ pub fn hello() -> Value {
                    "kill", "power", "torn", "lost_sectors", "lost_entries", "slow_sync", "failed_sync", "kill_in_recovery", "resign"],
         "features": ["entries", "labels", "settings", "promises"],
         "settings": {"pre_vote": [false, true], "check_quorum": [false, true], "message_bytes": [16, 1 << 20], "inflight_messages": [1, 32]},
-        "promises": {"prompt_handover": [], "datagram_reads": [], "harmless_isolation": ["pre_vote", "check_quorum"], "leader_steps_down": ["check_quorum"]},
+        "promises": {"prompt_handover": [], "datagram_reads": [], "confirmed_reads": [], "caught_up_successor": [], "handover_gives_up": [],
+                     "harmless_isolation": ["pre_vote", "check_quorum"], "leader_steps_down": ["check_quorum"]},
     })
 }
 
@@ -183,10 +184,13 @@ fn send(message: &Message, out: &mut Outputs) {
         MessageType::MsgRequestVote => json!({"kind": "vote_request", "end": end, "last_epoch": message.log_term}),
         MessageType::MsgRequestVoteResponse => json!({"kind": "vote_response", "ok": ok}),
         MessageType::MsgAppend => {
-            json!({"kind": "append_request", "from": end, "end": end + message.entries.len() as u64})
+            let entries = message.entries.len() as u64;
+            json!({"kind": "append_request", "from": end, "end": end + entries, "last_epoch": message.log_term})
         }
         MessageType::MsgAppendResponse => json!({"kind": "append_response", "ok": ok, "end": end}),
-        other => json!({"kind": format!("{other:?}").trim_start_matches("Msg")}),
+        MessageType::MsgTimeoutNow => json!({"kind": "timeout_now"}),
+        // The end 0 says that the message has no entries.
+        other => json!({"kind": format!("{other:?}").trim_start_matches("Msg"), "end": 0}),
     };
     (label["type"], label["epoch"]) = ("label".into(), message.term.into());
     let bytes = encode(&message.write_to_bytes().expect("a message has bytes"));

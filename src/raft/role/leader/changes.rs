@@ -106,6 +106,7 @@ impl Leader {
                 let Some(reports) = reports else { return Ok(Stage::Done) };
                 let Some(voters) = with_proved_addresses(ctx, reports, &mut probes)? else { return Ok(Stage::Probing) };
                 let records = [ControlRecord::KRaftVersion(level), ControlRecord::Voters(voters)];
+                let is_dry_run = is_dry_run && !ctx.plants().contains(Plant::DryRunUpgrades);
                 Ok(if is_dry_run { Stage::Done } else { Stage::Appended(self.append_voters(ctx, &records)) })
             }),
         };
@@ -135,7 +136,8 @@ impl Leader {
         // Kafka accepts an observer that was caught up once, and has fetched within an hour. A voter that is behind or down
         // can leave the new set without a majority.
         let caught_up = self.replicas.iter().find(|replica| replica.key == key).and_then(|state| state.caught_up_at);
-        if caught_up.is_none_or(|at| ctx.instant().since(at) > ctx.fetch_timeout()) {
+        let is_behind = caught_up.is_none_or(|at| ctx.instant().since(at) > ctx.fetch_timeout());
+        if is_behind && !ctx.plants().contains(Plant::AddsVoterThatIsBehind) {
             return Err(ChangeError::TimedOut.because(format!("{} has not caught up with the leader", key.in_words())));
         }
         let mut voters = ctx.voters().records();

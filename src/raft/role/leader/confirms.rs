@@ -42,6 +42,10 @@ pub(in crate::raft) struct Recognition {
 }
 
 impl ReplicaState {
+    fn confirms(&self, ctx: &Context) -> bool {
+        self.is_voter || ctx.plants().contains(Plant::ObserversConfirmReads)
+    }
+
     /// The counter of the latest answer after which this replica has fetched again; 0 if there is none.
     fn recognised_after(&self) -> u64 {
         self.recognised.map_or(0, |last| last.after)
@@ -105,7 +109,7 @@ impl Leader {
         let epoch = ctx.election.epoch;
         for parked in self.confirms.take_all(|parked| parked.what.arrived < confirmed_up_to) {
             let is_behind =
-                |replica: &&ReplicaState| replica.is_voter && replica.recognised_after() > parked.what.arrived;
+                |replica: &&ReplicaState| replica.confirms(ctx) && replica.recognised_after() > parked.what.arrived;
             let behind = self.replicas.iter().filter(is_behind).count() + usize::from(ctx.is_voter());
             assert!(behind >= ctx.voters().majority(), "a majority confirms the leader after the request");
             match parked.what.refusal {
@@ -144,7 +148,7 @@ impl Leader {
             return u64::MAX;
         }
         let mut moments: Vec<u64> =
-            self.replicas.iter().filter(|replica| replica.is_voter).map(ReplicaState::recognised_after).collect();
+            self.replicas.iter().filter(|replica| replica.confirms(ctx)).map(ReplicaState::recognised_after).collect();
         moments.sort();
         moments.len().checked_sub(needed).map_or(0, |index| moments[index])
     }

@@ -51,7 +51,12 @@ impl Leader {
         }
         match ctx.log.position(offset, last_epoch) {
             Position::Valid => self.serve(ctx, fetch),
-            Position::Diverging { epoch, end } => self.reply(ctx, &fetch, Fetched::Diverging { epoch, end }),
+            Position::Diverging { epoch, end } => {
+                if ctx.plants().contains(Plant::DivergingFetchCounts) {
+                    self.acknowledge(ctx, &fetch, ctx.log.boundary(offset.min(ctx.log.end())));
+                }
+                self.reply(ctx, &fetch, Fetched::Diverging { epoch, end })
+            }
             Position::BeforeStart => self.offer_snapshot(ctx, &fetch),
         }
     }

@@ -1,0 +1,28 @@
+//! A step of a node with another core as the judge sees it, and the promises by which such steps are judged.
+//!
+//! Such a core cannot act while it is paused or waits for its disk, and one that counts ticks never makes up for that time. So its timers
+//! are judged by its *running time*: the time, by its own clock, in which it waited for an input or for the tick that it had asked for.
+
+use std::time::Duration;
+
+/// A node with another core is about to handle an input.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct CoreStep {
+    /// The running time of the process, up to this step.
+    pub running: Duration,
+    /// Whether the input may make a leader hand its leadership over: `resign`, `shutdown` or `change_voters`.
+    pub may_hand_over: bool,
+}
+
+/// The promises of a node's core that hold during the faults, too.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Promises {
+    /// The longest running time for which it leads without a message from a majority of the voters.
+    pub steps_down_within: Option<Duration>,
+    /// The longest running time for which it tries to hand its leadership over.
+    pub handover_ends_within: Option<Duration>,
+    /// It orders a follower to campaign only when that follower has acknowledged its whole log.
+    pub caught_up_successor: bool,
+    /// It answers a read only when a majority of the voters has confirmed the leader.
+    pub confirmed_reads: bool,
+}

@@ -1,0 +1,119 @@
+//! A file is durable before one that depends on it is created, and before the one that it replaces is removed.
+//!
+//! | before a node | these must be durable |
+//! |---|---|
+//! | renames a file into place | its bytes |
+//! | creates a segment | all segments and snapshots, and all removals of these |
+//! | writes to a segment | the names of the epoch checkpoint, the quorum-state and the other segments |
+//! | names a snapshot | all segments, and the index files of those that recovery will skip |
+//! | replaces the epoch checkpoint or the recovery point, or removes the marker of a loss | all segments, and their removals |
+//! | removes a segment or a snapshot below a snapshot | the name of that snapshot |
+//! | shortens the log | the name of the recovery point |
+//! | removes the next segment while it cleans | the removal of the one before |
+//!
+//! A wrong order loses data only if the power fails between the two operations, and the disk has kept just the later one. Recovery finds
+//! files that a killed process has not synced, so its repairs are judged only by the first row.
+//!
+//! Source: [`crate::log::layout`]; Pillai et al., "All File Systems Are Not Created Equal" (OSDI 2014).
+
+use crate::check::event::{ObservedEvent, Seen};
+use crate::check::files::Files;
+use crate::check::kinds::storage::Kind;
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Subject};
+use crate::ids::Offset;
+use crate::log::{FileName, FileOp};
+
+#[derive(Debug, Default)]
+pub(crate) struct DependenciesAreDurable {
+    operations: u64,
+}
+
+impl BuiltIn for DependenciesAreDurable {
+    const DESCRIPTION: Description = Description {
+        name: "dependencies_are_durable",
+        statement: "A file is durable before one that depends on it is created, and before the one that it replaces is removed \
+                    (Pillai et al., OSDI 2014).",
+        needs: &[Evidence::OURS],
+        not_for_kafka: Some("Kafka's recovery relies on other orders of its files"),
+        judges: Subject::Steps,
+        ..Description::SAFETY
+    };
+
+    fn interests(&self) -> Interests {
+        Interests::FILE_OPERATION
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        let ObservedEvent::FileOperation { op, files } = seen.observation.what else { return Ok(()) };
+        self.operations += 1;
+        let (action, file, unsynced) = match *op {
+            FileOp::Rename { from, to } if files.unsynced_bytes(&|file| file == from).is_some() => {
+                ("renames a file to", to, Some(from))
+            }
+            _ if seen.state().is_none() => return Ok(()),
+            FileOp::Rename { to, .. } => ("renames a file to", to, before_rename(files, to)),
+            FileOp::Write { file: file @ FileName::Segment(_), .. } => match files.exists(file) {
+                true => ("writes to", file, files.unsynced_name(&|other| other != file && is_needed_by_records(other))),
+                false => ("creates", file, unsynced(files, &is_needed_by_records)),
+            },
+            FileOp::Truncate { file, .. } => {
+                ("shortens", file, files.unsynced_name(&|it| it == FileName::RecoveryPoint))
+            }
+            FileOp::Remove { file } if files.exists(file) => ("removes", file, before_removal(seen, files, file)),
+            _ => return Ok(()),
+        };
+        unsynced.map_or(Ok(()), |unsynced_file| {
+            self.violated(seen, Kind::DependencyNotDurable { action, file, unsynced_file })
+        })
+    }
+
+    fn exercised(&self) -> u64 {
+        self.operations
+    }
+}
+
+fn before_rename(files: &dyn Files, to: FileName) -> Option<FileName> {
+    match to {
+        FileName::LeaderEpochCheckpoint | FileName::RecoveryPoint => unsynced(files, &is_segment),
+        FileName::Snapshot(id) => {
+            // Recovery skips a segment if the next one begins below the end of the snapshot.
+            let bases = files.listing().into_iter().filter_map(|(file, _)| base_of(file));
+            let read_from = bases.filter(|base| *base < id.end).max().unwrap_or_default();
+            let is_skipped =
+                |file| matches!(file, FileName::Index(base) | FileName::TimeIndex(base) if base < read_from);
+            let is_fetched = files.exists(FileName::FETCHED_SNAPSHOT);
+            unsynced(files, &is_segment).or_else(|| files.unsynced_bytes(&is_skipped).filter(|_| !is_fetched))
+        }
+        _ => None,
+    }
+}
+
+fn before_removal(seen: &Seen<'_>, files: &dyn Files, file: FileName) -> Option<FileName> {
+    let is_relied_on = |other| matches!(other, FileName::Snapshot(_) | FileName::RecoveryPoint) && files.exists(other);
+    match file {
+        FileName::Recovering => unsynced(files, &|other| is_segment(other) || other == FileName::QuorumState),
+        // The snapshot of an install replaces all segments, so they may go in any order.
+        FileName::Segment(_) if !seen.ledger.is_installing(seen.observation.node) => {
+            files.unsynced_name(&|other| is_relied_on(other) || is_segment(other) && other < file)
+        }
+        FileName::Segment(_) | FileName::Snapshot(_) => files.unsynced_name(&is_relied_on),
+        _ => None,
+    }
+}
+
+fn unsynced(files: &dyn Files, is_wanted: &dyn Fn(FileName) -> bool) -> Option<FileName> {
+    files.unsynced_name(is_wanted).or_else(|| files.unsynced_bytes(is_wanted))
+}
+
+fn is_needed_by_records(file: FileName) -> bool {
+    use FileName::{LeaderEpochCheckpoint, QuorumState, Segment, Snapshot};
+    matches!(file, Segment(_) | Snapshot(_) | LeaderEpochCheckpoint | QuorumState)
+}
+
+fn is_segment(file: FileName) -> bool {
+    base_of(file).is_some()
+}
+
+fn base_of(file: FileName) -> Option<Offset> {
+    if let FileName::Segment(base) = file { Some(base) } else { None }
+}

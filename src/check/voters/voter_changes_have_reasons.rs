@@ -1,0 +1,183 @@
+//! The voters change only on request, and only a replica that has caught up becomes one.
+//!
+//! - A leader adds a key, removes a key or raises `kraft.version` only after a request for just that has reached it. A dry run is none,
+//!   nor is a request with another directory id.
+//! - A new voter has fetched in the leader's epoch, with that key, and has reached the high watermark that the leader had at an earlier
+//!   fetch. For kraftbed's own leader that must be recent.
+//! - Without auto join, a node asks to be added only to replace its former key (R24). Once it has been a voter, a removal is final.
+//!
+//! Source: KIP-853; Kafka's `AddVoterHandler` and `LeaderState.isReplicaCaughtUp`.
+
+use crate::check::event::{ObservedEvent, Seen};
+use crate::check::kinds::voters::Kind;
+use crate::check::{
+    BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror, Subject, WrittenVoters, of_node,
+};
+use crate::ids::ReplicaKey;
+use crate::raft::message::VoterChange;
+use crate::time::Instant;
+
+#[derive(Debug, Default)]
+pub(crate) struct VoterChangesHaveReasons {
+    /// By dense number.
+    nodes: Vec<Process>,
+    /// The number of voter records that were judged.
+    records: usize,
+}
+
+#[derive(Debug, Default)]
+struct Process {
+    /// The changes that have reached it, each with the number of its requests that have made no record.
+    asked: Vec<(Change, u64)>,
+    /// Whether it has known that it is a committed voter.
+    has_joined: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Change {
+    Add(ReplicaKey),
+    Remove(ReplicaKey),
+    Upgrade,
+}
+
+impl BuiltIn for VoterChangesHaveReasons {
+    const DESCRIPTION: Description = Description {
+        name: "voter_changes_have_reasons",
+        statement: "A leader changes the voters only as a request says, and adds only a replica that has caught up. A removed \
+                    node stays out (KIP-853).",
+        needs: &[Evidence::FILES, Evidence::WIRE, Evidence::EPOCH, Evidence::HIGH_WATERMARK, Evidence::LOG_END],
+        judges: Subject::Steps,
+        exercised_by: ExercisedBy::VoterChanges,
+        ..Description::SAFETY
+    };
+
+    fn interests(&self) -> Interests {
+        Interests::CHANGE | Interests::VOTERS | Interests::HIGH_WATERMARK | Interests::DOWN
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        let Some(mirror) = seen.ledger.node(seen.observation.node) else { return Ok(()) };
+        let process = of_node(&mut self.nodes, seen.observation.node);
+        let is_voter = |end| mirror.key.is_some_and(|key| mirror.voters.before(|it| it.offset < end).contains(key));
+        match seen.observation.what {
+            ObservedEvent::Down { .. } => *process = Process::default(),
+            ObservedEvent::ChangeArrived { change } => process.on_request(change),
+            ObservedEvent::AsksToJoin if process.has_joined && !is_voter(mirror.known_committed) => {
+                return self.violated(seen, Kind::RemovedNodeRejoins {});
+            }
+            ObservedEvent::Stepped { .. } if mirror.voters.are_read() => {
+                process.has_joined |= is_voter(mirror.known_committed);
+                // A record comes into force first on the leader that has written it.
+                while let Some(record) = seen.ledger.voter_records().get(self.records) {
+                    if !mirror.voters.records().contains(record) && mirror.voters.queued().contains(record) {
+                        break;
+                    }
+                    self.records += 1;
+                    let is_own = mirror.voters.records().contains(record) && mirror.before.is_some();
+                    if is_own && let Some(kind) = process.judge(mirror, record, seen.observation.at) {
+                        return self.violated(seen, kind);
+                    }
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    fn exercised(&self) -> u64 {
+        self.records as u64
+    }
+}
+
+impl Process {
+    fn on_request(&mut self, change: &VoterChange) {
+        let change = match *change {
+            VoterChange::Add { key, .. } => Change::Add(key),
+            VoterChange::Remove { key } => Change::Remove(key),
+            VoterChange::Upgrade { level: 1.., is_dry_run: false } => Change::Upgrade,
+            VoterChange::Upgrade { .. } | VoterChange::Update { .. } => return,
+        };
+        match self.asked.iter_mut().find(|(asked, _)| *asked == change) {
+            Some((_, requests)) => *requests += 1,
+            None => self.asked.push((change, 1)),
+        }
+    }
+
+    fn judge(&mut self, leader: &Mirror, record: &WrittenVoters, now: Instant) -> Option<Kind> {
+        let (change, voters_offset) = (change_in(leader, record)?, record.offset);
+        let Some((_, requests @ 1..)) = self.asked.iter_mut().find(|(asked, _)| *asked == change) else {
+            let change = match change {
+                Change::Add(key) => format!("add {}", key.in_words()),
+                Change::Remove(key) => format!("remove {}", key.in_words()),
+                Change::Upgrade => "raise kraft.version".to_owned(),
+            };
+            return Some(Kind::ChangeNotRequested { change, voters_offset });
+        };
+        *requests -= 1;
+        let Change::Add(key) = change else { return None };
+        let behind_for = leader.heard_from(key, record.epoch).filter_map(|heard| heard.caught_up_at).max();
+        let behind_for = behind_for.map(|at| now.since(at));
+        // The leader allows one fetch timeout, by a clock that may be slow.
+        let is_recent = |time| leader.is_foreign || time <= 2 * leader.time.settings.fetch_timeout;
+        (!behind_for.is_some_and(is_recent)).then_some(Kind::NewVoterBehind {
+            voter_node: key.id,
+            voters_offset,
+            epoch: record.epoch,
+            behind_for,
+        })
+    }
+}
+
+/// `None` for a record that repeats the keys.
+fn change_in(leader: &Mirror, record: &WrittenVoters) -> Option<Change> {
+    let before = leader.voters.before(|earlier| earlier.offset < record.offset);
+    if before.keys().all(|key| key.directory.is_none()) {
+        return (!before.is_empty()).then_some(Change::Upgrade);
+    }
+    let added = record.voters.keys().find(|&key| !before.contains(key)).map(Change::Add);
+    added.or_else(|| before.keys().find(|&key| !record.voters.contains(key)).map(Change::Remove))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::Violation;
+    use crate::check::deliveries::{Content, Delivery};
+    use crate::check::fixture::{Stage, keyed};
+    use crate::ids::{Epoch, Offset};
+
+    /// The leader has committed three records. It gets a request and a fetch, and adds node 3.
+    fn adds_after(asked: ReplicaKey, (sender, offset): (ReplicaKey, u64)) -> Result<(), Violation> {
+        let mut stage = Stage::dynamic(VoterChangesHaveReasons::default());
+        stage.has_other_core(0);
+        let change = &VoterChange::Add { key: asked, listeners: Vec::new(), waits_for_commit: true };
+        stage.see(0, ObservedEvent::ChangeArrived { change })?;
+        let content = Content::Match(Offset(offset));
+        stage.see(
+            0,
+            ObservedEvent::Delivered(&Delivery { sender, epoch: Some(Epoch(2)), sent_at: stage.at, content }),
+        )?;
+        stage.writes_voters(0, 3, &[0, 1, 2, 3])
+    }
+
+    #[test]
+    fn a_new_voter_was_requested_and_has_caught_up_with_its_key() {
+        let (key, other) = (keyed(3), ReplicaKey { directory: keyed(4).directory, ..keyed(3) });
+        adds_after(key, (key, 3)).unwrap();
+        assert!(adds_after(other, (key, 3)).unwrap_err().message.ends_with("but no request for that has reached it"));
+        assert!(adds_after(key, (key, 2)).unwrap_err().message.contains("has not caught up"));
+        assert!(adds_after(key, (other, 3)).is_err());
+    }
+
+    #[test]
+    fn a_node_that_knows_of_its_removal_does_not_ask_to_join() {
+        let mut stage = Stage::dynamic(VoterChangesHaveReasons::default());
+        stage.see(0, ObservedEvent::ChangeArrived { change: &VoterChange::Remove { key: keyed(2) } }).unwrap();
+        stage.writes_voters(0, 3, &[0, 1]).unwrap();
+        stage.writes_voters(2, 3, &[0, 1]).unwrap();
+        stage.see(2, ObservedEvent::AsksToJoin).unwrap();
+        stage.node(2).high_watermark(4);
+        stage.step(2).unwrap();
+        assert!(stage.see(2, ObservedEvent::AsksToJoin).is_err());
+    }
+}

@@ -1,0 +1,71 @@
+//! Shows the judge the steps of a node with another core: their running time, and the reads and appends that promises are about.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use crate::check::core_step::CoreStep;
+use crate::check::event::ObservedEvent;
+use crate::sim::HostId;
+use crate::sim::foreign::gateway::Done;
+use crate::sim::foreign::messages::Fields;
+use crate::sim::foreign::traffic::NOT_LEADER;
+use crate::sim::world::World;
+use crate::time::Instant;
+
+/// The steps of one process so far.
+#[derive(Debug, Default)]
+pub(crate) struct Steps {
+    /// See [`crate::check::core_step`].
+    running: Duration,
+    /// When its last step ended, by its own clock; `None` during a step, and while one of its tasks may be held up.
+    idle_since: Option<Instant>,
+    /// Its unanswered operations, by `msg_id`.
+    open: BTreeMap<u64, Operation>,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Operation {
+    Append,
+    Read { arrived_at: Instant },
+}
+
+impl World<'_> {
+    /// The core is about to get a message of this kind.
+    pub(super) fn begin_core_step(&mut self, host: HostId, kind: &str, fields: &Fields<'_>) {
+        let (now, clock) = (self.now, self.hosts[host].clock.read(self.now).monotonic);
+        let is_held_up = self.has_waiting_tasks(host);
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
+        let (steps, until) = (&mut node.steps, node.next.map_or(clock, |next| next.min(clock)));
+        steps.running += steps.idle_since.take().filter(|_| !is_held_up).map_or(Duration::ZERO, |it| until.since(it));
+        match *fields {
+            Fields::Append { msg_id, .. } => _ = steps.open.insert(msg_id, Operation::Append),
+            Fields::Read { msg_id, .. } => _ = steps.open.insert(msg_id, Operation::Read { arrived_at: now }),
+            _ => {}
+        }
+        let may_hand_over = matches!(kind, "resign" | "shutdown" | "change_voters");
+        let step = CoreStep { running: steps.running, may_hand_over };
+        self.run_judge.show(&self.hosts, now, Some(host), ObservedEvent::CoreStep(&step));
+        if let Fields::Read { .. } = fields {
+            self.run_judge.show(&self.hosts, now, Some(host), ObservedEvent::ReadArrived);
+        }
+    }
+
+    /// All outputs of the node's last answer are carried out.
+    pub(super) fn end_core_step(&mut self, host: HostId) {
+        let idle_since = (!self.has_waiting_tasks(host)).then(|| self.hosts[host].clock.read(self.now).monotonic);
+        self.hosts[host].foreign_mut().into_iter().for_each(|node| node.steps.idle_since = idle_since);
+    }
+
+    /// The core answers the operation of this number.
+    pub(super) fn show_result(&mut self, host: HostId, msg_id: u64, done: &Done) {
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
+        let what = match (node.steps.open.remove(&msg_id), done) {
+            (Some(Operation::Read { arrived_at }), Done::Read { .. }) => ObservedEvent::ReadAnswered { arrived_at },
+            (Some(Operation::Append), Done::Failed { code: NOT_LEADER }) => {
+                ObservedEvent::AppendRefused { applied: node.applied }
+            }
+            _ => return,
+        };
+        self.run_judge.show(&self.hosts, self.now, Some(host), what);
+    }
+}
