@@ -98,3 +98,16 @@ jobs:
           name: core-${{ matrix.core }}
           path: sim-results
           overwrite: true
+
+  # The same seeds each night: a change of the scenarios or of the judge must not lose a bug that default sweeps find.
+  real-bugs:
+    needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          name: program
+      - run: chmod +x kraftbed
+      - run: python3 tests/bench/real_bugs.py --program ./kraftbed

@@ -95,6 +95,7 @@ pub(crate) fn numbers(name: &str) -> &'static [&'static str] {
             "clean_every_ms",
             "listeners",
             "observer_poll_delay_ms",
+            "random_faults_ms",
             "segment_ms",
             "send_delay_ms",
         ],

@@ -381,6 +381,18 @@ pub(crate) fn settings_for<'c>(
     all
 }
 
+/// Adds the settings for a core with Kafka's wire: the limit of a Fetch, and the time until which random faults can depose a
+/// leader. Until then an adapter may stall its core's threads, and break no expectation.
+pub(super) fn add_wire_settings(plan: &Plan, all: &mut BTreeMap<&str, Setting>) {
+    all.insert("fetch_bytes_max", Setting::Time(plan.settings.fetch_bytes_max as u64));
+    let deposing = [Fault::Cut, Fault::CutOneWay, Fault::Isolate, Fault::Pause];
+    let has_expectation = plan.until.is_some() || plan.expect.leader_changes.is_some();
+    if !has_expectation && deposing.iter().any(|kind| plan.faults.contains_key(kind)) {
+        let by_slowest_clock = plan.duration.saturating_sub(plan.duration * plan.settings.drift_ppm / 1_000_000);
+        all.entry("random_faults_ms").or_insert(Setting::Time(by_slowest_clock.as_millis() as u64));
+    }
+}
+
 /// The number of the world in every message. A caller whose process plays several worlds replaces it.
 pub const WORLD: u32 = 0;
 

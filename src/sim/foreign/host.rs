@@ -14,7 +14,7 @@ use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::context::context;
 use crate::sim::foreign::answer::{Answer, Output};
-use crate::sim::foreign::assignment::{Question, WORLD, settings_for};
+use crate::sim::foreign::assignment::{Question, WORLD, add_wire_settings, settings_for};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::{CoreError, Rule};
 use crate::sim::foreign::features::Feature;
@@ -89,6 +89,9 @@ impl World<'_> {
         let mut settings = settings_for(plan, &core, &drawn);
         add_snapshot_settings(&self.snapshots, &mut settings);
         self.add_voter_settings(&mut settings);
+        if self.foreign_nodes.hello(host).is_some_and(|hello| hello.wire == Format::Kafka) {
+            add_wire_settings(plan, &mut settings);
+        }
         node.directory = key.directory.filter(|_| self.membership.may_change() && !self.membership.changes_members());
         self.members_follow(host, Offset::ZERO);
         let is_listed = |node: &u32| config.raft.voters.find(ReplicaId(*node)).is_some();

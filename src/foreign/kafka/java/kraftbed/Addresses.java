@@ -38,6 +38,14 @@ final class Addresses {
         return bootstrapHosts.stream().map(host -> InetSocketAddress.createUnresolved(host, PORT)).toList();
     }
 
+    /**
+     * The two nodes behind this one in the ring of all ids, which may leave out the leader. Word of a leader still goes
+     * around the ring if one node stays away.
+     */
+    List<InetSocketAddress> nextTwo(int id) {
+        return List.of(of((id + 1) % hosts.size()), of((id + 2) % hosts.size()));
+    }
+
     /** The address for a connection to a peer. Bootstrap servers have negative ids. */
     String toConnect(int peer, InetSocketAddress address) {
         return (usesStableNames && peer >= 0 ? stableName(peer) : address.getHostString()) + ":" + address.getPort();

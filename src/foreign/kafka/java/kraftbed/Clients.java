@@ -13,7 +13,9 @@ import org.apache.kafka.raft.errors.NotLeaderException;
 import org.apache.kafka.server.common.serialization.RecordSerde;
 import org.apache.kafka.snapshot.SnapshotReader;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,6 +24,9 @@ import java.util.zip.CRC32;
 /**
  * The state machine above the core, in the place of Kafka's controller, and the operations of its clients. Like the controller it appends
  * from the core's word that the node leads to its word that it does not, and confirms a record when the core hands it over as committed.
+ *
+ * <p>Like the controller, it handles the core's calls in their order on a thread of its own. While that thread stalls, the core's readers
+ * stay open, and the state machine appends in an epoch that may be over.
  */
 final class Clients implements RaftClient.Listener<byte[]> {
     private final int node;
@@ -29,6 +34,11 @@ final class Clients implements RaftClient.Listener<byte[]> {
     private final Snapshots snapshots;
     /** The epoch in which this node leads, or -1. */
     private int epoch = -1;
+    /** The same by the core's last call, which may still wait. */
+    private int announcedEpoch = -1;
+    private final Stall stall;
+    /** The calls that wait for the end of a stall. */
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
     /** Operations that wait for their record to be committed, by its offset. */
     private final TreeMap<Long, Integer> appends = new TreeMap<>();
     /** Committed records that no read has told yet. The simulator remembers the others. */
@@ -36,7 +46,8 @@ final class Clients implements RaftClient.Listener<byte[]> {
     private final CRC32 digest = new CRC32();
     private long end;
 
-    Clients(int node, Outputs outputs, Snapshots snapshots) {
+    Clients(int node, Outputs outputs, Snapshots snapshots, Stall stall) {
+        this.stall = stall;
         this.snapshots = snapshots;
         this.node = node;
         this.outputs = outputs;
@@ -71,11 +82,38 @@ final class Clients implements RaftClient.Listener<byte[]> {
     }
 
     void resign(KafkaRaftClient<byte[]> core) {
-        if (epoch >= 0)
-            core.resign(epoch);
+        if (announcedEpoch >= 0)
+            core.resign(announcedEpoch);
+    }
+
+    void runDue() {
+        if (!stall.isOn())
+            catchUp();
+    }
+
+    /** Handles all calls that wait. */
+    void catchUp() {
+        while (!waiting.isEmpty())
+            waiting.remove().run();
+    }
+
+    long deadline() {
+        return waiting.isEmpty() ? Node.NEVER : stall.end();
     }
 
     @Override public void handleCommit(BatchReader<byte[]> reader) {
+        // A leader that resigns in this step forgets the high watermark, and the judge needs it when the records are applied.
+        outputs.tellView();
+        handle(() -> onCommit(reader));
+    }
+
+    private void handle(Runnable call) {
+        waiting.add(call);
+        if (!stall.delaysWork())
+            catchUp();
+    }
+
+    private void onCommit(BatchReader<byte[]> reader) {
         try (reader) {
             while (reader.hasNext())
                 apply(reader.next());
@@ -100,7 +138,13 @@ final class Clients implements RaftClient.Listener<byte[]> {
     @Override public void handleLeaderChange(LeaderAndEpoch leader) {
         Integer id = leader.leaderId().isPresent() ? leader.leaderId().getAsInt() : null;
         outputs.tell("leadership", "epoch", leader.epoch(), "leader", id);
-        epoch = leader.isLeader(node) ? leader.epoch() : -1;
+        int led = leader.isLeader(node) ? leader.epoch() : -1;
+        announcedEpoch = led;
+        handle(() -> onLeaderChange(led));
+    }
+
+    private void onLeaderChange(int led) {
+        epoch = led;
         for (Map.Entry<Long, Integer> append : appends.entrySet())
             outputs.tell("error", "in_reply_to", append.getValue(), "code", 13, "text",
                 "the node no longer leads; the record at offset " + append.getKey() + " may survive");
@@ -108,6 +152,7 @@ final class Clients implements RaftClient.Listener<byte[]> {
     }
 
     @Override public void handleLoadSnapshot(SnapshotReader<byte[]> reader) {
+        catchUp();
         List<byte[]> values = new ArrayList<>();
         try (reader) {
             while (reader.hasNext())

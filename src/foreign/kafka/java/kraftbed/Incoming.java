@@ -25,15 +25,18 @@ import org.slf4j.LoggerFactory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * The connections that peers open. Like Kafka's socket server it answers ApiVersions itself, takes the next request of a connection after
@@ -45,6 +48,9 @@ import java.util.function.IntSupplier;
 final class Incoming {
     /** A response that the network thread sends at a later time. A connection has at most one. */
     private record Late(long at, int connection, Send response) { }
+
+    /** A response that waits for the end of a stall. */
+    private record Held(int connection, Supplier<Send> response) { }
 
     private final Function<RaftRequest.Inbound, CompletionStage<ApiMessage>> handler;
     private final Outputs outputs;
@@ -61,9 +67,17 @@ final class Incoming {
     private final Map<Integer, Integer> refusals = new HashMap<>();
     private final boolean slowsSearches;
     private final Cures cures;
+    /** The network thread sends no records during a stall. */
+    private final Stall stall;
+    private final List<Held> stalled = new ArrayList<>();
+    private final SplittableRandom random;
+    /** The first piece of a snapshot. Most snapshots are smaller than the scenario's limit. */
+    private final int firstChunkBytes;
+    /** While stalls are possible, the pieces are late, so that a download outlasts later snapshots. */
+    private final int chunkDelayMsMax;
 
-    Incoming(Function<RaftRequest.Inbound, CompletionStage<ApiMessage>> handler, Outputs outputs, Time clock, ListenerName listener,
-        IntSupplier sendDelay, Message start, Cures cures) {
+    Incoming(Function<RaftRequest.Inbound, CompletionStage<ApiMessage>> handler, Outputs outputs, Clock clock, ListenerName listener,
+        IntSupplier sendDelay, Message start, Cures cures, SplittableRandom random) {
         this.handler = handler;
         this.chunkBytes = start.settings.path("snapshot_chunk_bytes").asInt(Integer.MAX_VALUE);
         this.slowsSearches = start.mayChangeVoters();
@@ -72,6 +86,10 @@ final class Incoming {
         this.outputs = outputs;
         this.clock = clock;
         this.listener = listener;
+        this.random = random;
+        stall = new Stall("network thread", 16, start, clock, random.split());
+        firstChunkBytes = start.randomFaultsMs() > 0 ? 16 << random.nextInt(4) : chunkBytes;
+        chunkDelayMsMax = start.settings.path("request_timeout_ms").asInt(0) / 2;
     }
 
     void onOpened(int connection) {
@@ -92,14 +110,34 @@ final class Incoming {
     }
 
     void sendDue() {
-        while (deadline() <= clock.milliseconds()) {
+        if (!stall.isOn()) {
+            stalled.forEach(held -> late.add(new Late(stall.end(), held.connection, held.response.get())));
+            stalled.clear();
+        }
+        while (!late.isEmpty() && late.peek().at <= clock.milliseconds()) {
             Late due = late.poll();
             send(due.connection, due.response);
         }
     }
 
+    /** A former leader may have replaced the records that its responses name. A random end of the stall would mostly miss this moment. */
+    void onAppendAsFollower() {
+        if (stalled.stream().anyMatch(held -> connections.containsKey(held.connection) && canBeRead(held.response.get())))
+            stall.endEarly();
+    }
+
+    /** Returns whether the network thread has begun a stall, which it does for most resignations while stalls are possible. */
+    boolean tryStall() {
+        return !cures.has(Cure.SEND_AT_ONCE) && random.nextInt(4) > 0 && stall.tryBegin();
+    }
+
+    /** Whether the network thread stalls, and no response waits for it yet. */
+    boolean isStalledIdle() {
+        return stall.isOn() && stalled.isEmpty();
+    }
+
     long deadline() {
-        return late.isEmpty() ? Node.NEVER : late.peek().at;
+        return Math.min(late.isEmpty() ? Node.NEVER : late.peek().at, stall.isOn() || !stalled.isEmpty() ? stall.end() : Node.NEVER);
     }
 
     private void handle(int connection, ByteBuffer request) {
@@ -114,7 +152,7 @@ final class Incoming {
                 throw new UnsupportedVersionException(api + " " + header.apiVersion());
             ApiMessage data = Versions.parseRequest(header, request);
             if (data instanceof FetchSnapshotRequestData chunk)
-                chunk.setMaxBytes(Math.min(chunk.maxBytes(), chunkBytes));
+                chunk.setMaxBytes(Math.min(chunk.maxBytes(), bytesMax(chunk)));
             RaftRequest.Inbound inbound =
                 new RaftRequest.Inbound(listener, header.correlationId(), header.apiVersion(), data, clock.milliseconds());
             // Like ControllerApis, this answers with an error if the core's response cannot be written.
@@ -128,6 +166,13 @@ final class Incoming {
         }
     }
 
+    /** Unless stalls are possible, the pieces double, so that a large snapshot needs few more than the judge expects. */
+    private int bytesMax(FetchSnapshotRequestData request) {
+        long position = request.topics().stream().flatMap(topic -> topic.partitions().stream())
+            .mapToLong(partition -> partition.position()).max().orElse(0);
+        return (int) Math.min(chunkBytes, firstChunkBytes + (stall.isPossible() ? 0 : Math.max(0, position)));
+    }
+
     private void respond(int connection, RequestHeader header, ApiMessage body) {
         // A peer that asks in an unknown version of ApiVersions understands version 0.
         short version = header.apiKey().isVersionSupported(header.apiVersion()) ? header.apiVersion() : 0;
@@ -138,6 +183,8 @@ final class Incoming {
                 .forEach(partition -> partition.setUnalignedRecords(FetchResponse.recordsOrFail(new FetchResponseData.PartitionData())));
         Send response = SendBuilder.buildResponseSend(head, body, version);
         int delayMs = hasRecords(body) ? sendDelay.getAsInt() : 0;
+        if (body instanceof FetchSnapshotResponseData && stall.isPossible())
+            delayMs = random.nextInt(chunkDelayMsMax + 1);
         // Kafka looks for a leader without a backoff. A quorum that stays without one would cost millions of messages.
         if (slowsSearches && body instanceof FetchResponseData fetched
             && refusals.compute(connection, (key, count) -> !isRefusal(fetched) ? 0 : count == null ? 1 : count + 1) > QUICK_REFUSALS)
@@ -145,7 +192,9 @@ final class Incoming {
         if (cures.has(Cure.DELAY_WRONG_KEY) && body instanceof VoteResponseData vote && vote.topics().stream()
             .flatMap(topic -> topic.partitions().stream()).anyMatch(partition -> partition.errorCode() == Errors.INVALID_VOTER_KEY.code()))
             delayMs = REFUSAL_DELAY_MS;
-        if (delayMs > 0)
+        if (hasRecords(body) && !cures.has(Cure.SEND_AT_ONCE) && stall.delaysWork())
+            stalled.add(new Held(connection, () -> SendBuilder.buildResponseSend(head, body, version)));
+        else if (delayMs > 0)
             late.add(new Late(clock.milliseconds() + delayMs, connection, response));
         else
             send(connection, response);
@@ -170,6 +219,15 @@ final class Incoming {
         LoggerFactory.getLogger(Incoming.class).warn("Closing connection {}", connection, cause);
         connections.remove(connection);
         outputs.tell("close", "connection", connection);
+    }
+
+    private static boolean canBeRead(Send response) {
+        try {
+            FrameBuffer.of(response);
+            return true;
+        } catch (IOException | KafkaException truncated) {
+            return false;
+        }
     }
 
     private static boolean hasRecords(ApiMessage body) {

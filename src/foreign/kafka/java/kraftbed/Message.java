@@ -58,6 +58,11 @@ final class Message {
         return settings.path("voters").asBoolean();
     }
 
+    /** The time until which the run has random partitions or pauses, or 0. Only such runs draw the rarer situations. */
+    long randomFaultsMs() {
+        return settings.path("random_faults_ms").asLong(0);
+    }
+
     private void readField(String name, JsonParser json) throws IOException {
         switch (name) {
             case "type" -> type = json.getText();

@@ -57,10 +57,17 @@ final class Node {
     private boolean isResting;
     /** The length of that wait. It doubles while nothing happens. */
     private long restMs = REST_MS_MIN;
+    /** The end of the core's wait. Only a message or a wake-up of Kafka's own brings a poll before it. */
+    private long waitsUntil;
     private final int logLevel;
     /** The time that an observer's thread loses after each message, and the end of that time. Otherwise polls take no time. */
     private final int pollDelayMs;
     private long delayedUntil;
+    /** An observer whose thread stalls beyond its fetch timeout must find its leader again (KAFKA-19354). */
+    private final Stall observerStall;
+    private final boolean hasObservers;
+    /** The epoch whose resignation waits until the network thread holds a response with records, or -1. */
+    private int resignsIn = -1;
 
     Node(Message start, Outputs outputs) throws IOException {
         this.outputs = outputs;
@@ -72,23 +79,35 @@ final class Node {
         QuorumConfig config = config(start.settings);
         SplittableRandom seeds = new SplittableRandom(31 * start.seed + id);
         long seed = seeds.nextLong();
+        // A stream of its own keeps the runs without random faults independent of these draws.
+        SplittableRandom situations = new SplittableRandom(seed);
         Cures cures = new Cures(start, outputs);
         random = cures.has(Cure.RANDOM_BACKOFF) ? new RandomBackoff(seed, config.electionBackoffMaxMs()) : new Random(seed);
         Addresses addresses = new Addresses(start, cures);
         outgoing = new Outgoing(outputs, addresses, clock);
-        incoming = new Incoming(this::handle, outputs, clock, LISTENER, sendDelay(start.settings, cures, seeds.split()), start, cures);
+        incoming = new Incoming(this::handle, outputs, clock, LISTENER, sendDelay(start.settings, cures, seeds.split()), start, cures,
+            situations.split());
         channel = new KafkaNetworkChannel(clock, LISTENER,
             Versions.networkClient(outgoing, Node::resolve, name, config.requestTimeoutMs(), clock), config.requestTimeoutMs(), name);
-        storage = new Storage(start, clock, new Random(seeds.nextLong()), outputs, cures);
-        clients = new Clients(id, outputs, storage.snapshots);
+        storage = new Storage(start, clock, new Random(seeds.nextLong()), outputs, cures, situations.split());
+        clients = new Clients(id, outputs, storage.snapshots, new Stall("state machine", 8, start, clock, situations.split()));
+        storage.snapshots.beforeInstall = clients::catchUp;
         boolean isVoter = start.voters.contains(id);
         pollDelayMs = start.settings.path("observer_poll_delay_ms").asInt(0);
+        hasObservers = !start.observers.isEmpty();
+        observerStall = new Stall("observer's core", 4, start, clock, situations.split());
         // An observer of fixed voters is a broker: it cannot become a voter, has no listener for the quorum, and does not sync what it fetches.
         boolean isController = isVoter || start.mayChangeVoters() || start.settings.path("controller_observers").asBoolean();
         Endpoints listeners = isController ? listeners(start, addresses) : Endpoints.empty();
+        boolean hasFewServers = start.randomFaultsMs() > 0 && !cures.has(Cure.BOOTSTRAP_FROM_ALL) && situations.nextInt(4) > 0;
         // Kafka asks only its bootstrap servers for the leader, and every node of a static list may have been removed.
-        List<InetSocketAddress> bootstrap = start.mayChangeVoters() ? addresses.bootstrap()
-            : isVoter ? List.of() : bootstrapServers(start, cures, addresses, seeds.split());
+        List<InetSocketAddress> bootstrap;
+        if (start.mayChangeVoters())
+            bootstrap = hasFewServers && start.hosts.isEmpty() && start.nodes().count() > 3 ? addresses.nextTwo(id) : addresses.bootstrap();
+        else if (isVoter)
+            bootstrap = List.of();
+        else
+            bootstrap = bootstrapServers(start, cures, addresses, hasFewServers ? 2 : start.voters.size(), seeds.split());
         Uuid directory = start.directory == null ? new Uuid(1, id) : Uuid.fromString(start.directory);
         core = Versions.raftClient(storage.log, OptionalInt.of(id), directory, Clients.BYTES, channel, mailbox.asQueue(),
             new Buffers(), clock, clock, fetchWaitMs(start.settings, config), isController, start.cluster,
@@ -122,13 +141,22 @@ final class Node {
             case "append" -> clients.append(message.operation, message.bytes, core);
             case "read" -> clients.read(message.operation, message.limit);
             case "snapshot" -> storage.snapshots.take(core, storage.voters, message.end, message.values);
-            case "resign" -> clients.resign(core);
+            case "resign" -> resign();
             case "shutdown" -> core.shutdown(SHUTDOWN_MS);
             default -> { }
         }
         incoming.sendDue();
         storage.tasks.runDue();
+        clients.runDue();
+        long logEnd = core.logEndOffset();
         run();
+        if (quorum.isFollower() && core.logEndOffset() > logEnd)
+            incoming.onAppendAsFollower();
+        if (resignsIn >= 0 && !incoming.isStalledIdle()) {
+            core.resign(resignsIn);
+            resignsIn = -1;
+            run();
+        }
         storage.voters.answerUpgrades();
         if (core.isRunning())
             return Clock.toSimulator(deadline());
@@ -137,6 +165,17 @@ final class Node {
         storage.close();
         outputs.tell("stopped");
         return NEVER;
+    }
+
+    /**
+     * An observer is not told of a resignation, and the next leader is elected within its request timeout. So a response to it is most
+     * likely to be sent after a truncation if it is made just before a resignation (KAFKA-18723).
+     */
+    private void resign() {
+        if (hasObservers && clients.epoch() >= 0 && incoming.tryStall())
+            resignsIn = clients.epoch();
+        else
+            clients.resign(core);
     }
 
     /** Connections that the node has opened have negative numbers. */
@@ -177,8 +216,10 @@ final class Node {
             return delayedUntil;
         if (outputs.hasSynced())
             return clock.milliseconds() + 1;
-        long ofCore = Math.min(clock.milliseconds() + (isResting ? restMs : Math.max(0, mailbox.patience())), clock.nextExpiry());
-        return Math.min(Math.min(ofCore, storage.tasks.deadline()), Math.min(outgoing.deadline(), incoming.deadline()));
+        long nextPoll = isResting ? clock.milliseconds() + restMs : Math.max(clock.milliseconds(), waitsUntil);
+        long ofCore = Math.min(nextPoll, clock.nextExpiry());
+        long ofThreads = Math.min(storage.tasks.deadline(), clients.deadline());
+        return Math.min(Math.min(ofCore, ofThreads), Math.min(outgoing.deadline(), incoming.deadline()));
     }
 
     /**
@@ -189,7 +230,7 @@ final class Node {
         int idlePolls = 0;
         do {
             outgoing.run(channel);
-            if (delayedUntil > clock.milliseconds())
+            if (delayedUntil > clock.milliseconds() || mailbox.isUndisturbed() && waitsUntil > clock.milliseconds())
                 return;
             pollCures.beforePoll();
             mailbox.beforePoll();
@@ -200,7 +241,8 @@ final class Node {
                     throw fault;
             }
             if (!mailbox.isWaiting() && !quorum.isVoter())
-                delayedUntil = clock.milliseconds() + pollDelayMs;
+                delayedUntil = quorum.isFollower() && observerStall.delaysWork() ? observerStall.end() : clock.milliseconds() + pollDelayMs;
+            waitsUntil = outputs.hasSynced() ? 0 : clock.milliseconds() + mailbox.patience();
             idlePolls = mailbox.isWaiting() ? idlePolls + 1 : 0;
             isResting = mailbox.patience() <= 0 && (isResting || idlePolls >= IDLE_POLLS_MAX) && pollCures.endsSpin();
         } while (core.isRunning() && !outputs.hasSynced()
@@ -215,6 +257,9 @@ final class Node {
             if (value.isNumber() && name.endsWith(".ms"))
                 values.put(name, value.asInt());
         }
+        // Before 4.3, Kafka has no such setting, and ignores it.
+        if (settings.has("fetch_bytes_max"))
+            values.put("controller.quorum.fetch.max.bytes", settings.path("fetch_bytes_max").asInt());
         if (settings.path("auto_join").asBoolean())
             values.put(AUTO_JOIN, true);
         return new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, values, false));
@@ -234,10 +279,13 @@ final class Node {
      * The controller.quorum.bootstrap.servers of an observer: some of the voters, so that the leader may be missing, but
      * two, because one may stay away. Without any, Kafka takes all voters, and so does the cure for KAFKA-19354.
      */
-    private static List<InetSocketAddress> bootstrapServers(Message start, Cures cures, Addresses addresses, SplittableRandom random) {
+    private static List<InetSocketAddress> bootstrapServers(Message start, Cures cures, Addresses addresses, int most,
+        SplittableRandom random) {
         List<Integer> voters = new ArrayList<>(start.voters);
         Collections.shuffle(voters, new Random(random.nextLong()));
         int drawn = random.nextBoolean() ? 0 : Math.max(2, 1 + random.nextInt(voters.size()));
+        if (most < voters.size())
+            drawn = most;
         int count = cures.has(Cure.BOOTSTRAP_FROM_ALL) ? 0 : start.settings.path("bootstrap_servers").asInt(drawn);
         return voters.stream().limit(count).map(addresses::of).toList();
     }

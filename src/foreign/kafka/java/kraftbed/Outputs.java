@@ -52,6 +52,10 @@ final class Outputs {
         this.view = view;
     }
 
+    void tellView() {
+        view.run();
+    }
+
     void withoutView(Runnable work) {
         Runnable hidden = view;
         view = NO_VIEW;

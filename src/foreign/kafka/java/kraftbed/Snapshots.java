@@ -1,14 +1,14 @@
 package kraftbed;
 
-import com.fasterxml.jackson.databind.JsonNode;
-
 import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.snapshot.RawSnapshotWriter;
+import org.apache.kafka.snapshot.SnapshotWriter;
 
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
@@ -17,10 +17,12 @@ import java.util.TreeMap;
  */
 final class Snapshots {
     final boolean isOn;
+    /** Runs before an install removes the segments, from which the simulator reads the batches that are applied. */
+    Runnable beforeInstall = () -> { };
     private final Outputs outputs;
     private final Tasks tasks;
     private final Cures cures;
-    /** Whether a snapshot leaves out the last record of a batch that has several (KAFKA-14619). */
+    /** Whether the application first asks for a snapshot that ends inside a batch (KAFKA-14619). */
     private final boolean isInsideBatch;
     /** The batches that were applied since the last snapshot, by their ends. */
     private final TreeMap<Long, Batch<byte[]>> applied = new TreeMap<>();
@@ -28,12 +30,14 @@ final class Snapshots {
     private RawSnapshotWriter download;
     private long installedEnd;
 
-    Snapshots(JsonNode settings, Tasks tasks, Outputs outputs, Cures cures) {
+    Snapshots(Message start, Tasks tasks, Outputs outputs, Cures cures, SplittableRandom random) {
         this.outputs = outputs;
         this.cures = cures;
         this.tasks = tasks;
-        isOn = settings.path("snapshots").asBoolean();
-        isInsideBatch = settings.path("snapshots_inside_batches").asBoolean() && !cures.has(Cure.ALIGN_SNAPSHOTS);
+        isOn = start.settings.path("snapshots").asBoolean();
+        boolean isDrawn = start.randomFaultsMs() > 0 && random.nextInt(4) == 0;
+        isInsideBatch = start.settings.path("snapshots_inside_batches").asBoolean(isDrawn)
+            && !cures.has(Cure.ALIGN_SNAPSHOTS);
     }
 
     void onApplied(Batch<byte[]> batch) {
@@ -48,9 +52,9 @@ final class Snapshots {
     void take(KafkaRaftClient<byte[]> core, Voters voters, long batchEnd, List<byte[]> values) {
         Batch<byte[]> last = applied.get(batchEnd);
         applied.headMap(batchEnd).clear();
-        long end = isInsideBatch && last.records().size() > 1 ? batchEnd - 1 : batchEnd;
         tasks.scheduleOnce("create-snapshot", () ->
-            Versions.createSnapshot(core, end, last.epoch(), last.appendTimestamp()).ifPresent(writer -> {
+            create(core, last).ifPresent(writer -> {
+                long end = writer.lastContainedLogOffset() + 1;
                 writer.append(values);
                 tasks.scheduleOnce("freeze-snapshot", () -> {
                     try (writer) {
@@ -63,6 +67,17 @@ final class Snapshots {
                     }
                 });
             }));
+    }
+
+    private Optional<SnapshotWriter<byte[]>> create(KafkaRaftClient<byte[]> core, Batch<byte[]> last) {
+        if (isInsideBatch && last.records().size() > 1) {
+            try {
+                return Versions.createSnapshot(core, last.lastOffset(), last.epoch(), last.appendTimestamp());
+            } catch (IllegalArgumentException refusal) {
+                // The core is right, and the run still needs its snapshot.
+            }
+        }
+        return Versions.createSnapshot(core, last.lastOffset() + 1, last.epoch(), last.appendTimestamp());
     }
 
     /** Reports the effect of a call of the core on its log. Returns the result that the core gets. */
@@ -85,8 +100,10 @@ final class Snapshots {
         download = writer;
         tell("downloading", writer);
         return Versions.implement(RawSnapshotWriter.class, (method, arguments) -> {
-            if (method.getName().equals("freeze"))
+            if (method.getName().equals("freeze")) {
+                beforeInstall.run();
                 tell("installing", writer);
+            }
             if (method.getName().equals("close") && !writer.isFrozen())
                 tell("abandoned", writer);
             return method.invoke(writer, arguments);

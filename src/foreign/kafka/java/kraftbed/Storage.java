@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import kraftbed.disk.Folder;
 
 import java.util.Random;
+import java.util.SplittableRandom;
 
 /** Kafka's own log and quorum-state on the node's simulated disk, with the cures that concern them. */
 final class Storage {
@@ -24,7 +25,7 @@ final class Storage {
     private final Folder folder;
 
     /** Recovers the log from the files of the message. */
-    Storage(Message start, Clock clock, Random random, Outputs outputs, Cures cures) {
+    Storage(Message start, Clock clock, Random random, Outputs outputs, Cures cures, SplittableRandom situations) {
         JsonNode settings = start.settings;
         folder = new Folder(start.files, outputs::tell, cures);
         enter();
@@ -37,7 +38,7 @@ final class Storage {
         if (cures.has(Cure.SYNC_ON_START) && start.files.keySet().stream().anyMatch(name -> name.endsWith(".log")))
             Versions.callLog(kafkas, "flush", true);
         LogCures cured = new LogCures(cures, kafkas, outputs, () -> voters);
-        snapshots = new Snapshots(settings, tasks, outputs, cures);
+        snapshots = new Snapshots(start, tasks, outputs, cures, situations);
         log = Versions.asLog((method, values) -> snapshots.afterCall(kafkas, method, cured.call(method, values)));
     }
 
