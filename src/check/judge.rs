@@ -29,7 +29,7 @@ pub struct Judge {
 
 impl Judge {
     /// A judge of every property that is not waived.
-    pub fn new(options: &Options) -> Judge {
+    pub(crate) fn of_all(options: &Options) -> Judge {
         Judge::of_properties(registry::make(&options.waive, options.canary))
     }
 
@@ -134,14 +134,14 @@ mod tests {
 
     #[test]
     fn waived_properties_are_not_judged() {
-        let judge = Judge::new(&Options { waive: vec!["committed_stays".into()], ..Options::default() });
+        let judge = Judge::of_all(&Options { waive: vec!["committed_stays".into()], ..Options::default() });
         assert!(!judge.exercised().contains_key("committed_stays"));
         assert!(judge.exercised().contains_key("one_leader_per_epoch"));
     }
 
     #[test]
     fn a_judge_that_gets_more_properties_keeps_the_evidence_of_its_cores() {
-        let mut judge = Judge::new(&Options::default());
+        let mut judge = Judge::of_all(&Options::default());
         judge.ledger_mut().evidence = Some(crate::check::Evidence::CLIENTS);
         judge.add(Vec::new());
         assert!(!judge.ledger().is_shown(crate::check::Evidence::FILES));

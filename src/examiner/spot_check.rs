@@ -157,6 +157,7 @@ impl Question {
             Question::Quorum => {
                 let answer: DescribeQuorumResponse = self.read(frame)?;
                 let quorum = only(answer.topics.iter().flat_map(|topic| &topic.partitions))?;
+                let refusal = if node.replicas.is_empty() { NOT_LEADER_OR_FOLLOWER } else { NONE };
                 expect("the error", quorum.error_code, refusal)?;
                 judge_quorum(quorum, node)?;
             }
@@ -235,7 +236,7 @@ fn judge_metadata(answer: &MetadataResponse, node: &NodeState) -> Result<(), Str
 
 fn judge_quorum(quorum: &describe_quorum_response::PartitionData, node: &NodeState) -> Result<(), String> {
     expect("the leader and its epoch", (quorum.leader_id.0, quorum.leader_epoch), (node.leader, node.epoch))?;
-    if !node.is_leader {
+    if node.replicas.is_empty() {
         return Ok(());
     }
     let rows = [(true, &quorum.current_voters), (false, &quorum.observers)].into_iter();

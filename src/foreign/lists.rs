@@ -81,7 +81,7 @@ pub(crate) fn note(core: &str) -> Option<String> {
 pub(crate) fn other_switches(name: &str) -> &'static [&'static str] {
     match name {
         "kafka" => &["controller_observers", "log_debug", "log_trace", "real_fetch_wait", "snapshots_inside_batches"],
-        "etcd" => &["check_quorum", "joint_always", "pre_vote"],
+        "etcd" => &["async_storage", "check_quorum", "joint_always", "pre_vote"],
         "raft-rs" => &["check_quorum", "pre_vote"],
         _ => &[],
     }
@@ -99,7 +99,9 @@ pub(crate) fn numbers(name: &str) -> &'static [&'static str] {
             "segment_ms",
             "send_delay_ms",
         ],
-        "etcd" => &["entries_kept", "inflight_bytes", "inflight_messages", "message_bytes"],
+        "etcd" => {
+            &["apply_bytes", "apply_ticks", "entries_kept", "inflight_bytes", "inflight_messages", "message_bytes"]
+        }
         "raft-rs" => &["inflight_messages", "message_bytes"],
         _ => &[],
     }

@@ -30,7 +30,7 @@ pub const MODULES: &[(&str, &str)] = &[
     ("client", "time prng plant record log protocol machine history"),
     ("examiner", "time prng plant record log protocol machine history client"),
     // A view names the voters; what a committed record asks for, its machine's command says.
-    ("check", "time record log raft::view raft::message raft::note raft::voters machine history"),
+    ("check", "time record log raft::view raft::message raft::note raft::voters machine history client::quorum_info"),
     ("scenario", "time prng plant check raft::config client::work client::workload"),
     ("trace", "time log raft::view raft::message raft::note history scenario::fault"),
     ("outcome", "time plant history check scenario trace"),
@@ -63,8 +63,8 @@ pub const CRATES: &[(&str, &str)] = &[
     ("bytes", "*"),
     // Maps of a few entries, which a tree makes expensive.
     ("litemap", "*"),
-    // Nearly every frame has a single buffer.
-    ("smallvec", "protocol client server"),
+    // Nearly every frame has a single buffer, and a quorum has few voters.
+    ("smallvec", "protocol client server check"),
     // Seeded randomness has one door, so that its streams can be numbered; that of the operating system has another.
     ("rand_chacha", "prng"),
     ("rand", "prng server/entropy"),

@@ -97,7 +97,8 @@ mod tests {
     #[test]
     fn only_a_later_message_of_a_voter_confirms_a_read() {
         answers_after(1, |read| Instant(read.0 + 1)).unwrap();
-        assert!(answers_after(1, |read| Instant(read.0 - 1)).is_err());
+        let early = answers_after(1, |read| Instant(read.0 - 1)).unwrap_err().message;
+        assert!(early.contains("no majority of the voters has confirmed the leader"), "{early}");
         assert!(answers_after(3, |read| Instant(read.0 + 1)).is_err(), "node 3 is an observer");
     }
 }

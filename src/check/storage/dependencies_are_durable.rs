@@ -117,3 +117,51 @@ fn is_segment(file: FileName) -> bool {
 fn base_of(file: FileName) -> Option<Offset> {
     if let FileName::Segment(base) = file { Some(base) } else { None }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::check::Violation;
+    use crate::check::fixture::Stage;
+    use crate::log::SnapshotId;
+    use crate::time::Timestamp;
+
+    /// A disk on which all is durable but the removal of this file.
+    #[derive(Debug)]
+    struct JustRemoved(FileName);
+
+    impl Files for JustRemoved {
+        fn listing(&self) -> Vec<(FileName, u64)> {
+            Vec::new()
+        }
+
+        fn exists(&self, file: FileName) -> bool {
+            file != self.0
+        }
+
+        fn unsynced_name(&self, is_wanted: &dyn Fn(FileName) -> bool) -> Option<FileName> {
+            Some(self.0).filter(|&file| is_wanted(file))
+        }
+
+        fn unsynced_bytes(&self, _: &dyn Fn(FileName) -> bool) -> Option<FileName> {
+            None
+        }
+
+        fn written(&self, _: SnapshotId) -> Option<Timestamp> {
+            None
+        }
+    }
+
+    fn removes_segment_after(removed: FileName) -> Result<(), Violation> {
+        let op = FileOp::Remove { file: FileName::Segment(Offset(20)) };
+        let what = ObservedEvent::FileOperation { op: &op, files: &JustRemoved(removed) };
+        Stage::led(DependenciesAreDurable::default()).see(0, what)
+    }
+
+    #[test]
+    fn cleaning_leaves_no_gap_after_a_power_loss() {
+        removes_segment_after(FileName::Index(Offset(10))).unwrap();
+        let message = removes_segment_after(FileName::Segment(Offset(10))).unwrap_err().message;
+        assert!(message.contains("00000000000000000010.log"), "{message}");
+    }
+}

@@ -132,10 +132,12 @@ impl Requests {
         self.pause = settings.retry_backoff + heartbeat;
     }
 
-    /// A leader calls no voter that it has removed. A new one has just fetched.
+    /// A leader calls no voter that it has removed. A new one has just fetched, and a request to its former key may
+    /// still wait for its timeout.
     fn follow_voters(&mut self, mirror: &Mirror) {
-        let pause_from = mirror.time.now.monotonic;
-        let needless_until = pause_from + 2 * heartbeat_period(&mirror.time.settings);
+        let (now, settings) = (mirror.time.now.monotonic, &mirror.time.settings);
+        let pause_from = now + settings.request_timeout;
+        let needless_until = now + 2 * heartbeat_period(settings);
         let owed = |voter| self.owed.iter().find(|owed| owed.voter == voter).copied();
         let voters = mirror.voters().iter().map(|voter| Some(voter.key.id.0 as usize));
         self.owed = voters

@@ -151,7 +151,7 @@ fn mistake(core: &str, switches: &[&str], (name, value): (&str, CoreSetting)) ->
         }
         _ if numbers.is_empty() || switches.contains(&name) || numbers.contains(&name) => None,
         _ => {
-            let kind = if matches!(value, CoreSetting::Switch(_)) { "switch" } else { "setting" };
+            let kind = if matches!(value, CoreSetting::Switch(_)) { "flag" } else { "setting" };
             let near = nearest(name, &[switches, numbers].concat()).map(|near| format!("; did you mean \"+{near}\"?"));
             Some(format!("{core} has no {kind} \"+{name}\"{}", near.unwrap_or_default()))
         }

@@ -28,8 +28,9 @@ func (n *node) route(m *pb.Message) {
 		}
 	case raft.LocalApplyThread:
 		late := lateEntries{request: m}
-		if len(n.unapplied) == 0 && n.random.Uint64()%lateOneIn == 0 {
+		if len(n.unapplied) == 0 && n.promptTicks == 0 && n.random.Uint64()%lateOneIn == 0 {
 			late.ticks = 1 + n.random.Uint64()%max(1, n.settings.number("apply_ticks", 1))
+			n.promptTicks = late.ticks
 		}
 		n.unapplied = append(n.unapplied, late)
 	default:
@@ -73,6 +74,8 @@ func (n *node) applyDue() {
 		n.unapplied[0].ticks--
 		n.applyWaiting()
 		n.work()
+	} else if n.promptTicks > 0 {
+		n.promptTicks--
 	}
 }
 

@@ -34,6 +34,8 @@ type node struct {
 	snapshotsSent []sentSnapshot
 	// With the setting async_storage, the committed entries that wait for the state machine.
 	unapplied []lateEntries
+	// After a delay the state machine is prompt for as many ticks, so that it catches up.
+	promptTicks uint64
 }
 
 // view is what the core believes.

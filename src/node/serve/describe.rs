@@ -162,7 +162,8 @@ fn quorum_partition(cx: &Context<'_>) -> quorum_response::PartitionData {
     let (published, progress) = (&cx.replica.published(), cx.replica.progress());
     let named = quorum_response::PartitionData::default();
     let named = named.with_leader_id(leader_id(published)).with_leader_epoch(published.epoch.as_i32());
-    if !published.is_leader {
+    // A leader that steps down has no rows, even before its new state is durable and published.
+    if progress.is_empty() {
         let refused = named.with_error_code(errors::NOT_LEADER_OR_FOLLOWER);
         // The text is only for people; no decision of the node depends on it.
         return match why_no_vote(cx.replica) {

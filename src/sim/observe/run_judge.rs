@@ -30,7 +30,13 @@ pub struct RunJudge {
 impl RunJudge {
     /// A judge that has seen no event.
     pub fn new(options: &Options) -> RunJudge {
-        RunJudge { judge: Judge::new(options), found: None, undecided: None, waived: Vec::new(), circumstances: None }
+        RunJudge {
+            judge: Judge::of_all(options),
+            found: None,
+            undecided: None,
+            waived: Vec::new(),
+            circumstances: None,
+        }
     }
 
     /// The judge of a plan.

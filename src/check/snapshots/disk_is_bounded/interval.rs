@@ -17,6 +17,7 @@ pub(super) struct Unsaved {
 }
 
 impl Unsaved {
+    /// The first of these batches starts the interval.
     pub fn on_applied(&mut self, settings: &SnapshotSettings, time: &NodeTime, batches: &[RecordBatch]) {
         let now = time.now.monotonic;
         self.bytes += batches.iter().map(|batch| batch.size_bytes() as u64).sum::<u64>();
@@ -24,6 +25,7 @@ impl Unsaved {
         self.due = Instant::earliest([self.due, by_interval, (self.bytes >= settings.snapshot_bytes).then_some(now)]);
     }
 
+    /// The violation, if the snapshot is due and the disk is idle.
     pub fn overdue(&self, time: &NodeTime) -> Option<Kind> {
         let late = time.late_by(self.due?.max(time.disk_idle_since?))?;
         Some(Kind::SnapshotOverdue { bytes: self.bytes, late })

@@ -20,6 +20,7 @@ pub(super) struct Retention {
 }
 
 impl Retention {
+    /// The violation, if the retention keeps this file.
     pub fn on_removal(&mut self, settings: &SnapshotSettings, files: &dyn Files, file: FileName) -> Option<Kind> {
         let offset = match file {
             FileName::Segment(base) => base,

@@ -20,10 +20,12 @@ pub(super) struct Unfound {
 }
 
 impl Unfound {
+    /// Damage in this segment.
     pub fn new(file: FileName) -> Unfound {
         Unfound { file, read_at: None }
     }
 
+    /// The violation, if the node has not read for longer than the pause.
     pub fn on_step(&mut self, time: &NodeTime, step: &Step<'_>, pause: Duration) -> Option<Kind> {
         if step.is_reading || self.read_at.is_none() && !step.is_writing {
             self.read_at = Some(step.now.monotonic);

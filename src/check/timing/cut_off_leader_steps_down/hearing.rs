@@ -23,11 +23,13 @@ pub(super) struct Hearing {
 }
 
 impl Hearing {
+    /// Gives the voters a whole timeout from the last step on.
     pub fn count_anew(&mut self) {
         self.since = self.running;
         self.heard.retain(|(_, at)| at.is_none());
     }
 
+    /// A message of another epoch does not count.
     pub fn on_delivery(&mut self, state: &State, delivery: &Delivery) {
         if delivery.epoch.is_none_or(|epoch| epoch == state.epoch) {
             self.heard.retain(|(sender, _)| *sender != delivery.sender);

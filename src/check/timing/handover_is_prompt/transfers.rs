@@ -28,6 +28,7 @@ struct Transfer {
 }
 
 impl Transfers {
+    /// The violation, if a leader breaks a promise that its core has made.
     pub fn observe(&mut self, seen: &Seen<'_>) -> Option<Kind> {
         let mirror = seen.ledger.node(seen.observation.node)?;
         let leader = mirror.state.filter(|state| state.role == RoleKind::Leader)?;
