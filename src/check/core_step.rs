@@ -25,4 +25,6 @@ pub(crate) struct Promises {
     pub caught_up_successor: bool,
     /// It answers a read only when a majority of the voters has confirmed the leader.
     pub confirmed_reads: bool,
+    /// It campaigns only when it has applied the changes of voters that it knows to be committed.
+    pub applies_before_campaign: bool,
 }

@@ -18,6 +18,10 @@ kinds! { on node;
         ("node {node} has the outgoing voters {own_nodes:?}, but its log has {voter_nodes:?}{}",
          voters_offset.map_or(String::new(), |offset| format!(" at offset {offset}")))
         [rule: "During a joint change a node counts both the new and the former voters, also after a restart or a snapshot."]
+    CampaignsBeforeApplying "campaigns_before_applying_voters" { epoch: Epoch, voters_offset: Offset }
+        ("node {node} campaigns in epoch {epoch}, but has not applied the committed change of voters at offset {voters_offset}")
+        [rule: "A core that promises `applies_before_campaign` applies all committed changes of voters before it campaigns. \
+                Otherwise former voters can elect it."]
     VersionDiffers "kraft_version_differs_from_log" { own_version: u32, log_version: u32 }
         ("node {node} is at kraft.version {own_version}, but its log has {log_version}")
         [rule: "A node's kraft.version is that of the last such record in its log, committed or not."]

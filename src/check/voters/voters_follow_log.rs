@@ -3,11 +3,14 @@
 //! After every step, the keys in the node's view equal the judge's own reading of its log, its snapshot and its bootstrap
 //! checkpoint. Another core is compared only at the end of a step, when it reports its version. A node with other voters counts other majorities, so that two leaders can commit.
 //!
+//! A core that uses a set only when it has applied its record may promise to campaign only when it has applied all committed ones.
+//!
 //! Source: KIP-853; Raft thesis 4.1.
 
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::{Kind, nodes};
 use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror};
+use crate::raft::view::RoleKind;
 use crate::raft::voters::VoterSet;
 
 #[derive(Debug, Default)]
@@ -26,6 +29,7 @@ impl BuiltIn for VotersFollowLog {
 
     fn interests(&self) -> Interests {
         Interests::VOTERS
+            | Interests::ELECTION
             | Interests::CURSORS
             | Interests::HIGH_WATERMARK
             | Interests::KRAFT_VERSION
@@ -38,7 +42,7 @@ impl BuiltIn for VotersFollowLog {
         let found = match seen.observation.what {
             ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. } => {
                 self.changes += u64::from(seen.kinds.overlap(Interests::VOTERS) && mirror.kraft_version() > 0);
-                if seen.is_foreign() { None } else { other_voters(mirror, view.voters) }
+                if seen.is_foreign() { early_campaign(mirror) } else { other_voters(mirror, view.voters) }
             }
             ObservedEvent::KraftVersion(level) => other_version(mirror, level),
             ObservedEvent::ToldVoters { voters, kraft_version } => {
@@ -64,6 +68,13 @@ fn other_voters(mirror: &Mirror, own: &VoterSet) -> Option<Kind> {
         voter_nodes: nodes(mirror.voters()),
         voters_offset: mirror.voters.records().last().map(|record| record.offset),
     })
+}
+
+fn early_campaign(mirror: &Mirror) -> Option<Kind> {
+    let state = mirror.state.filter(|state| state.role == RoleKind::Candidate)?;
+    let voters_offset = mirror.voters.queued().get(mirror.voters.records().len())?.offset;
+    (mirror.promises.applies_before_campaign && Some(voters_offset) < state.high_watermark)
+        .then_some(Kind::CampaignsBeforeApplying { epoch: state.epoch, voters_offset })
 }
 
 fn other_version(mirror: &Mirror, level: i16) -> Option<Kind> {

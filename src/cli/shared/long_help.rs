@@ -113,6 +113,7 @@ Circumstances of the accused node (for idle_ticks, its role and voters count at 
   power_lost                  its power has failed at least once
   new_disk                    its disk has been replaced
   log_truncated               since its start, it has shortened its log or installed a snapshot
+  log_ends_at_own_snapshot    its log ends with the last snapshot that it has taken since its start
   log_not_grown               its log has not grown beyond the end that it had at its start
   epoch_has_had_leader        a leader has been elected in its epoch or a later one
 

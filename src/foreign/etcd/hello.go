@@ -32,7 +32,7 @@ func hello() string {
 		},
 		"promises": map[string][]string{
 			"calm_answers": {}, "prompt_handover": {}, "datagram_reads": {},
-			"confirmed_reads": {}, "caught_up_successor": {}, "handover_gives_up": {},
+			"confirmed_reads": {}, "caught_up_successor": {}, "handover_gives_up": {}, "applies_before_campaign": {},
 			"harmless_isolation": {"pre_vote", "check_quorum"}, "leader_steps_down": {"check_quorum"},
 		},
 	})

@@ -47,10 +47,11 @@ pub(crate) enum Promise {
     ConfirmedReads,
     CaughtUpSuccessor,
     HandoverGivesUp,
+    AppliesBeforeCampaign,
 }
 
 impl Promise {
-    pub(crate) const ALL: [Promise; 8] = [
+    pub(crate) const ALL: [Promise; 9] = [
         Promise::CalmAnswers,
         Promise::PromptHandover,
         Promise::HarmlessIsolation,
@@ -59,6 +60,7 @@ impl Promise {
         Promise::ConfirmedReads,
         Promise::CaughtUpSuccessor,
         Promise::HandoverGivesUp,
+        Promise::AppliesBeforeCampaign,
     ];
 
     /// Its name in `promises`.
@@ -72,6 +74,7 @@ impl Promise {
             Promise::ConfirmedReads => "confirmed_reads",
             Promise::CaughtUpSuccessor => "caught_up_successor",
             Promise::HandoverGivesUp => "handover_gives_up",
+            Promise::AppliesBeforeCampaign => "applies_before_campaign",
         }
     }
 
@@ -82,9 +85,11 @@ impl Promise {
             Promise::HarmlessIsolation => Evidence::ISOLATION,
             Promise::LeaderStepsDown => Evidence::STEP_DOWN,
             Promise::ConfirmedReads => Evidence::CONFIRMED_READS,
-            Promise::CalmAnswers | Promise::DatagramReads | Promise::CaughtUpSuccessor | Promise::HandoverGivesUp => {
-                Evidence::NONE
-            }
+            Promise::CalmAnswers
+            | Promise::DatagramReads
+            | Promise::CaughtUpSuccessor
+            | Promise::HandoverGivesUp
+            | Promise::AppliesBeforeCampaign => Evidence::NONE,
         }
     }
 }

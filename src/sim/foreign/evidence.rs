@@ -32,6 +32,7 @@ impl ForeignNodes<'_> {
             handover_ends_within: makes(Promise::HandoverGivesUp).then_some(timeouts),
             caught_up_successor: makes(Promise::CaughtUpSuccessor),
             confirmed_reads: makes(Promise::ConfirmedReads),
+            applies_before_campaign: makes(Promise::AppliesBeforeCampaign),
         }
     }
 

@@ -54,6 +54,8 @@ struct NodeHistory {
     log_end: Offset,
     /// Whether the process has shortened its log, or replaced it by a snapshot.
     has_truncated: bool,
+    /// The end of the last snapshot that the process has taken.
+    saved_end: Option<Offset>,
     /// The last role and epoch that the node reported; `None` while it is down.
     state: Option<(RoleKind, Epoch)>,
     /// The last epoch, also while the node is down.
@@ -121,6 +123,7 @@ impl Circumstances {
                 self.elections.is_dead_key_asked |= response.error == ErrorCode::InvalidVoterKey;
             }
             ObservedEvent::SnapshotNoted(SnapshotNote::Installed { .. }) => node.has_truncated = true,
+            ObservedEvent::SnapshotNoted(SnapshotNote::Saved { id, .. }) => node.saved_end = Some(id.end),
             ObservedEvent::Closed => node.is_shutting_down = true,
             ObservedEvent::Down { power } => {
                 self.is_power_lost_after_kill |= *power && node.was_killed;
@@ -266,6 +269,7 @@ const OF_NODE: &[(&str, OfNode)] = &[
     ("power_lost", |node, _| node.has_lost_power),
     ("new_disk", |node, _| node.has_new_disk),
     ("log_truncated", |node, _| node.has_truncated),
+    ("log_ends_at_own_snapshot", |node, _| node.saved_end == Some(node.log_end)),
     ("log_not_grown", |node, _| node.state.is_some() && !node.has_log_grown),
     ("epoch_has_had_leader", |node, run| node.epoch.is_some_and(|epoch| run.led >= Some(epoch))),
 ];
