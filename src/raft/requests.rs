@@ -92,7 +92,7 @@ impl Replica {
             self.ctx.election.vote = None;
         }
         let endpoint = request.endpoints.first().map(|listener| listener.endpoint.clone());
-        let is_repeated = request.epoch == self.ctx.election.epoch;
+        let is_repeated = (request.epoch, request.leader) == (self.ctx.election.epoch, self.ctx.election.leader);
         if !self.follow_message(request.epoch, Some(leader), endpoint) {
             return ErrorCode::InvalidRequest;
         }
