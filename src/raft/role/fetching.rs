@@ -5,7 +5,7 @@
 //! that all records below its offset are. The golden script `a_follower_fetches_only_what_it_can_vouch_for` shows the
 //! reason.
 
-use crate::ids::{Epoch, Offset, ReplicaKey};
+use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::plant::Plant;
 use crate::raft::calls::{Peer, SentRequest};
 use crate::raft::context::Context;
@@ -71,7 +71,13 @@ fn send_to_any_bootstrap(ctx: &mut Context, offset: Offset, besides: Option<Peer
     if peers.is_empty() {
         return false;
     }
-    let first = ctx.prng.below(peers.len() as u64) as usize;
+    let mut first = ctx.prng.below(peers.len() as u64) as usize;
+    // All voters may have moved, and each silent address costs a request timeout. Only voters search for them (R26).
+    let is_silent = |(id, in_a_row): &(ReplicaId, u32)| peers[first] == Peer::Replica(*id) && *in_a_row >= 2;
+    let servers = ctx.remote_voters().count()..peers.len();
+    if !ctx.is_voter() && !servers.is_empty() && ctx.unanswered.iter().any(is_silent) && ctx.prng.below(4) > 0 {
+        first = servers.start + ctx.prng.below(servers.len() as u64) as usize;
+    }
     peers.rotate_left(first);
     let mut ready = peers.into_iter().filter(|peer| ctx.calls.is_ready(*peer) && Some(*peer) != besides);
     let Some((peer, to)) = ready.find_map(|peer| Some((peer, ctx.destination(peer)?))) else { return false };
