@@ -67,11 +67,11 @@ fn the_rules_on_snapshots_and_voters_catch_mistakes_in_etcd() {
         are_caught(
             "voters",
             &[
-                ("etcd: the term before an append", "cleaned_diverging_tails", 1, "offset_and_epoch_identify_content"),
+                ("etcd: the term before an append", "cleaned_diverging_tails", 4, "offset_and_epoch_identify_content"),
                 ("etcd: an old snapshot is installed", "dense_datagrams", 62, "never_panics"),
                 ("etcd: a snapshot lacks the outgoing", "tail_reads", 1, "voters_follow_log"),
                 ("etcd: two changes of voters", "tail_reads", 1, "voters_change_one_by_one"),
-                ("etcd: a leader that has removed itself", "tail_reads", 1, "voter_changes_finish"),
+                ("etcd: a leader that has removed itself", "tail_reads", 17, "voter_changes_finish"),
                 ("etcd: a learner campaigns", "low_limits", 1, "roles_are_valid"),
                 (
                     "etcd: the outgoing voters have no part in a commit",
@@ -94,12 +94,13 @@ fn etcd_is_held_to_its_promises() {
             "promises",
             &[
                 ("etcd: a follower's read is never", "late_fetches_confirm_nothing", 1, "operations_finish"),
-                ("etcd: voters refuse the target", "cleaned_voter_changes", 1, "handover_is_prompt"),
+                ("etcd: voters refuse the target", "cleaned_voter_changes", 6, "handover_is_prompt"),
                 ("etcd: a transfer to a follower that is behind", "dense_clients", 15, "handover_is_prompt"),
                 ("etcd: a leader without a majority", "late_fetches_confirm_nothing", 1, "cut_off_leader_steps_down"),
                 ("etcd: a new leader reads before", "late_fetches_confirm_nothing", 1, "tail_reads_linearizable"),
                 ("etcd: a new leader drops reads", "late_fetches_confirm_nothing", 1, "operations_finish"),
                 ("etcd: a voter that hears its leader", "check_calm", 25, "cut_off_follower_disturbs_nobody"),
+                ("etcd: a node campaigns before", "dense_voters", 16, "voters_follow_log"),
             ],
         );
     }
@@ -118,8 +119,8 @@ pub fn findings(core: &str, scenario: &str, seed: &str) -> Vec<String> {
 #[test]
 fn etcd_has_the_stale_read_until_version_3_7() {
     if is_there("etcd:3.6.0", &["go"]) {
-        assert_eq!(findings("etcd:3.6.0", "late_duplicates", "4"), ["repeated_read_confirms_later_reads"]);
-        assert_eq!(findings("etcd:3.7.0", "late_duplicates", "4"), [""; 0]);
+        assert_eq!(findings("etcd:3.6.0", "late_duplicates", "3"), ["repeated_read_confirms_later_reads"]);
+        assert_eq!(findings("etcd:3.7.0", "late_duplicates", "3"), [""; 0]);
         assert_eq!(findings("etcd", "leader_demotes_itself", "2"), ["demoted_leader_blocks_election"]);
     }
 }

@@ -188,6 +188,7 @@ pub const MISTAKES: &[Mistake] = &[
     etcd("etcd: the outgoing voters have no part in an election", "quorum/joint.go", 65, Condition(true)),
     etcd("etcd: a joint configuration is never left (477ebd8)", "raft.go", 742, Condition(false)),
     etcd("etcd: a learner campaigns", "raft.go", 1948, Swap("!pr.IsLearner", "true")),
+    etcd("etcd: a node campaigns before it has applied a change", "raft.go", 983, Condition(false)),
     etcd("etcd: a leader that has removed itself stays (raft#79)", "raft.go", 2002, Condition(false)),
 
     adapter("etcd's adapter: a snapshot lacks the state (dragonboat 7d5dc73)", "snapshots.go", "nil, n.clients.digest)", "nil, 0)"),

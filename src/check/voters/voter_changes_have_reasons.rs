@@ -58,7 +58,8 @@ impl BuiltIn for VoterChangesHaveReasons {
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let Some(mirror) = seen.ledger.node(seen.observation.node) else { return Ok(()) };
         let process = of_node(&mut self.nodes, seen.observation.node);
-        let is_voter = |end| mirror.key.is_some_and(|key| mirror.voters.before(|it| it.offset < end).contains(key));
+        // A static list admits every key, also a new one that has yet to replace the former.
+        let is_voter = |end| mirror.voters.before(|it| it.offset < end).keys().any(|key| Some(key) == mirror.key);
         match seen.observation.what {
             ObservedEvent::Down { .. } => *process = Process::default(),
             ObservedEvent::ChangeArrived { change } => process.on_request(change),

@@ -229,11 +229,12 @@ impl Settle {
     }
 
     /// Whether all nodes know where the others listen, or have had enough time to learn it. A node that still does not
-    /// know it is left to the examiner, which compares the node's answer to Metadata with the truth.
+    /// know it is left to the examiner, which compares the node's answer to Metadata with the truth. Where addresses
+    /// change, a node may know a former one until it asks again.
     fn is_informed(&self, hosts: &[Host], now: Instant, plan: &Plan) -> bool {
         let learn_within = plan.settings.request_timeout + LISTENERS_WITHIN;
         self.agreed_since.is_some_and(|since| now.since(since) >= learn_within)
-            || hosts.iter().filter_map(Host::node).all(Node::knows_listeners)
+            || !plan.varies_addresses() && hosts.iter().filter_map(Host::node).all(Node::knows_listeners)
     }
 }
 

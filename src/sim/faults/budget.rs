@@ -56,6 +56,21 @@ impl World<'_> {
         self.keeps_majorities(Some(node), None)
     }
 
+    /// Whether an uncommitted voter record names a node that is in a later epoch without it. Raft may then need every voter:
+    ///
+    /// 1. Node 1 of the voters 1, 2 and 3 adds node 4, and no other node gets the record.
+    /// 2. Node 2 leads the next epoch, only node 4 gets its first record, and node 2 stays away or loses data.
+    /// 3. Node 4 refuses its vote to node 1, which refuses it to node 3. Node 4 is no voter by its own log, and never campaigns.
+    fn is_open_set_outvoted(&self) -> bool {
+        let ledger = self.run_judge.judge().ledger();
+        ledger.voter_records().iter().filter(|record| record.offset >= ledger.committed_end()).any(|record| {
+            record.voters.keys().filter_map(|key| self.hosts.get(key.id.0 as usize)).any(|host| {
+                let log = host.marks.view().log;
+                log.at(record.offset) != Some(record.batch) && log.last().is_some_and(|last| last.epoch > record.epoch)
+            })
+        })
+    }
+
     fn may_harm(&self, victim: HostId, list_survives: impl Fn(&Roster) -> bool) -> bool {
         let list = Roster::initial(&self.plan);
         let is_listed = list.is_voter(victim) && self.hosts.iter().any(|host| host.identity.has_list);
@@ -65,6 +80,9 @@ impl World<'_> {
 
     /// Whether every possible set keeps its majority, with this further victim or this further request.
     fn keeps_majorities(&self, victim: Option<HostId>, request: Option<&VoterChange>) -> bool {
+        if victim.is_some() && self.is_open_set_outvoted() {
+            return false;
+        }
         let requests: Vec<VoterChange> = self.open_changes().into_iter().chain(request.cloned()).collect();
         // An upgrade records the key that each node has last reported. Until some time after the faults, that may be a former one.
         let timeouts = self.plan.settings.fetch_timeout + self.plan.settings.request_timeout;
