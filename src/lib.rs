@@ -1,6 +1,6 @@
 //! kraftbed finds bugs in Raft implementations by running them in a deterministic simulator. It runs Apache Kafka's
-//! KRaft, etcd's raft, hashicorp/raft, raft-rs, openraft, its own KRaft node, or your Raft. Yours can use goroutines or
-//! tokio; in any other language, it must work without threads or a clock of its own.
+//! KRaft, etcd's raft, hashicorp/raft, raft-rs, openraft, its own KRaft node, or your Raft. Yours can be Go with
+//! goroutines, Rust with tokio, or code in any language that works without threads or a clock of its own.
 //!
 //! # Entry points
 //!

@@ -158,7 +158,7 @@ kinds! { on node;
 
     // reads_are_confirmed
     ReadUnconfirmed "read_not_confirmed" { waited: Duration }
-        ("node {node} answers a read {waited:?} after it arrived, but no majority of the voters has confirmed the leader since then")
+        ("node {node} answers a read {waited:?} after it received it, but no majority of the voters has confirmed the leader since then")
         [rule: "A linearizable read is answered only when a leader has got messages of its epoch from a majority of the voters, \
                 each sent after the read arrived. Otherwise another leader may have committed further records."]
         [remedy: "node {node} waits for newer messages of the voters"]

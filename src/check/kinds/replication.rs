@@ -159,16 +159,16 @@ kinds! { on node;
 
     // commits_are_acknowledged
     CommitNotAcknowledged "commit_not_acknowledged" { offset: Offset, epoch: Epoch, matching_nodes: Vec<usize>, voter_nodes: Vec<usize> }
-        ("node {node} commits offset {offset} in epoch {epoch}, but knows only of {matching_nodes:?} among the voters {voter_nodes:?} \
-          that they have it")
+        ("node {node} commits offset {offset} in epoch {epoch}, but of the voters {voter_nodes:?} only {matching_nodes:?} have \
+          acknowledged it")
         [rule: "A leader commits a record only when a majority of the current voters has told it, in its own epoch, that their logs \
                 match its own up to that record. During a joint change it needs a majority of each set."]
         [remedy: "node {node} waits until more voters have acknowledged offset {offset}"]
 
     // followers_rely_on_leader
     AcknowledgedUnproved "acknowledged_without_proof" { offset: Offset, record_epoch: Epoch, leader_node: usize, epoch: Epoch, proved_offset: Offset }
-        ("node {node} acknowledges its log below {offset}, which ends in epoch {record_epoch}, to the leader {leader_node} of epoch \
-          {epoch}; that leader has proved a match only below {proved_offset}")
+        ("node {node} acknowledges offset {offset}, a record of epoch {record_epoch}, to the leader {leader_node} of epoch \
+          {epoch}; that leader's messages show that the logs match only below {proved_offset}")
         [rule: "A follower acknowledges only entries that it has committed, or that a message of this leader has proved to match. \
                 Further entries of an earlier leader may differ from those of this one."]
         [remedy: "node {node} acknowledges the end of the leader's message, and not the end of its own log"]

@@ -56,8 +56,8 @@ kinds! { on node;
         [rule: "A replica fetches from the end of its log, because the leader counts all records below that offset as stored."]
         [was: "fetch_not_durable"]
     AcknowledgedOtherEntry "acknowledged_other_entry" { offset: Offset, epoch: Epoch, leader_node: usize, disk_epoch: Epoch }
-        ("node {node} acknowledges offset {offset} to node {leader_node}, which has an entry of epoch {epoch} there, but has \
-          another one of epoch {disk_epoch}")
+        ("node {node} acknowledges offset {offset} to node {leader_node}, but has an entry of epoch {disk_epoch} there, and \
+          node {leader_node} one of epoch {epoch}")
         [rule: "A follower acknowledges an offset only if its log equals the leader's up to there."]
     FetchOfOtherEpoch "fetch_of_another_epoch" { offset: Offset, epoch: Epoch, disk_epoch: Epoch }
         ("node {node} fetches from {offset} after a record of epoch {epoch}, but has one of epoch {disk_epoch} there")

@@ -100,7 +100,7 @@ mod tests {
         assert!(commits_after(1, 2, Content::Position(Offset(1))).is_err());
         assert_eq!(
             commits_after(3, 2, matches).unwrap_err().message,
-            "node 0 commits offset 0 in epoch 2, but knows only of [0] among the voters [0, 1, 2] that they have it"
+            "node 0 commits offset 0 in epoch 2, but of the voters [0, 1, 2] only [0] have acknowledged it"
         );
     }
 }

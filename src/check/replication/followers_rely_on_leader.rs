@@ -102,7 +102,7 @@ impl FollowersRelyOnLeader {
         let proved_offset = if proofs.epoch == epoch { proofs.end } else { Offset::ZERO };
         let record_epoch = epoch_before(disk.log, end)?;
         (end > proved_offset.max(self.commits[node]) && record_epoch != epoch).then_some(Kind::AcknowledgedUnproved {
-            offset: end,
+            offset: Offset(end.0.saturating_sub(1)),
             record_epoch,
             leader_node,
             epoch,

@@ -112,12 +112,20 @@ impl Declared {
         let known = Vec::from_iter(Feature::ALL.iter().map(|feature| feature.name()));
         let listed = greeting[0]["features"].as_array().into_iter().flatten().filter_map(Value::as_str);
         let mut warnings = Vec::from_iter(listed.filter_map(|name| misspelt("feature", name, &known)));
+        let unlisted = [Feature::Settings, Feature::Promises].into_iter().filter(|it| !features.contains(it));
+        for name in unlisted.map(Feature::name).filter(|name| greeting[0][name].is_object()) {
+            warnings.push(format!("`hello_ok` has `{name}`, which is ignored unless `features` lists \"{name}\""));
+        }
         let mut promises = Vec::new();
         for (name, switches) in fields(Feature::Promises)? {
             let switches: Vec<String> = serde_json::from_value(switches.clone()).map_err(|_| {
                 format!("the promise `{name}` has {switches}, expected a list of the flags that it needs")
             })?;
             warnings.extend(misspelt("promise", &name, &Promise::ALL.map(Promise::name)));
+            for flag in switches.iter().filter(|flag| !settings.contains_key(*flag)) {
+                warnings
+                    .push(format!("the promise `{name}` needs the flag `{flag}`, which `settings` does not declare"));
+            }
             // A later version may know more promises.
             promises.extend(Promise::ALL.into_iter().find(|it| it.name() == name).map(|promise| (promise, switches)));
         }
@@ -242,5 +250,21 @@ mod tests {
     #[test]
     fn fields_without_their_feature_are_ignored() {
         assert!(Declared::parse(br#"[{"settings":7,"promises":"none"}]"#).expect("a greeting").settings.is_empty());
+    }
+
+    #[test]
+    fn a_promise_that_would_never_be_demanded_gets_a_warning() {
+        let warnings = |features: &str, flags: &str| {
+            let greeting = format!(r#"[{{"features":[{features}],"promises":{{"confirmed_reads":[{flags}]}}}}]"#);
+            Declared::parse(greeting.as_bytes()).unwrap().warnings.join("\n")
+        };
+        assert_eq!(warnings(r#""promises""#, ""), "");
+        assert_eq!(
+            warnings("", ""),
+            "`hello_ok` has `promises`, which is ignored unless `features` lists \"promises\""
+        );
+        assert!(
+            warnings(r#""promises""#, r#""read_index""#).ends_with("`read_index`, which `settings` does not declare")
+        );
     }
 }
