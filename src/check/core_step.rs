@@ -5,13 +5,17 @@
 
 use std::time::Duration;
 
+use crate::ids::Epoch;
+
 /// A node with another core is about to handle an input.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct CoreStep {
     /// The running time of the process, up to this step.
     pub running: Duration,
     /// Whether the input may make a leader hand its leadership over: `resign`, `shutdown` or `change_voters`.
     pub may_hand_over: bool,
+    /// If the step before handled a message whose epoch Raft has a node adopt: the sender and that epoch.
+    pub last_told: Option<(usize, Epoch)>,
 }
 
 /// The promises of a node's core that hold during the faults, too.
@@ -27,4 +31,8 @@ pub(crate) struct Promises {
     pub confirmed_reads: bool,
     /// It campaigns only when it has applied the changes of voters that it knows to be committed.
     pub applies_before_campaign: bool,
+    /// It moves to a later epoch in the step that handles a message of that epoch.
+    pub adopts_epochs: bool,
+    /// As a follower it commits only entries that its leader has proved to match.
+    pub proved_commits: bool,
 }

@@ -280,7 +280,7 @@ impl Stage {
 
     /// A node with another core has run for so many milliseconds, and is about to handle a tick.
     pub(crate) fn core_ticks(&mut self, node: usize, millis: u64) -> Result<(), Violation> {
-        let step = CoreStep { running: Duration::from_millis(millis), may_hand_over: false };
+        let step = CoreStep { running: Duration::from_millis(millis), ..CoreStep::default() };
         self.see(node, ObservedEvent::CoreStep(&step))
     }
 

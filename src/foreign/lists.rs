@@ -100,7 +100,7 @@ pub(crate) fn numbers(name: &str) -> &'static [&'static str] {
             "send_delay_ms",
         ],
         "etcd" => {
-            &["apply_bytes", "apply_ticks", "entries_kept", "inflight_bytes", "inflight_messages", "message_bytes"]
+            &["apply_bytes", "entries_kept", "inflight_bytes", "inflight_messages", "message_bytes", "stall_ticks"]
         }
         "raft-rs" => &["inflight_messages", "message_bytes"],
         _ => &[],

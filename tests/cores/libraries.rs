@@ -67,11 +67,13 @@ fn the_rules_on_snapshots_and_voters_catch_mistakes_in_etcd() {
         are_caught(
             "voters",
             &[
-                ("etcd: the term before an append", "cleaned_diverging_tails", 4, "offset_and_epoch_identify_content"),
+                ("etcd: the term before an append", "cleaned_diverging_tails", 17, "offset_and_epoch_identify_content"),
+                ("etcd: a new leader trusts", "dense_elections", 19, "followers_rely_on_leader"),
+                ("etcd: replaced entries", "dense_resignations", 325, "said_only_durable"),
                 ("etcd: an old snapshot is installed", "dense_datagrams", 62, "never_panics"),
                 ("etcd: a snapshot lacks the outgoing", "tail_reads", 1, "voters_follow_log"),
                 ("etcd: two changes of voters", "tail_reads", 1, "voters_change_one_by_one"),
-                ("etcd: a leader that has removed itself", "tail_reads", 17, "voter_changes_finish"),
+                ("etcd: a leader that has removed itself", "tail_reads", 33, "voter_changes_finish"),
                 ("etcd: a learner campaigns", "low_limits", 1, "roles_are_valid"),
                 (
                     "etcd: the outgoing voters have no part in a commit",
@@ -100,7 +102,8 @@ fn etcd_is_held_to_its_promises() {
                 ("etcd: a new leader reads before", "late_fetches_confirm_nothing", 1, "tail_reads_linearizable"),
                 ("etcd: a new leader drops reads", "late_fetches_confirm_nothing", 1, "operations_finish"),
                 ("etcd: a voter that hears its leader", "check_calm", 25, "cut_off_follower_disturbs_nobody"),
-                ("etcd: a node campaigns before", "dense_voters", 16, "voters_follow_log"),
+                ("etcd: a node campaigns before", "dense_voters", 58, "voters_follow_log"),
+                ("etcd: a refused pre-vote", "dense_voters", 1, "epochs_and_votes_move_forward"),
             ],
         );
     }

@@ -167,6 +167,8 @@ pub const MISTAKES: &[Mistake] = &[
     etcd("etcd: bytes in flight are not reset (e419ba5)", "tracker/inflights.go", 142, Remove),
     etcd("etcd: uncommitted bytes leak (a370b6f)", "raft.go", 2123, Remove),
     etcd("etcd: a pre-vote raises the term", "raft.go", 1116, Insert("r.becomeFollower(m.GetTerm(), None)")),
+    etcd("etcd: a refused pre-vote does not raise the term", "raft.go", 1117, Swap("!m.GetReject()", "true")),
+    etcd("etcd: replaced entries count as being written", "log_unstable.go", 220, Swap("min", "max")),
     etcd("etcd: a pre-vote is granted with the old term (d4471b2)", "raft.go", 1252, Swap("m.Term", "new(r.Term)")),
     etcd("etcd: a pre-candidate remembers its leader (a0f9a7b)", "raft.go", 928, Remove),
     etcd("etcd: a voter that hears its leader grants votes", "raft.go", 1104, Condition(false)),

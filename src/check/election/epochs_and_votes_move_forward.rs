@@ -5,11 +5,12 @@
 //! leader is forgotten only by a restarted candidate of the same epoch. A node starts at or above its durable epoch.
 //! And no epoch comes from nowhere: the first node that reaches it campaigns, has resigned the one before, or recovers
 //! (R11: the leader of the one before cannot end that). A pre-vote begins no epoch (KIP-996).
+//! A core that promises `adopts_epochs` is in the epoch of a message when it has handled that message (Raft figure 2).
 //!
 //! Source: Kafka's `MonotonicEpoch`. The plant it is made for: a BeginQuorumEpoch of
 //! the same epoch that erases the recorded vote.
 
-use crate::check::event::Seen;
+use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::ledger::Election;
 use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, Interests};
@@ -72,12 +73,20 @@ impl BuiltIn for EpochsAndVotesMoveForward {
     };
 
     fn interests(&self) -> Interests {
-        Interests::ELECTION | Interests::QUORUM_STATE | Interests::STARTED
+        Interests::ELECTION | Interests::QUORUM_STATE | Interests::STARTED | Interests::CORE_STEP
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
+        if let ObservedEvent::CoreStep(step) = seen.observation.what {
+            return match (step.last_told, mirror.state.map(|state| state.epoch)) {
+                (Some((sender_node, epoch)), Some(own_epoch)) if mirror.promises.adopts_epochs && own_epoch < epoch => {
+                    self.violated(seen, Kind::EpochNotAdopted { epoch, sender_node, own_epoch })
+                }
+                _ => Ok(()),
+            };
+        }
         self.moves += 1;
         let disk = seen.observation.disks.of(node);
         let damage = disk.map_or(Damage::None, |disk| disk.damage);
@@ -117,10 +126,27 @@ impl BuiltIn for EpochsAndVotesMoveForward {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::core_step::{CoreStep, Promises};
     use crate::check::fixture::{Stage, key};
 
     fn stage() -> Stage {
         Stage::of(EpochsAndVotesMoveForward::default(), 3)
+    }
+
+    #[test]
+    fn a_core_that_promises_it_adopts_the_epoch_of_a_message() {
+        let stays_in_3_after = |epoch, adopts_epochs| {
+            let mut stage = stage();
+            stage.has_promised(1, Promises { adopts_epochs, ..Promises::default() });
+            stage.is(1, RoleKind::Candidate, 3)?;
+            stage.see(
+                1,
+                ObservedEvent::CoreStep(&CoreStep { last_told: Some((2, Epoch(epoch))), ..CoreStep::default() }),
+            )
+        };
+        stays_in_3_after(3, true).unwrap();
+        stays_in_3_after(4, false).unwrap();
+        assert!(stays_in_3_after(4, true).unwrap_err().message.ends_with("from node 2, and is still in epoch 3"));
     }
 
     #[test]

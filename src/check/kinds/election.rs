@@ -78,6 +78,11 @@ kinds! { on node;
         ("node {node}: epoch {from_epoch} fell to {to_epoch}")
         [rule: "The epoch of a running node never falls."]
         [remedy: "node {node} stays in epoch {from_epoch}"]
+    EpochNotAdopted "epoch_not_adopted" { epoch: Epoch, sender_node: usize, own_epoch: Epoch }
+        ("node {node} has handled a message of epoch {epoch} from node {sender_node}, and is still in epoch {own_epoch}")
+        [rule: "A node that learns of a later epoch moves to it. Otherwise a replaced leader goes on, or a node with the longest log \
+                never campaigns in an epoch that the others accept."]
+        [remedy: "node {node} becomes a follower in epoch {epoch}"]
     VoteChanged "vote_changed" { epoch: Epoch, from_node: Option<ReplicaId>, to_node: Option<ReplicaId> }
         ("node {node}: vote of epoch {epoch} changed from {} to {}", name(from_node), name(to_node))
         [rule: "A node keeps its vote until it enters a later epoch; only the winner may clear its own."]

@@ -172,6 +172,12 @@ kinds! { on node;
         [rule: "A follower acknowledges only entries that it has committed, or that a message of this leader has proved to match. \
                 Further entries of an earlier leader may differ from those of this one."]
         [remedy: "node {node} acknowledges the end of the leader's message, and not the end of its own log"]
+    CommittedUnproved "committed_without_proof" { offset: Offset, record_epoch: Epoch, epoch: Epoch, proved_offset: Offset }
+        ("node {node} commits offset {offset}, a record of epoch {record_epoch}, as a follower in epoch {epoch}; its leader's \
+          messages show that the logs match only below {proved_offset}")
+        [rule: "A follower takes its leader's high watermark only as far as a message of this leader has proved that the logs match. \
+                Further entries of an earlier leader may differ from those of this one."]
+        [remedy: "node {node} commits at most up to the end of the leader's message"]
     HighWatermarkUntold "high_watermark_without_confirmation" { high_watermark_offset: Offset, told_offset: Offset }
         ("node {node} raises its high watermark to {high_watermark_offset}, but no response that confirmed its log had more than \
           {told_offset}")

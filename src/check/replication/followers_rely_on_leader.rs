@@ -2,7 +2,7 @@
 //!
 //! - A follower that is sent entries acknowledges an offset only if it has committed it, if its entry there is of the leader's epoch, or
 //!   if a message of that leader reaches so far and continues the follower's log. Otherwise the entries may be those of an earlier
-//!   leader, although they are often right by chance.
+//!   leader, although they are often right by chance. A core that promises `proved_commits` commits no further either.
 //! - A follower that fetches raises its high watermark only to one that came with a confirmation of its log, or to the end of a snapshot.
 //!
 //! Source: Raft figure 2 (AppendEntries) and 5.3 (Log Matching); rule R3 of [`crate::raft`].
@@ -32,6 +32,13 @@ struct Proofs {
     end: Offset,
     /// The messages that reach further, and did not continue the follower's log so far.
     open: Vec<Entries>,
+}
+
+/// A record of an earlier epoch, behind the end of the leader's proofs.
+struct Unproved {
+    offset: Offset,
+    record_epoch: Epoch,
+    proved_offset: Offset,
 }
 
 impl BuiltIn for FollowersRelyOnLeader {
@@ -91,9 +98,35 @@ impl FollowersRelyOnLeader {
         epoch: Epoch,
         (leader_node, end): (usize, Offset),
     ) -> Option<Kind> {
+        let Unproved { offset, record_epoch, proved_offset } = self.unproved(seen, epoch, end)?;
+        Some(Kind::AcknowledgedUnproved { offset, record_epoch, leader_node, epoch, proved_offset })
+    }
+
+    fn on_high_watermark(&mut self, seen: &Seen<'_>) -> Option<Kind> {
+        let (mirror, state) = (seen.ledger.node(seen.observation.node)?, seen.state()?);
+        let (to, told_offset, epoch) = (state.high_watermark?, self.commits[seen.observation.node], state.epoch);
+        let follows = state.role == RoleKind::Follower && mirror.before.is_some_and(|it| it.role != RoleKind::Leader);
+        let found = if !follows {
+            None
+        } else if seen.ledger.is_shown(Evidence::WIRE) {
+            self.judged += 1;
+            (to > told_offset).then_some(Kind::HighWatermarkUntold { high_watermark_offset: to, told_offset })
+        } else if mirror.promises.proved_commits {
+            self.unproved(seen, epoch, to).map(|Unproved { offset, record_epoch, proved_offset }| {
+                Kind::CommittedUnproved { offset, record_epoch, epoch, proved_offset }
+            })
+        } else {
+            None
+        };
+        self.commits[seen.observation.node] = to.max(told_offset);
+        found
+    }
+
+    /// The node's record before `end`, unless the node knows that the leader of this epoch has it, too.
+    fn unproved(&mut self, seen: &Seen<'_>, epoch: Epoch, end: Offset) -> Option<Unproved> {
         let node = seen.observation.node;
         let (proofs, disk) = (of_node(&mut self.proofs, node), seen.observation.disks.of(node)?);
-        // A later leader may have changed the log since the core made the message.
+        // A later leader may have changed the log since the core made its decision.
         if proofs.epoch > epoch || disk.quorum.is_some_and(|quorum| quorum.epoch > epoch) {
             return None;
         }
@@ -101,25 +134,8 @@ impl FollowersRelyOnLeader {
         proofs.apply_to(disk.log);
         let proved_offset = if proofs.epoch == epoch { proofs.end } else { Offset::ZERO };
         let record_epoch = epoch_before(disk.log, end)?;
-        (end > proved_offset.max(self.commits[node]) && record_epoch != epoch).then_some(Kind::AcknowledgedUnproved {
-            offset: Offset(end.0.saturating_sub(1)),
-            record_epoch,
-            leader_node,
-            epoch,
-            proved_offset,
-        })
-    }
-
-    fn on_high_watermark(&mut self, seen: &Seen<'_>) -> Option<Kind> {
-        let (mirror, state) = (seen.ledger.node(seen.observation.node)?, seen.state()?);
-        let (to, told_offset) = (state.high_watermark?, self.commits[seen.observation.node]);
-        self.commits[seen.observation.node] = to.max(told_offset);
-        let follows = state.role == RoleKind::Follower && mirror.before?.role != RoleKind::Leader;
-        if !follows || !seen.ledger.is_shown(Evidence::WIRE) {
-            return None;
-        }
-        self.judged += 1;
-        (to > told_offset).then_some(Kind::HighWatermarkUntold { high_watermark_offset: to, told_offset })
+        let is_proved = end <= proved_offset.max(self.commits[node]) || record_epoch == epoch;
+        (!is_proved).then(|| Unproved { offset: Offset(end.0 - 1), record_epoch, proved_offset })
     }
 }
 
@@ -158,6 +174,7 @@ fn epoch_before(log: &MarkLog, end: Offset) -> Option<Epoch> {
 mod tests {
     use super::*;
     use crate::check::Violation;
+    use crate::check::core_step::Promises;
     use crate::check::fixture::{Stage, mark};
 
     /// Node 1 has three entries of epoch 1, gets a message of the leader of epoch 2, and acknowledges them all.
@@ -180,6 +197,22 @@ mod tests {
         assert!(acknowledges_after(entries(1, 2, 1)).unwrap_err().message.ends_with("a match only below 2"));
         assert!(acknowledges_after(entries(3, 3, 2)).is_err(), "the leader has another entry before offset 3");
         assert!(acknowledges_after(entries(9, 9, 1)).is_err(), "the follower has no entry before offset 9");
+    }
+
+    #[test]
+    fn a_follower_that_is_sent_entries_commits_only_those_that_are_proved() {
+        let commits_after = |content| {
+            let mut stage = Stage::of(FollowersRelyOnLeader::default(), 3);
+            stage.shows_only(Evidence::MESSAGES);
+            stage.has_promised(1, Promises { proved_commits: true, ..Promises::default() });
+            stage.node(1).write(&[mark(0, 1, 1), mark(1, 2, 1), mark(2, 3, 1)]).sync();
+            stage.follows(1, 0, 2)?;
+            stage.deliver(1, 0, 2, content)?;
+            stage.node(1).high_watermark(3);
+            stage.step(1)
+        };
+        commits_after(entries(1, 3, 1)).unwrap();
+        assert!(commits_after(entries(1, 2, 1)).unwrap_err().message.starts_with("node 1 commits offset 2, a record"));
     }
 
     #[test]

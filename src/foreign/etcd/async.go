@@ -6,16 +6,44 @@ import (
 )
 
 // With the setting async_storage, the core asks for its writes and for the work of its state machine by messages. The writes are
-// made at once. The state machine is sometimes late, so that entries are committed and not applied for up to apply_ticks.
+// made at once, but the core sometimes learns that late, so that it replaces entries and snapshots that it believes to be in
+// progress. The state machine is sometimes late, too.
 
-// lateEntries is a MsgStorageApply, and the ticks that it still waits.
-type lateEntries struct {
-	request *pb.Message
-	ticks   uint64
+// thread is a queue of messages that sometimes stalls for up to stall_ticks.
+type thread struct {
+	waiting      []*pb.Message
+	stalledTicks uint64
 }
 
-// lateOneIn is the share of the requests that are late. Later ones wait behind them.
-const lateOneIn = 4
+const (
+	// lateOneIn is the share of the messages that begin a stall. Every snapshot does, because they are rare.
+	lateOneIn = 4
+	// clientWaitTicks ends a stall that keeps a client waiting. Two of them must fit into the promise calm_answers.
+	clientWaitTicks = 3
+)
+
+func (n *node) enqueue(t *thread, m *pb.Message) {
+	if m.Snapshot != nil || n.promptTicks == 0 && n.random.Uint64()%lateOneIn == 0 {
+		t.stalledTicks = 1 + n.random.Uint64()%max(1, n.settings.number("stall_ticks", 1))
+		n.promptTicks = t.stalledTicks
+	}
+	t.waiting = append(t.waiting, m)
+}
+
+func (t *thread) tick(isAwaited bool) {
+	if isAwaited {
+		t.stalledTicks = min(t.stalledTicks, clientWaitTicks)
+	}
+	t.stalledTicks--
+}
+
+// due takes the messages out, unless the thread is stalled.
+func (t *thread) due() (messages []*pb.Message) {
+	if t.stalledTicks == 0 {
+		messages, t.waiting = t.waiting, nil
+	}
+	return messages
+}
 
 // route sends a message of the core, or the responses that waited for a write. The journal has synced that write.
 func (n *node) route(m *pb.Message) {
@@ -27,61 +55,61 @@ func (n *node) route(m *pb.Message) {
 			}
 		}
 	case raft.LocalApplyThread:
-		late := lateEntries{request: m}
-		if len(n.unapplied) == 0 && n.promptTicks == 0 && n.random.Uint64()%lateOneIn == 0 {
-			late.ticks = 1 + n.random.Uint64()%max(1, n.settings.number("apply_ticks", 1))
-			n.promptTicks = late.ticks
-		}
-		n.unapplied = append(n.unapplied, late)
+		n.enqueue(&n.applier, m)
 	default:
 		n.send(m)
 	}
 }
 
-// finishWrites tells the core that its writes are done, and applies the entries that are not late.
+// finishWrites gives the core its own votes and acknowledgements. Only the notice that its writes are done may be late.
 func (n *node) finishWrites(ready *raft.Ready) {
 	for _, m := range ready.Messages {
-		if get(m.To) == raft.LocalAppendThread {
-			n.respond(pointer(m))
+		for _, response := range m.Responses {
+			if get(response.Type) == pb.MsgStorageAppendResp {
+				n.enqueue(&n.writer, pointer(response))
+			} else if get(m.To) == raft.LocalAppendThread && get(response.To) == get(m.From) {
+				_ = n.core.Step(response) // An error says that the message is of no use any more.
+			}
 		}
 	}
-	n.applyWaiting()
+	n.runThreads()
 }
 
-// respond gives the core its own responses to a request.
-func (n *node) respond(request *pb.Message) {
-	for _, response := range request.Responses {
-		if get(response.To) == get(request.From) {
-			_ = n.core.Step(response) // An error says that the message is of no use any more.
-		}
+func (n *node) runThreads() {
+	for _, done := range n.writer.due() {
+		_ = n.core.Step(pass(done))
 	}
-}
-
-func (n *node) applyWaiting() {
-	for len(n.unapplied) > 0 && n.unapplied[0].ticks == 0 {
-		request := n.unapplied[0].request
-		n.unapplied = n.unapplied[1:]
+	for _, request := range n.applier.due() {
 		n.tellView()
 		n.apply(request.Entries)
 		n.clients.confirm(nil)
-		n.respond(request)
+		for _, response := range request.Responses {
+			_ = n.core.Step(response)
+		}
 	}
 }
 
-// applyDue counts a tick.
-func (n *node) applyDue() {
-	if len(n.unapplied) > 0 {
-		n.unapplied[0].ticks--
-		n.applyWaiting()
-		n.work()
-	} else if n.promptTicks > 0 {
+// tickThreads keeps a leader that hears nobody stalled: its last entries are the ones that the next leader replaces.
+func (n *node) tickThreads() {
+	isAwaited := len(n.clients.appends)+len(n.clients.reads) > 0
+	switch {
+	case n.writer.stalledTicks > 0:
+		if n.hasHeardPeer || n.told.role != "leader" || len(n.members.Voters) == 1 {
+			n.writer.tick(isAwaited)
+		}
+	case n.applier.stalledTicks > 0:
+		n.applier.tick(isAwaited)
+	case n.promptTicks > 0:
 		n.promptTicks--
 	}
+	n.hasHeardPeer = false
+	n.runThreads()
+	n.work()
 }
 
 // applyAll comes before a snapshot of the leader. The core takes its members at once, so no earlier change may follow.
 func (n *node) applyAll() {
-	for len(n.unapplied) > 0 {
-		n.applyDue()
-	}
+	n.applier.stalledTicks = 0
+	n.runThreads()
+	n.work()
 }

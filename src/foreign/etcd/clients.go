@@ -170,10 +170,12 @@ func (c *clients) confirm(states []raft.ReadState) {
 	c.reads = waiting
 }
 
+// answerRead ends at the confirmed index where it can. Later entries of the state machine would hide an index that is too low.
 func (c *clients) answerRead(open openRead) {
-	c.out.tell("read_ok").number("in_reply_to", open.id).number("end", c.end())
+	end := max(open.index, c.told)
+	c.out.tell("read_ok").number("in_reply_to", open.id).number("end", end)
 	c.out.beginArray("records")
-	for ; open.limit > 0 && c.told < c.end(); c.told++ {
+	for ; open.limit > 0 && c.told < end; c.told++ {
 		if value := c.values[c.told-c.start]; value != nil {
 			c.out.record(c.told, value)
 		}

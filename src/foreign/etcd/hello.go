@@ -28,11 +28,12 @@ func hello() string {
 			"pre_vote": []bool{false, true}, "check_quorum": []bool{false, true}, "joint_always": []bool{false, true},
 			"message_bytes": []int{16, 1 << 20}, "inflight_messages": []int{1, 32}, "inflight_bytes": []int{256, 1 << 24},
 			"entries_kept": []int{0, 255}, "apply_bytes": []int{16, 1 << 20},
-			"async_storage": []bool{false, true}, "apply_ticks": []int{1, 15},
+			"async_storage": []bool{false, true}, "stall_ticks": []int{1, 15},
 		},
 		"promises": map[string][]string{
 			"calm_answers": {}, "prompt_handover": {}, "datagram_reads": {},
 			"confirmed_reads": {}, "caught_up_successor": {}, "handover_gives_up": {}, "applies_before_campaign": {},
+			"adopts_epochs": {}, "proved_commits": {},
 			"harmless_isolation": {"pre_vote", "check_quorum"}, "leader_steps_down": {"check_quorum"},
 		},
 	})

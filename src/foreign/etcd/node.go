@@ -32,10 +32,12 @@ type node struct {
 	unsavedBytes uint64
 	// The snapshots that were sent since the last tick.
 	snapshotsSent []sentSnapshot
-	// With the setting async_storage, the committed entries that wait for the state machine.
-	unapplied []lateEntries
-	// After a delay the state machine is prompt for as many ticks, so that it catches up.
+	// With the setting async_storage: the notices of finished writes, and the committed entries for the state machine.
+	writer, applier thread
+	// After a stall both are prompt for as many ticks, so that they catch up.
 	promptTicks uint64
+	// Whether a message has arrived since the last tick.
+	hasHeardPeer bool
 }
 
 // view is what the core believes.
@@ -133,6 +135,7 @@ func (n *node) work() {
 func (n *node) receive(bytes []byte) {
 	received := &pb.Message{}
 	check(unmarshal(bytes, received))
+	n.hasHeardPeer = true
 	n.confirmSnapshots(get(received.From))
 	kind := get(received.Type)
 	if kind == pb.MsgSnap {
@@ -149,7 +152,7 @@ func (n *node) tick(now int64) {
 	if now < n.tickAt {
 		return
 	}
-	n.applyDue()
+	n.tickThreads()
 	n.reportSnapshots()
 	wasTransferring := n.core.BasicStatus().LeadTransferee != raft.None
 	n.core.Tick()

@@ -48,10 +48,12 @@ pub(crate) enum Promise {
     CaughtUpSuccessor,
     HandoverGivesUp,
     AppliesBeforeCampaign,
+    AdoptsEpochs,
+    ProvedCommits,
 }
 
 impl Promise {
-    pub(crate) const ALL: [Promise; 9] = [
+    pub(crate) const ALL: [Promise; 11] = [
         Promise::CalmAnswers,
         Promise::PromptHandover,
         Promise::HarmlessIsolation,
@@ -61,6 +63,8 @@ impl Promise {
         Promise::CaughtUpSuccessor,
         Promise::HandoverGivesUp,
         Promise::AppliesBeforeCampaign,
+        Promise::AdoptsEpochs,
+        Promise::ProvedCommits,
     ];
 
     /// Its name in `promises`.
@@ -75,6 +79,8 @@ impl Promise {
             Promise::CaughtUpSuccessor => "caught_up_successor",
             Promise::HandoverGivesUp => "handover_gives_up",
             Promise::AppliesBeforeCampaign => "applies_before_campaign",
+            Promise::AdoptsEpochs => "adopts_epochs",
+            Promise::ProvedCommits => "proved_commits",
         }
     }
 
@@ -89,7 +95,9 @@ impl Promise {
             | Promise::DatagramReads
             | Promise::CaughtUpSuccessor
             | Promise::HandoverGivesUp
-            | Promise::AppliesBeforeCampaign => Evidence::NONE,
+            | Promise::AppliesBeforeCampaign
+            | Promise::AdoptsEpochs
+            | Promise::ProvedCommits => Evidence::NONE,
         }
     }
 }

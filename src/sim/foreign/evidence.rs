@@ -33,6 +33,8 @@ impl ForeignNodes<'_> {
             caught_up_successor: makes(Promise::CaughtUpSuccessor),
             confirmed_reads: makes(Promise::ConfirmedReads),
             applies_before_campaign: makes(Promise::AppliesBeforeCampaign),
+            adopts_epochs: makes(Promise::AdoptsEpochs),
+            proved_commits: makes(Promise::ProvedCommits),
         }
     }
 

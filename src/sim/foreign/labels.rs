@@ -43,7 +43,14 @@ pub(crate) struct Labels {
     /// The text of each message, if the run is recorded.
     texts: BTreeMap<Bytes, String>,
     /// By sender and receiver: the latest messages, and those before them, each by the digest of its bytes.
-    sent: BTreeMap<(HostId, HostId), [BTreeMap<u64, Delivery>; 2]>,
+    sent: BTreeMap<(HostId, HostId), [BTreeMap<u64, Sent>; 2]>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Sent {
+    delivery: Delivery,
+    /// Whether the receiver may stay in an earlier epoch: a pre-vote begins none, and a node that hears its leader may ignore a candidate.
+    may_be_ignored: bool,
 }
 
 impl Label {
@@ -102,8 +109,18 @@ impl Labels {
         self.texts.get(message).cloned()
     }
 
-    /// The statement of a message that arrives. Equal messages count as sent when the last one was.
+    /// The statement of a message that arrives.
     pub(crate) fn delivery(&self, link: (HostId, HostId), message: &Bytes) -> Option<Delivery> {
+        Some(self.find(link, message)?.delivery)
+    }
+
+    /// The epoch that the receiver of a message must at least have after it.
+    pub(super) fn epoch_to_adopt(&self, link: (HostId, HostId), message: &Bytes) -> Option<Epoch> {
+        self.find(link, message).filter(|sent| !sent.may_be_ignored)?.delivery.epoch
+    }
+
+    /// Equal messages count as sent when the last one was.
+    fn find(&self, link: (HostId, HostId), message: &Bytes) -> Option<Sent> {
         let (sent, digest) = (self.sent.get(&link)?, Digest::of(message));
         sent.iter().find_map(|sent| sent.get(&digest)).copied()
     }
@@ -114,10 +131,14 @@ impl Labels {
             *earlier = std::mem::take(latest);
         }
         let (sender, epoch) = (ReplicaKey::of(ReplicaId(link.0.0)), label.epoch.map(Epoch));
-        let delivery = Delivery { sender, epoch, sent_at, content: label.content() };
+        let may_be_ignored = matches!(
+            (label.kind.as_str(), label.ok),
+            ("vote_request" | "pre_vote_request", _) | ("pre_vote_response", Some(true) | None)
+        );
+        let sent = Sent { delivery: Delivery { sender, epoch, sent_at, content: label.content() }, may_be_ignored };
         // A transport that sends a message again may no longer know what it means.
-        let known = latest.entry(Digest::of(message)).or_insert(delivery);
-        *known = if epoch.is_some() || known.epoch.is_none() { delivery } else { *known };
+        let known = latest.entry(Digest::of(message)).or_insert(sent);
+        *known = if epoch.is_some() || known.delivery.epoch.is_none() { sent } else { *known };
     }
 }
 

@@ -1,10 +1,12 @@
 //! Shows the judge the steps of a node with another core: their running time, and the reads and appends that promises are about.
 
 use std::collections::BTreeMap;
+use std::mem::replace;
 use std::time::Duration;
 
 use crate::check::core_step::CoreStep;
 use crate::check::event::ObservedEvent;
+use crate::ids::Epoch;
 use crate::sim::HostId;
 use crate::sim::foreign::gateway::Done;
 use crate::sim::foreign::messages::Fields;
@@ -21,6 +23,8 @@ pub(crate) struct Steps {
     idle_since: Option<Instant>,
     /// Its unanswered operations, by `msg_id`.
     open: BTreeMap<u64, Operation>,
+    /// See [`CoreStep::last_told`].
+    last_told: Option<(usize, Epoch)>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -34,6 +38,12 @@ impl World<'_> {
     pub(super) fn begin_core_step(&mut self, host: HostId, kind: &str, fields: &Fields<'_>) {
         let (now, clock) = (self.now, self.hosts[host].clock.read(self.now).monotonic);
         let is_held_up = self.has_waiting_tasks(host);
+        let told = match *fields {
+            Fields::Message { src, ref bytes } => {
+                self.foreign_nodes.labels.epoch_to_adopt((HostId(src), host), &bytes.0).map(|it| (src as usize, it))
+            }
+            _ => None,
+        };
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         let (steps, until) = (&mut node.steps, node.next.map_or(clock, |next| next.min(clock)));
         steps.running += steps.idle_since.take().filter(|_| !is_held_up).map_or(Duration::ZERO, |it| until.since(it));
@@ -43,7 +53,7 @@ impl World<'_> {
             _ => {}
         }
         let may_hand_over = matches!(kind, "resign" | "shutdown" | "change_voters");
-        let step = CoreStep { running: steps.running, may_hand_over };
+        let step = CoreStep { running: steps.running, may_hand_over, last_told: replace(&mut steps.last_told, told) };
         self.run_judge.show(&self.hosts, now, Some(host), ObservedEvent::CoreStep(&step));
         if let Fields::Read { .. } = fields {
             self.run_judge.show(&self.hosts, now, Some(host), ObservedEvent::ReadArrived);

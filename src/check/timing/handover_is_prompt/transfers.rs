@@ -74,7 +74,7 @@ mod tests {
         stage.has_promised(0, Promises { caught_up_successor: true, handover_ends_within, ..Promises::default() });
         stage.deliver(0, 1, 2, Content::Match(Offset(3))).unwrap();
         stage.deliver(0, 2, 2, Content::Match(Offset(2))).unwrap();
-        stage.see(0, ObservedEvent::CoreStep(&CoreStep { running: Duration::ZERO, may_hand_over: true })).unwrap();
+        stage.see(0, ObservedEvent::CoreStep(&CoreStep { may_hand_over: true, ..CoreStep::default() })).unwrap();
         stage
     }
 

@@ -42,7 +42,7 @@ pub fn hello() -> Value {
         "features": ["entries", "labels", "settings", "promises"],
         "settings": {"pre_vote": [false, true], "check_quorum": [false, true], "message_bytes": [16, 1 << 20], "inflight_messages": [1, 32]},
         "promises": {"prompt_handover": [], "datagram_reads": [], "confirmed_reads": [], "caught_up_successor": [], "handover_gives_up": [],
-                     "harmless_isolation": ["pre_vote", "check_quorum"], "leader_steps_down": ["check_quorum"]},
+                     "adopts_epochs": [], "harmless_isolation": ["pre_vote", "check_quorum"], "leader_steps_down": ["check_quorum"]},
     })
 }
 
@@ -183,6 +183,10 @@ fn send(message: &Message, out: &mut Outputs) {
     let mut label = match message.get_msg_type() {
         MessageType::MsgRequestVote => json!({"kind": "vote_request", "end": end, "last_epoch": message.log_term}),
         MessageType::MsgRequestVoteResponse => json!({"kind": "vote_response", "ok": ok}),
+        MessageType::MsgRequestPreVote => {
+            json!({"kind": "pre_vote_request", "end": end, "last_epoch": message.log_term})
+        }
+        MessageType::MsgRequestPreVoteResponse => json!({"kind": "pre_vote_response", "ok": ok}),
         MessageType::MsgAppend => {
             let entries = message.entries.len() as u64;
             json!({"kind": "append_request", "from": end, "end": end + entries, "last_epoch": message.log_term})
