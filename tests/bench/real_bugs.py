@@ -53,7 +53,10 @@ RELEASED = [
         "KAFKA-20661": "unreachable_address_is_recorded",
         "KAFKA-20895": "first_successor_loses_its_pre_vote",
     }),
-    Released("etcd:3.7.0", 10000, 250, {"etcd-io/etcd#12359": "demoted_leader_blocks_election"}),
+    Released("etcd:3.7.0", 10000, 250, {
+        "etcd-io/etcd#12359": "demoted_leader_blocks_election",
+        "etcd-io/raft#105": "lone_voter_reads_before_its_first_commit",
+    }),
     Released("hashicorp:1.7.3", 500, 50, {"hashicorp/raft#661": "torn_vote_skips_log_check"}),
     Released("hashicorp:1.8.0", 10000, 250, {
         "hashicorp/raft#695": "heartbeat_races_main_loop",

@@ -67,9 +67,10 @@ fn the_rules_on_snapshots_and_voters_catch_mistakes_in_etcd() {
         are_caught(
             "voters",
             &[
-                ("etcd: the term before an append", "cleaned_diverging_tails", 17, "offset_and_epoch_identify_content"),
-                ("etcd: a new leader trusts", "dense_elections", 19, "followers_rely_on_leader"),
-                ("etcd: replaced entries", "dense_resignations", 325, "said_only_durable"),
+                ("etcd: the term before an append", "cleaned_diverging_tails", 2, "offset_and_epoch_identify_content"),
+                ("etcd: a new leader trusts", "dense_elections", 5, "followers_rely_on_leader"),
+                ("etcd: replaced entries", "dense_losses", 70, "said_only_durable"),
+                ("etcd: a repeated append", "dense_voters", 1, "said_only_durable"),
                 ("etcd: an old snapshot is installed", "dense_datagrams", 62, "never_panics"),
                 ("etcd: a snapshot lacks the outgoing", "tail_reads", 1, "voters_follow_log"),
                 ("etcd: two changes of voters", "tail_reads", 1, "voters_change_one_by_one"),
@@ -102,7 +103,7 @@ fn etcd_is_held_to_its_promises() {
                 ("etcd: a new leader reads before", "late_fetches_confirm_nothing", 1, "tail_reads_linearizable"),
                 ("etcd: a new leader drops reads", "late_fetches_confirm_nothing", 1, "operations_finish"),
                 ("etcd: a voter that hears its leader", "check_calm", 25, "cut_off_follower_disturbs_nobody"),
-                ("etcd: a node campaigns before", "dense_voters", 58, "voters_follow_log"),
+                ("etcd: a node campaigns before", "dense_voters", 40, "voters_follow_log"),
                 ("etcd: a refused pre-vote", "dense_voters", 1, "epochs_and_votes_move_forward"),
             ],
         );
@@ -125,6 +126,7 @@ fn etcd_has_the_stale_read_until_version_3_7() {
         assert_eq!(findings("etcd:3.6.0", "late_duplicates", "3"), ["repeated_read_confirms_later_reads"]);
         assert_eq!(findings("etcd:3.7.0", "late_duplicates", "3"), [""; 0]);
         assert_eq!(findings("etcd", "leader_demotes_itself", "2"), ["demoted_leader_blocks_election"]);
+        assert_eq!(findings("etcd", "dense_single_voter", "3"), ["lone_voter_reads_before_its_first_commit"]);
     }
 }
 

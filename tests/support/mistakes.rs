@@ -169,6 +169,7 @@ pub const MISTAKES: &[Mistake] = &[
     etcd("etcd: a pre-vote raises the term", "raft.go", 1116, Insert("r.becomeFollower(m.GetTerm(), None)")),
     etcd("etcd: a refused pre-vote does not raise the term", "raft.go", 1117, Swap("!m.GetReject()", "true")),
     etcd("etcd: replaced entries count as being written", "log_unstable.go", 220, Swap("min", "max")),
+    etcd("etcd: a repeated append is acknowledged during its sync", "raft.go", 546, Swap("pb.MsgAppResp", "pb.MsgAppResp && (m.GetTo() == r.id || r.raftLog.hasNextUnstableEnts())")),
     etcd("etcd: a pre-vote is granted with the old term (d4471b2)", "raft.go", 1252, Swap("m.Term", "new(r.Term)")),
     etcd("etcd: a pre-candidate remembers its leader (a0f9a7b)", "raft.go", 928, Remove),
     etcd("etcd: a voter that hears its leader grants votes", "raft.go", 1104, Condition(false)),

@@ -130,7 +130,7 @@ Circumstances of the quorum:
   wrong_address_advertised    some node has advertised another address than its own
   bootstrap_name              the only bootstrap server is one name for all nodes
   candidate_misses_voter      three times or more, a node became a candidate without a pre-vote, and did not count a
-                              voter that counted it
+                              node that was a voter by its own log
   leader_challenged           some node became a candidate without a pre-vote while another one led an earlier epoch
   leader_resigned             the last leader has resigned
   pre_vote_refused            since the last leader was elected, a pre-vote was refused (wire kafka)

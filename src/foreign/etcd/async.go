@@ -5,9 +5,9 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 )
 
-// With the setting async_storage, the core asks for its writes and for the work of its state machine by messages. The writes are
-// made at once, but the core sometimes learns that late, so that it replaces entries and snapshots that it believes to be in
-// progress. The state machine is sometimes late, too.
+// With the setting async_storage, the core asks for its writes and for the work of its state machine by messages. Entries are
+// written at once, and synced in the background. The core sometimes learns late that they are durable, so that it replaces entries
+// and snapshots that it believes to be in progress. The state machine is sometimes late, too.
 
 // thread is a queue of messages that sometimes stalls for up to stall_ticks.
 type thread struct {
@@ -20,6 +20,8 @@ const (
 	lateOneIn = 4
 	// clientWaitTicks ends a stall that keeps a client waiting. Two of them must fit into the promise calm_answers.
 	clientWaitTicks = 3
+	// syncsMax limits the syncs in the background.
+	syncsMax = 4
 )
 
 func (n *node) enqueue(t *thread, m *pb.Message) {
@@ -45,34 +47,54 @@ func (t *thread) due() (messages []*pb.Message) {
 	return messages
 }
 
-// route sends a message of the core, or the responses that waited for a write. The journal has synced that write.
-func (n *node) route(m *pb.Message) {
-	switch get(m.To) {
-	case raft.LocalAppendThread:
-		for _, response := range m.Responses {
-			if get(response.To) != get(m.From) {
-				n.send(pointer(response))
-			}
-		}
-	case raft.LocalApplyThread:
-		n.enqueue(&n.applier, m)
-	default:
-		n.send(m)
+// beginSync returns false if the node must wait for this write. A term is durable before a vote request leaves, and a leader
+// whose disk hangs must stop its heartbeats.
+func (n *node) beginSync(ready *raft.Ready, isNewVote bool) bool {
+	mustWait := isNewVote || !raft.IsEmptySnap(ready.Snapshot) || len(n.syncing) >= syncsMax
+	if !n.settings.isOn("async_storage") || !ready.MustSync || mustWait {
+		return false
 	}
+	n.syncing = append(n.syncing, nil)
+	n.out.tell("begin_sync").number("id", 0).word("file", journalFile).end()
+	return true
 }
 
-// finishWrites gives the core its own votes and acknowledgements. Only the notice that its writes are done may be late.
-func (n *node) finishWrites(ready *raft.Ready) {
+// route passes the requests of the core to the threads. The responses to a write wait for the newest sync.
+func (n *node) route(ready *raft.Ready) {
 	for _, m := range ready.Messages {
-		for _, response := range m.Responses {
-			if get(response.Type) == pb.MsgStorageAppendResp {
-				n.enqueue(&n.writer, pointer(response))
-			} else if get(m.To) == raft.LocalAppendThread && get(response.To) == get(m.From) {
-				_ = n.core.Step(response) // An error says that the message is of no use any more.
-			}
+		switch newest := len(n.syncing) - 1; {
+		case get(m.To) == raft.LocalApplyThread:
+			n.enqueue(&n.applier, pointer(m))
+		case get(m.To) == raft.LocalAppendThread && newest >= 0:
+			n.syncing[newest] = append(n.syncing[newest], pointer(m))
+		case get(m.To) == raft.LocalAppendThread:
+			n.respond(pointer(m))
 		}
 	}
 	n.runThreads()
+}
+
+// onSynced needs no id, because syncs end in the order in which they began.
+func (n *node) onSynced() {
+	for _, write := range n.syncing[0] {
+		n.respond(write)
+	}
+	n.syncing = n.syncing[1:]
+	n.runThreads()
+}
+
+// respond sends the votes and acknowledgements of a durable write. Only the notice that it is done may be late.
+func (n *node) respond(write *pb.Message) {
+	for _, response := range write.Responses {
+		switch {
+		case get(response.Type) == pb.MsgStorageAppendResp:
+			n.enqueue(&n.writer, pointer(response))
+		case get(response.To) == get(write.From):
+			_ = n.core.Step(response) // An error says that the message is of no use any more.
+		default:
+			n.send(pointer(response))
+		}
+	}
 }
 
 func (n *node) runThreads() {

@@ -23,7 +23,7 @@ func hello() string {
 		"view": strings.Fields("role epoch leader vote high_watermark log_end"),
 		"faults": strings.Fields(`cut cut_one_way isolate reset stall jitter drop duplicate reorder pause drift kill power
 			torn lost_sectors lost_entries slow_sync failed_sync kill_in_recovery shutdown resign`),
-		"features": strings.Fields("log entries labels snapshots members members_when_applied joint_changes settings promises"),
+		"features": strings.Fields("log entries labels snapshots members members_when_applied joint_changes background_syncs settings promises"),
 		"settings": map[string]any{
 			"pre_vote": []bool{false, true}, "check_quorum": []bool{false, true}, "joint_always": []bool{false, true},
 			"message_bytes": []int{16, 1 << 20}, "inflight_messages": []int{1, 32}, "inflight_bytes": []int{256, 1 << 24},

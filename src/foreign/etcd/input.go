@@ -42,7 +42,7 @@ func (in *input) message(m *message) {
 			m.Now = in.number()
 		case "src":
 			m.Source = int(in.number())
-		case "msg_id":
+		case "msg_id", "id":
 			m.ID = uint64(in.number())
 		case "offset":
 			m.Offset = uint64(in.number())

@@ -99,7 +99,7 @@ func answer(m *message, nodes map[place]*node, out *output) {
 		out.raw(hello())
 	case "start":
 		step(m, nodes, out)
-	case "message", "tick", "append", "read", "resign", "shutdown", "change_voters":
+	case "message", "tick", "synced", "append", "read", "resign", "shutdown", "change_voters":
 		if nodes[at] == nil {
 			out.tell("error").number("code", 10).json("text", fmt.Sprintf("a %s for node %d, which has not started", m.Type, m.Node)).end()
 			return

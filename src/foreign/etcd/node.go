@@ -34,7 +34,9 @@ type node struct {
 	snapshotsSent []sentSnapshot
 	// With the setting async_storage: the notices of finished writes, and the committed entries for the state machine.
 	writer, applier thread
-	// After a stall both are prompt for as many ticks, so that they catch up.
+	// For each sync in the background, the writes that wait for it.
+	syncing [][]*pb.Message
+	// After a stall both threads are prompt for as many ticks, so that they catch up.
 	promptTicks uint64
 	// Whether a message has arrived since the last tick.
 	hasHeardPeer bool
@@ -99,10 +101,16 @@ func (n *node) step(m *message) int64 {
 		n.tick(m.Now)
 	case "message":
 		n.receive(m.Bytes)
+	case "synced":
+		n.onSynced()
 	case "append":
 		n.clients.append(m)
 	case "read":
-		n.clients.read(m)
+		if n.holdsReads() {
+			n.clients.fail(m.ID, 11, "this leader has not committed in its term")
+		} else {
+			n.clients.read(m)
+		}
 	case "change_voters":
 		n.changeVoters(m)
 	case "resign":
@@ -141,10 +149,22 @@ func (n *node) receive(bytes []byte) {
 	if kind == pb.MsgSnap {
 		n.applyAll()
 	}
+	if kind == pb.MsgReadIndex && n.holdsReads() {
+		return
+	}
 	isTakenOnce := kind == pb.MsgProp || kind == pb.MsgReadIndex && n.settings.isOn("drop_repeated_reads")
 	if !isTakenOnce || n.clients.admit(received.Entries[0].Data) {
 		_ = n.core.Step(pass(received)) // An error says that the message is of no use here.
 	}
+}
+
+// holdsReads is the workaround for a lone voter, which the library lets read before it has committed in its term.
+func (n *node) holdsReads() bool {
+	if !n.settings.isOn("read_after_own_commit") || n.told.role != "leader" || len(n.members.Voters) > 1 {
+		return false
+	}
+	term, _ := n.journal.Term(n.told.commit)
+	return term != n.told.term
 }
 
 // tick does not make up for the ticks that the node has missed, like a ticker of Go.
@@ -165,11 +185,16 @@ func (n *node) tick(now int64) {
 
 // act does what the core asks for, in the order that etcd prescribes: messages leave when the disk holds what they say.
 func (n *node) act(ready *raft.Ready) {
+	before := n.journal.hard
 	n.journal.save(ready)
 	n.tellView()
-	n.journal.sync(ready)
+	if !n.beginSync(ready, before.term != n.journal.hard.term || before.vote != n.journal.hard.vote) {
+		n.journal.sync(ready)
+	}
 	for _, sent := range ready.Messages {
-		n.route(pointer(sent))
+		if !raft.IsLocalMsgTarget(get(sent.To)) {
+			n.send(pointer(sent))
+		}
 	}
 	if !raft.IsEmptySnap(ready.Snapshot) {
 		n.install(ready.Snapshot)
@@ -181,7 +206,7 @@ func (n *node) act(ready *raft.Ready) {
 	n.clients.confirm(ready.ReadStates)
 	n.clients.follow(n.core.BasicStatus())
 	if isAsync {
-		n.finishWrites(ready)
+		n.route(ready)
 	} else {
 		n.core.Advance(*ready)
 	}

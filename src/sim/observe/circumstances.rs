@@ -183,8 +183,7 @@ impl Circumstances {
                 let had_pre_vote = matches!(before, Some((RoleKind::Prospective, _)));
                 self.is_leader_challenged |= !had_pre_vote && self.nodes.iter().any(leads);
                 let own = &self.nodes[index];
-                let is_passed =
-                    |other: &NodeHistory| other.is_voter && own.is_among(&other.voters) && !other.is_among(&own.voters);
+                let is_passed = |other: &NodeHistory| other.is_voter && !other.is_among(&own.voters);
                 self.candidacies_past_voter += usize::from(!had_pre_vote && self.nodes.iter().any(is_passed));
             }
             RoleKind::Resigned => self.elections.has_leader_resigned = true,
