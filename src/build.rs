@@ -44,8 +44,9 @@ fn watch(root: &Path, path: &Path) {
     names.filter(|name| !is_left_out(name)).for_each(|name| watch(root, &path.join(name)));
     // A module may be declared before its file is written. While a watched file is missing, the script always runs.
     let index = ["lib.rs", "mod.rs"].map(|file| fs::read_to_string(root.join(path).join(file)).unwrap_or_default());
-    let lines = index.iter().flat_map(|text| text.lines());
-    for module in lines.filter_map(|line| line.strip_suffix(';')?.split_once("mod ")).map(|(_, name)| name) {
+    let lines = Vec::from_iter([""].into_iter().chain(index.iter().flat_map(|text| text.lines())));
+    let in_usual_place = lines.windows(2).filter(|pair| !pair[0].starts_with("#[path")).map(|pair| pair[1]);
+    for module in in_usual_place.filter_map(|line| line.strip_suffix(';')?.split_once("mod ")).map(|(_, name)| name) {
         if !module.contains(' ') && !root.join(path).join(module).join("mod.rs").exists() {
             watch(root, &path.join(module).with_extension("rs"));
         }

@@ -21,7 +21,8 @@ impl Package {
         package.add("Cargo.toml", manifest);
         package
             .add("src/main.rs", r#"fn main() { print!("{} {}", env!("KRAFTBED_COMMIT"), env!("KRAFTBED_SOURCES")) }"#);
-        for file in ["src/server/mod.rs", "src/foreign/kafka/pom.xml", "src/foreign/kafka/java/A.java"] {
+        package.add("src/server/mod.rs", "#[path = \"../digest.rs\"]\nmod elsewhere;\n");
+        for file in ["src/foreign/kafka/pom.xml", "src/foreign/kafka/java/A.java"] {
             package.add(file, "");
         }
         package.add("src/foreign/etcd/a.go", "");
