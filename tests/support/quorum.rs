@@ -229,9 +229,10 @@ pub fn free_ports(count: usize) -> Vec<u16> {
     std::iter::repeat_with(next).filter(is_free).take(count).collect()
 }
 
-/// Where the ports of nodes begin, and how many there are.
+/// Where the ports of nodes begin, and how many there are. Tests that give a `--base-port` to several nodes use those from 21,000
+/// on: otherwise another test could take the port of a node that was killed.
 const FIRST_PORT: u16 = 12_000;
-const PORTS: u32 = 20_000;
+const PORTS: u32 = 9_000;
 
 /// How long anything here may take. Elections take a few seconds at worst; a loaded machine is slower.
 const PATIENCE: Duration = Duration::from_secs(30);

@@ -194,7 +194,7 @@ mod tests {
     fn a_message_proves_the_log_up_to_its_end_if_it_continues_it() {
         acknowledges_after(entries(1, 3, 1)).unwrap();
         acknowledges_after(Content::Undescribed).unwrap();
-        assert!(acknowledges_after(entries(1, 2, 1)).unwrap_err().message.ends_with("a match only below 2"));
+        assert!(acknowledges_after(entries(1, 2, 1)).unwrap_err().message.ends_with("match only below 2"));
         assert!(acknowledges_after(entries(3, 3, 2)).is_err(), "the leader has another entry before offset 3");
         assert!(acknowledges_after(entries(9, 9, 1)).is_err(), "the follower has no entry before offset 9");
     }
