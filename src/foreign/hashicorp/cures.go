@@ -35,21 +35,17 @@ var cures = []string{
 }
 
 // candidateOfHalfVote is the stored candidate between the two writes of a vote. The library leaves the old one there.
+// The cure reports every write that it changes, also if the same candidate follows: the run differs from one without it.
 func (s *store) candidateOfHalfVote(term uint64) []byte {
-	if s.node.IsOn(clearOldCandidate) && term != s.values.VoteTerm {
-		return nil
+	if !s.node.IsOn(clearOldCandidate) || term == s.values.VoteTerm || len(s.values.Candidate) == 0 {
+		return s.values.Candidate
 	}
-	return s.values.Candidate
-}
-
-func (s *store) reportClearedCandidate(vote kit.Vote) {
-	if old := s.wholeVote.For; s.node.IsOn(clearOldCandidate) && old != kit.None && old != vote.For {
-		const text = "node %d would store a vote of epoch %d for node %d, and then one for node %d"
-		s.node.Cured(kit.Cure{
-			Switch: clearOldCandidate, Finding: "torn_vote_skips_log_check",
-			Text: fmt.Sprintf(text, s.node.ID, vote.Term, old, vote.For),
-		})
-	}
+	const text = "node %d would store a vote of epoch %d for node %d, its candidate of an earlier epoch"
+	s.node.Cured(kit.Cure{
+		Switch: clearOldCandidate, Finding: "torn_vote_skips_log_check",
+		Text: fmt.Sprintf(text, s.node.ID, term, nodeOf(s.values.Candidate)),
+	})
+	return nil
 }
 
 // queuesHeartbeat leaves a heartbeat to the main goroutine if either of the two could change term or role meanwhile.

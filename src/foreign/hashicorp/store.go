@@ -139,9 +139,7 @@ func (s *store) Set(key, value []byte) error {
 	changed := s.values
 	changed.Candidate = value
 	s.commit(transaction{Values: &changed})
-	vote := kit.Vote{Term: changed.VoteTerm, For: nodeOf(value)}
-	s.reportClearedCandidate(vote)
-	s.wholeVote = vote
+	s.wholeVote = kit.Vote{Term: changed.VoteTerm, For: nodeOf(value)}
 	return nil
 }
 
