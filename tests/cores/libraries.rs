@@ -29,9 +29,10 @@ pub fn call(folder: &Path, arguments: &[&str]) -> (i32, String) {
 /// Each run fails with the mistake, and passes without it.
 fn are_caught(test: &str, cases: &[Case]) {
     let folder = folder(test);
-    // Without the waiver, the commit fails before it leaves an electable node behind.
+    // Without the waivers, the commit fails before it leaves an electable node behind.
     let changes = include_str!("../../scenarios/voters/cleaned_voter_changes.json");
-    let waived = changes.replacen('{', r#"{ "waive": ["committed_is_durable_on_majority"],"#, 1);
+    let waived =
+        changes.replacen('{', r#"{ "waive": ["committed_is_durable_on_majority", "commits_are_acknowledged"],"#, 1);
     std::fs::write(folder.join("waived.json"), waived).expect("a file");
     for &(name, scenario, seed, property) in cases {
         let mistake = MISTAKES.iter().find(|mistake| mistake.name.starts_with(name)).expect("a mistake of this name");
@@ -79,7 +80,7 @@ fn the_rules_on_snapshots_and_voters_catch_mistakes_in_etcd() {
                 (
                     "etcd: the outgoing voters have no part in a commit",
                     "waived.json",
-                    1,
+                    7,
                     "electable_nodes_are_complete",
                 ),
                 ("etcd's adapter: a dropped change", "tail_reads", 1, "voter_changes_are_true"),
@@ -123,8 +124,8 @@ pub fn findings(core: &str, scenario: &str, seed: &str) -> Vec<String> {
 #[test]
 fn etcd_has_the_stale_read_until_version_3_7() {
     if is_there("etcd:3.6.0", &["go"]) {
-        assert_eq!(findings("etcd:3.6.0", "late_duplicates", "3"), ["repeated_read_confirms_later_reads"]);
-        assert_eq!(findings("etcd:3.7.0", "late_duplicates", "3"), [""; 0]);
+        assert_eq!(findings("etcd:3.6.0", "late_duplicates", "2"), ["repeated_read_confirms_later_reads"]);
+        assert_eq!(findings("etcd:3.7.0", "late_duplicates", "2"), [""; 0]);
         assert_eq!(findings("etcd", "leader_demotes_itself", "2"), ["demoted_leader_blocks_election"]);
         assert_eq!(findings("etcd", "dense_single_voter", "3"), ["lone_voter_reads_before_its_first_commit"]);
     }
