@@ -10,7 +10,7 @@ use crate::check::step::SnapshotFetch;
 use crate::node::wire::names::Names;
 use crate::node::wire::peer_request::{self, DecodedFrame, PeerRequest};
 use crate::protocol::ConnectionId;
-use crate::raft::message::Response;
+use crate::raft::message::{Request, Response};
 use crate::sim::HostId;
 use crate::sim::observe::snapshot_frames::ChunkRequest;
 use crate::trace::phrase;
@@ -65,6 +65,13 @@ impl PeerRequests {
         let Some(Waiting::Request(asked)) = ended else { return PeerMessage::Nothing };
         let response = peer_request::answer(frame, &asked, &self.names);
         response.map_or(PeerMessage::Nothing, |response| PeerMessage::Answered(asked, Rc::new(response)))
+    }
+
+    /// Whether a frame that leaves a node answers the Fetch that has waited longest on its connection.
+    pub(crate) fn is_answer_to_fetch(&self, host: HostId, connection: ConnectionId, frame: &[u8]) -> bool {
+        let oldest = self.waiting.get(&(host, connection)).and_then(VecDeque::front);
+        let Some(Waiting::Request(asked)) = oldest else { return false };
+        matches!(asked.request, Request::Fetch(_)) && frame.starts_with(&asked.correlation.to_be_bytes())
     }
 
     /// The response to a FetchSnapshot leaves a node. Returns its request.

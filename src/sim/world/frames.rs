@@ -133,6 +133,7 @@ impl World<'_> {
         let peer = self.network.peer(host, connection);
         let is_to_client = peer.is_some_and(|peer| peer.index() >= self.hosts.len());
         let of_snapshot = (!is_to_client).then(|| SnapshotFrame::sent(connection, &bytes)).flatten();
+        let answers_fetch = self.observers.peer_requests.is_answer_to_fetch(host, connection, &bytes);
         let heard = match &of_snapshot {
             Some(frame) => {
                 self.show_snapshot_frame(host, connection, frame);
@@ -141,6 +142,9 @@ impl World<'_> {
             None => self.observers.peer_requests.hear(host, connection, &bytes),
         };
         self.show_message(host, connection, &heard);
+        if let (true, PeerMessage::Nothing, Some(follower)) = (answers_fetch, &heard, peer) {
+            self.show_unreadable_fetch_answer(host, follower);
+        }
         if connection.is_outbound() && matches!(heard, PeerMessage::Nothing) {
             self.change_leaves(host, &bytes);
         }
