@@ -111,7 +111,7 @@ func (n *node) runThreads() {
 	}
 }
 
-// tickThreads keeps a leader that hears nobody stalled: its last entries are the ones that the next leader replaces.
+// tickThreads does not end the stall of a leader that is cut off, because the next leader replaces its last entries.
 func (n *node) tickThreads() {
 	isAwaited := len(n.clients.appends)+len(n.clients.reads) > 0
 	switch {
