@@ -265,7 +265,7 @@ struct Shown {
 
 /// A finding has a ticket's text, a section, or a row whose last column has the arguments of its run.
 fn findings_of_the_page() -> Vec<Shown> {
-    let page = include_str!("../src/foreign/kafka/FINDINGS.md");
+    let page = include_str!("../src/cores/kafka/FINDINGS.md");
     let sections = defects::tickets().into_values().chain(page.split("\n### ").skip(1));
     let rows = page.lines().filter(|line| line.rsplit_once(" | `").is_some_and(|(_, last)| last.contains(" --seed ")));
     let shown = |text: &'static str| {
@@ -354,7 +354,7 @@ fn a_voter_that_spins_is_not_taken_for_a_known_observer() {
     if !is_there(core, &["javac", "mvn"]) {
         return;
     }
-    let list = format!("{ROOT}/src/foreign/kafka/known/4.3.json");
+    let list = format!("{ROOT}/src/cores/kafka/known/4.3.json");
     let known = Known::choose(Some(Path::new(&list)), [core]).expect("the list of another version");
     let mut named = Library::new(format!("{ROOT}/scenarios")).find("fetch_waits").expect("a scenario").remove(0);
     named.scenario.set_core(core);

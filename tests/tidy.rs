@@ -36,7 +36,7 @@ static TESTS: LazyLock<Vec<Source>> =
 
 /// Crates of their own.
 const ADAPTERS: [&str; 4] =
-    ["src/foreign/raft-rs", "src/foreign/openraft", "src/foreign/tokio-kit", "src/foreign/tokio-example"];
+    ["src/cores/raft-rs", "src/cores/openraft", "src/kits/tokio-kit", "src/kits/tokio-example"];
 
 fn source(path: &str) -> &'static Source {
     let found = CRATE.iter().find(|source| source.path == path);

@@ -112,9 +112,10 @@ pub(super) fn sources(folder: &str) -> Vec<(&'static str, &'static str)> {
 }
 
 /// The files of an adapter. With a kit, they lie in the folder `raft`, beside the kit's folder.
-pub(crate) fn files(adapter: &str, kit: Option<&str>) -> Vec<(String, &'static str)> {
+pub(crate) fn files(adapter: &str, kit: Option<&str>) -> Vec<(String, String)> {
     let below = |folder: &str, prefix: String| {
-        sources(folder).into_iter().map(move |(path, text)| (format!("{prefix}{path}"), text))
+        let copy = move |(path, text): (&str, &str)| (format!("{prefix}{path}"), text.replace("../../kits/", "../"));
+        sources(folder).into_iter().map(copy)
     };
     match kit {
         Some(kit) => below(adapter, format!("{BESIDE_KIT}/")).chain(below(kit, format!("{kit}/"))).collect(),
@@ -156,7 +157,7 @@ impl BuiltIn {
     }
 
     /// The name, with a hash of the sources and of the settings that choose the libraries.
-    fn recipe(&self, sources: &[(String, &str)], library: Option<&Library>) -> String {
+    fn recipe(&self, sources: &[(String, String)], library: Option<&Library>) -> String {
         let variable = |name: &&str| std::env::var_os(name).unwrap_or_default().into_encoded_bytes();
         let settings: Vec<Vec<u8>> = self.settings.iter().map(variable).collect();
         let texts = sources.iter().flat_map(|(path, text)| [path.as_str(), text]).chain(self.build.iter().copied());

@@ -22,10 +22,10 @@ impl Package {
         package
             .add("src/main.rs", r#"fn main() { print!("{} {}", env!("KRAFTBED_COMMIT"), env!("KRAFTBED_SOURCES")) }"#);
         package.add("src/server/mod.rs", "#[path = \"../digest.rs\"]\nmod elsewhere;\n");
-        for file in ["src/foreign/kafka/pom.xml", "src/foreign/kafka/java/A.java"] {
+        for file in ["src/cores/kafka/pom.xml", "src/cores/kafka/java/A.java"] {
             package.add(file, "");
         }
-        package.add("src/foreign/etcd/a.go", "");
+        package.add("src/cores/etcd/a.go", "");
         package.add("scenarios/a.json", "");
         package.add("scenarios/clocks/a.json", "");
         call(&package.0, env!("CARGO"), &["generate-lockfile", "--offline"]);
@@ -71,9 +71,9 @@ fn pages_are_no_part_of_the_program() {
         ("scenarios/a.json", " "),
         ("scenarios/clocks/a.json", " "),
         ("scenarios/clocks/new.json", ""),
-        ("src/foreign/etcd/new.go", ""),
-        ("src/foreign/kafka/java/New.java", ""),
-        ("src/foreign/kafka/pom.xml", " "),
+        ("src/cores/etcd/new.go", ""),
+        ("src/cores/kafka/java/New.java", ""),
+        ("src/cores/kafka/pom.xml", " "),
         ("src/server/mod.rs", "pub mod new;\n"),
         ("src/server/new.rs", ""),
     ] {

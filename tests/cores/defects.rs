@@ -16,7 +16,7 @@ use crate::{KAFKA, ROOT, Shown, findings_of_the_page, is_there};
 
 /// The text of each ticket, by the name of its defect.
 pub(super) fn tickets() -> BTreeMap<String, &'static str> {
-    let files = fs::read_dir(format!("{ROOT}/src/foreign/kafka/defects/tickets")).expect("the folder of tickets");
+    let files = fs::read_dir(format!("{ROOT}/src/cores/kafka/defects/tickets")).expect("the folder of tickets");
     let read = |file: &Path| (stem(file), &*fs::read_to_string(file).expect("a ticket").leak());
     files.map(|entry| read(&entry.expect("a file").path())).collect()
 }
@@ -99,7 +99,7 @@ fn the_patch_of_a_ticket_turns_the_released_source_into_the_fixed_one() {
 
 #[test]
 fn the_pages_count_the_rows_of_the_table_and_each_ticket_has_one() {
-    let page = include_str!("../../src/foreign/kafka/FINDINGS.md");
+    let page = include_str!("../../src/cores/kafka/FINDINGS.md");
     let table = page.lines().skip_while(|line| !line.starts_with("|--")).skip(1).take_while(|it| it.starts_with('|'));
     let (cosmetic, grave): (Vec<&str>, Vec<&str>) = table.partition(|row| row.starts_with("| cosmetic |"));
     assert_eq!(grave.len(), tickets().len());

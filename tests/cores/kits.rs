@@ -56,7 +56,7 @@ fn hashicorp_has_its_findings_with_and_without_the_simulator() {
     meets("transfer_never_ends", "hashicorp", ("dense_slow_links", "746"));
     meets("timed_out_append_renews_lease", "hashicorp", ("network_faults", "1"));
     meets("torn_vote_skips_log_check", "hashicorp:1.7.3", ("dense_elections", "1"));
-    let defects = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/foreign/hashicorp/defects");
+    let defects = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/cores/hashicorp/defects");
     let (_, told) = go(&defects, &["test", "-v"]);
     assert!(told.contains("--- FAIL") && !told.contains("--- PASS"), "{told}");
 }

@@ -120,7 +120,7 @@ const fn etcd(name: &'static str, file: &'static str, line: usize, edit: Edit) -
     Mistake { name, place: Place::Etcd(file, line, edit) }
 }
 
-const ADAPTERS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/foreign");
+const ADAPTERS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/cores");
 
 const MODULE: &str = "go.etcd.io/raft/v3@v3.7.0";
 

@@ -121,7 +121,7 @@ pub fn files(folder: &str, extension: &str) -> Vec<(String, String)> {
     while let Some(folder) = folders.pop() {
         for entry in folder.read_dir().unwrap_or_else(|error| panic!("{}: {error}", folder.display())) {
             let path = entry.expect("an entry").path();
-            if path.is_dir() {
+            if path.is_dir() && !path.is_symlink() {
                 folders.push(path);
             } else if path.extension().map_or("", |own| own.to_str().expect("a name in UTF-8")) == extension {
                 let text = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));

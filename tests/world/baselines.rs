@@ -30,7 +30,7 @@ fn desk(name: &str) -> Desk {
 
 fn call(desk: &Desk, (every, answer): (u64, Value), line: &str) -> Answer {
     fs::write(desk.folder.join("answer.json"), json!([every, answer]).to_string()).unwrap();
-    let core = format!("python3 core.py {ROOT}/src/foreign/toy/toy.py");
+    let core = format!("python3 core.py {ROOT}/src/cores/toy/toy.py");
     desk.call(&line.split(' ').chain(["--core", &core]).collect::<Vec<_>>())
 }
 

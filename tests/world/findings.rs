@@ -193,7 +193,7 @@ fn every_shipped_finding_names_its_circumstances() {
 
 #[test]
 fn the_file_of_one_version_gives_its_findings_to_any_core() {
-    let file = |name: &str| Path::new(ROOT).join("src/foreign/kafka/known").join(name);
+    let file = |name: &str| Path::new(ROOT).join("src/cores/kafka/known").join(name);
     let entries = |known: Result<Known, String>| -> Vec<String> {
         known.expect("a list").findings.iter().map(|it| format!("{} {:?}", it.name, it.violations)).collect()
     };

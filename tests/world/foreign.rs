@@ -16,7 +16,7 @@ use crate::program::{Desk, ROOT};
 use crate::swarm::SCENARIO;
 
 pub fn toy(flags: &str) -> String {
-    format!("python3 {} {flags}", word(format!("{ROOT}/src/foreign/toy/toy.py"))).trim_end().to_owned()
+    format!("python3 {} {flags}", word(format!("{ROOT}/src/cores/toy/toy.py"))).trim_end().to_owned()
 }
 
 /// The source of the toy with its conversation in place of the import, for tests that save a changed copy.
@@ -27,7 +27,7 @@ pub fn toy_in_one_file() -> String {
 }
 
 fn toy_file(name: &str) -> String {
-    std::fs::read_to_string(format!("{ROOT}/src/foreign/toy/{name}")).expect("a file of the toy")
+    std::fs::read_to_string(format!("{ROOT}/src/cores/toy/{name}")).expect("a file of the toy")
 }
 
 pub fn run_toy(flags: &str, seed: u64) -> Finished {

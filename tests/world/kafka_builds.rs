@@ -21,7 +21,7 @@ struct Machine(Desk);
 impl Machine {
     fn new(name: &str) -> Machine {
         let machine = Machine(Desk::new(name));
-        let java = format!("#!/bin/sh\necho \"$*\" > \"$DESK/started\"\nexec python3 {ROOT}/src/foreign/toy/toy.py\n");
+        let java = format!("#!/bin/sh\necho \"$*\" > \"$DESK/started\"\nexec python3 {ROOT}/src/cores/toy/toy.py\n");
         for (program, text) in [("mvn", TOOL), ("javac", TOOL), ("java", &java)] {
             machine.write(program, text);
             fs::set_permissions(machine.0.folder.join(program), Permissions::from_mode(0o755)).unwrap();

@@ -16,10 +16,10 @@ const GUIDES: [&str; 11] = [
     "scenarios/README.md",
     "sim-results/README.md",
     "src/foreign/README.md",
-    "src/foreign/CORES.md",
-    "src/foreign/go-kit/README.md",
-    "src/foreign/tokio-kit/README.md",
-    "src/foreign/kafka/README.md",
+    "src/cores/README.md",
+    "src/kits/go-kit/README.md",
+    "src/kits/tokio-kit/README.md",
+    "src/cores/kafka/README.md",
     "src/server/README.md",
     "tests/README.md",
     "tests/histories/README.md",
@@ -216,7 +216,7 @@ fn readme_of_the_results_shows_what_its_commands_print() {
 
 #[test]
 fn readme_of_kafkas_core_names_flags_that_exist() {
-    holds("src/foreign/kafka/README.md");
+    holds("src/cores/kafka/README.md");
 }
 
 #[test]
@@ -227,7 +227,7 @@ fn readme_of_the_server_names_flags_that_exist() {
 #[test]
 fn readme_of_the_cores_shows_what_its_commands_print() {
     holds("src/foreign/README.md");
-    holds("src/foreign/CORES.md");
+    holds("src/cores/README.md");
 }
 
 #[test]
@@ -300,7 +300,7 @@ fn readme_pages_count_the_findings_of_the_program() {
     let refusal = Desk::new("pages/findings").call(&["core", "ticket", "unknown", "ticket"]).stderr;
     let tickets = refusal.split_once("one of ").expect("the error lists the findings").1.split(',').count();
     // The program has a ticket for each defect but the cosmetic ones.
-    let findings = read("src/foreign/kafka/FINDINGS.md");
+    let findings = read("src/cores/kafka/FINDINGS.md");
     let count = tickets + findings.matches("\n| cosmetic |").count();
     for page in [read("README.md"), findings] {
         assert_eq!(numbers_before(&page, " defects** in Kafka"), [count]);
@@ -319,7 +319,7 @@ fn readme_pages_name_the_cores_of_the_program() {
     assert_eq!(named.split(", ").count(), libraries.len(), "README.md names {named}; the program has {libraries:?}");
     for library in libraries {
         assert!(named.contains(library), "README.md does not name {library}");
-        assert!(read("src/foreign/CORES.md").contains(&format!("`{library}")), "CORES.md does not name {library}");
+        assert!(read("src/cores/README.md").contains(&format!("`{library}")), "the page of cores does not name {library}");
     }
 }
 

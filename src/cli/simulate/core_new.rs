@@ -48,7 +48,7 @@ enum Kit {
 
 /// The files to copy, and the next steps.
 struct Template {
-    sources: Vec<(String, &'static str)>,
+    sources: Vec<(String, String)>,
     replace: &'static str,
     build: Option<String>,
     command: String,

@@ -20,4 +20,4 @@ require (
 	kraftbed/kit v0.0.0
 )
 
-replace kraftbed/kit => ../go-kit
+replace kraftbed/kit => ../../kits/go-kit

@@ -1,4 +1,4 @@
-//! Makes a program of a build of Kafka, a patch, and the adapter in `src/foreign/kafka`.
+//! Makes a program of a build of Kafka, a patch, and the adapter in `src/cores/kafka`.
 //!
 //! [`name`] says which Kafka is meant. `maven` lists the jars of a version, and `layout` those of a folder. `adapter`
 //! copies them into the cache and compiles the adapter against the copies, so a running sweep does not notice that

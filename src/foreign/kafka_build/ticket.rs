@@ -1,6 +1,6 @@
 //! Writes the report of a defect in Kafka as a folder that needs only Maven: the ticket's text, a test that fails, and the fix.
 //!
-//! The parts are in `src/foreign/kafka/defects`. The fix is applied to Kafka's sources, which Maven fetches.
+//! The parts are in `src/cores/kafka/defects`. The fix is applied to Kafka's sources, which Maven fetches.
 
 use std::path::Path;
 
