@@ -47,7 +47,10 @@ fn watched(path: PathBuf) -> Vec<PathBuf> {
 fn is_left_out(path: &Path) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     let is_ticket = path.parent().is_some_and(|folder| folder.ends_with("defects/tickets"));
-    (name.ends_with(".md") && !is_ticket) || name.starts_with('.') || name == "target" || (path.is_symlink() && path.is_dir())
+    (name.ends_with(".md") && !is_ticket)
+        || name.starts_with('.')
+        || name == "target"
+        || (path.is_symlink() && path.is_dir())
 }
 
 /// A digest of everything that decides what the program does: its sources, its libraries, the compiler and the target.

@@ -35,8 +35,7 @@ static TESTS: LazyLock<Vec<Source>> =
     LazyLock::new(|| sources("tests").into_iter().chain(ADAPTERS.into_iter().flat_map(sources)).collect());
 
 /// Crates of their own.
-const ADAPTERS: [&str; 4] =
-    ["src/cores/raft-rs", "src/cores/openraft", "src/kits/tokio-kit", "src/kits/tokio-example"];
+const ADAPTERS: [&str; 4] = ["src/cores/raft-rs", "src/cores/openraft", "src/kits/tokio-kit", "src/kits/tokio-example"];
 
 fn source(path: &str) -> &'static Source {
     let found = CRATE.iter().find(|source| source.path == path);

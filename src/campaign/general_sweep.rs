@@ -7,6 +7,7 @@ use std::path::Path;
 
 use crate::campaign::store::index;
 use crate::report::index::Run;
+use crate::sort::Sort;
 
 /// The results of a general sweep with one core.
 #[derive(Debug)]
@@ -31,7 +32,7 @@ impl GeneralSweep {
         let first_seed = sweep.shards.iter().map(|shard| shard.seed_base).min().unwrap_or_default();
         let round = |run: &Run| if sweep.scenarios[run.scenario].is_pinned { first_seed } else { run.seed };
         let mut runs: Vec<&Run> = sweep.runs.iter().collect();
-        runs.sort_by_key(|run| (round(run), run.scenario));
+        runs.sort_stable_by_key(|run| (round(run), run.scenario));
         let mut first_runs = BTreeMap::new();
         for (number, run) in (1..).zip(&runs) {
             run.known.iter().for_each(|found| _ = first_runs.entry(found.name.clone()).or_insert(number));

@@ -19,6 +19,7 @@ use crate::scenario::drawn::Plan;
 use crate::scenario::{Fault, Scenario, ScenarioError};
 use crate::sim::foreign::CoreError;
 use crate::sim::foreign::faults::without_effect;
+use crate::sort::Sort;
 
 /// A scenario and the file it came from.
 #[derive(Clone, Debug)]
@@ -373,7 +374,7 @@ fn files_below(folder: &Path) -> Result<Vec<File>, LoadError> {
             }
         }
     }
-    files.sort_by(|one, other| one.path.cmp(&other.path));
+    files.sort_stable_by(|one, other| one.path.cmp(&other.path));
     Ok(files)
 }
 

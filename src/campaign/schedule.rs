@@ -11,6 +11,7 @@
 //! draw the same faults and settings.
 
 use crate::campaign::library::Named;
+use crate::sort::Sort;
 
 /// The runs of one share of a sweep. Only a round is stored, so the length of a sweep costs no memory.
 pub(crate) struct Schedule<'a> {
@@ -79,7 +80,7 @@ fn round_of(weights: &[u64]) -> Vec<usize> {
         let place = |before: u64| ((2 * (before * all + earlier) + 1) << 32) / (all * weight);
         places.extend((0..weight).map(|before| (place(before), scenario)));
     }
-    places.sort();
+    places.sort_stable();
     places.into_iter().map(|(_, scenario)| scenario).collect()
 }
 

@@ -9,6 +9,7 @@ use std::sync::Arc;
 use crate::check::{BatchMark, MarkLog};
 use crate::ids::{Epoch, Offset, ReplicaKey};
 use crate::raft::voters::VoterSet;
+use crate::sort::Sort;
 
 /// A voter record that some node has written.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -73,7 +74,7 @@ impl NodeVoters {
     /// The log has those of all written records that `is_held` accepts.
     pub fn reread(&mut self, all: &[Arc<WrittenVoters>], is_held: impl Fn(&WrittenVoters) -> bool) {
         self.records = all.iter().filter(|record| is_held(record)).cloned().collect();
-        self.records.sort_by_key(|record| record.offset);
+        self.records.sort_stable_by_key(|record| record.offset);
         (self.in_force, self.has_changed) = (self.records.len(), !all.is_empty() || self.has_changed);
     }
 

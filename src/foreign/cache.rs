@@ -18,6 +18,8 @@ use std::path::{Path, PathBuf};
 use rustix::process::geteuid;
 use sha2::{Digest, Sha256};
 
+use crate::sort::Sort;
+
 /// kraftbed's folder below `XDG_CACHE_HOME` or `~/.cache`, or else one in the temporary folder. `tell` is called with
 /// the reason for each folder that exists and is not used.
 pub(crate) fn root(tell: &dyn Fn(&str)) -> Result<PathBuf, String> {
@@ -54,7 +56,7 @@ pub(super) fn whole_folders(root: &Path, recipe: &str) -> impl Iterator<Item = P
     let entries = fs::read_dir(root).into_iter().flatten().flatten();
     let is_meant = |entry: &fs::DirEntry| entry.file_name().as_bytes().starts_with(format!("{recipe}-").as_bytes());
     let mut folders: Vec<PathBuf> = entries.filter(is_meant).map(|entry| entry.path()).collect();
-    folders.sort();
+    folders.sort_stable();
     folders.into_iter().filter(|folder| is_whole(folder))
 }
 
@@ -134,7 +136,7 @@ fn content_hash(folder: &Path) -> io::Result<String> {
 
 fn hash_of_entries(folder: &Path, of: fn(&fs::DirEntry) -> io::Result<String>) -> io::Result<String> {
     let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
-    entries.sort_by_key(fs::DirEntry::file_name);
+    entries.sort_stable_by_key(fs::DirEntry::file_name);
     let mut parts = Vec::new();
     for entry in entries {
         parts.extend([entry.file_name(), of(&entry)?.into()]);

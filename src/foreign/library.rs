@@ -8,6 +8,7 @@ use std::{fs, io};
 use crate::foreign::kafka_build::name::{self, Origin};
 use crate::foreign::{cache, tool};
 use crate::plain;
+use crate::sort::Sort;
 
 /// A library whose core has the forms `NAME:VERSION` and `NAME:PATH`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -192,7 +193,7 @@ fn order(version: &str) -> impl Ord {
 
 fn hash_of_sources(folder: &Path) -> io::Result<String> {
     let mut entries = fs::read_dir(folder)?.collect::<io::Result<Vec<_>>>()?;
-    entries.sort_by_key(fs::DirEntry::file_name);
+    entries.sort_stable_by_key(fs::DirEntry::file_name);
     let mut parts = Vec::new();
     for entry in entries {
         let name = entry.file_name().to_string_lossy().into_owned();

@@ -12,6 +12,7 @@ use crate::protocol::codec::{self, Header, RequestStart};
 use crate::protocol::schema::Shape;
 use crate::protocol::{Api, Frame};
 use crate::record::DecodeError;
+use crate::sort::Sort;
 
 /// Apart from [`Api`], because about forty released functions and types name that enum, which can get no variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -106,7 +107,7 @@ pub(crate) fn with_maintenance_apis(ranges: impl Iterator<Item = ApiVersion>) ->
         ApiVersion::default().with_api_key(api.key()).with_min_version(min).with_max_version(max)
     };
     let mut all: Vec<ApiVersion> = ranges.chain(MaintenanceApi::ALL.map(range)).collect();
-    all.sort_by_key(|range| range.api_key);
+    all.sort_stable_by_key(|range| range.api_key);
     all
 }
 

@@ -13,6 +13,7 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use crate::history::engine::decide::{Decision, Part, Verdict, decide};
 use crate::history::engine::{Budget, Exhausted};
 use crate::history::objects::ObjectHistory;
+use crate::sort::Sort;
 
 /// The limits of a decision about one history.
 pub struct Limits<'l> {
@@ -31,7 +32,7 @@ pub struct Limits<'l> {
 pub fn decide_all(history: &ObjectHistory, parts: &[Part], limits: &Limits<'_>) -> Vec<Decision> {
     let mut decisions: Vec<Option<Decision>> = vec![None; parts.len()];
     let mut pending: Vec<usize> = (0..parts.len()).collect();
-    pending.sort_by_key(|&index| std::cmp::Reverse(parts[index].entries.len()));
+    pending.sort_stable_by_key(|&index| std::cmp::Reverse(parts[index].entries.len()));
     let mut steps_max = if parts.len() == 1 { u64::MAX } else { STEPS_FIRST };
     loop {
         let round = Round { history, parts, limits, steps_max: steps_max.min(limits.steps_max) };
@@ -86,7 +87,7 @@ impl Round<'_> {
                 }
             });
         }
-        decided.sort_by_key(|&(index, _)| index);
+        decided.sort_stable_by_key(|&(index, _)| index);
         for (index, mut decision) in decided {
             if threads > 1 && decision.verdict == Verdict::Undecided(Exhausted::Memory) {
                 let Some(alone) = self.one(index, self.limits.bytes_max, &refuted) else { continue };

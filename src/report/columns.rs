@@ -21,6 +21,7 @@ use crate::ids::Offset;
 use crate::report::story::waits::Waiter;
 use crate::report::tracks::{Field, ROLES, Track, tracks, voter_track};
 use crate::report::{Finding, Operation, Report, schema};
+use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::core_log::LogLine;
 use crate::trace::states::{Change, NodeChange, NodeStates};
@@ -194,14 +195,15 @@ impl Table {
             Place::Client(client) => (1, *client),
             Place::Node(node) => (2, *node),
         };
-        places.sort_by_key(rank);
+        places.sort_stable_by_key(rank);
         places.dedup();
         self.places = places.into_iter().map(words::place).collect();
         let known: BTreeSet<&String> = self.places.iter().collect();
         let clients = report.operations.iter().map(|operation| &operation.client);
         let others: BTreeSet<&String> = clients.filter(|client| !known.contains(client)).collect();
         let mut others: Vec<String> = others.into_iter().cloned().collect();
-        others.sort_by_key(|client| client.trim_start_matches(|c: char| !c.is_ascii_digit()).parse::<u64>().ok());
+        others
+            .sort_stable_by_key(|client| client.trim_start_matches(|c: char| !c.is_ascii_digit()).parse::<u64>().ok());
         self.places.extend(others);
         self.place_numbers = self.places.iter().cloned().zip(0..).collect();
     }
@@ -253,7 +255,7 @@ impl Table {
             moments.push((operation.invoked, call, index, false));
             moments.extend(operation.returned.map(|at| (at, end, index, true)));
         }
-        moments.sort();
+        moments.sort_stable();
         for (row, (at, _, index, is_return)) in moments.into_iter().enumerate() {
             let operation = &operations[index];
             let cause = self.spans[index].0.filter(|_| is_return);

@@ -21,6 +21,7 @@ use regex_lite::Regex;
 
 use crate::node::settings::is_provider_key;
 use crate::node::settings::properties::Properties;
+use crate::sort::Sort;
 
 /// The providers of one configuration, and the values that they have supplied. These may be secrets, so there is no
 /// `Debug`.
@@ -96,7 +97,7 @@ impl Providers {
                 secrets.extend(spellings.map(|text| (from + key.len(), text.to_ascii_lowercase(), &variable[..])));
             }
         }
-        secrets.sort_by_key(|(_, text, _)| Reverse(text.len()));
+        secrets.sort_stable_by_key(|(_, text, _)| Reverse(text.len()));
         let lowered = message.to_ascii_lowercase();
         let (mut hidden, mut at) = (String::new(), 0);
         while let Some(next) = message[at..].chars().next() {

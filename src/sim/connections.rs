@@ -16,6 +16,7 @@ use bytes::Bytes;
 use crate::node::wire::peer_request::DecodedFrame;
 use crate::protocol::ConnectionId;
 use crate::sim::HostId;
+use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::EventId;
 
@@ -133,7 +134,7 @@ impl Connections {
     pub fn in_order(&self) -> Vec<u32> {
         let held = (0..).zip(&self.places).filter_map(|(place, held)| Some((held.as_ref()?.serial, place)));
         let mut held: Vec<(u64, u32)> = held.collect();
-        held.sort();
+        held.sort_stable();
         held.into_iter().map(|(_, place)| place).collect()
     }
 

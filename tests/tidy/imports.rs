@@ -3,7 +3,7 @@
 use crate::source::{Breach, Source};
 
 /// Modules that all others may use, and that use none.
-const COMMON: &[&str] = &["ids", "digest", "encoding", "plain"];
+const COMMON: &[&str] = &["ids", "digest", "encoding", "plain", "sort"];
 
 /// The modules that each module may use, besides itself and [`COMMON`]. `raft::view` allows only that part of `raft`.
 ///
@@ -17,6 +17,7 @@ pub const MODULES: &[(&str, &str)] = &[
     ("digest", ""),
     ("encoding", ""),
     ("plain", ""),
+    ("sort", ""),
     ("time", ""),
     ("prng", ""),
     ("plant", ""),

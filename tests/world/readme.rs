@@ -319,7 +319,10 @@ fn readme_pages_name_the_cores_of_the_program() {
     assert_eq!(named.split(", ").count(), libraries.len(), "README.md names {named}; the program has {libraries:?}");
     for library in libraries {
         assert!(named.contains(library), "README.md does not name {library}");
-        assert!(read("src/cores/README.md").contains(&format!("`{library}")), "the page of cores does not name {library}");
+        assert!(
+            read("src/cores/README.md").contains(&format!("`{library}")),
+            "the page of cores does not name {library}"
+        );
     }
 }
 

@@ -17,6 +17,7 @@ use crate::scenario::{Scenario, ScenarioError};
 use crate::sim::RunOptions;
 use crate::sim::foreign::turns::in_turn;
 use crate::sim::runner::Runner;
+use crate::sort::Sort;
 use crate::time::Instant;
 
 /// How a run failed.
@@ -150,7 +151,7 @@ impl<'a> Trials<'a> {
         });
         self.processes.extend(lent.into_iter().flatten());
         let mut tried = tried.into_inner().expect("invariant: no run panics while it counts");
-        tried.sort_by_key(|(index, ..)| *index);
+        tried.sort_stable_by_key(|(index, ..)| *index);
         tried
     }
 

@@ -14,6 +14,7 @@ use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Intere
 use crate::log::snapshot::Snapshot;
 use crate::log::{FileName, ProducerTable, SnapshotId};
 use crate::record::{ControlRecord, VoterRecord};
+use crate::sort::Sort;
 
 #[derive(Debug, Default)]
 pub(crate) struct SnapshotsEqualReplay {
@@ -79,8 +80,8 @@ fn sorted_controls(snapshot: &Snapshot) -> Vec<ControlRecord> {
     let mut controls = snapshot.controls.clone();
     for control in &mut controls {
         let ControlRecord::Voters(voters) = control else { continue };
-        voters.sort_by_key(|voter| voter.id);
-        voters.iter_mut().for_each(|voter| voter.endpoints.sort_by(|one, other| one.name.cmp(&other.name)));
+        voters.sort_stable_by_key(|voter| voter.id);
+        voters.iter_mut().for_each(|voter| voter.endpoints.sort_stable_by(|one, other| one.name.cmp(&other.name)));
     }
     controls
 }

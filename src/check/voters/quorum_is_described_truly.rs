@@ -16,6 +16,7 @@ use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Intere
 use crate::client::quorum_info::{QuorumInfo, ReplicaInfo};
 use crate::ids::{DirectoryId, Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::view::RoleKind;
+use crate::sort::Sort;
 
 #[derive(Debug, Default)]
 pub(crate) struct QuorumIsDescribedTruly {
@@ -98,7 +99,7 @@ fn judge(leader: &Mirror, state: &State, quorum: &QuorumInfo, owed: &[Fetched]) 
     equal("epoch", quorum.epoch, state.epoch.as_i32())?;
     equal("high watermark", quorum.high_watermark, high_watermark)?;
     let mut voters = Vec::from_iter(quorum.voters.iter().map(|row| row.id));
-    voters.sort();
+    voters.sort_stable();
     equal("voters", voters, leader.voters().keys().map(|key| key.id.as_i32()).collect())?;
     let mut others = quorum.voters.iter().chain(&quorum.observers).filter(|row| row.id != own);
     others.try_for_each(|row| judge_row(leader, state.epoch, row, owed))

@@ -19,6 +19,7 @@ use crate::report::schema::run::CuredRun;
 use crate::report::schema::sweep::KnownFinding;
 use crate::sim::RunOptions;
 use crate::sim::runner::Played;
+use crate::sort::Sort;
 
 /// The arguments about known findings.
 #[derive(Debug, clap::Args)]
@@ -83,7 +84,7 @@ pub(crate) fn seen(result: &Sweep, options: &SweepSettings) -> Vec<KnownFinding>
         })
     };
     let mut seen: Vec<KnownFinding> = options.known.findings.iter().filter_map(line).collect();
-    seen.sort_by(|one, other| one.name.cmp(&other.name));
+    seen.sort_stable_by(|one, other| one.name.cmp(&other.name));
     seen
 }
 

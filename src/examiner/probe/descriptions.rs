@@ -21,6 +21,7 @@ use crate::examiner::probe::table::{Table, UNKNOWN_VERSION, one, one_is, strange
 use crate::examiner::truth::Truth;
 use crate::protocol::Api;
 use crate::protocol::errors::*;
+use crate::sort::Sort;
 
 /// Adds the probes for one node.
 pub(super) fn ask(table: &mut Table<'_>, node: usize) {
@@ -36,7 +37,7 @@ pub(super) fn ask(table: &mut Table<'_>, node: usize) {
 /// Whether these are the voters with their endpoints.
 fn are_voters(truth: &Truth, brokers: impl Iterator<Item = (i32, String, i32)>) -> bool {
     let mut found: Vec<_> = brokers.collect();
-    found.sort();
+    found.sort_stable();
     let nodes = truth.voter_ids().map(|id| (id, &truth.nodes[id as usize]));
     found.into_iter().eq(nodes.map(|(id, at)| (id, at.host.to_string(), i32::from(at.port))))
 }

@@ -28,6 +28,7 @@ use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::special::{EARLIEST_LOCAL, LATEST, LATEST_TIERED, NEWEST};
 use crate::protocol::versions::OFFERS;
 use crate::record::Compression;
+use crate::sort::Sort;
 
 /// Adds the probes for one node.
 pub(super) fn ask(table: &mut Table<'_>, node: usize) {
@@ -194,7 +195,7 @@ fn all_offers() -> Vec<(i16, i16, i16)> {
     let maintenance = MaintenanceApi::ALL.map(|api| (api.key(), api.versions().0, api.versions().1));
     let mut all: Vec<_> =
         OFFERS.iter().map(|offer| (offer.api.key(), offer.min, offer.max)).chain(maintenance).collect();
-    all.sort();
+    all.sort_stable();
     all
 }
 

@@ -6,6 +6,8 @@
 
 use std::collections::BTreeMap;
 
+use crate::sort::Sort;
+
 /// The changes of one file, by place.
 #[derive(Debug, Default)]
 pub(super) struct Edits<'a>(Vec<Edit<'a>>);
@@ -34,7 +36,7 @@ pub(super) fn parse<'a>(fixes: impl IntoIterator<Item = &'a str>) -> BTreeMap<&'
             false => Edit { removed: at..at, added: lines.by_ref().take(count).collect() },
         });
     }
-    files.values_mut().for_each(|edits| edits.0.sort_by_key(|edit| (edit.removed.start, edit.removed.end)));
+    files.values_mut().for_each(|edits| edits.0.sort_stable_by_key(|edit| (edit.removed.start, edit.removed.end)));
     files
 }
 

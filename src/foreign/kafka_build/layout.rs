@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 use crate::foreign::kafka_build::name;
 use crate::foreign::tool;
 use crate::plain;
+use crate::sort::Sort;
 
 /// One entry of the class path.
 #[derive(Debug)]
@@ -72,7 +73,7 @@ pub(super) fn files_below(folder: &Path) -> Result<Vec<PathBuf>, String> {
             path => files.push(path),
         }
     }
-    files.sort();
+    files.sort_stable();
     Ok(files)
 }
 
@@ -101,7 +102,7 @@ fn of_checkout(checkout: &Path) -> Result<Vec<Library>, String> {
     let folder = folders.iter().max_by_key(rank).ok_or("has no libraries in core/build/dependant-libs")?;
     // Gradle copies Kafka's own jars there too, and never removes an earlier version of a library.
     let mut others: Vec<PathBuf> = jars_in(folder).into_iter().filter(|jar| !is_kafkas(jar)).collect();
-    others.sort_by_key(|jar| (modified(jar), numbers(file_name(jar))));
+    others.sort_stable_by_key(|jar| (modified(jar), numbers(file_name(jar))));
     let newest: BTreeMap<&str, &PathBuf> = others.iter().map(|jar| (artifact(file_name(jar)), jar)).collect();
     Ok(libraries.into_iter().chain(newest.into_values().cloned().map(Library::jar)).collect())
 }
@@ -133,7 +134,7 @@ fn jars_in(folder: &Path) -> Vec<PathBuf> {
 fn paths_in(folder: &Path) -> Vec<PathBuf> {
     let mut paths: Vec<PathBuf> = fs::read_dir(folder).into_iter().flatten().flatten().map(|it| it.path()).collect();
     paths.retain(|path| !file_name(path).starts_with('.'));
-    paths.sort();
+    paths.sort_stable();
     paths
 }
 

@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use crate::foreign::kafka_build::{adapter, jar, layout, name};
 use crate::foreign::{cache, tool};
 use crate::plain;
+use crate::sort::Sort;
 
 /// The files of a patch.
 pub(super) struct Patch {
@@ -46,7 +47,7 @@ impl Patch {
     pub fn find_or_build(&self, libraries: &[PathBuf], root: &Path, tell: &dyn Fn(&str)) -> Result<PathBuf, String> {
         // The hash in results is that of the sources, so it is the same with every compiler and in every folder.
         let mut contents: Vec<&[u8]> = self.files.iter().map(|(_, content)| content.as_slice()).collect();
-        contents.sort();
+        contents.sort_stable();
         let hash = cache::sha256(&contents.concat());
         let paths = libraries.iter().map(|library| library.as_os_str().as_bytes());
         let recipe = format!("patch-{}", cache::hash(paths.chain([hash.as_bytes()])));

@@ -13,6 +13,7 @@
 
 use crate::history::engine::log::Violation;
 use crate::history::{Completion, Invocation, Operation, Outcome};
+use crate::sort::Sort;
 
 /// Shrinks a violation to its conflict. `named` are the operations that the monitor reported; the answer of the last one
 /// contradicts the others. `decide` decides any part of the history.
@@ -24,7 +25,7 @@ pub fn shrink(
     // Of operations answered later, only the invocations count so far.
     let end = named.last().map_or(u64::MAX, |&last| ended(&history[last]));
     let mut required: Vec<usize> = named.iter().copied().filter(|&index| ended(&history[index]) <= end).collect();
-    required.sort();
+    required.sort_stable();
     required.dedup();
     let (few, which) = relaxed(history, &required);
     if decide(&few).is_ok() {
@@ -66,7 +67,7 @@ fn seen(history: &[Operation], by: &[usize]) -> Vec<u64> {
             seen.extend(values.iter().map(|&(_, value)| value));
         }
     }
-    seen.sort();
+    seen.sort_stable();
     seen
 }
 
@@ -126,11 +127,11 @@ impl<D: Fn(&[Operation]) -> Result<(), Violation>> Shrinking<'_, D> {
         let violation = (self.decide)(&conflict).expect_err("invariant: a conflict cannot be explained");
         let named = violation.operations.iter().map(|&index| which[index]);
         let mut operations: Vec<usize> = self.required.iter().copied().chain(named).collect();
-        operations.sort_by_key(|&index| (self.history[index].invoked, index));
+        operations.sort_stable_by_key(|&index| (self.history[index].invoked, index));
         operations.dedup();
         // The operation whose answer shows the conflict is last.
         let last = self.required.iter().copied().max_by_key(|&index| (ended(&self.history[index]), index));
-        operations.sort_by_key(|&index| Some(index) == last);
+        operations.sort_stable_by_key(|&index| Some(index) == last);
         Violation { operations, ..violation }
     }
 }

@@ -5,12 +5,13 @@ use crate::history::explain::reason::Reason;
 use crate::history::explain::words::Words;
 use crate::history::name::Name;
 use crate::history::objects::{Action, Entry, OPEN};
+use crate::sort::Sort;
 
 /// Why no set can have answered this.
 pub(super) fn of_set(words: &Words<'_>, all: &[Entry], required: &[&Entry]) -> Option<Reason> {
     let last = **required.iter().max_by_key(|entry| entry.ret)?;
     let mut others: Vec<&Entry> = required.iter().copied().filter(|entry| **entry != last).collect();
-    others.sort_by_key(|entry| std::cmp::Reverse(entry.ret));
+    others.sort_stable_by_key(|entry| std::cmp::Reverse(entry.ret));
     if others.is_empty() {
         return of_stray(words, all, &last);
     }
@@ -120,7 +121,7 @@ fn others_missed(all: &[Entry], read: &Entry, here: &[Name]) -> String {
         entry.action == Action::Insert && entry.ret < read.call && here.binary_search(&entry.a).is_err()
     };
     let mut missed: Vec<Name> = all.iter().filter(is_missed).map(|entry| entry.a).collect();
-    missed.sort();
+    missed.sort_stable();
     missed.dedup();
     if missed.len() < 2 || all.iter().any(|entry| entry.action == Action::Discard) {
         return String::new();

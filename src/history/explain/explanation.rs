@@ -7,6 +7,7 @@ use crate::history::explain::words::Words;
 use crate::history::model::Model;
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Entry, ObjectHistory};
+use crate::sort::Sort;
 
 /// Why a conflict cannot be explained.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,7 +39,7 @@ pub fn explain(history: &ObjectHistory, all: &[Entry], conflict: &Conflict) -> E
     };
     let Reason { text, named, elements } = reason.unwrap_or_else(|| words.of_any(all, conflict, &required));
     let mut operations: Vec<Entry> = required.into_iter().copied().chain(named).collect();
-    operations.sort_by_key(|entry| entry.call);
+    operations.sort_stable_by_key(|entry| entry.call);
     operations.dedup_by_key(|entry| entry.call);
     Explanation { sentence: format!("{object}{text}"), operations, elements }
 }

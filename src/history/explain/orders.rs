@@ -14,6 +14,7 @@ use crate::history::model::register::{ABSENT, FREE, HELD, PRESENT};
 use crate::history::model::{Model, Start};
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Entry, OPEN, ObjectHistory};
+use crate::sort::Sort;
 
 pub use crate::compat::history::engine_orders::*;
 
@@ -62,7 +63,7 @@ pub fn dead_ends(history: &ObjectHistory, conflict: &Conflict) -> Vec<DeadEnd> {
     let masks: Vec<u32> = trials.reached.keys().copied().collect();
     let is_furthest = |mask: &u32| masks.iter().all(|other| other == mask || other & mask != *mask);
     let mut furthest: Vec<u32> = masks.iter().copied().filter(is_furthest).collect();
-    furthest.sort_by_key(|mask| std::cmp::Reverse(mask.count_ones()));
+    furthest.sort_stable_by_key(|mask| std::cmp::Reverse(mask.count_ones()));
     furthest.into_iter().map(|mask| trials.dead_end(mask)).collect()
 }
 

@@ -10,6 +10,7 @@ use crate::history::model::register::{ABSENT, FREE, HELD, PRESENT};
 use crate::history::model::{Model, Start};
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Entry, Failed, OPEN, ObjectHistory};
+use crate::sort::Sort;
 
 /// A summary of a read that is too long to show: the number of elements, and whether it contains these.
 pub fn long_answer(history: &ObjectHistory, entry: &Entry, elements: &[Name]) -> Option<String> {
@@ -331,7 +332,7 @@ impl Words<'_> {
         if counted.len() != conflict.required().count() || counted.len() + usize::from(is_free) < others.len() + 2 {
             return None;
         }
-        counted.sort_by_key(|entry| entry.ret);
+        counted.sort_stable_by_key(|entry| entry.ret);
         let by = |entry: &Entry| format!("{done} to client {} {}", entry.process, self.history.moment(entry.ret));
         let by = |entry: &Entry| by(entry).replace("released to", "released by");
         let text = match (&counted[..], others.len()) {

@@ -19,6 +19,7 @@ use crate::history::format::{Dialect, FailedCas, Hints, NilRead, elsewhere, lock
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Clock, Entry, Failed, Names, OPEN, ObjectHistory};
 use crate::history::{Model, Operation};
+use crate::sort::Sort;
 
 pub use crate::compat::history::format_pair::*;
 
@@ -223,7 +224,7 @@ impl Pairing<'_> {
     fn close(&mut self, events: &[Event], values: &mut Values) -> Result<(), Bad> {
         let mut rest: Vec<(u32, u32)> = self.open.drain(..).flatten().collect();
         rest.extend(self.many.drain().map(|(_, event, entry)| (event, entry)));
-        rest.sort();
+        rest.sort_stable();
         for (event, entry) in rest {
             let call = &events[event as usize];
             self.fill(entry, event, call, None, values).map_err(|wrong| Bad { at: call.at as usize, wrong })?;
@@ -361,7 +362,7 @@ impl Pairing<'_> {
 pub fn list(history: &mut ObjectHistory, elements: Form, values: &mut Values) -> u32 {
     let forms = values.forms(elements).to_vec();
     let mut names: Vec<Name> = forms.into_iter().map(|form| values.name_of(form)).collect();
-    names.sort();
+    names.sort_stable();
     let twice = names.windows(2).find(|pair| pair[0] == pair[1]).map(|pair| pair[0]);
     names.dedup();
     // A set has no element twice, so this read gets an element that no operation adds, and violates the model. (No text of a history
@@ -369,7 +370,7 @@ pub fn list(history: &mut ObjectHistory, elements: Form, values: &mut Values) ->
     if let Some(twice) = twice {
         let text = format!("1 more {}", values.names.text(twice));
         names.push(values.names.name(&text));
-        names.sort();
+        names.sort_stable();
     }
     history.lists.push(names);
     history.lists.len() as u32 - 1

@@ -9,6 +9,7 @@ use crate::history::format::jepsen::{is_reason, is_refusal};
 use crate::history::format::names::{Form, NOTHING, Values};
 use crate::history::format::pair::{Kind, OperationKind, Recording};
 use crate::plain;
+use crate::sort::Sort;
 
 /// The value of a failed compare-and-set that ended with this error.
 pub(super) fn reason(error: &str, values: &mut Values) -> Form {
@@ -57,7 +58,7 @@ pub(super) fn settle(recording: &mut Recording, named: &[String]) {
         }
     }
     let mut unknown: Vec<((u32, u64), &str)> = unknown.into_iter().map(|(error, seen)| (seen, error)).collect();
-    unknown.sort();
+    unknown.sort_stable();
     for &((at, count), error) in unknown.iter().take(NOTES_MAX) {
         let (operations, first) = if count == 1 { ("operation", "") } else { ("operations", ", the first one here,") };
         let text = format!(

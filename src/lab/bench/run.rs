@@ -7,6 +7,7 @@ use crate::lab::bench::floor::Floor;
 use crate::lab::bench::measured_quorum::MeasuredQuorum;
 use crate::lab::bench::{BenchError, Measured, Options, Row, limits};
 use crate::lab::members::system;
+use crate::sort::Sort;
 
 /// Measures all loads. `say` gets the name of the next one, the number of those done, and of all. It may end the bench.
 pub fn bench(
@@ -77,7 +78,7 @@ fn measure_all(
 /// The row with the median rate. If any history was not linearizable, the row says so.
 fn median<T>(mut rows: Vec<(Row, T)>) -> (Row, T) {
     let violated = rows.iter().find(|(row, _)| row.is_violated()).and_then(|(row, _)| row.checked.clone());
-    rows.sort_by(|one, other| one.0.records_per_second().total_cmp(&other.0.records_per_second()));
+    rows.sort_stable_by(|one, other| one.0.records_per_second().total_cmp(&other.0.records_per_second()));
     let (row, beside) = rows.swap_remove(rows.len() / 2);
     (Row { checked: violated.or(row.checked), ..row }, beside)
 }

@@ -11,6 +11,7 @@ use crate::ids::{Endpoint, Listener};
 use crate::node::settings::properties::{Origin, Property};
 use crate::node::settings::roles::Roles;
 use crate::node::settings::{Settings, SettingsError, endpoint, items, missing, wrong};
+use crate::sort::Sort;
 
 /// The addresses to bind and, in the same order, those to advertise. Peers use the first one.
 pub(super) struct Listening {
@@ -43,7 +44,7 @@ impl Settings<'_> {
         self.check_protocols(property, bound.iter().map(|at| &*at.name))?;
         let names = self.controller_listener_names();
         self.check_roles_of(property, &bound, &names, roles, warnings)?;
-        bound.sort_by_key(|at| names.iter().position(|name| **name == *at.name).unwrap_or(names.len()));
+        bound.sort_stable_by_key(|at| names.iter().position(|name| **name == *at.name).unwrap_or(names.len()));
         let configured = self.given("advertised.listeners");
         let configured = configured.map(|property| self.advertised_listeners(property, &bound)).transpose()?;
         let configured = configured.unwrap_or_default();

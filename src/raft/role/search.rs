@@ -16,6 +16,7 @@ use crate::raft::message::VoteRequest;
 use crate::raft::probes::{Found, Probes};
 use crate::raft::role::campaign::Tally;
 use crate::raft::{CallId, Request, VoterNote};
+use crate::sort::Sort;
 use crate::time::Instant;
 
 #[derive(Debug)]
@@ -71,7 +72,7 @@ impl Search {
 fn places(ctx: &Context, tally: &Tally) -> Vec<(ReplicaKey, Endpoint)> {
     let recorded = |key: ReplicaKey| ctx.voters().endpoint(key.id);
     let mut addresses = Vec::from_iter(ctx.configured_servers().chain(ctx.voters().keys().filter_map(recorded)));
-    addresses.sort();
+    addresses.sort_stable();
     addresses.dedup();
     let is_at_recorded = |key: &ReplicaKey| match key.id == ctx.key.id {
         true => recorded(*key) == ctx.config.listeners.first().map(|own| &own.endpoint) && !ctx.guesses_host(),

@@ -17,6 +17,7 @@ use crate::raft::note::Note;
 use crate::report::export::processes::{OperationEvent, Processes};
 use crate::report::schema::compact;
 use crate::report::tracks::{self, Field};
+use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::core_log::LogLine;
 use crate::trace::phrase::SnapshotEvent;
@@ -114,7 +115,7 @@ struct Tracks {
 impl Tracks {
     fn name_all(&mut self, events: &[Event]) {
         let mut places: Vec<Place> = events.iter().map(|event| event.place).collect();
-        places.sort();
+        places.sort_stable();
         places.dedup();
         for place in places {
             let name = words::place(place);

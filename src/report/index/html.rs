@@ -15,6 +15,7 @@ use crate::report::index::numbers::{digits, grouped};
 use crate::report::index::{FailureGroup, Index, Run, SweepOrigin, heat, property_tables, table};
 use crate::report::schema::baseline::ComparedFailure;
 use crate::report::schema::sweep::KnownFinding;
+use crate::sort::Sort;
 
 pub use crate::compat::report::index_html::*;
 
@@ -220,7 +221,7 @@ fn way_to_fail(index: &Index, number: usize, way: &FailureGroup<'_>, comparison:
 /// The scenarios of a group with their runs, the most frequent first. All but the first few are folded.
 fn scenarios_of(way: &FailureGroup<'_>) -> String {
     let mut scenarios: Vec<_> = way.runs_of.iter().collect();
-    scenarios.sort_by_key(|(_, runs)| std::cmp::Reverse(**runs));
+    scenarios.sort_stable_by_key(|(_, runs)| std::cmp::Reverse(**runs));
     let words: Vec<String> =
         scenarios.iter().map(|(name, runs)| format!("{}&nbsp;×{runs}", escaped_text(name))).collect();
     let (named, folded) = words.split_at(words.len().min(SCENARIOS_NAMED));
@@ -245,7 +246,7 @@ fn link(folder: &str) -> String {
 
 fn slowest(index: &Index) -> String {
     let mut runs: Vec<&Run> = index.runs.iter().collect();
-    runs.sort_by_key(|run| (std::cmp::Reverse(run.wall_ms), run.scenario, run.seed));
+    runs.sort_stable_by_key(|run| (std::cmp::Reverse(run.wall_ms), run.scenario, run.seed));
     let row = |run: &&Run| {
         format!(
             "<tr><td class=\"number\">{}</td><td class=\"number\">{}</td><td>{} {}</td><td>{}</td>\

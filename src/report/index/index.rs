@@ -9,6 +9,7 @@ use crate::plain::counted;
 use crate::report::index::properties::CORE_LACKS;
 use crate::report::index::{FailureGroup, Index, Run, Swept, run_text};
 use crate::report::schema::sweep::{KnownFinding, KnownViolation};
+use crate::sort::Sort;
 
 impl Index {
     /// The wrapping sum over all runs: independent of the number of jobs and of the division into shares.
@@ -157,7 +158,7 @@ impl Index {
             }
         }
         let mut ways: Vec<FailureGroup<'_>> = ways.into_values().collect();
-        ways.sort_by_key(|way| (way.is_as_expected, std::cmp::Reverse(way.count)));
+        ways.sort_stable_by_key(|way| (way.is_as_expected, std::cmp::Reverse(way.count)));
         ways
     }
 
@@ -206,9 +207,9 @@ impl Index {
 
     /// Puts runs and shards into their order, which does not depend on who ended first.
     pub fn sort(&mut self) {
-        self.runs.sort_by_key(|run| (run.scenario, run.seed));
-        self.shards.sort();
-        self.nondeterminism.sort_by(|a, b| (&a.scenario, a.seed).cmp(&(&b.scenario, b.seed)));
+        self.runs.sort_stable_by_key(|run| (run.scenario, run.seed));
+        self.shards.sort_stable();
+        self.nondeterminism.sort_stable_by(|a, b| (&a.scenario, a.seed).cmp(&(&b.scenario, b.seed)));
     }
 }
 

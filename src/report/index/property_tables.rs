@@ -8,6 +8,7 @@ use crate::report::html::escaped_text;
 use crate::report::index::Index;
 use crate::report::index::numbers::{digits, grouped, rounded};
 use crate::report::index::properties::{PropertyResult, Status, Violations, results};
+use crate::sort::Sort;
 
 /// The content of the section.
 pub(super) fn section(index: &Index) -> String {
@@ -36,7 +37,7 @@ fn violated(index: &Index, results: &[PropertyResult<'_>]) -> String {
         };
         rows.push((rank, violated_row(result, heading, &runs)));
     }
-    rows.sort_by_key(|(rank, _)| *rank);
+    rows.sort_stable_by_key(|(rank, _)| *rank);
     let rows: String = rows.into_iter().map(|(_, row)| row).collect();
     if rows.is_empty() { rows } else { format!("<table id=\"violated\">\n{rows}</table>\n") }
 }

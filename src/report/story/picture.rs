@@ -15,6 +15,7 @@ use std::ops::Range;
 use crate::ids::Offset;
 use crate::plain::{self, COLUMNS};
 use crate::report::story::logs::NodeLog;
+use crate::sort::Sort;
 
 /// The picture with its heading and its legend; empty if no log has a record.
 pub(super) fn lines(logs: &BTreeMap<u32, NodeLog>, contested: Option<Offset>) -> String {
@@ -79,7 +80,7 @@ fn fitting(mut columns: Vec<Vec<String>>) -> Vec<Vec<String>> {
     let mut ranked = Vec::from_iter((0..columns.len()).rev());
     let rows = 1..columns.first().map_or(0, |column| column.len() - 1);
     let ends = BTreeSet::from_iter(rows.filter_map(|row| columns.iter().rposition(|column| !column[row].is_empty())));
-    ranked.sort_by_key(|index| (index.abs_diff(contested) > 2, !ends.contains(index)));
+    ranked.sort_stable_by_key(|index| (index.abs_diff(contested) > 2, !ends.contains(index)));
     let mut room = COLUMNS.saturating_sub("  offset  ".len() + (ends.len() + 1) * "…  ".chars().count());
     let fits = |index: &usize| room.checked_sub(width(&columns[*index])).map(|rest| room = rest).is_some();
     let kept = BTreeSet::from_iter(ranked.into_iter().take_while(fits));

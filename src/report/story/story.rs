@@ -8,6 +8,7 @@ use crate::report::story::moment::{Moment, Weight};
 use crate::report::story::past::Past;
 use crate::report::story::subjects::{self, Subject};
 use crate::report::story::{chapters, clients, remedy, snapshots, voters};
+use crate::sort::Sort;
 use crate::trace::{Event, Place};
 
 /// Why a run violated a property.
@@ -83,7 +84,7 @@ fn restarts(past: &Past<'_>, moments: &[Moment], end: usize) -> Vec<Moment> {
 
 /// The moments in their order, one for each event. If there are too many, the least important are left out, the earliest first.
 fn shortened(mut moments: Vec<Moment>) -> Vec<Moment> {
-    moments.sort_by_key(|moment| (moment.row, moment.weight));
+    moments.sort_stable_by_key(|moment| (moment.row, moment.weight));
     moments.dedup_by_key(|moment| moment.row);
     while moments.len() > MOMENTS_MAX {
         let least = moments.iter().map(|moment| moment.weight).max();

@@ -7,6 +7,7 @@ use crate::raft::view::RoleKind;
 use crate::report::story::beliefs::{self, Belief};
 use crate::report::story::logs::{self, NodeLog};
 use crate::report::story::past::Past;
+use crate::sort::Sort;
 use crate::trace::states::{Purpose, Wait};
 use crate::trace::{EventKind, Place, words};
 
@@ -89,13 +90,13 @@ fn cycle(past: &Past<'_>, node: u32) -> Option<String> {
 fn requests(past: &Past<'_>, from: Place) -> Vec<String> {
     let now = past.events[past.last()].at;
     let mut waits = Vec::from_iter(past.states.waits.iter().filter(|wait| wait.from == from));
-    waits.sort_by_key(|wait| std::cmp::Reverse(wait.sent_at));
+    waits.sort_stable_by_key(|wait| std::cmp::Reverse(wait.sent_at));
     // A request that is not repeated belongs to an earlier role, unless it is the last one.
     let newest = waits.first().map(|wait| wait.sent_at);
     let is_current = |wait: &&Wait| wait.every.is_some_and(|every| now.since(wait.sent_at) <= every * 3);
     waits.retain(|wait| is_current(wait) || Some(wait.sent_at) == newest);
     let key = |wait: &&'_ Wait| (wait.purpose, wait.request.clone(), wait.reaction.clone());
-    waits.sort_by_key(|wait| (key(wait), wait.to));
+    waits.sort_stable_by_key(|wait| (key(wait), wait.to));
     let sentence = |alike: &[&Wait]| {
         let (wait, to) = (alike[0], Vec::from_iter(alike.iter().map(|wait| words::place(wait.to))).join(" "));
         let request = match wait.purpose {

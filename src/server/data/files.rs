@@ -27,6 +27,7 @@ use crate::log::file::{Directory, PARTITION_DIRECTORY};
 use crate::log::{FileName, FileOp, FileRange};
 use crate::server::clock::Clock;
 use crate::server::data::zeros::Unwritten;
+use crate::sort::Sort;
 
 /// A directory of `log.dirs`, open and locked.
 #[derive(Debug)]
@@ -307,7 +308,7 @@ pub(in crate::server) fn list_files(root: &Path) -> Result<Vec<(FileName, u64)>,
             listing.push((name, length));
         }
     }
-    listing.sort();
+    listing.sort_stable();
     Ok(listing)
 }
 

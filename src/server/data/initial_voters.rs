@@ -11,6 +11,7 @@ use crate::raft::KRAFT_VERSIONS;
 use crate::record::VoterRecord;
 use crate::server::data::start::random_directory_id;
 use crate::server::data::storage::{FormatOptions, StorageError, Voter};
+use crate::sort::Sort;
 
 /// The flag of `storage format`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -127,6 +128,6 @@ fn parse(list: &str, read: &ServerSettings) -> Result<Vec<VoterRecord>, String> 
             None => voters.push(new),
         }
     }
-    voters.sort_by_key(|voter| voter.id);
+    voters.sort_stable_by_key(|voter| voter.id);
     Ok(voters)
 }

@@ -27,6 +27,7 @@ use crate::server::data::release::Bootstrap;
 use crate::server::data::start::{self, StartError};
 use crate::server::data::voters;
 use crate::server::run::{ServeError, read_properties};
+use crate::sort::Sort;
 
 /// Why a directory is not formatted.
 #[derive(Debug)]
@@ -200,7 +201,7 @@ fn format_empty(
 ) -> Result<Vec<String>, StorageError> {
     let (root, release) = (Path::new(&config.log_dir), wishes.bootstrap.release());
     // The metadata directory is first, because it may still be refused.
-    empty.sort_by_key(|directory| *directory != root);
+    empty.sort_stable_by_key(|directory| *directory != root);
     let mut lines = Vec::new();
     for directory in empty {
         let kind = if directory == root {

@@ -14,6 +14,7 @@ use crate::sim::HostId;
 use crate::sim::hosts::Hosts;
 use crate::sim::roster::Roster;
 use crate::sim::world::World;
+use crate::sort::Sort;
 
 impl Hosts {
     fn damages(&self, list: &Roster) -> impl Iterator<Item = Damage> {
@@ -137,7 +138,7 @@ fn with_results(mut sets: Vec<Vec<ReplicaKey>>, requests: &[VoterChange]) -> Vec
                 VoterChange::Remove { key } => result.retain(|voter| !voter.admits(*key)),
                 _ => {}
             }
-            result.sort_by_key(|key| key.id);
+            result.sort_stable_by_key(|key| key.id);
             // The leader refuses to remove the last voter.
             if !result.is_empty() && !sets.contains(&result) {
                 sets.push(result);

@@ -17,6 +17,7 @@ use crate::sim::hosts::{CrashMoment, PlannedCrash, PlannedRestart, State};
 use crate::sim::operator::Goal;
 use crate::sim::roster::Roster;
 use crate::sim::world::{ScheduledEvent, World};
+use crate::sort::Sort;
 use crate::time::Instant;
 use crate::trace::phrase::NodeFault;
 
@@ -160,7 +161,7 @@ impl World<'_> {
             let first = self.faults.script.names.len();
             // `any` and `rest` leave out the nodes that have another name, so their turn comes last.
             let mut bind: Vec<(usize, &(String, Target))> = step.bind.iter().enumerate().collect();
-            bind.sort_by_key(|(index, (_, target))| leaves_out_named(target, &step.bind[..*index]));
+            bind.sort_stable_by_key(|(index, (_, target))| leaves_out_named(target, &step.bind[..*index]));
             for (_, (name, target)) in bind {
                 let taken: Vec<HostId> =
                     self.faults.script.names[first..].iter().flat_map(|(_, hosts)| hosts.clone()).collect();

@@ -5,6 +5,7 @@ use crate::sim::HostId;
 use crate::sim::faults::enacted::nodes;
 use crate::sim::operator::Goal;
 use crate::sim::world::World;
+use crate::sort::Sort;
 
 impl World<'_> {
     /// Gives the operator a goal for each of these nodes.
@@ -27,7 +28,7 @@ impl World<'_> {
     pub(super) fn reformat(&mut self, target: &Target, format: Format, controllers: Option<&Target>) {
         let mut controllers = controllers.map(|controllers| self.resolve(controllers, &[]));
         if let Some(controllers) = &mut controllers {
-            controllers.sort();
+            controllers.sort_stable();
             controllers.dedup();
         }
         for host in self.resolve(target, &[]) {

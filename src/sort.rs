@@ -1,0 +1,72 @@
+//! Stable sorting that is compiled once.
+//!
+//! The standard library's sort is compiled anew for each element type and each closure, and those copies make the build
+//! slow. These methods give the same order through one copy. The checker of histories sorts millions of elements, so it
+//! uses the standard library's.
+
+use std::cmp::Ordering;
+
+/// The counterparts of `sort`, `sort_by` and `sort_by_key`.
+pub(crate) trait Sort<T> {
+    fn sort_stable_by(&mut self, compare: impl Fn(&T, &T) -> Ordering);
+
+    fn sort_stable(&mut self)
+    where
+        T: Ord,
+    {
+        self.sort_stable_by(T::cmp);
+    }
+
+    fn sort_stable_by_key<Key: Ord>(&mut self, key: impl Fn(&T) -> Key) {
+        self.sort_stable_by(|one, other| key(one).cmp(&key(other)));
+    }
+}
+
+impl<T> Sort<T> for [T] {
+    fn sort_stable_by(&mut self, compare: impl Fn(&T, &T) -> Ordering) {
+        for (one, other) in swaps(self.len(), &|one, other| compare(&self[one], &self[other])) {
+            self.swap(one, other);
+        }
+    }
+}
+
+/// The swaps that sort a slice of this length. `compare` takes the indexes before any swap.
+fn swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<(usize, usize)> {
+    let mut swaps = Vec::new();
+    if (1..length).all(|index| compare(index - 1, index).is_le()) {
+        return swaps;
+    }
+    let mut sources = Vec::from_iter(0..length);
+    sources.sort_by(|&one, &other| compare(one, other));
+    // The first element of each cycle of the permutation is passed along it, to its place at the end.
+    for first in 0..length {
+        let mut place = first;
+        loop {
+            let source = std::mem::replace(&mut sources[place], place);
+            if source == first {
+                break;
+            }
+            swaps.push((place, source));
+            place = source;
+        }
+    }
+    swaps
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_order_is_that_of_the_standard_library() {
+        for length in 0..=6 {
+            for digits in 0..4_u32.pow(length) {
+                let mut sorted = Vec::from_iter((0..length).map(|place| (digits >> (2 * place) & 3, place)));
+                let mut expected = sorted.clone();
+                expected.sort_by_key(|(digit, _)| *digit);
+                sorted.sort_stable_by_key(|(digit, _)| *digit);
+                assert_eq!(sorted, expected);
+            }
+        }
+    }
+}
