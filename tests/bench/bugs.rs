@@ -1,4 +1,4 @@
-//! How many mistakes in another core does a sweep notice? `cargo bench --bench mistakes` puts each mistake of
+//! How many mistakes in another core does a sweep notice? `cargo bench --bench bugs` puts each mistake of
 //! `tests/support/mistakes.rs` into the toy or into etcd's raft, and runs `kraftbed sweep --seeds 1000` until its first failure.
 //!
 //! | option | |
