@@ -314,7 +314,7 @@ fn readme_pages_name_the_cores_of_the_program() {
     let mut libraries: BTreeSet<&str> = names.filter_map(|name| name.split(':').next()).collect();
     libraries.retain(|name| !["(default)", "toy"].contains(name));
     let front = read("README.md").to_lowercase();
-    let named = front.split_once("it runs ").and_then(|(_, rest)| rest.split_once(", its own"));
+    let named = front.split_once("also tests ").and_then(|(_, rest)| rest.split_once(", and your"));
     let (named, _) = named.expect("the first paragraph lists the libraries");
     assert_eq!(named.split(", ").count(), libraries.len(), "README.md names {named}; the program has {libraries:?}");
     for library in libraries {
