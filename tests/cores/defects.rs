@@ -86,6 +86,14 @@ fn the_patch_of_a_ticket_turns_the_released_source_into_the_fixed_one() {
     assert!(git.current_dir(&folder).status().expect("git starts").success());
     let read = |root: &str| fs::read_to_string(folder.join(format!("{root}/{package}/{class}.java"))).expect("a file");
     assert_eq!(read("raft/src/main/java"), read("ticket/fixed"));
+    let licence: String = read("ticket/fixed").split_inclusive('\n').take_while(|line| *line != " */\n").collect();
+    assert!(licence.contains("Apache License"), "{licence}");
+    for class in ["RestartedLoserFailsTest", "Quorums"] {
+        let path = |root: &str| folder.join(format!("{root}/src/test/java/{package}/{class}.java"));
+        let [added, written] = ["raft", "ticket"].map(|root| fs::read_to_string(path(root)).expect("a test"));
+        assert_eq!(added, written);
+        assert!(added.starts_with(&format!("{licence} */\npackage ")), "{added}");
+    }
 
     for (line, told) in [
         (ticket, "has files already"),
@@ -106,6 +114,8 @@ fn the_pages_count_the_rows_of_the_table_and_each_ticket_has_one() {
     for name in tickets().keys() {
         assert!(grave.iter().any(|row| row.contains(&format!("(defects/tickets/{name}.md)"))), "{name}");
     }
+    let order: Vec<&str> = include_str!("../../src/cores/kafka/defects/gravest_first.txt").lines().collect();
+    assert_eq!(grave.iter().filter_map(|row| row.split('`').nth(1)).collect::<Vec<_>>(), order);
     let count = format!("**{} defects**", cosmetic.len() + grave.len());
     assert!(page.contains(&count) && include_str!("../../README.md").contains(&count), "{count}");
 }

@@ -81,6 +81,13 @@ impl Edits<'_> {
     }
 }
 
+/// A unified diff that adds a file.
+pub(super) fn diff_of_new_file(path: &str, text: &str) -> String {
+    let mut diff = format!("--- /dev/null\n+++ b/{path}\n@@ -0,0 +1,{} @@\n", text.lines().count());
+    diff.extend(text.lines().flat_map(|line| ["+", line, "\n"]));
+    diff
+}
+
 /// The unchanged lines that a diff shows on each side of a change.
 const CONTEXT: usize = 3;
 
