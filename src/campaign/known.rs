@@ -74,6 +74,9 @@ pub(crate) struct ListedFinding {
     /// Whether the adapter says that the cure cannot work with this build of the core.
     #[serde(skip)]
     pub is_cure_unfit: bool,
+    /// Whether a run shows it as soon as a crash could do harm, even if none follows.
+    #[serde(default)]
+    pub counts_window: bool,
     /// The finding of which this one is a further symptom.
     pub same_cause_as: Option<String>,
     /// The strictest model of a power loss under which it shows: `posix`, or `ordered` as without the field.

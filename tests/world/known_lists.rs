@@ -104,6 +104,18 @@ fn smallest_known(sweep: &serde_json::Value) -> (&str, u64) {
 }
 
 #[test]
+fn a_sweep_says_that_a_finding_counts_windows() {
+    let desk = Desk::new("known window");
+    let known = KNOWN.replace(r#""cure""#, r#""counts_window": true, "cure""#);
+    for (file, text) in [("foreign.json", SCENARIO), ("known.json", known.as_str())] {
+        std::fs::write(desk.folder.join(file), text).expect("the folder can be written");
+    }
+    let core = toy("--vote-twice");
+    let sweep = desk.call(&["sweep", "foreign.json", "--seeds", "10", "--core", &core, "--known", "known.json"]);
+    assert!(sweep.stdout.contains("TOY-1; counts windows"), "{}{}", sweep.stdout, sweep.stderr);
+}
+
+#[test]
 fn known_findings_are_counted_apart_and_cured() {
     let desk = Desk::new("known");
     for (file, text) in [("foreign.json", SCENARIO), ("known.json", KNOWN)] {

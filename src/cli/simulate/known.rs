@@ -91,18 +91,21 @@ pub(crate) fn seen(result: &Sweep, options: &SweepSettings) -> Vec<KnownFinding>
 /// Says the known findings of a sweep, and those that are gone. Verbose output has a command that shows each.
 pub(crate) fn say_seen(result: &Sweep, options: &SweepSettings, detail: Detail) -> Result<(), Unwritten> {
     for KnownFinding { message, name, replay, runs, scenario, seed, ticket } in seen(result, options) {
+        let listed = options.known.findings.iter().find(|finding| finding.name == name);
+        let counts_window = listed.is_some_and(|finding| finding.counts_window);
+        let window = if counts_window { "; counts windows in which a crash could do harm, not the harm" } else { "" };
         if detail == Detail::Brief {
             let scenario = Path::new(&scenario).file_stem().unwrap_or_default().display();
             let ticket = ticket.map_or(String::new(), |ticket| format!(", {ticket}"));
-            say_folded(format_args!("KNOWN {name}: {}, first {scenario} seed {seed}{ticket}", counted(runs, "run")))?;
+            let runs = counted(runs, "run");
+            say_folded(format_args!("KNOWN {name}: {runs}, first {scenario} seed {seed}{ticket}{window}"))?;
             continue;
         }
-        let listed = options.known.findings.iter().find(|finding| finding.name == name);
         let about = listed.map_or(String::new(), ListedFinding::description);
         say_folded(format_args!("KNOWN {}: {}", plain::line(&name), plain::line(about)))?;
         let ticket = ticket.unwrap_or_else(|| "none found".to_owned());
         let (all, verb) = (counted(result.runs, "run"), if runs == 1 { "shows" } else { "show" });
-        say_folded(format_args!("ticket: {}; {runs} of {all} {verb} it", plain::line(&ticket)))?;
+        say_folded(format_args!("ticket: {}; {runs} of {all} {verb} it{window}", plain::line(&ticket)))?;
         say_folded(format_args!("seed {seed}: {}", plain::line(&message)))?;
         say_lines(format_args!("replay: {replay}\n"))?;
     }
