@@ -4,6 +4,9 @@ mod lists;
 
 pub(crate) mod built_in {
     pub use crate::compat::foreign::lists::{known, known_of_all};
+
+    /// The names of the cores that came with commit 72ca10b.
+    pub const BUILT_IN: &str = "toy, etcd, raft-rs, hashicorp, openraft, kafka:VERSION and kafka:PATH";
 }
 
 pub(crate) mod hub {

@@ -6,8 +6,7 @@ use std::sync::{Mutex, PoisonError};
 
 use serde_json::Value;
 
-use crate::foreign::built_in::is_command;
-use crate::foreign::kafka_build::name::{Kafka, with_patch};
+use crate::foreign::name::{Kafka, is_command, with_patch};
 use crate::outcome::core_build::CoreBuild;
 use crate::plain;
 use crate::sim::foreign::core::split_settings;

@@ -9,7 +9,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use crate::foreign::kafka_build::adapter;
-use crate::foreign::kafka_build::name::Kafka;
+use crate::foreign::name::Kafka;
 use crate::foreign::{Process, pool};
 use crate::sim::foreign::CoreError;
 use crate::sim::foreign::core::split_settings;

@@ -1,186 +1,188 @@
-//! Builds a shipped adapter with another version of its library, or with the sources in a folder.
+//! Builds a shipped adapter other than Kafka's: with the library that it pins, another version, or the sources in a folder.
 #![expect(clippy::disallowed_methods, reason = "cores are built from files, by other programs")]
 
+use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::{fs, io};
+use std::{env, fs, io};
 
-use crate::foreign::kafka_build::name::{self, Origin};
+use crate::foreign::built_in::{self, BESIDE_KIT};
+use crate::foreign::name::{self, CoreName, Origin};
+use crate::foreign::shipped::{Adapter, Package, Shipped};
 use crate::foreign::{cache, tool};
 use crate::plain;
 use crate::sort::Sort;
 
-/// A library whose core has the forms `NAME:VERSION` and `NAME:PATH`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Project {
-    Etcd,
-    Hashicorp,
-    Openraft,
+/// An adapter, and the library that replaces the one it pins.
+struct Build<'a> {
+    adapter: Adapter,
+    library: Option<(&'static Package, Source<'a>)>,
 }
 
-/// The code that such a name stands for.
-#[derive(Debug)]
-pub(super) struct Library {
-    project: Project,
-    source: Source,
-}
-
-#[derive(Debug)]
-enum Source {
-    Version(String),
+enum Source<'a> {
+    Version(&'a str),
     /// An absolute path, and a hash of the sources there.
     Folder(PathBuf, String),
 }
 
-/// The two parts of such a name; `None` for another core.
-pub(super) fn origin(core: &str) -> Option<(Project, Origin<'_>)> {
-    let (name, text) = core.split_once(':')?;
-    let project = [Project::Etcd, Project::Hashicorp, Project::Openraft].into_iter().find(|it| it.name() == name)?;
-    let tagged = text.strip_prefix('v').map(Origin::of).filter(|it| matches!(it, Origin::Version(_)));
-    Some((project, tagged.unwrap_or(Origin::of(text))))
+/// The shell command of this core, which is built if necessary. `tell` is called before that.
+pub(super) fn command(core: CoreName<'_>, tell: &dyn Fn(&str)) -> Result<String, String> {
+    let Shipped { name, adapter, ref package, .. } = *core.shipped;
+    let find = |(package, origin)| Source::find(adapter, package, origin).map(|source| (package, source));
+    let build = Build { adapter, library: package.as_ref().zip(core.origin).map(find).transpose()? };
+    let (root, files) = (cache::root(tell)?, built_in::files(name, adapter));
+    let recipe = format!("{name}-{}", build.hash(&files));
+    let add = || {
+        if adapter != Adapter::Python {
+            tell(&format!("building {name} in {}, once; this needs {}", root.display(), adapter.needs()));
+        }
+        cache::add(&root, &recipe, |place| {
+            files.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;
+            build.run(&adapter.kit().map_or(place.to_owned(), |_| place.join(BESIDE_KIT)))
+        })
+    };
+    let folder = cache::whole_folders(&root, &recipe).next().map_or_else(add, Ok)?;
+    let program = match adapter {
+        Adapter::Python => &format!("python3 {name}.py"),
+        Adapter::Go => "./core",
+        Adapter::GoKit => "raft/core",
+        Adapter::Rust => "bin/adapter",
+        Adapter::TokioKit => "raft/bin/adapter",
+        Adapter::Kafka => unreachable!("invariant: `kafka_build` builds Kafka"),
+    };
+    Ok(format!("cd {} && exec {program}", plain::word(folder.as_os_str().as_bytes())))
 }
 
-impl Project {
-    /// The name of its core.
-    pub fn name(self) -> &'static str {
-        match self {
-            Project::Etcd => "etcd",
-            Project::Hashicorp => "hashicorp",
-            Project::Openraft => "openraft",
-        }
-    }
-
-    /// Its Go module, or its crate.
-    pub fn package(self) -> &'static str {
-        match self {
-            Project::Etcd => "go.etcd.io/raft/v3",
-            Project::Hashicorp => "github.com/hashicorp/raft",
-            Project::Openraft => "openraft",
-        }
-    }
-
-    /// The oldest version that the adapter fits.
-    fn oldest(self) -> &'static str {
-        match self {
-            Project::Etcd => "3.6.0",
-            Project::Hashicorp => "1.7.2",
-            Project::Openraft => "0.10.0-alpha.37",
-        }
-    }
-
-    /// The folder of the package in a checkout.
-    fn package_in(self, folder: &Path) -> Result<PathBuf, String> {
-        let (manifest, line, kind, repository) = match self {
-            Project::Etcd => ("go.mod", format!("module {}", self.package()), "module", "etcd-io/raft"),
-            Project::Hashicorp => ("go.mod", format!("module {}", self.package()), "module", "hashicorp/raft"),
-            Project::Openraft => ("Cargo.toml", "name = \"openraft\"".to_owned(), "crate", "databendlabs/openraft"),
+impl<'a> Source<'a> {
+    /// Reads a folder, so that a change of its sources gives another build.
+    fn find(adapter: Adapter, package: &Package, origin: Origin<'a>) -> Result<Source<'a>, String> {
+        let Package { name, repository, oldest } = package;
+        let folder = match origin {
+            // With a kit, an older version can compile and then not replay. Without one, the compiler decides.
+            Origin::Version(version) if adapter.kit().is_some() && order(version) < order(oldest) => {
+                return Err(format!("found version {version}; expected {oldest} or a later one"));
+            }
+            Origin::Version(version) => return Ok(Source::Version(version)),
+            Origin::Folder(typed) => name::folder(typed),
+        };
+        let (manifest, line, kind) = match adapter {
+            Adapter::Go | Adapter::GoKit => ("go.mod", format!("module {name}"), "module"),
+            _ => ("Cargo.toml", format!("name = \"{name}\""), "crate"),
         };
         let has_it = |place: &PathBuf| {
             let text = fs::read_to_string(place.join(manifest)).unwrap_or_default();
             text.lines().any(|found| found.split_whitespace().eq(line.split(' ')))
         };
-        [folder.to_owned(), folder.join(self.package())].into_iter().find(has_it).ok_or_else(|| {
-            let (found, package) = (plain::line(folder.display()), self.package());
-            format!(
-                "{found} has no {manifest} of the {kind} {package}; expected a checkout of {repository}, or a version"
-            )
-        })
+        let place = [folder.clone(), folder.join(name)].into_iter().find(has_it).ok_or_else(|| {
+            let found = plain::line(folder.display());
+            format!("{found} has no {manifest} of the {kind} {name}; expected a checkout of {repository}, or a version")
+        })?;
+        let place = fs::canonicalize(place).map_err(tool::at(&folder))?;
+        Ok(Source::Folder(place, hash_of_sources(&folder).map_err(tool::at(&folder))?))
     }
 }
 
-impl Library {
-    /// Reads a folder, so that a change of its sources gives another build.
-    pub fn find((project, origin): (Project, Origin<'_>)) -> Result<Library, String> {
-        let source = match origin {
-            // Some pre-releases of etcd's 3.6.0 fit too, so there the compiler decides.
-            Origin::Version(version) if project != Project::Etcd && order(version) < order(project.oldest()) => {
-                return Err(format!("found version {version}; expected {} or a later one", project.oldest()));
-            }
-            Origin::Version(version) => Source::Version(version.to_owned()),
-            Origin::Folder(typed) => {
-                let folder = name::folder(typed);
-                let package = fs::canonicalize(project.package_in(&folder)?).map_err(tool::at(&folder))?;
-                Source::Folder(package, hash_of_sources(&folder).map_err(tool::at(&folder))?)
-            }
+impl Build<'_> {
+    /// A hash of the adapter's files, of the library, and of the environment variables that change the build.
+    fn hash(&self, files: &[(String, String)]) -> String {
+        let variables = match self.adapter {
+            Adapter::Go | Adapter::GoKit => &["GOFLAGS", "GOTOOLCHAIN"][..],
+            Adapter::Rust => &["RUSTFLAGS"],
+            _ => &[],
         };
-        Ok(Library { project, source })
-    }
-
-    /// The text that tells this build from others.
-    pub fn id(&self) -> &str {
-        let (Source::Version(id) | Source::Folder(_, id)) = &self.source;
-        id
+        let values = Vec::from_iter(variables.iter().map(|name| env::var_os(name).unwrap_or_default()));
+        let library = self.library.iter().map(|(_, source)| match source {
+            Source::Version(version) => *version,
+            Source::Folder(_, hash) => hash,
+        });
+        let texts = files.iter().flat_map(|(path, text)| [path.as_str(), text]).chain(library);
+        cache::hash(texts.map(str::as_bytes).chain(values.iter().map(|value| value.as_bytes())))
     }
 
     /// Builds the program in the folder that has the adapter's sources.
-    pub fn build(&self, place: &Path) -> Result<(), String> {
-        match self.project {
-            Project::Etcd | Project::Hashicorp => self.build_with_go(place),
-            Project::Openraft => self.build_with_cargo(place),
+    fn run(&self, place: &Path) -> Result<(), String> {
+        match self.adapter {
+            Adapter::Go | Adapter::GoKit => self.run_go(place),
+            Adapter::Rust | Adapter::TokioKit => self.run_cargo(place),
+            Adapter::Python | Adapter::Kafka => Ok(()),
         }
     }
 
-    fn build_with_go(&self, place: &Path) -> Result<(), String> {
+    fn run_go(&self, place: &Path) -> Result<(), String> {
         let go = |arguments: &[&str], failure: &str| {
-            tool::output(Command::new("go").args(arguments).env("GOWORK", "off").current_dir(place), "Go", || {
-                failure.to_owned()
-            })
+            let mut go = Command::new("go");
+            tool::output(go.args(arguments).env("GOWORK", "off").current_dir(place), "Go", || failure.to_owned())
         };
-        let (module, is_etcd) = (self.project.package(), self.project == Project::Etcd);
-        if !is_etcd {
-            // Version 1.7 imports a package that the newest go-metrics lacks.
-            let unpinned = ["-droprequire=github.com/hashicorp/go-metrics", &format!("-droprequire={module}")];
-            go(&[&["mod", "edit"][..], &unpinned].concat(), "`go mod edit` failed")?;
+        let edit = |change: &str| go(&["mod", "edit", change], "`go mod edit` failed");
+        let mut build = if self.adapter == Adapter::Go { vec!["build"] } else { vec!["run", "kraftbed/kit/build"] };
+        let (link, mut variable) = (place.join("library"), String::from("-ldflags=-X main.folderHash="));
+        if let Some((Package { name: module, .. }, source)) = &self.library {
+            if self.adapter == Adapter::GoKit {
+                // hashicorp/raft 1.7 imports a package that the newest go-metrics lacks.
+                edit("-droprequire=github.com/hashicorp/go-metrics")?;
+                edit(&format!("-droprequire={module}"))?;
+                build.insert(1, "-mod=mod");
+            }
+            match source {
+                Source::Version(version) => {
+                    go(&["get", &format!("{module}@v{version}")], &format!("Go cannot fetch {module} v{version}"))?
+                }
+                Source::Folder(folder, hash) => {
+                    variable += hash;
+                    // Go takes everything after an `@` for a version, and a link has none in its name.
+                    std::os::unix::fs::symlink(folder, &link).map_err(tool::at(&link))?;
+                    edit(&format!("-replace={module}=./library"))?
+                }
+            };
+            // Before version 3.7, the messages of etcd's raft are made by gogo/protobuf.
+            let packages = go(&["list", "-mod=mod", "-e", "-deps", module], "`go list` failed")?;
+            build.extend(packages.contains("github.com/gogo/protobuf").then_some("-tags=gogo"));
+            build.extend(["-mod=mod", &variable]);
         }
-        let hash = match &self.source {
-            Source::Version(version) => {
-                go(&["get", &format!("{module}@v{version}")], &format!("Go cannot fetch {module} v{version}"))?;
-                ""
-            }
-            Source::Folder(folder, hash) => {
-                // Go takes everything after an `@` for a version, and a link has none in its name.
-                let link = place.join("library");
-                std::os::unix::fs::symlink(folder, &link).map_err(tool::at(&link))?;
-                go(&["mod", "edit", &format!("-replace={module}=./library")], "`go mod edit` failed")?;
-                hash
-            }
-        };
-        let packages = go(&["list", "-mod=mod", "-e", "-deps", module], "`go list` failed")?;
-        let builder = match is_etcd {
-            // Before version 3.7, the library's messages are made by gogo/protobuf.
-            true if packages.contains("github.com/gogo/protobuf") => &["build", "-tags=gogo"][..],
-            true => &["build"],
-            false => &["run", "-mod=mod", "kraftbed/kit/build"],
-        };
-        let flags = ["-mod=mod", "-trimpath", "-buildvcs=false", &format!("-ldflags=-X main.folderHash={hash}")];
-        go(&[builder, &flags, &["-o", "core", "."]].concat(), &self.failure("go build"))?;
-        let _ = fs::remove_file(place.join("library"));
+        build.extend(["-trimpath", "-buildvcs=false", "-o", "core", "."]);
+        go(&build, &self.failure("go build"))?;
+        let _ = fs::remove_file(link);
         Ok(())
     }
 
-    fn build_with_cargo(&self, place: &Path) -> Result<(), String> {
+    fn run_cargo(&self, place: &Path) -> Result<(), String> {
         let cargo = |arguments: &[&str]| {
-            let mut command = tool::with_kit("cargo", place);
-            if let Source::Folder(_, hash) = &self.source {
-                command.env("KRAFTBED_LIBRARY_HASH", hash);
+            let mut cargo = Command::new("cargo");
+            cargo.args(arguments).current_dir(place).env("CARGO_TARGET_DIR", place.join("target"));
+            if self.adapter == Adapter::TokioKit {
+                // The user's flags would replace those that the kit needs.
+                cargo.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
             }
-            tool::run(command.args(arguments), "cargo", || self.failure(&format!("cargo {}", arguments[0])))
+            if let Some((_, Source::Folder(_, hash))) = &self.library {
+                cargo.env("KRAFTBED_LIBRARY_HASH", hash);
+            }
+            tool::run(&mut cargo, "cargo", || self.failure(&format!("cargo {}", arguments[0])))
         };
-        let source = match &self.source {
-            Source::Version(version) => format!("version = \"={version}\""),
-            Source::Folder(folder, _) => format!("path = {}", serde_json::Value::from(folder.to_string_lossy())),
-        };
-        let manifest = place.join("Cargo.toml");
-        let text = fs::read_to_string(&manifest).map_err(tool::at(&manifest))?;
-        let pinned = text.split_once("openraft = { ").and_then(|(_, rest)| rest.split(',').next());
-        tool::write(&manifest, text.replacen(pinned.expect("invariant: the manifest pins openraft"), &source, 1))?;
-        // The adapter reads its version from the lock file.
-        cargo(&["update", "--workspace"])?;
-        cargo(&["install", "--locked", "--no-track", "--path", ".", "--root", "."])
+        if let Some((Package { name, .. }, source)) = &self.library {
+            let source = match source {
+                Source::Version(version) => format!("version = \"={version}\""),
+                Source::Folder(folder, _) => format!("path = {}", serde_json::Value::from(folder.to_string_lossy())),
+            };
+            let manifest = place.join("Cargo.toml");
+            let text = fs::read_to_string(&manifest).map_err(tool::at(&manifest))?;
+            let pinned = text.split_once(&format!("{name} = {{ ")).and_then(|(_, rest)| rest.split(',').next());
+            tool::write(&manifest, text.replacen(pinned.expect("invariant: the manifest pins it"), &source, 1))?;
+            // The adapter reads its version from the lock file.
+            cargo(&["update", "--workspace"])?;
+        }
+        cargo(&["install", "--locked", "--no-track", "--path", ".", "--root", "."])?;
+        // The cache keeps only the program.
+        let _ = fs::remove_dir_all(place.join("target"));
+        Ok(())
     }
 
     fn failure(&self, command: &str) -> String {
-        format!("`{command}` failed; the adapter fits the versions from {} on", self.project.oldest())
+        match &self.library {
+            Some((package, _)) => {
+                format!("`{command}` failed; the adapter fits the versions from {} on", package.oldest)
+            }
+            None => format!("`{command}` failed"),
+        }
     }
 }
 

@@ -12,8 +12,7 @@ use std::sync::{LazyLock, Mutex, PoisonError};
 use serde_json::Value;
 
 use crate::foreign::built_in::{KNOWN, SOURCES};
-use crate::foreign::kafka_build::name::{Kafka, Origin};
-use crate::foreign::library;
+use crate::foreign::name::{CoreName, Origin};
 use crate::sim::foreign::core::split_settings;
 use crate::sim::foreign::messages::Hello;
 
@@ -77,36 +76,6 @@ pub(crate) fn note(core: &str) -> Option<String> {
     Some(format!("{name} {version} is newer than all lists of known findings; the list of {name} {listed} is used"))
 }
 
-/// The switches of a shipped adapter that are not the cure of a finding.
-pub(crate) fn other_switches(name: &str) -> &'static [&'static str] {
-    match name {
-        "kafka" => &["controller_observers", "log_debug", "log_trace", "real_fetch_wait", "snapshots_inside_batches"],
-        "etcd" => &["async_storage", "check_quorum", "joint_always", "pre_vote"],
-        "raft-rs" => &["check_quorum", "pre_vote"],
-        _ => &[],
-    }
-}
-
-/// The settings of a shipped adapter that are numbers.
-pub(crate) fn numbers(name: &str) -> &'static [&'static str] {
-    match name {
-        "kafka" => &[
-            "bootstrap_servers",
-            "clean_every_ms",
-            "listeners",
-            "observer_poll_delay_ms",
-            "random_faults_ms",
-            "segment_ms",
-            "send_delay_ms",
-        ],
-        "etcd" => {
-            &["apply_bytes", "entries_kept", "inflight_bytes", "inflight_messages", "message_bytes", "stall_ticks"]
-        }
-        "raft-rs" => &["inflight_messages", "message_bytes"],
-        _ => &[],
-    }
-}
-
 /// Remembers what a command has said of itself.
 pub(super) fn remember(command: &str, hello: &Hello) {
     let name = hello.name.to_lowercase();
@@ -118,13 +87,12 @@ pub(super) fn remember(command: &str, hello: &Hello) {
 pub(crate) fn name_and_version(core: &str) -> (String, String) {
     let core = split_settings(core).0;
     let said = || GREETINGS.lock().unwrap_or_else(PoisonError::into_inner).get(core).cloned();
-    match Kafka::parse(core).map(|kafka| kafka.origin) {
-        Some(Origin::Version(version)) => ("kafka".to_owned(), version.to_owned()),
-        Some(Origin::Folder(_)) => said().unwrap_or_else(|| ("kafka".to_owned(), String::new())),
-        None => said().unwrap_or_else(|| match library::origin(core) {
-            Some((project, Origin::Version(version))) => (project.name().to_owned(), version.to_owned()),
-            _ => (core.split(':').next().unwrap_or(core).to_owned(), String::new()),
-        }),
+    let Some(name) = CoreName::parse(core) else { return said().unwrap_or_else(|| (core.to_owned(), String::new())) };
+    let named = |version: &str| (name.shipped.name.to_owned(), version.to_owned());
+    match (name.kafka().map(|kafka| kafka.origin), name.origin) {
+        (Some(Origin::Version(version)), _) => named(version),
+        (_, Some(Origin::Version(version))) => said().unwrap_or_else(|| named(version)),
+        _ => said().unwrap_or_else(|| named("")),
     }
 }
 

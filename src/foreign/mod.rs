@@ -7,8 +7,11 @@
 //! the next, because some take seconds to start; [`pool`] says which run gets which. Runs that take turns share a
 //! process: see [`hub`].
 //!
-//! [`built_in`] builds the cores that come with kraftbed, and `cache` keeps them. `builds` remembers which build of
-//! each core has played. [`check`] tries an adapter, rule by rule.
+//! `shipped` is the table of the cores that come with kraftbed, and `name` reads their names. [`built_in`] builds them, and
+//! `cache` keeps them. `builds` remembers which build of each core has played. [`check`] tries an adapter, rule by rule.
+//!
+//! The adapters are in `src/cores`, and the kits with their examples in `src/kits`. The links from this folder to
+//! `src/cores` serve the commands on the pages of earlier releases.
 
 pub(crate) mod builds;
 pub mod built_in;
@@ -19,9 +22,11 @@ pub mod hub;
 pub(crate) mod kafka_build;
 mod library;
 pub(crate) mod lists;
+pub(crate) mod name;
 pub mod pool;
 pub mod process;
 pub(crate) mod runner;
+pub(crate) mod shipped;
 pub mod tape;
 mod tool;
 

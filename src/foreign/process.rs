@@ -19,7 +19,7 @@ use rustix::io::Errno;
 use rustix::net::{RecvFlags, SendFlags};
 use rustix::process::{Pid, Signal, kill_process_group};
 
-use crate::foreign::built_in::BUILT_IN;
+use crate::foreign::shipped::Shipped;
 use crate::sim::foreign::core::shown;
 use crate::sim::foreign::{CoreError, Rule};
 
@@ -247,7 +247,10 @@ impl Process {
             // A shell ends so if it finds no such command, or may not run it.
             Some(status) if !self.has_answered && matches!(status.code(), Some(126 | 127)) => {
                 let why = self.last_words().unwrap_or_else(|| status.to_string());
-                return CoreError::Silent(format!("the core cannot be started: {why}; kraftbed itself has {BUILT_IN}"));
+                return CoreError::Silent(format!(
+                    "the core cannot be started: {why}; kraftbed itself has {}",
+                    Shipped::names()
+                ));
             }
             Some(status) if is_killed(status) => {
                 let why = "the core was killed from outside, as the kernel does when memory runs out";

@@ -31,14 +31,6 @@ pub(super) fn output(command: &mut Command, needs: &str, failure: impl FnOnce() 
     Err(format!("{}:\n{}", plain::line(failure()), printed.trim_end()))
 }
 
-/// A program that builds an adapter with a kit in this folder. The user's flags would replace those that the tokio kit needs.
-pub(super) fn with_kit(program: &str, place: &Path) -> Command {
-    let mut command = Command::new(program);
-    command.current_dir(place).env("CARGO_TARGET_DIR", place.join("target")).env("GOWORK", "off");
-    command.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
-    command
-}
-
 /// Writes a file, and the folders above it.
 pub(super) fn write(file: &Path, content: impl AsRef<[u8]>) -> Result<(), String> {
     let folder = file.parent().map_or(Ok(()), std::fs::create_dir_all);

@@ -12,7 +12,7 @@ use rustix::event::{PollFd, PollFlags, poll};
 use crate::campaign::Named;
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::environment;
-use crate::foreign::kafka_build::name::Kafka;
+use crate::foreign::name::Kafka;
 use crate::foreign::{builds, cache};
 use crate::plain;
 

@@ -7,7 +7,8 @@ use crate::campaign::{FindingList, Named};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::remark;
 use crate::cli::simulate::consent;
-use crate::foreign::kafka_build::name::{Kafka, with_patch};
+use crate::foreign::name::{CoreName, Kafka, is_command, with_patch};
+use crate::foreign::shipped::Shipped;
 use crate::foreign::{builds, built_in, lists};
 use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, settings_of};
 use crate::scenario::nearest;
@@ -85,9 +86,9 @@ impl Arguments {
     }
 }
 
-/// Warns of each `+` word that a started core has not declared. [`parse`] has checked those of the older shipped adapters.
+/// Warns of each `+` word that a started core has not declared. [`parse`] has checked those that the table of shipped cores lists.
 pub(super) fn warn_of_undeclared(core: &str) {
-    if !lists::other_switches(&lists::name_and_version(core).0).is_empty() {
+    if Shipped::find(&lists::name_and_version(core).0).is_some_and(|shipped| shipped.settings.is_some()) {
         return;
     }
     let declared = builds::declared(core);
@@ -110,35 +111,35 @@ fn warn_of_settings(named: &Named) {
 pub fn parse(text: &str) -> Result<String, String> {
     let (command, switches) = split_settings(text);
     if command.is_empty() {
-        return Err(
-            "expected toy, etcd, raft-rs, hashicorp, openraft, kafka:VERSION, kafka:PATH or a command".to_owned()
-        );
+        return Err(format!("expected {} or a command", Shipped::names()));
     }
     if command.starts_with('+') {
         return Err(format!("{command:?} is a flag; expected the core before it"));
     }
     if let Some((before, last)) = command.rsplit_once(' ')
         && last.starts_with('+')
-        && !built_in::is_command(before)
+        && !is_command(before)
     {
         return Err(format!(
             "{last:?} is no setting; expected +name, or +name=VALUE with true, false or a whole number from 0 to {NUMBER_MAX}"
         ));
     }
     let core = built_in::with_version(command);
-    let (name, _) = core.split_once(':').unwrap_or((&core, ""));
+    let shipped = CoreName::parse(&core).map(|name| name.shipped);
+    let name = shipped.map_or(command, |shipped| shipped.name);
+    let (flags, numbers) =
+        shipped.and_then(|it| it.settings.as_ref()).map(|it| (it.switches, it.numbers)).unwrap_or_default();
     let lists = FindingList::lists(None, name)?;
     let cures = lists.iter().flat_map(|list| &list.findings).filter_map(|finding| finding.cure.as_deref());
-    let known: Vec<&str> = cures.chain(lists::other_switches(name).iter().copied()).collect();
-    match settings_of(text).find_map(|setting| mistake(name, &known, setting)) {
+    let known: Vec<&str> = cures.chain(flags.iter().copied()).collect();
+    match settings_of(text).find_map(|setting| mistake(name, [&known, numbers], setting)) {
         Some(mistake) => Err(mistake),
         None => Ok(switches.iter().fold(core, |core, switch| with_setting(&core, switch))),
     }
 }
 
-/// The error in a setting, for a core with these switches. Other cores declare their settings when they start.
-fn mistake(core: &str, switches: &[&str], (name, value): (&str, CoreSetting)) -> Option<String> {
-    let numbers = lists::numbers(core);
+/// The error in a setting, for a core with these switches and numbers. Other cores declare their settings when they start.
+fn mistake(core: &str, [switches, numbers]: [&[&str]; 2], (name, value): (&str, CoreSetting)) -> Option<String> {
     match value {
         _ if TIMES.contains(&name) => {
             Some(format!("\"+{name}\" is a time that the checker needs too; set it in the scenario's \"settings\""))

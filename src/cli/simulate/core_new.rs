@@ -11,6 +11,7 @@ use crate::campaign::store::files;
 use crate::cli::shared::stdout::say;
 use crate::cli::simulate::show;
 use crate::foreign::built_in;
+use crate::foreign::shipped::Adapter;
 use crate::outcome::Exit;
 use crate::plain;
 
@@ -81,31 +82,31 @@ fn template(Arguments { folder, language, kit }: &Arguments) -> Template {
     let word = |below: &str| plain::word(Path::new(".").join(folder).join(below).as_os_str().as_bytes());
     match (kit, language) {
         (Some(Kit::Go), _) => Template {
-            sources: built_in::files("go-example", Some("go-kit")),
+            sources: built_in::files("go-example", Adapter::GoKit),
             replace: "raft/raft.go, and adapt raft/adapter.go",
             build: Some(format!("go run -C {} kraftbed/kit/build -o core .", word("raft"))),
             command: word("raft/core"),
         },
         (Some(Kit::Tokio), _) => Template {
-            sources: built_in::files("tokio-example", Some("tokio-kit")),
+            sources: built_in::files("tokio-example", Adapter::TokioKit),
             replace: "raft/src/raft.rs, and adapt raft/src/main.rs",
             build: Some(format!("(cd {} && cargo build --release --target-dir target)", word("raft"))),
             command: word("raft/target/release/adapter"),
         },
         (None, Language::Python) => Template {
-            sources: built_in::files("toy", None),
+            sources: built_in::files("toy", Adapter::Python),
             replace: "HELLO and the class Node in toy.py",
             build: None,
             command: format!("python3 {}", word("toy.py")),
         },
         (None, Language::Go) => Template {
-            sources: built_in::files("etcd", None),
+            sources: built_in::files("etcd", Adapter::Go),
             replace: "hello in hello.go, and newNode and step in node.go",
             build: Some(format!("go build -C {} -o core .", word(""))),
             command: word("core"),
         },
         (None, Language::Rust) => Template {
-            sources: built_in::files("raft-rs", None),
+            sources: built_in::files("raft-rs", Adapter::Rust),
             replace: "hello, Node::start and Node::step in src/node.rs",
             build: Some(format!(
                 "cargo build --release --manifest-path {} --target-dir {}",

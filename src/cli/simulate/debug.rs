@@ -7,7 +7,7 @@ use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::core_name;
 use crate::foreign::debug::{self, Debugging};
-use crate::foreign::kafka_build::name::Kafka;
+use crate::foreign::name::Kafka;
 use crate::outcome::{Outcome, Verdict};
 
 /// Whether a debugger follows the run.

@@ -10,6 +10,7 @@ use crate::campaign::store::results;
 use crate::campaign::{FindingList, Library};
 use crate::cli::shared::stdout::{complain, say};
 use crate::cli::simulate::consent;
+use crate::foreign::name::CoreName;
 use crate::foreign::{builds, built_in};
 use crate::outcome::Exit;
 use crate::plain;
@@ -44,10 +45,10 @@ pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let library = &Library::choose(arguments.library.as_deref());
     let sweeps = arguments.general.iter().map(|folder| GeneralSweep::read(folder)).collect::<Result<Vec<_>, _>>()?;
     results::silence_panics();
-    let (family, version) = name.split_once(':').map_or((name, None), |(family, _)| (family, Some(name)));
+    let version = CoreName::parse(name).and_then(|core| core.origin).map(|_| name);
     let lists = match version.filter(|_| known.is_none()) {
         Some(core) => vec![FindingList { core: Some(core.to_owned()), ..FindingList::choose(None, [core])? }],
-        None => FindingList::lists(known, family)?,
+        None => FindingList::lists(known, name)?,
     };
     if lists.iter().all(|list| list.findings.is_empty()) {
         complain(format_args!("kraftbed: no findings of {} are known", plain::line(name)));

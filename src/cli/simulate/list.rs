@@ -8,6 +8,7 @@ use crate::campaign::{FindingList, Library};
 use crate::check;
 use crate::cli::shared::stdout::{say, say_lines};
 use crate::foreign::built_in;
+use crate::foreign::shipped::{Adapter, SHIPPED};
 use crate::outcome::Exit;
 use crate::plain::counted;
 use crate::plant::Plant;
@@ -86,24 +87,20 @@ fn fault(kind: Fault) -> ListEntry {
 
 /// Builds and starts nothing. Of Kafka, it lists the versions that have a list of known findings.
 fn cores() -> Result<Vec<ListEntry>, String> {
-    let core =
-        |name: &str, about: &str| ListEntry { needs: built_in::needs(name).map(str::to_owned), ..entry(name, about) };
-    let mut cores = vec![
-        core("(default)", "kraftbed's own Kafka Raft. The nodes run it unless --core names another core."),
-        core("toy", "A small Raft in Python, the example for an adapter of your own."),
-        core("etcd", &format!("etcd's Raft library, {}.", built_in::etcd_library())),
-        core("etcd:3.6.0", "The same library in another version, from 3.6.0 on."),
-        core("etcd:PATH", "The same library from a checkout."),
-        core("raft-rs", "TiKV's Raft library, the crate raft 0.7.0. Its adapter is the example in Rust."),
-        core("hashicorp", "hashicorp/raft 1.8.0, with its goroutines. Also with :VERSION, from 1.7.2 on, or :PATH."),
-        core("openraft", "openraft 0.10.0-alpha.37, with its tokio tasks. Also with a later :VERSION, or :PATH."),
-    ];
-    for list in FindingList::lists(None, "kafka")? {
-        let Some(name) = &list.core else { continue };
-        let findings = counted(list.findings.len(), "known finding");
-        let short = if *name == built_in::with_version("kafka") { " `kafka` means this version." } else { "" };
-        cores.push(core(name, &format!("Apache Kafka's KafkaRaftClient, with {findings}.{short}")));
+    let mut cores =
+        vec![entry("(default)", "kraftbed's own Kafka Raft. The nodes run it unless --core names another core.")];
+    for shipped in SHIPPED {
+        let core = |name: &str, about: &str| ListEntry {
+            needs: Some(shipped.adapter.needs().to_owned()),
+            ..entry(name, about)
+        };
+        for list in FindingList::lists(None, shipped.name)? {
+            let Some(name) = list.core.as_ref().filter(|_| shipped.adapter == Adapter::Kafka) else { continue };
+            let findings = counted(list.findings.len(), "known finding");
+            let short = if *name == built_in::with_version(shipped.name) { " `kafka` means this version." } else { "" };
+            cores.push(core(name, &format!("Apache Kafka's KafkaRaftClient, with {findings}.{short}")));
+        }
+        cores.extend(shipped.listed.iter().map(|(form, about)| core(&format!("{}{form}", shipped.name), about)));
     }
-    cores.push(core("kafka:PATH", "A built checkout, a release or a folder of jars. --core-patch changes any Kafka."));
     Ok(cores)
 }

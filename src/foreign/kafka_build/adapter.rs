@@ -12,8 +12,8 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use crate::foreign::built_in::sources;
 use crate::foreign::kafka_build::layout::{self, Library};
 use crate::foreign::kafka_build::maven::Request;
-use crate::foreign::kafka_build::name::{Kafka, Origin};
 use crate::foreign::kafka_build::patch::Patch;
+use crate::foreign::name::{Kafka, Origin};
 use crate::foreign::{cache, tool};
 use crate::plain;
 

@@ -8,7 +8,7 @@ use std::fs;
 use std::os::unix::fs::MetadataExt;
 use std::path::{Path, PathBuf};
 
-use crate::foreign::kafka_build::name;
+use crate::foreign::name;
 use crate::foreign::tool;
 use crate::plain;
 use crate::sort::Sort;

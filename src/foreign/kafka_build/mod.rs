@@ -1,6 +1,6 @@
 //! Makes a program of a build of Kafka, a patch, and the adapter in `src/cores/kafka`.
 //!
-//! [`name`] says which Kafka is meant. `maven` lists the jars of a version, and `layout` those of a folder. `adapter`
+//! `maven` lists the jars of a version, and `layout` those of a folder. `adapter`
 //! copies them into the cache and compiles the adapter against the copies, so a running sweep does not notice that
 //! its checkout is built again. `patch` compiles the user's files. Each step is repeated only if its inputs change.
 //! [`source`] fetches a file to begin a patch with. [`ticket`] writes the report of a defect, with the fix that `edits` applies.
@@ -10,7 +10,6 @@ mod edits;
 mod jar;
 mod layout;
 mod maven;
-pub(crate) mod name;
 mod patch;
 pub(crate) mod source;
 pub(crate) mod ticket;

@@ -5,8 +5,8 @@ use std::fs;
 use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 
-use crate::foreign::kafka_build::{adapter, jar, layout, name};
-use crate::foreign::{cache, tool};
+use crate::foreign::kafka_build::{adapter, jar, layout};
+use crate::foreign::{cache, name, tool};
 use crate::plain;
 use crate::sort::Sort;
 

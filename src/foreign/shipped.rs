@@ -1,0 +1,131 @@
+//! The table of the cores that come with kraftbed. A new core needs a row here, and its adapter in `src/cores`.
+
+/// A core that comes with kraftbed.
+pub(crate) struct Shipped {
+    /// Its name for `--core`, and its folder in `src/cores`.
+    pub name: &'static str,
+    /// Its lines in `kraftbed list cores`: the text behind the name, and a description.
+    pub listed: &'static [(&'static str, &'static str)],
+    pub adapter: Adapter,
+    /// With a package, the name also has the forms `NAME:VERSION` and `NAME:PATH`.
+    pub package: Option<Package>,
+    /// With these, a wrong setting is refused before the core is built. Otherwise a started core's declaration gives a warning.
+    pub settings: Option<Settings>,
+}
+
+/// How an adapter is written, and so how it is built and started.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Adapter {
+    Python,
+    Go,
+    GoKit,
+    Rust,
+    TokioKit,
+    /// `kafka_build` builds it, for any version or folder of Kafka.
+    Kafka,
+}
+
+/// The Go module or the crate that an adapter runs.
+pub(crate) struct Package {
+    pub name: &'static str,
+    pub repository: &'static str,
+    /// The oldest version that the adapter fits.
+    pub oldest: &'static str,
+}
+
+/// The names of an adapter's settings, without the workarounds of its known findings.
+pub(crate) struct Settings {
+    pub switches: &'static [&'static str],
+    pub numbers: &'static [&'static str],
+}
+
+#[rustfmt::skip]
+pub(crate) static SHIPPED: &[Shipped] = &[
+    Shipped {
+        name: "toy",
+        listed: &[("", "A small Raft in Python, the example for an adapter of your own.")],
+        adapter: Adapter::Python,
+        package: None,
+        settings: None,
+    },
+    Shipped {
+        name: "etcd",
+        listed: &[
+            ("", "etcd's Raft library, go.etcd.io/raft/v3 v3.7.0."),
+            (":3.6.0", "The same library in another version, from 3.6.0 on."),
+            (":PATH", "The same library from a checkout."),
+        ],
+        adapter: Adapter::Go,
+        package: Some(Package { name: "go.etcd.io/raft/v3", repository: "etcd-io/raft", oldest: "3.6.0" }),
+        settings: Some(Settings {
+            switches: &["async_storage", "check_quorum", "joint_always", "pre_vote"],
+            numbers: &["apply_bytes", "entries_kept", "inflight_bytes", "inflight_messages", "message_bytes", "stall_ticks"],
+        }),
+    },
+    Shipped {
+        name: "raft-rs",
+        listed: &[("", "TiKV's Raft library, the crate raft 0.7.0. Its adapter is the example in Rust.")],
+        adapter: Adapter::Rust,
+        package: None,
+        settings: Some(Settings { switches: &["check_quorum", "pre_vote"], numbers: &["inflight_messages", "message_bytes"] }),
+    },
+    Shipped {
+        name: "hashicorp",
+        listed: &[("", "hashicorp/raft 1.8.0, with its goroutines. Also with :VERSION, from 1.7.2 on, or :PATH.")],
+        adapter: Adapter::GoKit,
+        package: Some(Package { name: "github.com/hashicorp/raft", repository: "hashicorp/raft", oldest: "1.7.2" }),
+        settings: None,
+    },
+    Shipped {
+        name: "openraft",
+        listed: &[("", "openraft 0.10.0-alpha.37, with its tokio tasks. Also with a later :VERSION, or :PATH.")],
+        adapter: Adapter::TokioKit,
+        package: Some(Package { name: "openraft", repository: "databendlabs/openraft", oldest: "0.10.0-alpha.37" }),
+        settings: None,
+    },
+    Shipped {
+        name: "kafka",
+        listed: &[(":PATH", "A built checkout, a release or a folder of jars. --core-patch changes any Kafka.")],
+        adapter: Adapter::Kafka,
+        package: None,
+        settings: Some(Settings {
+            switches: &["controller_observers", "log_debug", "log_trace", "real_fetch_wait", "snapshots_inside_batches"],
+            numbers: &[
+                "bootstrap_servers", "clean_every_ms", "listeners", "observer_poll_delay_ms", "random_faults_ms", "segment_ms",
+                "send_delay_ms",
+            ],
+        }),
+    },
+];
+
+impl Shipped {
+    pub fn find(name: &str) -> Option<&'static Shipped> {
+        SHIPPED.iter().find(|shipped| shipped.name == name)
+    }
+
+    /// All names, for a message.
+    pub fn names() -> String {
+        Vec::from_iter(SHIPPED.iter().map(|shipped| shipped.name)).join(", ")
+    }
+}
+
+impl Adapter {
+    /// The programs that must be installed.
+    pub fn needs(self) -> &'static str {
+        match self {
+            Adapter::Python => "Python 3",
+            Adapter::Go | Adapter::GoKit => "Go",
+            Adapter::Rust | Adapter::TokioKit => "cargo",
+            Adapter::Kafka => "a JDK and Maven",
+        }
+    }
+
+    /// The folder of its kit in `src/kits`.
+    pub fn kit(self) -> Option<&'static str> {
+        match self {
+            Adapter::GoKit => Some("go-kit"),
+            Adapter::TokioKit => Some("tokio-kit"),
+            _ => None,
+        }
+    }
+}
