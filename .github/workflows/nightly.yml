@@ -17,9 +17,13 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
+    outputs:
+      cores: ${{ steps.list.outputs.cores }}
     steps:
       - uses: actions/checkout@v4
       - run: cargo build --release --locked
+      - id: list
+        run: echo "cores=$(target/release/kraftbed list cores | grep -o '^[a-z-]\+' | uniq | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
       - uses: actions/upload-artifact@v4
         with:
           name: program
@@ -82,7 +86,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        core: [toy, etcd, raft-rs, hashicorp, openraft, kafka]
+        core: ${{ fromJSON(needs.build.outputs.cores) }}
     env:
       SEEDS: 5000
     steps:

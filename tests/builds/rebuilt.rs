@@ -8,31 +8,35 @@ use std::process::Command;
 use crate::folder;
 use crate::program::{Answer, ROOT};
 
+const FILES: [&str; 5] =
+    ["scenarios/a.json", "scenarios/clocks/a.json", "src/cores/kafka/pom.xml", "src/kits/a/a.go", "src/server/mod.rs"];
+
 struct Package(PathBuf);
 
 impl Package {
-    fn new(pages: &[&str]) -> Package {
-        let package = Package(folder::of_this_run().join("rebuilt"));
-        let _ = fs::remove_dir_all(&package.0);
+    /// The copies of one test share a `target` folder.
+    fn new(test_and_copy: &str, pages: &[&str]) -> Package {
+        let package = Package(folder::of_this_run().join("rebuilt").join(test_and_copy));
         for file in ["src/build.rs", "src/digest.rs"].iter().chain(pages) {
             package.add(file, &fs::read_to_string(Path::new(ROOT).join(file)).expect("the checkout has it"));
         }
-        let manifest = "[package]\nname = 'tiny'\nedition = '2024'\nbuild = 'src/build.rs'\n[workspace]\n";
-        package.add("Cargo.toml", manifest);
-        package
-            .add("src/main.rs", r#"fn main() { print!("{} {}", env!("KRAFTBED_COMMIT"), env!("KRAFTBED_SOURCES")) }"#);
-        package.add("src/server/mod.rs", "#[path = \"../digest.rs\"]\nmod elsewhere;\n");
-        for file in ["src/cores/kafka/pom.xml", "src/cores/kafka/java/A.java"] {
-            package.add(file, "");
+        package.add("Cargo.toml", "[package]\nname = 'tiny'\nedition = '2024'\nbuild = 'src/build.rs'\n[workspace]\n");
+        let values =
+            r#"env!("KRAFTBED_COMMIT"), env!("KRAFTBED_SOURCES"), include!(concat!(env!("OUT_DIR"), "/cores.rs"))"#;
+        package.add("src/main.rs", &format!("fn main() {{ print!(\"{{:?}}\", ({values})) }}"));
+        for file in FILES {
+            package.add(file, test_and_copy);
         }
-        package.add("src/cores/etcd/a.go", "");
-        package.add("scenarios/a.json", "");
-        package.add("scenarios/clocks/a.json", "");
         call(&package.0, env!("CARGO"), &["generate-lockfile", "--offline"]);
         call(&package.0, "git", &["init"]);
-        call(&package.0, "git", &["add", "."]);
-        call(&package.0, "git", &["-c", "user.name=a", "-c", "user.email=a@b", "commit", "--no-gpg-sign", "-m", "a"]);
+        package.commit();
         package
+    }
+
+    fn commit(&self) -> String {
+        call(&self.0, "git", &["add", "."]);
+        call(&self.0, "git", &["-c", "user.name=a", "-c", "user.email=a@b", "commit", "--no-gpg-sign", "-m", "a"]);
+        call(&self.0, "git", &["rev-parse", "HEAD"]).stdout.trim().to_owned()
     }
 
     /// Appends to a file, which may be new.
@@ -42,9 +46,10 @@ impl Package {
         fs::write(&file, fs::read_to_string(&file).unwrap_or_default() + text).expect("the folder can be written");
     }
 
-    /// Whether cargo compiles anything, and the commit and the digest of the program.
-    fn build(&self) -> (bool, String) {
-        let answer = call(&self.0, env!("CARGO"), &["run", "--offline", "--target-dir", "target"]);
+    /// Whether cargo compiles anything, and the commit, the digest and the embedded files of the program.
+    fn build(&self, profile: &str) -> (bool, String) {
+        let answer =
+            call(&self.0, env!("CARGO"), &["run", "--offline", "--profile", profile, "--target-dir", "../target"]);
         (answer.stderr.contains("Compiling"), answer.stdout)
     }
 }
@@ -60,34 +65,44 @@ fn pages_are_no_part_of_the_program() {
     let pages =
         call(Path::new(ROOT), "git", &["ls-files", "src/*.md", "scenarios/*.md", ":!*/defects/tickets/*"]).stdout;
     let pages: Vec<&str> = pages.lines().collect();
-    let package = Package::new(&pages);
-    let (_, mut program) = package.build();
+    let package = Package::new("pages/copy", &pages);
+    let (_, mut program) = package.build("dev");
     assert!(!program.contains('+'), "{program}");
     for page in pages {
         package.add(page, "More.\n");
-        assert_eq!(package.build(), (false, program.clone()), "{page}");
+        assert_eq!(package.build("dev"), (false, program.clone()), "{page}");
     }
-    for (file, text) in [
-        ("scenarios/a.json", " "),
-        ("scenarios/clocks/a.json", " "),
-        ("scenarios/clocks/new.json", ""),
-        ("src/cores/etcd/new.go", ""),
-        ("src/cores/kafka/java/New.java", ""),
-        ("src/cores/kafka/pom.xml", " "),
-        ("src/server/mod.rs", "pub mod new;\n"),
-        ("src/server/new.rs", ""),
-    ] {
-        package.add(file, text);
-        let before = std::mem::replace(&mut program, package.build().1);
+    for file in FILES.into_iter().chain(["scenarios/clocks/new.json", "src/kits/a/new.go"]) {
+        package.add(file, " ");
+        let before = std::mem::replace(&mut program, package.build("dev").1);
         assert!(program != before && program.contains('+'), "{file}: {program}");
     }
     // A new entry directly in `scenarios` counts from the next change, and is watched from then on.
     package.add("scenarios/new/a.json", "");
-    assert_eq!(package.build(), (false, program.clone()));
+    assert_eq!(package.build("dev"), (false, program.clone()));
     for file in ["scenarios/a.json", "scenarios/new/a.json"] {
         package.add(file, " ");
-        let before = std::mem::replace(&mut program, package.build().1);
+        let before = std::mem::replace(&mut program, package.build("dev").1);
         assert_ne!(program, before, "{file}");
     }
-    assert_eq!(package.build(), (false, program));
+    assert_eq!(package.build("dev"), (false, program));
+}
+
+#[test]
+fn a_commit_compiles_only_the_release_build() {
+    let package = Package::new("commit/copy", &[]);
+    package.add("scenarios/a.json", " ");
+    let [(_, program), _] = ["dev", "release"].map(|profile| package.build(profile));
+    let commit = package.commit();
+    assert_eq!(package.build("dev"), (false, program));
+    assert!(package.build("release").1.starts_with(&format!("({commit:?}")));
+}
+
+#[test]
+fn a_target_folder_keeps_nothing_of_another_copy() {
+    let [first, second] = ["copies/first", "copies/second"].map(|copy| Package::new(copy, &[]));
+    assert!(first.build("dev").1.contains("copies/first"));
+    assert!(second.build("dev").1.contains("copies/second"));
+    fs::remove_dir_all(&second.0).expect("the folder can be written");
+    assert!(first.build("dev").1.contains("copies/first"));
 }
