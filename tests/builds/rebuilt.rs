@@ -17,6 +17,7 @@ impl Package {
     /// The copies of one test share a `target` folder.
     fn new(test_and_copy: &str, pages: &[&str]) -> Package {
         let package = Package(folder::of_this_run().join("rebuilt").join(test_and_copy));
+        let _ = fs::remove_dir_all(&package.0);
         for file in ["src/build.rs", "src/digest.rs"].iter().chain(pages) {
             package.add(file, &fs::read_to_string(Path::new(ROOT).join(file)).expect("the checkout has it"));
         }

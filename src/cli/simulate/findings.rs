@@ -45,10 +45,11 @@ pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let library = &Library::choose(arguments.library.as_deref());
     let sweeps = arguments.general.iter().map(|folder| GeneralSweep::read(folder)).collect::<Result<Vec<_>, _>>()?;
     results::silence_panics();
-    let version = CoreName::parse(name).and_then(|core| core.origin).map(|_| name);
+    let (family, version) =
+        CoreName::parse(name).map_or((name, None), |core| (core.shipped.name, core.origin.map(|_| name)));
     let lists = match version.filter(|_| known.is_none()) {
         Some(core) => vec![FindingList { core: Some(core.to_owned()), ..FindingList::choose(None, [core])? }],
-        None => FindingList::lists(known, name)?,
+        None => FindingList::lists(known, family)?,
     };
     if lists.iter().all(|list| list.findings.is_empty()) {
         complain(format_args!("kraftbed: no findings of {} are known", plain::line(name)));
