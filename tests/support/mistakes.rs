@@ -196,6 +196,6 @@ pub const MISTAKES: &[Mistake] = &[
 
     adapter("etcd's adapter: a snapshot lacks the state (dragonboat 7d5dc73)", "snapshots.go", "nil, n.clients.digest)", "nil, 0)"),
     adapter("etcd's adapter: the log is cleaned beyond its snapshot (RedisRaft#43)", "journal.go", "\"start\", get(all.Snapshot.Metadata.Index)", "\"start\", get(all.Snapshot.Metadata.Index)+1"),
-    adapter("etcd's adapter: a snapshot is renamed before its sync (sofa-jraft#481)", "journal.go", "j.out.tell(\"sync\").word(\"file\", nextFile).end()", ""),
+    adapter("etcd's adapter: a snapshot is renamed before its sync (sofa-jraft#481)", "journal.go", "j.out.Begin(\"sync\").Text(\"file\", nextFile).End()", ""),
     adapter("etcd's adapter: a dropped change of voters succeeds", "clients.go", "if get(e.Type) == pb.EntryConfChangeV2 {", "if true {"),
 ];

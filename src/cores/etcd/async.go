@@ -26,7 +26,7 @@ const (
 
 func (n *node) enqueue(t *thread, m *pb.Message) {
 	if m.Snapshot != nil || n.promptTicks == 0 && n.random.Uint64()%lateOneIn == 0 {
-		t.stalledTicks = 1 + n.random.Uint64()%max(1, n.settings.number("stall_ticks", 1))
+		t.stalledTicks = 1 + n.random.Uint64()%max(1, n.settings.Number("stall_ticks", 1))
 		n.promptTicks = t.stalledTicks
 	}
 	t.waiting = append(t.waiting, m)
@@ -51,11 +51,11 @@ func (t *thread) due() (messages []*pb.Message) {
 // whose disk hangs must stop its heartbeats.
 func (n *node) beginSync(ready *raft.Ready, isNewVote bool) bool {
 	mustWait := isNewVote || !raft.IsEmptySnap(ready.Snapshot) || len(n.syncing) >= syncsMax
-	if !n.settings.isOn("async_storage") || !ready.MustSync || mustWait {
+	if !n.settings.IsOn("async_storage") || !ready.MustSync || mustWait {
 		return false
 	}
 	n.syncing = append(n.syncing, nil)
-	n.out.tell("begin_sync").number("id", 0).word("file", journalFile).end()
+	n.out.Begin("begin_sync").Number("id", 0).Text("file", journalFile).End()
 	return true
 }
 

@@ -125,14 +125,14 @@ func (c *clients) apply(e entry) {
 	c.values = append(c.values, value)
 	if value != nil && tagOf(e.Data).process == c.process {
 		if at := slices.Index(c.appends, tagOf(e.Data).id); at >= 0 {
-			c.out.tell("append_ok").number("in_reply_to", c.appends[at]).number("offset", index-1).end()
+			c.out.Begin("append_ok").Number("in_reply_to", c.appends[at]).Number("offset", index-1).End()
 			c.appends = slices.Delete(c.appends, at, at+1)
 		}
 	}
 	if id, isOpen := c.changes[index]; isOpen && get(e.Term) == c.term {
 		delete(c.changes, index)
 		if get(e.Type) == pb.EntryConfChangeV2 {
-			c.out.tell("change_ok").number("in_reply_to", id).end()
+			c.out.Begin("change_ok").Number("in_reply_to", id).End()
 		} else {
 			c.fail(id, 14, "the leader has put an empty entry in its place, because another change was under way")
 		}
@@ -140,7 +140,7 @@ func (c *clients) apply(e entry) {
 }
 
 func (c *clients) tellApplied() {
-	c.out.tell("applied").number("end", c.end()).number("digest", uint64(c.digest)).end()
+	c.out.Begin("applied").Number("end", c.end()).Number("digest", uint64(c.digest)).End()
 }
 
 func (c *clients) restore(end uint64, digest uint32) {
@@ -173,17 +173,17 @@ func (c *clients) confirm(states []raft.ReadState) {
 // answerRead ends at the confirmed index where it can. Later entries of the state machine would hide an index that is too low.
 func (c *clients) answerRead(open openRead) {
 	end := max(open.index, c.told)
-	c.out.tell("read_ok").number("in_reply_to", open.id).number("end", end)
-	c.out.beginArray("records")
+	c.out.Begin("read_ok").Number("in_reply_to", open.id).Number("end", end)
+	c.out.BeginArray("records")
 	for ; open.limit > 0 && c.told < end; c.told++ {
 		if value := c.values[c.told-c.start]; value != nil {
-			c.out.record(c.told, value)
+			c.out.Record(c.told, value)
 		}
 	}
-	c.out.endArray()
-	c.out.end()
+	c.out.EndArray()
+	c.out.End()
 }
 
 func (c *clients) fail(id uint64, code uint64, text string) {
-	c.out.tell("error").number("in_reply_to", id).number("code", code).json("text", text).end()
+	c.out.Begin("error").Number("in_reply_to", id).Number("code", code).Text("text", text).End()
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"encoding/json"
 	"runtime"
 	"runtime/debug"
 	"strings"
@@ -13,9 +12,9 @@ const library = "go.etcd.io/raft/v3"
 var folderHash string
 
 // hello is the answer to the first message.
-func hello() string {
+func hello() map[string]any {
 	version, libraries := build()
-	greeting, err := json.Marshal(map[string]any{
+	return map[string]any{
 		"type": "hello_ok", "protocol": 1, "name": "etcd", "version": version,
 		"runtime": runtime.Version(), "libraries": libraries,
 		"wire": "opaque", "files": "opaque", "disk": "blocking",
@@ -36,9 +35,7 @@ func hello() string {
 			"adopts_epochs": {}, "proved_commits": {},
 			"harmless_isolation": {"pre_vote", "check_quorum"}, "leader_steps_down": {"check_quorum"},
 		},
-	})
-	check(err)
-	return string(greeting)
+	}
 }
 
 // build returns the library's version, and the checksum of each module.
@@ -50,6 +47,7 @@ func build() (version string, sums map[string]string) {
 	}
 	for _, module := range info.Deps {
 		switch {
+		case module.Path == "kraftbed/kit": // It is a part of the adapter.
 		case module.Replace != nil:
 			version, sums[module.Path] = folderVersion, module.Replace.Sum+folderHash
 		case module.Path == library:

@@ -39,12 +39,12 @@ func openJournal(file []byte, first confState, out *output) *journal {
 		j.remember(saved)
 		j.length += headerBytes + uint64(len(record))
 	}
-	j.describe(out.tell("recovered"), j.everything())
-	out.tell("write").word("file", journalFile).number("at", 0).bytes("bytes", nil).end()
-	out.tell("truncate").word("file", journalFile).number("length", j.length).end()
+	j.describe(out.Begin("recovered"), j.everything())
+	out.Begin("write").Text("file", journalFile).Number("at", 0).Bytes("bytes", nil).End()
+	out.Begin("truncate").Text("file", journalFile).Number("length", j.length).End()
 	// The records may be in the file only because the process, and not the machine, has stopped.
-	out.tell("sync").word("file", journalFile).end()
-	out.tell("sync_names").end()
+	out.Begin("sync").Text("file", journalFile).End()
+	out.Begin("sync_names").End()
 	return j
 }
 
@@ -83,16 +83,16 @@ func (j *journal) save(ready *raft.Ready) {
 	j.remember(saved)
 	j.length += j.write(journalFile, j.length, saved)
 	if len(ready.Entries) > 0 || j.hard.term != before.term || j.hard.vote != before.vote {
-		j.describe(j.out.tell("stored").word("file", journalFile), saved)
+		j.describe(j.out.Begin("stored").Text("file", journalFile), saved)
 	}
 }
 
 // sync waits for the disk if the core asks for that.
 func (j *journal) sync(ready *raft.Ready) {
 	if !raft.IsEmptySnap(ready.Snapshot) {
-		j.out.tell("sync_names").end()
+		j.out.Begin("sync_names").End()
 	} else if ready.MustSync {
-		j.out.tell("sync").word("file", journalFile).end()
+		j.out.Begin("sync").Text("file", journalFile).End()
 	}
 }
 
@@ -100,10 +100,10 @@ func (j *journal) sync(ready *raft.Ready) {
 func (j *journal) rewrite() {
 	all := j.everything()
 	j.length = j.write(nextFile, 0, all)
-	j.out.tell("truncate").word("file", nextFile).number("length", j.length).end()
-	j.out.tell("sync").word("file", nextFile).end()
-	j.out.tell("rename").word("file", nextFile).word("to", journalFile).end()
-	j.describe(j.out.tell("stored").word("file", journalFile).number("start", get(all.Snapshot.Metadata.Index)), all)
+	j.out.Begin("truncate").Text("file", nextFile).Number("length", j.length).End()
+	j.out.Begin("sync").Text("file", nextFile).End()
+	j.out.Begin("rename").Text("file", nextFile).Text("to", journalFile).End()
+	j.describe(j.out.Begin("stored").Text("file", journalFile).Number("start", get(all.Snapshot.Metadata.Index)), all)
 }
 
 // write returns the length of the record.
@@ -112,7 +112,7 @@ func (j *journal) write(file string, at uint64, saved *pb.Message) uint64 {
 	check(err)
 	record := binary.BigEndian.AppendUint32(make([]byte, 0, headerBytes+len(body)), uint32(len(body)))
 	record = append(binary.BigEndian.AppendUint32(record, crc32.Checksum(body, castagnoli)), body...)
-	j.out.tell("write").word("file", file).number("at", at).bytes("bytes", record).end()
+	j.out.Begin("write").Text("file", file).Number("at", at).Bytes("bytes", record).End()
 	return uint64(len(record))
 }
 
@@ -146,26 +146,26 @@ func (j *journal) afterSnapshot(last uint64) []entry {
 
 // describe completes the output `stored` or `recovered` with the content of a record.
 func (j *journal) describe(out *output, saved *pb.Message) {
-	out.number("epoch", get(saved.Term)).node("vote", fromZero(get(saved.Vote)))
+	out.Number("epoch", get(saved.Term)).Node("vote", fromZero(get(saved.Vote)))
 	if saved.Snapshot != nil {
 		end, digest := get(saved.Snapshot.Metadata.Index), binary.BigEndian.Uint32(saved.Snapshot.Data)
-		out.json("snapshot", map[string]any{"end": end, "epoch": get(saved.Snapshot.Metadata.Term), "digest": digest})
-		out.number("from", end)
+		out.JSON("snapshot", map[string]any{"end": end, "epoch": get(saved.Snapshot.Metadata.Term), "digest": digest})
+		out.Number("from", end)
 	} else if len(saved.Entries) > 0 {
-		out.number("from", get(saved.Entries[0].Index)-1)
+		out.Number("from", get(saved.Entries[0].Index)-1)
 	}
 	if len(saved.Entries) > 0 {
-		out.beginArray("entries")
+		out.BeginArray("entries")
 		for _, e := range saved.Entries {
-			var changed any
+			out.BeginEntry(get(e.Term), crc32.ChecksumIEEE(valueOf(e)))
 			if get(e.Type) == pb.EntryConfChangeV2 {
-				changed = j.membersAfter(get(e.Index))
+				out.Value(j.membersAfter(get(e.Index)))
 			}
-			out.entry(get(e.Term), crc32.ChecksumIEEE(valueOf(e)), changed)
+			out.EndArray()
 		}
-		out.endArray()
+		out.EndArray()
 	}
-	out.end()
+	out.End()
 }
 
 func (j *journal) membersAfter(index uint64) members {

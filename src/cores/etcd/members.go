@@ -57,7 +57,7 @@ func (n *node) changeVoters(m *message) {
 		return
 	}
 	changes, wanted := &pb.ConfChangeV2{}, fromOne(m.Voters)
-	if n.settings.isOn("resign_before_removal") && !slices.Contains(wanted, n.core.BasicStatus().ID) {
+	if n.settings.IsOn("resign_before_removal") && !slices.Contains(wanted, n.core.BasicStatus().ID) {
 		n.leaveToOneOf(wanted)
 		n.clients.fail(m.ID, 11, "another leader must remove this one")
 		return
@@ -76,7 +76,7 @@ func (n *node) changeVoters(m *message) {
 		n.clients.fail(m.ID, 11, "these are the voters already")
 		return
 	}
-	if n.settings.isOn("joint_always") {
+	if n.settings.IsOn("joint_always") {
 		changes.Transition = set(pb.ConfChangeTransitionJointImplicit)
 	}
 	if err := n.core.ProposeConfChange(pass(changes)); err != nil {
@@ -97,8 +97,8 @@ func (n *node) leaveToOneOf(wanted []uint64) {
 }
 
 func (n *node) tellMembers() {
-	if n.settings.isOn("members") {
+	if n.settings.IsOn("members") {
 		told := membersOf(n.members)
-		n.out.tell("members").json("voters", told.Voters).json("outgoing", append([]int{}, told.Outgoing...)).end()
+		n.out.Begin("members").JSON("voters", told.Voters).JSON("outgoing", append([]int{}, told.Outgoing...)).End()
 	}
 }

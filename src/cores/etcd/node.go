@@ -6,10 +6,13 @@ import (
 	"io"
 	"log"
 	"math/rand/v2"
+	"strings"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
+
+	"kraftbed/kit/protocol"
 )
 
 // node is one RawNode with its journal and its clients. Its time and its random numbers come from the simulator. Etcd numbers nodes
@@ -19,7 +22,7 @@ type node struct {
 	journal  *journal
 	clients  *clients
 	out      *output
-	settings settings
+	settings protocol.Settings
 	random   *rand.ChaCha8
 	tickMs   int64
 	tickAt   int64
@@ -66,7 +69,7 @@ func newNode(start *message, out *output) *node {
 	// Etcd calls an observer a learner.
 	first := pass(&pb.ConfState{Voters: fromOne(start.Voters), Learners: fromOne(start.Observers)})
 	n.journal = openJournal(start.Files[journalFile], first, out)
-	n.tickMs = int64(max(1, n.settings.number("election_timeout_ms", 1000)/ticksOfElection))
+	n.tickMs = int64(max(1, n.settings.Number("election_timeout_ms", 1000)/ticksOfElection))
 	n.tickAt = start.Now + n.tickMs
 	cryptorand.Reader = n.random
 	core, err := raft.NewRawNode(n.config(uint64(start.Node) + 1))
@@ -79,18 +82,26 @@ func newNode(start *message, out *output) *node {
 
 func (n *node) config(id uint64) *raft.Config {
 	lines := io.Discard
-	if n.settings.isOn("log") {
-		lines = n.out
+	if n.settings.IsOn("log") {
+		lines = logWriter{n.out}
 	}
-	messageBytes := max(1, n.settings.number("message_bytes", 1<<20))
+	messageBytes := max(1, n.settings.Number("message_bytes", 1<<20))
 	return &raft.Config{
 		ID: id, Storage: n.journal, ElectionTick: ticksOfElection, HeartbeatTick: 1,
-		PreVote: n.settings.isOn("pre_vote"), CheckQuorum: n.settings.isOn("check_quorum"), StepDownOnRemoval: true,
-		MaxSizePerMsg: messageBytes, MaxInflightBytes: max(messageBytes, n.settings.number("inflight_bytes", 1<<24)),
-		MaxInflightMsgs: int(max(1, n.settings.number("inflight_messages", 256))), MaxUncommittedEntriesSize: uncommittedBytesMax,
-		MaxCommittedSizePerReady: n.settings.number("apply_bytes", 0), AsyncStorageWrites: n.settings.isOn("async_storage"),
+		PreVote: n.settings.IsOn("pre_vote"), CheckQuorum: n.settings.IsOn("check_quorum"), StepDownOnRemoval: true,
+		MaxSizePerMsg: messageBytes, MaxInflightBytes: max(messageBytes, n.settings.Number("inflight_bytes", 1<<24)),
+		MaxInflightMsgs: int(max(1, n.settings.Number("inflight_messages", 256))), MaxUncommittedEntriesSize: uncommittedBytesMax,
+		MaxCommittedSizePerReady: n.settings.Number("apply_bytes", 0), AsyncStorageWrites: n.settings.IsOn("async_storage"),
 		Logger: &raft.DefaultLogger{Logger: log.New(lines, "", 0)},
 	}
+}
+
+// logWriter turns the library's log lines into outputs.
+type logWriter struct{ out *output }
+
+func (w logWriter) Write(line []byte) (int, error) {
+	w.out.Begin("log").Text("text", strings.TrimSpace(string(line))).End()
+	return len(line), nil
 }
 
 // step handles a message, and returns the time of the next tick.
@@ -125,7 +136,7 @@ func (n *node) step(m *message) int64 {
 	n.maybeSnapshot()
 	isSucceeded := n.told.role == "follower"
 	if m.Now >= n.stopAt || n.stopAt != never && isSucceeded {
-		n.out.tell("stopped").end()
+		n.out.Begin("stopped").End()
 		return never
 	}
 	return n.tickAt
@@ -152,7 +163,7 @@ func (n *node) receive(bytes []byte) {
 	if kind == pb.MsgReadIndex && n.holdsReads() {
 		return
 	}
-	isTakenOnce := kind == pb.MsgProp || kind == pb.MsgReadIndex && n.settings.isOn("drop_repeated_reads")
+	isTakenOnce := kind == pb.MsgProp || kind == pb.MsgReadIndex && n.settings.IsOn("drop_repeated_reads")
 	if !isTakenOnce || n.clients.admit(received.Entries[0].Data) {
 		_ = n.core.Step(pass(received)) // An error says that the message is of no use here.
 	}
@@ -160,7 +171,7 @@ func (n *node) receive(bytes []byte) {
 
 // holdsReads is the workaround for a lone voter, which the library lets read before it has committed in its term.
 func (n *node) holdsReads() bool {
-	if !n.settings.isOn("read_after_own_commit") || n.told.role != "leader" || len(n.members.Voters) > 1 {
+	if !n.settings.IsOn("read_after_own_commit") || n.told.role != "leader" || len(n.members.Voters) > 1 {
 		return false
 	}
 	term, _ := n.journal.Term(n.told.commit)
@@ -177,7 +188,7 @@ func (n *node) tick(now int64) {
 	wasTransferring := n.core.BasicStatus().LeadTransferee != raft.None
 	n.core.Tick()
 	if status := n.core.BasicStatus(); wasTransferring && status.LeadTransferee == raft.None &&
-		status.RaftState == raft.StateLeader && n.settings.isOn("write_after_transfer") {
+		status.RaftState == raft.StateLeader && n.settings.IsOn("write_after_transfer") {
 		_ = n.core.Propose(nil) // If it is refused, other entries are under way, and serve as well.
 	}
 	n.tickAt = now + n.tickMs
@@ -199,7 +210,7 @@ func (n *node) act(ready *raft.Ready) {
 	if !raft.IsEmptySnap(ready.Snapshot) {
 		n.install(ready.Snapshot)
 	}
-	isAsync := n.settings.isOn("async_storage")
+	isAsync := n.settings.IsOn("async_storage")
 	if !isAsync {
 		n.apply(ready.CommittedEntries)
 	}
@@ -219,7 +230,7 @@ func (n *node) send(sent *pb.Message) {
 		n.snapshotsSent = append(n.snapshotsSent, sentSnapshot{get(sent.To), raft.SnapshotFailure})
 	}
 	label(sent, n.out)
-	n.out.tell("send").node("dest", fromZero(get(sent.To))).bytes("bytes", bytes).end()
+	n.out.Begin("send").Node("dest", fromZero(get(sent.To))).Bytes("bytes", bytes).End()
 }
 
 // apply takes committed entries into the state machine.
@@ -268,8 +279,8 @@ func (n *node) tellView() {
 		return
 	}
 	n.told = &seen
-	n.out.tell("view").word("role", seen.role).number("epoch", term).node("leader", fromZero(leader)).
-		node("vote", fromZero(seen.vote)).number("high_watermark", seen.commit).number("log_end", logEnd).end()
+	n.out.Begin("view").Text("role", seen.role).Number("epoch", term).Node("leader", fromZero(leader)).
+		Node("vote", fromZero(seen.vote)).Number("high_watermark", seen.commit).Number("log_end", logEnd).End()
 }
 
 // role tells two kinds of etcd's followers from those that follow a leader.

@@ -31,7 +31,7 @@ func (n *node) reportSnapshots() {
 
 // maybeSnapshot saves the state machine if that is due, and compacts the log. The state is the digest of all values.
 func (n *node) maybeSnapshot() {
-	if !n.settings.isOn("snapshots") || n.unsavedBytes < max(1, n.settings.number("snapshot_bytes", 0)) {
+	if !n.settings.IsOn("snapshots") || n.unsavedBytes < max(1, n.settings.Number("snapshot_bytes", 0)) {
 		return
 	}
 	n.unsavedBytes = 0
@@ -39,18 +39,18 @@ func (n *node) maybeSnapshot() {
 	saved, err := n.journal.CreateSnapshot(end, pointer(n.members), binary.BigEndian.AppendUint32(nil, n.clients.digest))
 	check(err)
 	n.journal.rewrite()
-	n.out.tell("sync_names").end()
-	n.tellSnapshot("snapshot", saved).word("event", "saved").end()
-	n.out.tell("cleaned").number("start", end).end()
+	n.out.Begin("sync_names").End()
+	n.tellSnapshot("snapshot", saved).Text("event", "saved").End()
+	n.out.Begin("cleaned").Number("start", end).End()
 	// As in etcd, some entries stay in memory for followers that are a little behind.
-	if first, _ := n.journal.FirstIndex(); end >= first+n.settings.number("entries_kept", 0) {
-		check(n.journal.Compact(end - n.settings.number("entries_kept", 0)))
+	if first, _ := n.journal.FirstIndex(); end >= first+n.settings.Number("entries_kept", 0) {
+		check(n.journal.Compact(end - n.settings.Number("entries_kept", 0)))
 	}
 }
 
 // install replaces the state machine by a snapshot of the leader, which the journal has stored.
 func (n *node) install(received snapshot) {
-	n.tellSnapshot("snapshot", received).word("event", "installed").end()
+	n.tellSnapshot("snapshot", received).Text("event", "installed").End()
 	n.clients.failAppends("a snapshot hides whether the record is committed")
 	n.restore(received)
 }
@@ -61,11 +61,11 @@ func (n *node) restore(from snapshot) {
 	if !raft.IsEmptySnap(from) {
 		n.clients.restore(get(from.Metadata.Index), binary.BigEndian.Uint32(from.Data))
 		n.unsavedBytes = 0
-		n.tellSnapshot("restored", from).end()
+		n.tellSnapshot("restored", from).End()
 	}
 	n.tellMembers()
 }
 
 func (n *node) tellSnapshot(kind string, of snapshot) *output {
-	return n.out.tell(kind).number("end", get(of.Metadata.Index)).number("epoch", get(of.Metadata.Term))
+	return n.out.Begin(kind).Number("end", get(of.Metadata.Index)).Number("epoch", get(of.Metadata.Term))
 }

@@ -79,6 +79,14 @@ func (n *Node) onReply(reply packet) {
 	}
 }
 
+func encode(value any) []byte {
+	text, err := json.Marshal(value)
+	if err != nil {
+		panic(err)
+	}
+	return text
+}
+
 func decode[Value any](text []byte) (value Value) {
 	if err := json.Unmarshal(text, &value); err != nil {
 		panic(err)

@@ -13,9 +13,8 @@ var ErrRefused = errors.New("refused")
 
 // The protocol's error codes.
 const (
-	codeNotSupported = 10
-	codeRefused      = 11
-	codeUncertain    = 13
+	codeRefused   = 11
+	codeUncertain = 13
 )
 
 // A Snapshot is the state machine after the entry with this index and term.
@@ -39,7 +38,7 @@ func (n *Node) Apply(index uint64, value []byte) {
 	m := &n.machine
 	m.index, m.digest, m.hasApplied = index, crc32.Update(m.digest, crc32.IEEETable, value), true
 	if value != nil {
-		m.unread.raw("[").integer(index - 1).base64(value).close("],")
+		m.unread.Record(index-1, value)
 	}
 	n.reportMachine()
 }
@@ -60,10 +59,10 @@ func (n *Node) Restore(snapshot Snapshot) {
 func (n *Node) SnapshotSaved(snapshot Snapshot) { n.reportSnapshot("saved", snapshot) }
 
 // Compacted tells the simulator that the log has dropped its entries up to this index. Some scenarios wait for that.
-func (n *Node) Compacted(index uint64) { n.report("cleaned").number("start", index).end() }
+func (n *Node) Compacted(index uint64) { n.report("cleaned").Number("start", index).End() }
 
 func (n *Node) reportSnapshot(event string, snapshot Snapshot) {
-	n.report("snapshot").text("event", event).number("end", snapshot.Index).number("epoch", snapshot.Term).end()
+	n.report("snapshot").Text("event", event).Number("end", snapshot.Index).Number("epoch", snapshot.Term).End()
 }
 
 func (n *Node) reportMachine() {
@@ -72,10 +71,10 @@ func (n *Node) reportMachine() {
 	}
 	m := &n.machine
 	if m.restored != nil {
-		n.report("restored").number("end", m.restored.Index).number("epoch", m.restored.Term).end()
+		n.report("restored").Number("end", m.restored.Index).Number("epoch", m.restored.Term).End()
 	}
 	if m.hasApplied {
-		n.report("applied").number("end", m.index).number("digest", uint64(m.digest)).end()
+		n.report("applied").Number("end", m.index).Number("digest", uint64(m.digest)).End()
 	}
 	m.restored, m.hasApplied = nil, false
 }
@@ -85,7 +84,7 @@ func (n *Node) onAppend(m *message) {
 	n.serve(m, codeUncertain, func(id uint64) error {
 		index, err := n.server.Append(value)
 		if err == nil {
-			n.report("append_ok").number("in_reply_to", id).number("offset", index-1).end()
+			n.report("append_ok").Number("in_reply_to", id).Number("offset", index-1).End()
 		}
 		return err
 	})
@@ -99,11 +98,11 @@ func (n *Node) onRead(m *message) {
 				return err
 			}
 		}
-		n.report("read_ok").number("in_reply_to", id).number("end", n.machine.index).key("records").raw("[")
-		if unread := &n.machine.unread; wantsRecords {
-			n.out.bytes, unread.bytes = append(n.out.bytes, unread.bytes...), unread.bytes[:0]
+		n.report("read_ok").Number("in_reply_to", id).Number("end", n.machine.index).BeginArray("records")
+		if wantsRecords {
+			n.out.Take(&n.machine.unread)
 		}
-		n.out.close("]").end()
+		n.out.EndArray().End()
 		return nil
 	})
 }
@@ -113,7 +112,7 @@ func (n *Node) onChangeVoters(m *message) {
 	n.serve(m, codeUncertain, func(id uint64) error {
 		err := n.server.(VoterChanger).ChangeVoters(wanted)
 		if err == nil {
-			n.report("change_ok").number("in_reply_to", id).end()
+			n.report("change_ok").Number("in_reply_to", id).End()
 		}
 		return err
 	})
@@ -121,7 +120,7 @@ func (n *Node) onChangeVoters(m *message) {
 
 // serve runs an operation in a new goroutine, and reports its error. The code is for errors other than ErrRefused.
 func (n *Node) serve(m *message, code uint64, operation func(id uint64) error) {
-	id := uint64(m.Operation)
+	id := m.ID
 	go func() {
 		err := ErrRefused
 		if n.server != nil {
@@ -132,7 +131,7 @@ func (n *Node) serve(m *message, code uint64, operation func(id uint64) error) {
 		}
 		if err != nil {
 			text := err.Error()
-			n.report("error").number("in_reply_to", id).number("code", code).text("text", text).end()
+			n.report("error").Number("in_reply_to", id).Number("code", code).Text("text", text).End()
 		}
 	}()
 }

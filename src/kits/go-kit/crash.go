@@ -19,7 +19,7 @@ const (
 
 func (n *Node) reportCrash(cause any) {
 	text := fmt.Sprintf("%v, in %s", cause, callers(8))
-	n.out.begin("crashed").text("text", text).end()
+	n.out.Begin("crashed").Text("text", text).End()
 	n.hasEnded = true
 }
 

@@ -28,22 +28,22 @@ func (n *Node) File(name string) File { return File{n, name} }
 func (f File) ContentAtStart() []byte { return f.node.disk.found[f.name] }
 
 func (f File) Write(at int, data []byte) {
-	f.report("write").number("at", uint64(at)).key("bytes").base64(data).end()
+	f.report("write").Number("at", uint64(at)).Bytes("bytes", data).End()
 }
 
-func (f File) Truncate(size int) { f.report("truncate").number("length", uint64(size)).end() }
-func (f File) Remove()           { f.report("remove").end() }
+func (f File) Truncate(size int) { f.report("truncate").Number("length", uint64(size)).End() }
+func (f File) Remove()           { f.report("remove").End() }
 
 // Rename replaces any file of the new name. The file must not be in a sync.
 func (f File) Rename(to string) File {
-	f.report("rename").text("to", to).end()
+	f.report("rename").Text("to", to).End()
 	return f.node.File(to)
 }
 
 // Sync blocks its goroutine until the earlier writes are durable. While the node starts, it stops the whole node.
 func (f File) Sync() {
 	if f.node.server == nil {
-		f.report("sync").end()
+		f.report("sync").End()
 	} else {
 		f.node.disk.await(f.report("begin_sync"))
 	}
@@ -52,18 +52,18 @@ func (f File) Sync() {
 // SyncNames makes created, renamed and removed names durable. It blocks as [File.Sync] does.
 func (n *Node) SyncNames() {
 	if n.server == nil {
-		n.report("sync_names").end()
+		n.report("sync_names").End()
 	} else {
 		n.disk.await(n.report("begin_sync"))
 	}
 }
 
-func (f File) report(kind string) *output { return f.node.report(kind).text("file", f.name) }
+func (f File) report(kind string) *output { return f.node.report(kind).Text("file", f.name) }
 
 func (d *disk) await(beginSync *output) {
 	done := make(chan struct{})
 	d.syncs, d.open = d.syncs+1, append(d.open, done)
-	beginSync.number("id", d.syncs).end()
+	beginSync.Number("id", d.syncs).End()
 	<-done
 }
 

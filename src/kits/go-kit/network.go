@@ -5,7 +5,6 @@ package kit
 import (
 	"cmp"
 	"encoding/binary"
-	"strconv"
 	"strings"
 )
 
@@ -54,9 +53,9 @@ func (n *Node) send(peer int, p packet, label Label) {
 	}
 	n.ShowView()
 	if n.process.core.has(Labels) {
-		n.out.begin("label").label(label).end()
+		label.write(n.out.Begin("label")).End()
 	}
-	n.out.begin("send").node("dest", peer).key("bytes").base64(p).end()
+	n.out.Begin("send").Node("dest", peer).Bytes("bytes", p).End()
 }
 
 func (n *Node) onMessage(m *message) { n.deliver(m.Source, m.Bytes) }
@@ -76,28 +75,28 @@ func (n *Node) deliver(peer int, p packet) {
 	}
 }
 
-func (o *output) label(l Label) *output {
-	o.text("kind", string(cmp.Or(l.Kind, "message")))
+func (l Label) write(o *output) *output {
+	o.Text("kind", string(cmp.Or(l.Kind, "message")))
 	switch l.Kind {
 	case VoteRequest, PreVoteRequest:
-		o.number("epoch", l.Term).number("end", l.LastIndex).number("last_epoch", l.LastTerm)
+		o.Number("epoch", l.Term).Number("end", l.LastIndex).Number("last_epoch", l.LastTerm)
 	case VoteResponse, PreVoteResponse:
-		o.number("epoch", l.Term)
+		o.Number("epoch", l.Term)
 	case AppendRequest:
-		o.number("epoch", l.Term).number("from", l.PrevIndex).number("end", l.LastIndex)
-		o.number("high_watermark", l.CommitIndex)
+		o.Number("epoch", l.Term).Number("from", l.PrevIndex).Number("end", l.LastIndex)
+		o.Number("high_watermark", l.CommitIndex)
 	case AppendResponse:
-		o.number("epoch", l.Term).number("end", l.LastIndex)
+		o.Number("epoch", l.Term).Number("end", l.LastIndex)
 	default:
 		if l.Term > 0 {
-			o.number("epoch", l.Term)
+			o.Number("epoch", l.Term)
 		}
 		if l.LastIndex > 0 {
-			o.number("end", l.LastIndex)
+			o.Number("end", l.LastIndex)
 		}
 	}
 	if strings.HasSuffix(string(l.Kind), "_response") {
-		o.key("ok").raw(strconv.FormatBool(l.OK))
+		o.Bool("ok", l.OK)
 	}
 	return o
 }

@@ -34,38 +34,38 @@ type Entry struct {
 // Recovered describes all that the node has found in its files. Call it once while the node starts, before any write.
 func (n *Node) Recovered(content Stored) {
 	if n.process.core.has(Entries) {
-		n.out.begin("recovered").stored(content).end()
+		content.write(n.out.Begin("recovered")).End()
 	}
 }
 
 // Describe says what the last Write, Truncate or Rename has stored. Call it directly after that, before the sync.
 func (f File) Describe(change Stored) {
 	if f.node.process.core.has(Entries) && change != (Stored{}) {
-		f.node.out.begin("stored").text("file", f.name).stored(change).end()
+		change.write(f.node.out.Begin("stored").Text("file", f.name)).End()
 	}
 }
 
-func (o *output) stored(s Stored) *output {
+func (s Stored) write(o *output) *output {
 	if s.Vote != nil {
-		o.number("epoch", s.Vote.Term).node("vote", s.Vote.For)
+		o.Number("epoch", s.Vote.Term).Node("vote", s.Vote.For)
 	}
 	if s.Snapshot != nil {
-		o.key("snapshot").raw("{").number("end", s.Snapshot.Index).number("epoch", s.Snapshot.Term)
-		o.number("digest", uint64(s.Snapshot.Digest)).end()
+		o.Key("snapshot").BeginObject().Number("end", s.Snapshot.Index).Number("epoch", s.Snapshot.Term)
+		o.Number("digest", uint64(s.Snapshot.Digest)).End()
 	}
 	if s.Compacted > 0 {
-		o.number("start", s.Compacted)
+		o.Number("start", s.Compacted)
 	}
 	if s.Log != nil {
-		o.number("from", s.Log.After).key("entries").raw("[")
+		o.Number("from", s.Log.After).BeginArray("entries")
 		for _, entry := range s.Log.Entries {
-			o.raw("[").integer(entry.Term).integer(uint64(crc32.ChecksumIEEE(entry.Value)))
+			o.BeginEntry(entry.Term, crc32.ChecksumIEEE(entry.Value))
 			if entry.Members != nil {
-				o.raw("{").members(*entry.Members).end()
+				entry.Members.write(o.BeginObject()).End()
 			}
-			o.close("],")
+			o.EndArray()
 		}
-		o.close("],")
+		o.EndArray()
 	}
 	return o
 }

@@ -54,11 +54,11 @@ func (n *Node) ShowView() {
 	if !slices.Equal(members.Voters, n.shown.members.Voters) ||
 		!slices.Equal(members.Outgoing, n.shown.members.Outgoing) {
 		n.shown.members = Members{slices.Clone(members.Voters), slices.Clone(members.Outgoing)}
-		defer func() { n.out.begin("members").members(members).end() }()
+		defer func() { members.write(n.out.Begin("members")).End() }()
 	}
 	if view != n.shown.view || !n.shown.hasView {
 		n.shown.view, n.shown.hasView = view, true
-		n.out.begin("view").facts(view, n.process.core.Facts).end()
+		view.write(n.out.Begin("view"), n.process.core.Facts).End()
 	}
 }
 
@@ -71,24 +71,32 @@ func (n *Node) peek() (view View, members Members) {
 	return n.server.View(), members
 }
 
-func (o *output) facts(view View, facts []Fact) *output {
+func (m Members) write(o *output) *output {
+	o.JSON("voters", append([]int{}, m.Voters...))
+	if len(m.Outgoing) > 0 {
+		o.JSON("outgoing", m.Outgoing)
+	}
+	return o
+}
+
+func (view View) write(o *output, facts []Fact) *output {
 	if view.Role == Follower && view.Leader == None {
 		view.Role = "unattached"
 	}
 	for _, fact := range facts {
 		switch name := string(fact); fact {
 		case FactRole:
-			o.text(name, string(view.Role))
+			o.Text(name, string(view.Role))
 		case FactTerm:
-			o.number(name, view.Term)
+			o.Number(name, view.Term)
 		case FactLeader:
-			o.node(name, view.Leader)
+			o.Node(name, view.Leader)
 		case FactVote:
-			o.node(name, view.Vote)
+			o.Node(name, view.Vote)
 		case FactCommitIndex:
-			o.number(name, view.CommitIndex)
+			o.Number(name, view.CommitIndex)
 		case FactLastIndex:
-			o.number(name, view.LastIndex)
+			o.Number(name, view.LastIndex)
 		}
 	}
 	return o

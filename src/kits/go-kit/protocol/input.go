@@ -1,9 +1,12 @@
-package main
+// Reads the frequent messages without reflection.
+
+package protocol
 
 import (
 	"bytes"
 	"encoding/base64"
 	"encoding/json"
+	"errors"
 )
 
 // input reads messages as the simulator writes them: fields that it knows, and text without escapes. Where it finds anything else, the
@@ -14,22 +17,25 @@ type input struct {
 }
 
 // readLine reads an array of messages. It reuses the memory of the last line's messages, but not that of their bytes.
-func readLine(line []byte, messages []message) ([]message, error) {
+func readLine(line []byte, messages []Message) ([]Message, error) {
 	in := input{rest: line, ok: true}
 	messages = messages[:0]
 	in.array(func() {
-		messages = append(messages, message{})
+		messages = append(messages, Message{})
 		in.message(&messages[len(messages)-1])
 	})
-	if in.ok {
+	if in.ok && len(in.rest) == 0 {
 		return messages, nil
 	}
 	messages = nil
 	err := json.Unmarshal(line, &messages)
+	if err == nil && messages == nil {
+		err = errors.New("the line does not begin with [")
+	}
 	return messages, err
 }
 
-func (in *input) message(m *message) {
+func (in *input) message(m *Message) {
 	in.object(func(name []byte) {
 		switch string(name) {
 		case "type":
@@ -48,6 +54,10 @@ func (in *input) message(m *message) {
 			m.Offset = uint64(in.number())
 		case "limit":
 			m.Limit = int(in.number())
+		case "one_in":
+			m.OneIn = uint32(in.number())
+		case "max_ms":
+			m.MaxMs = uint32(in.number())
 		case "bytes":
 			m.Bytes = in.base64()
 		case "value":
@@ -59,7 +69,7 @@ func (in *input) message(m *message) {
 		case "observers":
 			in.nodes(&m.Observers)
 		case "settings":
-			m.Settings = settings{}
+			m.Settings = Settings{}
 			in.object(func(name []byte) { m.Settings[string(name)] = in.setting() })
 		case "files":
 			m.Files = map[string][]byte{}
@@ -100,7 +110,7 @@ func (in *input) array(element func()) {
 // nodes reads a list that may be empty.
 func (in *input) nodes(nodes *[]int) {
 	if bytes.HasPrefix(in.rest, []byte("[]")) {
-		in.rest = in.rest[2:]
+		*nodes, in.rest = []int{}, in.rest[2:]
 		return
 	}
 	in.array(func() { *nodes = append(*nodes, int(in.number())) })

@@ -1,0 +1,60 @@
+// Package protocol reads the messages of kraftbed's simulator, and writes the answers. kraftbed's
+// src/foreign/PROTOCOL.md describes both. An adapter without goroutines can use it without the rest of the kit.
+package protocol
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"math"
+)
+
+// A Message has the fields of all types of messages.
+type Message struct {
+	Type              string
+	World, Node       int
+	Now               int64
+	Seed, Offset      uint64
+	Voters, Observers []int
+	Settings          Settings
+	Files             map[string][]byte
+	Bytes, Value      []byte
+	Limit             int
+	Source            int    `json:"src"`
+	ID                uint64 `json:"msg_id"`
+	OneIn             uint32 `json:"one_in"`
+	MaxMs             uint32 `json:"max_ms"`
+}
+
+// Settings has a float64 for each number, and true for each switch that is on.
+type Settings map[string]any
+
+func (s Settings) IsOn(name string) bool { return s[name] == true }
+
+func (s Settings) Number(name string, otherwise uint64) uint64 {
+	if number, isSet := s[name].(float64); isSet {
+		return uint64(number)
+	}
+	return otherwise
+}
+
+// Serve answers each line of messages with a line, until the input ends. The function writes one answer to out. It may
+// keep the fields of the message, but not the message.
+func Serve(from io.Reader, to io.Writer, out *Output, answer func(*Message)) (err error) {
+	lines := bufio.NewScanner(from)
+	lines.Buffer(make([]byte, 1<<20), math.MaxInt)
+	var messages []Message
+	for lines.Scan() {
+		if messages, err = readLine(lines.Bytes(), messages); err != nil {
+			return fmt.Errorf("standard input has %.60q, expected a JSON array of messages: %w", lines.Bytes(), err)
+		}
+		out.line = append(out.line[:0], '[')
+		for i := range messages {
+			answer(&messages[i])
+		}
+		if _, err := to.Write(out.close("]\n").line); err != nil {
+			return err
+		}
+	}
+	return lines.Err()
+}
