@@ -105,13 +105,9 @@ jobs:
 
   # The same seeds each night: a change of the scenarios or of the judge must not lose a bug that default sweeps find.
   real-bugs:
-    needs: build
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
-        with:
-          name: program
-      - run: chmod +x kraftbed
-      - run: python3 tests/bench/real_bugs.py --program ./kraftbed
+      - run: cargo bench --locked --bench bugs -- real/
+      - run: cargo bench --locked --bench bugs -- --check
