@@ -5,7 +5,8 @@ In a checkout of the release:
     RUSTC_BOOTSTRAP=1 cargo rustdoc --lib -- -Z unstable-options --output-format json --document-hidden-items
     python3 tests/released/generate.py target/doc/kraftbed.json tests/released/at_COMMIT
 
-It reads format 57 of that JSON, which Rust 1.95 writes.
+It leaves out the checks that the other `at_` folders beside the new one have. It also works for the tokio kit, whose
+rustdoc needs `--cfg tokio_unstable`. It reads format 57 of that JSON, which Rust 1.95 writes.
 """
 
 import json
@@ -37,11 +38,13 @@ def tagged(value: Json) -> tuple[str, Any]:
 class Api:
     """The public items of the crate, and the Rust text of their types."""
 
-    def __init__(self, document: Json) -> None:
+    def __init__(self, document: Json, pinned: set[str]) -> None:
+        self.homes = {found[1] for line in pinned if (found := re.search(r"\(it: &([\w:]+).* match it", line))}
         self.items: dict[int, Json] = {int(key): item for key, item in document["index"].items()}
         self.foreign: dict[int, list[str]] = {int(key): item["path"] for key, item in document["paths"].items()}
         self.paths: dict[int, list[str]] = defaultdict(list)
         self.exports: list[tuple[str, list[tuple[str, int]]]] = []
+        self.crate: str = self.items[document["root"]]["name"]
         self.self_type = "Self"
         modules = deque([("", document["root"])])
         while modules:
@@ -67,9 +70,9 @@ class Api:
                 yield self.items[key]["name"], key
 
     def home(self, key: int) -> str:
-        """The path of an item's definition if that is public, and otherwise its shortest public path."""
+        """The path that an earlier release has pinned, or else that of the definition, or else the shortest one."""
         defined = "::".join(self.foreign.get(key, [""])[1:])
-        return defined if defined in self.paths[key] else self.paths[key][0]
+        return max(self.paths[key], key=lambda path: (path in self.homes, path == defined))
 
     def path(self, path: Json) -> str:
         return self.name(path["id"]) + self.arguments(path["args"])
@@ -79,7 +82,7 @@ class Api:
             return self.home(key)
         crate, *modules, name = self.foreign[key]
         crate = FACADES.get(crate, crate)
-        if crate == "kraftbed":
+        if crate == self.crate:
             return "_"  # A program can hold a value of this type, but cannot name the type.
         if crate == "std":
             is_known = name in PRELUDE or modules == ["result"] or name == "Debug"
@@ -87,7 +90,7 @@ class Api:
             return name if is_known else "::".join([crate, *modules[:depth], name])
         if crate in ("kafka_protocol", "mio", "serde") and modules[0] in ("de", "event", "messages", "net", "protocol"):
             return "::".join([crate, *modules[: None if modules[0] == "messages" else 1], name])
-        return f"{crate}::{name}"
+        return f"tokio::task::{name}" if crate == "tokio" and "task" in modules else f"{crate}::{name}"
 
     def arguments(self, arguments: Json | None) -> str:
         if arguments is None:
@@ -181,6 +184,8 @@ def function(api: Api, label: str, callee: str, it: Json, *outer: Json) -> str:
     names = [chr(ord("a") + index) for index in range(len(inputs))]
     declared = ", ".join(f"{name}: {kind}" for name, kind in zip(names, inputs, strict=True))
     qualifier = "const " * it["header"]["is_const"] + "async " * it["header"]["is_async"]
+    if not inputs:
+        callee = applied(callee, it["generics"]).replace("<", "::<")
     call = f"{callee}({', '.join(names)})" + ".await" * it["header"]["is_async"]
     return f"{qualifier}fn {label}{parameters}({declared}){output}{clauses} {{ {call} }}"
 
@@ -224,7 +229,7 @@ def data_type(api: Api, key: int, label: str) -> Iterator[str]:
         if block["trait"] is None:
             yield from members(api, label, path, block)
         elif api.foreign[block["trait"]["id"]][-1] not in IGNORED_TRAITS:
-            bound = api.path(block["trait"])
+            bound = re.sub(r"^From<&(?!')", "for<'f> From<&'f ", api.path(block["trait"]))
             if not re.search(r"(?<!')\b_\b", bound):
                 traits[(*api.generics(block["generics"]), api.self_type)].append(bound)
     for index, ((parameters, clauses, subject), bounds) in enumerate(traits.items()):
@@ -261,10 +266,10 @@ def trait(api: Api, key: int, label: str) -> Iterator[str]:
                 inputs = [f"{'self' if name == 'self' else '_'}: {api.type(of)}" for name, of in declared]
                 own, clauses = api.generics(member["generics"])
                 head = f"fn {item['name']}{own}({', '.join(inputs)}){api.output(member['sig']['output'])}{clauses}"
-                items.append(f"{head} {{ loop {{}} }}")
+                items.append(head + (" { async { loop {} } }" if "-> impl std::future" in head else " { loop {} }"))
         name = f"{label}_{suffix}"
-        yield f"#[derive(Debug)] struct {name};"
-        yield f"impl{parameters} {applied(path, it['generics'])} for {name} {{ {' '.join(items)} }}"
+        block = f"impl{parameters} {applied(path, it['generics'])} for {name} {{ {' '.join(items)} }}"
+        yield f"#[derive(Debug)] struct {name};\n{block}"
     if it["is_dyn_compatible"] and all(api.kind(member) != "assoc_type" for member in it["items"]):
         yield f"fn {label}_dyn{parameters}(_: &dyn {applied(path, it['generics'])}) {{}}"
 
@@ -274,9 +279,9 @@ def checks(api: Api, path: str, key: int) -> Iterator[str]:
     kind, label = api.kind(key), path.replace("::", "_")
     it = api.items[key]["inner"][kind] if key in api.items else {}
     if kind == "module":
-        yield f"use kraftbed::{path}::{{self as _}};"
+        yield f"use {api.crate}::{path}::{{self as _}};"
     elif kind == "function":
-        yield function(api, label, path, it)
+        yield function(api, label, path if "::" in path else f"{api.crate}::{path}", it)
     elif kind == "constant":
         yield f"const _: {api.type(it['type'])} = {path};"
     elif kind == "type_alias" or kind in ("struct", "enum") and path != api.home(key):
@@ -288,21 +293,26 @@ def checks(api: Api, path: str, key: int) -> Iterator[str]:
     elif kind == "trait" and path == api.home(key):
         yield from trait(api, key, label)
     else:
-        yield f"use kraftbed::{path} as _;"
+        yield f"use {api.crate}::{path} as _;"
 
 
 def main(document: Path, folder: Path) -> None:
-    api = Api(json.loads(document.read_text(encoding="utf-8")))
+    earlier = (file for file in folder.parent.glob("at_*/*.rs") if file.parent != folder)
+    pinned = {line for file in earlier for line in file.read_text(encoding="utf-8").splitlines()}
+    api = Api(json.loads(document.read_text(encoding="utf-8")), pinned)
     lines: dict[str, list[str]] = defaultdict(list)
     for prefix, names in sorted(api.exports):
         for name, key in names:
             path = prefix + name
-            if path not in PAGES:
-                lines[path.split("::")[0]] += checks(api, path, key)
+            module = path.split("::")[0] if prefix or api.kind(key) == "module" else "root"
+            for check in map(str.splitlines, checks(api, path, key)):
+                if path not in PAGES and not pinned.issuperset(check):
+                    lines[module] += check
     files = {}
     for module, all_lines in lines.items():
+        subject = api.crate if module == "root" else f"{api.crate}::{module}"
         for index, first in enumerate(range(0, len(all_lines), LINES_MAX)):
-            head = [f"//! `kraftbed::{module}` as released. Generated; never edit it.", "", "use crate::*;", ""]
+            head = [f"//! `{subject}` as released. Generated; never edit it.", "", "use crate::*;", ""]
             files[f"{module}_{index + 1}" if index else module] = head + all_lines[first : first + LINES_MAX]
     head = [f"//! The API of commit {folder.name.removeprefix('at_')}. Generated; never edit it.", ""]
     files["mod"] = head + [f"mod {name};" for name in sorted(files)]

@@ -5,7 +5,8 @@
 //! a user would.
 //!
 //! If it fails, do not edit it: undo the change, and wrap the released item. The first page of the crate says how.
-//! `generate.py` writes the modules for a new release.
+//! `generate.py` writes the modules for a new release, with only the checks that the earlier ones lack.
+//! The folder `kits` pins the two kits, and `cargo test --test cores released_kits` compiles it.
 #![allow(warnings, clippy::all, reason = "the generated code is only compiled")]
 
 use std::fmt::Debug;
@@ -16,5 +17,7 @@ use kraftbed::*;
 mod at_0941569;
 #[rustfmt::skip]
 mod at_5de6e88;
+#[rustfmt::skip]
+mod at_72ca10b;
 #[rustfmt::skip]
 mod at_50809fa;
