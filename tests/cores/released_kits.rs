@@ -1,0 +1,45 @@
+//! The released examples of both kits, and a use of each public item, compile with today's kits.
+//!
+//! They are in `tests/released/kits`. If a test fails, do not edit them: undo the change of the kit.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use super::{ROOT, is_there};
+use crate::libraries::{call, folder};
+
+#[test]
+fn the_go_kit_keeps_its_api() {
+    if is_there("hashicorp", &["go"]) {
+        succeeds(Command::new("go").args(["build", "./..."]).current_dir(beside_kit("go")));
+    }
+}
+
+#[test]
+fn the_tokio_kit_keeps_its_api() {
+    let example = beside_kit("tokio");
+    fs::rename(example.join("Cargo.toml.in"), example.join("Cargo.toml")).expect("a manifest");
+    fs::copy(example.join("../raft/Cargo.lock"), example.join("Cargo.lock")).expect("today's versions of libraries");
+    let target = concat!(env!("CARGO_TARGET_TMPDIR"), "/released-kits");
+    let mut cargo = Command::new("cargo");
+    cargo.args(["check", "--config", "cargo-config.toml", "--target-dir", target]).current_dir(example);
+    succeeds(cargo.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS"));
+}
+
+/// A copy of the released example, beside the kit that `core new` writes.
+fn beside_kit(kit: &str) -> PathBuf {
+    let folder = folder(&format!("released-{kit}"));
+    let (code, told) = call(&folder, &["core", "new", "project", "--kit", kit]);
+    assert_eq!(code, 0, "{told}");
+    let released = Path::new(ROOT).join(format!("tests/released/kits/{kit}-example"));
+    let copy = folder.join("project/released");
+    succeeds(Command::new("cp").arg("-R").args([&released, &copy]));
+    copy
+}
+
+#[track_caller]
+fn succeeds(command: &mut Command) {
+    let output = command.output().expect("the program is installed");
+    assert!(output.status.success(), "{command:?}: {}", String::from_utf8_lossy(&output.stderr));
+}
