@@ -12,7 +12,7 @@ use crate::{client, numbers, produce, read_all, read_from};
 /// Each release has written the numbers below 600 in two epochs, and was killed.
 #[test]
 fn directories_of_earlier_releases_open_whole_and_stay_whole() {
-    for commit in ["50809fa", "5de6e88"] {
+    for (commit, snapshot) in [("50809fa", None), ("5de6e88", None), ("72ca10b", Some(322))] {
         let mut quorum = Quorum::prepare(commit, 1, with_snapshots(&["kraftbed.machine=monotonic"]));
         for folder in ["", PARTITION] {
             let to = quorum.log_directory(1).join(folder);
@@ -20,6 +20,9 @@ fn directories_of_earlier_releases_open_whole_and_stay_whole() {
         }
         quorum.launch(1);
         assert_eq!(read_all(&mut client(&quorum, 1)), numbers(0..600));
+        if let Some(offset) = snapshot {
+            await_line(&quorum, 1, &format!("Restored the state from the snapshot at offset {offset},"));
+        }
         await_line(&quorum, 1, "Took a snapshot");
         fill(&quorum, 1, 600..1000);
         quorum.kill(1);
