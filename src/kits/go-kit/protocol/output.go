@@ -13,7 +13,7 @@ type Output struct{ line []byte }
 
 // Objects and arrays. End ends the objects of Begin, BeginObject and BeginStep. A step begins in its array of outputs.
 
-func (o *Output) Begin(kind string) *Output      { return o.raw(`{"type":"`).raw(kind).raw(`",`) }
+func (o *Output) Begin(kind string) *Output      { return o.enclose(`{"type":"`, kind, `",`) }
 func (o *Output) BeginObject() *Output           { return o.raw("{") }
 func (o *Output) BeginStep()                     { o.raw(`{"outputs":[`) }
 func (o *Output) End()                           { o.close("},") }
@@ -28,7 +28,7 @@ func (o *Output) Refuse(reason string) {
 
 // Fields.
 
-func (o *Output) Key(name string) *Output                  { return o.raw(`"`).raw(name).raw(`":`) }
+func (o *Output) Key(name string) *Output                  { return o.enclose(`"`, name, `":`) }
 func (o *Output) Number(name string, value uint64) *Output { return o.Key(name).integer(value) }
 func (o *Output) Bytes(name string, value []byte) *Output  { return o.Key(name).base64(value) }
 func (o *Output) JSON(name string, value any) *Output      { return o.Key(name).Value(value) }
@@ -43,7 +43,7 @@ func (o *Output) Text(name, value string) *Output {
 			return o.JSON(name, value)
 		}
 	}
-	return o.Key(name).raw(`"`).raw(value).raw(`",`)
+	return o.Key(name).enclose(`"`, value, `",`)
 }
 
 // Node writes null for -1, which stands for no node.
@@ -90,6 +90,11 @@ func (o *Output) base64(value []byte) *Output {
 
 func (o *Output) raw(text string) *Output {
 	o.line = append(o.line, text...)
+	return o
+}
+
+func (o *Output) enclose(before, text, after string) *Output {
+	o.line = append(append(append(o.line, before...), text...), after...)
 	return o
 }
 
