@@ -1,23 +1,26 @@
-//! Apache Kafka's core and etcd's under the simulator: seeds that pass, and one for each finding.
+//! Apache Kafka's core and etcd's under the simulator: seeds that pass, findings, and injected bugs.
 //!
 //! These cores are built with a JDK and Maven, and with Go. Where those are missing, the tests say so and pass without a
 //! run; with `KRAFTBED_REQUIRE_CLIENTS=1` they fail.
 #![expect(clippy::disallowed_methods, reason = "cores are built with other programs")]
 
+mod bugs;
 #[path = "cores/cures.rs"]
 mod cures;
 #[path = "cores/defects.rs"]
 mod defects;
+#[path = "cores/injected.rs"]
+mod injected;
 #[path = "cores/kits.rs"]
 mod kits;
 #[path = "cores/libraries.rs"]
 mod libraries;
-#[path = "support/mistakes.rs"]
-mod library_mistakes;
-#[path = "cores/mistakes.rs"]
-mod mistakes;
 #[path = "cores/patches.rs"]
 mod patches;
+#[path = "cores/released_kits.rs"]
+mod released_kits;
+#[path = "support/seeds.rs"]
+mod seeds;
 #[path = "cores/snapshots.rs"]
 mod snapshots;
 #[path = "support/swarm.rs"]
@@ -33,6 +36,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
+use kraftbed::campaign::known::Cured;
 use kraftbed::campaign::{Known, Library, Named};
 use kraftbed::foreign::{built_in, fit, fit_full, open, run, run_full};
 use kraftbed::history::{Invocation, Outcome as Answer};
@@ -173,11 +177,35 @@ fn kafka_and_ours_commit_in_one_quorum_whoever_leads() {
     );
 }
 
-/// A shipped scenario, played by a core.
-fn play_shipped(name: &str, core: &str, seed: u64) -> Finished {
+/// A shipped scenario or a file, with a core that is ready to play it.
+fn shipped(name: &str, core: &str) -> Named {
+    open(core, &|_| ()).unwrap_or_else(|trouble| panic!("{core}: {trouble}"));
     let mut named = Library::new(format!("{ROOT}/scenarios")).find(name).expect("a scenario").remove(0);
     named.scenario.set_core(core);
+    named
+}
+
+fn play_named(named: &Named, seed: u64) -> Finished {
     run_full(&fit_full(named.scenario.draw_full(seed, &named.name)), RunOptions::default())
+}
+
+fn play_shipped(name: &str, core: &str, seed: u64) -> Finished {
+    play_named(&shipped(name, core), seed)
+}
+
+/// Repeats a run with the cure of each known finding in which it ends.
+fn play_cured<'a>(named: &'a Named, seed: u64, known: &Known) -> Cured<'a, Outcome> {
+    let Ok(cured) = known.run(named, |named| Ok::<_, Infallible>(Some(play_named(named, seed).outcome)));
+    cured.expect("every run is made")
+}
+
+/// A run that ends with a violation of this kind.
+fn violating(named: &Named, kind: &str) -> Outcome {
+    let search = seeds::find(&format!("{kind} in {}", named.name), 100, |seed| match play_named(named, seed).outcome {
+        outcome if outcome.details.as_ref().is_some_and(|it| it.kind == kind) => Ok(outcome),
+        other => Err(format!("{:?}", other.verdict)),
+    });
+    seeds::all([search]).remove(0)
 }
 
 /// The JDKs from 17 on beside the one on the path, and those in `KRAFTBED_JDKS`.
@@ -201,9 +229,10 @@ fn a_seed_has_one_digest_with_every_jdk_and_any_identity_hashes() {
     if !is_there(KAFKA, &["javac", "mvn"]) {
         return;
     }
+    let seed = violating(&shipped("restart_after_split_vote", KAFKA), "panicked").seed;
     let digests = |core: &str| {
         let swarm = play(&format!("{core} +sync_on_start"), 2).digest;
-        [play_shipped("restart_after_split_vote", core, 4).outcome.digest, swarm]
+        [play_shipped("restart_after_split_vote", core, seed).outcome.digest, swarm]
     };
     let command = built_in::command(KAFKA, &|_| ()).expect("the core is built");
     let with_jdk = |jdk: PathBuf| format!("PATH={}:$PATH", word(jdk.join("bin").display().to_string()));
@@ -255,6 +284,8 @@ fn no_client_asks_kafka_for_the_end_of_the_log() {
 
 /// A finding on the page of findings or in a ticket, with the words of the command that shows it.
 struct Shown {
+    /// The whole ticket, section or row.
+    text: &'static str,
     finding: &'static str,
     scenario: &'static str,
     seed: u64,
@@ -278,6 +309,7 @@ fn findings_of_the_page() -> Vec<Shown> {
         let (scenario, rest) = arguments.split_once(" --seed ")?;
         let (seed, core) = rest.split_once(" --core ")?;
         Some(Shown {
+            text,
             finding: named.split_once('`')?.0,
             scenario,
             seed: seed.parse().ok()?,
@@ -293,26 +325,36 @@ fn every_command_of_the_page_shows_its_finding_and_the_cure_takes_it_away() {
     if !is_there(KAFKA, &["javac", "mvn"]) {
         return;
     }
-    let library = Library::new(format!("{ROOT}/scenarios"));
-    let mut wrong = Vec::new();
-    for Shown { finding, scenario, seed, core, failure } in findings_of_the_page() {
-        open(core, &|_| ()).unwrap_or_else(|trouble| panic!("{core}: {trouble}"));
-        let known = Known::choose(None, [core]).expect("the list that comes with the core");
-        let mut named = library.find(scenario).expect("a scenario").remove(0);
-        named.scenario.set_core(core);
-        let run = |named: &Named| -> Result<_, Infallible> {
-            Ok(Some(run_full(&fit_full(named.scenario.draw_full(seed, &named.name)), RunOptions::default()).outcome))
+    seeds::all(findings_of_the_page().into_iter().map(|Shown { text, finding, scenario, seed, core, failure }| {
+        let (named, known) = (shipped(scenario, core), Known::choose(None, [core]).expect("the core's list"));
+        let shows = |seed| {
+            let Cured { found, made, .. } = play_cured(&named, seed, &known);
+            let first = found.first().filter(|first| first.name == finding && made.verdict == Verdict::Passed);
+            first.map(|it| (seed, it.message.clone())).ok_or_else(|| format!("{found:?}, and then {:?}", made.verdict))
         };
-        let Ok(Some(cured)) = known.run(&named, run) else { panic!("{finding}: no run") };
-        let is_shown = cured
-            .found
-            .first()
-            .is_some_and(|first| first.name == finding && failure.is_none_or(|it| it.contains(&first.message)));
-        if !is_shown || cured.made.verdict != Verdict::Passed {
-            wrong.push(format!("{finding}: found {:?}, and then {:?}", cured.found, cured.made.verdict));
+        let (found, message) = shows(seed).or_else(|_| seeds::find(finding, 200, shows))?;
+        let mut true_text = text.replace(&format!("{scenario} --seed {seed} "), &format!("{scenario} --seed {found} "));
+        if let Some(line) = failure.filter(|line| !line.contains(&message))
+            && let Verdict::Violated(violation) = play_named(&named, found).outcome.verdict
+        {
+            true_text = true_text.replace(line, &format!("FAILED {}: {message}", violation.property));
         }
+        let page = if text.starts_with("# ") { &format!("defects/tickets/{finding}") } else { "FINDINGS" };
+        is_on_page(&format!("src/cores/kafka/{page}.md"), text, &true_text)
+    }));
+}
+
+/// Compares a part of a page with the true text, or replaces it for `.ci/rewrite`.
+fn is_on_page(page: &str, shown: &str, true_text: &str) -> Result<(), String> {
+    let file = Path::new(ROOT).join(page);
+    match shown.lines().zip(true_text.lines()).find(|(old, new)| old != new) {
+        Some(_) if std::env::var("UPDATE_GOLDENFILES").is_ok_and(|value| value == "1") => {
+            let text = std::fs::read_to_string(&file).expect(page).replace(shown, true_text);
+            std::fs::write(file, text).map_err(|why| format!("{page}: {why}"))
+        }
+        Some((old, new)) => Err(format!("{page} shows {old:?}; expected {new:?}, which .ci/rewrite writes")),
+        None => Ok(()),
     }
-    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 /// The findings that need an unusual disk, and one that does not.
@@ -321,16 +363,15 @@ fn metadata_in_order_takes_away_only_the_findings_that_need_posix() {
     if !is_there(KAFKA, &["javac", "mvn"]) {
         return;
     }
-    for (scenario, code) in [
-        ("power_loss_tears_offset", 1),
-        ("power_loss_after_truncation", 0),
-        ("power_loss_in_cleaning", 0),
-        ("kill_after_download", 0),
-    ] {
-        let mut run = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
-        run.args(["run", scenario, "--seed", "1", "--core", KAFKA, "--known", "none", "--power-loss", "ordered"]);
-        let output = run.current_dir(env!("CARGO_TARGET_TMPDIR")).output().expect("the program starts");
-        assert_eq!(output.status.code(), Some(code), "{scenario}: {}", String::from_utf8_lossy(&output.stdout));
+    let ends_with = |expected: i32, scenario: &str, seed: u64| {
+        let line = format!("run {scenario} --seed {seed} --core {KAFKA} --known none --power-loss ordered");
+        let (code, printed) = patches::call(Path::new(env!("CARGO_TARGET_TMPDIR")), &line);
+        if code == expected { Ok(()) } else { Err(printed) }
+    };
+    seeds::all([seeds::find("a torn offset, in order", 20, |seed| ends_with(1, "power_loss_tears_offset", seed))]);
+    for scenario in ["power_loss_after_truncation", "power_loss_in_cleaning", "kill_after_download"] {
+        let shown = findings_of_the_page().into_iter().find(|it| it.scenario == scenario).expect(scenario);
+        assert_eq!(ends_with(0, scenario, shown.seed), Ok(()));
     }
 }
 
@@ -356,12 +397,9 @@ fn a_voter_that_spins_is_not_taken_for_a_known_observer() {
     }
     let list = format!("{ROOT}/src/cores/kafka/known/4.3.json");
     let known = Known::choose(Some(Path::new(&list)), [core]).expect("the list of another version");
-    let mut named = Library::new(format!("{ROOT}/scenarios")).find("fetch_waits").expect("a scenario").remove(0);
-    named.scenario.set_core(core);
-    let run = |named: &Named| -> Result<_, Infallible> {
-        Ok(Some(run(&fit(named.scenario.draw(1, &named.name)), RunOptions::default()).outcome))
-    };
-    let Ok(Some(cured)) = known.run(&named, run) else { panic!("no run") };
+    let named = shipped("fetch_waits", core);
+    let shown = findings_of_the_page().into_iter().find(|it| it.scenario == named.name).expect("a finding");
+    let cured = play_cured(&named, shown.seed, &known);
     assert!(matches!(cured.made.verdict, Verdict::Violated(_)), "{:?}", cured.found);
 }
 
@@ -370,9 +408,8 @@ fn a_voter_that_spins_is_not_taken_for_a_known_observer() {
 fn a_short_spin_has_the_role_in_which_it_happened() {
     let core = "kafka:3.9.0";
     if is_there(core, &["javac", "mvn"]) {
-        let outcome = play_shipped("observer_loses_its_leader", &format!("{core} +keep_vote"), 1).outcome;
-        let details = outcome.details.expect("a violation");
-        assert_eq!(details.kind, "idle_ticks");
+        let named = shipped("observer_loses_its_leader", &format!("{core} +keep_vote"));
+        let details = violating(&named, "idle_ticks").details.expect("a violation");
         assert_eq!(details.facts.texts("circumstance")[..2], ["unattached", "observer"]);
     }
 }

@@ -1,63 +1,103 @@
-//! How many mistakes in another core does a sweep notice? `cargo bench --bench bugs` puts each mistake of
-//! `tests/support/mistakes.rs` into the toy or into etcd's raft, and runs `kraftbed sweep --seeds 1000` until its first failure.
+//! Runs the default sweep with each bug of `tests/bugs`, until the bug is found.
 //!
-//! | option | |
-//! |---|---|
-//! | `--only vote` | tries the mistakes whose names have this text; may be repeated |
-//! | `--seeds 1000` | the runs of the sweep |
-
+//! A failure counts only if the same run passes without the bug. The seeds are fixed.
 #![expect(clippy::disallowed_methods, reason = "a benchmark writes files and starts programs")]
 
-#[path = "../support/mistakes.rs"]
-mod mistakes;
+#[path = "../bugs/mod.rs"]
+mod bugs;
 
-use std::collections::BTreeMap;
-use std::path::Path;
-use std::process::Command;
+use std::process::{Command, ExitCode};
 
+use clap::Parser;
 use serde_json::Value;
 
-use mistakes::MISTAKES;
+use bugs::inject::{Build, Injector};
+use bugs::{List, Source};
 
-fn main() {
-    let arguments: Vec<String> = std::env::args().skip(1).collect();
-    let values = |name: &'static str| arguments.windows(2).filter(move |pair| pair[0] == name).map(|pair| &pair[1]);
-    let seeds = values("--seeds").next().map_or("1000", String::as_str);
-    let is_wanted = |name: &str| values("--only").next().is_none() || values("--only").any(|text| name.contains(text));
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("mistakes");
-    let mut counts: BTreeMap<&str, (usize, usize)> = BTreeMap::new();
-    for mistake in MISTAKES.iter().filter(|mistake| is_wanted(mistake.name)) {
-        let failure = first_failure(&mistake.put_into(&folder), seeds, &folder);
-        let (core, _) = mistake.name.split_once(':').expect("a name begins with its core");
-        let (caught, tried) = counts.entry(core).or_default();
-        (*caught, *tried) = (*caught + usize::from(failure.is_some()), *tried + 1);
-        match failure {
-            Some(failure) => println!("caught    {}: {failure}", mistake.name),
-            None => println!("survived  {}", mistake.name),
-        }
-    }
-    for (core, (caught, tried)) in counts {
-        println!("{seeds} runs catch {caught} of {tried} mistakes in {core}");
-    }
+#[derive(Parser)]
+struct Options {
+    /// Try only the bugs that have one of these texts in `SET/LIST: NAME`.
+    texts: Vec<String>,
+    /// The runs of each sweep, in place of those in the lists.
+    #[arg(long)]
+    seeds: Option<u64>,
+    /// Only check that each edit fits its source.
+    #[arg(long)]
+    check: bool,
+    /// cargo passes it.
+    #[arg(long, hide = true)]
+    bench: bool,
 }
 
-fn first_failure(core: &str, seeds: &str, folder: &Path) -> Option<String> {
-    let mut sweep = Command::new(env!("CARGO_BIN_EXE_kraftbed"));
-    sweep.args(["sweep", "--core", core, "--seeds", seeds, "--max-fail", "1", "--check-determinism", "0"]);
-    // The builds of the changed cores do not fill the user's cache.
-    sweep.env("XDG_CACHE_HOME", folder.with_file_name("mistakes-cache"));
-    let output = sweep.args(["--output", "json"]).current_dir(folder).output().expect("kraftbed starts");
-    let told: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
-    let Some(failures) = told["failures"].as_array() else {
-        panic!("the sweep of {core} did not run: {}{told}", String::from_utf8_lossy(&output.stderr));
+fn main() -> ExitCode {
+    let Options { texts, seeds, check, .. } = Options::parse();
+    let is_wanted = |name: String| texts.is_empty() || texts.iter().any(|text| name.contains(text));
+    let (mut tried, mut missed) = (0, Vec::new());
+    for list in bugs::lists() {
+        let wanted = Vec::from_iter(list.bugs.iter().filter(|(name, _)| is_wanted(format!("{}: {name}", list.name))));
+        let (injector, mut caught) = (Injector::new(&list), 0);
+        for &(name, bug) in &wanted {
+            tried += 1;
+            let runs = seeds.or(bug.runs).or(list.runs).unwrap_or(1000);
+            if check {
+                bug.core.is_none().then(|| injector.edited("check", &[name]));
+            } else if let Some(found) = sweep(&injector, &list, name, runs) {
+                println!("caught    {name}: {found}");
+                caught += 1;
+            } else {
+                println!("survived  {name}: {runs} runs. {}", bug.harm.as_deref().unwrap_or_default());
+                missed.extend((bug.finding.is_some() || !bug.properties.is_empty()).then(|| name.clone()));
+            }
+        }
+        if !check && !wanted.is_empty() {
+            println!("{}: sweeps catch {caught} of {}", list.name, wanted.len());
+        }
+    }
+    match (tried, missed.len()) {
+        (0, _) => {
+            println!("FAILED: no bug has one of {texts:?} in its name; expected a text such as `real/` or `vote`")
+        }
+        (_, 0) => println!("PASSED: {tried} {}", if check { "checked" } else { "tried" }),
+        _ => println!("FAILED: default sweeps miss {}", missed.join(", ")),
+    }
+    ExitCode::from(u8::from(tried == 0 || !missed.is_empty()))
+}
+
+/// Says how the sweep found the bug.
+fn sweep(injector: &Injector<'_>, list: &List, name: &str, runs: u64) -> Option<String> {
+    let call = |build: Build, words: &str| {
+        let (mut command, core) = match build {
+            Build::Node(program) => (Command::new(program), None),
+            Build::Core(core) => (Command::new(env!("CARGO_BIN_EXE_kraftbed")), Some(core)),
+        };
+        command.args(words.split(' ')).args(core.map(|it| format!("--core={it} {}", list.settings).trim().to_owned()));
+        if matches!(list.source, Some(Source::Module(_))) {
+            // A program for each bug would fill the user's cache.
+            command.env("XDG_CACHE_HOME", &injector.folder);
+        }
+        command.current_dir(&injector.folder).output().expect("kraftbed starts")
     };
-    let text = |key: &str| failures[0][key].as_str().unwrap_or_default();
-    let seed = &failures.first()?["seed"];
-    Some(format!(
-        "{} ({}) in {}, seed {seed}, within {} runs",
-        text("property"),
-        text("kind"),
-        text("scenario"),
-        told["runs"]
-    ))
+    let (bug, slices, mut made) = (&list.bugs[name], list.slices.unwrap_or(1).min(runs), 0);
+    for slice in 1..=slices {
+        let flags = "--seed-base 1 --max-fail 1 --check-determinism 0 --output json";
+        let words = format!("sweep --seeds {runs} --partition slice:{slice}/{slices} {flags}");
+        let output = call(injector.with_bug(name), &words);
+        let told: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
+        let errors = String::from_utf8_lossy(&output.stderr);
+        made += told["runs"].as_u64().unwrap_or_else(|| panic!("{name}: the sweep did not run: {errors}{told}"));
+        let (results, key) = if bug.finding.is_some() { ("known", "name") } else { ("failures", "signature") };
+        for found in told[results].as_array().into_iter().flatten() {
+            let [what, property, scenario] = [key, "property", "scenario"].map(|key| found[key].as_str().unwrap_or(""));
+            let seen = format!("{what} in {scenario}, seed {}, within {made} runs", found["seed"]);
+            let replay = format!("run {scenario} --seed {}", found["seed"]);
+            let is_expected = bug.properties.is_empty() || bug.properties.iter().any(|it| it == property);
+            match &bug.finding {
+                Some(finding) if finding == what => return Some(seen),
+                Some(_) => {}
+                None if is_expected && call(injector.without_bug(), &replay).status.success() => return Some(seen),
+                None => println!("          {name} does not explain {seen}"),
+            }
+        }
+    }
+    None
 }

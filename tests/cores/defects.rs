@@ -1,18 +1,15 @@
 //! The tickets for Kafka: each test fails on the released jars, and each fix removes its finding. The pages count the tickets.
 
 use std::collections::BTreeMap;
-use std::convert::Infallible;
 use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use kraftbed::campaign::{Known, Library, Named};
-use kraftbed::foreign::{fit_full, open, run_full};
+use kraftbed::campaign::Known;
 use kraftbed::outcome::Verdict;
-use kraftbed::sim::RunOptions;
 
 use crate::patches::{call, folder};
-use crate::{KAFKA, ROOT, Shown, findings_of_the_page, is_there};
+use crate::{KAFKA, ROOT, Shown, findings_of_the_page, is_there, play_cured, shipped};
 
 /// The text of each ticket, by the name of its defect.
 pub(super) fn tickets() -> BTreeMap<String, &'static str> {
@@ -54,17 +51,10 @@ fn every_test_fails_on_both_releases_and_the_fixes_remove_every_finding() {
     assert_eq!(maven(&project, "-Pfixed", "4.3.1-fixed"), (tests, tests));
 
     let core = format!("{KAFKA} patch:{}", project.join("fixed").display());
-    open(&core, &|_| ()).unwrap_or_else(|trouble| panic!("{core}: {trouble}"));
     let (tickets, mut known) = (tickets(), Known::choose(None, [KAFKA]).expect("the shipped list"));
     known.findings.retain(|finding| !tickets.contains_key(&finding.name));
     for Shown { finding, scenario, seed, .. } in findings_of_the_page().into_iter().take(tickets.len()) {
-        let mut named = Library::new(format!("{ROOT}/scenarios")).find(scenario).expect("a scenario").remove(0);
-        named.scenario.set_core(&core);
-        let run = |named: &Named| -> Result<_, Infallible> {
-            Ok(Some(run_full(&fit_full(named.scenario.draw_full(seed, &named.name)), RunOptions::default()).outcome))
-        };
-        let Ok(Some(cured)) = known.run(&named, run) else { panic!("{finding}: no run") };
-        assert_eq!(cured.made.verdict, Verdict::Passed, "{finding}");
+        assert_eq!(play_cured(&shipped(scenario, &core), seed, &known).made.verdict, Verdict::Passed, "{finding}");
     }
 }
 

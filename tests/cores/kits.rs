@@ -1,10 +1,11 @@
 //! The kits for goroutines and for tokio: their examples, and the findings in hashicorp/raft and openraft.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::process::{Command, Output};
 
-use super::is_there;
-use crate::libraries::{call, copy_passes_the_check, findings, folder};
+use crate::libraries::{call, copy_passes_the_check, folder, meets};
+use crate::{is_there, seeds};
 
 fn go(folder: &Path, arguments: &[&str]) -> (bool, String) {
     let Output { status, stdout, stderr } =
@@ -13,26 +14,13 @@ fn go(folder: &Path, arguments: &[&str]) -> (bool, String) {
 }
 
 #[test]
-fn the_go_example_passes_and_its_mistakes_are_caught() {
+fn the_go_example_and_the_tests_of_its_kit_pass() {
     if !is_there("hashicorp", &["go"]) {
         return;
     }
     let copy = copy_passes_the_check("--kit", "go").join("my raft");
     let (has_passed, told) = go(&copy.join("go-kit"), &["test", "./..."]);
     assert!(has_passed, "{told}");
-    let raft = copy.join("raft");
-    let source = std::fs::read_to_string(raft.join("raft.go")).expect("the example");
-    for (right, wrong, expected) in [
-        (" && r.term == args.Term", "", "FAILED leaders_are_elected"),
-        ("r.votes++", "panic(\"injected\")", "FAILED never_panics"),
-        ("r.changed.Wait()", "r.mu.Unlock(); r.mu.Lock()", "goroutine spins"),
-    ] {
-        std::fs::write(raft.join("raft.go"), source.replace(right, wrong)).expect("a file");
-        let (is_built, told) = go(&raft, &["run", "kraftbed/kit/build", "-o", "core", "."]);
-        assert!(is_built, "{told}");
-        let (_, told) = call(&raft, &["run", "dense_elections", "--seed", "6", "--core", "./core"]);
-        assert!(told.contains(expected), "{right}: {told}");
-    }
 }
 
 #[test]
@@ -40,22 +28,18 @@ fn the_tokio_example_passes_the_check() {
     copy_passes_the_check("--kit", "tokio");
 }
 
-#[track_caller]
-fn meets(finding: &str, core: &str, (scenario, seed): (&str, &str)) {
-    let found = findings(core, scenario, seed);
-    assert!(found.iter().any(|name| name == finding), "{core} {scenario} {seed}: {found:?}");
-}
-
 #[test]
 fn hashicorp_has_its_findings_with_and_without_the_simulator() {
     if !is_there("hashicorp", &["go"]) {
         return;
     }
-    meets("heartbeat_races_main_loop", "hashicorp", ("dense_leader_faults", "126"));
-    meets("install_keeps_conflicting_log", "hashicorp", ("dense_disks", "19"));
-    meets("transfer_never_ends", "hashicorp", ("dense_slow_links", "746"));
-    meets("timed_out_append_renews_lease", "hashicorp", ("network_faults", "1"));
-    meets("torn_vote_skips_log_check", "hashicorp:1.7.3", ("dense_elections", "1"));
+    seeds::all([
+        meets("hashicorp", "heartbeat_races_main_loop"),
+        meets("hashicorp", "install_keeps_conflicting_log"),
+        meets("hashicorp", "transfer_never_ends"),
+        meets("hashicorp", "timed_out_append_renews_lease"),
+        meets("hashicorp:1.7.3", "torn_vote_skips_log_check"),
+    ]);
     let defects = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/cores/hashicorp/defects");
     let (_, told) = go(&defects, &["test", "-v"]);
     assert!(told.contains("--- FAIL") && !told.contains("--- PASS"), "{told}");
@@ -63,21 +47,90 @@ fn hashicorp_has_its_findings_with_and_without_the_simulator() {
 
 #[test]
 fn openraft_reuses_a_log_id_although_it_may_resume_its_leadership() {
-    meets("restored_leader_reuses_log_id", "openraft", ("check_faults", "1"));
+    seeds::all([meets("openraft", "restored_leader_reuses_log_id")]);
 }
 
 #[test]
 fn openraft_passes_where_it_differs_from_other_cores_within_rafts_rules() {
-    for (behaviour, scenario, seed) in [
-        ("a handover skips epoch numbers", "slow_votes", "254"),
-        ("a vote leaves after its epoch", "dense_disks", "33"),
-        ("a commit is shown after its epoch", "dense_elections", "592"),
-        ("a leader that has removed itself resumes", "dense_disks", "245"),
-        ("a leader that was elected during its removal resumes", "dense_voters", "325"),
-    ] {
-        let (code, told) = call(&folder("allowed"), &["run", scenario, "--seed", seed, "--core", "openraft"]);
-        assert_eq!(code, 0, "{behaviour}: {told}");
+    let cases = [
+        (Behaviour::HandoverSkipsEpochs, "slow_votes"),
+        (Behaviour::VoteLeavesAfterItsEpoch, "dense_disks"),
+        (Behaviour::CommitIsShownAfterItsEpoch, "dense_elections"),
+        (Behaviour::RemovedLeaderResumes, "dense_disks"),
+        (Behaviour::LeaderElectedDuringRemovalResumes, "dense_voters"),
+    ];
+    seeds::all(cases.map(|(behaviour, scenario)| {
+        seeds::find(&format!("openraft: {behaviour:?}"), 3000, |seed| {
+            let run = ["run", scenario, "--seed", &seed.to_string(), "--core", "openraft", "--trace"];
+            let (code, told) = call(&folder("allowed"), &run);
+            assert_eq!(code, 0, "{}", run.join(" "));
+            let is_shown = !told.contains("\nKNOWN ") && behaviours(&told).contains(&behaviour);
+            is_shown.then_some(()).ok_or_else(|| "the trace lacks it, or has a known finding".to_owned())
+        })
+    }));
+}
+
+#[derive(Debug, PartialEq)]
+enum Behaviour {
+    HandoverSkipsEpochs,
+    VoteLeavesAfterItsEpoch,
+    CommitIsShownAfterItsEpoch,
+    RemovedLeaderResumes,
+    LeaderElectedDuringRemovalResumes,
+}
+
+/// The state of a node, as far as a trace has shown it.
+#[derive(Default)]
+struct Node {
+    epoch: u64,
+    is_leader: bool,
+    is_voter: bool,
+    is_starting: bool,
+    has_campaigned_as_voter: bool,
+    /// The epoch of each write to the log, by its end.
+    writes: BTreeMap<u64, u64>,
+}
+
+fn behaviours(trace: &str) -> Vec<Behaviour> {
+    let (mut nodes, mut shown) = (BTreeMap::<&str, Node>::new(), Vec::new());
+    let (mut resigned_epoch, mut committed) = (None, 0);
+    let number = |word: &str| word.rsplit('.').next().and_then(|end| end.parse::<u64>().ok()).expect("a number");
+    for line in trace.lines() {
+        let words = Vec::from_iter(line.split([' ', '@', ',']).filter(|word| !word.is_empty()));
+        let [_, place, ref event @ ..] = words[..] else { continue };
+        let node = nodes.entry(place).or_default();
+        match *event {
+            ["script:", leader, "is", "asked", "to", "stop", ..] => resigned_epoch = Some(nodes[leader].epoch),
+            ["starts", "again", ..] => node.is_starting = true,
+            ["writes", "the", "entries", range, .., epoch] => _ = node.writes.insert(number(range), number(epoch)),
+            [role, epoch, end] if end.starts_with("end=") => {
+                (node.epoch, node.is_leader) = (number(epoch), role == "leader");
+                node.has_campaigned_as_voter =
+                    if node.is_leader { node.has_campaigned_as_voter } else { node.is_voter };
+                let skips = node.is_leader && resigned_epoch.is_some_and(|epoch| node.epoch > epoch + 1);
+                shown.extend(skips.then_some(Behaviour::HandoverSkipsEpochs));
+            }
+            ["→", _, "Vote", epoch, "granted"] if number(epoch) < node.epoch => {
+                shown.push(Behaviour::VoteLeavesAfterItsEpoch)
+            }
+            ["note:", "high", "watermark", end] if number(end) > committed => {
+                committed = number(end);
+                let is_late = node.is_leader && node.writes.get(&committed).is_some_and(|&epoch| epoch < node.epoch);
+                shown.extend(is_late.then_some(Behaviour::CommitIsShownAfterItsEpoch));
+            }
+            ["has", "the", "voters", ..] => {
+                node.is_voter = event.contains(&place);
+                if std::mem::take(&mut node.is_starting) && node.is_leader && !node.is_voter {
+                    shown.push(match node.has_campaigned_as_voter {
+                        true => Behaviour::RemovedLeaderResumes,
+                        false => Behaviour::LeaderElectedDuringRemovalResumes,
+                    });
+                }
+            }
+            _ => {}
+        }
     }
+    shown
 }
 
 #[test]
