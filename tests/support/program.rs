@@ -11,8 +11,12 @@ use crate::folder;
 /// Where the repository is.
 pub const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
-/// A scenario in each folder. It does not expect its planted bug, so its runs fail, in results called `restarts_as_leader`.
+/// A scenario in each folder. It does not expect its planted bug, so every seed fails, in results called `restarts_as_leader`.
 pub const FAILS: &str = "restarts_as_leader.json";
+
+const FAILING: &str = r#"{ "about": "The leader loses power.",
+    "version": 1, "voters": 3, "plant": "restarts_as_leader", "workload": [{ "clients": 2, "kind": "producer", "rate": "20/s" }],
+    "steps": [{ "when": { "high_watermark_over": 10 }, "do": { "crash": "leader", "lasting": "100ms" } }] }"#;
 
 /// A folder to run in.
 pub struct Desk {
@@ -38,12 +42,21 @@ impl Desk {
         std::fs::create_dir_all(&folder).expect("the build's folder for tests can be written");
         let link = std::os::unix::fs::symlink(Path::new(ROOT).join("scenarios"), folder.join("scenarios"));
         link.expect("a link can be made");
-        let planted = Path::new(ROOT).join("scenarios/planted/restarts_as_leader.json");
-        let text = std::fs::read_to_string(planted).expect("a planted scenario");
-        let (before, _) = text.rsplit_once("  \"expect\"").expect("it expects to be caught");
-        std::fs::write(folder.join(FAILS), format!("{before}  \"expect\": {{}}\n}}\n"))
-            .expect("the folder can be written");
-        Desk { folder }
+        let desk = Desk { folder };
+        desk.write(FAILS, FAILING);
+        desk
+    }
+
+    /// Writes a file, and the folders above it.
+    pub fn write(&self, file: &str, content: impl AsRef<[u8]>) {
+        let path = self.folder.join(file);
+        std::fs::create_dir_all(path.parent().expect("a folder")).expect(file);
+        std::fs::write(path, content).expect(file);
+    }
+
+    #[allow(dead_code, reason = "not every suite reads files")]
+    pub fn read(&self, file: &str) -> String {
+        std::fs::read_to_string(self.folder.join(file)).expect(file)
     }
 
     /// A call that is still to be started.

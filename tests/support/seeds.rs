@@ -6,40 +6,24 @@
 
 use std::collections::BTreeMap;
 use std::fs;
-use std::ops::RangeInclusive;
 use std::sync::{LazyLock, Mutex};
 
 /// The value of `run` for the first seed that it accepts. An error of `run` says what that seed showed instead.
 ///
 /// `name` is the key of the hint, and must be unique in the suite.
 pub fn find<T>(name: &str, budget: u64, mut run: impl FnMut(u64) -> Result<T, String>) -> Result<T, String> {
-    find_by_sweep(name, budget, |seeds| {
-        let mut last = String::new();
-        for seed in seeds {
-            match run(seed) {
-                Ok(found) => return Ok((seed, found)),
-                Err(instead) => last = format!("seed {seed}: {instead}"),
-            }
-        }
-        Err(last)
-    })
-}
-
-/// Like [`find`], for a command that tries many seeds in one call. `sweep` also returns the seed that it accepts.
-pub fn find_by_sweep<T>(
-    name: &str,
-    budget: u64,
-    mut sweep: impl FnMut(RangeInclusive<u64>) -> Result<(u64, T), String>,
-) -> Result<T, String> {
     let hint = HINTS.lock().expect("the hints").get(name).copied();
-    if let Some(Ok((_, found))) = hint.map(|seed| sweep(seed..=seed)) {
-        return Ok(found);
+    let mut last = String::new();
+    for seed in hint.into_iter().chain((1..=budget).filter(|seed| Some(*seed) != hint)) {
+        match run(seed) {
+            Ok(found) => {
+                remember(name, seed);
+                return Ok(found);
+            }
+            Err(instead) => last = format!("seed {seed}: {instead}"),
+        }
     }
-    let (seed, found) = sweep(1..=budget).map_err(|instead| format!("{name}: not in {budget} seeds; {instead}"))?;
-    if std::env::var("UPDATE_GOLDENFILES").is_ok_and(|value| value == "1") {
-        store(name, seed);
-    }
-    Ok(found)
+    Err(format!("{name}: not in {budget} seeds; {last}"))
 }
 
 /// Finishes all searches, and then fails with every miss.
@@ -51,11 +35,13 @@ pub fn all<T>(searches: impl IntoIterator<Item = Result<T, String>>) -> Vec<T> {
     found
 }
 
-fn store(name: &str, seed: u64) {
+fn remember(name: &str, seed: u64) {
     let mut hints = HINTS.lock().expect("the hints");
     hints.insert(name.to_owned(), seed);
     hints.retain(|_, seed| *seed > 1);
-    fs::write(FILE, format!("{:#}\n", serde_json::json!(*hints))).expect(FILE);
+    if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
+        fs::write(FILE, format!("{:#}\n", serde_json::json!(*hints))).expect(FILE);
+    }
 }
 
 static HINTS: LazyLock<Mutex<BTreeMap<String, u64>>> = LazyLock::new(|| {

@@ -1,7 +1,4 @@
 //! `--baseline`, and an adapter that does not fit. The core greets like the toy, and answers `start` as the test says.
-#![expect(clippy::disallowed_methods, reason = "results are files")]
-
-use std::fs;
 
 use serde_json::{Value, json};
 
@@ -23,13 +20,13 @@ for line in sys.stdin:
 
 fn desk(name: &str) -> Desk {
     let desk = Desk::new(name);
-    fs::write(desk.folder.join("calm.json"), CALM).unwrap();
-    fs::write(desk.folder.join("core.py"), CORE).unwrap();
+    desk.write("calm.json", CALM);
+    desk.write("core.py", CORE);
     desk
 }
 
 fn call(desk: &Desk, (every, answer): (u64, Value), line: &str) -> Answer {
-    fs::write(desk.folder.join("answer.json"), json!([every, answer]).to_string()).unwrap();
+    desk.write("answer.json", json!([every, answer]).to_string());
     let core = format!("python3 core.py {ROOT}/src/cores/toy/toy.py");
     desk.call(&line.split(' ').chain(["--core", &core]).collect::<Vec<_>>())
 }
@@ -37,10 +34,6 @@ fn call(desk: &Desk, (every, answer): (u64, Value), line: &str) -> Answer {
 fn crash(every: u64, method: &str, line: u32) -> (u64, Value) {
     let text = format!("java.lang.IllegalStateException: epoch {line} at org.Raft.{method}(Raft.java:{line})");
     (every, json!({"outputs": [{"type": "crashed", "text": text}]}))
-}
-
-fn text(desk: &Desk, file: &str) -> String {
-    fs::read_to_string(desk.folder.join(file)).unwrap()
 }
 
 const SWEEP: &str = "sweep calm.json --seeds 24 --jobs 1 --check-determinism 0";
@@ -54,8 +47,8 @@ fn a_crash_is_old_in_another_line_and_new_in_another_method_or_more_often() {
     let moved = call(&desk, crash(4, "poll", 12), &format!("{compared} --max-fail 1"));
     assert_eq!(moved.code, 0, "{}", moved.stdout);
     assert!(moved.stdout.contains("OLD never_panics: ") && moved.stdout.contains("\n24 runs: "), "{}", moved.stdout);
-    assert!(text(&desk, "junit.xml").contains("<skipped ") && !text(&desk, "junit.xml").contains("<failure "));
-    assert!(text(&desk, "sim-results/sweep/index.html").contains("1. Old: never_panics"));
+    assert!(desk.read("junit.xml").contains("<skipped ") && !desk.read("junit.xml").contains("<failure "));
+    assert!(desk.read("sim-results/sweep/index.html").contains("1. Old: never_panics"));
 
     let other = call(&desk, crash(4, "vote", 10), &compared);
     assert_eq!(other.code, 1);
@@ -104,6 +97,6 @@ fn an_adapter_that_does_not_fit_ends_every_command_with_one_message() {
         let printed = answer.stdout + &answer.stderr;
         assert_eq!((answer.code, printed.matches(why).count()), (2, 1), "{line}: {printed}");
     }
-    let swept: Value = serde_json::from_str(&text(&desk, "sim-results/sweep/sweep.json")).unwrap();
+    let swept: Value = serde_json::from_str(&desk.read("sim-results/sweep/sweep.json")).unwrap();
     assert!(swept["runs_made"].as_u64() < Some(1000) && swept["failed"] == 0);
 }

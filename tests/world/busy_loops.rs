@@ -1,5 +1,4 @@
 //! Runs that would not end: the toy of `src/foreign` with a loop in it.
-#![expect(clippy::disallowed_methods, reason = "cores and scenarios are files")]
 
 use serde_json::Value;
 
@@ -16,12 +15,12 @@ fn run(name: &str, (begin, answer): (&str, &str), more: &str, code: i32) -> Valu
         "    def on_ping(self, src, hops):\n        {answer}\n\n\
          {tick}        if self.role == 'leader' and self.now > 3000:\n            {begin}\n"
     );
-    std::fs::write(desk.folder.join("loops.py"), toy.replace(tick, &looping)).expect("a file");
+    desk.write("loops.py", toy.replace(tick, &looping));
     let scenario = format!(
         r#"{{ "about": "No faults.", "version": 1, "voters": 3, "duration": "5s", {more}
             "workload": [{{ "clients": 1, "kind": "append", "rate": "5/s" }}] }}"#
     );
-    std::fs::write(desk.folder.join("calm.json"), scenario).expect("a file");
+    desk.write("calm.json", scenario);
     desk.json(&["run", "calm.json", "--core", "python3 loops.py", "--events-max", "60000"], code)
 }
 
@@ -89,11 +88,11 @@ fn a_follower_that_copies_record_by_record_makes_progress() {
         "workload": [{ "clients": 1, "kind": "append", "rate": "100/s", "reads": "none" }],
         "steps": [{ "at": "0s", "do": { "kill": 2 } }]
     }"#;
-    std::fs::write(desk.folder.join("late.json"), scenario).expect("a file");
+    desk.write("late.json", scenario);
     let facts = r#""role", "epoch", "leader", "vote", "high_watermark", "log_end""#;
     assert!(slow.contains(facts), "the toy lists its facts");
     for core in [slow.replacen(facts, r#""role", "epoch", "leader""#, 1), slow] {
-        std::fs::write(desk.folder.join("slow.py"), core).expect("a file");
+        desk.write("slow.py", core);
         let told = desk.json(&["run", "late.json", "--core", "python3 slow.py"], 0);
         assert!(told["operations"].as_u64() > Some(700), "{told}");
     }

@@ -31,9 +31,9 @@ impl Machine {
     fn new(name: &str) -> Machine {
         let desk = Desk::new(name);
         fs::create_dir_all(desk.folder.join("tmp")).unwrap();
-        fs::write(desk.folder.join("calm.json"), CALM).unwrap();
+        desk.write("calm.json", CALM);
         for (program, text) in [("mvn", MAVEN), ("javac", JAVAC), ("java", JAVA)] {
-            fs::write(desk.folder.join(program), text).unwrap();
+            desk.write(program, text);
             fs::set_permissions(desk.folder.join(program), Permissions::from_mode(0o755)).unwrap();
         }
         let machine = Machine(desk);

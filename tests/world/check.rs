@@ -22,8 +22,8 @@ fn hard() -> String {
 #[test]
 fn the_worst_of_many_histories_is_the_exit_code() {
     let desk = Desk::new("check");
-    std::fs::write(desk.folder.join("hard.edn"), hard()).expect("a folder of its own");
-    std::fs::write(desk.folder.join("broken.edn"), "[{:process 0,\n  :type :maybe}]").expect("a folder of its own");
+    desk.write("hard.edn", hard());
+    desk.write("broken.edn", "[{:process 0,\n  :type :maybe}]");
     // A log needs no search.
     let (legal, illegal) = (fixture("log.jsonl"), fixture("keyed.edn"));
     let code = |files: &[&str]| desk.call(&[&["check", "--steps", "1"], files].concat());
@@ -52,18 +52,18 @@ fn a_value_that_a_register_may_have_held_at_first_is_named_with_its_flag() {
         )
     };
     let (read, write) = (events(":read", "nil", 0), events(":write", "1", 1));
-    std::fs::write(desk.folder.join("first.edn"), format!("{read}{write}")).expect("a folder of its own");
-    std::fs::write(desk.folder.join("later.edn"), format!("{write}{read}")).expect("a folder of its own");
+    desk.write("first.edn", format!("{read}{write}"));
+    desk.write("later.edn", format!("{write}{read}"));
     let hint = "if registers held 0 at first, --initial 0 says so";
     let told = |file: &str| desk.call(&["check", file]).stdout;
     assert!(told("first.edn").contains(hint) && !told("later.edn").contains(hint), "{}", told("first.edn"));
     let words = events(":read", "nil", 0).replace(":value 0", ":value \"not set\"");
-    std::fs::write(desk.folder.join("words.edn"), words).expect("a folder of its own");
+    desk.write("words.edn", words);
     assert!(told("words.edn").contains(r#"--initial '"not set"' says so"#), "{}", told("words.edn"));
     assert_eq!(desk.call(&["check", "words.edn", "--initial", r#""not set""#]).code, 0);
     // The registers of kraftbed's own runs begin with nil.
     let export = format!("{{:process :nemesis, :type :info, :f :kraftbed-history, :value 1}}\n{read}{write}");
-    std::fs::write(desk.folder.join("export.edn"), export).expect("a folder of its own");
+    desk.write("export.edn", export);
     assert!(told("export.edn").contains("NOT linearizable") && !told("export.edn").contains(hint));
 }
 
@@ -77,10 +77,8 @@ fn a_read_of_nil_after_a_write_names_the_flag_that_judges_it() {
         )
     };
     let (read, write) = (events(":read", "nil", "nil"), events(":write", "1", "1"));
-    std::fs::write(desk.folder.join("lost.edn"), format!("{write}{}{read}", events(":read", "nil", "1")))
-        .expect("a file");
-    std::fs::write(desk.folder.join("early.edn"), format!("{read}{write}{}", events(":read", "nil", "1")))
-        .expect("a file");
+    desk.write("lost.edn", format!("{write}{}{read}", events(":read", "nil", "1")));
+    desk.write("early.edn", format!("{read}{write}{}", events(":read", "nil", "1")));
     let told = |words: &[&str]| desk.call(&[&["check"], words].concat());
     let hint = "--nil-read observes says so";
     assert!(told(&["lost.edn"]).stdout.contains(hint) && !told(&["early.edn"]).stdout.contains(hint));

@@ -57,7 +57,7 @@ fn a_run_tells_its_verdict_and_leaves_a_scenario_that_replays() {
     // Another file of that name is another run.
     let line = told["replay"].as_str().expect("text").replace("scenarios/standard.json", "standard.json");
     let text = std::fs::read_to_string(format!("{ROOT}/scenarios/standard.json")).expect("it is there");
-    std::fs::write(desk.folder.join("standard.json"), text.replace("\"30s\"", "\"1s\"")).expect("written");
+    desk.write("standard.json", text.replace("\"30s\"", "\"1s\""));
     let again = Command::new("sh").args(["-c", &line]).current_dir(&desk.folder).output().expect("a shell");
     let warned = String::from_utf8_lossy(&again.stderr);
     assert!(warned.contains("standard.json has hash 0x") && warned.contains("the run may differ"), "{warned}");
@@ -99,7 +99,7 @@ fn a_history_becomes_a_page() {
         std::fs::copy(files.join(name), desk.folder.join(name)).expect("copied");
         let answer = desk.call(&["report", name]);
         assert_eq!((answer.code, answer.stdout), (0, format!("{name}.html\n")), "{}", answer.stderr);
-        let page = std::fs::read_to_string(desk.folder.join(format!("{name}.html"))).expect("it was written");
+        let page = desk.read(&format!("{name}.html"));
         let says_what_is_left_out = page.contains("The page does not show failed operations");
         assert_eq!(says_what_is_left_out, name == "registers.hist", "{name}");
         assert!(
@@ -204,7 +204,7 @@ fn the_index_and_the_junit_file_have_every_run() {
     let desk = Desk::new("machines");
     let words = ["sweep", "light", FAILS, "--seeds", "4", "--junit", "out/junit.xml"];
     let told = desk.json(&words, 1);
-    let index = std::fs::read_to_string(desk.folder.join("sim-results/sweep/sweep.json")).expect("it was written");
+    let index = desk.read("sim-results/sweep/sweep.json");
     let index: Value = serde_json::from_str(&index).expect("JSON");
     assert_eq!(index["version"], 1);
     for key in ["digest", "verdict", "events", "messages", "operations", "partial", "exercised", "never_exercised"] {
@@ -225,7 +225,7 @@ fn the_index_and_the_junit_file_have_every_run() {
     assert_eq!(failure["folder"], "../restarts_as_leader/1");
     assert!(failure["causes"].as_str().expect("text").contains("VIOLATED leaders_are_elected"), "{failure:#}");
 
-    let junit = std::fs::read_to_string(desk.folder.join("out/junit.xml")).expect("it was written");
+    let junit = desk.read("out/junit.xml");
     assert_eq!(junit.matches("<testcase ").count(), 4, "{junit}");
     assert_eq!(junit.matches("<testsuite ").count(), 2, "{junit}");
     let failed = runs.iter().filter(|(_, _, verdict)| *verdict == "violated").count();
@@ -235,7 +235,7 @@ fn the_index_and_the_junit_file_have_every_run() {
 
     // A run by itself says of that seed what the sweep said.
     assert_eq!(desk.call(&["run", FAILS, "--junit", "one.xml"]).code, 1);
-    let one = std::fs::read_to_string(desk.folder.join("one.xml")).expect("it was written");
+    let one = desk.read("one.xml");
     let of = |document: &str| {
         document.split("<failure").nth(1).map(|rest| rest.split("</failure>").next().map(str::to_owned))
     };
@@ -275,8 +275,8 @@ fn what_exists_is_listed_a_line_each() {
 #[test]
 fn mistakes_are_usage_errors_that_say_what_instead() {
     let desk = Desk::new("usage");
-    std::fs::write(desk.folder.join("bad.json"), r#"{ "about": "x", "version": 1, "voter": 3 }"#).expect("written");
-    std::fs::write(desk.folder.join("noise.json"), b"{\xff\xfe").expect("written");
+    desk.write("bad.json", r#"{ "about": "x", "version": 1, "voter": 3 }"#);
+    desk.write("noise.json", b"{\xff\xfe");
     for (words, expected) in [
         (&["run", "standart"][..], "did you mean \"standard\"?"),
         (&["run", "bad.json"], "bad.json:1:"),
@@ -335,7 +335,7 @@ fn a_run_that_is_not_over_is_no_success() {
     assert!(answer.stdout.ends_with("UNDECIDED\n"), "{}", answer.stdout);
 
     // What was found before is found.
-    let words = ["run", "standard", "--seed", "1", "--plant", "commits_older_epoch"];
+    let words = ["run", FAILS];
     let events = desk.json(&words, 1)["events"].as_u64().expect("a number").to_string();
     desk.json(&[&words[..], &["--events-max", &events]].concat(), 1);
 }
@@ -348,7 +348,7 @@ fn another_digest_than_expected_is_nondeterminism() {
     assert_eq!(desk.call(&["run", "light", "--seed", "2", "--expect-digest", digest]).code, 0);
     let answer = desk.call(&["run", "light", "--seed", "3", "--expect-digest", digest, "--junit", "junit.xml"]);
     assert_eq!(answer.code, 6, "{}", answer.stderr);
-    let report = std::fs::read_to_string(desk.folder.join("junit.xml")).expect("it was written");
+    let report = desk.read("junit.xml");
     assert!(report.contains("errors=\"1\""), "{report}");
     assert!(answer.stderr.contains(&format!("where {digest} is expected")), "{}", answer.stderr);
     assert_eq!(desk.call(&["run", "light", "--expect-digest", "17"]).code, 2);
@@ -371,7 +371,7 @@ fn output_that_cannot_be_written_is_no_panic() {
     }
     // The exit code is that of the violation, also if the result cannot be printed.
     let stale = r#"{"client":1,"invoked":1,"returned":2,"f":"read","value":7,"outcome":"ok"}"#;
-    std::fs::write(desk.folder.join("stale.jsonl"), stale).expect("written");
+    desk.write("stale.jsonl", stale);
     for words in [
         &["check", "stale.jsonl"][..],
         &["check", "stale.jsonl", "--output", "json"],
@@ -390,7 +390,7 @@ fn output_that_cannot_be_written_is_no_panic() {
 #[test]
 fn a_failure_is_told_even_where_its_folder_cannot_be_written() {
     let desk = Desk::new("unwritable");
-    std::fs::write(desk.folder.join("sim-results"), "in the way").expect("written");
+    desk.write("sim-results", "in the way");
     for (words, code) in [
         (&["sweep", "standard", "--seeds", "6", "--plant", "restarts_as_leader"][..], 1),
         (&["sweep", "light", "--seeds", "1", "--keep"], 2),
@@ -441,11 +441,11 @@ fn the_replay_line_of_a_pinned_seed_can_be_pasted() {
 fn one_folder_that_cannot_be_written_ends_the_sweep() {
     let desk = Desk::new("one folder");
     std::fs::create_dir_all(desk.folder.join("sim-results/light")).expect("made");
-    std::fs::write(desk.folder.join("sim-results/light/1"), "in the way").expect("written");
+    desk.write("sim-results/light/1", "in the way");
     let words = ["sweep", "light", "--seeds", "60", "--jobs", "2", "--keep", "all", "--junit", "junit.xml"];
     let told = desk.json(&words, 7);
     assert!(told["runs"].as_u64() < Some(60) && told["verdict"] == "missed", "{told}");
-    let report = std::fs::read_to_string(desk.folder.join("junit.xml")).expect("it was written");
+    let report = desk.read("junit.xml");
     assert!(report.contains("errors=\"1\""), "{report}");
 }
 
@@ -522,7 +522,7 @@ fn what_was_never_reached_makes_a_sweep_miss() {
     let desk = Desk::new("coverage");
     let text = r#"{ "about": "Over before a disk can be replaced.", "version": 1, "voters": 3, "duration": "10ms",
         "faults": { "wipe": "weak" }, "covers_within": 2 }"#;
-    std::fs::write(desk.folder.join("short.json"), text).expect("written");
+    desk.write("short.json", text);
     desk.json(&["sweep", "short.json", "--seeds", "1"], 0);
     let told = desk.json(&["sweep", "short.json", "--seeds", "2"], 7);
     let missing = told["never_exercised"].as_array().expect("a list");
@@ -531,14 +531,14 @@ fn what_was_never_reached_makes_a_sweep_miss() {
 
     // A scenario with a seed of its own has one run, and does not excuse the others.
     let pinned = text.replace("\"version\": 1,", "\"version\": 1, \"seed\": 7,");
-    std::fs::write(desk.folder.join("pinned.json"), pinned).expect("written");
+    desk.write("pinned.json", pinned);
     desk.json(&["sweep", "pinned.json"], 0);
     desk.json(&["sweep", "short.json", "pinned.json", "--seeds", "3"], 7);
 
     // Its planted bug must show in that run.
     let escapes = r#"{ "about": "The bug does nothing.", "version": 1, "seed": 6, "voters": 1, "duration": "1s",
         "plant": "vote_not_written", "expect": { "violates": "leaders_are_elected" }, "otherwise": "neutral" }"#;
-    std::fs::write(desk.folder.join("escapes.json"), escapes).expect("written");
+    desk.write("escapes.json", escapes);
     desk.json(&["sweep", "escapes.json"], 7);
 }
 
@@ -550,7 +550,7 @@ fn a_sweep_does_not_miss_what_its_scenario_cannot_reach() {
         let text = format!(
             r#"{{ "about": "Few voters.", "version": 1, "voters": {voters}, "duration": "1s", "covers_within": 2 }}"#
         );
-        std::fs::write(desk.folder.join("few.json"), text).expect("written");
+        desk.write("few.json", text);
         desk.json(&["sweep", "few.json", "--seeds", "2"], 0);
     }
 }

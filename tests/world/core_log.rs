@@ -1,5 +1,4 @@
 //! The log lines of another core: where they are shown, and that they change nothing else.
-#![expect(clippy::disallowed_methods, reason = "cores and results are files")]
 
 use std::task::Poll;
 
@@ -95,8 +94,8 @@ fn log_lines_reach_the_terminal_the_page_and_perfetto() {
     let toy = toy.replace("recovered term", "</script> recovered term");
     let crash = r#"self.outputs.append({"type": "crashed", "text": "no"})"#;
     let toy = toy.replace("    def on_tick(self, _):\n", &format!("    def on_tick(self, _):\n        {crash}\n"));
-    std::fs::write(desk.folder.join("toy.py"), toy).expect("a file");
-    std::fs::write(desk.folder.join("foreign.json"), SCENARIO).expect("a file");
+    desk.write("toy.py", toy);
+    desk.write("foreign.json", SCENARIO);
     let said = "INFO </script> recovered term 0 and 0 entries";
     let run = desk.call(&["run", "foreign.json", "--core", "python3 toy.py", "--trace"]).stdout;
     let lines: Vec<&str> = run.lines().collect();

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use kraftbed::campaign::Library;
+use kraftbed::campaign::Named;
 use kraftbed::check;
 use kraftbed::foreign::run_full;
 use kraftbed::outcome::Verdict;
@@ -11,8 +11,9 @@ use kraftbed::scenario::{FaultKind, FullPlan, Scenario};
 use kraftbed::sim::recorder::Trace;
 use kraftbed::sim::{Finished, RunOptions, run};
 
-use crate::plants::CAUGHT;
-use crate::program::{Desk, ROOT};
+use crate::plants::{play, shipped};
+use crate::program::Desk;
+use crate::seeds;
 
 /// Scenario and seed: every family of faults, datagrams, one voter, ties, steps with draws of their own.
 const SAMPLE: [(&str, u64); 12] = [
@@ -30,12 +31,8 @@ const SAMPLE: [(&str, u64); 12] = [
     ("slow_leader_cut_off", 1),
 ];
 
-fn scenario(name: &str) -> Scenario {
-    Library::new(format!("{ROOT}/scenarios")).find(name).expect("it ships").remove(0).scenario
-}
-
 fn plan(name: &str, seed: u64) -> Plan {
-    scenario(name).draw(seed, name)
+    shipped(name).scenario.draw(seed, name)
 }
 
 fn run_recorded(plan: &Plan) -> Finished {
@@ -49,9 +46,9 @@ fn reread(text: &str, name: &str) -> FullPlan {
     scenario.draw_full(scenario.seed().expect("a resolved scenario pins its seed"), name)
 }
 
-fn assert_replays(name: &str, seed: u64) {
-    let plan = scenario(name).draw_full(seed, name);
-    let first = run_full(&plan, RunOptions { trace: Trace::Recorded, ..RunOptions::default() });
+pub fn assert_replays(named: &Named, first: &Finished) {
+    let (name, seed) = (&named.name, first.outcome.seed);
+    let plan = named.scenario.draw_full(seed, name);
     assert!(first.decisions.values().map(|draws| draws.len()).sum::<usize>() > 100, "{name} seed {seed} draws nothing");
     let resolved = reread(&plan.decided(first.decisions.clone()).to_scenario_text(), name);
     assert_eq!(
@@ -70,12 +67,9 @@ fn assert_replays(name: &str, seed: u64) {
 
 #[test]
 fn a_resolved_run_replays_to_the_same_digest_with_nothing_left_to_draw() {
-    SAMPLE.iter().for_each(|&(name, seed)| assert_replays(name, seed));
-}
-
-#[test]
-fn a_resolved_failure_fails_again() {
-    CAUGHT.iter().for_each(|&(name, seed)| assert_replays(name, seed));
+    for (named, seed) in SAMPLE.map(|(name, seed)| (shipped(name), seed)) {
+        assert_replays(&named, &play(&named, seed, Trace::Recorded));
+    }
 }
 
 #[test]
@@ -108,13 +102,16 @@ fn without_decisions_a_neutral_run_knows_no_jitter() {
 
 #[test]
 fn what_is_taken_out_of_a_resolved_scenario_becomes_harmless() {
-    let plan = plan("standard", 2);
-    let first = run_recorded(&plan);
     let dealt = |kind: &FaultKind| {
         use FaultKind as F;
         !matches!(kind, F::Jitter | F::Stall | F::Reset | F::SlowSync | F::FailedSync | F::Drift | F::Offset)
     };
-    assert!(first.outcome.doses.keys().any(dealt), "{:?}", first.outcome.doses);
+    let found = seeds::find("faults of the nemesis", 20, |seed| {
+        let run = run_recorded(&plan("standard", seed));
+        if run.outcome.doses.keys().any(dealt) { Ok(run) } else { Err(format!("{:?}", run.outcome.doses)) }
+    });
+    let first = found.expect("a seed");
+    let plan = plan("standard", first.outcome.seed);
 
     // Without its turns the nemesis deals nothing; links and disks do what they did.
     let without = |is_out: &dyn Fn(&str) -> bool| -> Decisions {

@@ -12,7 +12,7 @@ fn save(desk: &Desk, file: &str, faults: &Value, weight: u64) {
         "settings": { "election_timeout": "150ms", "fetch_timeout": "400ms", "request_timeout": "400ms", "fetch_max_wait": "150ms" },
         "workload": [{ "clients": [0, 1], "kind": "append", "rate": "4/s" }]
     });
-    std::fs::write(desk.folder.join(file), scenario.to_string()).expect("a folder of its own");
+    desk.write(file, scenario.to_string());
 }
 
 /// The resolved scenario has no range and no odds, and must still have every key that changes the run.

@@ -1,5 +1,4 @@
 //! The features for cores with tasks and for other designs of Raft, and the help for an author, each tried with a variant of the toy.
-#![expect(clippy::disallowed_methods, reason = "cores and scenarios are files")]
 
 use crate::foreign::toy_in_one_file;
 use crate::program::{Answer, Desk};
@@ -9,12 +8,12 @@ fn variant(name: &str, methods: &str, steps: &str) -> Desk {
     let desk = Desk::new(&format!("designs/{name}"));
     let main = "if __name__ == \"__main__\":";
     let changes = format!("HELLO['features'] += sys.argv[1:]\nclass Node(Node):{methods}\n{main}");
-    std::fs::write(desk.folder.join("core.py"), toy_in_one_file().replace(main, &changes)).expect("a file");
+    desk.write("core.py", toy_in_one_file().replace(main, &changes));
     let scenario = format!(
         r#"{{ "about": "Appends arrive during syncs.", "version": 1, "voters": 3, "duration": "3s", "steps": [{steps}],
               "settings": {{ "sync": ["1ms", "20ms"] }}, "workload": [{{ "clients": 3, "kind": "append", "rate": "20/s" }}] }}"#
     );
-    std::fs::write(desk.folder.join("busy.json"), scenario).expect("a file");
+    desk.write("busy.json", scenario);
     desk
 }
 
@@ -79,7 +78,7 @@ fn a_random_task_stall_shrinks_to_a_step() {
     let told =
         desk.call(&["shrink", "pauses", "--seed", "1", "--core", "python3 core.py task_stalls", "-o", "small.json"]);
     passes(told);
-    let small = std::fs::read_to_string(desk.folder.join("small.json")).expect("the smaller scenario");
+    let small = desk.read("small.json");
     assert!(small.contains("\"steps\"") && small.contains("\"task_stall\"") && !small.contains("\"pause\""), "{small}");
 }
 

@@ -1,10 +1,9 @@
 //! Histories of other people's test suites: their loggers, their words for a refusal, their deletes, and Porcupine's values.
-#![expect(clippy::disallowed_methods, reason = "histories are files")]
 
 use crate::program::{Answer, Desk};
 
 fn check(desk: &Desk, text: &str, flags: &[&str]) -> Answer {
-    std::fs::write(desk.folder.join("h"), text).expect("a folder of its own");
+    desk.write("h", text);
     desk.call(&[&["check", "h"], flags].concat())
 }
 

@@ -56,7 +56,7 @@ fn desk(name: &str, cure: Option<&str>, circumstances: &[&str]) -> Desk {
     let toy = toy_in_one_file();
     let files = [("adapter.py", ADAPTER), ("toy.py", &toy), ("kill.json", SCENARIO), ("list.json", &list.to_string())];
     for (file, text) in files {
-        std::fs::write(desk.folder.join(file), text).expect("the folder can be written");
+        desk.write(file, text);
     }
     desk
 }

@@ -1,5 +1,4 @@
 //! The properties and faults that a run with another core judges or leaves out.
-#![expect(clippy::disallowed_methods, reason = "cores and scenarios are files")]
 
 use serde_json::Value;
 
@@ -23,18 +22,14 @@ const NOTHING_JUDGED: &str = "nothing was judged: a core served no client and sh
 
 fn desk(name: &str) -> Desk {
     let desk = Desk::new(name);
-    std::fs::write(desk.folder.join("idle.py"), IDLE).expect("a file");
+    desk.write("idle.py", IDLE);
     desk
-}
-
-fn read(desk: &Desk, file: &str) -> String {
-    std::fs::read_to_string(desk.folder.join(file)).unwrap_or_else(|error| panic!("{file}: {error}"))
 }
 
 /// Runs a scenario of three voters with these further keys.
 fn run(desk: &Desk, keys: &str, flags: &[&str]) -> Answer {
     let text = format!(r#"{{ "about": "A test.", "version": 1, "voters": 3, "duration": "4s", {keys} }}"#);
-    std::fs::write(desk.folder.join("test.json"), text).expect("a file");
+    desk.write("test.json", text);
     desk.call(&[&["run", "test.json"], flags].concat())
 }
 
@@ -51,13 +46,13 @@ fn a_run_in_which_nothing_was_judged_ends_with_4() {
     let told = desk.call(&["run", "check_calm", "--core", CORE, "--junit", "junit.xml"]);
     assert_eq!((told.code, counts(&told)[0]), (4, 0), "{}", told.stdout);
     assert!(told.stdout.contains(NOTHING_JUDGED) && !told.stdout.contains("PASSED"), "{}", told.stdout);
-    let stored: Value = serde_json::from_str(&read(&desk, "sim-results/check_calm/1/verdict.json")).expect("JSON");
+    let stored: Value = serde_json::from_str(&desk.read("sim-results/check_calm/1/verdict.json")).expect("JSON");
     for told in [stored, desk.json(&["run", "check_calm", "--core", CORE], 4)] {
         assert_eq!((&told["verdict"], &told["message"]), (&"nothing_selected".into(), &NOTHING_JUDGED.into()));
     }
-    assert!(read(&desk, "junit.xml").contains("tests=\"1\" failures=\"0\" errors=\"1\""));
+    assert!(desk.read("junit.xml").contains("tests=\"1\" failures=\"0\" errors=\"1\""));
     assert_eq!(desk.call(&["report", "sim-results/check_calm/1"]).code, 0);
-    assert!(read(&desk, "sim-results/check_calm/1/report.html").contains(NOTHING_JUDGED));
+    assert!(desk.read("sim-results/check_calm/1/report.html").contains(NOTHING_JUDGED));
     // Two sound nodes say nothing about the third.
     let mixed = run(&desk, &format!(r#""core": {{ "2": "{CORE}" }}"#), &[]);
     assert_eq!(mixed.code, 4, "{}", mixed.stdout);
@@ -85,10 +80,10 @@ fn a_sweep_and_its_merged_shards_end_with_4_too() {
     let told = desk.call(&["merge", "one", "two", "--output", "both", "--junit", "junit.xml"]);
     assert_eq!((told.code, counts(&told)[0]), (4, 0), "{}", told.stdout);
     assert!(told.stdout.contains(NOTHING_JUDGED) && told.stdout.contains("0 passed, 0 failed, 4 undecided"));
-    assert!(read(&desk, "junit.xml").contains("tests=\"4\" failures=\"0\" errors=\"4\""));
-    assert!(read(&desk, "both/sweep.json").contains("\n  \"verdict\": \"nothing_selected\""));
+    assert!(desk.read("junit.xml").contains("tests=\"4\" failures=\"0\" errors=\"4\""));
+    assert!(desk.read("both/sweep.json").contains("\n  \"verdict\": \"nothing_selected\""));
     assert!(!told.stdout.contains("UNDECIDED") && told.stdout.ends_with("\nNOTHING_SELECTED\n"), "{}", told.stdout);
-    let page = read(&desk, "both/index.html");
+    let page = desk.read("both/index.html");
     assert!(page.contains("4 undecided") && page.contains(&format!("○ {} not checked", kraftbed::check::all().len())));
 }
 
@@ -104,7 +99,7 @@ fn core_check_tries_the_rules_of_an_adapter_that_offers_nothing() {
 fn the_last_lines_count_the_properties() {
     let desk = desk("judged_count");
     let told = desk.call(&["run", "check_calm", "--core", "toy", "--verbose"]);
-    let stored: Value = serde_json::from_str(&read(&desk, "sim-results/check_calm/1/verdict.json")).expect("JSON");
+    let stored: Value = serde_json::from_str(&desk.read("sim-results/check_calm/1/verdict.json")).expect("JSON");
     let [judged, all, cannot_apply, left_out, idle] = counts(&told)[..] else { panic!("{}", told.stdout) };
     let listed = |key: &str| stored[key].as_array().map_or(0, Vec::len);
     assert_eq!((all, cannot_apply, left_out), (kraftbed::check::all().len(), 24, 12));
@@ -119,7 +114,7 @@ fn clients_alone_are_enough_for_a_pass() {
     let desk = desk("judged_clients");
     let toy = toy_in_one_file();
     let blind = toy.replacen(r#""role", "epoch", "leader", "vote", "high_watermark", "log_end""#, "", 1);
-    std::fs::write(desk.folder.join("blind.py"), blind).expect("a file");
+    desk.write("blind.py", blind);
     let flags = ["--core", "python3 blind.py"];
     let served = run(&desk, r#""workload": [{ "clients": 1, "kind": "append", "rate": "5/s" }]"#, &flags);
     assert_eq!(served.code, 0, "{}", served.stdout);
@@ -190,7 +185,7 @@ fn mistakes_in_showing_the_log_are_blamed_on_the_adapter() {
         (r#"base64.b64decode(value or ""))]"#, r#"(value or "").encode())]"#, "expected the CRC-32 of a value"),
     ] {
         assert!(toy.contains(right), "{right}");
-        std::fs::write(desk.folder.join("wrong.py"), toy.replace(right, wrong)).expect("a file");
+        desk.write("wrong.py", toy.replace(right, wrong));
         let run = desk.call(&["run", "check_calm", "--core", "python3 wrong.py"]);
         assert!(run.code != 0 && run.stdout.contains(told), "{wrong}: {}{}", run.stdout, run.stderr);
     }

@@ -2,10 +2,11 @@
 #![expect(clippy::disallowed_methods, reason = "lists and scenarios are files")]
 
 use kraftbed::campaign::Known;
-use kraftbed::outcome::Exit;
 
-use crate::foreign::{run_toy, toy};
+use crate::foreign::{toy, toy_in_one_file};
+use crate::plants::showing;
 use crate::program::Desk;
+use crate::seeds;
 use crate::swarm::SCENARIO;
 
 /// A list of findings as users write it, for the toy that votes twice.
@@ -37,10 +38,9 @@ fn lists_and_cores_are_read_as_people_write_them() {
         ("etcd.json", &KNOWN.replace("\"findings\"", "\"core\": \"etcd\", \"findings\"").into_bytes()),
     ];
     for (file, bytes) in files {
-        std::fs::write(desk.folder.join(file), bytes).expect("the folder can be written");
+        desk.write(file, bytes);
     }
-    let seed = (1..=10).find(|seed| run_toy("--vote-twice", *seed).outcome.exit() != Exit::Passed);
-    let seed = seed.expect("a seed that fails").to_string();
+    let (seed, _) = showing(&desk, &["foreign.json", "--core", &core], "FAILED epochs_and_votes_move_forward");
     let run =
         |scenario: &str, known: &str| desk.call(&["run", scenario, "--seed", &seed, "--core", &core, "--known", known]);
     let known = run("foreign.json", "notepad.json");
@@ -108,7 +108,7 @@ fn a_sweep_says_that_a_finding_counts_windows() {
     let desk = Desk::new("known window");
     let known = KNOWN.replace(r#""cure""#, r#""counts_window": true, "cure""#);
     for (file, text) in [("foreign.json", SCENARIO), ("known.json", known.as_str())] {
-        std::fs::write(desk.folder.join(file), text).expect("the folder can be written");
+        desk.write(file, text);
     }
     let core = toy("--vote-twice");
     let sweep = desk.call(&["sweep", "foreign.json", "--seeds", "10", "--core", &core, "--known", "known.json"]);
@@ -119,7 +119,7 @@ fn a_sweep_says_that_a_finding_counts_windows() {
 fn known_findings_are_counted_apart_and_cured() {
     let desk = Desk::new("known");
     for (file, text) in [("foreign.json", SCENARIO), ("known.json", KNOWN)] {
-        std::fs::write(desk.folder.join(file), text).expect("the folder can be written");
+        desk.write(file, text);
     }
     let core = toy("--vote-twice");
     let sweep = |known: &str| desk.call(&["sweep", "foreign.json", "--seeds", "10", "--core", &core, "--known", known]);
@@ -131,11 +131,11 @@ fn known_findings_are_counted_apart_and_cured() {
     assert!(new.stdout.lines().any(is_told), "{}", new.stdout);
     assert!(new.stdout.contains("10 runs: 10 passed, 0 failed"), "{}", new.stdout);
 
-    let index = std::fs::read_to_string(desk.folder.join("sim-results/sweep/sweep.json")).expect("the result");
+    let index = desk.read("sim-results/sweep/sweep.json");
     let index: serde_json::Value = serde_json::from_str(&index).expect("JSON");
     let (name, seed) = smallest_known(&index);
     assert_eq!((name, &index["known"][0]["ticket"]), ("votes_twice", &"TOY-1".into()));
-    let page = std::fs::read_to_string(desk.folder.join("sim-results/sweep/index.html")).expect("the page");
+    let page = desk.read("sim-results/sweep/index.html");
     assert!(page.contains("Known: votes_twice"), "the page shows the finding");
     assert!(page.contains("violated, known") && page.contains("\"#known0\">votes_twice"), "its property has not held");
     assert_eq!(desk.call(&["merge", "sim-results/sweep", "-o", "joined"]).code, 0, "the result is read again");
@@ -153,10 +153,14 @@ fn known_findings_are_counted_apart_and_cured() {
     );
     assert!(told["known"]["replay"].to_string().contains("+vote_once'"), "that replay line carries the cure: {told}");
 
-    // With this setting, two candidates meet in the one faulty run of the check.
-    let core = toy("--vote-twice +entries_max=100");
-    let check = |known: &str| desk.call(&["core", "check", &core, "--known", known]);
-    assert_eq!(check("none").code, 1);
+    // The check has one faulty run, with a fixed seed. So the search shifts the toy's own seeds, until two candidates meet.
+    let check = |known: &str| desk.call(&["core", "check", "python3 shifted.py --vote-twice", "--known", known]);
+    seeds::all([seeds::find("two candidates in core check", 50, |seed| {
+        let shifted = format!("Random({seed} + int(start['seed']))");
+        desk.write("shifted.py", toy_in_one_file().replace(r#"Random(start["seed"])"#, &shifted));
+        let told = check("none");
+        if told.code == 1 && told.stdout.starts_with("FAILED  check_faults") { Ok(()) } else { Err(told.stdout) }
+    })]);
     let checked = check("known.json");
     assert_eq!(checked.code, 0, "{}{}", checked.stdout, checked.stderr);
     assert!(checked.stdout.starts_with("known   check_faults, seed 1: votes_twice: "), "{}", checked.stdout);
@@ -176,7 +180,7 @@ fn findings_of_one_core_in_a_mixed_quorum_are_known() {
     let bad = toy("--vote-twice");
     let core = format!(r#""core": {{ "0": "{bad}", "1": "{bad}", "2": "{}" }}, "voters""#, toy(""));
     for (file, text) in [("mixed.json", SCENARIO.replace("\"voters\"", &core).as_str()), ("known.json", KNOWN)] {
-        std::fs::write(desk.folder.join(file), text).expect("the folder can be written");
+        desk.write(file, text);
     }
     let sweep =
         |known: &str| desk.call(&["sweep", "mixed.json", "--seeds", "20", "--known", known, "--output", "json"]);
@@ -198,7 +202,7 @@ fn a_table_says_how_soon_findings_show_and_which_are_gone() {
         ("good.json", list(&toy(""))),
     ];
     for (file, text) in files {
-        std::fs::write(desk.folder.join(file), text).expect("the folder can be written");
+        desk.write(file, text);
     }
     let findings = |known: &str| desk.call(&["core", "findings", "toy", "--known", known, "--library", "library"]);
     let seen = findings("bad.json");
@@ -239,7 +243,7 @@ fn a_finding_is_gone_only_with_all_its_variants() {
     for (file, text) in
         [("foreign.json", SCENARIO), ("other.json", SCENARIO), ("known.json", &list.replace(": 10", ": 1"))]
     {
-        std::fs::write(desk.folder.join(file), text).expect("the folder can be written");
+        desk.write(file, text);
     }
     let sweep = |scenarios: &[&str]| {
         desk.call(&[&["sweep", "--seeds", "2", "--core", &toy(""), "--known", "known.json"], scenarios].concat()).stdout
@@ -257,7 +261,7 @@ fn a_finding_is_gone_only_with_all_its_variants() {
 fn a_known_finding_that_has_become_more_frequent_fails_against_a_baseline() {
     let desk = Desk::new("known baseline");
     for (file, text) in [("foreign.json", SCENARIO), ("known.json", KNOWN)] {
-        std::fs::write(desk.folder.join(file), text).expect("the folder can be written");
+        desk.write(file, text);
     }
     let sweep = |flag: &str, more: &[&str]| {
         let core = toy(flag);
@@ -266,10 +270,15 @@ fn a_known_finding_that_has_become_more_frequent_fails_against_a_baseline() {
         )
     };
     assert_eq!(sweep("", &["--index", "base"]).code, 0);
-    let risen = sweep("--vote-twice", &["--index", "risen", "--baseline", "base", "--junit", "j.xml"]);
     let told = "the known finding votes_twice has become more frequent: ";
-    assert!(risen.code == 1 && risen.stdout.contains(told), "{}{}", risen.stdout, risen.stderr);
-    assert!(std::fs::read_to_string(desk.folder.join("j.xml")).expect("the report").contains(told));
+    // A rise counts only if many of the 16 runs show the finding.
+    seeds::all([seeds::find("a frequent finding", 20, |seed| {
+        let first = (16 * seed - 15).to_string();
+        let more = ["--seed-base", &first, "--index", "risen", "--baseline", "base", "--junit", "j.xml"];
+        let risen = sweep("--vote-twice", &more);
+        if risen.code == 1 && risen.stdout.contains(told) { Ok(()) } else { Err(risen.stdout + &risen.stderr) }
+    })]);
+    assert!(desk.read("j.xml").contains(told));
     let merge = |baseline: &str| desk.call(&["merge", "risen", "-o", "joined", "--baseline", baseline]).code;
     assert_eq!([merge("base"), merge("risen")], [1, 0]);
 }

@@ -1,6 +1,6 @@
 //! Scenarios as people save and name them: in other encodings, with other line ends, beside folders of other programs.
-#![expect(clippy::disallowed_methods, reason = "tests write what the program reads")]
 
+use crate::plants::showing;
 use crate::program::Desk;
 
 const CALM: &str = r#"{
@@ -11,12 +11,6 @@ const CALM: &str = r#"{
   "duration": "1s"
 }
 "#;
-
-fn put(desk: &Desk, path: &str, bytes: impl AsRef<[u8]>) {
-    let path = desk.folder.join(path);
-    std::fs::create_dir_all(path.parent().expect("a folder")).expect("it can be made");
-    std::fs::write(path, bytes).expect("it can be written");
-}
 
 fn utf_16(text: &str, mark: &str, of: fn(u16) -> [u8; 2]) -> Vec<u8> {
     format!("{mark}{text}").encode_utf16().flat_map(of).collect()
@@ -38,7 +32,7 @@ fn one_scenario_runs_alike_however_it_is_saved() {
     ];
     let mut digests = Vec::new();
     for (name, bytes) in files {
-        put(&desk, &format!("mine/{name}"), bytes);
+        desk.write(&format!("mine/{name}"), bytes);
         let told = desk.json(&["run", &format!("mine/{name}")], 0);
         digests.push((told["digest"].clone(), name));
     }
@@ -48,7 +42,7 @@ fn one_scenario_runs_alike_however_it_is_saved() {
     assert_eq!(desk.call(&["run", "windows", "--library", "mine"]).code, 0, "an ending in capitals is one");
 
     let half = &utf_16(CALM, "\u{feff}", u16::to_le_bytes)[..101];
-    put(&desk, "half.json", half);
+    desk.write("half.json", half);
     let told = desk.call(&["run", "half.json"]);
     let expected = "kraftbed: half.json: line 3: expected UTF-16, found half a letter at the end\n";
     assert_eq!((told.code, told.stderr.as_str()), (2, expected));
@@ -58,14 +52,14 @@ fn one_scenario_runs_alike_however_it_is_saved() {
 fn known_bugs_are_planted_beside_scenarios_of_the_user() {
     let desk = Desk::new("hunt beside");
     std::fs::remove_file(desk.folder.join("scenarios")).expect("it is a link");
-    put(&desk, "scenarios/calm.json", CALM);
+    desk.write("scenarios/calm.json", CALM);
     let words = ["hunt", "restarts_as_leader", "--standard-seeds", "0"];
     let hunted = desk.call(&words);
     assert_eq!(hunted.code, 0, "{}", hunted.stderr);
     // The user may plant bugs as well.
     let planted = r#"{ "about": "Mine.", "version": 1, "voters": 3, "duration": "5s", "faults": { "power": "strong" },
         "plant": "restarts_as_leader", "expect": { "violates": "leaders_are_elected" } }"#;
-    put(&desk, "scenarios/planted/mine.json", planted);
+    desk.write("scenarios/planted/mine.json", planted);
     let hunted = desk.call(&words);
     assert_eq!(hunted.code, 0, "{}", hunted.stderr);
     assert!(hunted.stdout.contains("mine "), "{}", hunted.stdout);
@@ -77,7 +71,7 @@ fn known_bugs_are_planted_beside_scenarios_of_the_user() {
     let pinned = r#"{ "about": "Mine, smaller.", "version": 1, "seed": 4531, "voters": 1, "duration": "1s", "otherwise": "neutral",
         "steps": [{ "at": "60ms", "do": { "kill": 0, "lasting": "1s" } }],
         "plant": "restarts_as_leader", "expect": { "violates": "leaders_are_elected" } }"#;
-    put(&desk, "others/planted/mine.json", pinned);
+    desk.write("others/planted/mine.json", pinned);
     let told = desk.json(&[&words[..], &["--library", "others"]].concat(), 0);
     assert_eq!(told["plants"][0]["seeds_to_catch"], 1, "{told}");
 }
@@ -87,7 +81,7 @@ fn known_bugs_are_planted_beside_scenarios_of_the_user() {
 fn scenarios_of_the_program_are_found_beside_those_of_the_user() {
     let desk = Desk::new("program beside");
     std::fs::remove_file(desk.folder.join("scenarios")).expect("it is a link");
-    put(&desk, "scenarios/calm.json", CALM);
+    desk.write("scenarios/calm.json", CALM);
     let told = desk.call(&["run", "check_calm"]);
     assert_eq!(told.code, 0, "{}", told.stderr);
     assert_eq!(desk.call(&["run", "check_calm", "--library", "scenarios"]).code, 2, "this folder alone was asked for");
@@ -97,8 +91,8 @@ fn scenarios_of_the_program_are_found_beside_those_of_the_user() {
 #[test]
 fn a_mounted_scenario_is_one_scenario() {
     let desk = Desk::new("mounted");
-    put(&desk, "mine/..2026_12_23/calm.json", CALM);
-    put(&desk, "mine/lost+found/broken.json", "{");
+    desk.write("mine/..2026_12_23/calm.json", CALM);
+    desk.write("mine/lost+found/broken.json", "{");
     std::os::unix::fs::symlink("..2026_12_23/calm.json", desk.folder.join("mine/calm.json")).expect("a link");
     let told = desk.call(&["list", "scenarios", "--library", "mine"]);
     assert_eq!((told.stdout.lines().count(), told.code), (1, 0), "{}{}", told.stdout, told.stderr);
@@ -111,8 +105,8 @@ fn what_other_programs_have_does_not_hide_the_library() {
     let desk = Desk::new("namesakes");
     let expected = desk.call(&["sweep", "clients", "--seeds", "1", "--output", "json"]);
     assert_eq!(expected.code, 0, "{}", expected.stderr);
-    put(&desk, "clients/package.json", "{ \"name\": \"a client\", \"version\": \"1.0.0\" }");
-    put(&desk, "light", "#!/bin/sh\n");
+    desk.write("clients/package.json", "{ \"name\": \"a client\", \"version\": \"1.0.0\" }");
+    desk.write("light", "#!/bin/sh\n");
     let told = desk.call(&["sweep", "clients", "--seeds", "1"]);
     assert_eq!(told.code, 0, "{}", told.stderr);
     assert_eq!(desk.call(&["run", "light"]).code, 0);
@@ -120,7 +114,7 @@ fn what_other_programs_have_does_not_hide_the_library() {
     let told = desk.call(&["sweep", "./clients", "--seeds", "1"]);
     assert!(told.code == 2 && told.stderr.contains("clients/package.json:1:"), "{}", told.stderr);
     // A folder with a scenario is meant, one with a mistake too.
-    put(&desk, "clients/own.json", CALM.replace("3,", "3"));
+    desk.write("clients/own.json", CALM.replace("3,", "3"));
     let told = desk.call(&["sweep", "clients", "--seeds", "1"]);
     assert!(told.code == 2 && told.stderr.starts_with("kraftbed: clients/own.json:"), "{}", told.stderr);
 }
@@ -129,16 +123,17 @@ fn what_other_programs_have_does_not_hide_the_library() {
 #[test]
 fn a_result_can_be_run_again_and_made_smaller_by_its_folder() {
     let desk = Desk::new("result folder");
-    let failed = desk.call(&["run", "light", "--seed", "1", "--plant", "restarts_as_leader"]);
+    let (seed, failed) = showing(&desk, &["light", "--plant", "restarts_as_leader"], "FAILED");
+    let result = &format!("sim-results/light/{seed}");
     assert_eq!(failed.code, 1, "{}", failed.stderr);
     let replay =
         failed.stdout.lines().find_map(|line| line.strip_prefix("replay: ")).expect("a line that repeats the run");
     let words: Vec<&str> = replay.split(' ').skip(2).collect();
     assert!(words.contains(&"--scenario-hash"), "{replay}");
     let digest = |told: &str| told.rsplit_once("digest ").expect("a digest").1.to_owned();
-    let again = desk.call(&["run", "sim-results/light/1"]);
+    let again = desk.call(&["run", result]);
     assert_eq!((again.code, digest(&again.stdout)), (1, digest(&failed.stdout)), "{}", again.stderr);
-    assert_eq!(desk.call(&["shrink", "sim-results/light/1", "-o", "one.json"]).code, 0);
+    assert_eq!(desk.call(&["shrink", result, "-o", "one.json"]).code, 0);
     let shrunk = desk.call(&[&["shrink"], &words[..], &["-o", "two.json"]].concat());
     // On a busy machine the search takes long enough to print its progress.
     let warnings: Vec<&str> = shrunk.stderr.lines().filter(|line| !line.contains("% of the events")).collect();

@@ -11,7 +11,7 @@ use crate::program::{Answer, Desk};
 /// Runs a scenario of three voters with these further keys.
 fn run(desk: &Desk, mut keys: Value, words: &[&str]) -> Answer {
     (keys["about"], keys["version"], keys["voters"]) = (json!("Limits."), json!(1), json!(3));
-    fs::write(desk.folder.join("x.json"), keys.to_string()).unwrap();
+    desk.write("x.json", keys.to_string());
     desk.call(&[&["run", "x.json"], words].concat())
 }
 
@@ -31,7 +31,7 @@ for line in sys.stdin:
     print(json.dumps([answer(message) for message in json.loads(line)]), flush=True)
 "#
     );
-    fs::write(desk.folder.join("files.py"), core).unwrap();
+    desk.write("files.py", core);
     let answer = run(&desk, json!({}), &["--core", "python3 files.py"]);
     fs::remove_dir_all(&desk.folder).unwrap();
     answer.stdout + &answer.stderr

@@ -89,7 +89,7 @@ fn build_servers_get_a_different_name_for_each() {
     for words in [&sweep[..], &["merge", "swept"]] {
         let answer = desk.call(&[words, &["--junit", "junit.xml"]].concat());
         assert_eq!(answer.code, 0, "{}", answer.stderr);
-        let report = std::fs::read_to_string(desk.folder.join("junit.xml")).expect("it was written");
+        let report = desk.read("junit.xml");
         for name in ["ours/small", "theirs/small"] {
             assert!(report.contains(&format!("<testsuite name=\"{name}\"")), "{report}");
             assert!(report.contains(&format!("name=\"seed 1\" classname=\"{name}\"")), "{report}");

@@ -1,5 +1,4 @@
 //! What runs leave for machines and for other tools: the index of a sweep, shards joined into one, exports.
-#![expect(clippy::disallowed_methods, reason = "tests read what the program wrote")]
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufRead, BufReader};
@@ -11,17 +10,7 @@ use crate::program::{Desk, FAILS};
 use crate::shell;
 
 fn json(desk: &Desk, path: &str) -> Value {
-    serde_json::from_str(&text(desk, path)).expect("JSON")
-}
-
-fn text(desk: &Desk, path: &str) -> String {
-    std::fs::read_to_string(desk.folder.join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
-}
-
-fn put(desk: &Desk, path: &str, text: &str) {
-    let path = desk.folder.join(path);
-    std::fs::create_dir_all(path.parent().expect("a folder")).expect("it can be made");
-    std::fs::write(path, text).expect("it can be written");
+    serde_json::from_str(&desk.read(path)).expect("JSON")
 }
 
 /// An index without the fields that depend on the machine and the shards.
@@ -61,7 +50,7 @@ fn shards_joined_are_the_whole_sweep() {
     assert!(whole["digest"].as_str().is_some_and(|digest| answer.stdout.contains(digest)), "{}", answer.stdout);
     assert_eq!(joined["shards"].as_array().map(Vec::len), Some(3));
     assert_eq!(comparable(joined), comparable(whole));
-    assert_eq!(text(&desk, "junit.xml").matches("<testcase ").count(), 8);
+    assert_eq!(desk.read("junit.xml").matches("<testcase ").count(), 8);
 
     // Failures are printed even if the result cannot be written.
     let answer = desk.call(&["merge", "shard1", "shard2", "shard3", "-o", "junit.xml"]);
@@ -85,8 +74,8 @@ fn shards_joined_are_the_whole_sweep() {
 #[test]
 fn a_scenario_that_is_named_twice_is_swept_once() {
     let desk = Desk::new("twice");
-    put(&desk, "mine/a.json", CALM);
-    put(&desk, "mine/b.json", CALM);
+    desk.write("mine/a.json", CALM);
+    desk.write("mine/b.json", CALM);
     for share in ["1", "2"] {
         let words = ["sweep", "mine", "mine/b.json", "--seeds", "8", "--index", share, "--partition"];
         assert_eq!(desk.call(&[&words[..], &[&format!("slice:{share}/2")]].concat()).code, 0);
@@ -100,10 +89,10 @@ fn a_scenario_that_is_named_twice_is_swept_once() {
 #[test]
 fn shards_may_have_their_known_findings_at_different_paths() {
     let desk = Desk::new("known-paths");
-    put(&desk, "calm.json", CALM);
+    desk.write("calm.json", CALM);
     for share in ["1", "2"] {
         let known = format!("machine{share}/known.json");
-        put(&desk, &known, r#"{ "about": "None.", "core": null, "findings": [] }"#);
+        desk.write(&known, r#"{ "about": "None.", "core": null, "findings": [] }"#);
         let words = ["sweep", "calm.json", "--seeds", "2", "--index", share, "--known", &known, "--partition"];
         assert_eq!(desk.call(&[&words[..], &[&format!("slice:{share}/2")]].concat()).code, 0);
     }
@@ -130,7 +119,7 @@ fn an_unexpected_failure_has_its_own_folder() {
 #[test]
 fn a_share_that_is_missing_is_named_and_has_not_passed() {
     let desk = Desk::new("missing");
-    put(&desk, "calm.json", CALM);
+    desk.write("calm.json", CALM);
     let share = |share: &str, folder: &str| {
         let words = ["sweep", "calm.json", "--seeds", "12", "--partition", share, "--index", folder];
         assert_eq!(desk.call(&words).code, 0);
@@ -139,7 +128,7 @@ fn a_share_that_is_missing_is_named_and_has_not_passed() {
     share("slice:5/12", "fifth");
     let alone = desk.call(&["merge", "second", "-o", "alone", "--junit", "alone.xml"]);
     assert_eq!(alone.code, 7, "{}", alone.stdout);
-    let report = text(&desk, "alone.xml");
+    let report = desk.read("alone.xml");
     assert!(report.contains("errors=\"1\"") && report.contains("message=\"missing: slice:1/12, "), "{report}");
     let named = "slice:1/12, slice:3/12, slice:4/12, slice:5/12, slice:6/12, slice:7/12, slice:8/12, slice:9/12";
     assert!(alone.stdout.contains(&format!("missing: {named} and 3 more: 11 of 12 shares\n")), "{}", alone.stdout);
@@ -158,7 +147,7 @@ fn a_share_that_is_missing_is_named_and_has_not_passed() {
 #[test]
 fn a_share_that_was_interrupted_has_not_passed() {
     let desk = Desk::new("killed");
-    put(&desk, "calm.json", CALM);
+    desk.write("calm.json", CALM);
     let words = ["sweep", "calm.json", "--seeds", "1000000", "--index", "shard", "--junit", "shard.xml", "--verbose"];
     let mut sweep = desk.command(&words).stderr(Stdio::piped()).stdout(Stdio::null()).spawn().expect("it starts");
     let mut progress = BufReader::new(sweep.stderr.take().expect("piped")).lines();
@@ -166,10 +155,10 @@ fn a_share_that_was_interrupted_has_not_passed() {
     assert!(shell::kill().args(["-TERM", &sweep.id().to_string()]).status().expect("a shell starts").success());
     progress.for_each(drop);
     assert_eq!(sweep.wait().expect("it ends").code(), Some(143));
-    assert!(text(&desk, "shard.xml").contains("errors=\"1\""), "most runs are missing");
+    assert!(desk.read("shard.xml").contains("errors=\"1\""), "most runs are missing");
     let joined = desk.call(&["merge", "shard", "-o", "joined", "--junit", "killed.xml"]);
     assert!(joined.code == 7 && joined.stdout.contains("interrupted: slice:1/1\n"), "{}", joined.stdout);
-    assert!(text(&desk, "killed.xml").contains("message=\"interrupted: slice:1/1\""));
+    assert!(desk.read("killed.xml").contains("message=\"interrupted: slice:1/1\""));
 
     let limited = ["sweep", "calm.json", "--seeds", "1000000", "--time-limit", "100ms", "--index", "limited"];
     assert_eq!(desk.call(&limited).code, 0);
@@ -177,7 +166,7 @@ fn a_share_that_was_interrupted_has_not_passed() {
     let complete = ["--complete", "--junit", "junit.xml"];
     for words in [&limited[..], &["merge", "limited", "-o", "joined"]] {
         assert_eq!(desk.call(&[words, &complete].concat()).code, 7);
-        assert!(text(&desk, "junit.xml").contains("errors=\"1\""), "{words:?}");
+        assert!(desk.read("junit.xml").contains("errors=\"1\""), "{words:?}");
     }
 }
 
@@ -185,7 +174,7 @@ fn a_share_that_was_interrupted_has_not_passed() {
 #[test]
 fn a_killed_job_leaves_no_earlier_result_of_its_share() {
     let desk = Desk::new("killed again");
-    put(&desk, "calm.json", CALM);
+    desk.write("calm.json", CALM);
     let job = |seeds: &str, number: &str| {
         let mut job = desk.command(&["sweep", "calm.json", "--seeds", seeds, "--partition", "auto/2", "--verbose"]);
         job.env("KRAFTBED_SHARD", number).stdout(Stdio::null()).stderr(Stdio::piped());
@@ -210,13 +199,13 @@ const CALM: &str = "{ \"about\": \"Nothing happens.\", \"version\": 1, \"voters\
 #[test]
 fn an_index_is_replaced_at_once() {
     let desk = Desk::new("at once");
-    put(&desk, "calm.json", CALM);
+    desk.write("calm.json", CALM);
     assert_eq!(desk.call(&["sweep", "calm.json", "--seeds", "1", "--index", "one"]).code, 0);
-    let before = text(&desk, "one/sweep.json");
+    let before = desk.read("one/sweep.json");
     std::fs::hard_link(desk.folder.join("one/sweep.json"), desk.folder.join("kept.json")).expect("a second name");
     assert_eq!(desk.call(&["sweep", "calm.json", "--seeds", "2", "--index", "one"]).code, 0);
-    assert_ne!(text(&desk, "one/sweep.json"), before);
-    assert_eq!(text(&desk, "kept.json"), before, "the earlier file was not written to");
+    assert_ne!(desk.read("one/sweep.json"), before);
+    assert_eq!(desk.read("kept.json"), before, "the earlier file was not written to");
 }
 
 /// What can be counted from the runs must be what the file says, whatever of it was changed by hand.
@@ -224,7 +213,7 @@ fn an_index_is_replaced_at_once() {
 fn an_index_that_contradicts_itself_is_refused() {
     let desk = Desk::new("changed");
     sweep(&desk, &["--index", "true"]);
-    let one = text(&desk, "true/sweep.json");
+    let one = desk.read("true/sweep.json");
     assert_eq!(desk.call(&["merge", "true", "-o", "out"]).code, 1);
     let first = json(&desk, "true/sweep.json");
     let failed = first["runs"].as_array().expect("a list").iter().find(|run| run["verdict"] != "passed").expect("one");
@@ -250,7 +239,7 @@ fn an_index_that_contradicts_itself_is_refused() {
     ];
     for (from, to, expected) in changes {
         assert!(one.contains(from), "{from} in {one}");
-        put(&desk, "changed/sweep.json", &one.replace(from, to));
+        desk.write("changed/sweep.json", one.replace(from, to));
         let answer = desk.call(&["merge", "changed", "-o", "never"]);
         assert_eq!(answer.code, 2, "{to}: {}", answer.stdout);
         assert!(answer.stderr.contains(expected), "{to}: {}", answer.stderr);
@@ -261,7 +250,7 @@ fn an_index_that_contradicts_itself_is_refused() {
 #[test]
 fn nothing_is_written_over_what_was_read_or_just_written() {
     let desk = Desk::new("written over");
-    put(&desk, "calm.json", CALM);
+    desk.write("calm.json", CALM);
     let sweep = ["sweep", "calm.json", "--seeds", "1", "--index", "one"];
     assert_eq!(desk.call(&sweep).code, 0);
     std::os::unix::fs::symlink("one", desk.folder.join("link")).expect("a link");
@@ -275,14 +264,14 @@ fn nothing_is_written_over_what_was_read_or_just_written() {
             "it is two/index.html",
         ),
     ];
-    let before = text(&desk, "one/sweep.json");
+    let before = desk.read("one/sweep.json");
     for (words, expected) in refusals {
         let answer = desk.call(words);
         assert_eq!(answer.code, 2, "{words:?}: {}", answer.stdout);
         assert!(answer.stderr.contains(expected), "{words:?}: {}", answer.stderr);
         assert!(!desk.folder.join("two").exists(), "{words:?}");
     }
-    assert_eq!(text(&desk, "one/sweep.json"), before);
+    assert_eq!(desk.read("one/sweep.json"), before);
     assert_eq!(desk.call(&["merge", "one", "-o", "two", "--junit", "a/new/folder/junit.xml"]).code, 0);
 }
 
@@ -301,18 +290,18 @@ fn what_is_no_shard_of_one_sweep_is_refused() {
         let calm = format!(
             "{{ \"about\": \"Nothing happens.\", \"version\": 1, \"voters\": 3, \"duration\": \"{duration}\" }}"
         );
-        put(&desk, "own.json", &calm);
+        desk.write("own.json", &calm);
         let words = ["sweep", "own.json", "--seeds", "1", "--seed-base", seed, "--index", &format!("own{seed}")];
         assert_eq!(desk.call(&words).code, 0);
     }
-    let one = text(&desk, "one/sweep.json");
+    let one = desk.read("one/sweep.json");
     let program = json(&desk, "one/sweep.json")["program"].as_str().expect("a digest").to_owned();
-    put(&desk, "built/sweep.json", &one.replace(&program, "0x0123456789abcdef"));
-    put(&desk, "older/sweep.json", &one.replacen("\"kraftbed\": \"", "\"kraftbed\": \"0.", 1));
-    put(&desk, "changed/sweep.json", &one.replacen("\"seed\":1,\"verdict\"", "\"seed\":9,\"verdict\"", 1));
-    put(&desk, "newer/sweep.json", &one.replacen("\"version\": 1", "\"version\": 2", 1));
-    put(&desk, "short/sweep.json", &one[..one.len() / 2]);
-    put(&desk, "bare/sweep.json", "{\"version\": 1}");
+    desk.write("built/sweep.json", one.replace(&program, "0x0123456789abcdef"));
+    desk.write("older/sweep.json", one.replacen("\"kraftbed\": \"", "\"kraftbed\": \"0.", 1));
+    desk.write("changed/sweep.json", one.replacen("\"seed\":1,\"verdict\"", "\"seed\":9,\"verdict\"", 1));
+    desk.write("newer/sweep.json", one.replacen("\"version\": 1", "\"version\": 2", 1));
+    desk.write("short/sweep.json", &one[..one.len() / 2]);
+    desk.write("bare/sweep.json", "{\"version\": 1}");
     let refusals = [
         (["one", "one"], "one and one overlap: both ran scenarios/light.json with seed 1"),
         (["one", "planted"], "the list of injected bugs differs: none in one, restarts_as_leader in planted"),
@@ -342,7 +331,7 @@ fn what_is_no_shard_of_one_sweep_is_refused() {
 fn the_index_can_be_read_by_people() {
     let desk = Desk::new("index");
     sweep(&desk, &[]);
-    let (page, index) = (text(&desk, "sim-results/sweep/index.html"), json(&desk, "sim-results/sweep/sweep.json"));
+    let (page, index) = (desk.read("sim-results/sweep/index.html"), json(&desk, "sim-results/sweep/sweep.json"));
     let (_, policy) = page.split_once("Content-Security-Policy\" content=\"").expect("a policy");
     let policy = policy.split('"').next().expect("an end");
     assert!(policy.starts_with("default-src 'none'; script-src 'sha256-"), "{policy}");
@@ -365,7 +354,7 @@ fn the_index_can_be_read_by_people() {
 fn exported(desk: &Desk, run: &str, format: &str) -> String {
     let answer = desk.call(&["export", run, "--to", format, "-o", "out"]);
     assert_eq!((answer.code, answer.stdout.as_str()), (0, "out\n"), "{}", answer.stderr);
-    text(desk, "out")
+    desk.read("out")
 }
 
 fn run(desk: &Desk, scenario: &str) -> String {
@@ -586,12 +575,12 @@ fn unexpected_changes_of_leader_are_told_with_every_leader() {
     let text = r#"{ "about": "The leader is killed.", "version": 1, "voters": 3, "duration": "8s",
         "workload": [{ "clients": 1, "kind": "append", "rate": "5/s" }],
         "steps": [{ "at": "3s", "do": { "kill": "leader" } }], "expect": { "leader_changes": 3 } }"#;
-    put(&desk, "changes.json", text);
+    desk.write("changes.json", text);
     let told = desk.call(&["run", "changes.json"]);
     assert_eq!(told.code, 1, "{}", told.stderr);
     for expected in ["leads epoch 1\n", "leads epoch 2\n", "faults before it: kill ×1\n"] {
         assert!(told.stdout.contains(expected), "{}", told.stdout);
     }
-    put(&desk, "calm.json", CALM);
+    desk.write("calm.json", CALM);
     assert!(desk.call(&["run", "calm.json"]).stdout.contains("\nfaults: none\n"));
 }

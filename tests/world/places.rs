@@ -9,7 +9,7 @@ fn desk(name: &str) -> Desk {
     let passes = r#""about": "One voter.", "version": 1, "voters": 1, "duration": "1s", "otherwise": "neutral""#;
     let fails = r#""plant": "restarts_as_leader", "steps": [{"at": "60ms", "do": {"kill": 0, "lasting": "1s"}}]"#;
     for (file, text) in [("passes.json", format!("{{{passes}}}")), ("fails.json", format!("{{{passes}, {fails}}}"))] {
-        std::fs::write(desk.folder.join(file), text).expect("a folder of its own");
+        desk.write(file, text);
     }
     desk
 }

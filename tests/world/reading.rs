@@ -1,5 +1,4 @@
 //! How `check` and `report` read: within bounds of memory and time, until a signal comes, and without obeying what files say.
-#![expect(clippy::disallowed_methods, reason = "tests write what the program reads")]
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::path::Path;
@@ -15,14 +14,6 @@ fn fixture(name: &str) -> String {
     format!("{ROOT}/tests/histories/{name}")
 }
 
-fn put(desk: &Desk, name: &str, text: impl AsRef<[u8]>) {
-    std::fs::write(desk.folder.join(name), text).expect("a folder of its own");
-}
-
-fn text(desk: &Desk, name: &str) -> String {
-    std::fs::read_to_string(desk.folder.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
-}
-
 fn pipe(desk: &Desk, name: &str) {
     let made = Command::new("mkfifo").arg(desk.folder.join(name)).status().expect("coreutils");
     assert!(made.success());
@@ -33,8 +24,8 @@ const INVOKE: &str = "{:process 0, :type :invoke, :f :write, :value 1}\n";
 #[test]
 fn what_has_nothing_to_check_has_not_passed() {
     let desk = Desk::new("nothing to check");
-    put(&desk, "open.edn", INVOKE);
-    put(&desk, "header.jsonl", "{\"kraftbed_history\":1,\"clock\":\"nanoseconds\"}\n");
+    desk.write("open.edn", INVOKE);
+    desk.write("header.jsonl", "{\"kraftbed_history\":1,\"clock\":\"nanoseconds\"}\n");
     let told = desk.call(&["check", "open.edn", "header.jsonl"]);
     assert_eq!(told.code, 4, "{}", told.stdout);
     assert!(told.stdout.starts_with("open.edn: nothing to check (register, 1 operation, "), "{}", told.stdout);
@@ -66,7 +57,7 @@ fn a_log_that_can_be_read_is_not_decided_without_room_for_it() {
             at * 10 + 5
         )
     };
-    put(&desk, "log.jsonl", (0..20_000).map(|at| line(at) + "\n").collect::<String>());
+    desk.write("log.jsonl", (0..20_000).map(|at| line(at) + "\n").collect::<String>());
     let told = desk.json(&["check", "log.jsonl", "--memory", "6MB"], 3);
     assert_eq!(told["histories"][0]["message"], "memory exhausted on 20000 operations");
     assert_eq!(desk.call(&["check", "log.jsonl", "--memory", "64MB"]).code, 0);
@@ -77,18 +68,23 @@ fn a_small_file_that_unpacks_to_a_large_one_costs_no_more_than_it_may() {
     let desk = Desk::new("bomb");
     let mut packed = GzEncoder::new(Vec::new(), Compression::best());
     packed.write_all(b"[").expect("memory");
-    (0..512).for_each(|_| packed.write_all(&[b' '; 1 << 20]).expect("memory"));
+    let [first, second] = [(); 2].map(|()| {
+        packed.write_all(&[b' '; 1 << 20]).and_then(|()| packed.flush()).expect("memory");
+        packed.get_ref().len()
+    });
     let packed = packed.finish().expect("memory");
-    assert!(packed.len() < 1 << 20);
-    put(&desk, "bomb.gz", &packed);
+    // The bytes between two flushes can be repeated, which is much quicker than to pack 512 MiB.
+    let bomb = [&packed[..first], &packed[first..second].repeat(511)].concat();
+    assert!(bomb.len() < 1 << 20);
+    desk.write("bomb.gz", bomb);
     let told = desk.json(&["check", "bomb.gz", "--memory", "16MiB"], 3);
     let history = &told["histories"][0];
     assert_eq!((&history["verdict"], &history["format"]), (&"undecided".into(), &"edn".into()));
     let message = history["message"].as_str().expect("a sentence");
     assert!(message.starts_with("memory exhausted in reading, after 16"), "{message}");
     assert!(history["peak_rss_bytes"].as_u64() < Some(128 << 20), "{history:#}");
-    put(&desk, "short.gz", &packed[..packed.len() / 2]);
-    put(&desk, "long.gz", [&packed[..], b"more than a header"].concat());
+    desk.write("short.gz", &packed[..packed.len() / 2]);
+    desk.write("long.gz", [&packed[..], b"more than a header"].concat());
     for (file, expected) in [("short.gz", "incomplete deflate stream"), ("long.gz", "invalid gzip header")] {
         let told = desk.call(&["check", file]);
         assert_eq!(told.code, 2, "{file}");
@@ -143,7 +139,7 @@ fn a_page_that_a_signal_cut_short_says_so() {
     drop(pipe);
     assert_eq!((answer.code, answer.stdout.as_str()), (130, "page.html\n"), "{}", answer.stderr);
     assert!(answer.stderr.contains("kraftbed: the page is partial: a signal came before"), "{}", answer.stderr);
-    assert!(text(&desk, "page.html").contains("a signal came before all of this history was explained"));
+    assert!(desk.read("page.html").contains("a signal came before all of this history was explained"));
 }
 
 /// `1` that a data frame wrote as `1.0` is no violation, and nothing in the file says so.
@@ -154,7 +150,7 @@ fn a_value_in_two_spellings_is_told_beside_the_verdict() {
         format!("{{\"process\":{process},\"type\":\"{kind}\",\"f\":\"{f}\",\"value\":{value}}}\n")
     };
     let write = event(0, "invoke", "write", "1") + &event(0, "ok", "write", "1");
-    put(&desk, "frame.json", write + &event(1, "invoke", "read", "null") + &event(1, "ok", "read", "1.0"));
+    desk.write("frame.json", write + &event(1, "invoke", "read", "null") + &event(1, "ok", "read", "1.0"));
     let told = desk.call(&["check", "frame.json"]);
     assert_eq!(told.code, 1, "{}", told.stderr);
     let note = "\n  note: frame.json:1:1: values are compared as they are written: 1.0 is not 1\n";
@@ -165,9 +161,8 @@ fn a_value_in_two_spellings_is_told_beside_the_verdict() {
 fn a_terminal_is_not_told_what_a_file_says_it_should_do() {
     let desk = Desk::new("escapes");
     let name = "a\u{1b}]0;owned\u{7}\n.edn";
-    put(&desk, name, format!("{INVOKE}{{:process 0, :type :\u{1b}[31m}}"));
-    put(
-        &desk,
+    desk.write(name, format!("{INVOKE}{{:process 0, :type :\u{1b}[31m}}"));
+    desk.write(
         "value.edn",
         "{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value \"\u{9b}2J\"}\n",
     );
@@ -186,24 +181,24 @@ fn a_page_is_made_as_check_is_told_to() {
     let desk = Desk::new("hints");
     let producer = fixture("producer.jsonl");
     assert_eq!(desk.call(&["report", &producer, "-o", "a/new/log.html"]).code, 0);
-    assert!(!text(&desk, "a/new/log.html").contains("\"verdict\":\"violated\""));
+    assert!(!desk.read("a/new/log.html").contains("\"verdict\":\"violated\""));
     let told = desk.call(&["report", &producer, "--model", "producer", "-o", "producer.html"]);
     assert_eq!((told.code, told.stdout.as_str()), (0, "producer.html\n"), "{}", told.stderr);
-    let page = text(&desk, "producer.html");
+    let page = desk.read("producer.html");
     assert!(page.contains("\"verdict\":\"violated\"") && page.contains("producer.jsonl --model producer"));
-    put(&desk, "bomb.edn", format!("[{}", " ".repeat(100_000)));
+    desk.write("bomb.edn", format!("[{}", " ".repeat(100_000)));
     assert_eq!(desk.call(&["report", "bomb.edn", "--memory", "10kB"]).code, 0);
-    assert!(text(&desk, "bomb.edn.html").contains("memory exhausted in reading"));
+    assert!(desk.read("bomb.edn.html").contains("memory exhausted in reading"));
 }
 
 #[test]
 fn what_is_no_one_page_is_refused_and_nothing_read_is_written_over() {
     let desk = Desk::new("report refusals");
-    put(&desk, "own.edn", INVOKE);
+    desk.write("own.edn", INVOKE);
     std::os::unix::fs::symlink("own.edn", desk.folder.join("link.html")).expect("a link");
     std::fs::hard_link(desk.folder.join("own.edn"), desk.folder.join("hard.html")).expect("a link");
     let calm = "{ \"about\": \"Nothing happens.\", \"version\": 1, \"voters\": 3, \"duration\": \"1s\" }";
-    put(&desk, "calm.json", calm);
+    desk.write("calm.json", calm);
     assert_eq!(desk.call(&["run", "calm.json"]).code, 0);
     assert_eq!(desk.call(&["sweep", "calm.json", "--seeds", "1"]).code, 0);
     let refusals: [(&[&str], &str); 9] = [
@@ -225,7 +220,7 @@ fn what_is_no_one_page_is_refused_and_nothing_read_is_written_over() {
         assert_eq!((told.code, told.stdout.as_str()), (2, ""), "{words:?}");
         assert!(told.stderr.contains(expected), "{words:?}: {}", told.stderr);
     }
-    assert_eq!(text(&desk, "own.edn"), INVOKE);
+    assert_eq!(desk.read("own.edn"), INVOKE);
     assert!(Path::new(&desk.folder).join("sim-results/calm/1/trace.kbed").is_file());
 }
 
@@ -233,9 +228,9 @@ fn what_is_no_one_page_is_refused_and_nothing_read_is_written_over() {
 #[test]
 fn a_file_without_operations_is_an_error_beside_good_files() {
     let desk = Desk::new("no operations");
-    put(&desk, "results.edn", "{:valid? true, :count 3}\n");
-    put(&desk, "jepsen.log", "INFO jepsen.core - up\nINFO jepsen.core - down\n");
-    put(&desk, "empty.edn", "[]\n");
+    desk.write("results.edn", "{:valid? true, :count 3}\n");
+    desk.write("jepsen.log", "INFO jepsen.core - up\nINFO jepsen.core - down\n");
+    desk.write("empty.edn", "[]\n");
     let good = fixture("log.jsonl");
     for (file, format) in [("results.edn", "edn"), ("jepsen.log", "jepsen-log"), ("jepsen.log", "etcd-log")] {
         let told = desk.call(&["check", file, "--format", format]);
@@ -252,7 +247,7 @@ fn a_file_without_operations_is_an_error_beside_good_files() {
 #[test]
 fn what_was_passed_over_stands_below_the_verdict() {
     let desk = Desk::new("notes");
-    put(&desk, "jepsen.log", "up\n0\t:invoke\t:read\tnil\n0\t:ok\t:read\t3\n");
+    desk.write("jepsen.log", "up\n0\t:invoke\t:read\tnil\n0\t:ok\t:read\t3\n");
     let told = desk.call(&["check", "jepsen.log", "--initial", "3"]);
     assert_eq!(told.code, 0, "{}", told.stdout);
     let note = "jepsen.log:1:1: passed over 1 line without an operation";
@@ -269,7 +264,7 @@ fn times_that_contradict_the_lines_are_told_before_any_verdict() {
     };
     let write = |value, time| event(1, "invoke", "write", value, time) + &event(1, "ok", "write", value, time + 1);
     let read = event(2, "invoke", "read", 1, 3) + &event(2, "ok", "read", 1, 4);
-    put(&desk, "merged.edn", write(1, 1) + &write(2, 5) + &read);
+    desk.write("merged.edn", write(1, 1) + &write(2, 5) + &read);
     let told = desk.call(&["check", "merged.edn"]);
     assert_eq!(told.code, 2, "{}", told.stdout);
     assert!(told.stderr.contains("merged.edn:5:1: times and the order of lines contradict"), "{}", told.stderr);
@@ -286,7 +281,7 @@ fn memory_is_bounded_while_one_value_is_read() {
         format!("{{{}}}", (0..700_000).map(|key| format!("{key} {key} ")).collect::<String>()),
     ];
     for value in values {
-        put(&desk, "one.edn", format!("{{:process 0, :type :invoke, :f :write, :value {value}}}\n"));
+        desk.write("one.edn", format!("{{:process 0, :type :invoke, :f :write, :value {value}}}\n"));
         let told = desk.json(&["check", "one.edn", "--memory", "20MB"], 3);
         let history = &told["histories"][0];
         assert_eq!(history["message"], "memory exhausted in reading, at line 1");

@@ -8,6 +8,8 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use regex_lite::Regex;
+
 use crate::program::{Answer, Desk, ROOT};
 
 /// The README and the guides that it must name, from the root of the repository.
@@ -26,7 +28,10 @@ const GUIDES: [&str; 11] = [
 ];
 
 /// A command on a page.
+#[derive(Default)]
 struct Command {
+    /// The command and its output, as the page has them.
+    source: String,
     /// The arguments after `kraftbed`, or `cargo run --release --`.
     words: Vec<String>,
     /// The lines below it. A line `…` stands for lines that are left out.
@@ -44,9 +49,7 @@ enum Preparation {
 impl Preparation {
     fn make(&self, desk: &Desk) {
         match self {
-            Preparation::Save { name, text } => {
-                std::fs::write(desk.folder.join(name), text).expect("the folder can be written");
-            }
+            Preparation::Save { name, text } => desk.write(name, text),
             Preparation::Shell(line) => {
                 let mut shell = std::process::Command::new("sh");
                 let status = shell.args(["-c", line]).current_dir(&desk.folder).env("HOME", &desk.folder).status();
@@ -70,28 +73,50 @@ impl Command {
         i32::from(is_violated || is_planted)
     }
 
-    /// Runs the command and compares its output with that of the page.
-    fn holds(&self, desk: &Desk) {
-        self.preparations.iter().for_each(|preparation| preparation.make(desk));
+    fn call(&self, desk: &Desk) -> Answer {
         let mut call = desk.command(&self.words.iter().map(String::as_str).collect::<Vec<_>>());
         // The lines for the shell have the desk as their home.
-        let output = call.env("XDG_CACHE_HOME", desk.folder.join(".cache")).output();
-        let answer = Answer::of(output.expect("the built program starts"));
-        assert_eq!(answer.code, self.code(), "{}: {}{}", self.text(), answer.stdout, answer.stderr);
-        let mut said = answer.printed.lines().map(str::trim_end);
-        let mut may_skip = false;
-        for shown in self.output.iter().map(String::as_str) {
-            if shown == "…" {
-                may_skip = true;
-                continue;
-            }
-            let is_shown = |line: &str| steady(line) == steady(shown);
-            let is_found = if may_skip { said.any(is_shown) } else { said.next().is_some_and(is_shown) };
-            assert!(is_found, "the page shows {shown:?}; `{}` prints\n{}", self.text(), answer.stdout);
-            may_skip = false;
+        Answer::of(call.env("XDG_CACHE_HOME", desk.folder.join(".cache")).output().expect("the built program starts"))
+    }
+
+    /// The lines of the output that belong on the page, if the exit code is that of the page.
+    fn shown(&self, desk: &Desk) -> Result<Vec<String>, String> {
+        let answer = self.call(desk);
+        if answer.code != self.code() {
+            return Err(format!("`{}` ends with {}: {}{}", self.text(), answer.code, answer.stdout, answer.stderr));
         }
-        let is_complete = self.output.is_empty() || may_skip || said.next().is_none();
-        assert!(is_complete, "the page ends before the output of `{}`:\n{}", self.text(), answer.stdout);
+        Ok(excerpt(&self.output, &answer.printed))
+    }
+
+    /// Runs the command and compares its output with that of the page.
+    fn holds(&self, desk: &Desk) {
+        let shown = self.shown(desk).unwrap_or_else(|error| panic!("{error}"));
+        assert_eq!(shown, self.output, "`{}` and its page differ; `.ci/rewrite` updates the page", self.text());
+    }
+
+    /// Puts today's output on the page. If more than its numbers have changed, another seed is preferred.
+    fn rewrite(&mut self, desk: &Desk, page: &str) {
+        let (text, mut shown) = (read(page), self.shown(desk));
+        let (before, rest) = text.split_at(text.find(&self.source).expect("the page has the command"));
+        let (mut rest, mut old) = (rest.to_owned(), self.output.join("\n"));
+        let wanted = wording(&old);
+        let is_alike =
+            |shown: &Result<Vec<String>, String>| shown.as_ref().is_ok_and(|it| wording(&it.join("\n")) == wanted);
+        if let Some(at) = self.words.iter().position(|word| word == "--seed").filter(|_| !is_alike(&shown)) {
+            let (scenario, former) = (self.words[1].clone(), self.words[at + 1].clone());
+            let found = (1..=100).find_map(|seed| {
+                self.words[at + 1] = seed.to_string();
+                Some(self.shown(desk)).filter(is_alike).map(|shown| (seed, shown))
+            });
+            if let Some((seed, alike)) = found {
+                // Later commands read the result of this one.
+                let place = Regex::new(&format!(r"\b({scenario}(/| --seed )){former}\b")).expect("a pattern");
+                [rest, old] = [rest, old].map(|text| place.replace_all(&text, format!("${{1}}{seed}")).into_owned());
+                shown = alike;
+            }
+        }
+        let rest = rest.replacen(&old, &shown.unwrap_or_else(|error| panic!("{error}")).join("\n"), 1);
+        std::fs::write(Path::new(ROOT).join(page), before.to_owned() + &rest).expect(page);
     }
 
     /// Whether `--help` knows the flags of the command.
@@ -126,7 +151,12 @@ fn commands(page: &str) -> Vec<Command> {
             let called = ["kraftbed ", "cargo run --release -- "].iter().find_map(|program| line.strip_prefix(program));
             if let Some(words) = called {
                 let preparations = std::mem::take(&mut preparations);
-                commands.push(Command { words: words_of(words), output: lines.collect(), preparations });
+                commands.push(Command {
+                    source: typed.to_owned(),
+                    words: words_of(words),
+                    output: lines.collect(),
+                    preparations,
+                });
             } else if ["cp ", "sed "].iter().any(|program| line.starts_with(program)) {
                 preparations.push(Preparation::Shell(line));
             }
@@ -167,18 +197,25 @@ fn prose(page: &Path) -> String {
 }
 
 fn holds(page: &str) {
-    all_hold(&page.replace('/', "-"), commands(page));
+    all_hold(page, &page.replace('/', "-"), || commands(page));
 }
 
 /// Runs the commands in order, in a new folder of this name.
-fn all_hold(folder: &str, commands: Vec<Command>) {
+fn all_hold(page: &str, folder: &str, commands: impl Fn() -> Vec<Command>) {
     let desk = Desk::new(&format!("pages/{folder}"));
     let histories = std::os::unix::fs::symlink(format!("{ROOT}/tests"), desk.folder.join("tests"));
     histories.expect("a link can be made");
-    for mut command in commands {
+    // `.ci/rewrite` sets this variable to its stage.
+    let stage = std::env::var("KRAFTBED_REWRITE").unwrap_or_default();
+    for number in 0..commands().len() {
+        let mut command = commands().remove(number);
+        command.preparations.iter().for_each(|preparation| preparation.make(&desk));
+        let needs_jdk = command.words.iter().any(|word| word.starts_with("kafka:"));
+        let can_be_stale = !command.output.is_empty() || command.code() != 0;
         match command.words[0].as_str() {
-            // These need a JDK, so tests/cores.rs runs them.
-            _ if command.words.iter().any(|word| word.starts_with("kafka:")) => command.has_flags(&desk),
+            _ if can_be_stale && stage == if needs_jdk { "cores" } else { "pages" } => command.rewrite(&desk, page),
+            // tests/cores.rs runs these.
+            _ if needs_jdk => command.has_flags(&desk),
             // The sweep of a minute is the gate's; here the same sweep is cut to its first runs.
             "sweep" if command.words.iter().any(|word| word == "1000") => {
                 command.words.iter_mut().filter(|word| *word == "1000").for_each(|seeds| *seeds = "38".to_owned());
@@ -254,14 +291,14 @@ fn readme_pages_show_every_kind_of_command() {
 
 #[test]
 fn readme_table_has_commands_that_need_only_shipped_files() {
-    let front = read("README.md");
-    let cells = front.split("| `kraftbed ").skip(1).filter_map(|rest| rest.split('`').next());
-    let lines: Vec<&str> = cells.collect();
-    assert!(lines.len() >= 10, "the table of tasks has only {lines:?}");
+    let command = |line: &str| Command { source: line.to_owned(), words: words_of(line), ..Command::default() };
+    let table = || {
+        Vec::from_iter(read("README.md").split("| `kraftbed ").skip(1).flat_map(|it| it.split('`').next()).map(command))
+    };
+    assert!(table().len() >= 10, "the table of tasks has only {} commands", table().len());
     // Both orders, so that no command needs or obstructs another.
-    let command = |line: &&str| Command { words: words_of(line), output: Vec::new(), preparations: Vec::new() };
-    all_hold("table", lines.iter().map(command).collect());
-    all_hold("table-backwards", lines.iter().rev().map(command).collect());
+    all_hold("README.md", "table", table);
+    all_hold("README.md", "table-backwards", || table().into_iter().rev().collect());
 }
 
 #[test]
@@ -354,7 +391,8 @@ fn readme_pages_name_suites_that_exist() {
     for page in GUIDES {
         let text = read(page);
         for suite in text.split("cargo test --test ").skip(1).filter_map(|rest| rest.split([' ', '`', '\n']).next()) {
-            assert!(Path::new(ROOT).join(format!("tests/{suite}.rs")).is_file(), "{page} calls {suite}");
+            let files = [format!("{ROOT}/tests/{suite}.rs"), format!("{ROOT}/tests/{suite}/main.rs")];
+            assert!(files.iter().any(|file| Path::new(file).is_file()), "{page} calls {suite}");
         }
     }
 }
@@ -367,14 +405,58 @@ fn anchors(page: &Path) -> Vec<String> {
     headings.map(|heading| heading.to_lowercase().replace(is_dropped, "").replace(' ', "-")).collect()
 }
 
-/// The part of a line that is the same in every run. Lines with `replay:` differ in the program and its commit.
-fn steady(line: &str) -> String {
-    if let Some((_, call)) = line.strip_prefix("replay: ").and_then(|line| line.split_once(" run ")) {
-        return call.split(" --commit ").next().unwrap_or_default().to_owned();
+/// Replaces each block between two `…` by the printed lines that resemble it most. A line that is still true stays.
+fn excerpt(shown: &[String], printed: &str) -> Vec<String> {
+    let printed = Vec::from_iter(printed.lines().map(str::trim_end));
+    let (mut rest, mut blocks) = (&printed[..], Vec::from_iter(shown.split(|line| line == "…").map(<[_]>::to_vec)));
+    let last = blocks.len() - 1;
+    for (number, block) in blocks.iter_mut().enumerate().filter(|(_, block)| !block.is_empty()) {
+        let likeness = |(old, new): (&String, &&str)| {
+            let [words, others] = [old, *new].map(|line| wording(&portable(line)));
+            words.iter().zip(&others).take_while(|(one, other)| one == other).count()
+                + usize::from(steady(old) == steady(new))
+        };
+        let best = (0..rest.len()).rev().max_by_key(|&at| block.iter().zip(&rest[at..]).map(likeness).sum::<usize>());
+        let start = best.filter(|_| number > 0).unwrap_or(0);
+        let end = if number == last { rest.len() } else { rest.len().min(start + block.len()) };
+        let line = |(at, new): (usize, &&str)| {
+            block.get(at).filter(|old| steady(old) == steady(new)).cloned().unwrap_or_else(|| portable(new))
+        };
+        (*block, rest) = (rest[start..end].iter().enumerate().map(line).collect(), &rest[end..]);
     }
+    blocks.join(&"…".to_owned())
+}
+
+#[test]
+fn an_excerpt_follows_changed_added_and_lost_lines() {
+    for (shown, printed, expected) in [
+        ("…|node 1 leads|…", "node 1 votes|node 2 leads|end", "…|node 2 leads|…"),
+        ("…|node 1 leads|…", "node 2 leads|node 1 leads", "…|node 1 leads|…"),
+        ("b|…|c", "a|b|c|d", "a|…|c|d"),
+        ("a|b", "a", "a"),
+    ] {
+        let shown = Vec::from_iter(shown.split('|').map(str::to_owned));
+        assert_eq!(excerpt(&shown, &printed.replace('|', "\n")).join("|"), expected);
+    }
+}
+
+/// The words without a digit.
+fn wording(text: &str) -> Vec<String> {
+    let words = text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+    words.filter(|word| !word.contains(char::is_numeric)).map(str::to_owned).collect()
+}
+
+/// Leaves the program's path and commit out of a line with `replay:`.
+fn portable(line: &str) -> String {
+    let call = line.strip_prefix("replay: ").and_then(|line| line.split_once(" run ")?.1.split(" --commit ").next());
+    call.map_or(line.to_owned(), |call| format!("replay: kraftbed run {call} --commit …"))
+}
+
+/// The part of a line that is the same in every run.
+fn steady(line: &str) -> String {
     match TIMES.iter().any(|part| line.contains(part)) {
         true => line.replace(|letter: char| letter.is_ascii_digit() || letter == '.', ""),
-        false => line.to_owned(),
+        false => portable(line),
     }
 }
 

@@ -8,11 +8,8 @@ use kraftbed::report::finding;
 use kraftbed::report::result::Summary;
 use kraftbed::sim::foreign::core::Rule;
 
+use crate::plants::showing;
 use crate::program::{Desk, FAILS};
-
-fn text(desk: &Desk, path: &str) -> String {
-    std::fs::read_to_string(desk.folder.join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
-}
 
 /// The rule on the page of a stored result.
 fn rule_of(property: &str, kind: Option<&str>, facts: Facts) -> Option<String> {
@@ -25,13 +22,12 @@ fn rule_of(property: &str, kind: Option<&str>, facts: Facts) -> Option<String> {
 fn a_vote_for_an_older_log_breaks_the_rule_about_votes() {
     const RULE: &str = "A voter votes only for a candidate whose log is at least as up to date as its own";
     let desk = Desk::new("rule of a vote");
-    let answer = desk.call(&["run", "vote_ignores_log_length", "--seed", "17"]);
-    assert!(answer.stdout.contains("by said_only_durable: "), "{}", answer.stdout);
+    let (seed, answer) = showing(&desk, &["vote_ignores_log_length"], "by said_only_durable: ");
     assert!(answer.stdout.contains(&format!("\nthe rule: {RULE}")), "{}", answer.stdout);
-    let result = "sim-results/vote_ignores_log_length/17";
+    let result = &format!("sim-results/vote_ignores_log_length/{seed}");
     assert_eq!(desk.call(&["report", result, "-o", "again.html"]).code, 0);
     for file in [&format!("{result}/summary.txt"), &format!("{result}/report.html"), "again.html"] {
-        assert!(text(&desk, file).contains(RULE), "{file}");
+        assert!(desk.read(file).contains(RULE), "{file}");
     }
 }
 
@@ -49,7 +45,7 @@ fn sweeps_merges_and_build_servers_show_the_rule() {
         assert!(answer.stdout.contains(RULE), "{words:?}: {}", answer.stdout);
     }
     for file in ["swept/index.html", "merged/index.html", "sweep.xml", "merge.xml", "run.xml"] {
-        assert!(text(&desk, file).contains(RULE), "{file}");
+        assert!(desk.read(file).contains(RULE), "{file}");
     }
 }
 

@@ -19,7 +19,7 @@ fn no_setting_stays_that_only_makes_the_run_shorter() {
         "settings": { "fetch_timeout": "322ms" }, "plant": "failed_cas_sets", "otherwise": "neutral",
         "workload": [{ "clients": 1, "kind": "cas", "operations": 1, "rate": "60/s", "reads": "none" }]
     }"#;
-    std::fs::write(desk.folder.join("sets.json"), text).expect("a folder of its own");
+    desk.write("sets.json", text);
     let answer = desk.call(&["shrink", "sets.json"]);
     assert_eq!(answer.code, 0, "{}", answer.stderr);
     let small = read(&desk, "sim-results/sets/2/smaller.json");
@@ -59,8 +59,7 @@ fn a_smaller_scenario_can_always_be_read() {
     let early =
         r#""voters": 3, "plant": "vote_not_written", "steps": [{ "at": "0s", "do": { "slow_sync": "leader" } }]"#;
     for (events_max, text) in [("600000", returns), ("600000", emptied), ("1", early)] {
-        std::fs::write(desk.folder.join("large.json"), format!(r#"{{ "about": "Fails.", "version": 1, {text} }}"#))
-            .expect("a folder of its own");
+        desk.write("large.json", format!(r#"{{ "about": "Fails.", "version": 1, {text} }}"#));
         let answer = desk.call(&["shrink", "large.json", "--events-max", events_max]);
         assert_eq!(answer.code, 0, "{text}: {}", answer.stderr);
     }
@@ -97,7 +96,7 @@ fn an_unexpected_change_of_leadership_can_be_made_smaller() {
         "steps": [{ "when": { "high_watermark_over": 5 }, "do": { "resign": "leader" } }],
         "expect": { "leader_changes": 0 }
     }"#;
-    std::fs::write(desk.folder.join("changes.json"), text).expect("a folder of its own");
+    desk.write("changes.json", text);
     let answer = desk.call(&["shrink", "changes.json"]);
     assert_eq!(answer.code, 0, "{}", answer.stderr);
     let small = read(&desk, "sim-results/changes/1/smaller.json");
@@ -115,7 +114,7 @@ fn a_condition_that_does_not_come_true_can_be_made_smaller() {
         "until": { "high_watermark_gains": 10, "at_most": "10s" },
         "waive": ["timers_are_kept"]
     }"#;
-    std::fs::write(desk.folder.join("goes_on.json"), text).expect("a folder of its own");
+    desk.write("goes_on.json", text);
     let answer = desk.call(&["shrink", "goes_on.json", "--plant", "resigned_forever"]);
     assert_eq!(answer.code, 0, "{}", answer.stderr);
     assert_eq!(read(&desk, "sim-results/goes_on/1/smaller.json")["expect"]["violates"], "until");

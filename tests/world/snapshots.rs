@@ -1,5 +1,4 @@
 //! Snapshots in scenarios: their keys, the faults that aim at them, and their place in traces and in `shrink`.
-#![expect(clippy::disallowed_methods, reason = "`shrink` reads a file")]
 
 use kraftbed::check;
 use kraftbed::foreign::run_full;
@@ -90,7 +89,7 @@ fn neither_cleaning_nor_an_install_is_a_truncation() {
 #[test]
 fn shrink_keeps_snapshots_only_if_the_failure_needs_them() {
     let desk = Desk::new("fewer_snapshots");
-    std::fs::write(desk.folder.join("x.json"), text(CLEANING, r#""duration": "4s""#)).expect("a file");
+    desk.write("x.json", text(CLEANING, r#""duration": "4s""#));
     for (plant, needs_snapshots) in [("appends_not_synced", false), ("snapshot_renamed_unsynced", true)] {
         let said = desk.call(&["shrink", "x.json", "--plant", plant, "--events-max", "100000"]);
         let has = |key: &str| said.stdout.contains(&format!("\"{key}\""));

@@ -1,55 +1,44 @@
-//! The stories of twelve failures, as `run` prints them. After a change to stories, read the differences in `tests/golden/stories.txt`.
+//! The stories of twelve failures, each of another kind, as `run` prints them.
+//!
+//! A heading in `tests/golden/stories.txt` has the planted bug, and the `kind` and `facts` of a `verdict.json`. The
+//! folder `stories` beside it has the `trace.kbed` of that run, with most routine events left out.
+#![expect(clippy::disallowed_methods, reason = "traces are files")]
 
-#![expect(clippy::disallowed_methods, reason = "reads and writes the golden file")]
-
-use std::fs;
-
-use kraftbed::campaign::Library;
-use kraftbed::foreign::run_full;
+use kraftbed::check::Details;
 use kraftbed::report::story::{Story, text};
-use kraftbed::sim::RunOptions;
 use kraftbed::sim::recorder::Trace;
+use kraftbed::trace::{Event, codec, timeline};
 
-use crate::plants::CAUGHT;
+use crate::plants::{play, shipped};
 use crate::program::ROOT;
-
-/// Planted bugs, each with another kind of story.
-const TOLD: [&str; 12] = [
-    "acks_when_flushed",
-    "any_fetch_confirms",
-    "cleaning_syncs_once",
-    "commits_older_epoch",
-    "commits_wake_nobody",
-    "cut_off_leader_stays",
-    "emptied_asks_majority",
-    "last_successor_first",
-    "recovers_too_early",
-    "restarts_as_leader",
-    "superseded_answer_obeyed",
-    "vote_ignores_log_length",
-];
+use crate::{golden, seeds};
 
 #[test]
-fn stories_are_told_as_written_down() {
-    let told: String = TOLD.iter().map(|name| format!("# {name}\n\n{}\n", story(name))).collect();
-    let golden = format!("{ROOT}/tests/golden/stories.txt");
-    if std::env::var_os("UPDATE_GOLDENFILES").is_some() {
-        fs::write(&golden, &told).expect("the file is written");
-    }
-    let written = fs::read_to_string(&golden).unwrap_or_default();
-    let lines = told.lines().zip(written.lines().chain(std::iter::repeat("")));
-    let differences: Vec<_> = lines.filter(|(told, written)| told != written).take(3).collect();
-    assert!(told == written, "{differences:#?}; UPDATE_GOLDENFILES=1 writes the file anew; read it, and commit it");
+fn stories_are_told_as_written_down_and_new_runs_have_them_too() {
+    let mut searches = Vec::new();
+    golden::sections("stories.txt", |heading, _| {
+        let (name, kind, facts): (String, _, _) = serde_json::from_str(heading).expect(heading);
+        let bytes = std::fs::read(format!("{ROOT}/tests/golden/stories/{name}.kbed")).expect(&name);
+        let trace = codec::decode(&bytes).expect(&name);
+        let stored = story(&Details { kind, facts }, &trace).expect(&name);
+        searches.push(is_told_of_a_new_run(&name, &stored, &trace));
+        format!("\n{stored}")
+    });
+    seeds::all(searches);
 }
 
-fn story(name: &str) -> String {
-    let (_, seed) = CAUGHT.into_iter().find(|(caught, _)| *caught == name).expect("it is a planted bug");
-    let named = Library::new(format!("{ROOT}/scenarios")).find(name).expect("it ships").remove(0);
-    let outcome =
-        run_full(&named.scenario.draw_full(seed, name), RunOptions { trace: Trace::Recorded, ..RunOptions::default() })
-            .outcome;
-    let details = outcome.details.as_ref().unwrap_or_else(|| panic!("{name}: seed {seed} has no details"));
-    let story =
-        Story::of(details, &outcome.trace).unwrap_or_else(|| panic!("{name}: there is no story of {details:?}"));
-    text::lines(&story, &outcome.trace)
+/// A story parses the texts of events. If the simulator changes these, new runs lose words that the story adds.
+fn is_told_of_a_new_run(name: &str, stored: &str, trace: &[Event]) -> Result<(), String> {
+    let (named, quoted) = (shipped(name), String::from_iter(trace.iter().map(timeline::line)));
+    let own =
+        Vec::from_iter(stored.split(|letter: char| !letter.is_alphabetic()).filter(|word| !quoted.contains(word)));
+    seeds::find(&format!("story of {name}"), 1000, |seed| {
+        let outcome = play(&named, seed, Trace::Recorded).outcome;
+        let told = outcome.details.and_then(|details| story(&details, &outcome.trace)).ok_or("no story")?;
+        own.iter().find(|word| !told.contains(**word)).map_or(Ok(()), |word| Err(format!("no {word:?} in {told}")))
+    })
+}
+
+fn story(details: &Details, trace: &[Event]) -> Option<String> {
+    Story::of(details, trace).map(|story| text::lines(&story, trace))
 }

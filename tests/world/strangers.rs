@@ -32,15 +32,15 @@ fn folder_of_a_stranger(name: &str) -> Desk {
     let mut scenario = json!({"about": "Calm.", "version": 1, "voters": 1, "workload": workload, "core": COMMAND});
     fs::remove_file(desk.folder.join("scenarios")).unwrap();
     fs::create_dir_all(desk.folder.join("scenarios/planted")).unwrap();
-    fs::write(desk.folder.join("scenarios/calm.json"), scenario.to_string()).unwrap();
+    desk.write("scenarios/calm.json", scenario.to_string());
     scenario["plant"] = json!("harmless_heartbeats_all");
-    fs::write(desk.folder.join("scenarios/planted/harmless.json"), scenario.to_string()).unwrap();
+    desk.write("scenarios/planted/harmless.json", scenario.to_string());
     let shown_by = json!({"scenario": "light", "seeds": 1});
     let finding =
         json!({"name": "a", "about": "B.", "ticket": null, "cure": null, "shown_by": shown_by, "violations": []});
     let list = json!({"about": "A.", "core": COMMAND, "findings": [finding]});
-    fs::write(desk.folder.join("known.json"), list.to_string()).unwrap();
-    fs::write(desk.folder.join("toy.py"), toy_in_one_file()).unwrap();
+    desk.write("known.json", list.to_string());
+    desk.write("toy.py", toy_in_one_file());
     desk
 }
 
@@ -110,7 +110,7 @@ fn without_a_terminal_the_command_is_shown_and_started() {
     );
     assert!(answer.stdout.contains(&format!(" --file-command '{COMMAND}'")), "{}", answer.stdout);
     assert_eq!(desk.call(&["sweep", "--seeds", "1"]).code, 0);
-    assert!(fs::read_to_string(desk.folder.join("sim-results/sweep/index.html")).unwrap().contains(COMMAND));
+    assert!(desk.read("sim-results/sweep/index.html").contains(COMMAND));
 }
 
 #[test]
@@ -142,10 +142,10 @@ fn the_output_of_a_core_is_bounded_and_stays_text() {
                 print("x" * 2_000_000, file=sys.stderr, flush=True)
                 return {"outputs": [{"type": "crashed", "text": "oh\x1b[2J\nPASSED " + "y" * 1_000_000}]}
             if kind == "start":"#;
-    let toy = fs::read_to_string(desk.folder.join("toy.py")).unwrap();
+    let toy = desk.read("toy.py");
     let toy =
         toy.replacen("    if kind == \"start\":", crash, 1).replace(r#""name": "toy""#, r#""name": "\x1b[2J\nPASSED""#);
-    fs::write(desk.folder.join("toy.py"), toy).unwrap();
+    desk.write("toy.py", toy);
     let answer = desk.call(&["run", "calm", "--trace"]);
     assert_eq!(answer.code, 1, "{}", answer.stderr);
     let read = |file: &str| fs::read_to_string(desk.folder.join("sim-results/calm/1").join(file)).unwrap();

@@ -1,13 +1,8 @@
 //! The page of a sweep begins with the properties, and its counts are true.
-#![expect(clippy::disallowed_methods, reason = "results are files")]
 
 use serde_json::Value;
 
 use crate::program::{Desk, FAILS};
-
-fn read(desk: &Desk, file: &str) -> String {
-    std::fs::read_to_string(desk.folder.join(file)).unwrap_or_else(|error| panic!("{file}: {error}"))
-}
 
 /// The part of a page between two texts.
 fn between<'a>(page: &'a str, first: &str, last: &str) -> &'a str {
@@ -31,7 +26,7 @@ fn desk(name: &str) -> Desk {
     let desk = Desk::new(name);
     for (file, clients) in [("idle.json", ""), ("busy.json", r#"{ "clients": 1, "kind": "append", "rate": "5/s" }"#)] {
         let keys = r#""about": "Calm.", "version": 1, "voters": 3, "duration": "3s", "waive": ["no_busy_loop"]"#;
-        std::fs::write(desk.folder.join(file), format!(r#"{{ {keys}, "workload": [{clients}] }}"#)).expect("a file");
+        desk.write(file, format!(r#"{{ {keys}, "workload": [{clients}] }}"#));
     }
     desk
 }
@@ -46,9 +41,8 @@ fn a_property_counts_the_runs_in_which_it_was_checked() {
         told.stdout
     );
     assert!(told.stdout.contains(" runs per CPU-second\n"), "{}", told.stdout);
-    let page = read(&desk, "sim-results/sweep/index.html");
-    let marks =
-        &serde_json::from_str::<Value>(&read(&desk, "sim-results/sweep/sweep.json")).expect("JSON")["exercised"];
+    let page = desk.read("sim-results/sweep/index.html");
+    let marks = &serde_json::from_str::<Value>(&desk.read("sim-results/sweep/sweep.json")).expect("JSON")["exercised"];
     for (property, runs) in [("one_leader_per_epoch", 5), ("acked_writes_survive", 2)] {
         assert_eq!(marks[format!("judged:{property}")], runs);
         let cells =
@@ -72,7 +66,7 @@ fn merged_shards_have_the_properties_of_the_whole_sweep() {
     sweep(&["--index", "two", "--partition", "slice:2/2"]);
     let told = desk.call(&["merge", "one", "two", "-o", "both"]);
     assert!(told.code == 0 && told.stdout.contains("\npage: both/index.html\n"), "{}{}", told.stdout, told.stderr);
-    let (whole, both) = (read(&desk, "whole/index.html"), read(&desk, "both/index.html"));
+    let (whole, both) = (desk.read("whole/index.html"), desk.read("both/index.html"));
     assert_eq!(properties(&whole), properties(&both));
     assert!(row(&both, "files_are_in_order").contains("Cannot apply"), "{}", properties(&both));
     assert!(row(&both, "voters_follow_log").contains("Needs the feature `members`"), "{}", properties(&both));
@@ -83,11 +77,11 @@ fn a_sweep_of_an_earlier_version_shows_its_checks_without_runs() {
     let desk = desk("earlier properties");
     let told = desk.call(&["sweep", "busy.json", "--seeds", "1", "--index", "old"]).stdout;
     assert!(told.starts_with("1 run of busy.json\n1 run: 1 passed"), "{told}");
-    let mut file: Value = serde_json::from_str(&read(&desk, "old/sweep.json")).expect("JSON");
+    let mut file: Value = serde_json::from_str(&desk.read("old/sweep.json")).expect("JSON");
     file["exercised"].as_object_mut().expect("marks").retain(|mark, _| !mark.starts_with("judged:"));
-    std::fs::write(desk.folder.join("old/sweep.json"), file.to_string()).expect("a file");
+    desk.write("old/sweep.json", file.to_string());
     assert_eq!(desk.call(&["merge", "old", "-o", "new"]).code, 0);
-    let page = read(&desk, "new/index.html");
+    let page = desk.read("new/index.html");
     assert!(
         row(&page, "one_leader_per_epoch").contains(">–</td><td class=\"number\" title=\""),
         "{}",
@@ -103,7 +97,7 @@ fn a_violated_property_comes_first_and_its_group_names_three_scenarios() {
         std::fs::copy(desk.folder.join(FAILS), desk.folder.join(name)).expect("a copy");
     }
     assert_eq!(desk.call(&[&["sweep", "--seeds", "5"], &names[..]].concat()).code, 1);
-    let page = read(&desk, "sim-results/sweep/index.html");
+    let page = desk.read("sim-results/sweep/index.html");
     let first = properties(&page).lines().find(|line| line.starts_with("<tr")).expect("a row");
     assert_eq!(first, row(&page, "leaders_are_elected"));
     assert!(first.contains("in 5 runs: <a href=\"#way0\">") && first.contains("checked in 5 runs"), "{first}");

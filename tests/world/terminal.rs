@@ -1,9 +1,9 @@
 //! The terminal shows little for a sweep that passes, and the way to the cause for a failure.
-#![expect(clippy::disallowed_methods, reason = "cores and results are files")]
 
 use std::fs;
 
 use crate::foreign::toy_in_one_file;
+use crate::plants::showing;
 use crate::program::{Answer, Desk};
 
 fn call(desk: &Desk, line: &str) -> Answer {
@@ -18,7 +18,7 @@ fn call(desk: &Desk, line: &str) -> Answer {
 fn change_toy(desk: &Desk, right: &str, wrong: &str) {
     let toy = toy_in_one_file();
     assert_eq!(toy.matches(right).count(), 1, "{right}");
-    fs::write(desk.folder.join("core.py"), toy.replace(right, wrong)).unwrap();
+    desk.write("core.py", toy.replace(right, wrong));
 }
 
 #[test]
@@ -69,14 +69,14 @@ fn lists_and_baselines_match_a_kind_that_was_split_since() {
         "name": "stale_name", "about": "Two leaders.", "shown_by": { "scenario": "check_faults", "seeds": 2 },
         "violations": [{ "property": "one_leader_per_epoch", "kind": "two_leaders" }]
     }] }"#;
-    fs::write(desk.folder.join("known.json"), known).unwrap();
+    desk.write("known.json", known);
     let listed = sweep_changed_toy(&desk, &["--known", "known.json"]);
     assert!(listed.stdout.contains("\nKNOWN stale_name: "), "{}{}", listed.stdout, listed.stderr);
 
     assert_eq!(sweep_changed_toy(&desk, &[]).code, 1);
-    let stored = fs::read_to_string(desk.folder.join("sim-results/sweep/sweep.json")).unwrap();
+    let stored = desk.read("sim-results/sweep/sweep.json");
     assert!(stored.contains("wrong_leader_named"), "{stored}");
-    fs::write(desk.folder.join("older.json"), stored.replace("wrong_leader_named", "two_leaders")).unwrap();
+    desk.write("older.json", stored.replace("wrong_leader_named", "two_leaders"));
     let compared = sweep_changed_toy(&desk, &["--baseline", "older.json"]);
     assert_eq!(compared.code, 0, "{}{}", compared.stdout, compared.stderr);
     assert!(compared.stdout.contains("\nOLD one_leader_per_epoch: ") && !compared.stdout.contains("GONE"));
@@ -97,22 +97,20 @@ fn an_exception_in_an_adapter_is_printed_first() {
 
 #[test]
 fn a_quorum_that_elects_no_leader_says_who_waits_for_whom() {
-    let told = call(&Desk::new("waits"), "run removed_voter_never_campaigns --seed 1").stdout;
+    let desk = Desk::new("waits");
+    let (seed, _) = showing(&desk, &["removed_voter_never_campaigns"], "n1 refuses");
+    let told = call(&desk, &format!("run removed_voter_never_campaigns --seed {seed}")).stdout;
     assert!(told.starts_with("CAUGHT as expected by leader_emerges: no node leads "), "{told}");
     for part in
         ["asks n1 for a pre-vote", "n1 refuses, because its log is longer", "not campaign, because it is no voter"]
     {
         assert!(told.contains(part), "{part}: {told}");
     }
-}
-
-#[test]
-fn a_page_made_from_stored_files_has_the_logs_and_the_waits() {
-    let desk = Desk::new("stored waits");
-    call(&desk, "run removed_voter_never_campaigns --seed 1");
-    let page = desk.folder.join("sim-results/removed_voter_never_campaigns/1/report.html");
+    // A page that is made from the stored files has the logs and the waits.
+    let result = format!("sim-results/removed_voter_never_campaigns/{seed}");
+    let page = desk.folder.join(&result).join("report.html");
     fs::remove_file(&page).unwrap();
-    assert_eq!(call(&desk, "report sim-results/removed_voter_never_campaigns/1").code, 0);
+    assert_eq!(call(&desk, &format!("report {result}")).code, 0);
     let page = fs::read_to_string(page).unwrap();
     assert!(page.contains("its log is longer") && page.contains(r#","appended",0,"#));
 }

@@ -1,6 +1,5 @@
 //! Names, descriptions, keys and values of users' files stay text wherever they come out: on a terminal, in summaries, in
 //! pages, in exports, and in the lines that replay.
-#![expect(clippy::disallowed_methods, reason = "tests read what the program wrote")]
 
 use std::process::Command;
 
@@ -33,10 +32,10 @@ fn line_behind<'t>(text: &'t str, start: &str) -> &'t str {
 fn stage(name: &str) -> (Desk, String) {
     let desk = Desk::new(name);
     let file = format!("{HOSTILE}.json");
-    let text = std::fs::read_to_string(desk.folder.join(FAILS)).expect("a scenario");
+    let text = desk.read(FAILS);
     let (_, rest) = text.split_once("\",\n").expect("it begins with what it is about");
     let about = serde_json::to_string(HOSTILE).expect("a text");
-    std::fs::write(desk.folder.join(&file), format!("{{\"about\": {about},\n{rest}")).expect("such names exist");
+    desk.write(&file, format!("{{\"about\": {about},\n{rest}"));
     (desk, file)
 }
 
@@ -61,7 +60,7 @@ fn a_run_shows_what_a_scenario_says_and_obeys_none_of_it() {
     for format in ["perfetto", "shiviz", "jepsen", "porcupine"] {
         let told = desk.call(&["export", &folder, "--to", format, "-o", "out"]);
         assert_eq!(told.code, 0, "{}", told.stderr);
-        assert_is_text(format, &std::fs::read_to_string(desk.folder.join("out")).expect("it was written"));
+        assert_is_text(format, &desk.read("out"));
     }
     let told = desk.call(&["report", &folder]);
     assert_eq!(told.stdout, format!("sim-results/{SHOWN}/1/report.html\n"), "{}", told.stderr);
@@ -80,7 +79,7 @@ fn a_sweep_shows_what_scenarios_say_and_obeys_none_of_it() {
     let replay = line_behind(&told.stdout, "replay: ");
     assert_eq!(pasted(&desk, replay).code, 1, "{replay}");
     for name in ["junit.xml", "index/index.html", "index/sweep.json"] {
-        assert_is_text(name, &std::fs::read_to_string(desk.folder.join(name)).expect("it was written"));
+        assert_is_text(name, &desk.read(name));
     }
     let told = desk.call(&["merge", "index", "-o", "joined"]);
     assert_eq!(told.code, 1, "{}", told.stderr);
@@ -97,14 +96,14 @@ fn a_history_shows_its_keys_and_values_and_obeys_none_of_them() {
     let pair = |process, f, value: &str| event(process, "invoke", f, value) + &event(process, "ok", f, value);
     let history = pair(0, "write", &text) + &pair(0, "write", "\"b\"") + &pair(1, "read", &text);
     let file = format!("{HOSTILE}.edn");
-    std::fs::write(desk.folder.join(&file), history).expect("such names exist");
+    desk.write(&file, history);
     let told = desk.call(&["check", &file]);
     assert_eq!(told.code, 1, "{}{}", told.stdout, told.stderr);
     assert!(told.stdout.starts_with(SHOWN) && told.stdout.matches("forged").count() > 1, "{}", told.stdout);
     assert_is_text("check", &(told.stdout + &told.stderr));
 
     assert_eq!(desk.call(&["report", &file, "-o", "page.html"]).code, 0);
-    let page = std::fs::read_to_string(desk.folder.join("page.html")).expect("it was written");
+    let page = desk.read("page.html");
     assert_is_text("page", &page);
     let (_, data) = page.split_once("id=\"data\">").expect("the page's data");
     let data = serde_json::Deserializer::from_str(data).into_iter::<Value>().next().expect("JSON").expect("JSON");

@@ -1,5 +1,4 @@
 //! Upgrades: nodes come back from a restart with a later version of the toy, on the same disk.
-#![expect(clippy::disallowed_methods, reason = "cores and results are files")]
 
 use serde_json::{Value, json};
 
@@ -14,12 +13,12 @@ fn desk(name: &str, (of, by): (&str, &str)) -> Desk {
     let toy = toy_in_one_file();
     assert!(toy.contains(of));
     let later = toy.replace(r#""version": "1""#, r#""version": "2""#).replace(of, by);
-    std::fs::write(desk.folder.join("later.py"), later).expect("a file");
+    desk.write("later.py", later);
     desk
 }
 
 fn write(desk: &Desk, file: &str, content: &Value) {
-    std::fs::write(desk.folder.join(file), content.to_string()).expect("a file");
+    desk.write(file, content.to_string());
 }
 
 /// Node 0 restarts at 2, 4 and 6 seconds.

@@ -1,14 +1,16 @@
 //! Changes of voters in scenarios: their keys and steps, the fault budget, the mistakes of operators, and `shrink`.
-#![expect(clippy::disallowed_methods, reason = "`shrink` reads a file")]
 
 use kraftbed::campaign::Library;
 use kraftbed::check;
 use kraftbed::foreign::run_full;
 use kraftbed::outcome::{Outcome, Verdict};
 use kraftbed::scenario::{FaultKind, Plan, Scenario};
+use kraftbed::sim::recorder::Trace;
 use kraftbed::sim::run;
 
+use crate::plants::{caught, play};
 use crate::program::{Desk, ROOT};
+use crate::seeds;
 
 const OPERATOR: &str = r#""workload": [{"clients": 1, "kind": "operator", "rate": "2/s"}]"#;
 
@@ -79,21 +81,23 @@ fn the_budget_counts_dead_keys_and_open_requests() {
 
 #[test]
 fn every_mistake_has_the_result_that_its_scenario_names() {
-    for named in Library::new(format!("{ROOT}/scenarios")).find("mistakes").expect("they ship") {
-        let violated = match run_full(&named.scenario.draw_full(1, "x"), Default::default()).outcome.verdict {
-            Verdict::Violated(violation) => Some(violation.property),
-            Verdict::Passed => None,
-            verdict => panic!("{}: {verdict:?}", named.name),
-        };
-        assert_eq!(violated, named.scenario.expect().violates.as_deref(), "{}", named.name);
+    let mistakes = Library::new(format!("{ROOT}/scenarios")).find("mistakes").expect("they ship");
+    for named in mistakes.iter().filter(|named| named.scenario.expect().violates.is_none()) {
+        assert_eq!(play(named, 1, Trace::Digest).outcome.verdict, Verdict::Passed, "{}", named.name);
     }
+    seeds::all(
+        mistakes
+            .iter()
+            .filter(|named| named.scenario.expect().violates.is_some())
+            .map(|named| caught(named, Trace::Digest)),
+    );
 }
 
 #[test]
 fn shrink_turns_the_operator_into_steps() {
     let desk = Desk::new("fewer_changes");
     let text = format!(r#"{{"about": "x", "version": 1, "voters": 3, "quorum": "dynamic", {OPERATOR}}}"#);
-    std::fs::write(desk.folder.join("x.json"), text).expect("a file");
+    desk.write("x.json", text);
     for (plant, needs_change) in [("vote_not_written", false), ("change_acked_at_append", true)] {
         let said = desk.call(&["shrink", "x.json", "--plant", plant, "--events-max", "100000"]).stdout;
         let found = ["\"plant\"", "\"operator\"", "\"dynamic\"", "_voter\""].map(|word| said.contains(word));

@@ -1,0 +1,59 @@
+//! The simulated world from end to end: what ships passes, what is planted is caught, and equal seeds are equal runs.
+
+mod baselines;
+mod busy_loops;
+mod cache;
+mod check;
+mod commands;
+mod conflicts;
+mod core_log;
+mod core_settings;
+mod core_snapshots;
+mod decisions;
+mod dense;
+mod designs;
+mod determinism;
+mod dialects;
+mod disks;
+mod embed;
+mod findings;
+#[path = "../support/folder.rs"]
+mod folder;
+mod foreign;
+mod golden;
+mod help;
+mod judged;
+mod kafka_builds;
+mod known_lists;
+mod library;
+mod limits;
+mod memory;
+mod namesakes;
+mod outputs;
+mod places;
+mod plants;
+#[path = "../support/program.rs"]
+mod program;
+mod progress;
+mod reading;
+mod readme;
+mod rules;
+#[path = "../support/sample.rs"]
+mod sample;
+mod scenarios;
+#[path = "../support/seeds.rs"]
+mod seeds;
+#[path = "../support/shell.rs"]
+mod shell;
+mod shrink;
+mod snapshots;
+mod steps;
+mod stories;
+mod strangers;
+#[path = "../support/swarm.rs"]
+mod swarm;
+mod sweep_page;
+mod terminal;
+mod texts;
+mod upgrades;
+mod voter_scenarios;
