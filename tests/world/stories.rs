@@ -20,21 +20,23 @@ fn stories_are_told_as_written_down_and_new_runs_have_them_too() {
         let (name, kind, facts): (String, _, _) = serde_json::from_str(heading).expect(heading);
         let bytes = std::fs::read(format!("{ROOT}/tests/golden/stories/{name}.kbed")).expect(&name);
         let trace = codec::decode(&bytes).expect(&name);
-        let stored = story(&Details { kind, facts }, &trace).expect(&name);
-        searches.push(is_told_of_a_new_run(&name, &stored, &trace));
+        let details = Details { kind, facts };
+        let stored = story(&details, &trace).expect(&name);
+        searches.push(is_told_of_a_new_run(&name, &details, &stored, &trace));
         format!("\n{stored}")
     });
     seeds::all(searches);
 }
 
 /// A story parses the texts of events. If the simulator changes these, new runs lose words that the story adds.
-fn is_told_of_a_new_run(name: &str, stored: &str, trace: &[Event]) -> Result<(), String> {
+fn is_told_of_a_new_run(name: &str, details: &Details, stored: &str, trace: &[Event]) -> Result<(), String> {
     let (named, quoted) = (shipped(name), String::from_iter(trace.iter().map(timeline::line)));
     let own =
         Vec::from_iter(stored.split(|letter: char| !letter.is_alphabetic()).filter(|word| !quoted.contains(word)));
     seeds::find(&format!("story of {name}"), 1000, |seed| {
         let outcome = play(&named, seed, Trace::Recorded).outcome;
-        let told = outcome.details.and_then(|details| story(&details, &outcome.trace)).ok_or("no story")?;
+        let alike = outcome.details.filter(|new| new.kind == details.kind).ok_or("no failure of this kind")?;
+        let told = story(&alike, &outcome.trace).ok_or("no story")?;
         own.iter().find(|word| !told.contains(**word)).map_or(Ok(()), |word| Err(format!("no {word:?} in {told}")))
     })
 }
