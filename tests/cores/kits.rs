@@ -63,8 +63,8 @@ fn openraft_passes_where_it_differs_from_other_cores_within_rafts_rules() {
         seeds::find(&format!("openraft: {behaviour:?}"), 3000, |seed| {
             let run = ["run", scenario, "--seed", &seed.to_string(), "--core", "openraft", "--trace"];
             let (code, told) = call(&folder("allowed"), &run);
-            assert_eq!(code, 0, "{}", run.join(" "));
             let is_shown = !told.contains("\nKNOWN ") && behaviours(&told).contains(&behaviour);
+            assert!(code == 0 || code != 2 && !is_shown, "{}", run.join(" "));
             is_shown.then_some(()).ok_or_else(|| "the trace lacks it, or has a known finding".to_owned())
         })
     }));

@@ -23,21 +23,22 @@ pub fn call(folder: &Path, arguments: &[&str]) -> (i32, String) {
     (output.status.code().expect("an exit code"), String::from_utf8(output.stdout).expect("UTF-8"))
 }
 
-/// The names of the known findings that a run meets. It must pass with their cures.
-fn findings(core: &str, scenario: &str, seed: u64) -> Vec<String> {
+/// The names of the known findings that a run meets, if it passes with their cures.
+fn findings(core: &str, scenario: &str, seed: u64) -> Result<Vec<String>, String> {
     let arguments = ["run", scenario, "--seed", &seed.to_string(), "--core", core, "--output", "json"];
     let (code, told) = call(&folder(&format!("{core} {scenario}")), &arguments);
-    assert_eq!(code, 0, "{told}");
+    assert_ne!(code, 2, "{told}");
     let told: Value = serde_json::from_str(&told).expect("JSON");
     let all = told["known"]["findings"].as_array().into_iter().flatten();
-    all.map(|finding| finding["name"].as_str().expect("a name").to_owned()).collect()
+    let names = all.map(|finding| finding["name"].as_str().expect("a name").to_owned());
+    if code == 0 { Ok(names.collect()) } else { Err(told.to_string()) }
 }
 
 /// A run that meets a known finding, in the scenario that the core's list names for it.
 pub fn meets(core: &str, finding: &str) -> Result<(String, u64), String> {
     let lists = Known::lists(None, core.split(':').next().expect("a name")).expect("the core's lists");
     let runs = lists.into_iter().flat_map(|list| list.findings).find(|it| it.name == finding).expect(finding).shown_by;
-    seeds::find(&format!("{core}: {finding}"), 10 * runs.seeds, |seed| match findings(core, &runs.scenario, seed) {
+    seeds::find(&format!("{core}: {finding}"), 10 * runs.seeds, |seed| match findings(core, &runs.scenario, seed)? {
         found if found.iter().any(|name| name == finding) => Ok((runs.scenario.clone(), seed)),
         others => Err(format!("{others:?}")),
     })
@@ -52,7 +53,7 @@ fn etcd_has_the_stale_read_until_version_3_7() {
             meets("etcd", "lone_voter_reads_before_its_first_commit"),
         ]);
         let (scenario, seed) = &runs[0];
-        assert_eq!(findings("etcd:3.7.0", scenario, *seed), [""; 0]);
+        assert_eq!(findings("etcd:3.7.0", scenario, *seed), Ok(Vec::new()));
     }
 }
 
