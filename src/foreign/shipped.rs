@@ -99,13 +99,16 @@ pub(crate) static SHIPPED: &[Shipped] = &[
 ];
 
 impl Shipped {
+    /// The row of a name without a version.
     pub fn find(name: &str) -> Option<&'static Shipped> {
         SHIPPED.iter().find(|shipped| shipped.name == name)
     }
 
     /// All names, for a message.
     pub fn names() -> String {
-        Vec::from_iter(SHIPPED.iter().map(|shipped| shipped.name)).join(", ")
+        let forms =
+            |core: &Shipped| if core.adapter == Adapter::Kafka { "kafka:VERSION, kafka:PATH" } else { core.name };
+        Vec::from_iter(SHIPPED.iter().map(forms)).join(", ")
     }
 }
 
