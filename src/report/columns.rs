@@ -29,17 +29,20 @@ use crate::trace::timeline;
 use crate::trace::words;
 use crate::trace::{Event, EventKind, Place};
 
-/// The parts of a run's page for which [`Report`] has no fields.
+/// The parts of a page for which [`Report`] has no fields.
 pub(crate) struct Extras<'a> {
     /// The log lines of the run's cores.
     pub log: &'a [LogLine],
     pub states: &'a NodeStates,
     pub contested: Option<Offset>,
     pub waits: Vec<Waiter>,
+    /// The times in the file of a history, by [`Operation::places`].
+    pub stamps: &'a [u64],
 }
 
 impl Extras<'_> {
-    pub const NONE: Extras<'static> = Extras { log: &[], states: NodeStates::NONE, contested: None, waits: Vec::new() };
+    pub const NONE: Extras<'static> =
+        Extras { log: &[], states: NodeStates::NONE, contested: None, waits: Vec::new(), stamps: &[] };
 }
 
 /// The whole of the data, as the text of a JSON object.
@@ -47,13 +50,13 @@ pub fn json(report: &Report<'_>) -> String {
     json_with(report, &Extras::NONE)
 }
 
-/// The same for a simulated run.
+/// The same with further parts.
 pub(crate) fn json_with(report: &Report<'_>, extras: &Extras<'_>) -> String {
     let spans = vec![(None, None); report.operations.len()];
     let mut table = Table { spans, ..Table::default() };
     table.name_places(report);
     match report.events {
-        [] => table.enter_operations(&report.operations),
+        [] => table.enter_operations(&report.operations, extras),
         events => table.enter(events),
     }
     table.write(report, extras)
@@ -80,18 +83,33 @@ struct PageData<'a> {
     tracks: BTreeMap<usize, NodeTracks>,
     texts: Vec<&'a str>,
     /// Columns with one number for each event, as in the module's ruler.
-    at: Vec<u64>,
+    at: Vec<Exact>,
     place: Vec<usize>,
     kind: Vec<usize>,
     text: Vec<usize>,
     cause: Vec<usize>,
     peer: Vec<usize>,
+    /// Rows whose time in the file is earlier than that of the row before, each with this time.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    early: &'a [(usize, Exact)],
     /// The log lines of cores: the row that each follows, its time, its place, and its text.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    log: Vec<(usize, u64, usize, &'a str)>,
+    log: Vec<(usize, Exact, usize, &'a str)>,
     logs: LogsData,
     /// The nodes and clients of a run without progress, each with sentences about its state and requests.
     waits: &'a [Waiter],
+}
+
+/// An integer that is written as a text if JavaScript would round it.
+struct Exact(i128);
+
+impl Serialize for Exact {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match self.0.abs() < 1 << 53 {
+            true => serializer.serialize_i64(self.0 as i64),
+            false => serializer.collect_str(&self.0),
+        }
+    }
 }
 
 /// The data of `logs.js`.
@@ -133,8 +151,9 @@ impl Serialize for NodeTracks {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let tracks = Field::ALL.into_iter().map(|field| (field.name(), self.0.get(&field)));
         serializer.collect_map(tracks.chain([("voters", Some(&self.1))]).flat_map(|(name, track)| {
-            let (rows, values) = track.into_iter().flatten().map(|&(row, value)| (row as i64, value)).unzip();
-            let columns: [(String, Vec<i64>); 2] = [(format!("{name}At"), rows), (name.to_owned(), values)];
+            let (rows, values) =
+                track.into_iter().flatten().map(|&(row, value)| (Exact(row as i128), Exact(value.into()))).unzip();
+            let columns: [(String, Vec<Exact>); 2] = [(format!("{name}At"), rows), (name.to_owned(), values)];
             columns
         }))
     }
@@ -147,6 +166,7 @@ struct Table {
     place_numbers: BTreeMap<String, usize>,
     texts: Texts,
     rows: Vec<Row>,
+    early: Vec<(usize, Exact)>,
     /// For each operation: the rows of its invoke and its return.
     spans: Vec<(Option<usize>, Option<usize>)>,
 }
@@ -248,7 +268,7 @@ impl Table {
     }
 
     /// A history alone: each operation is two rows, in the order of time. Events of one time have the order of their places.
-    fn enter_operations(&mut self, operations: &[Operation]) {
+    fn enter_operations(&mut self, operations: &[Operation], extras: &Extras<'_>) {
         let mut moments: Vec<(Instant, u32, usize, bool)> = Vec::with_capacity(operations.len() * 2);
         for (index, operation) in operations.iter().enumerate() {
             let (call, end) = operation.places;
@@ -256,7 +276,9 @@ impl Table {
             moments.extend(operation.returned.map(|at| (at, end, index, true)));
         }
         moments.sort_stable();
-        for (row, (at, _, index, is_return)) in moments.into_iter().enumerate() {
+        for (row, (at, position, index, is_return)) in moments.into_iter().enumerate() {
+            let stamp = extras.stamps.get(position as usize).filter(|&&stamp| stamp < at.0);
+            self.early.extend(stamp.map(|&stamp| (row, Exact(stamp.into()))));
             let operation = &operations[index];
             let cause = self.spans[index].0.filter(|_| is_return);
             let (place, text) = (self.place(&operation.client), self.texts.number(&operation.what));
@@ -293,7 +315,8 @@ impl Table {
                 })
                 .collect(),
             texts: self.texts.in_order(),
-            at: since.collect(),
+            at: since.map(|since| Exact(since.into())).collect(),
+            early: &self.early,
             place: self.rows.iter().map(|row| row.place).collect(),
             kind: self.rows.iter().map(|row| row.kind).collect(),
             text: self.rows.iter().map(|row| row.text).collect(),
@@ -325,9 +348,14 @@ impl Table {
     }
 
     /// `None` for a line that is of another run.
-    fn log_line<'l>(&self, events: &[Event], line: &'l LogLine) -> Option<(usize, u64, usize, &'l str)> {
+    fn log_line<'l>(&self, events: &[Event], line: &'l LogLine) -> Option<(usize, Exact, usize, &'l str)> {
         let row = events.binary_search_by_key(&line.after, |event| event.id).ok()?;
-        Some((row, line.at.0, *self.place_numbers.get(&words::place(Place::Node(line.node)))?, &line.text))
+        Some((
+            row,
+            Exact(line.at.0.into()),
+            *self.place_numbers.get(&words::place(Place::Node(line.node)))?,
+            &line.text,
+        ))
     }
 
     fn operations(&mut self, report: &Report<'_>) -> Vec<(usize, usize, u8, i64, i64)> {

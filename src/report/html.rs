@@ -15,7 +15,7 @@ pub fn page(report: &Report<'_>) -> String {
     page_with(report, &Extras::NONE)
 }
 
-/// The same for a simulated run.
+/// The same with further parts.
 pub(crate) fn page_with(report: &Report<'_>, extras: &Extras<'_>) -> String {
     let mut scripts = String::new();
     let mut hashes = String::new();

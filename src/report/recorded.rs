@@ -5,7 +5,9 @@ use crate::history::explain::{told, words};
 use crate::history::format::Subject;
 use crate::history::name::NIL;
 use crate::history::objects::{Clock, Dropped, OPEN, ObjectHistory};
-use crate::report::{Ending, Finding, Operation, Prefix, Report, finding, page};
+use crate::report::columns::Extras;
+use crate::report::html::page_with;
+use crate::report::{Ending, Finding, Operation, Prefix, Report, finding};
 use crate::time::Instant;
 
 /// The verdict on a history.
@@ -37,9 +39,9 @@ pub struct Judged<'a> {
 pub fn page_of(judged: Judged<'_>) -> String {
     let Subject { objects, log, .. } = judged.subject;
     // In the history of a run, the log also has the operations by key.
-    let (operations, clock) = match objects {
-        Some(history) if log.is_empty() => (of_objects(history), history.clock),
-        _ => (finding::operations(log), Clock::Nanoseconds),
+    let (operations, clock, stamps) = match objects {
+        Some(history) if log.is_empty() => (of_objects(history), history.clock, &history.stamps[..]),
+        _ => (finding::operations(log), Clock::Nanoseconds, &[][..]),
     };
     let others = objects.iter().filter(|_| log.is_empty()).filter_map(|history| left_out(history));
     let finding = Finding {
@@ -53,7 +55,8 @@ pub fn page_of(judged: Judged<'_>) -> String {
         replay: Some(judged.replay),
         ..Finding::default()
     };
-    page(&Report { title: judged.name, finding, facts: judged.facts, clock, events: &[], operations })
+    let report = Report { title: judged.name, finding, facts: judged.facts, clock, events: &[], operations };
+    page_with(&report, &Extras { stamps, ..Extras::NONE })
 }
 
 /// The operations that conflict. The page shows only the length of what was read from a log, so the part that conflicts is added.
@@ -192,6 +195,12 @@ mod tests {
             let rows: Vec<_> = operations.iter().map(|of| (of[3].as_u64(), of[4].as_u64())).collect();
             assert_eq!(rows, [(Some(0), Some(1)), (Some(2), Some(3)), (Some(4), Some(5))], "{text}");
         }
+    }
+
+    #[test]
+    fn a_time_that_javascript_would_round_is_a_text() {
+        let text = br#"{"client":1,"invoked":9007199254740993,"returned":9007199254740995,"f":"put","key":1,"value":1,"outcome":"ok"}"#;
+        assert_eq!(data_of(text, "passed", None, vec![])["at"], serde_json::json!(["9007199254740993", 2]));
     }
 
     #[test]

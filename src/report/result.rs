@@ -169,7 +169,8 @@ pub(crate) fn page_of_run(
     let story = past.as_ref().map(|(past, details)| Story::of_past(past, details));
     let end = story.as_ref().and_then(|story| story.moments.last()).map_or(0, |last| last.row);
     let contested = past.as_ref().and_then(|(past, details)| logs::contested(details, &logs::at(past, end)));
-    let extras = Extras { log, states, contested, waits: past.map_or(Vec::new(), |(past, _)| waits::of(&past)) };
+    let waits = past.map_or(Vec::new(), |(past, _)| waits::of(&past));
+    let extras = Extras { log, states, contested, waits, ..Extras::NONE };
     let finding = finding::with_story(&summary, core, events, &history, story);
     let Summary { title, facts, .. } = summary;
     let operations = finding::operations(&history);

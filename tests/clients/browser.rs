@@ -20,6 +20,7 @@ pub fn tests() -> Vec<Test> {
     vec![
         ("page_of_a_failure_can_be_walked_through", walks),
         ("page_of_a_history_shows_what_conflicts", shows_a_conflict),
+        ("page_shows_large_numbers_exactly", shows_large_numbers),
         ("page_shows_hostile_text_as_text", shows_hostile_text),
     ]
 }
@@ -71,6 +72,28 @@ fn shows_a_conflict() -> Result<(), Failed> {
     let file = desk.join("report.html");
     fs::write(&file, page(&report))?;
     drive("conflict", &file, &desk)
+}
+
+/// Unix times in nanoseconds. The third is earlier than the second, and the last is more than 2^53 after the others.
+fn shows_large_numbers() -> Result<(), Failed> {
+    let history = "{:process 1, :type :invoke, :f :write, :value 9007199254740993, :time 1800000000000000101}
+        {:process 1, :type :ok, :f :write, :value 9007199254740993, :time 1800000000002000305}
+        {:process 1, :type :invoke, :f :write, :value 2, :time 1800000000002000303}
+        {:process 1, :type :ok, :f :write, :value 2, :time 1800000000003000407}
+        {:process 4294967295, :type :invoke, :f :read, :value nil, :time 1800000000003000409}
+        {:process 4294967295, :type :ok, :f :read, :value 9007199254740993, :time 1900000000005000611}";
+    drive_history("numbers", history)
+}
+
+/// Opens the page that `report` makes of a history.
+fn drive_history(what: &str, history: &str) -> Result<(), Failed> {
+    let desk = desk(&format!("browser-{what}"))?;
+    fs::write(desk.join("history"), history)?;
+    let made = Command::new(env!("CARGO_BIN_EXE_kraftbed")).args(["report", "history"]).current_dir(&desk).output()?;
+    if !made.status.success() {
+        return Err(String::from_utf8_lossy(&made.stderr).into());
+    }
+    drive(what, &desk.join("history.html"), &desk)
 }
 
 /// Nothing that a trace says may run or load anything.

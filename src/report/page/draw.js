@@ -49,13 +49,14 @@ const Draw = (() => {
     c.fillStyle = colours.line
     for (const lane of lanes) if (lane.height > 0) c.fillRect(GUTTER, View.isFolded && lane.kind !== 'world' ? lane.middle : lane.top, width, 1)
     if (View.by === 'story') return Steps.drawAxis(c)
-    const step = niceStep((View.to - View.from) / (width / 110))
-    for (let mark = Math.ceil(View.from / step) * step; mark < View.to; mark += step) {
-      const x = Lanes.toX(mark)
+    const origin = View.by === 'steps' ? 0n : Run.origin
+    const step = BigInt(Math.round(niceStep((View.to - View.from) / (width / (origin > 0 ? 160 : 110)))))
+    for (let mark = (origin + BigInt(Math.floor(View.from))) / step * step; mark - origin < View.to; mark += step) {
+      const x = Lanes.toX(Number(mark - origin))
       if (mark < 0 || x < GUTTER) continue
       c.fillStyle = colours.line
       c.fillRect(Math.round(x), Lanes.AXIS - 5, 1, Lanes.height())
-      const text = View.by === 'steps' ? `#${mark}` : Run.isUntimed ? Run.time(mark) : axisTime(mark, step)
+      const text = View.by === 'steps' ? `#${mark}` : Run.time(mark, Math.max(0, 10 - String(step).length))
       Labels.add({ rank: RANK.axis, text, colour: colours.dim, spots: [{ x: x + 3, y: 10 }] })
     }
   }
@@ -63,11 +64,6 @@ const Draw = (() => {
   function niceStep(least) {
     const power = 10 ** Math.floor(Math.log10(Math.max(least, 1)))
     return Math.max(1, [1, 2, 5, 10].map(factor => factor * power).find(step => step >= least))
-  }
-
-  function axisTime(nanoseconds, step) {
-    const digits = Math.max(0, 9 - Math.floor(Math.log10(step)))
-    return `${(nanoseconds / 1e9).toFixed(Math.min(digits, 9))} s`
   }
 
   // A node's role and epoch as a band, its cursors as lines on one scale for all nodes.

@@ -21,7 +21,7 @@ const Finding = (() => {
     button.type = 'button'
     button.dataset.row = row
     const when = element('span', 'when', Story.time(row))
-    when.title = Run.time(Run.at[row])
+    when.title = Run.timeOf(row)
     const what = element('span', 'what')
     what.append(element('b', '', Run.places[place] === 'world' ? '' : `${Run.places[place]} `), words)
     button.append(element('span', 'number', number), what, when)
@@ -148,7 +148,7 @@ const Finding = (() => {
   const isOpen = operation => operation.end < 0 || operation.ending === UNKNOWN
   const said = operation => Run.texts[operation.text] + (isOpen(operation) ? ' ⇒ never answered' : '')
   const span = operation => `${moment(operation.invoke)} to ${isOpen(operation) ? 'never' : moment(operation.end)}`
-  const moment = row => (row < 0 ? '?' : Run.time(Run.at[row]))
+  const moment = row => (row < 0 ? '?' : Run.timeOf(row))
 
   // Offers to show all of the sentence if this window hides a part of it.
   function fitSentence() {

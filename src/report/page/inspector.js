@@ -19,16 +19,16 @@ const Inspector = (() => {
   const logAfter = Uint32Array.from(Run.log, line => line.after)
   const orDash = number => (number < 0 ? '–' : String(number))
   // One bit stands for each node.
-  const named = bits => (bits <= 0 ? '–' : [...bits.toString(2)].reverse().flatMap((bit, node) => (bit === '1' ? [`n${node}`] : [])).join(' '))
+  const named = bits => (bits <= 0 ? '–' : [...BigInt(bits).toString(2)].reverse().flatMap((bit, node) => (bit === '1' ? [`n${node}`] : [])).join(' '))
 
   function show() {
     if (Run.n === 0) return
     const { row } = View
     const event = byId('event')
-    event.textContent = `#${row}  ${Run.time(Run.at[row])}  ${Run.places[Run.place[row]]}\n${Run.words(row)}${delay(row)}`
+    event.textContent = `#${row}  ${Run.timeOf(row)}  ${Run.places[Run.place[row]]}\n${Run.words(row)}${delay(row)}`
     event.className = Run.kind[row] === Run.K.violated ? 'bad' : ''
     byId('links').replaceChildren(...causes(row), ...effects(row))
-    byId('moment').textContent = `after #${row}, at ${Run.time(Run.at[row])}`
+    byId('moment').textContent = `after #${row}, at ${Run.timeOf(row)}`
     byId('nodes').replaceChildren(...table(row))
     byId('every').hidden = Nodes.places.length === 0
     showLog(row)

@@ -86,7 +86,7 @@ const List = (() => {
 
   function ofEvent(row) {
     const kind = Run.kind[row] === Run.K.violated ? ' bad' : Run.kind[row] === Run.K.fault || Run.kind[row] === Run.K.down ? ' fault' : ''
-    return [kind, `#${row}`, Run.at[row], Run.place[row], Run.words(row)]
+    return [kind, `#${row}`, Run.exact[row], Run.place[row], Run.words(row)]
   }
 
   const ofLog = ({ at, place, text }) => [/^(WARN|ERROR|FATAL)/i.test(text) ? ' log warns' : ' log', 'log', at, place, text]

@@ -84,7 +84,7 @@ const Logs = (() => {
     const records = [...logs.values()].flatMap(log => [...log.voters]).sort((a, b) => a[0] - b[0])
     const named = [...new Set(records.map(([offset, nodes]) => `at ${offset}: ${nodes}`))].slice(-4)
     voters.textContent = named.length === 0 ? '' : `voters ${named.join('; ')}`
-    moment.textContent = `after #${View.row}, at ${Run.time(Run.at[View.row])}`
+    moment.textContent = `after #${View.row}, at ${Run.timeOf(View.row)}`
     section.hidden = false
     const shown = head.querySelector('.contested') ?? head.lastElementChild
     if (table.parentElement && shown instanceof HTMLElement) table.parentElement.scrollLeft = shown.offsetLeft - table.parentElement.clientWidth / 2

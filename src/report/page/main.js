@@ -117,7 +117,7 @@ const Main = (() => {
     const shown = byId('tip')
     shown.hidden = row < 0
     if (row < 0) return
-    shown.textContent = `${Run.time(Run.at[row])}  ${Run.places[Run.place[row]]}  ${Run.words(row)}`
+    shown.textContent = `${Run.timeOf(row)}  ${Run.places[Run.place[row]]}  ${Run.words(row)}`
     shown.style.left = `${Math.max(70, Math.min(event.offsetX + 14, canvas.clientWidth - 300))}px`
     shown.style.top = `${event.offsetY + 16}px`
   }
@@ -125,7 +125,7 @@ const Main = (() => {
   function search() {
     let timer = 0
     const known = Run.places.filter(name => name !== 'world').pop()
-    const moment = Run.isUntimed || Run.end < 2e8 ? [] : [Run.time(Math.round(Run.end / 2e8) * 1e8)]
+    const moment = Run.isUntimed || Run.end < 2e8 ? [] : [Run.time(Run.exact[Run.n >> 1], 1)]
     byId('query').placeholder = `search: ${['words', ...(known === undefined ? [] : [known]), '#120', ...moment].join(', ')}  ( / )`
     byId('query').addEventListener('input', event => {
       clearTimeout(timer)
@@ -163,6 +163,7 @@ const Main = (() => {
   }
 
   function start() {
+    if (Run.n > 0) document.body.style.setProperty('--time', `${Run.time(Run.exact[Run.n - 1], 9).length}ch`)
     Finding.build()
     Lanes.arrange()
     buttons()

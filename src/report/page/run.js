@@ -11,9 +11,15 @@ const Run = (() => {
   const peer = Int32Array.from(data.peer, number => number - 1)
   const cause = Int32Array.from(data.cause, (back, row) => (back === 0 ? -1 : row - back))
   const at = new Float64Array(n)
-  // Wall clocks count from 1970. The diagram begins with the first event, and only texts have the time of the clock.
-  const origin = data.at[0] > 1e15 ? data.at[0] : 0
-  for (let row = 0, now = -origin; row < n; row++) at[row] = now += data.at[row]
+  // A number has 53 bits, and a wall clock needs more. So texts take their times from `exact`, and `at` only places the events in
+  // the diagram. With a wall clock, it counts from the first event.
+  const exact = new BigUint64Array(n)
+  const origin = data.at[0] > 1e15 ? BigInt(data.at[0]) : 0n
+  for (let row = 0, now = 0n; row < n; row++) {
+    exact[row] = now += BigInt(data.at[row])
+    at[row] = Number(now - origin)
+  }
+  for (const [row, time] of data.early ?? []) exact[row] = BigInt(time)
   for (const column of ['at', 'kind', 'place', 'text', 'peer', 'cause']) data[column] = null
 
   const K = Object.fromEntries(kinds.map((name, index) => [name, index]))
@@ -72,14 +78,14 @@ const Run = (() => {
   const unit = { lines: 'line', events: 'event' }[data.clock]
   const isUntimed = unit !== undefined
 
-  // Nanoseconds as seconds, without the zeros at the end.
-  function time(nanoseconds) {
-    if (isUntimed) return `${unit} ${nanoseconds}`
-    const since = (origin % 1e9) + nanoseconds
-    const whole = Math.floor(origin / 1e9) + Math.floor(since / 1e9)
-    const rest = String(Math.round(since % 1e9)).padStart(9, '0').replace(/0+$/, '')
-    return rest === '' ? `${whole}s` : `${whole}.${rest}s`
+  // A time of the clock, which is a BigInt. Seconds have so many decimals, or else no zeros at the end.
+  function time(stamp, decimals) {
+    if (isUntimed) return `${unit} ${stamp}`
+    const digits = String(stamp).padStart(10, '0')
+    const rest = decimals === undefined ? digits.slice(-9).replace(/0+$/, '') : digits.slice(-9).slice(0, decimals)
+    return `${digits.slice(0, -9)}${rest === '' ? '' : '.'}${rest}s`
   }
+  const timeOf = row => time(exact[row])
 
   // The first index of an ascending array whose value is not below `value`.
   function lowerBound(array, value, from = 0, to = array.length) {
@@ -102,10 +108,10 @@ const Run = (() => {
   const effects = row => caused.subarray(first[row], first[row + 1])
   const operations = data.operations.map(([of, said, ending, invoke, end]) => ({ place: of, text: said, ending, invoke, end }))
   // The lines of a core's own log are no events, so they have no rows. Each follows the row `after`.
-  const log = (data.log ?? []).map(([after, time, of, said]) => ({ after, at: time, place: of, text: said }))
+  const log = (data.log ?? []).map(([after, time, of, said]) => ({ after, at: BigInt(time), place: of, text: said }))
   return {
     log, n, at, place, kind, text, peer, cause, arrives, isRepeated, isLost, effects, slow, violations, faults, operations,
-    places, kinds, texts, roles, K, words, time, lowerBound, byName, isRoutineDisk,
+    places, kinds, texts, roles, K, words, time, timeOf, exact, lowerBound, byName, isRoutineDisk,
     isUntimed, title: data.title, finding: data.finding, facts: data.facts, tracks: data.tracks, logs: data.logs, waits: data.waits,
     end, origin,
   }

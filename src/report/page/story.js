@@ -101,7 +101,7 @@ const Story = (() => {
 
   // The time of a step, in milliseconds if the story is long enough for that.
   const digits = lasts === 0 || lasts > 5e6 ? 3 : 6
-  const time = row => `${((Run.origin + Run.at[row]) / 1e9).toFixed(digits)} s`
+  const time = row => `${(Number(Run.exact[row]) / 1e9).toFixed(digits)} s`
 
   return { steps, stepAt, operations, messages, leadsTo, places, has, isLong, x, rowAt, frame, last, time }
 })()

@@ -50,7 +50,8 @@ const View = (() => {
   const onChange = (on, act) => listeners.push({ on, act, isDue: true })
 
   function look(from, to) {
-    const least = isCounted() ? 4 : 1000
+    // In a very long run, the ends of a narrower window would round to the same number.
+    const least = Math.max(isCounted() ? 4 : 1000, last() / 2 ** 48)
     const span = Math.min(Math.max(to - from, least), last() * 1.1)
     const middle = (from + to) / 2
     const margin = last() * 0.05
@@ -148,7 +149,8 @@ const View = (() => {
   const isPlaceInTime = term => /^#\d+$/.test(term) || /^\d+(\.\d+)?s$/.test(term)
   function goTo(term) {
     if (term[0] === '#') return select(Math.min(Number(term.slice(1)), Run.n - 1))
-    const row = Math.min(Run.lowerBound(Run.at, parseFloat(term) * 1e9 - Run.origin), Run.n - 1)
+    const [seconds, decimals = ''] = term.slice(0, -1).split('.')
+    const row = Math.min(Run.lowerBound(Run.exact, BigInt(seconds + decimals.padEnd(9, '0').slice(0, 9))), Run.n - 1)
     look(x(row) - (view.to - view.from) / 2, x(row) + (view.to - view.from) / 2)
     select(row)
   }

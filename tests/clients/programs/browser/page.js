@@ -294,6 +294,23 @@ async function conflict(file, folder) {
   await close()
 }
 
+async function numbers(file, folder) {
+  const { context, complaints, close } = await open(folder, 'light')
+  const page = await visit(context, pathToFileURL(file).href)
+  const times = page.locator('#rows .row span:nth-child(2)')
+  assert.deepEqual(await times.allInnerTexts(), ['1800000000.000000101s', '1800000000.002000305s', '1800000000.002000303s',
+    '1800000000.003000407s', '1800000000.003000409s', '1900000000.005000611s'])
+  assert.ok(await times.evaluateAll(cells => cells.every(cell => cell.scrollWidth <= cell.clientWidth)))
+  assert.match(await page.locator('#conflict').innerText(), /1800000000\.003000409s to 1900000000\.005000611s\s+c4294967295\s+read.* 9007199254740993/)
+  assert.ok((await page.locator('#figure text').allTextContents()).some(text => text.startsWith('1800000000.002000303s')))
+  assert.ok((await texts(page)).some(({ text }) => /^18\d0000000s$/.test(text)), 'the axis has the times of the file')
+  await page.locator('#query').fill('1800000000.003000409s')
+  await page.waitForFunction(() => View.query !== '')
+  assert.equal(await row(page), 4)
+  assert.deepEqual(complaints, [])
+  await close()
+}
+
 async function hostile(file, folder) {
   const { context, complaints, close } = await open(folder, 'dark')
   const page = await visit(context, pathToFileURL(file).href)
@@ -322,7 +339,7 @@ async function hostile(file, folder) {
 }
 
 const [what, file, folder] = process.argv.slice(2)
-const run = { walk, conflict, hostile }[what]
+const run = { walk, conflict, numbers, hostile }[what]
 run(file, folder).then(() => process.exit(0), error => {
   console.error(error)
   process.exit(1)
