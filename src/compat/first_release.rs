@@ -10,7 +10,7 @@ use crate::check::WorkDone;
 use crate::cli::simulate::show::{digest, seconds};
 use crate::client::outcome::{AttemptResult, outcome_of_produce, outcome_of_read};
 use crate::compat::campaign::rounds::Fault;
-use crate::history::explain::words::{NO_ORDER, UNASKED, UNRENEWED, UNRESTORED, UNWRITTEN};
+use crate::compat::outcome::older::sort_of_conflict;
 use crate::node::wire::peer_request::PeerRequest;
 use crate::outcome::{Outcome, Verdict};
 use crate::plain;
@@ -64,12 +64,9 @@ pub fn outcome_of(api: Api, code: i16) -> AttemptResult {
 
 /// The kind of conflict that a sentence about a register explains; `None` for any other text.
 pub fn kind(sentence: &str) -> Option<&'static str> {
-    let has = |mark: &&str| sentence.contains(*mark);
-    match () {
-        () if [UNWRITTEN, UNASKED].iter().any(has) => Some("an answer that nothing had written"),
-        () if [UNRENEWED, UNRESTORED, NO_ORDER].iter().any(has) => Some("answers that no order explains"),
-        () => None,
-    }
+    // Later releases had this phrase, too.
+    sort_of_conflict(sentence)
+        .or(sentence.contains("cannot have come since").then_some("answers that no order explains"))
 }
 
 /// Jepsen's logs.

@@ -27,7 +27,7 @@ pub enum Action {
     Write,
     /// It held `a` and holds `b` from here on.
     Cas,
-    /// A compare-and-set found something other than `a`.
+    /// A compare-and-set found something other than `a`, and did not write `b`.
     Refused,
     /// Text `a` was put at its end.
     Append,

@@ -462,7 +462,7 @@ fn refute(
     let core = conflict_of(history, &refutation, &budget);
     let Explanation { sentence: mut message, operations, elements } = explain(history, &parts[first].entries, &core);
     if !core.is_minimal {
-        message += "; fewer of them may do: the budget ended before all were tried";
+        message += ". Fewer operations may conflict: the budget ended before all were tried";
     }
     let ends = orders::dead_ends(history, &core);
     let mut orders: Vec<String> = ends.iter().take(ORDERS_SHOWN).map(|end| words::dead_end(history, end)).collect();

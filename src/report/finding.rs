@@ -9,6 +9,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::check::kinds;
 use crate::compat::outcome::older;
 use crate::history;
+use crate::history::explain::labels;
 use crate::history::{Invocation, Outcome, value};
 use crate::plain::counted;
 use crate::raft::note::Note;
@@ -73,7 +74,7 @@ pub(crate) fn with_story(
 pub fn operations(history: &[history::Operation]) -> Vec<Operation> {
     let operation = |operation: &history::Operation| Operation {
         client: words::place(Place::Client(operation.client.0)),
-        what: words::operation(operation),
+        what: labels::of_key(operation).unwrap_or_else(|| words::operation(operation)),
         invoked: operation.invoked,
         returned: operation.returned,
         ending: match operation.outcome {

@@ -1,9 +1,9 @@
 //! The page of a history that was recorded elsewhere: the verdict, and all operations.
 
 use crate::history::Invocation;
-use crate::history::explain::{told, words};
+use crate::history::explain::headline::capitalized;
+use crate::history::explain::{labels, told};
 use crate::history::format::Subject;
-use crate::history::name::NIL;
 use crate::history::objects::{Clock, Dropped, OPEN, ObjectHistory};
 use crate::report::columns::Extras;
 use crate::report::html::page_with;
@@ -73,11 +73,7 @@ fn conflict(subject: &Subject, core: &[usize]) -> Vec<(usize, String)> {
 fn sentence(judged: &Judged<'_>, operations: usize) -> String {
     match (&judged.message, judged.verdict) {
         (Some(message), "undecided") => format!("It is not decided: {message}."),
-        (Some(message), _) => {
-            let mut letters = message.chars();
-            let first = letters.next().into_iter().flat_map(char::to_uppercase);
-            format!("{}{}.", first.collect::<String>(), letters.as_str())
-        }
+        (Some(message), _) => format!("{}.", capitalized(message)),
         (None, "nothing_to_check") => "No operation has an answer that could be checked.".to_owned(),
         (None, _) if operations == 1 => "The only operation is linearizable.".to_owned(),
         (None, _) => format!("One order explains all {operations} operations."),
@@ -102,14 +98,10 @@ fn of_objects(history: &ObjectHistory) -> Vec<Operation> {
     let stamps: Vec<u64> = in_order.collect();
     let stamp = |position: u32| Instant(stamps.get(position as usize).copied().unwrap_or(position.into()));
     let operations = history.entries.iter().map(|entry| {
-        let deed = words::deed(history, entry);
         let is_open = entry.ret == OPEN;
         Operation {
             client: client_name(entry.process.into()),
-            what: match entry.key {
-                NIL => deed,
-                key => format!("{}: {deed}", history.keys.text(key)),
-            },
+            what: labels::of_object(history, entry),
             invoked: stamp(entry.call),
             returned: (!is_open).then(|| stamp(entry.ret)),
             ending: if is_open { Ending::Open } else { Ending::Done },

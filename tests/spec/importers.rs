@@ -445,7 +445,7 @@ fn a_set_never_has_an_element_twice() {
     };
     assert_eq!(verdict("[8,7]"), Verdict::Linearizable);
     let Verdict::NotLinearizable { message, .. } = verdict("[7,8,7]") else { panic!("7 is there twice") };
-    assert!(message.ends_with(" has 1 more 7, which was never added"), "{message}");
+    assert!(message.ends_with("with 1 more 7. Nothing ever added 1 more 7"), "{message}");
 }
 
 /// Bytes are counted, so that the same bound ends at the same place; and nothing is read that it does not allow.

@@ -92,8 +92,8 @@ fn a_history_becomes_a_page() {
     let desk = Desk::new("history page");
     let files = Path::new(ROOT).join("tests/histories");
     for (name, sentence) in [
-        ("stale_read.edn", "Read of 1 by client 2 at 0.00000006s, after write of 2 was acknowledged to client 1"),
-        ("log_lost.jsonl", "Lost write: append of c1-0 was acknowledged at offset 1 to client 1 at 0.00000004s"),
+        ("stale_read.edn", "Stale read: at 0.04s, client 1 wrote 2. At 0.06s, client 2 read 1. Nothing wrote 1"),
+        ("log_lost.jsonl", "Lost write: at 0.00000004s, client 1's append of c1-0 was acknowledged at offset 1."),
         ("registers.hist", "One order explains all 7 operations."),
     ] {
         std::fs::copy(files.join(name), desk.folder.join(name)).expect("copied");

@@ -43,7 +43,7 @@ fn a_jepsen_log_is_read_with_any_logger_and_layout() {
                 answer.stdout
             );
             assert!(answer.stdout.contains("h:1:1: passed over 1 line without"), "{}", answer.stdout);
-            assert!(code == 0 || answer.stdout.contains("read of 1 by client 1 at line 8"), "{}", answer.stdout);
+            assert!(code == 0 || answer.stdout.contains("At line 8, client 1 read 1."), "{}", answer.stdout);
         }
     }
     let repeated = "INFO our.client: 0 :invoke :read nil\nINFO jepsen.print: 0 :invoke :read nil\nINFO jepsen.print: 0 :ok :read 3\n";

@@ -423,7 +423,7 @@ mod tests {
         let put = keys.asks(Invocation::Put { key: 1, value: 7 });
         keys.is_told(put, Outcome::Failed);
         keys.get(Some(7));
-        assert!(keys.end().unwrap_err().message.ends_with("which nothing ever wrote"));
+        assert!(keys.end().unwrap_err().message.ends_with("Nothing ever wrote 7"));
     }
 
     #[test]
@@ -433,8 +433,8 @@ mod tests {
         keys.put(4);
         keys.get(Some(3));
         let message = keys.end().unwrap_err().message;
-        assert!(message.starts_with("key 1: read of 3 by client 2 at "), "{message}");
-        assert!(message.ends_with("and nothing wrote 3 since"), "{message}");
+        assert!(message.starts_with("stale read on key 1: at"), "{message}");
+        assert!(message.ends_with("client 2 read 3. Nothing wrote 3 in between"), "{message}");
     }
 
     #[test]
@@ -443,7 +443,7 @@ mod tests {
         keys.put(3);
         keys.cas(Some(3), 4, Some(3));
         keys.cas(Some(3), 5, Some(3));
-        assert!(keys.end().unwrap_err().message.starts_with("key 1: compare-and-set from 3 to 5"));
+        assert!(keys.end().unwrap_err().message.starts_with("stale compare-and-set on key 1: at"));
     }
 
     #[test]
@@ -476,7 +476,7 @@ mod tests {
         keys.put(4);
         keys.get(Some(3));
         keys.are_committed(0, &[0, 1]);
-        assert!(keys.end().unwrap_err().message.ends_with("and nothing wrote 3 since"));
+        assert!(keys.end().unwrap_err().message.ends_with("Nothing wrote 3 in between"));
     }
 
     #[test]

@@ -80,6 +80,6 @@ mod tests {
     #[test]
     fn one_that_overtook_another() {
         let message = judged([acked(5), acked(4)]).unwrap_err().message;
-        assert!(message.starts_with("reorder: client 0 sent c0-0 at "), "{message}");
+        assert!(message.starts_with("reorder: at ") && message.contains("client 0 sent c0-0. "), "{message}");
     }
 }

@@ -6,6 +6,9 @@
 
 use crate::check::Violation;
 use crate::compat::check::root::KV_LINEARIZABLE;
+use crate::history::explain::reason::{
+    CONTRADICTORY_READS, DIRTY_READ, FUTURE_READ, INVENTED, LOST_UPDATE, NO_ORDER, STALE_CAS, STALE_READ, WRONG_FAILURE,
+};
 
 /// The signature of a violation by its message alone.
 pub fn signature(violation: &Violation) -> String {
@@ -46,15 +49,17 @@ pub fn signature_of(property: &str, message: &str) -> String {
     text
 }
 
-fn sort_of_conflict(message: &str) -> Option<&'static str> {
-    let has = |mark: &&str| message.contains(*mark);
-    match () {
-        () if [", which nothing ever wrote", ", before"].iter().any(has) => Some("an answer that nothing had written"),
-        () if ["nothing wrote", "what might have brought", "no order explains these"].iter().any(has) => {
-            Some("answers that no order explains")
-        }
-        () => None,
+/// Programs of that commit also pass today's messages, which begin with the name of their anomaly.
+pub(crate) fn sort_of_conflict(message: &str) -> Option<&'static str> {
+    let is = |names: &[&str], phrases: &[&str]| {
+        names.iter().any(|name| message.starts_with(name)) || phrases.iter().any(|phrase| message.contains(phrase))
+    };
+    if is(&[INVENTED, DIRTY_READ, FUTURE_READ], &[", which nothing ever wrote", ", before"]) {
+        return Some("an answer that nothing had written");
     }
+    let names = [STALE_READ, STALE_CAS, WRONG_FAILURE, CONTRADICTORY_READS, LOST_UPDATE, NO_ORDER];
+    is(&names, &["nothing wrote", "what might have brought", "no order explains these"])
+        .then_some("answers that no order explains")
 }
 
 /// The epochs that a message names.
@@ -100,6 +105,12 @@ mod tests {
                 "kv_linearizable",
                 "key 4: read of c2-19 by client 5 at 10.4s, after read of c2-11 was told to client 0 at 9.1s and nothing wrote c2-19 since",
                 "answers that no order explains",
+            ),
+            ("kv_linearizable", "stale read on key 4: at 1s, client 0 wrote 2", "answers that no order explains"),
+            (
+                "kv_linearizable",
+                "invented value on key 4: at 1s, client 0 read 2",
+                "an answer that nothing had written",
             ),
             (
                 "machines_agree",

@@ -42,6 +42,7 @@
 use std::collections::BTreeMap;
 
 use crate::history::engine::gaps::Gaps;
+use crate::history::explain::headline::headline;
 use crate::history::explain::told;
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome, value};
 use crate::time::Instant;
@@ -114,7 +115,7 @@ impl Anomaly {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
     pub anomaly: Anomaly,
-    /// The conflict in a sentence that begins with the anomaly's name.
+    /// The name of the anomaly, then the facts in the order of time.
     pub message: String,
     /// The operations that conflict, by index in the history; the last is the one that gave it away.
     pub operations: Vec<usize>,
@@ -290,8 +291,8 @@ impl LogMonitor {
             None => Ok(()),
             Some(offset) => {
                 let (value, by) = self.contents[&offset];
-                let message = format!("{}, but {}", self.found(by, offset, Some(value)), self.told(index));
-                Err(self.violation(Anomaly::DirtyRead, &[by, index], message))
+                let message = [self.found(by, offset, Some(value)), self.told(index)];
+                Err(self.violation(Anomaly::DirtyRead, &[by, index], &message))
             }
         }
     }
@@ -299,19 +300,15 @@ impl LogMonitor {
     fn on_tail(&mut self, index: usize, end: u64) -> Result<(), Violation> {
         self.facts[index].said = LogEffect::Tail { end: Some(end) };
         if let Some(floor) = self.facts[index].floor.filter(|floor| end < floor.end) {
-            let KnownOperation { client, invoked, .. } = &self.facts[index];
-            let message = format!(
-                "client {client} asked at {invoked} where the log ends and was told {end}, after {}",
-                self.told(floor.by)
-            );
-            return Err(self.violation(Anomaly::StaleTail, &[floor.by, index], message));
+            let message = [self.told(floor.by), self.asked(index), format!("the answer was {end}")];
+            return Err(self.violation(Anomaly::StaleTail, &[floor.by, index], &message));
         }
         if let Some(append) = end.checked_sub(1).and_then(|last| self.append_at(last))
             && self.append_at(end) == Some(append)
         {
-            let message = format!("{}, in the midst of the append of {}", self.told(index), self.names_of(append));
+            let message = [self.told(index), format!("that is inside the append of {}", self.names_of(append))];
             let by = self.contents[&end].1;
-            return Err(self.violation(Anomaly::TornBatch, &[append, by, index], message));
+            return Err(self.violation(Anomaly::TornBatch, &[append, by, index], &message));
         }
         self.ends.entry(end).or_insert(index);
         self.prove(end, index);
@@ -367,30 +364,25 @@ impl LogMonitor {
         }
         let found = || self.found(index, offset, Some(value));
         let Some(&(append, place)) = self.origins.get(&value) else {
-            return Err(self.violation(
-                Anomaly::Invented,
-                &[index],
-                format!("{}, which no client had appended", found()),
-            ));
+            let message = [found(), "no client had appended this value".to_owned()];
+            return Err(self.violation(Anomaly::Invented, &[index], &message));
         };
         let LogEffect::Append { base, is_failed, .. } = &self.facts[append].said else {
             unreachable!("values are appended")
         };
         if *is_failed {
-            let message = format!("{}, but {}", found(), self.told(append));
-            return Err(self.violation(Anomaly::DirtyRead, &[append, index], message));
+            let message = [self.told(append), found()];
+            return Err(self.violation(Anomaly::DirtyRead, &[append, index], &message));
         }
         if let Some(before) = base.map(|base| base + place).filter(|before| *before != offset) {
             let by = self.contents[&before].1;
-            let message = match by == index {
-                true => format!("{} and again at offset {offset}", self.found(by, before, Some(value))),
-                false => format!("{}, but {}", self.found(by, before, Some(value)), found()),
-            };
-            return Err(self.violation(Anomaly::Duplicate, &[append, by, index], message));
+            let again = if by == index { format!("it found this value again at offset {offset}") } else { found() };
+            let message = [self.found(by, before, Some(value)), again];
+            return Err(self.violation(Anomaly::Duplicate, &[append, by, index], &message));
         }
         let Some(base) = offset.checked_sub(place) else {
-            let message = format!("{}, too low for the append of {}", found(), self.names_of(append));
-            return Err(self.violation(Anomaly::TornBatch, &[append, index], message));
+            let message = [found(), format!("that is too low for the append of {}", self.names_of(append))];
+            return Err(self.violation(Anomaly::TornBatch, &[append, index], &message));
         };
         self.place(append, base, index)
     }
@@ -407,24 +399,18 @@ impl LogMonitor {
             }
             let (value, seen) = self.contents[&before];
             let (now, then) = (self.acknowledged(append, base), self.found(seen, before, Some(value)));
-            return Err(self.violation(Anomaly::Duplicate, &[seen, append], format!("{now}, but {then}")));
+            return Err(self.violation(Anomaly::Duplicate, &[seen, append], &[then, now]));
         }
         *known = Some(base);
         let values = values.clone();
         if let Some(floor) = fact.floor.filter(|floor| base < floor.end) {
-            let KnownOperation { client, invoked, .. } = &self.facts[append];
-            let message = format!(
-                "{}, which client {client} asked for at {invoked}, after {}",
-                self.found(by, base, values.first().copied()),
-                self.told(floor.by)
-            );
-            return Err(self.violation(Anomaly::Reordered, &[floor.by, append, by], message));
+            let message = [self.told(floor.by), self.asked(append), self.found(by, base, values.first().copied())];
+            return Err(self.violation(Anomaly::Reordered, &[floor.by, append, by], &message));
         }
         if let Some((_, &tail)) = self.ends.range(base + 1..(base + values.len() as u64).max(base + 1)).next() {
             let (names, end) = (self.names_of(append), base + values.len() as u64);
-            let message =
-                format!("{}, in the midst of the append of {names} at offsets {base}..{end}", self.told(tail));
-            return Err(self.violation(Anomaly::TornBatch, &[append, tail, by], message));
+            let message = [self.told(tail), format!("that is inside the append of {names} at offsets {base}..{end}")];
+            return Err(self.violation(Anomaly::TornBatch, &[append, tail, by], &message));
         }
         for (offset, value) in (base..).zip(values) {
             self.put(offset, value, by)?;
@@ -465,12 +451,15 @@ impl LogMonitor {
         // An acknowledgement is stronger evidence than the first read of the value.
         let witness = |append: Option<usize>, by: usize| append.filter(|&append| is_acked(append)).unwrap_or(by);
         let (first, second) = (witness(earlier, then.1), witness(later, now.1));
-        let message = match then.1 == now.1 {
-            true => told::part_of_append(&self.told(now.1), offset, [then.0, now.0]),
-            false => format!("{}, but {}", self.found(first, offset, then.0), self.found(second, offset, now.0)),
+        let mut message = match then.1 == now.1 {
+            true => vec![told::part_of_append(&self.told(now.1), offset, [then.0, now.0])],
+            false => vec![self.found(first, offset, then.0), self.found(second, offset, now.0)],
         };
+        if self.facts[second].returned < self.facts[first].returned {
+            message.reverse();
+        }
         let operations: Vec<usize> = earlier.into_iter().chain(later).chain([first, second, now.1]).collect();
-        self.violation(anomaly, &operations, message)
+        self.violation(anomaly, &operations, &message)
     }
 
     fn is_acknowledged(&self, append: usize) -> bool {
@@ -482,9 +471,10 @@ impl LogMonitor {
     fn went_back(&self, index: usize, given: (u64, u64), due: u64) -> Violation {
         let (offset, value) = given;
         let append = self.origins.get(&value).map(|&(append, _)| append);
-        let message = format!("{}, where {due} or more was due", told::found(&self.told(index), offset, Some(value)));
+        let message =
+            [told::found(&self.told(index), offset, Some(value)), format!("the read was already at offset {due}")];
         let operations: Vec<usize> = append.into_iter().chain([index]).collect();
-        self.violation(Anomaly::Nonmonotonic, &operations, message)
+        self.violation(Anomaly::Nonmonotonic, &operations, &message)
     }
 
     fn prove(&mut self, end: u64, by: usize) {
@@ -494,19 +484,19 @@ impl LogMonitor {
     }
 
     fn unreadable(&self, index: usize, reason: &str) -> Violation {
-        let message = format!("{} was answered with what no log contains: {reason}", self.asked(index));
-        self.violation(Anomaly::Unreadable, &[index], message)
+        let message = [self.asked(index), format!("no log can give its answer: {reason}")];
+        self.violation(Anomaly::Unreadable, &[index], &message)
     }
 
     /// Each operation once, and the last one last.
-    fn violation(&self, anomaly: Anomaly, operations: &[usize], message: String) -> Violation {
+    fn violation(&self, anomaly: Anomaly, operations: &[usize], sentences: &[String]) -> Violation {
         let mut distinct: Vec<usize> = Vec::with_capacity(operations.len());
         for &index in operations.iter().rev() {
             if !distinct.contains(&index) {
                 distinct.insert(0, index);
             }
         }
-        Violation { anomaly, message: format!("{}: {message}", anomaly.name()), operations: distinct }
+        Violation { anomaly, message: headline(anomaly.name(), sentences), operations: distinct }
     }
 
     /// How an operation knows what stands at an offset: by its acknowledgement, or by a read of it or of the same append.
@@ -528,16 +518,16 @@ impl LogMonitor {
         names(values)
     }
 
-    /// An operation as something that was asked: `append of c1-3 by client 1, asked at 2s`.
+    /// The call of an operation: `at 2s, client 1 began its append of c1-3`.
     fn asked(&self, index: usize) -> String {
         let KnownOperation { client, invoked, said, .. } = &self.facts[index];
         match said {
             LogEffect::Append { values, .. } => {
-                format!("append of {} by client {client}, asked at {invoked},", names(values))
+                format!("at {invoked}, client {client} began its append of {}", names(values))
             }
-            LogEffect::Tail { .. } => format!("tail read by client {client}, asked at {invoked},"),
-            LogEffect::Read { from, .. } => format!("read from {from} by client {client}, asked at {invoked},"),
-            LogEffect::OfKey => format!("question of client {client} about a key, asked at {invoked},"),
+            LogEffect::Tail { .. } => format!("at {invoked}, client {client} asked where the log ends"),
+            LogEffect::Read { from, .. } => format!("at {invoked}, client {client} began to read from {from}"),
+            LogEffect::OfKey => format!("at {invoked}, client {client} began an operation on a key"),
         }
     }
 
@@ -547,20 +537,22 @@ impl LogMonitor {
         let at = self.facts[index].returned.map_or("some time".to_owned(), |at| at.to_string());
         match said {
             LogEffect::Append { values, is_failed: true, .. } => {
-                format!("append of {} had failed for client {client} at {at}", names(values))
+                format!("at {at}, client {client}'s append of {} failed", names(values))
             }
             LogEffect::Append { base: Some(base), .. } => self.acknowledged(index, *base),
             LogEffect::Append { values, base: None, .. } => format!("client {client} appended {}", names(values)),
-            LogEffect::Tail { end } => format!("client {client} was told at {at} that the log ends at {}", known(*end)),
-            LogEffect::Read { from, next } => format!("client {client} read {from}..{} at {at}", known(*next)),
-            LogEffect::OfKey => format!("client {client} was told of a key at {at}"),
+            LogEffect::Tail { end } => {
+                format!("at {at}, client {client} was told that the log ends at {}", known(*end))
+            }
+            LogEffect::Read { from, next } => format!("at {at}, client {client} read {from}..{}", known(*next)),
+            LogEffect::OfKey => format!("at {at}, client {client} got an answer about a key"),
         }
     }
 
     fn acknowledged(&self, append: usize, base: u64) -> String {
         let KnownOperation { client, returned, .. } = &self.facts[append];
         let at = returned.map_or("some time".to_owned(), |at| at.to_string());
-        format!("append of {} was acknowledged at offset {base} to client {client} at {at}", self.names_of(append))
+        format!("at {at}, client {client}'s append of {} was acknowledged at offset {base}", self.names_of(append))
     }
 }
 

@@ -8,6 +8,7 @@
 use std::collections::BTreeMap;
 
 use crate::history::engine::log::{Anomaly, Violation};
+use crate::history::explain::headline::headline;
 use crate::history::explain::told;
 use crate::history::{ClientId, Completion, Invocation, Operation, Outcome};
 
@@ -70,25 +71,20 @@ fn violation(history: &[Operation], earlier: Place, later: Place) -> Violation {
         Invocation::Append { values } => told::names(values),
         _ => unreachable!("only appends stand in a log"),
     };
-    let told = |place: Place| match (&history[place.by], place.by == place.append) {
-        (Operation { returned: Some(at), .. }, true) => format!("was acknowledged at offset {} at {at}", place.base),
-        (Operation { client, returned, .. }, _) => {
-            let at = returned.map_or("some time".to_owned(), |at| at.to_string());
-            format!("was read at offset {} by client {client} at {at}", place.base)
-        }
+    let sent = |place: Place| {
+        let Operation { client, invoked, .. } = &history[place.append];
+        (Some(*invoked), format!("at {invoked}, client {client} sent {}", name(place)))
     };
+    let placed = |place: Place| {
+        let Operation { client, returned, .. } = &history[place.by];
+        let at = returned.map_or("some time".to_owned(), |at| at.to_string());
+        let how = if place.by == place.append { "acknowledged".to_owned() } else { format!("read by client {client}") };
+        (*returned, format!("at {at}, the append of {} was {how} at offset {}", name(place), place.base))
+    };
+    let mut facts = [sent(earlier), sent(later), placed(earlier), placed(later)];
+    facts.sort_by_key(|(at, _)| (at.is_none(), *at));
     let anomaly = Anomaly::OutOfSequence;
-    let message = format!(
-        "{}: client {} sent {} at {} and then {} at {}, but the first {}, and the second {}",
-        anomaly.name(),
-        history[later.append].client,
-        name(earlier),
-        history[earlier.append].invoked,
-        name(later),
-        history[later.append].invoked,
-        told(earlier),
-        told(later),
-    );
+    let message = headline(anomaly.name(), &facts.map(|(_, sentence)| sentence));
     let mut operations = vec![earlier.append, later.append, earlier.by, later.by];
     operations.sort();
     operations.dedup();
@@ -132,8 +128,8 @@ mod tests {
     fn a_batch_of_which_one_value_was_seen_stands_from_its_first() {
         let violation = check(&[acked(0), open(1), read(4, &[(4, 2), (7, 3)])]).unwrap_err();
         assert_eq!(violation.operations, [1, 0, 2]);
-        assert!(violation.message.contains("c0-1 c0-2 at "), "{violation:?}");
-        assert!(violation.message.contains("the second was read at offset 3 by client 0"), "{violation:?}");
+        assert!(violation.message.contains("client 0 sent c0-1 c0-2. "), "{violation:?}");
+        assert!(violation.message.contains("c0-1 c0-2 was read by client 0 at offset 3"), "{violation:?}");
         assert_eq!(check(&[acked(1), open(0), read(4, &[(4, 2), (7, 3)])]), Ok(()));
     }
 }

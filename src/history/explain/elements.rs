@@ -1,10 +1,11 @@
 //! Sentences about a wrong element of a set or a queue.
 
 use crate::history::engine::sets::{seen, stray_element};
-use crate::history::explain::reason::Reason;
+use crate::history::explain::reason::{self, Fact, Reason};
 use crate::history::explain::words::Words;
 use crate::history::name::Name;
 use crate::history::objects::{Action, Entry, OPEN};
+use crate::plain::counted;
 use crate::sort::Sort;
 
 /// Why no set can have answered this.
@@ -23,14 +24,11 @@ pub(super) fn of_set(words: &Words<'_>, all: &[Entry], required: &[&Entry]) -> O
 /// An element was seen that was not there yet, or never.
 fn of_stray(words: &Words<'_>, all: &[Entry], read: &Entry) -> Option<Reason> {
     let element = stray_element(all, seen(read, &words.history.lists), read)?;
-    let (found, text) = (finding(words, read, element), words.text(element));
+    let found = returned(words, read, &[element]);
     let added = all.iter().filter(|entry| entry.action == Action::Insert && entry.a == element);
     let reason = match added.min_by_key(|entry| entry.call) {
-        Some(first) => {
-            let moment = words.history.moment(first.call);
-            Reason::with(format!("{found}, before {text} was first asked to be added, {moment}"), vec![*first])
-        }
-        None => Reason::new(format!("{found}, which was never added{}", words.failed(read, element))),
+        Some(first) => words.of_early(first, found, element, "added"),
+        None => words.of_unwritten(read, found, element, "added"),
     };
     Some(reason.about(&[element]))
 }
@@ -49,39 +47,24 @@ fn of_lost(words: &Words<'_>, all: &[Entry], other: &Entry, last: &Entry) -> Opt
     if all.iter().filter(removed).any(|entry| entry.ret > other.call && entry.call < last.ret) {
         return None;
     }
-    let text = words.text(element);
-    let lacks = match last.action {
-        Action::Elements => format!("{} lacks {text}", words.seen(last)),
-        _ => format!("client {} did not find {text} {}", last.process, words.history.moment(last.ret)),
-    };
-    let moment = words.history.moment(other.ret);
-    let since = match other.action {
-        Action::Insert => format!("its add was acknowledged to client {} {moment}", other.process),
-        _ => format!("client {} had found it {moment}", other.process),
+    let both = |anomaly, elements: &[Name]| {
+        Reason::new(anomaly, vec![returned(words, other, elements), returned(words, last, elements)]).about(elements)
     };
     if other.ret < last.call {
         let is_removed = all.iter().any(|entry| removed(&entry));
-        let unremoved = if is_removed { " and nothing removed it since" } else { "" };
-        let more = others_missed(all, last, here);
-        return Some(Reason::new(format!("{lacks}, although {since}{unremoved}{more}")).about(&[element]));
+        let unremoved = is_removed.then(|| format!("nothing removed {} in between", words.text(element)));
+        let remarks = unremoved.into_iter().chain(others_missed(all, last, here));
+        return Some(remarks.fold(both(reason::MISSING_ELEMENT, &[element]), Reason::remark));
     }
     // The read may have taken effect before that, but for another element that it has.
     let adds = all.iter().filter(|entry| entry.action == Action::Insert && here.binary_search(&entry.a).is_ok());
     let is_first =
         |add: &&Entry| !all.iter().any(|of| of.action == Action::Insert && of.a == add.a && of.call < add.call);
     if let Some(later) = adds.filter(|add| add.call > other.ret).find(is_first) {
-        let (has, moment) = (words.text(later.a), words.history.moment(later.call));
-        let text =
-            format!("{lacks} and has {has}, although {since}, before {has} was first asked to be added, {moment}");
-        return Some(Reason::with(text, vec![*later]).about(&[element, later.a]));
+        return Some(both(reason::REORDER, &[element, later.a]).fact(words.called(later)).naming([*later]));
     }
     let second = here.iter().copied().find(|name| there.binary_search(name).is_err())?;
-    let has = words.text(second);
-    let reason = Reason::new(format!(
-        "{lacks} and has {has}, and {} has {text} and lacks {has}: neither can be the earlier one",
-        words.seen(other)
-    ));
-    Some(reason.about(&[element, second]))
+    Some(both(reason::CONTRADICTORY_READS, &[element, second]).remark("neither can be the earlier one"))
 }
 
 /// An element was seen after it had been missed, or removed.
@@ -94,28 +77,26 @@ fn of_returned(words: &Words<'_>, all: &[Entry], other: &Entry, last: &Entry) ->
     if last.action != Action::Contains || !is_gone || all.iter().any(is_added) {
         return None;
     }
-    let moment = words.history.moment(other.ret);
-    let gone = match other.action {
-        Action::Discard => format!("its removal was acknowledged to client {} {moment}", other.process),
-        _ => format!("client {} had not found it {moment}", other.process),
-    };
-    let failed = words.failed(last, element);
-    let found = finding(words, last, element);
-    Some(Reason::new(format!("{found}, although {gone} and nothing added it since{failed}")))
+    let reason = Reason::new(reason::STALE_READ, vec![words.returned(other), words.returned(last)]);
+    Some(
+        reason.remark(format!("nothing added {} in between", words.text(element))).despite(words.failed(last, element)),
+    )
 }
 
-fn finding(words: &Words<'_>, read: &Entry, element: Name) -> String {
-    let text = words.text(element);
-    match read.action {
-        Action::Elements => format!("{} has {text}", words.seen(read)),
-        _ => format!("client {} found {text} {}", read.process, words.history.moment(read.ret)),
+/// The return of an operation on a set. For a read of the whole set, it says which of these elements were there.
+fn returned(words: &Words<'_>, entry: &Entry, elements: &[Name]) -> Fact {
+    let mut fact = words.returned(entry);
+    for element in elements.iter().filter(|_| entry.action == Action::Elements) {
+        let is_there = seen(entry, &words.history.lists).binary_search(element).is_ok();
+        fact.text += &format!(", {} {}", if is_there { "with" } else { "without" }, words.text(*element));
     }
+    fact
 }
 
 /// How many other elements the read lacks whose adds had been acknowledged.
-fn others_missed(all: &[Entry], read: &Entry, here: &[Name]) -> String {
+fn others_missed(all: &[Entry], read: &Entry, here: &[Name]) -> Option<String> {
     if read.action != Action::Elements {
-        return String::new();
+        return None;
     }
     let is_missed = |entry: &&Entry| {
         entry.action == Action::Insert && entry.ret < read.call && here.binary_search(&entry.a).is_err()
@@ -124,9 +105,9 @@ fn others_missed(all: &[Entry], read: &Entry, here: &[Name]) -> String {
     missed.sort_stable();
     missed.dedup();
     if missed.len() < 2 || all.iter().any(|entry| entry.action == Action::Discard) {
-        return String::new();
+        return None;
     }
-    format!("; it lacks {} acknowledged elements in all", missed.len())
+    Some(format!("this read lacks {} acknowledged elements in all", missed.len()))
 }
 
 /// Why no queue can have answered this.
@@ -141,79 +122,59 @@ pub(super) fn of_queue(words: &Words<'_>, all: &[Entry], required: &[&Entry]) ->
 }
 
 fn of_removal(words: &Words<'_>, all: &[Entry], others: &[&Entry], last: &Entry) -> Option<Reason> {
-    let (taken, text) = (words.seen(last), words.text(last.a));
+    let taken = words.returned(last);
     let of = |action, element| all.iter().filter(move |entry| entry.action == action && entry.a == element);
     let Some(inserted) = of(Action::Insert, last.a).min_by_key(|entry| entry.call) else {
-        return Some(Reason::new(format!("{taken}, which was never enqueued{}", words.failed(last, last.a))));
+        return Some(words.of_unwritten(last, taken, last.a, "enqueued"));
     };
     if inserted.call > last.ret {
-        let moment = words.history.moment(inserted.call);
-        let text = format!("{taken}, before {text} was first asked to be enqueued, {moment}");
-        return Some(Reason::with(text, vec![*inserted]));
+        return Some(words.of_early(inserted, taken, last.a, "enqueued"));
     }
     let [other] = others else { return None };
-    let moment = words.history.moment(other.ret);
+    let facts = vec![words.returned(other), words.called(inserted), taken];
     if other.action == Action::Remove && other.a == last.a && of(Action::Insert, last.a).count() == 1 {
-        let text = format!("{taken}, which client {} had dequeued {moment}; it was enqueued once", other.process);
-        return Some(Reason::with(text, vec![*inserted]));
+        let remark = format!("nothing else enqueued {}", words.text(last.a));
+        return Some(Reason::new(reason::DUPLICATE, facts).remark(remark).naming([*inserted]));
     }
     if other.action != Action::Insert || other.ret > inserted.call || of(Action::Insert, last.a).count() > 1 {
         return None;
     }
-    let (older, since) = (words.text(other.a), words.history.moment(inserted.call));
-    let (left, removal) = stays(words, all, other.a);
-    let text = format!(
-        "{taken}, although {older} was in the queue before it: its enqueue was acknowledged to client {} {moment}, that of {text} \
-         was asked {since}, and {left}",
-        other.process
-    );
-    Some(Reason::with(text, [*inserted].into_iter().chain(removal).collect()))
+    let anomaly = if removal(all, other.a).is_some() { reason::REORDER } else { reason::MISSING_ELEMENT };
+    Some(with_removal(Reason::new(anomaly, facts).naming([*inserted]), words, all, other.a))
 }
 
 fn of_empty(words: &Words<'_>, all: &[Entry], others: &[&Entry], last: &Entry) -> Option<Reason> {
     if others.is_empty() || others.iter().any(|other| other.action != Action::Insert) {
         return None;
     }
-    let found = format!("client {} found the queue empty {}", last.process, words.history.moment(last.ret));
+    let empty = Reason::new(reason::MISSING_ELEMENT, vec![words.returned(last)]);
     if let [other] = others {
-        let (text, moment) = (words.text(other.a), words.history.moment(other.ret));
-        let (left, removal) = stays(words, all, other.a);
-        let text = format!(
-            "{found}, although the enqueue of {text} was acknowledged to client {} {moment}, and {left}",
-            other.process
-        );
-        return Some(Reason::with(text, removal.into_iter().collect()));
+        return Some(with_removal(empty.fact(words.returned(other)), words, all, other.a));
     }
     let open = all.iter().filter(|entry| entry.action == Action::Take && entry.call < last.ret).count();
     if open > 0 {
-        let (count, known) =
-            (others.len(), if open == 1 { "1 dequeue".to_owned() } else { format!("{open} dequeues") });
-        let text = format!(
-            "{found}, although {count} elements that nothing is known to have taken out before were in it, and {known} without an \
-             answer can have taken one each"
-        );
-        return (count > open).then(|| Reason::new(text));
+        let left = format!("the answered dequeues had left {} elements in it", others.len());
+        let taken = format!("{} without an answer cannot have taken them all", counted(open, "dequeue"));
+        return (others.len() > open).then(|| empty.remark(left).remark(taken));
     }
     let mut elements: Vec<_> = others.iter().take(ELEMENTS_SHOWN).map(|other| words.text(other.a)).collect();
     if others.len() > ELEMENTS_SHOWN {
         elements.push(format!("and {} more", others.len() - ELEMENTS_SHOWN).into());
     }
-    let removals = others.iter().take(ELEMENTS_SHOWN).filter_map(|other| stays(words, all, other.a).1).collect();
-    let text = format!("{found}, although at every moment one of these was in it: {}", elements.join(", "));
-    Some(Reason::with(text, removals))
+    let removals = others.iter().take(ELEMENTS_SHOWN).filter_map(|other| removal(all, other.a));
+    Some(empty.remark(format!("during that call, it always held one of {}", elements.join(", "))).naming(removals))
 }
 
-/// Says what happened to an element of a queue, with the operation that removed it.
-fn stays(words: &Words<'_>, all: &[Entry], element: Name) -> (String, Option<Entry>) {
-    let text = words.text(element);
-    let removal = all.iter().find(|entry| entry.action == Action::Remove && entry.a == element && entry.ret != OPEN);
-    match removal {
-        Some(removal) => {
-            let moment = words.history.moment(removal.call);
-            (format!("{text} was dequeued only by a call {moment}"), Some(*removal))
-        }
-        None => (format!("{text} was never dequeued"), None),
+/// Adds when an element of a queue was dequeued, or that it never was.
+fn with_removal(reason: Reason, words: &Words<'_>, all: &[Entry], element: Name) -> Reason {
+    match removal(all, element) {
+        Some(removal) => reason.fact(words.called(&removal)).naming([removal]),
+        None => reason.remark(format!("no dequeue returned {}", words.text(element))),
     }
+}
+
+fn removal(all: &[Entry], element: Name) -> Option<Entry> {
+    all.iter().find(|entry| entry.action == Action::Remove && entry.a == element && entry.ret != OPEN).copied()
 }
 
 /// So many operations of a conflict are tried for a reason.
@@ -266,14 +227,15 @@ pub(super) mod tests {
         assert_eq!(
             told(Model::Set, &format!("{add}; 1 invoke read nil; 1 ok read #{{1 9}}")),
             (
-                "read of 2 elements by client 1 at line 4 has 9, which was never added".into(),
+                "invented value: at line 4, client 1 read 2 elements, with 9. Nothing ever added 9".into(),
                 vec!["read of 2 elements".into()]
             )
         );
         assert_eq!(
             told(Model::Set, &format!("1 invoke read nil; 1 ok read #{{1}}; {add}")),
             (
-                "read of 1 element by client 1 at line 2 has 1, before 1 was first asked to be added, at line 3".into(),
+                "read from the future: at line 2, client 1 read 1 element, with 1. At line 3, client 0 began its add of \
+             1. Nothing added 1 before that".into(),
                 vec!["read of 1 element".into(), "add of 1".into()]
             )
         );
@@ -281,8 +243,8 @@ pub(super) mod tests {
         let (sentence, _) = told(Model::Set, &format!("{failed}; {add}; 1 invoke read nil; 1 ok read #{{1 9}}"));
         assert_eq!(
             sentence,
-            "read of 2 elements by client 1 at line 6 has 9, which was never added; a failed operation never happened: add of 9 by \
-             client 2, asked at line 1; record a timeout as :info or open"
+            "dirty read: at line 1, client 2 began its add of 9, which failed. At line 6, client 1 read 2 elements, \
+             with 9. Nothing else added 9. If the failure was a timeout, record it as :info or open"
         );
     }
 
@@ -292,17 +254,18 @@ pub(super) mod tests {
         let (sentence, operations) = told(Model::Set, &format!("{both}; 1 invoke read nil; 1 ok read #{{2}}"));
         assert_eq!(
             sentence,
-            "read of 1 element by client 1 at line 6 lacks 1, although its add was acknowledged to client 0 at line 2"
+            "missing element: at line 2, client 0 added 1. At line 6, client 1 read 1 element, without 1"
         );
         assert_eq!(operations, ["add of 1", "read of 1 element"]);
         let (sentence, _) = told(Model::Set, &format!("{both}; 1 invoke read nil; 1 ok read #{{}}"));
-        assert!(sentence.ends_with("at line 2; it lacks 2 acknowledged elements in all"), "{sentence}");
+        assert!(sentence.ends_with("without 1. This read lacks 2 acknowledged elements in all"), "{sentence}");
         // It may have been added never, but was seen.
         let seen = "0 invoke add 1; 1 invoke read nil; 1 ok read #{1}; 2 invoke read nil; 2 ok read #{}";
         let (sentence, operations) = told(Model::Set, seen);
         assert_eq!(
             sentence,
-            "read of 0 elements by client 2 at line 5 lacks 1, although client 1 had found it at line 3"
+            "missing element: at line 3, client 1 read 1 element, with 1. At line 5, client 2 read 0 elements, \
+             without 1"
         );
         assert_eq!(operations, ["read of 1 element", "read of 0 elements"]);
     }
@@ -313,8 +276,8 @@ pub(super) mod tests {
         let (sentence, operations) = told(Model::Set, lines);
         assert_eq!(
             sentence,
-            "read of 1 element by client 2 at line 6 lacks 1 and has 2, although its add was acknowledged to client 0 at line 3, \
-             before 2 was first asked to be added, at line 4"
+            "reorder: at line 3, client 0 added 1. At line 4, client 0 began its add of 2. At line 6, client 2 read \
+             1 element, without 1, with 2"
         );
         assert_eq!(operations, ["read of 1 element", "add of 1", "add of 2"]);
         let lines =
@@ -322,8 +285,8 @@ pub(super) mod tests {
         let (sentence, _) = told(Model::Set, lines);
         assert_eq!(
             sentence,
-            "read of 1 element by client 3 at line 6 lacks 1 and has 2, and read of 1 element by client 2 at line 5 has 1 and lacks 2: \
-             neither can be the earlier one"
+            "contradictory reads: at line 5, client 2 read 1 element, with 1, without 2. At line 6, client 3 read 1 \
+             element, without 1, with 2. Neither can be the earlier one"
         );
     }
 
@@ -332,23 +295,25 @@ pub(super) mod tests {
         let add = "0 invoke add 1; 0 ok add 1";
         let found = |is_found: bool| format!("1 invoke contains 1; 1 ok contains [1 {is_found}]");
         let sentence = |lines: &str| told(Model::Set, lines).0;
-        assert_eq!(sentence(&found(true)), "client 1 found 1 at line 2, which was never added");
+        assert_eq!(sentence(&found(true)), "invented value: at line 2, client 1 found 1. Nothing ever added 1");
         assert_eq!(
             sentence(&format!("{}; {add}", found(true))),
-            "client 1 found 1 at line 2, before 1 was first asked to be added, at line 3"
+            "read from the future: at line 2, client 1 found 1. At line 3, client 0 began its add of 1. Nothing \
+             added 1 before that"
         );
         assert_eq!(
             sentence(&format!("{add}; {}", found(false))),
-            "client 1 did not find 1 at line 4, although its add was acknowledged to client 0 at line 2"
+            "missing element: at line 2, client 0 added 1. At line 4, client 1 did not find 1"
         );
         let removed = "0 invoke remove 1; 0 ok remove 1";
         assert_eq!(
             sentence(&format!("{add}; {removed}; {}", found(true))),
-            "client 1 found 1 at line 6, although its removal was acknowledged to client 0 at line 4 and nothing added it since"
+            "stale read: at line 4, client 0 removed 1. At line 6, client 1 found 1. Nothing added 1 in between"
         );
         assert_eq!(
             sentence(&format!("{removed}; {add}; {}", found(false))),
-            "client 1 did not find 1 at line 6, although its add was acknowledged to client 0 at line 4 and nothing removed it since"
+            "missing element: at line 4, client 0 added 1. At line 6, client 1 did not find 1. Nothing removed 1 in \
+             between"
         );
     }
 
@@ -359,19 +324,25 @@ pub(super) mod tests {
         let take = |value: &str| format!("1 invoke dequeue nil; 1 ok dequeue {value}");
         assert_eq!(
             sentence(&format!("{one}; {}", take("9"))),
-            ("dequeue of 9 by client 1 at line 4, which was never enqueued".into(), vec!["dequeue of 9".into()])
+            (
+                "invented value: at line 4, client 1 dequeued 9. Nothing ever enqueued 9".into(),
+                vec!["dequeue of 9".into()]
+            )
         );
         assert_eq!(
             sentence(&format!("{}; {one}", take("1"))),
             (
-                "dequeue of 1 by client 1 at line 2, before 1 was first asked to be enqueued, at line 3".into(),
+                "read from the future: at line 2, client 1 dequeued 1. At line 3, client 0 began its enqueue of 1. \
+             Nothing enqueued 1 before that"
+                    .into(),
                 vec!["dequeue of 1".into(), "enqueue of 1".into()]
             )
         );
         assert_eq!(
             sentence(&format!("{one}; {}; {}", take("1"), take("1"))),
             (
-                "dequeue of 1 by client 1 at line 6, which client 1 had dequeued at line 4; it was enqueued once"
+                "duplicate: at line 1, client 0 began its enqueue of 1. At line 4, client 1 dequeued 1. At line 6, \
+             client 1 dequeued 1. Nothing else enqueued 1"
                     .into(),
                 vec!["enqueue of 1".into(), "dequeue of 1".into(), "dequeue of 1".into()]
             )
@@ -379,17 +350,17 @@ pub(super) mod tests {
         let (lost, operations) = sentence(&format!("{one}; {two}; {}", take("2")));
         assert_eq!(
             lost,
-            "dequeue of 2 by client 1 at line 6, although 1 was in the queue before it: its enqueue was acknowledged to client 0 at \
-             line 2, that of 2 was asked at line 3, and 1 was never dequeued"
+            "missing element: at line 2, client 0 enqueued 1. At line 3, client 0 began its enqueue of 2. At line \
+             6, client 1 dequeued 2. No dequeue returned 1"
         );
         assert_eq!(operations, ["enqueue of 1", "enqueue of 2", "dequeue of 2"]);
         let (late, _) = sentence(&format!("{one}; {two}; {}; {}", take("2"), take("1")));
-        assert!(late.ends_with("and 1 was dequeued only by a call at line 7"), "{late}");
+        assert!(late.ends_with("At line 7, client 1 began its dequeue of 1"), "{late}");
         let (empty, operations) = sentence(&format!("{one}; {}; {}", take("nil"), take("1")));
         assert_eq!(
             empty,
-            "client 1 found the queue empty at line 4, although the enqueue of 1 was acknowledged to client 0 at line 2, and 1 was \
-             dequeued only by a call at line 5"
+            "missing element: at line 2, client 0 enqueued 1. At line 4, client 1 found the queue empty. At line 5, \
+             client 1 began its dequeue of 1"
         );
         assert_eq!(operations, ["enqueue of 1", "dequeue that found nothing", "dequeue of 1"]);
     }

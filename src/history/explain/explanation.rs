@@ -1,4 +1,4 @@
-//! Explains a conflict in one sentence: chooses the reason that fits its model and its last operation.
+//! Explains a conflict in a few sentences: chooses the reason that fits its model and its last operation.
 
 use crate::history::engine::conflict::Conflict;
 use crate::history::explain::elements;
@@ -12,7 +12,7 @@ use crate::sort::Sort;
 /// Why a conflict cannot be explained.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation {
-    /// The reason, or a list of the operations if no sentence gives one.
+    /// The name of the anomaly, then the facts in the order of time.
     pub sentence: String,
     /// The operations of the conflict that must be explained, and others that the sentence tells of, by call.
     pub operations: Vec<Entry>,
@@ -33,15 +33,13 @@ pub fn explain(history: &ObjectHistory, all: &[Entry], conflict: &Conflict) -> E
         Action::Refused => words.of_refusal(all, &required, last),
         _ => None,
     });
-    let object = match words.object(required.first().map_or(NIL, |entry| entry.key)) {
-        Some(key) => format!("{key}: "),
-        None => String::new(),
-    };
-    let Reason { text, named, elements } = reason.unwrap_or_else(|| words.of_any(all, conflict, &required));
+    let reason = reason.unwrap_or_else(|| words.of_any(all, conflict, &required));
+    let sentence = reason.message(words.object(required.first().map_or(NIL, |entry| entry.key)));
+    let Reason { named, elements, .. } = reason;
     let mut operations: Vec<Entry> = required.into_iter().copied().chain(named).collect();
     operations.sort_stable_by_key(|entry| entry.call);
     operations.dedup_by_key(|entry| entry.call);
-    Explanation { sentence: format!("{object}{text}"), operations, elements }
+    Explanation { sentence, operations, elements }
 }
 
 /// The sentence of [`explain`] alone.

@@ -2,6 +2,8 @@
 
 mod elements;
 pub(crate) mod explanation;
+pub(crate) mod headline;
+pub(crate) mod labels;
 pub mod orders;
 pub(crate) mod reason;
 mod texts;

@@ -1,6 +1,6 @@
 //! Sentences about a wrong text that grows by appends.
 
-use crate::history::explain::reason::Reason;
+use crate::history::explain::reason::{self, Fact, Reason};
 use crate::history::explain::words::Words;
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Entry};
@@ -20,12 +20,11 @@ pub(super) fn of_text(words: &Words<'_>, all: &[Entry], required: &[&Entry], las
     if puts.into_iter().any(|put| put.ret > other.call) {
         return None;
     }
-    let (there, moment, seen) = (written(words, other.a), words.history.moment(other.ret), words.seen(last));
+    let (there, facts) = (written(words, other.a), vec![returned(words, other), returned(words, last)]);
     match other.action {
-        Action::Append if !read.contains(there) => Some(Reason::new(format!(
-            "{seen}, which lacks {there:?} although its append was acknowledged to client {} {moment}",
-            other.process
-        ))),
+        Action::Append if !read.contains(there) => {
+            Some(Reason::new(reason::MISSING_APPEND, facts).remark(format!("this text lacks {there:?}")))
+        }
         Action::Append => {
             let before = &read[..read.find(there)?];
             let is_later = |entry: &&Entry| {
@@ -33,18 +32,15 @@ pub(super) fn of_text(words: &Words<'_>, all: &[Entry], required: &[&Entry], las
                 entry.action == Action::Append && entry.call > other.ret && !text.is_empty() && before.contains(text)
             };
             let later = all.iter().find(is_later)?;
-            let (text, asked) = (written(words, later.a), words.history.moment(later.call));
-            let text = format!(
-                "{seen}, in which {text:?} stands before {there:?}, although the append of {there:?} was acknowledged to client {} \
-                 {moment}, before that of {text:?} was asked, {asked}",
-                other.process
-            );
-            Some(Reason::with(text, vec![*later]))
+            let (text, moment) = (written(words, later.a), words.history.moment(later.call));
+            let called = format!("{moment}, client {} began to append {text:?}", later.process);
+            let reason = Reason::new(reason::REORDER, facts).fact(Fact { position: later.call, text: called });
+            Some(reason.remark(format!("this text has {text:?} before {there:?}")).naming([*later]))
         }
-        Action::Read if other.a != NIL && !read.starts_with(there) => Some(Reason::new(format!(
-            "{seen}, which does not go on from {there:?}, read by client {} {moment}",
-            other.process
-        ))),
+        Action::Read if other.a != NIL && !read.starts_with(there) => {
+            let anomaly = if there.starts_with(read) { reason::STALE_READ } else { reason::CONTRADICTORY_READS };
+            Some(Reason::new(anomaly, facts).remark("the second text does not begin with the first"))
+        }
         _ => None,
     }
 }
@@ -57,8 +53,8 @@ fn forked(words: &Words<'_>, all: &[Entry], required: &[&Entry], last: &Entry) -
     if other.action != Action::Read || goes_on || all.iter().any(|entry| entry.action == Action::Write) {
         return None;
     }
-    let (first, second) = (words.seen(other), words.seen(last));
-    Some(Reason::new(format!("{first}, and {second}: {FORKED}")))
+    let facts = vec![returned(words, other), returned(words, last)];
+    Some(Reason::new(reason::CONTRADICTORY_READS, facts).remark("neither text begins with the other"))
 }
 
 /// A text that cannot be put together from what was asked to be written by then.
@@ -86,25 +82,28 @@ fn unwritten(words: &Words<'_>, all: &[Entry], last: &Entry) -> Option<Reason> {
         }
     }
     let reached = is_reached.iter().rposition(|&is_reached| is_reached).unwrap_or(0);
-    let seen = words.seen(last);
-    Some(Reason::new(match read.get(reached..) {
-        Some("") => format!("{seen}{UNWRITTEN} so often by then"),
-        Some(rest) if reached > 0 => {
-            format!("{seen}, which goes on with {rest:?} after {:?}{UNWRITTEN} by then", &read[..reached])
-        }
-        _ => format!("{seen}{UNWRITTEN} by then"),
-    }))
+    let (anomaly, remark) = match read.get(reached..) {
+        Some("") => (reason::NO_ORDER, "no order of the writes until then gives this text".to_owned()),
+        Some(rest) if reached > 0 => (reason::INVENTED, format!("nothing had written its end, {rest:?}, by then")),
+        _ => (reason::INVENTED, "nothing had written this text by then".to_owned()),
+    };
+    Some(Reason::new(anomaly, vec![returned(words, last)]).remark(remark))
+}
+
+/// The return of an operation. Its text is in quotes, because it may be empty or have spaces.
+fn returned(words: &Words<'_>, entry: &Entry) -> Fact {
+    let verb = match entry.action {
+        Action::Read => "read",
+        Action::Append => "appended",
+        _ => return words.returned(entry),
+    };
+    let (moment, text) = (words.history.moment(entry.ret), written(words, entry.a));
+    Fact { position: entry.ret, text: format!("{moment}, client {} {verb} {text:?}", entry.process) }
 }
 
 fn written<'h>(words: &Words<'h>, name: Name) -> &'h str {
     if name == NIL { "" } else { words.history.values.text(name) }
 }
-
-/// For a text without a write.
-const UNWRITTEN: &str = ", which nothing had written";
-
-/// For two texts of which neither begins with the other.
-const FORKED: &str = "neither text goes on from the other";
 
 /// Bytes of a text times appends that are compared for an explanation.
 const COMPARED_MAX: usize = 50_000_000;
@@ -120,25 +119,29 @@ mod tests {
         let append = |text: &str| format!(r#"0 invoke append "{text}"; 0 ok append "{text}""#);
         let read = |text: &str| format!(r#"1 invoke get nil; 1 ok get "{text}""#);
         let later = format!("{}; {}", read("a"), append("a"));
-        assert_eq!(sentence(&later), "read of a by client 1 at line 2, which nothing had written by then");
+        assert_eq!(
+            sentence(&later),
+            "invented value: at line 2, client 1 read \"a\". Nothing had written this text by then"
+        );
         assert_eq!(
             sentence(&format!("{}; {}", append("a"), read("ab"))),
-            "read of ab by client 1 at line 4, which goes on with \"b\" after \"a\", which nothing had written by then"
+            "invented value: at line 4, client 1 read \"ab\". Nothing had written its end, \"b\", by then"
         );
         assert_eq!(
             sentence(&format!("{}; {}", append("a"), read("aa"))),
-            "read of aa by client 1 at line 4, which nothing had written so often by then"
+            "no valid order: at line 4, client 1 read \"aa\". No order of the writes until then gives this text"
         );
         let lines = [append("a"), append("b"), read("ba")].join("; ");
         assert_eq!(
             sentence(&lines),
-            "read of ba by client 1 at line 6, in which \"b\" stands before \"a\", although the append of \"a\" was acknowledged to \
-             client 0 at line 2, before that of \"b\" was asked, at line 3"
+            "reorder: at line 2, client 0 appended \"a\". At line 3, client 0 began to append \"b\". At line 6, \
+             client 1 read \"ba\". This text has \"b\" before \"a\""
         );
         let lines = r#"0 invoke append "a"; 1 invoke append "b"; 2 invoke get nil; 3 invoke get nil; 2 ok get "a"; 3 ok get "b""#;
         assert_eq!(
             sentence(lines),
-            "read of a by client 2 at line 5, and read of b by client 3 at line 6: neither text goes on from the other"
+            "contradictory reads: at line 5, client 2 read \"a\". At line 6, client 3 read \"b\". Neither text \
+             begins with the other"
         );
     }
 }

@@ -4,12 +4,13 @@ use std::borrow::Cow;
 
 use crate::history::engine::conflict::Conflict;
 use crate::history::explain::orders::{self, DeadEnd, ObjectState, UnusableReason, leaves};
-use crate::history::explain::reason::Reason;
+use crate::history::explain::reason::{self, Fact, Reason};
 use crate::history::explain::texts;
 use crate::history::model::register::{ABSENT, FREE, HELD, PRESENT};
 use crate::history::model::{Model, Start};
 use crate::history::name::{NIL, Name};
 use crate::history::objects::{Action, Entry, Failed, OPEN, ObjectHistory};
+use crate::plain::counted;
 use crate::sort::Sort;
 
 /// A summary of a read that is too long to show: the number of elements, and whether it contains these.
@@ -142,13 +143,76 @@ impl Words<'_> {
         }
     }
 
-    /// An operation by its answer: `read of 5 by client 2 at 1.1s`.
-    pub(super) fn seen(&self, entry: &Entry) -> String {
-        format!("{} by client {} {}", self.deed(entry), entry.process, self.history.moment(entry.ret))
+    /// `cas 2→4`. A history need not have the new value of one that failed.
+    pub(super) fn cas(&self, entry: &Entry) -> String {
+        match (entry.action, entry.b) {
+            (Action::Refused, NIL) => format!("cas from {}", self.text(entry.a)),
+            _ => format!("cas {}→{}", self.text(entry.a), self.text(entry.b)),
+        }
     }
 
-    /// Names the failed operation that would explain the value if it had happened.
-    pub(super) fn failed(&self, seen: &Entry, value: Name) -> String {
+    /// An operation that has returned, as a sentence: `client 2 read 5`.
+    fn did(&self, entry: &Entry) -> String {
+        let (client, a) = (entry.process, || self.text(entry.a));
+        let did = match entry.action {
+            Action::Cas => return format!("client {client}'s {} succeeded", self.cas(entry)),
+            Action::Refused => {
+                return format!("client {client}'s {} failed, so the value was not {}", self.cas(entry), a());
+            }
+            Action::Read => format!("read {}", a()),
+            Action::Write => format!("wrote {}", a()),
+            Action::Append => format!("appended {}", a()),
+            Action::Insert if self.history.model == Model::Set => format!("added {}", a()),
+            Action::Insert => format!("enqueued {}", a()),
+            Action::Discard => format!("removed {}", a()),
+            Action::Remove => format!("dequeued {}", a()),
+            Action::Take => "dequeued something".to_owned(),
+            Action::Contains => format!("found {}", a()),
+            Action::Lacks => format!("did not find {}", a()),
+            Action::Empty => "found the queue empty".to_owned(),
+            Action::Elements => format!("read {}", counted(self.history.lists[entry.a as usize].len(), "element")),
+            Action::Acquire => "acquired the lock".to_owned(),
+            Action::Release => "released the lock".to_owned(),
+        };
+        format!("client {client} {did}")
+    }
+
+    /// The return of an operation: `at 1.1s, client 2 read 5`.
+    pub(super) fn returned(&self, entry: &Entry) -> Fact {
+        Fact { position: entry.ret, text: format!("{}, {}", self.history.moment(entry.ret), self.did(entry)) }
+    }
+
+    /// The call of an operation: `at 1s, client 2 began its write of 5`.
+    pub(super) fn called(&self, entry: &Entry) -> Fact {
+        let (moment, client) = (self.history.moment(entry.call), entry.process);
+        Fact { position: entry.call, text: format!("{moment}, client {client} began its {}", self.request(entry)) }
+    }
+
+    fn request(&self, entry: &Entry) -> String {
+        if entry.action == Action::Cas { self.cas(entry) } else { self.deed(entry) }
+    }
+
+    /// `between line 2 and line 5`.
+    fn between(&self, from: u32, to: u32) -> String {
+        let [from, to] = [from, to].map(|position| self.history.moment(position));
+        format!("between {} and {}", from.trim_start_matches("at "), to.trim_start_matches("at "))
+    }
+
+    /// A value was seen that no operation left, unless a failed one did. `verb` is that of the missing operation: `wrote`.
+    pub(super) fn of_unwritten(&self, seen: &Entry, fact: Fact, value: Name, verb: &str) -> Reason {
+        let failed = self.failed(seen, value);
+        let (anomaly, ever) = if failed.is_some() { (reason::DIRTY_READ, "else") } else { (reason::INVENTED, "ever") };
+        Reason::new(anomaly, vec![fact]).remark(format!("nothing {ever} {verb} {}", self.text(value))).despite(failed)
+    }
+
+    /// A value was seen before the call of the `first` operation that leaves it.
+    pub(super) fn of_early(&self, first: &Entry, fact: Fact, value: Name, verb: &str) -> Reason {
+        let reason = Reason::new(reason::FUTURE_READ, vec![fact, self.called(first)]).naming([*first]);
+        reason.remark(format!("nothing {verb} {} before that", self.text(value)))
+    }
+
+    /// The call of the failed operation that would explain the value if it had happened.
+    pub(super) fn failed(&self, seen: &Entry, value: Name) -> Option<Fact> {
         let until = self.history.stamps.get(seen.ret as usize).copied().unwrap_or(u64::MAX);
         // A small value comes back by chance, and a compare-and-set fails for good reason.
         let is_written = self.history.entries.iter().any(|entry| entry.key == seen.key && leaves(entry) == Some(value));
@@ -160,32 +224,28 @@ impl Words<'_> {
             };
             leaves && failed.key == seen.key && failed.invoked <= until
         };
-        let Some(failed) = self.history.failed.iter().filter(is_source).max_by_key(|failed| failed.invoked) else {
-            return String::new();
-        };
+        let failed = self.history.failed.iter().filter(is_source).max_by_key(|failed| failed.invoked)?;
         let ((action, a, b), process) = (failed.deed, failed.process);
         let entry = Entry { action, a, b, key: failed.key, process, call: 0, ret: OPEN };
-        let (deed, moment) = (self.deed(&entry), self.history.moment_of(failed.invoked));
-        format!("{UNHAPPENED}{deed} by client {process}, asked {moment}; record a timeout as :info or open")
+        let (request, moment) = (self.request(&entry), self.history.moment_of(failed.invoked));
+        let position = self.history.stamps.partition_point(|&stamp| stamp < failed.invoked) as u32;
+        Some(Fact { position, text: format!("{moment}, client {process} began its {request}, which failed") })
     }
 
     /// A value was observed that cannot have been there.
     pub(super) fn of_value(&self, all: &[Entry], required: &[&Entry], last: &Entry) -> Option<Reason> {
         let value = last.a;
-        let seen = self.seen(last);
+        let seen = self.returned(last);
         if all.iter().any(|entry| entry.action == Action::Append) {
             return texts::of_text(self, all, required, last);
         }
         let text = self.text(value);
         let sources = || all.iter().filter(|entry| leaves(entry) == Some(value));
         if value != self.history.initial && sources().next().is_none() {
-            return Some(Reason::new(format!("{seen}{UNWRITTEN}{}", self.failed(last, value))));
+            return Some(self.of_unwritten(last, seen, value, "wrote"));
         }
         if value != self.history.initial && sources().all(|source| source.call > last.ret) {
-            let first = *sources().min_by_key(|source| source.call)?;
-            let moment = self.history.moment(first.call);
-            let text = format!("{seen}{UNASKED} {text} was first asked to be written, {moment}");
-            return Some(Reason::with(text, vec![first]));
+            return Some(self.of_early(sources().min_by_key(|source| source.call)?, seen, value, "wrote"));
         }
         // Something else was there, and nothing brought the value back.
         let other = |entry: &&&Entry| is_other(entry, value) && entry.ret < last.call;
@@ -194,20 +254,23 @@ impl Words<'_> {
         };
         let between = |source: &&Entry| source.ret > other.call && source.call < last.ret && *source != last;
         let swaps: Vec<Entry> = sources().filter(between).copied().collect();
-        let since = match required.len() {
-            _ if swaps.is_empty() => format!(" and {UNRENEWED} {text} since{}", self.failed(last, value)),
-            2 => self.of_swaps(all, other, &swaps)?,
-            3..=SPENT_MAX => self.of_spent(all, required, other, &swaps)?,
-            _ => return None,
-        };
-        let verb = if other.is_observation() { "told" } else { "acknowledged" };
-        let (deed, moment) = (self.deed(other), self.history.moment(other.ret));
-        let text = format!("{seen}, after {deed} was {verb} to client {} {moment}{since}", other.process);
-        Some(Reason::with(text, swaps.into_iter().take(LIST_MAX).collect()))
+        let anomaly = if last.action == Action::Cas { reason::STALE_CAS } else { reason::STALE_READ };
+        let stale = Reason::new(anomaly, vec![self.returned(other), seen]).naming(swaps.iter().copied().take(LIST_MAX));
+        match required.len() {
+            _ if swaps.is_empty() => {
+                Some(stale.remark(format!("nothing wrote {text} in between")).despite(self.failed(last, value)))
+            }
+            2 => Some(self.of_swaps(all, other, &swaps)?.into_iter().fold(stale, Reason::remark)),
+            3..=SPENT_MAX => {
+                let stale = self.of_spent(all, required, other, &swaps)?.into_iter().fold(stale, Reason::fact);
+                Some(stale.remark(format!("nothing wrote {text} again")))
+            }
+            _ => None,
+        }
     }
 
     /// Each operation that might have brought the value back was there before: a read of the conflict saw what it had left.
-    fn of_spent(&self, all: &[Entry], required: &[&Entry], other: &Entry, sources: &[Entry]) -> Option<String> {
+    fn of_spent(&self, all: &[Entry], required: &[&Entry], other: &Entry, sources: &[Entry]) -> Option<Vec<Fact>> {
         let value = leaves(sources.first()?)?;
         // The operation that saw the value when only this operation can have left it: another value was held before, or initially.
         let saw = |source: &Entry| {
@@ -224,11 +287,11 @@ impl Words<'_> {
             required.iter().find(is_witness).copied()
         };
         let told = |source: &Entry| {
-            let (deed, witness) = (self.deed(source), saw(source)?);
-            Some(format!("{deed} by client {} {SPENT} {}", source.process, self.seen(witness)))
+            let mut fact = self.returned(saw(source)?);
+            fact.text += &format!(", so client {}'s {} had taken effect", source.process, self.request(source));
+            Some(fact)
         };
-        let told: Vec<String> = sources.iter().map(told).collect::<Option<_>>()?;
-        Some(format!("; {}", told.join("; ")))
+        sources.iter().map(told).collect()
     }
 
     /// Two reads at the same time saw different values, and nothing was written that would let either come second.
@@ -245,14 +308,12 @@ impl Words<'_> {
             return None;
         }
         let (one, two) = (self.text(other.a), self.text(last.a));
-        let (first, second) = (self.seen(other), self.seen(last));
-        Some(Reason::new(format!(
-            "{first}, and {second}: {UNRENEWED} {one} or {two} meanwhile, so neither can be the second"
-        )))
+        let reason = Reason::new(reason::CONTRADICTORY_READS, vec![self.returned(other), self.returned(last)]);
+        Some(reason.remark(format!("nothing wrote {one} or {two} during these reads")))
     }
 
     /// Compare-and-sets leave the value, but each needs another one that it cannot have found after `other`.
-    fn of_swaps(&self, all: &[Entry], other: &Entry, swaps: &[Entry]) -> Option<String> {
+    fn of_swaps(&self, all: &[Entry], other: &Entry, swaps: &[Entry]) -> Option<Vec<String>> {
         if swaps.iter().any(|swap| swap.action != Action::Cas) {
             return None;
         }
@@ -261,14 +322,14 @@ impl Words<'_> {
             let mut sources =
                 all.iter().filter(is_source).filter(|entry| entry.ret > other.call && entry.call < swap.ret);
             let needed = self.text(swap.a);
-            let unrenewed = if sources.next().is_none() { ", which nothing wrote since" } else { "" };
-            format!("{} by client {} {UNRESTORED}: it needs {needed}{unrenewed}", self.deed(swap), swap.process)
+            let unrenewed = if sources.next().is_none() { ", which nothing wrote then" } else { "" };
+            format!("client {}'s {} cannot come in between: it needs {needed}{unrenewed}", swap.process, self.cas(swap))
         };
         let mut reasons: Vec<String> = swaps.iter().take(SOURCES_MAX).map(why).collect();
         if swaps.len() > SOURCES_MAX {
-            reasons.push(format!("and so on for {} more", swaps.len() - SOURCES_MAX));
+            reasons.push(format!("the same holds for {} more", swaps.len() - SOURCES_MAX));
         }
-        Some(format!("; {}", reasons.join("; ")))
+        Some(reasons)
     }
 
     /// A compare-and-set did not find what must have been there.
@@ -286,26 +347,29 @@ impl Words<'_> {
         if holds(other) != Some(last.a) || all.iter().any(|entry| is_other(entry) || entry.action == Action::Append) {
             return None;
         }
-        let verb = if other.is_observation() { "told" } else { "acknowledged" };
-        let (deed, moment) = (self.deed(other), self.history.moment(other.ret));
-        Some(Reason::new(format!(
-            "{}, after {deed} was {verb} to client {} {moment} and {UNRENEWED} anything else since",
-            self.seen(last),
-            other.process
-        )))
+        let reason = Reason::new(reason::WRONG_FAILURE, vec![self.returned(other), self.returned(last)]);
+        Some(reason.remark("nothing wrote another value in between"))
     }
 
     /// A list of the operations of the conflict, and the writes that may have led to their answers.
     pub(super) fn of_any(&self, all: &[Entry], conflict: &Conflict, required: &[&Entry]) -> Reason {
-        let mut list: Vec<String> = required.iter().take(LIST_MAX).map(|entry| self.told(entry)).collect();
-        if required.len() > LIST_MAX {
-            list.push(format!("and {} more", required.len() - LIST_MAX));
-        }
-        let these = match required.len() {
-            1 => "no order explains this operation".to_owned(),
-            count => format!("{NO_ORDER} {count}"),
+        let anomaly = match required {
+            [one, two] if one.a == two.a && required.iter().all(|of| of.action == Action::Cas && of.a != of.b) => {
+                reason::LOST_UPDATE
+            }
+            _ => reason::NO_ORDER,
         };
-        let text = format!("{these}{}: {}", self.before(conflict), list.join("; "));
+        let fact = |entry: &&Entry| Fact {
+            position: entry.call,
+            text: format!("{}, {}", self.between(entry.call, entry.ret), self.did(entry)),
+        };
+        let these = match required.len() {
+            1 => "this answer".to_owned(),
+            ..=LIST_MAX => "these answers".to_owned(),
+            count => format!("these answers and {} more", count - LIST_MAX),
+        };
+        let reason = Reason::new(anomaly, required.iter().take(LIST_MAX).map(fact).collect())
+            .remark(format!("no order explains {these}{}", self.before(conflict)));
         let first = required.iter().map(|entry| entry.call).min().unwrap_or(0);
         let optional = conflict.entries.iter().filter(|entry| entry.ret == OPEN).copied().collect();
         let is_plain = !matches!(self.history.model, Model::Queue | Model::Set)
@@ -316,14 +380,14 @@ impl Words<'_> {
         };
         let named = all.iter().filter(|entry| calls.binary_search(&entry.call).is_ok() && entry.ret > first);
         let named: Vec<Entry> = named.copied().collect();
-        Reason::with(text, if named.len() > LIST_MAX { Vec::new() } else { named })
+        if named.len() > LIST_MAX { reason } else { reason.naming(named) }
     }
 
     /// A lock was taken more often than it can have been free, or let go more often than held.
     pub(super) fn of_lock(&self, all: &[Entry], conflict: &Conflict, last: &Entry) -> Option<Reason> {
-        let (done, undone) = match last.action {
-            Action::Acquire => ("granted", "released"),
-            _ => ("released", "granted"),
+        let (anomaly, done, undone) = match last.action {
+            Action::Acquire => (reason::TWO_HOLDERS, "acquired", "released"),
+            _ => (reason::NO_HOLDER, "released", "acquired"),
         };
         let mut counted: Vec<&Entry> = conflict.required().filter(|entry| entry.action == last.action).collect();
         let is_possible = |entry: &&Entry| entry.action != last.action && entry.call < last.ret;
@@ -333,35 +397,26 @@ impl Words<'_> {
             return None;
         }
         counted.sort_stable_by_key(|entry| entry.ret);
-        let by = |entry: &Entry| format!("{done} to client {} {}", entry.process, self.history.moment(entry.ret));
-        let by = |entry: &Entry| by(entry).replace("released to", "released by");
-        let text = match (&counted[..], others.len()) {
-            ([only], 0) => format!("the lock was {}, and never {undone} before", by(only)),
-            ([first, second], 0) => {
-                format!("the lock was {}, after it was {} and not {undone} since", by(second), by(first))
-            }
-            (_, possible) => {
-                let until = self.history.moment(last.ret);
-                let from = counted
-                    .iter()
-                    .map(|entry| entry.call)
-                    .min()
-                    .map_or(String::new(), |call| self.history.moment(call));
-                let at = |moment: &str| moment.trim_start_matches("at ").to_owned();
+        let returns = || counted.iter().map(|entry| self.returned(entry)).collect();
+        let (facts, remark) = match (counted.len(), others.len()) {
+            (1, 0) => (returns(), format!("no client had {undone} it")),
+            (2, 0) => (returns(), format!("no client {undone} it in between")),
+            (count, possible) => {
+                let position = counted.iter().map(|entry| entry.call).min()?;
+                let text = format!("{}, clients {done} the lock {count} times", self.between(position, last.ret));
                 let times = if possible == 1 { "once".to_owned() } else { format!("{possible} times") };
-                let (count, from, until) = (counted.len(), at(&from), at(&until));
-                format!("the lock was {done} {count} times from {from} to {until}, and {undone} {times} at most")
+                (vec![Fact { position, text }], format!("they {undone} it at most {times}"))
             }
         };
-        let named: Vec<Entry> = all.iter().filter(|entry| others.binary_search(&entry.call).is_ok()).copied().collect();
-        Some(Reason::with(text, named))
+        let named = all.iter().filter(|entry| others.binary_search(&entry.call).is_ok()).copied();
+        Some(Reason::new(anomaly, facts).remark(remark).naming(named))
     }
 
     fn before(&self, conflict: &Conflict) -> String {
         match conflict.start {
             Start::Unknown => ", whatever was there before".to_owned(),
-            Start::Holds(_) if matches!(self.history.model, Model::Queue | Model::Set) => String::new(),
-            Start::Holds(_) => format!(", from {} on", self.text(self.history.initial)),
+            Start::Holds(_) if matches!(self.history.model, Model::Queue | Model::Set | Model::Lock) => String::new(),
+            Start::Holds(_) => format!(" if the first value is {}", self.text(self.history.initial)),
         }
     }
 }
@@ -385,27 +440,6 @@ fn printed(text: &str) -> Cow<'_, str> {
     Cow::Owned(text.chars().map(shown).collect())
 }
 
-/// For a value without a write.
-pub(crate) const UNWRITTEN: &str = ", which nothing ever wrote";
-
-/// For a value that was read before its write began.
-pub(crate) const UNASKED: &str = ", before";
-
-/// Says that no write came in between.
-pub(crate) const UNRENEWED: &str = "nothing wrote";
-
-/// For a compare-and-set that writes the value, but was not possible after the other value.
-pub(crate) const UNRESTORED: &str = "cannot have come since";
-
-/// For a failed operation that would explain the value.
-const UNHAPPENED: &str = "; a failed operation never happened: ";
-
-/// For a write of the value that took effect before the value was overwritten, because an earlier read saw it.
-const SPENT: &str = "came before that, as it explains";
-
-/// For operations that conflict only together.
-pub(crate) const NO_ORDER: &str = "no order explains these";
-
 /// The most operations of a conflict for which writes that might explain it are looked up.
 const SPENT_MAX: usize = 12;
 
@@ -428,27 +462,30 @@ mod tests {
         let (sentence, _) = told(Model::Register, "1 invoke write 5; 1 fail write 5; 2 invoke read nil; 2 ok read 5");
         assert_eq!(
             sentence,
-            "read of 5 by client 2 at line 4, which nothing ever wrote; a failed operation never happened: write of 5 by client 1, \
-             asked at line 1; record a timeout as :info or open"
+            "dirty read: at line 1, client 1 began its write of 5, which failed. At line 4, client 2 read 5. \
+             Nothing else wrote 5. If the failure was a timeout, record it as :info or open"
         );
         // A read cannot have seen a write that failed later, and a value that was never written is not the result of a no-op
         // compare-and-set.
         let later = "2 invoke read nil; 2 ok read 5; 1 invoke write 5; 1 fail write 5";
-        assert_eq!(told(Model::Register, later).0, "read of 5 by client 2 at line 2, which nothing ever wrote");
+        assert_eq!(told(Model::Register, later).0, "invented value: at line 2, client 2 read 5. Nothing ever wrote 5");
         let same = "1 invoke cas [5 5]; 1 fail cas [5 5]; 2 invoke read nil; 2 ok read 5";
-        assert_eq!(told(Model::CasRegister, same).0, "read of 5 by client 2 at line 4, which nothing ever wrote");
-        let cas = "1 invoke cas [4 5]; 1 fail cas [4 5]; 2 invoke read nil; 2 ok read 5";
-        assert!(
-            told(Model::CasRegister, cas).0.ends_with(
-                "compare-and-set from 4 to 5 by client 1, asked at line 1; record a timeout as :info or open"
-            )
+        assert_eq!(
+            told(Model::CasRegister, same).0,
+            "invented value: at line 4, client 2 read 5. Nothing ever wrote 5"
         );
+        let cas = "1 invoke cas [4 5]; 1 fail cas [4 5]; 2 invoke read nil; 2 ok read 5";
+        assert!(told(Model::CasRegister, cas).0.ends_with(
+            "its cas 4→5, which failed. At line 4, client 2 read 5. Nothing else wrote 5. If the failure was a \
+             timeout, record it as :info or open"
+        ));
         let gone = "1 invoke write 1; 1 ok write 1; 1 invoke write 2; 1 ok write 2; 3 invoke write 1; 3 fail write 1; \
                     2 invoke read nil; 2 ok read 1";
         assert_eq!(
             told(Model::Register, gone).0,
-            "read of 1 by client 2 at line 8, after write of 2 was acknowledged to client 1 at line 4 and nothing wrote 1 since; a \
-             failed operation never happened: write of 1 by client 3, asked at line 5; record a timeout as :info or open"
+            "stale read: at line 4, client 1 wrote 2. At line 5, client 3 began its write of 1, which failed. At \
+             line 8, client 2 read 1. Nothing wrote 1 in between. If the failure was a timeout, record it as :info \
+             or open"
         );
     }
 
@@ -459,8 +496,8 @@ mod tests {
         let (sentence, operations) = told(Model::CasRegister, lines);
         assert_eq!(
             sentence,
-            "read of 12 by client 3 at line 8, after write of 10 was acknowledged to client 1 at line 5; compare-and-set from 14 to 12 \
-             by client 3 cannot have come since: it needs 14, which nothing wrote since"
+            "stale read: at line 5, client 1 wrote 10. At line 8, client 3 read 12. Client 3's cas 14→12 cannot \
+             come in between: it needs 14, which nothing wrote then"
         );
         assert_eq!(operations, ["compare-and-set from 14 to 12", "write of 10", "read of 12"]);
     }
@@ -471,8 +508,8 @@ mod tests {
         let (sentence, operations) = told(Model::Register, lines);
         assert_eq!(
             sentence,
-            "read of 4 by client 0 at line 7, after write of 1 was acknowledged to client 1 at line 5; write of 4 by client 9 came \
-             before that, as it explains read of 4 by client 0 at line 3"
+            "stale read: at line 3, client 0 read 4, so client 9's write of 4 had taken effect. At line 5, client 1 \
+             wrote 1. At line 7, client 0 read 4. Nothing wrote 4 again"
         );
         assert_eq!(operations, ["write of 4", "read of 4", "write of 1", "read of 4"]);
     }
@@ -483,7 +520,8 @@ mod tests {
             "1 invoke cas [2 1]; 0 invoke cas [1 3]; 0 ok cas [1 3]; 0 invoke write 2; 0 ok write 2; 1 ok cas [2 1]";
         assert_eq!(
             told(Model::CasRegister, lines).0,
-            "no order explains this operation, from nil on: compare-and-set from 1 to 3 by client 0 (at line 2 to line 3)"
+            "no valid order: between line 2 and line 3, client 0's cas 1→3 succeeded. No order explains this answer \
+             if the first value is nil"
         );
     }
 
@@ -492,7 +530,7 @@ mod tests {
     fn a_compare_and_set_that_changes_nothing_is_no_write() {
         let lines = "0 invoke write 2; 0 ok write 2; 1 invoke cas [4 4]; 1 ok cas [4 4]";
         let (sentence, operations) = told(Model::CasRegister, lines);
-        assert_eq!(sentence, "compare-and-set from 4 to 4 by client 1 at line 4, which nothing ever wrote");
+        assert_eq!(sentence, "invented value: at line 4, client 1's cas 4→4 succeeded. Nothing ever wrote 4");
         assert_eq!(operations, ["compare-and-set from 4 to 4"]);
     }
 
@@ -506,7 +544,7 @@ mod tests {
         assert!(
             told(Model::Register, &lines)
                 .0
-                .contains("after write of 2 was acknowledged to client 2 at line 4 and nothing wrote 1 since")
+                .contains("at line 4, client 2 wrote 2. At line 7, client 0 read 1. Nothing wrote 1 in between")
         );
     }
 
@@ -514,18 +552,24 @@ mod tests {
     fn locks() {
         let lock = |lines: &str| told(Model::Lock, lines).0;
         let (acquire, release) = ("1 invoke acquire nil; 1 ok acquire nil", "2 invoke release nil; 2 ok release nil");
-        assert_eq!(lock(release), "the lock was released by client 2 at line 2, and never granted before");
+        assert_eq!(
+            lock(release),
+            "release of a free lock: at line 2, client 2 released the lock. No client had acquired it"
+        );
         assert_eq!(
             lock(&format!("{acquire}; {acquire}")),
-            "the lock was granted to client 1 at line 4, after it was granted to client 1 at line 2 and not released since"
+            "lock held twice: at line 2, client 1 acquired the lock. At line 4, client 1 acquired the lock. No \
+             client released it in between"
         );
         assert_eq!(
             lock(&format!("{acquire}; {release}; {release}")),
-            "the lock was released by client 2 at line 6, after it was released by client 2 at line 4 and not granted since"
+            "release of a free lock: at line 4, client 2 released the lock. At line 6, client 2 released the lock. \
+             No client acquired it in between"
         );
         assert_eq!(
             lock(&format!("3 invoke release nil; {acquire}; {acquire}; {acquire}")),
-            "the lock was granted 3 times from line 2 to line 7, and released once at most"
+            "lock held twice: between line 2 and line 7, clients acquired the lock 3 times. They released it at \
+             most once"
         );
     }
 }

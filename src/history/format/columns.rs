@@ -127,7 +127,7 @@ impl Registers {
                 self.history.dropped.silent += 1;
                 return Ok(());
             }
-            b"f" => (Action::Refused, name(a), NOTHING),
+            b"f" => (Action::Refused, name(a), name(b)),
             _ => return Err(Cursor::new_at(cursor, kind_at).wrong("one of r, w, d, c, f, u")),
         };
         let (a, b) = (self.values.name_of(a), self.values.name_of(b));

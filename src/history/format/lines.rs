@@ -357,7 +357,7 @@ struct Object {
 /// The meaning of a line: fixed, or dependent on the dialect.
 #[derive(Clone, Copy, Debug)]
 enum LineContent {
-    This(Action, Form),
+    This(Action, Form, Form),
     Asked { given: Form, kind: Kind, told: Form },
 }
 
@@ -441,7 +441,7 @@ fn history(
         let at = at as usize;
         let key = object.lock().filter(|_| has_named_locks).map_or(key, |(_, _, _, name)| name);
         let said = match saying {
-            LineContent::This(action, a) => answered(deed, action, a, model),
+            LineContent::This(action, a, b) => answered(deed, action, (a, b), model),
             LineContent::Asked { given, kind, told } => say(deed, given, Some((kind, told)), model, dialect, &values),
         };
         let (action, a, b, is_open) = match said.map_err(|wrong| Bad { at, wrong })? {
@@ -480,7 +480,7 @@ fn history(
 }
 
 /// The effect of an operation that means the same in every dialect: a refused compare-and-set, or an impossible answer.
-fn answered(deed: OperationKind, action: Action, a: Form, model: Model) -> Result<Effect, ParseErrorKind> {
+fn answered(deed: OperationKind, action: Action, (a, b): (Form, Form), model: Model) -> Result<Effect, ParseErrorKind> {
     if !deed.models().contains(&model) {
         return Err(ParseErrorKind::NotOfModel { name: deed.name().to_owned(), model });
     }
@@ -496,7 +496,7 @@ fn answered(deed: OperationKind, action: Action, a: Form, model: Model) -> Resul
         }
         _ => action,
     };
-    Ok(Effect::Did(action, a, NOTHING))
+    Ok(Effect::Did(action, a, b))
 }
 
 fn saying(deed: OperationKind, line: &Line<'_>, values: &mut Values) -> Result<LineContent, ParseErrorKind> {
@@ -512,7 +512,7 @@ fn saying(deed: OperationKind, line: &Line<'_>, values: &mut Values) -> Result<L
         // It was told what nothing can have been there.
         End::Unreadable => {
             let reason = line.reason.as_deref().unwrap_or("what nothing could have answered");
-            return Ok(LineContent::This(Action::Read, values.text(reason)));
+            return Ok(LineContent::This(Action::Read, values.text(reason), NOTHING));
         }
     };
     let (given, told) = match deed {
@@ -522,9 +522,9 @@ fn saying(deed: OperationKind, line: &Line<'_>, values: &mut Values) -> Result<L
             match (line.end_of, line.found) {
                 // It was told what was there: that is a read.
                 (Some(End::Ok | End::Refused), Some(found)) if values.name_of(found) != values.name_of(from) => {
-                    return Ok(LineContent::This(Action::Read, found));
+                    return Ok(LineContent::This(Action::Read, found, NOTHING));
                 }
-                (Some(End::Refused), _) => return Ok(LineContent::This(Action::Refused, from)),
+                (Some(End::Refused), _) => return Ok(LineContent::This(Action::Refused, from, to)),
                 _ => (values.row(&[from, to]), NOTHING),
             }
         }

@@ -420,7 +420,7 @@ pub fn say(
             // A compare-and-set that timed out was not refused.
             let is_refusal = dialect.failed_cas == FailedCas::Refused && !is_reason(values, told);
             match kind {
-                Kind::Fail if is_refusal => Effect::Did(Action::Refused, from, NOTHING),
+                Kind::Fail if is_refusal => Effect::Did(Action::Refused, from, to),
                 _ => did(Action::Cas, from, to),
             }
         }
@@ -532,7 +532,8 @@ pub fn bare(history: &mut ObjectHistory, values: &mut Values) -> Result<(), Bad>
     let bare = values.unquoted();
     let name = |name: Name| bare[name as usize].ok_or(Bad { at: 0, wrong: ParseErrorKind::TextNil });
     for entry in &mut history.entries {
-        (entry.a, entry.b) = (name(entry.a)?, name(entry.b)?);
+        entry.a = name(entry.a)?;
+        entry.b = if entry.action == Action::Refused { name(entry.b).unwrap_or(NIL) } else { name(entry.b)? };
     }
     let deeds = history.failed.iter_mut().flat_map(|failed| [&mut failed.deed.1, &mut failed.deed.2]);
     deeds.for_each(|name| *name = bare[*name as usize].unwrap_or(NIL));

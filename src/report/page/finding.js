@@ -222,7 +222,8 @@ const Finding = (() => {
       const [from, to] = labelRoom(said(operation), [begin, end], [reaches[line], after])
       svg.append(fitted({ class: from === begin ? '' : 'beside', x: from + 5, y: y(line) + 4 }, said(operation), to - from - 9))
       reaches[line] = Math.max(end, to)
-      svg.append(fitted({ class: 'dim', x: begin, y: y(line) - 14 }, moment(operation.invoke), after - begin - 6))
+      const when = Labels.breadth(span(operation), FONT) <= end - begin ? span(operation) : moment(operation.invoke)
+      svg.append(fitted({ class: 'dim', x: begin, y: y(line) - 14 }, when, after - begin - 6))
       if (!operation.isBefore && operation.end === lastEnd) svg.append(shape('text', { class: 'dim', x: end, y: y(line) + 23, 'text-anchor': 'end' }, 'the last answer ▴'))
     }
     return svg

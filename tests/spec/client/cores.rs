@@ -85,7 +85,7 @@ fn assert_is_core(history: &[Operation], model: Model, violation: &Violation) {
 
 fn is_named(violation: &Violation, value: u64) -> bool {
     let is_nobodys = violation.anomaly == Anomaly::Invented;
-    let mut words = violation.message.split([' ', ',']);
+    let mut words = violation.message.split([' ', ',', '.']);
     !is_nobodys && words.any(|word| word == value::name(value))
 }
 

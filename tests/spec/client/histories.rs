@@ -161,7 +161,12 @@ fn an_acknowledged_value_that_was_read_and_replaced_is_a_lost_write() {
     let replaced = [&acked[..], &[read(0, &[(5, 2)], 6, 11, 12)]].concat();
     let violation = check(&replaced).unwrap_err();
     assert_eq!(violation.anomaly, Anomaly::LostWrite);
-    assert!(violation.message.starts_with("lost write: append of c0-1 was acknowledged at offset 5"), "{violation:?}");
+    assert!(
+        violation
+            .message
+            .starts_with("lost write: at 0.00000001s, client 1's append of c0-1 was acknowledged at offset 5"),
+        "{violation:?}"
+    );
     assert_eq!(violation.operations, [2, 0, 3]);
 }
 
@@ -174,8 +179,8 @@ fn a_violation_names_the_operations_in_words() {
     let violation = check(&[stale, acked]).unwrap_err();
     assert_eq!(
         violation.message,
-        "stale read: client 7 asked at 3s where the log ends and was told 4, \
-         after append of c2-3 was acknowledged at offset 4 to client 1 at 2s"
+        "stale read: at 2s, client 1's append of c2-3 was acknowledged at offset 4. At 3s, client 7 asked where \
+         the log ends. The answer was 4"
     );
     assert_eq!(violation.operations, [1, 0]);
 }
@@ -187,12 +192,13 @@ fn a_violation_names_only_what_was_read() {
     let message = |last| check(&[open.clone(), read(5, &[(5, 2)], 6, 1, 2), last]).unwrap_err().message;
     assert_eq!(
         message(read(4, &[], 5, 3, 4)),
-        "dirty read: client 1 read 5..6 at 0.000000002s, and the values that it found put c0-1 at offset 4, \
-         but client 1 read 4..5 at 0.000000004s and found nothing at offset 4"
+        "dirty read: at 0.000000002s, client 1 read 5..6, and the values that it found put c0-1 at offset 4. At \
+         0.000000004s, client 1 read 4..5 and found nothing at offset 4"
     );
     assert_eq!(
         message(tail(5, 0, 4)),
-        "torn batch: client 1 was told at 0.000000004s that the log ends at 5, in the midst of the append of c0-1 c0-2"
+        "torn batch: at 0.000000004s, client 1 was told that the log ends at 5. That is inside the append of \
+         c0-1 c0-2"
     );
 }
 
