@@ -14,6 +14,7 @@ use crate::history::engine::decide::{Decision, Part, Refutation, by_search, conf
 use crate::history::engine::{Budget, Exhausted, finished, log};
 use crate::history::explain::explanation::{Explanation, explain};
 use crate::history::explain::{orders, told, words};
+use crate::history::format::nemesis::Fault;
 use crate::history::format::{Allowance, Dialect, Format, Hints, ParseError, Subject, format_of, import_with_refusals};
 use crate::history::model::Start;
 use crate::history::name::NIL;
@@ -179,7 +180,7 @@ pub fn facts(checked: &Checked) -> Value {
 /// Checks one history. `hear` is called with the number of its parts that are decided, and the number of all.
 pub fn check(bytes: &[u8], options: &Options, hear: &(dyn Fn(usize, usize) + Sync)) -> Result<Checked, Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
-    let (_, checked) = read_and_decide(bytes, options, &[], &watch, hear, |_| ()).map_err(Unreadable::Parse)?;
+    let (_, checked, _) = read_and_decide(bytes, options, &[], &watch, hear, |_| ()).map_err(Unreadable::Parse)?;
     Ok(checked.measured(&watch, cpu))
 }
 
@@ -188,7 +189,7 @@ pub fn check(bytes: &[u8], options: &Options, hear: &(dyn Fn(usize, usize) + Syn
 pub fn check_simulated(bytes: &[u8], options: &Options) -> Result<Checked, Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, None), cpu_time());
     let forget_failed = |subject: &mut Subject| subject.objects.iter_mut().for_each(|history| history.failed.clear());
-    let (_, checked) =
+    let (_, checked, _) =
         read_and_decide(bytes, options, &[], &watch, &|_, _| (), forget_failed).map_err(Unreadable::Parse)?;
     Ok(checked.measured(&watch, cpu))
 }
@@ -200,28 +201,29 @@ pub fn check_file(
     interrupted: Option<&AtomicBool>,
     hear: &(dyn Fn(usize, usize) + Sync),
 ) -> Result<(Subject, Checked), Unreadable> {
-    check_file_with_refusals(file, options, &[], interrupted, hear)
+    check_file_with_refusals(file, options, &[], interrupted, hear).map(|(subject, checked, _)| (subject, checked))
 }
 
-/// The same, with further errors by which a failed compare-and-set says that it found another value.
+/// The same, with further errors by which a failed compare-and-set says that it found another value. Also returns the faults.
 pub(crate) fn check_file_with_refusals(
     file: &Path,
     options: &Options,
     refusals: &[String],
     interrupted: Option<&AtomicBool>,
     hear: &(dyn Fn(usize, usize) + Sync),
-) -> Result<(Subject, Checked), Unreadable> {
+) -> Result<(Subject, Checked, Vec<Fault>), Unreadable> {
     let (watch, cpu) = (Watch::new(options.time_max, interrupted), cpu_time());
-    let (subject, checked) = match load(file, options.bytes_max, &watch).map_err(Unreadable::Load)? {
+    let (subject, checked, faults) = match load(file, options.bytes_max, &watch).map_err(Unreadable::Load)? {
         Loaded::Whole(bytes) => {
             read_and_decide(bytes, options, refusals, &watch, hear, |_| ()).map_err(Unreadable::Parse)?
         }
         Loaded::Part { bytes, why } => {
             let reached = format!("after {} bytes", bytes.len());
-            (Subject::default(), Checked::unread(options.hints.format.or_else(|| format_of(&bytes)), why, &reached))
+            let format = options.hints.format.or_else(|| format_of(&bytes));
+            (Subject::default(), Checked::unread(format, why, &reached), Vec::new())
         }
     };
-    Ok((subject, checked.measured(&watch, cpu)))
+    Ok((subject, checked.measured(&watch, cpu), faults))
 }
 
 /// Reads a history, applies `change` to it, and decides it.
@@ -232,16 +234,16 @@ fn read_and_decide(
     watch: &Watch<'_>,
     hear: &(dyn Fn(usize, usize) + Sync),
     change: impl FnOnce(&mut Subject),
-) -> Result<(Subject, Checked), ParseError> {
+) -> Result<(Subject, Checked, Vec<Fault>), ParseError> {
     let is_over = || watch.is_over();
     let allowance = Allowance::new(options.bytes_max, &is_over);
-    let mut imported = match import_with_refusals(bytes.as_ref(), &options.hints, refusals, &allowance) {
+    let (mut imported, faults) = match import_with_refusals(bytes.as_ref(), &options.hints, refusals, &allowance) {
         Ok(imported) => imported,
         Err(error) => {
             let why = error.exhausted().ok_or(error.clone())?;
             let reached = format!("at line {}", error.line);
             let format = options.hints.format.or_else(|| format_of(bytes.as_ref()));
-            return Ok((Subject::default(), Checked::unread(format, why, &reached)));
+            return Ok((Subject::default(), Checked::unread(format, why, &reached), Vec::new()));
         }
     };
     // Searches may need the memory of the text.
@@ -260,7 +262,7 @@ fn read_and_decide(
         details,
         ..Checked::blank(Some(imported.format))
     };
-    Ok((imported.subject, checked))
+    Ok((imported.subject, checked, faults))
 }
 
 /// The longest order of the operations in the refuted part: a sentence about it, and its last operations. `None` if the
@@ -512,7 +514,7 @@ mod tests {
         let hints = Hints { model: Some(model), ..Hints::default() };
         let options = Options { hints, time_max: None, bytes_max: 1 << 20, steps_max: 1_000, jobs: 1 };
         let (text, watch) = (lines.join("\n"), Watch::new(None, None));
-        let (subject, checked) =
+        let (subject, checked, _) =
             read_and_decide(text.as_bytes(), &options, &[], &watch, &|_, _| (), |_| ()).expect("a history");
         match checked.verdict {
             Verdict::NotLinearizable { core, .. } => (subject.log, core),

@@ -16,6 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
+use crate::history::format::nemesis::Fault;
 use crate::history::objects::Clock;
 use crate::ids::Offset;
 use crate::report::story::waits::Waiter;
@@ -38,11 +39,13 @@ pub(crate) struct Extras<'a> {
     pub waits: Vec<Waiter>,
     /// The times in the file of a history, by [`Operation::places`].
     pub stamps: &'a [u64],
+    /// The faults of a history without events.
+    pub faults: &'a [Fault],
 }
 
 impl Extras<'_> {
     pub const NONE: Extras<'static> =
-        Extras { log: &[], states: NodeStates::NONE, contested: None, waits: Vec::new(), stamps: &[] };
+        Extras { log: &[], states: NodeStates::NONE, contested: None, waits: Vec::new(), stamps: &[], faults: &[] };
 }
 
 /// The whole of the data, as the text of a JSON object.
@@ -267,7 +270,8 @@ impl Table {
         }
     }
 
-    /// A history alone: each operation is two rows, in the order of time. Events of one time have the order of their places.
+    /// A history alone: each operation is two rows, in the order of time. Events of one time have the order of their places,
+    /// after the faults of that time.
     fn enter_operations(&mut self, operations: &[Operation], extras: &Extras<'_>) {
         let mut moments: Vec<(Instant, u32, usize, bool)> = Vec::with_capacity(operations.len() * 2);
         for (index, operation) in operations.iter().enumerate() {
@@ -276,7 +280,14 @@ impl Table {
             moments.extend(operation.returned.map(|at| (at, end, index, true)));
         }
         moments.sort_stable();
-        for (row, (at, position, index, is_return)) in moments.into_iter().enumerate() {
+        let mut faults: Vec<&Fault> = extras.faults.iter().collect();
+        faults.sort_stable_by_key(|fault| fault.stamp);
+        let mut faults = faults.into_iter().peekable();
+        for (at, position, index, is_return) in moments {
+            while let Some(fault) = faults.next_if(|fault| fault.stamp <= at.0) {
+                self.enter_fault(fault);
+            }
+            let row = self.rows.len();
             let stamp = extras.stamps.get(position as usize).filter(|&&stamp| stamp < at.0);
             self.early.extend(stamp.map(|&stamp| (row, Exact(stamp.into()))));
             let operation = &operations[index];
@@ -288,6 +299,13 @@ impl Table {
             }
             self.rows.push(Row { at, place, kind: kind_number("operation"), text, cause, peer: None });
         }
+        faults.for_each(|fault| self.enter_fault(fault));
+    }
+
+    fn enter_fault(&mut self, fault: &Fault) {
+        let (place, text) = (self.place(&words::place(Place::World)), self.texts.number(&fault.words));
+        let (at, kind) = (Instant(fault.stamp), kind_number("fault"));
+        self.rows.push(Row { at, place, kind, text, cause: None, peer: None });
     }
 
     fn write(mut self, report: &Report<'_>, extras: &Extras<'_>) -> String {

@@ -4,6 +4,7 @@ use crate::history::Invocation;
 use crate::history::explain::headline::capitalized;
 use crate::history::explain::{labels, told};
 use crate::history::format::Subject;
+use crate::history::format::nemesis::Fault;
 use crate::history::objects::{Clock, Dropped, OPEN, ObjectHistory};
 use crate::report::columns::Extras;
 use crate::report::html::page_with;
@@ -37,6 +38,11 @@ pub struct Judged<'a> {
 
 /// The page.
 pub fn page_of(judged: Judged<'_>) -> String {
+    page_with_faults(judged, &[])
+}
+
+/// The page with the events of the nemesis.
+pub(crate) fn page_with_faults(judged: Judged<'_>, faults: &[Fault]) -> String {
     let Subject { objects, log, .. } = judged.subject;
     // In the history of a run, the log also has the operations by key.
     let (operations, clock, stamps) = match objects {
@@ -56,7 +62,7 @@ pub fn page_of(judged: Judged<'_>) -> String {
         ..Finding::default()
     };
     let report = Report { title: judged.name, finding, facts: judged.facts, clock, events: &[], operations };
-    page_with(&report, &Extras { stamps, ..Extras::NONE })
+    page_with(&report, &Extras { stamps, faults, ..Extras::NONE })
 }
 
 /// The operations that conflict. The page shows only the length of what was read from a log, so the part that conflicts is added.

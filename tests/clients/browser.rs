@@ -20,6 +20,7 @@ pub fn tests() -> Vec<Test> {
     vec![
         ("page_of_a_failure_can_be_walked_through", walks),
         ("page_of_a_history_shows_what_conflicts", shows_a_conflict),
+        ("page_of_a_history_shows_faults_and_active_clients", shows_faults),
         ("page_shows_large_numbers_exactly", shows_large_numbers),
         ("page_shows_hostile_text_as_text", shows_hostile_text),
     ]
@@ -72,6 +73,17 @@ fn shows_a_conflict() -> Result<(), Failed> {
     let file = desk.join("report.html");
     fs::write(&file, page(&report))?;
     drive("conflict", &file, &desk)
+}
+
+/// Client 7 ends long before the conflict. The nemesis acts before the conflict and within it.
+fn shows_faults() -> Result<(), Failed> {
+    let events = [
+        "7 :invoke :write 2\n7 :ok :write 2\n:nemesis :info :start majority\n",
+        &"1 :invoke :write 2\n1 :ok :write 2\n".repeat(10),
+        ":nemesis :info :stop nil\n3 :invoke :cas [2 4]\n3 :fail :cas [2 4]\n",
+    ];
+    let history: Vec<String> = events.concat().lines().map(|line| format!("INFO  jepsen.util - {line}")).collect();
+    drive_history("faults", &history.join("\n"))
 }
 
 /// Unix times in nanoseconds. The third is earlier than the second, and the last is more than 2^53 after the others.

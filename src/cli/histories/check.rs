@@ -81,7 +81,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             check_file_with_refusals(file, &options, arguments.flags.refusals(), Some(interrupted.flag()), &hear);
         bar.inc(1);
         match checked {
-            Ok((subject, mut checked)) => {
+            Ok((subject, mut checked, _)) => {
                 let hint = initial_value::hint(&subject, &checked, &options.hints);
                 checked.notes.extend(hint);
                 total.count(&checked);

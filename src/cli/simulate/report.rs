@@ -86,7 +86,7 @@ fn what_it_is(folder: &Path) -> String {
 /// Decides a history as `check` does, and shows it.
 fn of_history(file: &Path, flags: &Flags, interrupted: &Interrupted) -> Result<String, String> {
     let options = flags.options(STEPS_MAX);
-    let (subject, mut checked) =
+    let (subject, mut checked, faults) =
         check_file_with_refusals(file, &options, flags.refusals(), Some(interrupted.flag()), &|_, _| ())
             .map_err(|error| format!("{}:{error}", file.display()))?;
     let hint = initial_value::hint(&subject, &checked, &options.hints);
@@ -107,7 +107,7 @@ fn of_history(file: &Path, flags: &Flags, interrupted: &Interrupted) -> Result<S
         facts.push(("partial".to_owned(), why.to_owned()));
         complain(format_args!("kraftbed: the page is partial: {why}"));
     }
-    Ok(recorded::page_of(Judged {
+    let judged = Judged {
         name: file.display().to_string(),
         subject: &subject,
         verdict,
@@ -118,7 +118,8 @@ fn of_history(file: &Path, flags: &Flags, interrupted: &Interrupted) -> Result<S
         facts,
         notes: checked.notes.iter().map(ToString::to_string).collect(),
         replay: format!("{} check {}{}", show::program(), plain::path_word(file.as_os_str().as_bytes()), flags.words()),
-    }))
+    };
+    Ok(recorded::page_with_faults(judged, &faults))
 }
 
 /// Which operations of the page these are.

@@ -7,6 +7,7 @@ use crate::history::format::body::Body;
 use crate::history::format::edn::{Cursor, Syntax};
 use crate::history::format::jepsen_log::Style;
 use crate::history::format::names::{Form, Values};
+use crate::history::format::nemesis::Fault;
 use crate::history::format::pair::{Event, Kind, OperationKind, Recording};
 use crate::history::format::parse_error::{Bad, ParseError, ParseErrorKind};
 use crate::history::format::skipped::Skipped;
@@ -16,7 +17,7 @@ use crate::history::format::{
     json_log, lines, logs, pair, porcupine, refusals, times,
 };
 use crate::history::name::NIL;
-use crate::history::objects::Entry;
+use crate::history::objects::{Clock, Entry};
 use crate::history::{Completion, Invocation, Model, Operation, Outcome};
 
 /// Reads a history.
@@ -26,24 +27,24 @@ pub fn import(bytes: &[u8], hints: &Hints) -> Result<Imported, ParseError> {
 
 /// Reads a history, as far as it is allowed.
 pub fn import_within(bytes: &[u8], hints: &Hints, allowance: &Allowance<'_>) -> Result<Imported, ParseError> {
-    import_with_refusals(bytes, hints, &[], allowance)
+    import_with_refusals(bytes, hints, &[], allowance).map(|(imported, _)| imported)
 }
 
-/// The same, with further errors by which a failed compare-and-set says that it found another value.
+/// The same, with further errors by which a failed compare-and-set says that it found another value. Also returns the faults.
 pub(crate) fn import_with_refusals(
     bytes: &[u8],
     hints: &Hints,
     refusals: &[String],
     allowance: &Allowance<'_>,
-) -> Result<Imported, ParseError> {
+) -> Result<(Imported, Vec<Fault>), ParseError> {
     let text = text_of(bytes, allowance)?;
     let copied = if let Cow::Owned(text) = &text { text.len() } else { 0 };
-    let mut imported = read(&text, hints, refusals, &allowance.beside(copied)).map_err(|bad| {
+    let (mut imported, faults) = read(&text, hints, refusals, &allowance.beside(copied)).map_err(|bad| {
         let is_refused_json = !matches!(bad.wrong, ParseErrorKind::Exhausted(_)) && is_json(&text);
         is_refused_json.then(|| porcupine::error(&text)).flatten().unwrap_or(bad).located(&text)
     })?;
     imported.notes.extend(renamed(&text, &imported.subject.log));
-    Ok(imported)
+    Ok((imported, faults))
 }
 
 /// How a file is written, from how it begins; none where nothing in it says so.
@@ -59,7 +60,12 @@ fn text_of<'b>(bytes: &'b [u8], allowance: &Allowance<'_>) -> Result<Cow<'b, [u8
     Ok(unwrapped.map_or(text, Cow::Owned))
 }
 
-fn read(bytes: &[u8], hints: &Hints, refusals: &[String], allowance: &Allowance<'_>) -> Result<Imported, Bad> {
+fn read(
+    bytes: &[u8],
+    hints: &Hints,
+    refusals: &[String],
+    allowance: &Allowance<'_>,
+) -> Result<(Imported, Vec<Fault>), Bad> {
     // Places of texts have 32 bits.
     if bytes.len() > u32::MAX as usize {
         return Err(Bad { at: 0, wrong: ParseErrorKind::TooLarge });
@@ -89,7 +95,7 @@ fn read(bytes: &[u8], hints: &Hints, refusals: &[String], allowance: &Allowance<
             if format == Format::Columns && subject.log_model.is_some() {
                 passed.note(0, NO_TIMES.to_owned());
             }
-            return Ok(imported(format, dialect, subject, operations, passed.notes(bytes)));
+            return Ok((imported(format, dialect, subject, operations, passed.notes(bytes)), Vec::new()));
         }
     };
     let format = match format {
@@ -108,11 +114,19 @@ fn read(bytes: &[u8], hints: &Hints, refusals: &[String], allowance: &Allowance<
     let is_history = recording.has_nemesis || hints.format.is_some() && recording.passed.is_empty();
     jepsen::number_clients(&mut recording);
     times::arrange(bytes, &mut recording, hints.order)?;
+    let nemesis = std::mem::take(&mut recording.passed.nemesis);
+    let among_objects = nemesis.positions(&recording.events, |event| event.at);
     let (subject, operations) = of_events(bytes, &mut recording, hints, &dialect)?;
     if operations == 0 && !is_history {
         return Err(Bad { at: 0, wrong: ParseErrorKind::NoOperation });
     }
-    Ok(imported(format, dialect, subject, operations, recording.passed.notes(bytes)))
+    let among_logs = nemesis.positions(&recording.logs, |event| event.at);
+    let faults = match &subject.objects {
+        Some(history) if subject.log.is_empty() => nemesis.into_faults(bytes, history.clock, among_objects),
+        _ if logs::are_timed(&recording.logs) => nemesis.into_faults(bytes, Clock::Nanoseconds, among_logs),
+        _ => nemesis.into_faults(bytes, Clock::Events, among_logs),
+    };
+    Ok((imported(format, dialect, subject, operations, recording.passed.notes(bytes)), faults))
 }
 
 /// The subject of a file's events. An explicit `--model` keeps only its operations.

@@ -236,7 +236,15 @@ impl<'b> Map<'b> {
         let actor = if self.process == Actor::Unsaid { self.client } else { self.process };
         if actor == Actor::Nobody {
             recording.has_nemesis = true;
-            recording.is_ours |= self.f.is_some_and(|(_, name)| *name == *OURS);
+            match self.f.as_ref().map_or(&b"nemesis"[..], |(_, name)| name) {
+                OURS => recording.is_ours = true,
+                name => recording.passed.nemesis.add(
+                    at,
+                    (time != UNTIMED).then_some(time),
+                    name,
+                    &recording.values.spelled(value),
+                ),
+            }
             return Ok(());
         }
         let missing = |what| Bad { at, wrong: ParseErrorKind::Missing { what } };

@@ -120,6 +120,10 @@ fn event(cursor: &mut Cursor<'_>, recording: &mut Recording) -> Result<(), Bad> 
     };
     let Some(number) = actor.number() else {
         recording.has_nemesis = true;
+        // The rest of the line need not be EDN.
+        let (_kind, rest) = first_word(cursor.rest());
+        let (function, value) = first_word(rest);
+        recording.passed.nemesis.add(at, None, function, &String::from_utf8_lossy(value.trim_ascii()));
         return Ok(());
     };
     cursor.peek()?;
@@ -145,6 +149,12 @@ fn event(cursor: &mut Cursor<'_>, recording: &mut Recording) -> Result<(), Bad> 
     let value = if is_error { refusals::reason(&error, &mut recording.values) } else { value };
     recording.events.push(Event { at: at as u32, process: number, kind, deed, key: NIL, value, time: UNTIMED });
     Ok(())
+}
+
+/// The first word of a text, and the text after it.
+fn first_word(text: &[u8]) -> (&[u8], &[u8]) {
+    let text = text.trim_ascii_start();
+    text.split_at(text.iter().position(u8::is_ascii_whitespace).unwrap_or(text.len()))
 }
 
 const LOGGERS: [&[u8]; 2] = [b"jepsen.util", b"jepsen.print"];

@@ -41,6 +41,7 @@ pub mod lines;
 mod locks;
 pub mod logs;
 pub mod names;
+pub(crate) mod nemesis;
 mod nil_reads;
 mod number;
 pub mod operation_kind;

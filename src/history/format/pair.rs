@@ -72,7 +72,8 @@ impl Recording {
         let event = size_of::<Event>() + size_of::<Entry>() + size_of::<u64>();
         let log_event = size_of::<LogEvent>() + size_of::<Operation>();
         let names = if self.clients.len() > 1 { self.clients.kept_bytes() } else { 0 };
-        self.events.len() * event + self.logs.len() * log_event + self.values.kept_bytes() + names
+        let texts = self.values.kept_bytes() + names + self.passed.nemesis.kept_bytes();
+        self.events.len() * event + self.logs.len() * log_event + texts
     }
 }
 
@@ -424,8 +425,7 @@ pub fn say(
                 _ => did(Action::Cas, from, to),
             }
         }
-        OperationKind::Enqueue => did(Action::Insert, given, NOTHING),
-        OperationKind::Add => did(Action::Insert, given, NOTHING),
+        OperationKind::Enqueue | OperationKind::Add => did(Action::Insert, given, NOTHING),
         OperationKind::Remove => did(Action::Discard, given, NOTHING),
         OperationKind::Dequeue => match kind {
             Kind::Ok if told == NOTHING => Effect::Did(Action::Empty, NOTHING, NOTHING),

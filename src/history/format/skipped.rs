@@ -1,5 +1,6 @@
 //! Counts the parts of a file that were skipped, by kind and with the first place of each, so that the user sees them.
 
+use crate::history::format::nemesis::Nemesis;
 use crate::history::format::parse_error::Bad;
 use crate::history::format::{ParseError, ParseErrorKind};
 
@@ -8,6 +9,7 @@ use crate::history::format::{ParseError, ParseErrorKind};
 pub struct Skipped {
     parts: Vec<Part>,
     notes: Vec<Bad>,
+    pub(super) nemesis: Nemesis,
 }
 
 #[derive(Clone, Debug)]

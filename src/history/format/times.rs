@@ -87,11 +87,11 @@ fn digits_beside(first: u64) -> usize {
 
 /// Gives all numbers of a file one unit. (Many programs write 2.0 as 2.)
 fn unify(recording: &mut Recording) {
-    let Recording { events, logs, times, .. } = recording;
+    let Recording { events, logs, times, passed, .. } = recording;
     let (true, Some(digits)) = (times.has_fractions, times.digits) else { return };
     let parts = 10u64.pow(digits as u32);
     let all = events.iter_mut().map(|event| &mut event.time).chain(logs.iter_mut().map(|event| &mut event.time));
-    for time in all.filter(|time| **time != UNTIMED) {
+    for time in all.chain(passed.nemesis.times()).filter(|time| **time != UNTIMED) {
         // A number that becomes too large counts as no time.
         *time = if *time & FRACTION == 0 { time.saturating_mul(parts) } else { *time ^ FRACTION };
     }
@@ -133,6 +133,7 @@ fn date(text: &str) -> Option<u64> {
 /// Brings events into the order that is meant, and leaves times where they are nanoseconds.
 pub fn arrange(bytes: &[u8], recording: &mut Recording, order: Option<Order>) -> Result<(), Bad> {
     unify(recording);
+    time_faults(recording);
     let times = recording.times;
     match order {
         Some(Order::Times) => return sort(recording),
@@ -156,6 +157,17 @@ pub fn arrange(bytes: &[u8], recording: &mut Recording, order: Option<Order>) ->
     Ok(())
 }
 
+/// An event of the nemesis without a time gets that of the next event of a client, or else of the last one.
+fn time_faults(Recording { events, logs, passed, .. }: &mut Recording) {
+    passed.nemesis.fill_times(|at| {
+        let event = events.get(events.partition_point(|event| (event.at as usize) < at)).or(events.last());
+        let of_log = logs.get(logs.partition_point(|event| (event.at as usize) < at)).or(logs.last());
+        let near = [event.map(|event| (event.at, event.time)), of_log.map(|event| (event.at, event.time))];
+        let nearest = near.into_iter().flatten().min_by_key(|&(of, _)| ((of as usize) < at, at.abs_diff(of as usize)));
+        nearest.map(|(_, time)| time).filter(|&time| time != UNTIMED)
+    });
+}
+
 fn sort(recording: &mut Recording) -> Result<(), Bad> {
     let times = || recording.events.iter().map(|event| (event.at, event.time));
     let times = || times().chain(recording.logs.iter().map(|event| (event.at, event.time)));
@@ -172,6 +184,7 @@ fn sort(recording: &mut Recording) -> Result<(), Bad> {
     };
     recording.events.iter_mut().for_each(|event| event.time -= start);
     recording.logs.iter_mut().for_each(|event| event.time -= start);
+    recording.passed.nemesis.times().for_each(|time| *time = time.saturating_sub(start));
     recording.events.sort_by_key(|event| event.time);
     recording.logs.sort_by_key(|event| event.time);
     recording.is_sorted = true;

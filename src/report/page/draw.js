@@ -253,6 +253,13 @@ const Draw = (() => {
   function drawFaultLines(from, to) {
     const lane = lanes.find(one => one.kind === 'world')
     if (lane === undefined) return
+    // A history has no lanes of nodes that would show the effect of an earlier fault.
+    const earlier = Run.faults[Run.lowerBound(Run.faults, from) - 1]
+    if (Run.isRecorded && earlier !== undefined && isDrawn(earlier)) {
+      const next = Run.faults[Run.lowerBound(Run.faults, from)]
+      const spots = [{ x: GUTTER + 4, y: lane.top + 9, room: (next < to ? px(next) : width) - GUTTER - 14, mayCut: true }]
+      Labels.add({ rank: RANK.fault, text: `◂ ${Run.timeOf(earlier)}: ${Run.words(earlier)}`, colour: colours.fault, back: colours.ground, spots })
+    }
     // The last column of pixels with a frequent fault, and with another one.
     const drawn = [-9, -9]
     for (let index = Run.lowerBound(Run.faults, from); index < Run.faults.length && Run.faults[index] < to; index++) {

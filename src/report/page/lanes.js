@@ -1,5 +1,5 @@
 'use strict'
-// The lanes: one for the faults, one for each client and each node. Also the colours.
+// The lanes: one for the faults, one for each node, and one for each client that is active in the window. Also the colours.
 
 const Lanes = (() => {
   const AXIS = 22
@@ -90,12 +90,32 @@ const Lanes = (() => {
     return level < 0 ? of[place].middle - 6.5 : of[place].top + 2 + level * BAR
   }
 
+  // By place: the rows at which its operations and messages begin, and how far those up to each of them reach.
+  const activity = Run.places.map(() => ({ begins: [], reaches: [] }))
+  const reachOf = Int32Array.from(Run.arrives, (arrival, row) => Math.max(arrival, row))
+  for (const { begin, drawnTo } of Run.operations) if (begin >= 0) reachOf[begin] = drawnTo
+  const isClient = Run.places.map((_, place) => kindOf(place) === 'client')
+  for (let row = 0; row < Run.n; row++) {
+    const place = isClient[Run.peer[row]] ? Run.peer[row] : Run.place[row]
+    if (!isClient[place]) continue
+    const { begins, reaches } = activity[place]
+    if (reaches.at(-1) >= reachOf[row]) continue
+    begins.push(row)
+    reaches.push(reachOf[row])
+  }
+
+  function isInView(place) {
+    if (View.isFolded) return Story.places.has(place)
+    const { begins, reaches } = activity[place]
+    return told.has(place) || reaches[Run.lowerBound(begins, View.rowAt(View.to)) - 1] >= View.rowAt(View.from)
+  }
+
   let height = 0
   function arrange() {
     let top = AXIS
     for (const lane of lanes) {
       const { place, kind } = lane
-      const isAway = View.isFolded && kind === 'client' && !Story.places.has(place)
+      const isAway = kind === 'client' && !isInView(place)
       const [own, below] = (View.isFolded ? FOLDED_SIZES : SIZES)[kind][told.has(place) ? 'told' : 'plain']
       const levels = View.isFolded ? Math.max(storyDepths[place].length - 1, 0) : Math.max(depths[place], 1)
       const bars = kind === 'client' ? levels * BAR : 0
@@ -108,7 +128,8 @@ const Lanes = (() => {
       lane.label.style.paddingTop = `${View.isFolded && kind !== 'world' ? lane.middle - top - 9 : 2}px`
       top += lane.height
     }
-    height = top + 4
+    // If the diagram shrank away from the pointer, the wheel would scroll the page in the middle of a zoom.
+    height = Math.max(top + 4, !View.isFolded && canvas.matches(':hover') ? height : 0)
   }
   document.getElementById('left').hidden = left.size === 0
   document.getElementById('left').textContent = `Clients without a lane: ${left.size}. The list of events includes them.`

@@ -171,7 +171,7 @@ const Main = (() => {
     mouse()
     document.addEventListener('keydown', keys)
     View.onChange(['size'], Lanes.measure)
-    View.onChange(['fold'], Lanes.arrange)
+    View.onChange(['window', 'fold'], Lanes.arrange)
     View.onChange(['shown', 'scale', 'size'], Overview.forget)
     View.onChange(['shown', 'scale'], Density.forget)
     View.onChange(['window', 'row', 'shown', 'fold', 'size'], Draw.draw)

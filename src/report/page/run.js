@@ -112,7 +112,7 @@ const Run = (() => {
   return {
     log, n, at, place, kind, text, peer, cause, arrives, isRepeated, isLost, effects, slow, violations, faults, operations,
     places, kinds, texts, roles, K, words, time, timeOf, exact, lowerBound, byName, isRoutineDisk,
-    isUntimed, title: data.title, finding: data.finding, facts: data.facts, tracks: data.tracks, logs: data.logs, waits: data.waits,
+    isRecorded, isUntimed, title: data.title, finding: data.finding, facts: data.facts, tracks: data.tracks, logs: data.logs, waits: data.waits,
     end, origin,
   }
 })()

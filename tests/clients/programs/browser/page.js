@@ -294,6 +294,23 @@ async function conflict(file, folder) {
   await close()
 }
 
+async function faults(file, folder) {
+  const { context, complaints, close } = await open(folder, 'light')
+  const page = await visit(context, pathToFileURL(file).href)
+  const shows = async (lanes, labels) => {
+    const shown = (await texts(page)).map(({ text }) => text)
+    assert.deepEqual(labels.filter(label => !shown.includes(label)), [], shown.join('\n'))
+    assert.deepEqual(await page.locator('#labels div:visible').allInnerTexts(), lanes)
+  }
+  await shows(['faults', 'c1', 'c3'], ['◂ line 3: start majority', 'stop', 'write 2', 'cas 2→4 failed'])
+  await press(page, '0')
+  await shows(['faults', 'c1', 'c3', 'c7'], ['start majority', 'stop'])
+  await press(page, 'F')
+  assert.match(await event(page), /line 24\s+world\s+stop/)
+  assert.deepEqual(complaints, [])
+  await close()
+}
+
 async function numbers(file, folder) {
   const { context, complaints, close } = await open(folder, 'light')
   const page = await visit(context, pathToFileURL(file).href)
@@ -339,7 +356,7 @@ async function hostile(file, folder) {
 }
 
 const [what, file, folder] = process.argv.slice(2)
-const run = { walk, conflict, numbers, hostile }[what]
+const run = { walk, conflict, faults, numbers, hostile }[what]
 run(file, folder).then(() => process.exit(0), error => {
   console.error(error)
   process.exit(1)
