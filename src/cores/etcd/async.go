@@ -47,11 +47,21 @@ func (t *thread) due() (messages []*pb.Message) {
 	return messages
 }
 
+// needsSync adds the rule of AsyncStorageWrites: a write with responses must be durable, even if it has only a commit index.
+func needsSync(ready *raft.Ready) bool {
+	for _, m := range ready.Messages {
+		if get(m.To) == raft.LocalAppendThread && len(m.Responses) > 0 && !raft.IsEmptyHardState(ready.HardState) {
+			return true
+		}
+	}
+	return ready.MustSync
+}
+
 // beginSync returns false if the node must wait for this write. A term is durable before a vote request leaves, and a leader
 // whose disk hangs must stop its heartbeats.
 func (n *node) beginSync(ready *raft.Ready, isNewVote bool) bool {
 	mustWait := isNewVote || !raft.IsEmptySnap(ready.Snapshot) || len(n.syncing) >= syncsMax
-	if !n.settings.IsOn("async_storage") || !ready.MustSync || mustWait {
+	if !n.settings.IsOn("async_storage") || !needsSync(ready) || mustWait {
 		return false
 	}
 	n.syncing = append(n.syncing, nil)

@@ -91,7 +91,7 @@ func (j *journal) save(ready *raft.Ready) {
 func (j *journal) sync(ready *raft.Ready) {
 	if !raft.IsEmptySnap(ready.Snapshot) {
 		j.out.Begin("sync_names").End()
-	} else if ready.MustSync {
+	} else if needsSync(ready) {
 		j.out.Begin("sync").Text("file", journalFile).End()
 	}
 }
