@@ -42,7 +42,8 @@ func (d digest) Persist(to raft.SnapshotSink) error {
 	own := to.(*sink)
 	own.isOwn = true
 	state := kit.Snapshot{Index: own.meta.Index, Term: own.meta.Term, Digest: uint32(d)}
-	return binary.Write(to, binary.BigEndian, state)
+	check(binary.Write(to, binary.BigEndian, state))
+	return to.Close()
 }
 
 func (digest) Release() {}
@@ -99,15 +100,21 @@ func (s snapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 // A sink collects a snapshot of the node's own, or the leader's.
 type sink struct {
 	bytes.Buffer
-	server *server
-	meta   raft.SnapshotMeta
-	isOwn  bool
+	server   *server
+	meta     raft.SnapshotMeta
+	isOwn    bool
+	isClosed bool
 }
 
 func (s *sink) ID() string    { return s.meta.ID }
 func (s *sink) Cancel() error { return nil }
 
+// Close is called twice for a snapshot of the node's own: by Persist, and then by the library.
 func (s *sink) Close() error {
+	if s.isClosed {
+		return nil
+	}
+	s.isClosed = true
 	s.meta.Size = int64(s.Len())
 	whole := snapshot{Meta: s.meta}
 	if err := binary.Read(s, binary.BigEndian, &whole.State); err != nil {
