@@ -6,16 +6,9 @@ import (
 	"io"
 	"net"
 	"os"
-	"strconv"
 	"sync"
 	"time"
 )
-
-// An Addr is the id of a node.
-type Addr int
-
-func (Addr) Network() string  { return "kraftbed" }
-func (a Addr) String() string { return strconv.Itoa(int(a)) }
 
 // A Listener accepts the connections of other nodes. Each is a [*Conn].
 type Listener struct {
@@ -44,6 +37,9 @@ func (l *Listener) Accept() (net.Conn, error) {
 }
 
 func (l *Listener) Close() error {
+	if l.isClosed {
+		return net.ErrClosed
+	}
 	l.isClosed = true
 	l.changed.Broadcast()
 	for _, c := range l.backlog {
@@ -52,7 +48,7 @@ func (l *Listener) Close() error {
 	return nil
 }
 
-func (l *Listener) Addr() net.Addr { return Addr(l.node.ID) }
+func (l *Listener) Addr() net.Addr { return l.node.address(l.node.ID, listeningPort) }
 
 // A Conn delivers bytes as TCP does: once, in order, and never to a restarted peer. A write never blocks, and a read
 // returns bytes of one write only.
@@ -61,27 +57,34 @@ type Conn struct {
 	// Describe, if set, returns the label of each write. It must not block.
 	Describe func(written []byte) Label
 
-	lastRead Label
-	deadline time.Time
-	alarm    *time.Timer // Runs only while a goroutine waits, because each timer that fires costs a step.
+	lastRead      Label
+	readDeadline  time.Time
+	writeDeadline time.Time
+	alarm         *time.Timer // Runs only while a goroutine waits, because each timer that fires costs a step.
 }
 
 // Dial connects to a peer. A node that is down does not answer, so the call then ends with the timeout.
+// With a timeout of 0, it ends when TCP gives up, after five request timeouts.
 func (n *Node) Dial(peer int, timeout time.Duration) (*Conn, error) {
 	c := n.sockets.open(peer, unknownPort)
-	c.deadline = time.Now().Add(timeout)
+	if timeout != 0 {
+		c.readDeadline = time.Now().Add(timeout)
+	}
 	for c.remote == unknownPort {
 		if err := c.wait(); err != nil {
 			c.fail(err)
 			return nil, err
 		}
 	}
-	c.deadline = time.Time{}
+	c.readDeadline = time.Time{}
 	return c, nil
 }
 
 func (c *Conn) Read(into []byte) (int, error) {
-	for len(c.unread) == 0 || c.isClosed {
+	if len(into) == 0 && !c.isClosed {
+		return 0, nil
+	}
+	for len(c.unread) == 0 || c.isClosed || hasPassed(c.readDeadline) {
 		if err := c.wait(); err != nil {
 			return 0, err
 		}
@@ -101,7 +104,7 @@ func (c *Conn) Read(into []byte) (int, error) {
 func (c *Conn) LastRead() Label { return c.lastRead }
 
 func (c *Conn) Write(data []byte) (int, error) {
-	if err := c.err(); err != nil || len(data) == 0 {
+	if err := c.err(c.writeDeadline); err != nil || len(data) == 0 {
 		return 0, err
 	}
 	var label Label
@@ -113,7 +116,10 @@ func (c *Conn) Write(data []byte) (int, error) {
 }
 
 func (c *Conn) Close() error {
-	if c.err() == nil {
+	if c.isClosed {
+		return net.ErrClosed
+	}
+	if c.failure == nil {
 		c.transmit(closeSegment, nil, Label{Kind: "tcp_close"})
 	}
 	c.isClosed = true
@@ -122,26 +128,37 @@ func (c *Conn) Close() error {
 }
 
 func (c *Conn) SetReadDeadline(deadline time.Time) error {
-	c.deadline = deadline
+	if c.isClosed {
+		return net.ErrClosed
+	}
+	c.readDeadline = deadline
 	c.changed.Broadcast()
 	return nil
 }
 
-func (c *Conn) SetDeadline(deadline time.Time) error { return c.SetReadDeadline(deadline) }
-func (c *Conn) SetWriteDeadline(time.Time) error     { return nil }
-func (c *Conn) LocalAddr() net.Addr                  { return Addr(c.node.ID) }
-func (c *Conn) RemoteAddr() net.Addr                 { return Addr(c.peer) }
+func (c *Conn) SetWriteDeadline(deadline time.Time) error {
+	if c.isClosed {
+		return net.ErrClosed
+	}
+	c.writeDeadline = deadline
+	return nil
+}
+
+func (c *Conn) SetDeadline(deadline time.Time) error {
+	c.writeDeadline = deadline
+	return c.SetReadDeadline(deadline)
+}
+
+func (c *Conn) LocalAddr() net.Addr  { return c.node.address(c.node.ID, c.tcpPort(c.local)) }
+func (c *Conn) RemoteAddr() net.Addr { return c.node.address(c.peer, c.tcpPort(c.remote)) }
 
 // wait blocks until the connection changes, or returns the reason why waiting is useless.
 func (c *Conn) wait() error {
-	if err := c.err(); err != nil {
+	if err := c.err(c.readDeadline); err != nil {
 		return err
 	}
-	if !c.deadline.IsZero() {
-		left := time.Until(c.deadline)
-		if left <= 0 {
-			return os.ErrDeadlineExceeded
-		}
+	if !c.readDeadline.IsZero() {
+		left := time.Until(c.readDeadline)
 		if c.alarm == nil {
 			c.alarm = time.AfterFunc(left, c.changed.Broadcast)
 		}
@@ -152,12 +169,17 @@ func (c *Conn) wait() error {
 	return nil
 }
 
-func (c *Conn) err() error {
-	if c.isClosed {
+func (c *Conn) err(deadline time.Time) error {
+	switch {
+	case c.isClosed:
 		return net.ErrClosed
+	case hasPassed(deadline):
+		return os.ErrDeadlineExceeded
 	}
 	return c.failure
 }
+
+func hasPassed(deadline time.Time) bool { return !deadline.IsZero() && time.Until(deadline) <= 0 }
 
 // noLock is enough for a sync.Cond, because the kit's code is never interrupted.
 type noLock struct{}

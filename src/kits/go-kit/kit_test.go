@@ -39,11 +39,25 @@ func TestFailureEndsOnlyItsNodeAndNamesItsPlace(t *testing.T) {
 	}
 }
 
-func TestLoopWithoutSchedulingPointEndsProcessWithItsStack(t *testing.T) {
-	command := exec.Command(program)
-	command.Stdin = strings.NewReader(`[{"type":"start"},{"type":"append","value":"c3Bpbg=="}]`)
-	text, err := command.CombinedOutput()
-	expect(t, fmt.Sprint(string(text), err), "goroutine spins", "main.spin(", "exit status 1")
+func TestStandardOutputBecomesLogLines(t *testing.T) {
+	p := newProbe(t)
+	expect(t, p.start(0, 1).texts("log"), "from init\n")
+	expect(t, p.act(0, "print").texts("log"), "one line\nfrom an early logger\nwithout an end\n")
+}
+
+func TestCloseAndReflectSelectAreSchedulingPoints(t *testing.T) {
+	p := newProbe(t)
+	p.ask(0, "stall_tasks", object{"one_in": 1, "max_ms": 1000})
+	expect(t, p.act(0, "close").texts("log"), "a goroutine stalls")
+	expect(t, p.act(0, "select").texts("log"), "a goroutine stalls")
+}
+
+func TestDialWithoutListenerIsRefused(t *testing.T) {
+	expect(t, newProbe(t).act(1, "write").texts("crashed"), "connection refused")
+}
+
+func TestAddressIsTheNodesIDByDefault(t *testing.T) {
+	expect(t, newProbe(t).act(1, "address").texts("log"), "kit.Addr 1\n")
 }
 
 func TestKillFreesGoroutinesThatWaitForMutex(t *testing.T) {
@@ -80,7 +94,7 @@ func TestConnectionSurvivesLostDoubledAndReorderedMessages(t *testing.T) {
 }
 
 func TestBuildWithoutOverlayNamesTheRightCommand(t *testing.T) {
-	text, _ := exec.Command("go", "run", "./testdata/probe").CombinedOutput()
+	text, _ := exec.Command("go", "run", "-trimpath", "./testdata/probe").CombinedOutput()
 	expect(t, string(text), "built without the kit's overlay", "go run kraftbed/kit/build")
 }
 
@@ -92,12 +106,17 @@ func TestMain(m *testing.M) {
 		log.Fatal(err)
 	}
 	defer os.RemoveAll(folder)
-	program = filepath.Join(folder, "probe")
-	build := exec.Command("go", "run", "./build", "-trimpath", "-o", program, "./testdata/probe")
-	if text, err := build.CombinedOutput(); err != nil {
+	program = build(folder, "probe")
+	m.Run()
+}
+
+func build(folder, name string) string {
+	built := filepath.Join(folder, name)
+	command := exec.Command("go", "run", "./build", "-trimpath", "-o", built, "./testdata/"+name)
+	if text, err := command.CombinedOutput(); err != nil {
 		log.Panicf("%s%v", text, err)
 	}
-	m.Run()
+	return built
 }
 
 // A probe is a process in which the nodes 0 and 1 have started.
@@ -106,6 +125,7 @@ type probe struct {
 	messages *json.Encoder
 	answers  *json.Decoder
 	now      int
+	next     int // Of the last answer.
 }
 
 type object map[string]any
@@ -115,9 +135,11 @@ type outputs []struct {
 	Dest              int
 }
 
-func newProbe(t *testing.T) *probe {
+func newProbe(t *testing.T) *probe { return startProgram(t, program) }
+
+func startProgram(t *testing.T, program string, environment ...string) *probe {
 	p, command := &probe{T: t}, exec.Command(program)
-	command.Stderr = os.Stderr
+	command.Stderr, command.Env = t.Output(), append(os.Environ(), environment...)
 	input, err := command.StdinPipe()
 	p.check(err)
 	output, err := command.StdoutPipe()
@@ -133,8 +155,8 @@ func newProbe(t *testing.T) *probe {
 	return p
 }
 
-func (p *probe) start(node, seed int) {
-	p.ask(node, "start", object{"seed": seed, "settings": object{"log": true}})
+func (p *probe) start(node, seed int) outputs {
+	return p.ask(node, "start", object{"seed": seed, "settings": object{"log": true}})
 }
 
 func (p *probe) act(node int, action string) outputs {
@@ -144,8 +166,12 @@ func (p *probe) act(node int, action string) outputs {
 func (p *probe) ask(node int, kind string, message object) outputs {
 	message["type"], message["node"], message["now"] = kind, node, p.now
 	p.check(p.messages.Encode([]object{message}))
-	var answers []struct{ Outputs outputs }
+	var answers []struct {
+		Outputs outputs
+		Next    int
+	}
 	p.check(p.answers.Decode(&answers))
+	p.next = answers[0].Next
 	return answers[0].Outputs
 }
 

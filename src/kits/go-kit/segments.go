@@ -7,6 +7,7 @@
 package kit
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"slices"
 	"sync"
@@ -62,6 +63,7 @@ type stream struct {
 	node           *Node
 	peer           int
 	local, remote  port
+	dialer         port // One of these two.
 	sent, received uint64
 	unacknowledged []packet // The last ones sent.
 	quietRounds    int      // Since the last acknowledgement, or since the stream began to wait for one.
@@ -75,6 +77,7 @@ type stream struct {
 func (s *sockets) open(peer int, remote port) *Conn {
 	c := &Conn{stream: stream{node: s.node, peer: peer, local: 1 + rand.N[port](1<<42), remote: remote}}
 	c.changed.L, c.early = noLock{}, map[uint64]*segment{}
+	c.dialer = cmp.Or(remote, c.local)
 	s.conns = append(s.conns, c)
 	if !s.hasTimer {
 		s.hasTimer = true
@@ -127,7 +130,11 @@ func (s *stream) isGone() bool { return s.failure != nil || s.isClosed && len(s.
 
 func (s *stream) onSegment(arrived *segment) {
 	if arrived.kind == resetSegment {
-		s.fail(syscall.ECONNRESET)
+		if s.remote == unknownPort {
+			s.fail(syscall.ECONNREFUSED)
+		} else {
+			s.fail(syscall.ECONNRESET)
+		}
 		return
 	}
 	s.remote = arrived.from
@@ -199,5 +206,11 @@ func parseSegment(p packet) *segment {
 	return s
 }
 
-// dropFirst keeps the capacity, so that a short queue needs no new memory.
-func dropFirst[Element any](queue []Element) []Element { return slices.Delete(queue, 0, 1) }
+// dropFirst keeps the capacity of a short queue, which then needs no new memory.
+func dropFirst[Element any](queue []Element) []Element {
+	const movedMax = 16
+	if len(queue) > movedMax {
+		return queue[1:]
+	}
+	return slices.Delete(queue, 0, 1)
+}

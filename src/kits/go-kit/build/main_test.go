@@ -36,8 +36,8 @@ func TestGoWithoutAnAnchorIsRefused(t *testing.T) {
 func TestGoThatCannotCompileTheOverlayIsRefused(t *testing.T) {
 	installed, err := findToolchain()
 	must(t, err)
-	defer func(original string) { mapsFile = original }(mapsFile)
-	mapsFile += "var _, _ = removedFromGo, alsoRemoved\n"
+	defer func(original []edit) { edits = original }(edits)
+	edits = append(edits, edit{mapsFolder + "map.go", "*Map) Used(", extendLine, "_, _ = removedFromGo, alsoRemoved"})
 
 	err = installed.build([]string{"internal/runtime/maps"})
 	if err == nil || !strings.HasPrefix(err.Error(), "the kit does not fit ") ||

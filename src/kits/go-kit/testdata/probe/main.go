@@ -6,6 +6,8 @@ import (
 	"io"
 	"log"
 	"math/rand/v2"
+	"os"
+	"reflect"
 	"runtime"
 	"sync"
 	"time"
@@ -17,6 +19,10 @@ type probe struct {
 	*kit.Node
 	mu sync.Mutex
 }
+
+var earlyLogger = log.New(os.Stdout, "", 0)
+
+func init() { fmt.Println("from init") }
 
 func main() {
 	kit.Main(kit.Core{Name: "probe", Version: "1"}, func(n *kit.Node) *probe { return &probe{Node: n} })
@@ -34,16 +40,21 @@ func (p *probe) Append(action []byte) (uint64, error) {
 }
 
 var actions = map[string]func(*probe){
-	"race":   race,
-	"panic":  func(*probe) { panic("on purpose") },
-	"fatal":  func(*probe) { log.Fatal("on purpose") },
-	"unlock": func(p *probe) { p.mu.Unlock() },
-	"lock":   func(p *probe) { p.mu.Lock() },
-	"count":  func(*probe) { log.Print(runtime.NumGoroutine()) },
-	"poll":   poll,
-	"spin":   spin,
-	"write":  write,
-	"read":   read,
+	"race":    race,
+	"panic":   func(*probe) { panic("on purpose") },
+	"fatal":   func(*probe) { log.Fatal("on purpose") },
+	"unlock":  func(p *probe) { p.mu.Unlock() },
+	"lock":    func(p *probe) { p.mu.Lock() },
+	"count":   func(*probe) { log.Print(runtime.NumGoroutine()) },
+	"close":   func(*probe) { close(make(chan int)) },
+	"select":  func(*probe) { reflect.Select([]reflect.SelectCase{{Dir: reflect.SelectDefault}}) },
+	"address": func(p *probe) { log.Printf("%T %[1]v", p.Listen().Addr()) },
+	"print":   printLines,
+	"wait":    wait,
+	"poll":    poll,
+	"spin":    spin,
+	"write":   write,
+	"read":    read,
 }
 
 // race shows the order of goroutines, of select and of maps, and random numbers.
@@ -80,6 +91,22 @@ func poll(p *probe) {
 func spin(*probe) {
 	for begin := time.Now(); time.Since(begin) < time.Second; {
 	}
+}
+
+func wait(*probe) {
+	reader, writer, err := os.Pipe()
+	if err != nil {
+		panic(err)
+	}
+	defer writer.Close()
+	log.Print(reader.Read(make([]byte, 1)))
+}
+
+func printLines(*probe) {
+	fmt.Print("one ")
+	fmt.Println("line")
+	earlyLogger.Print("from an early logger")
+	os.Stdout.WriteString("without an end")
 }
 
 func write(p *probe) {
