@@ -25,6 +25,8 @@ mod seeds;
 mod snapshots;
 #[path = "support/swarm.rs"]
 mod swarm;
+#[path = "cores/tokio_kit.rs"]
+mod tokio_kit;
 #[path = "cores/upgrade.rs"]
 mod upgrade;
 #[path = "cores/voters.rs"]

@@ -32,7 +32,7 @@ jobs:
           cargo test --test clients kcat_survives_loss_and_partitions_of_packets | tee "$RUNNER_TEMP/result"
           grep -q ' 1 passed' "$RUNNER_TEMP/result"
 
-  # The version is `rust-version` of Cargo.toml. The user's Rust also builds the adapter of raft-rs.
+  # The version is `rust-version` of Cargo.toml. The user's Rust also builds the adapter of raft-rs, and the tokio kit.
   oldest-rust:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
@@ -41,6 +41,10 @@ jobs:
       - run: rustup toolchain install 1.90.0 --profile minimal && rustup default 1.90.0
       - run: cargo build --locked
       - run: target/debug/kraftbed run light --seed 1 --core raft-rs
+      - run: target/debug/kraftbed core new target/example --kit tokio
+      - run: cargo build --locked
+        working-directory: target/example/raft
+      - run: target/debug/kraftbed core check target/example/raft/target/debug/adapter
 
   macos-compiles:
     runs-on: ubuntu-24.04

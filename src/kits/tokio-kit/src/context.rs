@@ -1,9 +1,9 @@
-//! The kit's state of the node that is running. It belongs to the thread for one step, so tasks need no handle to it.
+//! The kit's state of a node. It belongs to the node's thread, so tasks need no handle to it.
 //!
 //! **Invariant**: no code of the adapter runs inside [`with`], so the state is never borrowed twice.
 
 use std::cell::RefCell;
-use std::rc::Rc;
+use std::sync::Arc;
 
 use rand::SeedableRng;
 use rand::rngs::Xoshiro256PlusPlus;
@@ -12,7 +12,7 @@ use crate::protocol::{self, Output};
 use crate::{Feature, Hello, facts, files, machine, network, tasks};
 
 pub struct Context {
-    pub hello: Rc<Hello>,
+    pub hello: Arc<Hello>,
     pub random: Xoshiro256PlusPlus,
     pub calls: network::Calls,
     pub syncs: files::Syncs,
@@ -20,6 +20,8 @@ pub struct Context {
     pub shown: facts::Shown,
     pub stalls: Option<tasks::Stalls>,
     pub is_logging: bool,
+    /// The beginning of a line on standard output.
+    pub printed: Vec<u8>,
     /// The node has crashed or stopped, and its further outputs are dropped.
     pub is_down: bool,
     /// The outputs of this step in JSON, with commas between them.
@@ -27,7 +29,7 @@ pub struct Context {
 }
 
 impl Context {
-    pub fn new(hello: Rc<Hello>, seed: u64) -> Self {
+    pub fn new(hello: Arc<Hello>, seed: u64) -> Self {
         Self {
             hello,
             random: SeedableRng::seed_from_u64(seed),
@@ -37,6 +39,7 @@ impl Context {
             shown: facts::Shown::default(),
             stalls: None,
             is_logging: false,
+            printed: Vec::new(),
             is_down: false,
             outputs: Vec::new(),
         }
@@ -59,12 +62,9 @@ impl Context {
     }
 }
 
-/// Runs `step` as the node of this context.
-pub fn enter<T>(context: &Rc<RefCell<Context>>, step: impl FnOnce() -> T) -> T {
-    CURRENT.set(Some(context.clone()));
-    let result = step();
-    CURRENT.set(None);
-    result
+/// Makes this thread the node of the context.
+pub fn install(context: Context) {
+    CURRENT.set(Some(context));
 }
 
 pub fn emit(output: Output) {
@@ -72,14 +72,14 @@ pub fn emit(output: Output) {
 }
 
 pub fn with<T>(action: impl FnOnce(&mut Context) -> T) -> T {
-    try_with(action).expect("the kit works only in the tasks of a node, not in other threads or in `spawn_blocking`")
+    try_with(action).expect("the kit works only in the tasks of a node, not in other threads")
 }
 
 /// `None` if no node is running on this thread.
 pub fn try_with<T>(action: impl FnOnce(&mut Context) -> T) -> Option<T> {
-    CURRENT.with_borrow(|current| Some(action(&mut *current.as_ref()?.try_borrow_mut().ok()?)))
+    CURRENT.try_with(|current| current.try_borrow_mut().ok()?.as_mut().map(action)).ok()?
 }
 
 thread_local! {
-    static CURRENT: RefCell<Option<Rc<RefCell<Context>>>> = const { RefCell::new(None) };
+    static CURRENT: RefCell<Option<Context>> = const { RefCell::new(None) };
 }

@@ -1,16 +1,32 @@
-//! Turns the events of `tracing`, from the level INFO up, into log lines of the running node. Spans are ignored.
+//! Turns a node's standard output, and its events of `tracing` from the level INFO up, into log lines. Spans are ignored.
 
 use std::fmt::Debug;
+use std::mem;
 
 use tracing_core::span::{Attributes, Id, Record};
 use tracing_core::{Dispatch, Event, Field, Interest, LevelFilter, Metadata, Subscriber, dispatcher};
 
-use crate::context;
+use crate::context::{self, Context};
 use crate::protocol::Output;
 
 /// A subscriber that the adapter has set before stays.
 pub fn install() {
     let _ = dispatcher::set_global_default(Dispatch::new(LogLines));
+}
+
+/// Takes bytes for standard output, if a node prints them and the simulator wants its log.
+pub fn try_print(bytes: &[u8]) -> bool {
+    let print = |context: &mut Context| {
+        for &byte in bytes {
+            if byte == b'\n' {
+                let line = mem::take(&mut context.printed);
+                context.emit(Output::Log { level: "INFO", text: &String::from_utf8_lossy(&line) });
+            } else {
+                context.printed.push(byte);
+            }
+        }
+    };
+    context::try_with(|context| context.is_logging.then(|| print(context))).flatten().is_some()
 }
 
 struct LogLines;

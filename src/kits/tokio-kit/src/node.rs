@@ -1,8 +1,7 @@
 //! One node with its runtime. A step moves the clock, delivers one message, and runs the tasks until all wait.
 
-use std::cell::RefCell;
+use std::io::{self, Write};
 use std::pin::pin;
-use std::rc::Rc;
 use std::sync::{Arc, mpsc};
 use std::task::{self, Waker};
 use std::time::Duration;
@@ -13,34 +12,44 @@ use tokio::sync::SetOnce;
 
 use crate::context::{self, Context};
 use crate::protocol::{self, Input, Kind, Output};
-use crate::{Core, Failure, Hello, Start, bytes, crashes, files, machine, network, random, tasks};
+use crate::{
+    Core, Failure, Hello, Start, bytes, clock, crashes, files, machine, network, random, tasks, unsupported, watchdog,
+};
 
 pub struct Node<C> {
-    context: Rc<RefCell<Context>>,
     /// `None` only while the node is dropped.
     process: Option<Process<C>>,
 }
 
 impl<C: Core> Node<C> {
-    pub fn new(hello: Rc<Hello>, start: &Input) -> Self {
+    /// The node takes this thread for itself.
+    pub fn new(hello: Arc<Hello>, start: &Input) -> Self {
         // Nodes with equal seeds must not draw equal election timeouts.
         let seed = start.seed ^ start.node.reverse_bits();
+        random::install(seed);
+        clock::on_step(start.now);
+        context::install(Context::new(hello, seed));
         let runtime = Builder::new_current_thread()
             .enable_time()
             .start_paused(true)
             .rng_seed(RngSeed::from_bytes(&seed.to_le_bytes()))
-            .on_before_task_poll(|task| crashes::on_poll(task.spawned_at()))
+            .on_before_task_poll(|task| watchdog::on_poll(task.spawned_at()))
+            // tokio asks for the name in the task that needs the thread.
+            .thread_name_fn(|| {
+                unsupported::refuse("calls `spawn_blocking` or `tokio::fs`", "a task, or `kit::files`");
+                "clock brake".to_owned()
+            })
             .build_event_loop()
             .expect("invariant: a runtime without I/O needs nothing of the system");
         let (clock_brake, released) = mpsc::channel();
         runtime.handle().spawn_blocking(move || released.recv());
         let process = Process { _clock_brake: clock_brake, core: Arc::default(), runtime, now_ms: start.now };
-        Self { context: Rc::new(RefCell::new(Context::new(hello, seed))), process: Some(process) }
+        Self { process: Some(process) }
     }
 
     /// Appends the answer to `line`.
     pub fn step(&mut self, input: Input, line: &mut Vec<u8>) {
-        let next = context::enter(&self.context, || self.process.as_mut()?.step(input));
+        let next = self.process.as_mut().and_then(|process| process.step(input));
         line.push(b'{');
         if let Some(next) = next {
             line.extend(b"\"next\":");
@@ -48,7 +57,7 @@ impl<C: Core> Node<C> {
             line.push(b',');
         }
         line.extend(b"\"outputs\":[");
-        line.append(&mut self.context.borrow_mut().outputs);
+        context::with(|context| line.append(&mut context.outputs));
         line.extend(b"]}");
     }
 }
@@ -59,7 +68,8 @@ impl<C> Drop for Node<C> {
         let Some(process) = self.process.take() else { return };
         let handle = process.runtime.handle().clone();
         let _entered = handle.enter();
-        context::enter(&self.context, || drop(process));
+        drop(process);
+        let _ = io::stdout().flush();
     }
 }
 
@@ -77,6 +87,7 @@ impl<C: Core> Process<C> {
     fn step(&mut self, input: Input) -> Option<u64> {
         let passed_ms = input.now.saturating_sub(self.now_ms);
         self.now_ms += passed_ms;
+        clock::on_step(self.now_ms);
         random::reseed();
         let (mut polls, ()) = self.runtime.tick_with(POLLS_PER_TURN, || {
             // The first poll moves the clock. The rest of this future only yields.
@@ -94,7 +105,9 @@ impl<C: Core> Process<C> {
                 sleep => break sleep,
             }
         };
-        crashes::on_idle();
+        watchdog::on_idle();
+        // All nodes share the buffer of standard output.
+        let _ = io::stdout().flush();
         machine::report();
         Some(self.now_ms + sleep?.as_millis() as u64)
     }

@@ -100,6 +100,9 @@ pub fn write(line: &mut Vec<u8>, value: &impl Serialize) {
     serde_json::to_writer(line, value).expect("invariant: the keys of all maps are texts");
 }
 
+/// With this exit code the run is undecided. The last line on standard error is the reason.
+pub const EXIT_UNDECIDED: i32 = 75;
+
 // Maelstrom's error codes.
 pub const NOT_SUPPORTED: u8 = 10;
 pub const TEMPORARILY_UNAVAILABLE: u8 = 11;

@@ -1,27 +1,45 @@
-//! Makes `rand::rng()` and `getrandom` depend only on the seed of the running node.
+//! The system's random numbers, which depend only on the node's seed. Outside a node, that seed is 0.
+//!
+//! `std` takes the keys of hash maps from them, and `rand` the seed of its generator, once for each thread.
 
-use rand::Rng;
+use std::cell::Cell;
+
+use rand::rngs::Xoshiro256PlusPlus;
+use rand::{Rng, SeedableRng};
 
 use crate::context;
 
-/// The thread's generator takes entropy at its first use. Inside a node, that would make the first world differ.
-pub fn install() {
+/// Must come first on a node's thread.
+pub fn install(seed: u64) {
+    SEED.set(seed);
     drop(rand::rng());
+    // `fastrand` would take its seed from the thread's number, which depends on earlier runs.
+    fastrand::seed(seed);
 }
 
-/// All nodes share the thread's generator, so each step seeds it again.
+/// Seeds `rand::rng()` for one step, so that an additional draw does not change the numbers of later steps.
 pub fn reseed() {
+    IS_RESEEDING.set(true);
     rand::rng().reseed().expect("invariant: the kit's source of entropy never fails");
+    IS_RESEEDING.set(false);
 }
 
-/// The custom backend of `getrandom` 0.3 and 0.4. Outside a node it gives zeros.
-#[unsafe(no_mangle)]
-unsafe extern "Rust" fn __getrandom_v03_custom(buffer: *mut u8, length: usize) -> Result<(), getrandom::Error> {
-    // SAFETY: `getrandom` passes `length` writable bytes, and they are initialised before the slice is made.
-    let buffer = unsafe {
-        buffer.write_bytes(0, length);
-        std::slice::from_raw_parts_mut(buffer, length)
-    };
-    context::try_with(|context| context.random.fill_bytes(buffer));
-    Ok(())
+/// Each length has its own sequence. A library that draws once in a process, as `ahash` does, would otherwise shift
+/// all other numbers in the first run.
+pub fn fill(buffer: &mut [u8]) {
+    if IS_RESEEDING.get() {
+        return context::with(|context| context.random.fill_bytes(buffer));
+    }
+    let sequence = buffer.len() % SEQUENCES;
+    let draw = DRAWS.with(|draws| draws[sequence].replace(draws[sequence].get() + 1));
+    let key = Xoshiro256PlusPlus::seed_from_u64(SEED.get()).next_u64();
+    Xoshiro256PlusPlus::seed_from_u64(key ^ (draw * SEQUENCES + sequence) as u64).fill_bytes(buffer);
 }
+
+thread_local! {
+    static SEED: Cell<u64> = const { Cell::new(0) };
+    static DRAWS: [Cell<usize>; SEQUENCES] = const { [const { Cell::new(0) }; SEQUENCES] };
+    static IS_RESEEDING: Cell<bool> = const { Cell::new(false) };
+}
+
+const SEQUENCES: usize = 128;
