@@ -103,6 +103,14 @@ jobs:
           path: sim-results
           overwrite: true
 
+  # The gate builds only the default version of openraft.
+  openraft-alpha:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - run: cargo test --locked --test cores -- --ignored openrafts_alpha
+
   # The same seeds each night: a change of the scenarios or of the judge must not lose a bug that default sweeps find.
   real-bugs:
     runs-on: ubuntu-24.04

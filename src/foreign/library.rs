@@ -169,6 +169,14 @@ impl Build<'_> {
             tool::write(&manifest, text.replacen(pinned.expect("invariant: the manifest pins it"), &source, 1))?;
             // The adapter reads its version from the lock file.
             cargo(&["update", "--workspace"])?;
+            let lock = place.join("Cargo.lock");
+            let lock = fs::read_to_string(&lock).map_err(tool::at(&lock))?;
+            let entry = lock.split_once("name = \"openraft\"\nversion = \"");
+            // An alpha of openraft accepts later versions of its runtime's crates, but does not compile with them.
+            if let Some(alpha) = entry.and_then(|(_, rest)| rest.split('"').next()).filter(|it| it.contains('-')) {
+                cargo(&["update", "openraft-rt-tokio", "--precise", alpha])?;
+                cargo(&["update", "openraft-rt", "--precise", alpha])?;
+            }
         }
         cargo(&["install", "--locked", "--no-track", "--path", ".", "--root", "."])?;
         // The cache keeps only the program.

@@ -78,7 +78,7 @@ pub(crate) static SHIPPED: &[Shipped] = &[
     },
     Shipped {
         name: "openraft",
-        listed: &[("", "openraft 0.10.0-alpha.37, with its tokio tasks. Also with a later :VERSION, or :PATH.")],
+        listed: &[("", "openraft 0.10.2, with its tokio tasks. Also with :VERSION, from 0.10.0-alpha.37 on, or :PATH.")],
         adapter: Adapter::TokioKit,
         package: Some(Package { name: "openraft", repository: "databendlabs/openraft", oldest: "0.10.0-alpha.37" }),
         settings: None,

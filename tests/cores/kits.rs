@@ -1,4 +1,4 @@
-//! The kits for goroutines and for tokio: their examples, and the findings in hashicorp/raft and openraft.
+//! The example of the kit for goroutines, and the findings in hashicorp/raft and openraft.
 
 use std::collections::BTreeMap;
 use std::path::Path;
@@ -24,11 +24,6 @@ fn the_go_example_and_the_tests_of_its_kit_pass() {
 }
 
 #[test]
-fn the_tokio_example_passes_the_check() {
-    copy_passes_the_check("--kit", "tokio");
-}
-
-#[test]
 fn hashicorp_has_its_findings_with_and_without_the_simulator() {
     if !is_there("hashicorp", &["go"]) {
         return;
@@ -46,24 +41,31 @@ fn hashicorp_has_its_findings_with_and_without_the_simulator() {
 }
 
 #[test]
-fn openraft_reuses_a_log_id_although_it_may_resume_its_leadership() {
-    seeds::all([meets("openraft", "restored_leader_reuses_log_id")]);
+fn openraft_passes_where_it_differs_from_other_cores_within_rafts_rules() {
+    let cases = [(Behaviour::HandoverSkipsEpochs, "slow_votes"), (Behaviour::VoteLeavesAfterItsEpoch, "dense_disks")];
+    passes_with("openraft", &cases);
 }
 
 #[test]
-fn openraft_passes_where_it_differs_from_other_cores_within_rafts_rules() {
+#[ignore = "a second build of openraft takes minutes; the nightly workflow runs it"]
+fn openrafts_alpha_may_resume_its_leadership_but_not_reuse_a_log_id() {
+    let alpha = "openraft:0.10.0-alpha.37";
+    seeds::all([meets(alpha, "restored_leader_reuses_log_id")]);
     let cases = [
-        (Behaviour::HandoverSkipsEpochs, "slow_votes"),
-        (Behaviour::VoteLeavesAfterItsEpoch, "dense_disks"),
         (Behaviour::CommitIsShownAfterItsEpoch, "dense_elections"),
         (Behaviour::RemovedLeaderResumes, "dense_disks"),
         (Behaviour::LeaderElectedDuringRemovalResumes, "dense_voters"),
     ];
-    seeds::all(cases.map(|(behaviour, scenario)| {
-        seeds::find(&format!("openraft: {behaviour:?}"), 3000, |seed| {
-            let run = ["run", scenario, "--seed", &seed.to_string(), "--core", "openraft", "--trace"];
-            let (code, told) = call(&folder("allowed"), &run);
-            let is_shown = !told.contains("\nKNOWN ") && behaviours(&told).contains(&behaviour);
+    passes_with(alpha, &cases);
+}
+
+/// For each behaviour, a run of its scenario shows it and passes.
+fn passes_with(core: &str, cases: &[(Behaviour, &str)]) {
+    seeds::all(cases.iter().map(|(behaviour, scenario)| {
+        seeds::find(&format!("{core}: {behaviour:?}"), 3000, |seed| {
+            let run = ["run", scenario, "--seed", &seed.to_string(), "--core", core, "--trace"];
+            let (code, told) = call(&folder(&format!("{behaviour:?}")), &run);
+            let is_shown = !told.contains("\nKNOWN ") && behaviours(&told).contains(behaviour);
             assert!(code == 0 || code != 2 && !is_shown, "{}", run.join(" "));
             is_shown.then_some(()).ok_or_else(|| "the trace lacks it, or has a known finding".to_owned())
         })

@@ -7,12 +7,13 @@ use kit::files::{self, Target};
 use kit::network::{self, Caller, Label, LogEnd};
 use openraft::errors::{RPCError, ReplicationClosed, StreamingError, Unreachable};
 use openraft::network::RPCOption;
-use openraft::raft::{AppendEntriesRequest, AppendEntriesResponse, SnapshotResponse, VoteRequest, VoteResponse};
+use openraft::raft::{AppendEntriesRequest, SnapshotResponse, VoteRequest, VoteResponse};
 use openraft::raft::{TransferLeaderRequest, TransferLeaderResponse};
 use openraft::{AnyError, LogIdOptionExt, RaftNetworkFactory, RaftNetworkV2};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
+use crate::append;
 use crate::node::Node;
 use crate::store::{LOG_FILE, SavedSnapshot, SharedStore};
 use crate::types::{Snapshot, Types, Vote, epoch, last_epoch};
@@ -38,14 +39,7 @@ impl Request {
         let raft = &node.raft;
         match self {
             Self::Append(request) => {
-                let (vote, end) = (request.vote, request.prev_log_id.next_index() + request.entries.len() as u64);
-                let response = raft.append_entries(request).await.ok()?;
-                let (vote, end) = match response {
-                    AppendEntriesResponse::Success => (vote, Some(end)),
-                    AppendEntriesResponse::PartialSuccess(last) => (vote, Some(last.next_index())),
-                    AppendEntriesResponse::Conflict => (vote, None),
-                    AppendEntriesResponse::HigherVote(higher) => (higher, None),
-                };
+                let (response, vote, end) = append::answer(raft, request).await?;
                 caller.reply(Label::append_response(epoch(vote.leader_id), end), response);
             }
             Self::Vote(request) => {
@@ -123,10 +117,10 @@ impl RaftNetworkV2<Types> for Peer {
         &mut self,
         request: AppendEntriesRequest<Types>,
         option: RPCOption,
-    ) -> CallResult<AppendEntriesResponse<Types>> {
+    ) -> CallResult<append::Response> {
         // A leader can tell its followers of a commit before it tells its storage.
         self.store.lock().on_commit(request.leader_commit);
-        Ok(self.call(Request::Append(request), option).await?)
+        Ok(append::from_wire(self.call(Request::Append(request), option).await?))
     }
 
     async fn vote(&mut self, request: VoteRequest<Types>, option: RPCOption) -> CallResult<VoteResponse<Types>> {

@@ -8,23 +8,23 @@ use kit::network::Caller;
 use kit::{Bytes, Core, Failure, Hello, NodeId, Start, tasks};
 use openraft::async_runtime::WatchReceiver;
 use openraft::errors::{ClientWriteError, Fatal, RaftError};
-use openraft::{Precondition, ReadPolicy, ServerState};
+use openraft::{EntryPayload, Precondition, ReadPolicy, ServerState};
 
 use crate::log_store::LogStore;
 use crate::network::{Network, Request};
 use crate::settings;
 use crate::state_machine::StateMachine;
 use crate::store::SharedStore;
-use crate::types::{LogId, Raft, StoredMembership, members};
+use crate::types::{LogId, Membership, Raft, StoredMembership, members};
 
 #[derive(Clone)]
 pub struct Node {
     id: NodeId,
     pub raft: Raft,
-    /// A cure: openraft confirms a snapshot at once if its log has these entries, even before they are synced.
+    /// A cure: the alpha confirms a snapshot at once if its log has these entries, even before they are synced.
     pub syncs_after_snapshot: bool,
     election_timeout: Duration,
-    /// The last entry at the start, if this node has restored its leadership.
+    /// The last entry at the start, if this node has restored its leadership. Only the alpha does that without an election.
     restored_up_to: Option<LogId>,
 }
 
@@ -143,9 +143,15 @@ impl Node {
     }
 
     async fn change(&self, from: &StoredMembership, voters: BTreeSet<NodeId>) -> Result<(), Failure> {
-        let unchanged = Precondition::LastMembershipLogId { last_membership_log_id: *from.log_id() };
-        // The call writes two entries, and the first may survive an error.
-        self.raft.change_membership_if(voters, KEEP_AS_LEARNERS, [unchanged]).await.map(drop).or(Err(Failure::Unknown))
+        let unchanged_since = |last_membership_log_id| [Precondition::LastMembershipLogId { last_membership_log_id }];
+        let mut last = *from.log_id();
+        if let Some(joint) = skipped_joint(from.membership(), &voters) {
+            let appended = self.raft.append_membership(joint, EntryPayload::Blank, unchanged_since(last)).await;
+            last = Some(appended.or(Err(Failure::Unknown))?.log_id);
+        }
+        // The call may write two entries, and the first may survive an error.
+        let changed = self.raft.change_membership_if(voters, KEEP_AS_LEARNERS, unchanged_since(last)).await;
+        changed.map(drop).or(Err(Failure::Unknown))
     }
 
     /// If this node leads: the other voter with the longest log.
@@ -155,6 +161,16 @@ impl Node {
         let voters = members(metrics.membership_config.membership()).voters;
         voters.into_iter().filter(|voter| *voter != self.id).max_by_key(|voter| matched.get(voter))
     }
+}
+
+/// After the alpha, openraft skips the joint configuration if all old and new majorities overlap, as when one of four
+/// voters is replaced. That is safe, but the protocol demands this configuration for a change of several voters.
+fn skipped_joint(from: &Membership, new: &BTreeSet<NodeId>) -> Option<Membership> {
+    let [old] = &from.get_joint_config()[..] else { return None };
+    let majority = |voters: &BTreeSet<NodeId>| voters.len() / 2 + 1;
+    let is_skipped = !cfg!(alpha) && majority(old) + majority(new) > old.union(new).count();
+    (is_skipped && old.symmetric_difference(new).count() > 1)
+        .then(|| Membership::new_with_defaults(vec![old.clone(), new.clone()], from.nodes().map(|(node, ())| *node)))
 }
 
 const KEEP_AS_LEARNERS: bool = true;

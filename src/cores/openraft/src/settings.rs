@@ -12,13 +12,17 @@ use kit::{Fact, Feature, Hello, Setting, Start};
 use openraft::{Config, SnapshotPolicy};
 
 pub fn hello() -> Hello {
-    let mut hello = Hello::new("openraft", locked("version").expect("invariant: Cargo.lock lists openraft"));
-    hello.libraries.extend(option_env!("KRAFTBED_LIBRARY_HASH").or(locked("checksum")).map(|hash| ("openraft", hash)));
+    let mut hello = Hello::new("openraft", env!("OPENRAFT_VERSION"));
+    let hash = option_env!("KRAFTBED_LIBRARY_HASH").or(option_env!("OPENRAFT_CHECKSUM"));
+    hello.libraries.extend(hash.map(|hash| ("openraft", hash)));
     hello.view.extend(Fact::ALL);
     hello.observers = true;
     hello.faults.extend(["resign", "shutdown"]);
     hello.features.extend([Feature::Entries, Feature::Labels, Feature::Snapshots, Feature::Members]);
-    hello.features.extend([Feature::JointChanges, Feature::InitialState, Feature::ResumedLeadership]);
+    hello.features.extend([Feature::JointChanges, Feature::InitialState]);
+    // Only the alpha resumes an epoch. But the feature also lets a leader learn of an earlier leader's commit, which
+    // later versions take even from an append that they refuse.
+    hello.features.push(Feature::ResumedLeadership);
     hello.settings.extend([
         ("pre_vote", Setting::ON_OR_OFF),
         ("check_quorum", Setting::ON_OR_OFF),
@@ -50,7 +54,7 @@ pub fn config(start: &Start) -> Config {
         heartbeat_interval: timeout_ms / 3,
         install_snapshot_timeout: timeout_ms,
         // Retries renew the leases of followers. The longest delay lets them replace a leader that hears no response.
-        backoff: format!("{}ms ...{}ms", timeout_ms / 4, 3 * timeout_ms),
+        backoff: format!("{}ms ...{}ms", timeout_ms / 4, 3 * timeout_ms).into(),
         snapshot_policy,
         max_payload_entries: start.number("payload_entries").unwrap_or(defaults.max_payload_entries),
         max_in_snapshot_log_to_keep: start.number("entries_kept").unwrap_or(defaults.max_in_snapshot_log_to_keep),
@@ -60,12 +64,6 @@ pub fn config(start: &Start) -> Config {
         ..defaults
     };
     config.validate().unwrap_or_else(|error| panic!("openraft refuses the settings: {error}"))
-}
-
-/// A field of openraft's entry in the lock file of this build.
-fn locked(field: &str) -> Option<&'static str> {
-    let lines = include_str!("../Cargo.lock").lines().skip_while(|line| *line != r#"name = "openraft""#);
-    lines.take_while(|line| !line.is_empty()).find_map(|line| line.strip_prefix(field)?.split('"').nth(1))
 }
 
 /// Scenarios give the distance between snapshots in bytes, and openraft takes it in entries.

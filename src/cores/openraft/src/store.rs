@@ -50,8 +50,8 @@ impl Store {
         facts::recovered(&found);
 
         let role = match log.leader() == Some(start.node) {
-            true if start.is_on("no_leader_restore") => Role::Resigned,
-            true => Role::Leader,
+            true if cfg!(alpha) && !start.is_on("no_leader_restore") => Role::Leader,
+            true => Role::Resigned,
             false => Role::Follower,
         };
         let (log_file, snapshot_file) = (Journal::open(start, LOG_FILE), Journal::open(start, SNAPSHOT_FILE));
