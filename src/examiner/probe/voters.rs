@@ -73,7 +73,7 @@ fn refusals(truth: &Truth) -> Vec<(&'static str, ChangeRequest, i16)> {
 /// The finalized level comes with version 3. The supported range comes with 4, because older clients fail on a range that begins
 /// at 0 (KAFKA-17011).
 fn features(table: &mut Table<'_>, node: usize) {
-    let version = 3 + ((table.truth.variant + node as u64) % 2) as i16;
+    let version = 3 + (table.truth.variant.wrapping_add(node as u64) % 2) as i16;
     let finalized = table.truth.is_dynamic().then_some((KRAFT_VERSION, 1, 1));
     let is_right = move |answer: &ApiVersionsResponse| {
         let ranges = answer.supported_features.iter().map(|it| (&*it.name, it.min_version, it.max_version));
