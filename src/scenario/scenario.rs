@@ -392,7 +392,9 @@ fn read_seed_and_weight(reader: &Reader<'_>, root: &Value) -> Result<(Option<u64
     let root = Node { path: String::new(), value: root };
     let object = reader.object(&root, keys::SCENARIO)?;
     let expected = "a whole number from 0 to 2^64 - 1; ranges are drawn from the seed, not the seed from them";
-    let number = |node: Node<'_>| node.as_number().ok_or_else(|| reader.wrong(&node, expected));
+    let number = |node: Node<'_>| {
+        node.as_number().or_else(|| node.as_text()?.parse().ok()).ok_or_else(|| reader.wrong(&node, expected))
+    };
     let weight = optional(&object, "weight", 1, |node| {
         let weight = node.as_number().filter(|weight| (1..=WEIGHT_MAX).contains(weight));
         weight.ok_or_else(|| reader.wrong(node, format!("a whole number from 1 to {WEIGHT_MAX}")))

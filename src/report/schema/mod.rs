@@ -16,6 +16,8 @@
 //! Results with another core have two further keys. `core_builds` has the name, version, runtime and libraries of each
 //! core. `cannot_apply` lists the unchecked properties that are about Kafka's formats or kraftbed's own node.
 //!
+//! Each `seed` and `seed_base` also stands as a text, in `seed_text` and `seed_base_text`: JavaScript rounds large numbers.
+//!
 //! A reader and a writer share the type. Fields are declared in the order in which they are written: alphabetical, but for the
 //! top level of `sweep.json`. A new field does not raise the version of a file; readers give it a default, because the results
 //! of earlier versions lack it.
@@ -29,6 +31,7 @@ pub(crate) mod list;
 pub mod perf;
 pub mod read;
 pub mod run;
+mod seeds;
 pub mod sweep;
 pub mod torture;
 
@@ -122,7 +125,7 @@ mod tests {
         assert!(is_alphabetical::<hunt::HuntOutput>() && is_alphabetical::<hunt::HuntedPlant>());
         assert!(is_alphabetical::<torture::TortureOutput>() && is_alphabetical::<torture::TortureRound>());
         assert!(is_alphabetical::<bench::BenchResult>() && is_alphabetical::<bench::BenchRow>());
-        let run = r#"{"digest":"0x0000000000000001","events":1,"facts":{},"kind":"k","message":"m","property":null,"replay":"r","scenario":"s","seed":1,"signature":null,"verdict":"undecided","wall_ms":1}"#;
+        let run = r#"{"digest":"0x0000000000000001","events":1,"facts":{},"kind":"k","message":"m","property":null,"replay":"r","scenario":"s","seed":1,"seed_text":"1","signature":null,"verdict":"undecided","wall_ms":1}"#;
         assert_eq!(compact(&serde_json::from_str::<sweep::RunLine>(run).expect("a run")), run);
         assert!(is_alphabetical::<perf::PerfOutput>() && is_alphabetical::<perf::Verification>());
     }

@@ -32,16 +32,19 @@ pub fn read<T: DeserializeOwned>(value: &Value) -> Result<T, Misfit> {
         Err(error) => error,
     };
     let (path, why) = (error.path(), error.inner().to_string());
+    let place = if path.iter().len() == 0 { String::new() } else { path.to_string() };
     if let Some(field) = why.strip_prefix("missing field `").and_then(|rest| rest.strip_suffix('`')) {
         // Serde does not say which type a missing field has. It says so of a field with a value of another type.
         let mut filled = value.clone();
-        if let Some(object) = at(&mut filled, path).and_then(Value::as_object_mut)
-            && object.insert(field.to_owned(), Value::Null).is_none()
-        {
-            return read(&filled).map_err(|misfit| Misfit { found: "nothing".to_owned(), ..misfit });
+        if let Some(object) = at(&mut filled, path).and_then(Value::as_object_mut) {
+            let Some(found) = object.insert(field.to_owned(), Value::Null) else {
+                return read(&filled).map_err(|misfit| Misfit { found: "nothing".to_owned(), ..misfit });
+            };
+            // Only a seed can be there and count as missing: see `seeds.rs`.
+            let place = if place.is_empty() { field.to_owned() } else { format!("{place}.{field}") };
+            return Err(Misfit { place, found: found.to_string(), expected: expected("u64") });
         }
     }
-    let place = if path.iter().len() == 0 { String::new() } else { path.to_string() };
     let found = at(&mut value.clone(), path).map_or("nothing".to_owned(), |found| found.to_string());
     Err(Misfit { place, found, expected: expected(&why) })
 }

@@ -68,6 +68,7 @@ pub struct RunVerdict {
     /// The hash of the scenario's text.
     pub scenario_hash: Option<Hexadecimal>,
     /// The seed.
+    #[serde(flatten, with = "super::seeds::seed")]
     pub seed: u64,
     /// Equal for failures that probably have the same cause.
     pub signature: Option<String>,
@@ -140,6 +141,7 @@ pub struct RunOutput {
     /// The name of the scenario.
     pub scenario: String,
     /// The seed.
+    #[serde(flatten, with = "super::seeds::seed")]
     pub seed: u64,
     /// From the end of the faults to the last client operation, in seconds of virtual time.
     pub settled_in_seconds: Option<f64>,

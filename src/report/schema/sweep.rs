@@ -110,6 +110,7 @@ pub struct KnownFinding {
     /// The path of the scenario of the smallest seed.
     pub scenario: String,
     /// The smallest seed.
+    #[serde(flatten, with = "super::seeds::seed")]
     pub seed: u64,
     /// The ticket in the core's tracker; null where a search found none.
     pub ticket: Option<String>,
@@ -137,6 +138,7 @@ pub struct ShardLine {
     /// `slice:m/n`: every n-th run, beginning with the m-th.
     pub partition: String,
     /// The first seed.
+    #[serde(flatten, with = "super::seeds::seed_base")]
     pub seed_base: u64,
     /// Runs of all shares together.
     pub seeds: u64,
@@ -192,6 +194,7 @@ pub struct FailureLine {
     /// The path of the scenario of the smallest seed.
     pub scenario: String,
     /// The smallest seed.
+    #[serde(flatten, with = "super::seeds::seed")]
     pub seed: u64,
     /// The text that these failures have in common.
     pub signature: String,
@@ -205,6 +208,7 @@ pub struct NondeterminismLine {
     /// The name of the scenario.
     pub scenario: String,
     /// The seed.
+    #[serde(flatten, with = "super::seeds::seed")]
     pub seed: u64,
 }
 
@@ -236,6 +240,7 @@ pub struct RunLine {
     /// The path of its scenario.
     pub scenario: String,
     /// Its seed.
+    #[serde(flatten, with = "super::seeds::seed")]
     pub seed: u64,
     /// Equal for failures that probably have the same cause; null if the run is undecided.
     #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "even_null")]
@@ -328,6 +333,7 @@ pub struct FailureOutput {
     /// The name of the scenario of the smallest seed.
     pub scenario: String,
     /// The smallest seed.
+    #[serde(flatten, with = "super::seeds::seed")]
     pub seed: u64,
     /// The text that these failures have in common.
     pub signature: String,
@@ -339,6 +345,7 @@ pub struct UndecidedRun {
     /// The path of its scenario.
     pub scenario: String,
     /// Its seed.
+    #[serde(flatten, with = "super::seeds::seed")]
     pub seed: u64,
     /// The budget that was exhausted.
     pub why: String,

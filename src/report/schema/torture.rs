@@ -24,6 +24,7 @@ pub struct TortureOutput {
     /// Rounds in all.
     pub rounds: usize,
     /// The seed of all draws.
+    #[serde(flatten, with = "super::seeds::seed")]
     pub seed: u64,
     /// The word of the exit code.
     pub verdict: String,
