@@ -6,6 +6,7 @@ use std::future::poll_fn;
 use std::task::Poll;
 
 use serde::de::DeserializeOwned;
+use serde_json::Value;
 
 use crate::sim::foreign::answer::{Answer, Output, Prevented};
 use crate::sim::foreign::declared::Declared;
@@ -206,7 +207,7 @@ pub(crate) fn is_end(message: &str) -> bool {
 
 /// A misfit is no fault of the core, so it leaves the run undecided.
 fn misfit(line: &[u8]) -> Option<CoreError> {
-    let [answer]: [serde_json::Value; 1] = serde_json::from_slice(line).ok()?;
+    let [answer]: [Value; 1] = serde_json::from_slice(line).ok()?;
     answer["text"].as_str().filter(|text| is_misfit(text)).map(|text| CoreError::Silent(crate::plain::line(text)))
 }
 
@@ -216,11 +217,34 @@ fn read<T: DeserializeOwned>(asked: &[u8], line: &[u8]) -> Result<T, CoreError> 
         rule.broken(format!("{what}; the core was asked {} and answered {}", shown(asked), shown(line)))
     };
     let mut answers: Vec<T> =
-        serde_json::from_slice(line).map_err(|error| wrong(Rule::ValidJson, error.to_string()))?;
+        serde_json::from_slice(line).map_err(|error| wrong(Rule::ValidJson, in_words(&error, line)))?;
     match answers.len() {
         1 => Ok(answers.remove(0)),
         count => Err(wrong(Rule::OneAnswerEach, format!("{count} answers to one message"))),
     }
+}
+
+/// The error of a line. Of a number that does not fit, serde names a type of Rust and no field; this names the field and its limit.
+fn in_words(error: &serde_json::Error, line: &[u8]) -> String {
+    let (error, whole) = (error.to_string(), serde_json::from_slice::<Value>(line).unwrap_or_default());
+    let most = match error.rsplit_once("expected ").and_then(|(_, rest)| rest.split(' ').next()) {
+        Some("u32") => u64::from(u32::MAX),
+        Some("u64" | "usize") => (1 << 53) - 1,
+        _ => return error,
+    };
+    let (mut open, mut found) = (vec![("", &whole)], Vec::new());
+    while let Some((field, value)) = open.pop() {
+        match value {
+            Value::Array(elements) => open.extend(elements.iter().map(|element| (field, element))),
+            Value::Object(fields) => open.extend(fields.iter().map(|(field, value)| (field.as_str(), value))),
+            Value::Number(number) if error.contains(&format!("`{number}`")) => found.push((field, number)),
+            _ => {}
+        }
+    }
+    let Some((field, number)) = found.pop() else { return error };
+    // Kafka's formats have signed epochs.
+    let most = if field.ends_with("epoch") { i32::MAX as u64 } else { most };
+    format!("`{field}` has {number}, expected a whole number from 0 to {most}")
 }
 
 /// The first difference between two answers, each with the text around it.
