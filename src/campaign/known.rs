@@ -9,6 +9,7 @@
 //! Where several cores play the nodes, each has its own list, and a finding belongs only to nodes of its core.
 
 mod cures;
+pub(crate) mod spelling;
 pub(crate) mod versions;
 
 use std::borrow::{Borrow, Cow};
@@ -74,6 +75,12 @@ pub(crate) struct ListedFinding {
     /// Whether the adapter says that the cure cannot work with this build of the core.
     #[serde(skip)]
     pub is_cure_unfit: bool,
+    /// Whether it is a shipped finding that a file includes.
+    #[serde(skip)]
+    pub is_included: bool,
+    /// Whether one of its words is misspelt. Then it never counts as gone.
+    #[serde(skip)]
+    pub is_misspelt: bool,
     /// Whether a run shows it as soon as a crash could do harm, even if none follows.
     #[serde(default)]
     pub counts_window: bool,
@@ -226,7 +233,8 @@ impl FindingList {
     pub fn resolved(mut self) -> Result<FindingList, String> {
         let Some(core) = self.include.take() else { return Ok(self) };
         let wrong = || format!("\"include\" is {core:?}, expected a core with a shipped list, such as \"kafka:4.3.1\"");
-        self.findings.extend(shipped(lists::of_core(&core).ok_or_else(wrong)?)?.findings);
+        let included = shipped(lists::of_core(&core).ok_or_else(wrong)?)?.findings;
+        self.findings.extend(included.into_iter().map(|finding| ListedFinding { is_included: true, ..finding }));
         Ok(self)
     }
 
@@ -368,7 +376,8 @@ impl FindingList {
             let shows_it = |named: &&Named| named.name == wanted.scenario && is_open(named) && can_show(named);
             scenarios.iter().filter(shows_it).filter_map(|named| runs_of.get(&named.path)).sum::<u64>() >= wanted.seeds
         };
-        let unseen = self.findings.iter().filter(|finding| !tally.seen.contains_key(&finding.name));
+        let unseen =
+            self.findings.iter().filter(|finding| !tally.seen.contains_key(&finding.name) && !finding.is_misspelt);
         let tried = unseen.filter(|finding| finding.all_shown_by().any(|runs| is_tried(finding, runs)));
         tried
             .map(|finding| (finding, finding.all_shown_by().filter(|runs| !is_tried(finding, runs)).collect()))

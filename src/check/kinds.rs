@@ -62,7 +62,8 @@ pub(crate) fn before_split(details: &Details) -> Option<Details> {
     Some(Details { kind: explanation(&details.kind)?.was?.to_owned(), facts: details.facts.clone() })
 }
 
-fn explanations() -> impl Iterator<Item = &'static Explanation> {
+/// The rows of all tables.
+pub(crate) fn explanations() -> impl Iterator<Item = &'static Explanation> {
     TABLES.iter().copied().flatten()
 }
 

@@ -31,6 +31,8 @@ pub(crate) trait ViolationKind {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Explanation {
     pub word: &'static str,
+    /// The names of its facts.
+    pub facts: &'static [&'static str],
     /// The rule that the check enforces, in whole sentences that need no other page. It has no names in braces.
     pub rule: &'static str,
     /// The correct behaviour instead of the violation. A row has one only if it holds for every cause of that kind.
@@ -43,8 +45,13 @@ pub(crate) struct Explanation {
 }
 
 impl Explanation {
+    /// A kind with the facts of a contradiction in a history.
     pub(super) const fn of(word: &'static str, rule: &'static str) -> Explanation {
-        Explanation { word, rule, remedy: None, stake: None, was: None }
+        Explanation { word, facts: &["key", "operations"], rule, remedy: None, stake: None, was: None }
+    }
+
+    pub(super) const fn facts(self, facts: &'static [&'static str]) -> Explanation {
+        Explanation { facts, ..self }
     }
 
     pub(super) const fn remedy(self, sentence: &'static str) -> Explanation {
@@ -93,8 +100,9 @@ macro_rules! kinds {
             }
         }
 
-        pub(super) const EXPLANATIONS: &[$crate::check::kinds::table::Explanation] =
-            &[$($crate::check::kinds::table::Explanation::of($word, $rule)$(.$key($text))*),*];
+        pub(super) const EXPLANATIONS: &[$crate::check::kinds::table::Explanation] = &[$(
+            $crate::check::kinds::table::Explanation::of($word, $rule).facts(&[$(stringify!($fact)),*])$(.$key($text))*
+        ),*];
     };
 }
 

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use crate::campaign::findings::{FindingSearch, Search, search_lists};
 use crate::campaign::general_sweep::GeneralSweep;
 use crate::campaign::known::runs_in_words;
+use crate::campaign::known::spelling::Names;
 use crate::campaign::store::results;
 use crate::campaign::{FindingList, Library};
 use crate::cli::shared::stdout::{complain, say};
@@ -47,7 +48,7 @@ pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
     let (family, version) =
         CoreName::parse(name).map_or((name, None), |core| (core.shipped.name, core.origin.map(|_| name)));
-    let lists = match version.filter(|_| known.is_none()) {
+    let mut lists = match version.filter(|_| known.is_none()) {
         Some(core) => vec![FindingList { core: Some(core.to_owned()), ..FindingList::choose(None, [core])? }],
         None => FindingList::lists(known, family)?,
     };
@@ -55,6 +56,8 @@ pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         complain(format_args!("kraftbed: no findings of {} are known", plain::line(name)));
         return Ok(Exit::NothingSelected);
     }
+    // The search itself refuses a scenario that does not exist.
+    lists.iter_mut().flat_map(|list| list.note_misspelt(&Names::default())).next().map_or(Ok(()), Err)?;
     let cores: Vec<&str> = lists.iter().map(|list| list.core.as_deref().unwrap_or_default()).collect();
     for (list, core) in lists.iter().zip(&cores).filter(|(list, _)| list.core.is_some()) {
         if let (Some(file), [command]) = (known, &builds::commands([core])[..]) {

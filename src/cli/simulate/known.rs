@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use crate::campaign::known::spelling::Names;
 use crate::campaign::known::{Cured, FindingList, ListedFinding, runs_in_words};
 use crate::campaign::sweep::plan_for;
-use crate::campaign::{Named, Sweep, SweepSettings};
+use crate::campaign::{Library, Named, Sweep, SweepSettings};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, complain, remark, say_folded, say_lines};
 use crate::cli::simulate::show;
-use crate::foreign::lists;
-use crate::foreign::runner;
+use crate::foreign::{builds, lists, runner};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain;
 use crate::plain::counted;
@@ -34,16 +34,16 @@ pub struct Arguments {
 impl Arguments {
     /// The findings that are known of the cores of these scenarios.
     pub(crate) fn list_for(&self, scenarios: &[Named]) -> Result<FindingList, String> {
-        self.of_cores(scenarios.iter().flat_map(|named| named.scenario.cores()).collect())
+        self.of_cores(scenarios.iter().flat_map(|named| named.scenario.cores()).collect(), scenarios)
     }
 
     /// The findings that are known of this core.
     pub(crate) fn list_for_core(&self, core: &str) -> Result<FindingList, String> {
-        self.of_cores(BTreeSet::from([core]))
+        self.of_cores(BTreeSet::from([core]), &[])
     }
 
     /// Says so if the list was made for another core or an older version, or if a cure does not fit. The cores have been opened.
-    fn of_cores(&self, cores: BTreeSet<&str>) -> Result<FindingList, String> {
+    fn of_cores(&self, cores: BTreeSet<&str>, scenarios: &[Named]) -> Result<FindingList, String> {
         let name = |core: &str| lists::name_and_version(core).0;
         let mut known = FindingList::choose(self.known.as_deref(), cores.iter().copied())?;
         if let (Some(file), Some(core)) = (&known.asked, known.core.as_ref().or(known.cores.first()))
@@ -58,11 +58,26 @@ impl Arguments {
         for note in notes.iter().filter(|_| known.asked.is_none()) {
             remark(note);
         }
+        if known.asked.is_some() && !known.findings.is_empty() {
+            note_misspelt(&mut known, &cores, scenarios).iter().for_each(remark);
+        }
         for line in known.note_unfit_cures(cores) {
             complain(format_args!("kraftbed: {}", plain::line(line)));
         }
         Ok(known)
     }
+}
+
+/// Compares the words of a user's list with these cores, these scenarios and the shipped ones.
+fn note_misspelt(known: &mut FindingList, cores: &BTreeSet<&str>, scenarios: &[Named]) -> Vec<String> {
+    let library = Library::choose(None).all().unwrap_or_default();
+    let declared = Vec::from_iter(cores.iter().map(|core| builds::declared(core)));
+    let shipped = cores.iter().flat_map(|core| FindingList::lists(None, &lists::name_and_version(core).0)).flatten();
+    let cures = Vec::from_iter(shipped.flat_map(|list| list.findings).filter_map(|finding| finding.cure));
+    known.note_misspelt(&Names {
+        scenarios: scenarios.iter().chain(&library).map(|named| named.name.as_str()).collect(),
+        settings: declared.iter().flat_map(|it| it.setting_names()).chain(cures.iter().map(String::as_str)).collect(),
+    })
 }
 
 /// The known findings of a sweep, by name.
