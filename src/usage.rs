@@ -1,6 +1,8 @@
-//! The CPU time and the memory that this process has used, and the CPU time of those that it has started.
+//! The CPU time and the memory of this process, and of those that it has started.
+#![expect(clippy::disallowed_methods, clippy::disallowed_types, reason = "the kernel tells this in files")]
 
-use std::time::Duration;
+use std::sync::{Mutex, PoisonError};
+use std::time::{Duration, Instant};
 
 use rustix::time::{ClockId, clock_gettime};
 
@@ -11,42 +13,87 @@ pub fn cpu_time() -> Duration {
 }
 
 /// The CPU time of all processes that this one has started, and of theirs, whether they still run or not. Zero without `/proc`.
-#[expect(clippy::disallowed_methods, reason = "the kernel tells this in files")]
 pub fn descendants_cpu_time() -> Duration {
-    // proc(5): after the name, `stat` has the parent as field 1, and from 11 on the own times and those of ended children.
-    let read = |entry: std::fs::DirEntry| {
-        let id: u64 = entry.file_name().to_str()?.parse().ok()?;
-        let stat = std::fs::read(entry.path().join("stat")).ok()?;
-        let stat = String::from_utf8_lossy(&stat);
-        let fields =
-            Vec::from_iter(stat.rsplit_once(") ")?.1.split(' ').map(|field| field.parse::<u64>().unwrap_or(0)));
-        Some((id, *fields.get(1)?, fields.get(11..13)?.iter().sum::<u64>(), fields.get(13..15)?.iter().sum::<u64>()))
-    };
-    let mut all = Vec::from_iter(std::fs::read_dir("/proc").into_iter().flatten().flatten().filter_map(read));
-    all.sort();
-    let own_id = u64::from(std::process::id());
-    let (mut open, mut ticks) = (vec![own_id], 0);
+    let (all, own_id) = (Stat::all_in("/proc"), u64::from(std::process::id()));
+    let mut time = all.iter().filter(|stat| stat.id == own_id).map(|stat| stat.cpu_of_ended).sum();
+    let mut open = vec![own_id];
     while let Some(next) = open.pop() {
-        for &(id, parent, own, ended) in &all {
-            open.extend((parent == next).then_some(id));
-            ticks += if id != next {
-                0
-            } else if id == own_id {
-                ended
-            } else {
-                own + ended
-            };
+        for child in all.iter().filter(|stat| stat.parent == next) {
+            open.push(child.id);
+            time += child.cpu + child.cpu_of_ended;
         }
     }
-    TICK.saturating_mul(u32::try_from(ticks).unwrap_or(u32::MAX))
+    time
 }
 
-/// The most memory that this process has had. (proc(5): `VmHWM` of `/proc/self/status`, in units of 1024 bytes.)
-pub fn peak_rss_bytes() -> u64 {
-    let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
-    let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"));
-    line.and_then(|line| line.split_whitespace().next()?.parse::<u64>().ok()).map_or(0, |kilobytes| kilobytes * 1024)
+/// The totals of a process group. They are zero without `/proc`.
+pub struct GroupUsage {
+    pub cpu: Duration,
+    pub resident_bytes: u64,
+    members: Vec<u64>,
 }
+
+impl GroupUsage {
+    /// The figures may be a moment old: all threads share one reading of `/proc`.
+    pub fn of(group: u32) -> GroupUsage {
+        static LAST: Mutex<Option<(Instant, Vec<Stat>)>> = Mutex::new(None);
+        let mut last = LAST.lock().unwrap_or_else(PoisonError::into_inner);
+        last.take_if(|(at, _)| at.elapsed() >= READING_AGE_MAX);
+        let (_, all) = last.get_or_insert_with(|| (Instant::now(), Stat::all_in("/proc")));
+        let members = || all.iter().filter(|stat| stat.group == u64::from(group));
+        GroupUsage {
+            cpu: members().map(|stat| stat.cpu + stat.cpu_of_ended).sum(),
+            resident_bytes: members().map(|stat| kilobytes_in_status(&stat.id.to_string(), "VmRSS:") * 1024).sum(),
+            members: members().map(|stat| stat.id).collect(),
+        }
+    }
+
+    /// Whether one of its threads runs, or waits for a processor.
+    pub fn is_runnable(&self) -> bool {
+        self.members.iter().flat_map(|id| Stat::all_in(&format!("/proc/{id}/task"))).any(|stat| stat.is_runnable)
+    }
+}
+
+/// The file `stat` of a process or a thread: see proc(5).
+struct Stat {
+    id: u64,
+    is_runnable: bool,
+    parent: u64,
+    group: u64,
+    cpu: Duration,
+    /// The CPU time of the children that have ended.
+    cpu_of_ended: Duration,
+}
+
+impl Stat {
+    fn all_in(folder: &str) -> Vec<Stat> {
+        let names = std::fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.file_name());
+        let mut ids: Vec<u64> = names.filter_map(|name| name.to_str()?.parse().ok()).collect();
+        ids.sort();
+        ids.into_iter().filter_map(|id| Stat::parse(id, &std::fs::read(format!("{folder}/{id}/stat")).ok()?)).collect()
+    }
+
+    fn parse(id: u64, text: &[u8]) -> Option<Stat> {
+        let text = String::from_utf8_lossy(text);
+        let fields = Vec::from_iter(text.rsplit_once(") ")?.1.split(' '));
+        let number = |index: usize| fields.get(index)?.parse::<u64>().ok();
+        let time = |index: usize| Some(TICK * u32::try_from(number(index)? + number(index + 1)?).unwrap_or(u32::MAX));
+        let is_runnable = fields[0] == "R";
+        Some(Stat { id, is_runnable, parent: number(1)?, group: number(2)?, cpu: time(11)?, cpu_of_ended: time(13)? })
+    }
+}
+
+/// The most memory that this process has had.
+pub fn peak_rss_bytes() -> u64 {
+    kilobytes_in_status("self", "VmHWM:") * 1024
+}
+
+fn kilobytes_in_status(process: &str, key: &str) -> u64 {
+    let status = std::fs::read_to_string(format!("/proc/{process}/status")).unwrap_or_default();
+    status.lines().find_map(|line| line.strip_prefix(key)?.split_whitespace().next()?.parse().ok()).unwrap_or(0)
+}
+
+const READING_AGE_MAX: Duration = Duration::from_millis(200);
 
 /// The unit of times in `/proc`, `USER_HZ`.
 const TICK: Duration = Duration::from_millis(10);

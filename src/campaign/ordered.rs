@@ -23,7 +23,7 @@ pub(crate) fn compare(plan: &Plan, outcome: &Outcome, options: RunOptions) -> Op
         return None;
     }
     let ordered = Plan { power_loss: PowerLoss::Ordered, ..plan.clone() };
-    let again = runner::run(&ordered, RunOptions { trace: Trace::Digest, ..options }).outcome;
+    let again = runner::play_in_time(&ordered, RunOptions { trace: Trace::Digest, ..options })?.finished.outcome;
     let property = match &again.verdict {
         Verdict::Violated(violation) => Some(violation.property.to_owned()),
         Verdict::Passed | Verdict::Undecided(_) => None,

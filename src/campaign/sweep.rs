@@ -20,7 +20,7 @@ use crate::campaign::library::Named;
 use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
 use crate::check::{Details, Violation};
-use crate::foreign::{self, runner};
+use crate::foreign::{self, limits, runner};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plant::Plants;
 use crate::report::index::baseline::Baseline;
@@ -49,7 +49,7 @@ pub(crate) struct SweepSettings {
     pub jobs: usize,
     /// This share of the runs: `(m, n)` is the m-th of n, from 1.
     pub partition: (u64, u64),
-    /// Begin no run after this.
+    /// Begin no run after this, and stop the others soon.
     pub time_limit: Option<Duration>,
     /// Begin no run after so many failed.
     pub failures_max: Option<u64>,
@@ -84,6 +84,11 @@ impl SweepSettings {
     /// Whether the baseline has a failure like that of this run.
     fn is_in_baseline(&self, run: &Run) -> bool {
         self.baseline.as_ref().zip(run.trouble.as_deref()).is_some_and(|(baseline, failure)| baseline.has(failure))
+    }
+
+    /// The runs of all shares. They are fewer than `seeds` if every scenario pins its seed.
+    pub fn runs(&self) -> u64 {
+        Schedule::new(&self.scenarios, self.seeds, self.seed_base, (1, 1)).runs()
     }
 
     /// How each run is run, if it is not recorded.
@@ -182,11 +187,24 @@ pub struct Progress {
     pub virtual_time: Duration,
 }
 
-/// Runs a sweep. `report` is called after every run; `interrupted` ends it early. The states are those of the first failures.
+/// The news of a sweep that is under way. A run is named by its scenario and its seed.
+pub(crate) enum Update<'a> {
+    /// A run has ended.
+    Progress(Progress),
+    /// Neither the scenario nor the baseline expects this failure.
+    Failed(&'a Named, u64, &'a RunFailure),
+    /// The first seed that has come out differently the second time.
+    Nondeterministic(&'a Named, u64),
+    Undecided(&'a Named, &'a Finished),
+    /// A signal or the time limit has stopped this run, so it does not count.
+    Unfinished(&'a Named, u64),
+}
+
+/// Runs a sweep. `interrupted` ends it early. The states are those of the first failures.
 pub(crate) fn run_sweep(
     options: &SweepSettings,
     interrupted: &AtomicBool,
-    report: &(dyn Fn(&Progress) + Sync),
+    report: &(dyn Fn(Update<'_>) + Sync),
 ) -> (Sweep, Vec<NodeStates>) {
     let began = Instant::now();
     let deal = Schedule::new(&options.scenarios, options.seeds, options.seed_base, options.partition);
@@ -207,7 +225,10 @@ pub(crate) fn run_sweep(
         has_misfit: AtomicBool::new(false),
         shared: &shared,
     };
-    let work_in_turn = || in_turn((0..sweeper.worlds).map(|_| sweeper.work()));
+    let work_in_turn = || {
+        limits::set_time_limit(options.time_limit.and_then(|limit| began.checked_add(limit)));
+        in_turn((0..sweeper.worlds).map(|_| sweeper.work()));
+    };
     std::thread::scope(|scope| {
         let threads: Vec<_> = (0..threads).map(|_| scope.spawn(work_in_turn)).collect();
         // A thread that panicked has noted its run.
@@ -226,7 +247,7 @@ pub(crate) fn run_sweep(
 struct Sweeper<'a> {
     options: &'a SweepSettings,
     interrupted: &'a AtomicBool,
-    report: &'a (dyn Fn(&Progress) + Sync),
+    report: &'a (dyn Fn(Update<'_>) + Sync),
     began: Instant,
     deal: Schedule<'a>,
     /// The number of runs in `deal`.
@@ -260,13 +281,13 @@ impl Sweeper<'_> {
             let (sweep, failures) = &mut *lock();
             let Some(cured) = cured else {
                 sweep.partial = true;
-                return;
+                return (self.report)(Update::Unfinished(named, seed));
             };
             sweep.known.note(&cured.named, seed, &cured.found);
             note_failure(failures, &cured.named, &cured.made.outcome);
             self.count(sweep, scenario, cured, &violations, wall_ms);
             let (done, failed, virtual_time) = (sweep.runs, sweep.failed, sweep.virtual_time);
-            (self.report)(&Progress { done, total: self.total, failed, virtual_time });
+            (self.report)(Update::Progress(Progress { done, total: self.total, failed, virtual_time }));
         }
     }
 
@@ -281,12 +302,21 @@ impl Sweeper<'_> {
     ) {
         let Cured { named, made, found } = cured;
         let failed = sweep.failed;
+        if made.digests.is_some() && sweep.nondeterminism.is_none() {
+            (self.report)(Update::Nondeterministic(&named, made.outcome.seed));
+        }
         sweep.count(&named, &made);
         judged::count_run(&mut sweep.exercised, &made.outcome, violations, (&self.options.known, &found));
         let entry = run_made(scenario, &made.outcome, self.options.known.violations(found), wall_ms);
         let has_failed_anew = sweep.failed > failed && !self.options.is_in_baseline(&entry);
-        self.failed_anew.fetch_add(u64::from(has_failed_anew), Ordering::Relaxed);
-        self.has_misfit.fetch_or(foreign::misfit(&made.outcome).is_some(), Ordering::Relaxed);
+        if let Some(failure) = entry.trouble.as_deref().filter(|_| has_failed_anew) {
+            self.failed_anew.fetch_add(1, Ordering::Relaxed);
+            (self.report)(Update::Failed(&named, entry.seed, failure));
+        } else if foreign::misfit(&made.outcome).is_some() {
+            self.has_misfit.store(true, Ordering::Relaxed);
+        } else if let Some(finished) = &made.undecided {
+            (self.report)(Update::Undecided(&named, finished));
+        }
         sweep.made.push(entry);
         if let Some(error) = made.unwritten {
             sweep.unwritten.get_or_insert(error);
@@ -421,8 +451,8 @@ impl Sweep {
         let mut recorded = Vec::new();
         for failure in self.failures.iter_mut().take(RECORDED_MAX) {
             let plan = plan_for(&failure.named, failure.seed, options.plants);
-            let Played { finished, states, .. } =
-                runner::play(&plan, RunOptions { trace: Trace::Recorded, ..options.run() });
+            let played = runner::play_in_time(&plan, RunOptions { trace: Trace::Recorded, ..options.run() });
+            let Some(Played { finished, states, .. }) = played else { break };
             recorded.push(states);
             if is_silent(&plan, &finished.outcome) {
                 continue;

@@ -35,7 +35,7 @@ use crate::cli::simulate::report;
 use crate::cli::simulate::run;
 use crate::cli::simulate::shrink;
 use crate::cli::simulate::sweep;
-use crate::foreign::builds;
+use crate::foreign::{builds, pool};
 use crate::outcome::Exit;
 use crate::plain::COLUMNS;
 use crate::sim::foreign::CoreError;
@@ -169,6 +169,8 @@ fn run(command: Command) -> ExitCode {
 
 /// A command of our own ends with one of our codes.
 fn ended(exit: Result<Exit, Box<dyn Error>>) -> ExitCode {
+    // A core that does not end gives a warning, too.
+    drop(pool::lend());
     builds::warnings().iter().for_each(|warning| complain(format_args!("kraftbed: {warning}")));
     let usage = |error: Box<dyn Error>| {
         match error.downcast_ref() {

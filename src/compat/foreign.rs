@@ -24,6 +24,6 @@ pub(crate) mod root {
         pub use crate::foreign::runner::open;
 
         /// How long a core may take for an answer.
-        pub const PATIENCE: std::time::Duration = crate::foreign::process::PATIENCE;
+        pub const PATIENCE: std::time::Duration = crate::foreign::limits::Limits::DEFAULT.answer_timeout;
     }
 }

@@ -5,7 +5,7 @@ use std::sync::atomic::AtomicBool;
 use std::time::Duration;
 
 use crate::campaign::store::index;
-use crate::campaign::sweep::run_sweep;
+use crate::campaign::sweep::{Update, run_sweep};
 use crate::campaign::{Named, Progress, Sweep, SweepSettings, coverage};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::Unwritten;
@@ -64,7 +64,12 @@ impl SweepOptions {
 
 /// Runs a sweep. `report` is called after every run; `interrupted` ends it early.
 pub fn sweep(options: &SweepOptions, interrupted: &AtomicBool, report: &(dyn Fn(&Progress) + Sync)) -> Sweep {
-    run_sweep(&options.settings(), interrupted, report).0
+    let on_update = |update: Update<'_>| {
+        if let Update::Progress(progress) = update {
+            report(&progress);
+        }
+    };
+    run_sweep(&options.settings(), interrupted, &on_update).0
 }
 
 /// Expected marks that no run reached; empty while there are too few runs to expect them.

@@ -17,6 +17,11 @@ pub(super) fn remember(core: &str, greeting: &[u8]) {
     GREETINGS.lock().unwrap_or_else(PoisonError::into_inner).insert(core.to_owned(), greeting.to_vec());
 }
 
+/// The latest answer of a core to `hello`.
+pub(super) fn greeting(core: &str) -> Option<Vec<u8>> {
+    GREETINGS.lock().unwrap_or_else(PoisonError::into_inner).get(core).cloned()
+}
+
 /// Keeps the warnings about the cores of a run.
 pub(super) fn remember_warnings(warnings: impl Iterator<Item = String>) {
     WARNINGS.lock().unwrap_or_else(PoisonError::into_inner).extend(warnings);
@@ -44,8 +49,7 @@ pub(crate) fn of<Core: AsRef<str>>(cores: impl IntoIterator<Item = Core>) -> Vec
 
 /// The features and declarations of a core that has answered `hello`.
 pub(crate) fn declared(core: &str) -> Declared {
-    let greetings = GREETINGS.lock().unwrap_or_else(PoisonError::into_inner);
-    greetings.get(split_settings(core).0).and_then(|greeting| Declared::parse(greeting).ok()).unwrap_or_default()
+    greeting(split_settings(core).0).and_then(|greeting| Declared::parse(&greeting).ok()).unwrap_or_default()
 }
 
 /// The shell commands among these cores, each once.

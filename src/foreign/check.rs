@@ -14,7 +14,7 @@ use std::time::Duration;
 use serde_json::Value;
 
 use crate::check::{CORE, Evidence};
-use crate::foreign::process::PATIENCE;
+use crate::foreign::limits::Limits;
 use crate::foreign::tape::{Tape, compare};
 use crate::foreign::{Process, built_in, runner};
 use crate::outcome::{NOTHING_JUDGED, Outcome, Verdict};
@@ -192,7 +192,7 @@ fn hello() -> Vec<u8> {
 }
 
 fn greeted(command: &str) -> Result<Process, CoreError> {
-    let mut process = Process::start(command, PATIENCE)?;
+    let mut process = Process::start(command, Limits::current().answer_timeout)?;
     process.exchange(&hello())?;
     Ok(process)
 }
@@ -203,7 +203,7 @@ fn replay(process: &mut Process, tape: &Tape, rule: Rule) -> Result<(), CoreErro
 
 /// Fails if the process writes more than the answer to `hello`. Returns the features that this answer lists.
 fn unasked(command: &str) -> Result<Vec<Feature>, CoreError> {
-    let mut process = Process::start(command, PATIENCE)?;
+    let mut process = Process::start(command, Limits::current().answer_timeout)?;
     let greeting = process.exchange(&hello())?;
     std::thread::sleep(PAUSE * 5);
     process.expect_silence().map(|()| Feature::listed_in(&greeting))
@@ -309,7 +309,7 @@ fn to_its_end(command: &str) -> Result<(), CoreError> {
         Some(status) => {
             Err(Rule::EndsWithInput.broken(format!("the process ends with {status}, expected exit code 0")))
         }
-        None => Err(Rule::EndsWithInput.broken("the process still runs two seconds after the end of its input")),
+        None => Err(Rule::EndsWithInput.broken("the process still runs five seconds after the end of its input")),
     }
 }
 

@@ -46,7 +46,7 @@ pub(super) fn start(core: &str, command: &str) -> Option<Result<Process, CoreErr
     }
     let tell_id =
         |process: &Process| (debugging.tell)(&format!("{core} is process {}, without a time limit", process.id()));
-    Some(Process::start(&format!("{WATCH}\n{command}"), NO_LIMIT).inspect(tell_id))
+    Some(Process::start(command, NO_LIMIT).inspect(tell_id))
 }
 
 fn start_waiting(core: &str, command: &str, debugging: &Debugging) -> Result<Process, CoreError> {
@@ -56,17 +56,13 @@ fn start_waiting(core: &str, command: &str, debugging: &Debugging) -> Result<Pro
     let address = free.map_err(|error| CoreError::Silent(taken(error)))?;
     // Without `quiet`, the agent writes to standard output, which belongs to the protocol.
     let agent = format!("-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address={address}");
-    let process = Process::start(&format!("{WATCH}\n{}", adapter::with_option(command, &agent)), NO_LIMIT)?;
+    let process = Process::start(&adapter::with_option(command, &agent), NO_LIMIT)?;
     (debugging.tell)(&format!("{core} waits for a debugger; attach your IDE, or run: jdb -attach {address}"));
     Ok(process)
 }
 
 /// The setting, and whether a process has taken the port.
 static DEBUGGING: Mutex<Option<(Debugging, bool)>> = Mutex::new(None);
-
-/// A stopped process does not notice that its input ends. So after Ctrl-C, this line of its shell kills the core's own
-/// process group, which frees the port.
-const WATCH: &str = "(while kill -0 $PPID && kill -0 $$; do sleep 1; done; kill -9 0) </dev/null >/dev/null 2>&1 &";
 
 /// A year. A longer time could overflow the clock.
 const NO_LIMIT: Duration = Duration::from_secs(365 * 24 * 3600);

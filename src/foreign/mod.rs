@@ -2,6 +2,7 @@
 //!
 //! The simulator asks a core through a function from bytes to bytes ([`crate::sim::foreign`]). Here that function is a
 //! [`Process`]: it starts the command, waits a limited time for each answer, and keeps the end of its standard error.
+//! `limits` has that time and the limit of memory, and `group` sees to it that no process outlives kraftbed.
 //!
 //! `runner` runs a plan with the cores that it names. Processes stay from one run to
 //! the next, because some take seconds to start; [`pool`] says which run gets which. Runs that take turns share a
@@ -18,9 +19,11 @@ pub mod built_in;
 pub(crate) mod cache;
 pub mod check;
 pub(crate) mod debug;
+mod group;
 pub mod hub;
 pub(crate) mod kafka_build;
 mod library;
+pub(crate) mod limits;
 pub(crate) mod lists;
 pub(crate) mod name;
 pub mod pool;

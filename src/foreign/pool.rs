@@ -12,7 +12,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
 use std::thread::LocalKey;
 
 use crate::foreign::hub::{Hub, SharedProcess, WorldSlot};
-use crate::foreign::process::PATIENCE;
+use crate::foreign::limits::Limits;
 use crate::foreign::{Process, built_in, debug};
 use crate::sim::foreign::CoreError;
 
@@ -111,7 +111,9 @@ fn find(core: &str, fits: impl Fn(&Arc<SharedProcess>) -> bool) -> Result<(Arc<S
 
 fn start(core: &str) -> Result<Arc<SharedProcess>, CoreError> {
     let command = built_in::command(core, &|_| ())?;
-    debug::start(core, &command).unwrap_or_else(|| Process::start(&command, PATIENCE)).map(SharedProcess::new)
+    debug::start(core, &command)
+        .unwrap_or_else(|| Process::start(&command, Limits::current().answer_timeout))
+        .map(SharedProcess::new)
 }
 
 fn keep(hubs: &'static LocalKey<RefCell<BTreeMap<String, Rc<Hub>>>>, core: &str, hub: Rc<Hub>) -> Rc<Hub> {

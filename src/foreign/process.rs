@@ -8,8 +8,8 @@ use std::io::{ErrorKind, Read};
 use std::net::Shutdown;
 use std::os::fd::OwnedFd;
 use std::os::unix::net::UnixStream;
-use std::os::unix::process::{CommandExt, ExitStatusExt};
-use std::process::{Child, Command, ExitStatus, Stdio};
+use std::os::unix::process::ExitStatusExt;
+use std::process::{Command, ExitStatus, Stdio};
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};
 
@@ -17,8 +17,11 @@ use memchr::memchr;
 use rustix::event::{PollFd, PollFlags, Timespec, poll};
 use rustix::io::Errno;
 use rustix::net::{RecvFlags, SendFlags};
-use rustix::process::{Pid, Signal, kill_process_group};
+use rustix::process::Signal;
 
+use crate::foreign::builds;
+use crate::foreign::group::{GRACE, Group, POLL};
+use crate::foreign::limits::{INTERVAL, Limits, Waited};
 use crate::foreign::shipped::Shipped;
 use crate::sim::foreign::core::shown;
 use crate::sim::foreign::{CoreError, Rule};
@@ -27,7 +30,7 @@ use crate::sim::foreign::{CoreError, Rule};
 /// killed.
 #[derive(Debug)]
 pub struct Process {
-    child: Child,
+    group: Group,
     socket: UnixStream,
     /// How long an answer may take.
     patience: Duration,
@@ -36,6 +39,8 @@ pub struct Process {
     /// The memory for one read.
     piece: Vec<u8>,
     has_answered: bool,
+    /// The answer to all further lines, which the runs of other threads may still send.
+    given_up: Option<CoreError>,
     log: Arc<Mutex<Log>>,
 }
 
@@ -67,49 +72,30 @@ impl Process {
         let output: OwnedFd = theirs.into();
         #[cfg(target_vendor = "apple")]
         rustix::net::sockopt::set_socket_nosigpipe(&socket, true)?;
-        socket.set_write_timeout(Some(patience))?;
-        socket.set_read_timeout(Some(patience))?;
-        let mut child = Command::new("sh")
-            .args(["-c", command])
-            .stdin(Stdio::from(input))
-            .stdout(Stdio::from(output))
-            .stderr(Stdio::piped())
-            // Ctrl-C reaches kraftbed alone, and the core ends when its input does.
-            .process_group(0)
-            .spawn()?;
+        socket.set_read_timeout(Some(INTERVAL))?;
+        let mut group =
+            Group::start(Command::new("sh").args(["-c", command]).stdin(input).stdout(output).stderr(Stdio::piped()))?;
         let log = Arc::new(Mutex::new(Log::default()));
-        let stderr = child.stderr.take().expect("invariant: standard error is piped");
+        let stderr = group.leader.stderr.take().expect("invariant: standard error is piped");
         let kept = Arc::clone(&log);
         std::thread::spawn(move || keep_log(stderr, &kept));
         Ok(Process {
-            child,
+            group,
             socket,
             patience,
             buffer: Vec::new(),
             piece: vec![0; PIECE_BYTES],
             has_answered: false,
+            given_up: None,
             log,
         })
     }
 
     /// Gives a line to the core and waits for its answer.
     pub fn exchange(&mut self, line: &[u8]) -> Result<Vec<u8>, CoreError> {
+        self.given_up.clone().map_or(Ok(()), Err)?;
         self.expect_silence()?;
-        let mut whole = Vec::with_capacity(line.len() + 1);
-        whole.extend_from_slice(line);
-        whole.push(b'\n');
-        match self.send(&whole) {
-            Ok(()) => {}
-            Err(error) if error.kind() == ErrorKind::OutOfMemory => return Err(self.refuse_long_line()),
-            Err(error) if is_late(&error) => return Err(self.give_up(line, "does not read its standard input")),
-            Err(error) if error.kind() == ErrorKind::InvalidData => {
-                let said = shown(&self.buffer);
-                return Err(
-                    Rule::SpeakWhenAsked.broken(format!("the core answered before it had read the whole line: {said}"))
-                );
-            }
-            Err(_) => return Err(self.explain_end(line)),
-        }
+        self.send(line)?;
         let answer = compact(self.answer(line)?);
         self.has_answered = true;
         Ok(answer)
@@ -117,48 +103,52 @@ impl Process {
 
     /// Sends a line, and takes what arrives meanwhile: a core may answer the first messages of a line before it has
     /// read the last one. If both only wrote, both would wait for ever.
-    fn send(&mut self, mut line: &[u8]) -> std::io::Result<()> {
-        let until = Instant::now() + self.patience;
-        while !line.is_empty() {
-            match send_at_once(&self.socket, line) {
-                Ok(count) => line = &line[count..],
-                Err(Errno::AGAIN) if Instant::now() > until => return Err(ErrorKind::TimedOut.into()),
-                Err(Errno::AGAIN) => self.take_until_writable()?,
+    fn send(&mut self, asked: &[u8]) -> Result<(), CoreError> {
+        let (line, mut waited) = ([asked, b"\n"].concat(), Waited::start());
+        let mut rest = &line[..];
+        while !rest.is_empty() {
+            match send_at_once(&self.socket, rest) {
+                Ok(count) => rest = &rest[count..],
+                Err(Errno::AGAIN) => {
+                    self.check_limits(&mut waited, asked, "does not read its standard input")?;
+                    let mut sockets = [PollFd::new(&self.socket, PollFlags::IN | PollFlags::OUT)];
+                    let _ = poll(&mut sockets, Timespec::try_from(INTERVAL).ok().as_ref());
+                    if sockets[0].revents().contains(PollFlags::IN) {
+                        self.receive(asked)?;
+                    }
+                }
                 Err(Errno::INTR) => {}
-                Err(error) => return Err(error.into()),
+                Err(_) => return Err(self.explain_end(asked)),
             }
             // A core can end its answer only after it has read the closing bracket, the last byte but one.
-            if line.len() > 1 && memchr(b'\n', &self.buffer).is_some() {
-                return Err(ErrorKind::InvalidData.into());
+            if rest.len() > 1 && memchr(b'\n', &self.buffer).is_some() {
+                let said = shown(&self.buffer);
+                return Err(
+                    Rule::SpeakWhenAsked.broken(format!("the core answered before it had read the whole line: {said}"))
+                );
             }
         }
         Ok(())
     }
 
-    fn take_until_writable(&mut self) -> std::io::Result<()> {
-        let mut sockets = [PollFd::new(&self.socket, PollFlags::IN | PollFlags::OUT)];
-        let patience = Timespec::try_from(self.patience).map_err(|_| ErrorKind::InvalidInput)?;
-        match poll(&mut sockets, Some(&patience)) {
-            Ok(0) => return Err(ErrorKind::TimedOut.into()),
-            Ok(_) | Err(Errno::INTR) => {}
-            Err(error) => return Err(error.into()),
+    /// Adds the bytes that arrive within [`INTERVAL`] to the buffer. Returns the place of the first newline among them.
+    fn receive(&mut self, asked: &[u8]) -> Result<Option<usize>, CoreError> {
+        let arrived = match self.socket.read(&mut self.piece).map_err(|error| error.kind()) {
+            Ok(count @ 1..) => &self.piece[..count],
+            Err(ErrorKind::Interrupted | ErrorKind::WouldBlock | ErrorKind::TimedOut) => return Ok(None),
+            Ok(0) | Err(_) => return Err(self.explain_end(asked)),
+        };
+        let end = memchr(b'\n', arrived).map(|end| self.buffer.len() + end);
+        if end.unwrap_or(self.buffer.len() + arrived.len()) > LINE_BYTES_MAX {
+            return Err(self.refuse_long_line());
         }
-        if sockets[0].revents().contains(PollFlags::IN) {
-            let count = self.socket.read(&mut self.piece)?;
-            if self.buffer.len() + count > LINE_BYTES_MAX {
-                return Err(ErrorKind::OutOfMemory.into());
-            }
-            self.buffer.extend_from_slice(&self.piece[..count]);
-            if count == 0 {
-                return Err(ErrorKind::UnexpectedEof.into());
-            }
-        }
-        Ok(())
+        self.buffer.extend_from_slice(arrived);
+        Ok(end)
     }
 
     /// The id of the process, and of its group.
     pub(crate) fn id(&self) -> u32 {
-        self.child.id()
+        self.group.leader.id()
     }
 
     /// The process's standard error since the last call.
@@ -172,10 +162,12 @@ impl Process {
         }
     }
 
-    /// Ends the input, and says how the process ends; `None` if it does not within two seconds.
+    /// Ends the input, and says how the process ends; `None` if it does not within five seconds.
     pub fn end(mut self) -> Option<ExitStatus> {
         let _ = self.socket.shutdown(Shutdown::Write);
-        self.wait(GRACE)
+        let status = self.group.wait();
+        self.group.kill();
+        status
     }
 
     /// Fails if the core has written anything since its last answer.
@@ -192,58 +184,51 @@ impl Process {
     }
 
     fn answer(&mut self, asked: &[u8]) -> Result<Vec<u8>, CoreError> {
-        let until = Instant::now() + self.patience;
-        if let Some(end) = memchr(b'\n', &self.buffer) {
-            let rest = self.buffer.split_off(end + 1);
-            self.buffer.truncate(end);
-            return Ok(std::mem::replace(&mut self.buffer, rest));
-        }
+        let (mut waited, mut end) = (Waited::start(), memchr(b'\n', &self.buffer));
         loop {
-            let count = match self.socket.read(&mut self.piece) {
-                Ok(0) => return Err(self.explain_end(asked)),
-                Ok(count) => count,
-                Err(error) if error.kind() == ErrorKind::Interrupted => continue,
-                Err(error) if is_late(&error) => return Err(self.give_up(asked, "has not answered")),
-                Err(_) => return Err(self.explain_end(asked)),
-            };
-            let arrived = &self.piece[..count];
-            let end = memchr(b'\n', arrived);
-            if self.buffer.len() + end.unwrap_or(count) > LINE_BYTES_MAX {
-                return Err(self.refuse_long_line());
+            if let Some(end) = end {
+                let rest = self.buffer.split_off(end + 1);
+                self.buffer.truncate(end);
+                return Ok(std::mem::replace(&mut self.buffer, rest));
             }
-            let Some(end) = end else {
-                self.buffer.extend_from_slice(arrived);
-                // A core that never ends its line is late, too.
-                if Instant::now() > until {
-                    return Err(self.give_up(asked, "has not answered"));
-                }
-                continue;
-            };
-            self.buffer.extend_from_slice(&arrived[..end]);
-            return Ok(std::mem::replace(&mut self.buffer, arrived[end + 1..].to_vec()));
+            self.check_limits(&mut waited, asked, "has not answered")?;
+            end = self.receive(asked)?;
         }
     }
 
     fn refuse_long_line(&mut self) -> CoreError {
-        self.kill();
+        self.group.kill();
         let beginning = String::from_utf8_lossy(&std::mem::take(&mut self.buffer)[..QUOTED_BYTES]).into_owned();
         let limit = LINE_BYTES_MAX >> 20;
         Rule::ValidJson
             .broken(format!("the core's line is longer than the limit of {limit} MiB; it begins with {beginning}"))
     }
 
-    /// Kills a core that is late.
-    fn give_up(&mut self, asked: &[u8], what: &str) -> CoreError {
-        self.kill();
-        let within = self.patience;
-        // Most languages keep what is written to a pipe until there is much of it.
-        let hint = if self.has_answered { "" } else { "; does it flush standard output after each line?" };
-        CoreError::Silent(format!("the core {what} within {within:?}; it was asked {}{hint}", shown(asked)))
+    /// Kills a core that is late, or has too much memory.
+    fn check_limits(&mut self, waited: &mut Waited, asked: &[u8], what: &str) -> Result<(), CoreError> {
+        let why = if let Some(within) = waited.exceeds(self.patience) {
+            // Most languages keep what is written to a pipe until there is much of it.
+            let hint = if self.has_answered { "" } else { "; does it flush standard output after each line?" };
+            format!("the core {what} within {within:?}; it was asked {}{hint}", shown(asked))
+        } else if let Some(bytes) = self.group.excess_memory_bytes() {
+            let (found, limit) = (bytes.div_ceil(1 << 20), Limits::current().memory_bytes_max >> 20);
+            format!("the core has {found} MiB of memory, and --core-memory allows {limit} MiB")
+        } else {
+            return Ok(());
+        };
+        Err(self.give_up(why))
+    }
+
+    /// Kills the core, and waits for the rest of its standard error.
+    fn give_up(&mut self, why: String) -> CoreError {
+        self.group.kill();
+        self.last_words();
+        self.given_up.insert(CoreError::Silent(why)).clone()
     }
 
     /// Explains how a core has ended that should still run.
     fn explain_end(&mut self, asked: &[u8]) -> CoreError {
-        let end = match self.wait(GRACE) {
+        let end = match self.group.wait() {
             // A shell ends so if it finds no such command, or may not run it.
             Some(status) if !self.has_answered && matches!(status.code(), Some(126 | 127)) => {
                 let why = self.last_words().unwrap_or_else(|| status.to_string());
@@ -254,7 +239,13 @@ impl Process {
             }
             Some(status) if is_killed(status) => {
                 let why = "the core was killed from outside, as the kernel does when memory runs out";
-                return CoreError::Silent(format!("{why}; it was asked {}", shown(asked)));
+                return self.give_up(format!("{why}; it was asked {}", shown(asked)));
+            }
+            Some(status) if status.code() == Some(EXIT_UNDECIDED) => {
+                return self.give_up(format!(
+                    "the core cannot go on: {}",
+                    self.last_words().unwrap_or_else(|| status.to_string())
+                ));
             }
             Some(status) => status.to_string(),
             None => "it has closed its standard output".to_owned(),
@@ -269,40 +260,22 @@ impl Process {
 
     /// The reason for its end, from its standard error.
     fn last_words(&self) -> Option<String> {
-        let until = Instant::now() + GRACE;
+        let until = Instant::now() + LOG_WAIT;
         while Instant::now() < until && !self.log.lock().expect("invariant: nothing panics while it logs").is_over {
             std::thread::sleep(POLL);
         }
         let log = self.log.lock().expect("invariant: nothing panics while it logs");
         last_words(&String::from_utf8_lossy(&log.text))
     }
-
-    fn wait(&mut self, at_most: Duration) -> Option<ExitStatus> {
-        let until = Instant::now() + at_most;
-        loop {
-            match self.child.try_wait() {
-                Ok(None) if Instant::now() < until => std::thread::sleep(POLL),
-                Ok(status) => return status,
-                Err(_) => return None,
-            }
-        }
-    }
-
-    /// Kills the process and all that it has started.
-    fn kill(&mut self) {
-        if let Some(group) = i32::try_from(self.child.id()).ok().and_then(Pid::from_raw) {
-            // It may have ended by itself.
-            let _ = kill_process_group(group, Signal::KILL);
-        }
-        let _ = self.child.wait();
-    }
 }
 
 impl Drop for Process {
     fn drop(&mut self) {
         let _ = self.socket.shutdown(Shutdown::Both);
-        if self.wait(GRACE).is_none() {
-            self.kill();
+        if self.group.wait().is_none() {
+            let warning =
+                format!("a core was killed, because it still ran after the end of its input; the limit is {GRACE:?}");
+            builds::remember_warnings([warning].into_iter());
         }
     }
 }
@@ -374,25 +347,17 @@ fn last_words(text: &str) -> Option<String> {
     Some(place.map_or(last.clone(), |place| format!("{last} ({})", shown(place.as_bytes()))))
 }
 
-fn is_late(error: &std::io::Error) -> bool {
-    matches!(error.kind(), ErrorKind::WouldBlock | ErrorKind::TimedOut)
-}
-
 /// Whether SIGKILL has ended a process, or the last command of a shell. No core ends itself in this way.
 fn is_killed(status: ExitStatus) -> bool {
     let kill = Signal::KILL.as_raw();
     status.signal() == Some(kill) || status.code() == Some(128 + kill)
 }
 
-/// How long a core may take for an answer. The first one of a Java process takes seconds, and a minute on a busy
-/// machine.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(120);
+/// The exit code by which an adapter leaves its runs undecided: `EX_TEMPFAIL` of sysexits.h.
+const EXIT_UNDECIDED: i32 = 75;
 
-/// How long a process may run after the end of its input.
-const GRACE: Duration = Duration::from_secs(2);
-
-/// The interval of the checks whether it has ended.
-const POLL: Duration = Duration::from_millis(5);
+/// How long standard error may stay open after the process has ended.
+const LOG_WAIT: Duration = Duration::from_secs(2);
 
 /// How much is read at a time.
 const PIECE_BYTES: usize = 256 << 10;

@@ -11,7 +11,7 @@ use crate::foreign::hub::Hub;
 use crate::foreign::lists;
 use crate::foreign::pool::{self, Choice};
 use crate::foreign::tape::Tape;
-use crate::foreign::{builds, built_in};
+use crate::foreign::{builds, built_in, limits};
 use crate::outcome::{Outcome, Verdict};
 use crate::scenario::drawn::Plan;
 use crate::sim::foreign::core::{is_misfit, split_settings};
@@ -32,6 +32,14 @@ pub(crate) fn play(plan: &Plan, options: RunOptions) -> Played {
     wait(take_turns(plan, Runner::new(options), &Rc::default()))
 }
 
+/// The same for a run that only explains a result. `None` if a signal leaves no time for it.
+pub(crate) fn play_in_time(plan: &Plan, options: RunOptions) -> Option<Played> {
+    let is_wanted = || !limits::is_overdue();
+    let runner = Runner { is_wanted: &is_wanted, ..Runner::new(options) };
+    let played = is_wanted().then(|| wait(take_turns(plan, runner, &Rc::default())));
+    played.filter(|played| is_wanted() || !played.finished.outcome.is_stopped)
+}
+
 /// The same for a run that is written as a result. Most events of a long one stay packed.
 pub(crate) fn run_packed(plan: &Plan, options: RunOptions) -> Played {
     wait(take_turns(plan, Runner { packs_events: true, ..Runner::new(options) }, &Rc::default()))
@@ -46,8 +54,8 @@ pub(crate) async fn take_turns(plan: &Plan, mut runner: Runner<'_>, tape: &Rc<Re
     // A program's properties serve for one run.
     let can_repeat = runner.properties.is_empty();
     let mut choice = if tape.borrow().is_played() { Choice::Other } else { Choice::Own };
+    let mut _turn = None;
     loop {
-        let _turn = if choice == Choice::Alone { Some(AloneTurn::wait().await) } else { None };
         let mut team = match Team::take(plan, choice, tape) {
             Ok(team) => team,
             Err(error) => return Played::not_begun(plan, error),
@@ -60,15 +68,20 @@ pub(crate) async fn take_turns(plan: &Plan, mut runner: Runner<'_>, tape: &Rc<Re
             finished.core_log += core_log::STANDARD_ERROR;
         }
         finished.core_log += &standard_error;
-        if team.cores.error().is_none() {
-            return played;
-        }
+        let Some(error) = team.cores.error().cloned() else { return played };
         pool::retire(&team.hubs);
         let is_shared = team.hubs.iter().any(|hub| hub.process().is_shared());
         if misfit(&finished.outcome).is_some() || !is_shared || !can_repeat {
             return played;
         }
         // Any world of the process may have caused it. A run in a process of its own shows whether it was this one.
+        drop(team);
+        _turn = Some(AloneTurn::wait().await);
+        if !(runner.is_wanted)() || (matches!(error, CoreError::Silent(_)) && limits::short_wait().is_some()) {
+            let why = format!("no time was left to repeat the run alone; in a process with other runs, {error}");
+            (finished.outcome.verdict, finished.outcome.details) = (Verdict::Undecided(why), None);
+            return played;
+        }
         tape.borrow_mut().rewind();
         choice = Choice::Alone;
     }
@@ -151,6 +164,13 @@ impl Team {
         let commands: BTreeSet<&str> = plan.all_cores().map(|core| split_settings(core).0).collect();
         let (mut cores, mut hubs) = (Vec::new(), Vec::new());
         for command in &commands {
+            // A question about the core itself needs no process, which may hang or take long to start.
+            let greeting = builds::greeting(command).filter(|_| choice == Choice::Any);
+            if let Some(core) = greeting.and_then(|it| Core::open(Box::new(move |_| Poll::Ready(Ok(it.clone())))).ok())
+            {
+                cores.push(core);
+                continue;
+            }
             let (core, hub) = begin(command, choice, tape)?;
             cores.push(core);
             hubs.push(hub);

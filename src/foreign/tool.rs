@@ -3,8 +3,12 @@
 
 use std::io::{self, ErrorKind};
 use std::path::Path;
-use std::process::Command;
+use std::process::{Command, Output, Stdio};
+use std::sync::mpsc;
 
+use rustix::process::{Pid, Signal, kill_process};
+
+use crate::foreign::limits;
 use crate::plain;
 
 /// Runs it to its end. `needs` names what the user must install if the program is missing. If it fails, the error is the
@@ -16,7 +20,7 @@ pub(super) fn run(command: &mut Command, needs: &str, failure: impl FnOnce() -> 
 /// The same, and returns its standard output.
 pub(super) fn output(command: &mut Command, needs: &str, failure: impl FnOnce() -> String) -> Result<String, String> {
     let program = command.get_program().display().to_string();
-    let output = command.output().map_err(|error| match error.kind() {
+    let output = output_unless_interrupted(command).map_err(|error| match error.kind() {
         // A missing folder gives the same error.
         ErrorKind::NotFound if command.get_current_dir().is_none_or(Path::is_dir) => {
             format!("it needs {needs}, and there is no program {program}")
@@ -29,6 +33,20 @@ pub(super) fn output(command: &mut Command, needs: &str, failure: impl FnOnce() 
     let printed = without_colors(&String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));
     let printed = if printed.trim().is_empty() { format!("{program}: {}", output.status) } else { printed };
     Err(format!("{}:\n{}", plain::line(failure()), printed.trim_end()))
+}
+
+/// A build takes minutes, for which a cancelled job does not wait.
+fn output_unless_interrupted(command: &mut Command) -> io::Result<Output> {
+    let child = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
+    let (id, (sender, receiver)) = (Pid::from_child(&child), mpsc::channel());
+    std::thread::spawn(move || sender.send(child.wait_with_output()));
+    while limits::short_wait().is_none() {
+        if let Ok(output) = receiver.recv_timeout(limits::INTERVAL) {
+            return output;
+        }
+    }
+    kill_process(id, Signal::TERM)?;
+    Err(ErrorKind::Interrupted.into())
 }
 
 /// Writes a file, and the folders above it.

@@ -223,11 +223,36 @@ fn nondeterminism(index: &Index, run: &Run) -> Option<Problem> {
     index.nondeterminism.iter().find(differs).map(|found| Problem::of_digests(found.digests))
 }
 
+/// The text with which every document begins.
+pub(crate) const BEGINNING: &str = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"kraftbed\"";
+
+/// The document of a command that has no result. Build servers would show an empty one as passed.
+pub(crate) fn unfinished() -> String {
+    let counts = r#"tests="1" failures="0" errors="1" time="0.000""#;
+    format!(
+        r#"{BEGINNING} {counts}>
+  <testsuite name="kraftbed" {counts}>
+    <testcase name="finishes" classname="kraftbed" time="0.000">
+      <error type="unfinished" message="kraftbed has not finished; its log has the failures that it found"/>
+    </testcase>
+  </testsuite>
+</testsuites>
+"#
+    )
+}
+
+/// The document of a sweep, whose command ends with `exit`.
+pub(crate) fn of_sweep(index: &Index, exit: Exit, comparison: Option<&Comparison>) -> String {
+    if index.runs.is_empty() && index.is_partial() {
+        unfinished()
+    } else {
+        document(&compared_suites(index, exit, comparison))
+    }
+}
+
 /// The document.
 pub fn document(suites: &[Suite]) -> String {
-    let mut out = String::from("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
-    let cases = || suites.iter().flat_map(|suite| &suite.cases);
-    writeln!(out, "<testsuites name=\"kraftbed\" {}>", counts(cases())).expect(WRITES);
+    let mut out = format!("{BEGINNING} {}>\n", counts(suites.iter().flat_map(|suite| &suite.cases)));
     for suite in suites {
         let (name, counts) = (escaped(&suite.name), counts(suite.cases.iter()));
         writeln!(out, "  <testsuite name=\"{name}\" {counts}>").expect(WRITES);

@@ -80,10 +80,13 @@ impl<'r> Runner<'r> {
         world.begin();
         let most = self.options.events_max.unwrap_or(EVENTS_MAX);
         loop {
-            if world.foreign_nodes.have_questions() {
+            let has_questions = world.foreign_nodes.have_questions();
+            if has_questions {
                 world.await_answers().await;
             }
-            let is_wanted = !world.digest.events.is_multiple_of(EVENTS_BETWEEN_CALLS) || (self.is_wanted)();
+            // A single answer of another core can take long.
+            let is_due = has_questions || world.digest.events.is_multiple_of(EVENTS_BETWEEN_CALLS);
+            let is_wanted = !is_due || (self.is_wanted)();
             if world.digest.events >= most || !is_wanted || !world.step(self.options.until) {
                 break;
             }

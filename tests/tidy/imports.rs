@@ -42,9 +42,9 @@ pub const MODULES: &[(&str, &str)] = &[
          compat::plan compat::sim",
     ),
     ("server", "time prng plant record log protocol raft machine node client history"),
-    // Processes, which the simulator asks through a function from bytes to bytes.
-    ("foreign", "check scenario trace::core_log outcome sim"),
     ("usage", ""),
+    // Processes, which the simulator asks through a function from bytes to bytes.
+    ("foreign", "check scenario trace::core_log outcome sim usage"),
     ("recorded", "time history check::Details outcome report usage"),
     ("campaign", "time prng plant raft history client check scenario trace outcome report sim foreign usage recorded"),
     (

@@ -22,6 +22,7 @@ mod folder;
 mod foreign;
 mod golden;
 mod help;
+mod jobs;
 mod judged;
 mod kafka_builds;
 mod known_lists;

@@ -8,6 +8,7 @@ use std::os::unix::fs::{FileExt, MetadataExt};
 use std::path::{Path, PathBuf};
 
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
+use crate::report::junit;
 
 /// A result that could not be written.
 #[derive(Debug)]
@@ -72,6 +73,14 @@ pub fn put_at_once(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
     // If the disk is full, the unfinished file must not keep its space.
     put(&unfinished, bytes).inspect_err(|_| drop(std::fs::remove_file(&unfinished)))?;
     std::fs::rename(&unfinished, path).map_err(|error| WriteError::new(path, error))
+}
+
+/// Marks the JUnit report of an earlier command as unfinished. Any other file stays, and so does one that cannot be written: the
+/// command says so when it writes its own report.
+pub(crate) fn void_junit(path: &Path) {
+    if path.is_file() && std::fs::read_to_string(path).is_ok_and(|text| text.starts_with(junit::BEGINNING)) {
+        let _ = put(path, junit::unfinished().as_bytes());
+    }
 }
 
 /// Writes a file that must not be one of these, which were read or written before.

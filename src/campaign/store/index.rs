@@ -23,6 +23,9 @@ pub const HTML: &str = "index.html";
 /// The copy of a baseline that a sweep has replaced.
 const BASELINE: &str = "sweep.baseline.json";
 
+/// The index of the sweep before, from the start of a sweep until it has written its own.
+const EARLIER: &str = "sweep.earlier.json";
+
 /// The index of a sweep. `states` are those of its first failures, and `replay` says the line that replays a run.
 pub(crate) fn of(
     result: &Sweep,
@@ -135,6 +138,7 @@ pub(crate) fn write_files(
     folder: &Path,
 ) -> Result<(), WriteError> {
     put_at_once(&folder.join(JSON), json::file_text(index, builds, comparison).as_bytes())?;
+    let _ = std::fs::remove_file(folder.join(EARLIER));
     put_at_once(&folder.join(HTML), html::render(index, builds, comparison).as_bytes())
 }
 
@@ -143,9 +147,14 @@ pub(crate) fn write_files(
 /// If that replaces the baseline, a copy stays beside it, and the next such command takes the copy too. Otherwise a new
 /// failure would be old as soon as the command is repeated.
 pub(crate) fn read_baseline(asked: &Path, output: &Path) -> Result<Baseline, String> {
-    let mut file = if asked.is_file() { asked.to_owned() } else { find(asked)? };
+    let is_output = |file: &PathBuf| files::is_same(&output.join(JSON), file);
+    // A sweep that was killed has set the baseline aside.
+    let is_aside = [asked.to_owned(), asked.join(JSON), asked.join(SWEEP).join(JSON)].iter().any(is_output);
+    let earlier = Some(output.join(EARLIER)).filter(|file| is_aside && file.is_file());
+    let mut file =
+        if asked.is_file() { asked.to_owned() } else { find(asked).or_else(|why| earlier.clone().ok_or(why))? };
     let mut index = read(&file, output)?;
-    if files::is_same(&output.join(JSON), &file) {
+    if is_output(&file) || earlier.as_ref() == Some(&file) {
         let text = std::fs::read_to_string(&file).map_err(|error| format!("{}: {error}", file.display()))?;
         let stored = serde_json::from_str::<StoredBaseline>(&text).ok();
         file = output.join(BASELINE);
@@ -170,6 +179,14 @@ pub(crate) fn builds_of(shards: &[PathBuf]) -> Result<Vec<CoreBuild>, String> {
         }
     }
     Ok(all.into_iter().map(|(_, build)| build).collect())
+}
+
+/// Takes the index of an earlier sweep out of use, so that it does not pass for that of a job which is killed.
+pub(crate) fn set_aside(folder: &Path) -> Result<(), WriteError> {
+    if folder.join(JSON).is_file() {
+        let _ = std::fs::rename(folder.join(JSON), folder.join(EARLIER));
+    }
+    remove(folder)
 }
 
 /// Removes the index that an earlier sweep left in a folder.

@@ -97,7 +97,11 @@ pub(crate) fn fill(
     let cannot_apply = check::inapplicable(&plan.waive, evidence_of(plan));
     let verdict = schema::pretty(&Joined { file: verdict, keys: StoredBuilds { core_builds, cannot_apply } }) + "\n";
     put_at_once(&folder.join(VERDICT), verdict.as_bytes())?;
-    put_in_parts(&folder.join(SCENARIO), &|file| plan.write_decided(&finished.decisions, file))?;
+    put_in_parts(&folder.join(SCENARIO), &|file| match finished.decisions.is_empty() {
+        // The run was not recorded, so its seed must make the draws again.
+        true => file.write_all(plan.to_scenario_text().as_bytes()),
+        false => plan.write_decided(&finished.decisions, file),
+    })?;
     write_events(&folder, earlier.unwrap_or(&PackedEvents::default()), &outcome.trace, states)?;
     put(&folder.join("history.jsonl"), text_of_run(plan, &finished.history).as_bytes())?;
     let linearizability = linearizability(plan, &finished.history);

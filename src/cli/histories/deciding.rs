@@ -37,7 +37,7 @@ pub struct Flags {
     #[arg(long, value_parser = parse_time, allow_hyphen_values = true, value_name = "TIME")]
     timeout: Option<Duration>,
     /// The memory for each history, such as 512MB or 4GiB: for its unpacked text, its operations, and the search.
-    #[arg(long, value_parser = parse_bytes, value_name = "BYTES", default_value = "1GiB")]
+    #[arg(long, value_parser = numbers::bytes, value_name = "BYTES", default_value = "1GiB")]
     memory: u64,
     /// Operations that the search through each key may try.
     #[arg(long, value_parser = numbers::whole(1..=u64::MAX))]
@@ -139,27 +139,6 @@ fn parse_value(text: &str) -> Result<String, String> {
 
 fn parse_time(text: &str) -> Result<Duration, String> {
     numbers::positive_duration(&numbers::with_unit(text))
-}
-
-/// A number of bytes: `1048576`, `512MB`, `4GiB`, `2G`.
-fn parse_bytes(text: &str) -> Result<u64, String> {
-    let digits = text.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(text.len());
-    let unit: u64 = match text[digits..].to_ascii_lowercase().as_str() {
-        "" | "b" => 1,
-        "k" | "kib" => 1 << 10,
-        "m" | "mib" => 1 << 20,
-        "g" | "gib" => 1 << 30,
-        "t" | "tib" => 1 << 40,
-        "kb" => 1_000,
-        "mb" => 1_000_000,
-        "gb" => 1_000_000_000,
-        "tb" => 1_000_000_000_000,
-        _ => 0,
-    };
-    let bytes = text[..digits].parse::<u64>().ok().and_then(|count| count.checked_mul(unit));
-    bytes
-        .filter(|&bytes| bytes > 0)
-        .ok_or_else(|| format!("expected 1 to 2^64 - 1 bytes, such as 1048576, 512MB or 4GiB, found {text}"))
 }
 
 const MODELS: &str = "register|cas-register|kv|log|queue|set|mutex|producer";

@@ -33,6 +33,27 @@ pub(crate) fn positive_duration(text: &str) -> Result<Duration, String> {
     parse_duration(text).filter(|time| !time.is_zero()).ok_or_else(|| expected_duration("1ns"))
 }
 
+/// A number of bytes: `1048576`, `512MB`, `4GiB`, `2G`.
+pub(crate) fn bytes(text: &str) -> Result<u64, String> {
+    let digits = text.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(text.len());
+    let unit: u64 = match text[digits..].to_ascii_lowercase().as_str() {
+        "" | "b" => 1,
+        "k" | "kib" => 1 << 10,
+        "m" | "mib" => 1 << 20,
+        "g" | "gib" => 1 << 30,
+        "t" | "tib" => 1 << 40,
+        "kb" => 1_000,
+        "mb" => 1_000_000,
+        "gb" => 1_000_000_000,
+        "tb" => 1_000_000_000_000,
+        _ => 0,
+    };
+    let bytes = text[..digits].parse::<u64>().ok().and_then(|count| count.checked_mul(unit));
+    bytes
+        .filter(|&bytes| bytes > 0)
+        .ok_or_else(|| format!("expected 1 to 2^64 - 1 bytes, such as 1048576, 512MB or 4GiB, found {text}"))
+}
+
 /// The text of a duration, in seconds if it has no unit.
 pub(crate) fn with_unit(text: &str) -> String {
     if text.ends_with(|last: char| last.is_ascii_digit()) { format!("{text}s") } else { text.to_owned() }

@@ -41,7 +41,7 @@ const COMMANDS: &[(&str, &str, Groups)] = &[
 const SIMULATION: Groups = &[
     ("Runs", "seed seeds seed-base plant power-loss waive library partition check-determinism"),
     ("Limits", "jobs until time-limit events-max max-fail complete"),
-    ("Another core", "core upgrade-to core-patch known run-commands debug"),
+    ("Another core", "core upgrade-to core-patch core-timeout core-memory known run-commands debug"),
     ("Replay (set by the line `replay:`)", "commit scenario-hash core-build file-command expect-digest"),
     ("Results", "verbose dry-run trace output junit index keep shrink baseline file"),
 ];

@@ -8,7 +8,7 @@ use std::time::Instant;
 use indicatif::{ProgressBar, ProgressStyle};
 
 use crate::cli::shared::detail::Detail;
-use crate::cli::shared::stdout::complain;
+use crate::cli::shared::stdout::{complain, complain_lines};
 
 /// The bar or the line of one command, on standard error.
 pub struct ProgressLine {
@@ -45,6 +45,14 @@ impl ProgressLine {
         let slot = (self.seconds() / self.seconds_between_lines) as u64;
         if self.printed.fetch_max(slot, Ordering::Relaxed) < slot {
             complain(format_args!("{counted}  {message}"));
+        }
+    }
+
+    /// Writes lines above the bar.
+    pub(crate) fn print(&self, text: &str) {
+        match &self.bar {
+            Some(bar) => bar.suspend(|| complain_lines(text)),
+            None => complain_lines(text),
         }
     }
 

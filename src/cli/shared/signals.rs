@@ -9,6 +9,7 @@ use signal_hook::flag::register_conditional_shutdown;
 use signal_hook::iterator::Signals;
 
 use crate::cli::shared::stdout::complain;
+use crate::foreign::limits;
 use crate::outcome::Exit;
 use crate::server::clock::Clock;
 use crate::server::signals::REPEATED_WITHIN;
@@ -37,6 +38,7 @@ impl Interrupted {
                 }
                 caught.signal.store(signal, Ordering::Relaxed);
                 caught.flag.store(true, Ordering::Relaxed);
+                limits::interrupt();
                 complain(format_args!("kraftbed: interrupted; what was found so far follows"));
             }
         });

@@ -14,7 +14,7 @@ use crate::check::{self, Evidence};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::stdout::{complain, remark, say, say_folded, say_lines};
 use crate::cli::shared::{examples, long_help};
-use crate::cli::simulate::{core_name, core_new, findings, known, show, ticket};
+use crate::cli::simulate::{core_limits, core_name, core_new, findings, known, show, ticket};
 use crate::foreign;
 use crate::foreign::builds;
 use crate::foreign::check::{Played, RuleResult, SEED, check, rule_of};
@@ -48,6 +48,8 @@ start, or does not answer `hello`; 3 it does not answer later.")]
         #[command(flatten)]
         patch: core_name::Patch,
         #[command(flatten)]
+        limits: core_limits::Arguments,
+        #[command(flatten)]
         known: known::Arguments,
         #[command(flatten)]
         detail: detail::Arguments,
@@ -76,7 +78,8 @@ start, or does not answer `hello`; 3 it does not answer later.")]
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     match &arguments.action {
-        Action::Check { core, patch, known, detail } => {
+        Action::Check { core, patch, limits, known, detail } => {
+            limits.set();
             patch.check([core.as_str()])?;
             run_check(&patch.on(core), known, detail.detail())
         }

@@ -6,7 +6,7 @@ use crate::campaign::library::{LeftOut, fit_to_cores};
 use crate::campaign::{FindingList, Named};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::remark;
-use crate::cli::simulate::consent;
+use crate::cli::simulate::{consent, core_limits};
 use crate::foreign::name::{CoreName, Kafka, is_command, with_patch};
 use crate::foreign::shipped::Shipped;
 use crate::foreign::{builds, built_in, lists};
@@ -30,6 +30,8 @@ pub struct Arguments {
     pub(super) upgrade_to: Option<String>,
     #[command(flatten)]
     pub(super) patch: Patch,
+    #[command(flatten)]
+    limits: core_limits::Arguments,
     #[command(flatten)]
     consent: consent::Arguments,
 }
@@ -65,6 +67,7 @@ impl Arguments {
     /// Starts the cores that play these scenarios, and takes out the scenarios that they cannot play. With brief output, it names
     /// those only if no scenario remains.
     pub(crate) fn fit(&self, scenarios: &mut Vec<Named>, detail: Detail) -> Result<LeftOut, CoreError> {
+        self.limits.set();
         if let Some(core) = &self.upgrade_to {
             scenarios.iter_mut().for_each(|named| named.scenario.set_upgrade(core));
         }

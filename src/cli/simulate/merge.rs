@@ -42,6 +42,7 @@ pub struct Arguments {
 /// Joins them; the end is that of one sweep of all their runs.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     warn_of_format("--output", Some(&arguments.output));
+    arguments.junit.iter().for_each(|file| files::void_junit(file));
     let (joined, files) = read_and_join(arguments)?;
     let builds = index::builds_of(&files)?;
     let written = [index::JSON, index::HTML].map(|file| arguments.output.join(file));
@@ -118,9 +119,7 @@ fn write(
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.
-        Some(file) => {
-            files::put(file, junit::document(&junit::compared_suites(joined, exit, comparison)).as_bytes()).and(indexed)
-        }
+        Some(file) => files::put(file, junit::of_sweep(joined, exit, comparison).as_bytes()).and(indexed),
     }
 }
 
@@ -168,7 +167,8 @@ fn say_undecided(joined: &Index) -> Result<(), Unwritten> {
     let Some(run) = undecided.min_by_key(|run| run.seed) else { return Ok(()) };
     let (path, why) =
         (&joined.scenarios[run.scenario].path, run.trouble.as_ref().map_or("", |trouble| &trouble.message));
-    say_folded(show::undecided(path, run.seed, why))
+    say_folded(show::undecided(path, run.seed, why))?;
+    run.trouble.iter().try_for_each(|trouble| say(format_args!("replay: {}", trouble.replay)))
 }
 
 const AFTER_HELP: &str = "\

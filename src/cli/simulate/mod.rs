@@ -3,6 +3,7 @@
 mod baseline;
 mod consent;
 pub mod core;
+mod core_limits;
 pub(crate) mod core_name;
 mod core_new;
 mod debug;
@@ -22,5 +23,6 @@ pub mod shards;
 pub mod show;
 pub mod shrink;
 pub mod sweep;
+mod sweep_log;
 mod sweep_summary;
 mod ticket;

@@ -85,6 +85,7 @@ pub struct Arguments {
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
+    arguments.junit.iter().for_each(|file| files::void_junit(file));
     let Some((named, known)) = prepare(arguments)? else { return Ok(Exit::NothingSelected) };
     let named = &named;
     let seed = seed_of(arguments, named)?;
@@ -215,7 +216,11 @@ impl JudgedRun<'_> {
             Verdict::Passed => say_lines(format_args!("{judged}PASSED {summary}")),
             Verdict::Undecided(why) => {
                 say_folded(format_args!("UNDECIDED {why}"))?;
-                say_lines(format_args!("{judged}{summary}"))
+                say_lines(format_args!(
+                    "{}replay: {}\n{judged}{summary}",
+                    show::last_output(self.finished),
+                    self.replay
+                ))
             }
             Verdict::Violated(_) => say_lines(format_args!("{}{judged}{summary}", self.failure_text(folder))),
         }

@@ -11,6 +11,7 @@ use crate::campaign::{FindingList, Named, ordered};
 use crate::check::kinds;
 use crate::check::{self, Evidence};
 use crate::cli::shared::stdout::complain;
+use crate::cli::simulate::core_limits;
 use crate::foreign::builds;
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plain;
@@ -19,9 +20,12 @@ use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::run::RunOutput;
 use crate::report::schema::{self, Hexadecimal};
 use crate::scenario::drawn::{Expect, Plan};
+use crate::sim::Finished;
+use crate::sim::foreign::core::shown;
 use crate::sim::observe::coverage::{
     RUN_WITH_CHANGE, RUN_WITH_CHANGE_AND_CLEANING, RUN_WITH_FETCH, SNAPSHOT, STOPPED_BEFORE, VOTERS, VoterMark,
 };
+use crate::trace::core_log;
 use crate::trace::phrase::SnapshotEvent;
 use crate::usage::{cpu_time, peak_rss_bytes};
 
@@ -109,7 +113,8 @@ pub(crate) fn replay(
     let chosen = named.scenario.chosen_upgrade();
     let upgrade = chosen.map_or(String::new(), |core| format!(" --upgrade-to {}", plain::word(core)));
     let cores = builds::replay_options(named.scenario.cores(), named.scenario.core().into_iter().chain(chosen));
-    let limit = events_max.map_or(String::new(), |most| format!(" --events-max {most}"));
+    let limit =
+        events_max.map_or(String::new(), |most| format!(" --events-max {most}")) + &core_limits::replay_options();
     format!(
         "{} run {}{seed}{core}{upgrade}{}{plants}{disks}{waived}{limit}{cores}{} --scenario-hash {}",
         program(),
@@ -244,6 +249,15 @@ pub fn caught(runs: u64) -> String {
 /// The line about a run without a verdict. It begins with the word that the last line of its sweep has.
 pub(crate) fn undecided(path: &str, seed: u64, why: &str) -> String {
     format!("{} {path} seed {seed}: {why}", Exit::of_undecided(why).word().to_uppercase())
+}
+
+/// The last lines of the standard error of a run's core, with a heading; empty if there are none.
+pub(super) fn last_output(finished: &Finished) -> String {
+    const LINES_MAX: usize = 12;
+    let lines = Vec::from_iter(core_log::standard_error(&finished.core_log).lines().rev().take(LINES_MAX));
+    let shorten = |line: &&str| format!("  {}\n", plain::line(shown(line.replace('\t', "    ").as_bytes())));
+    let text: String = lines.iter().rev().map(shorten).collect();
+    if text.is_empty() { text } else { format!("the core's last output:\n{text}") }
 }
 
 /// A digest as it is printed everywhere.

@@ -1,7 +1,9 @@
 //! `kraftbed sweep SCENARIO… --seeds N`: many seeds over many scenarios, and a verdict.
+#![expect(clippy::disallowed_types, reason = "the threads of a sweep share its log")]
 
 use std::error::Error;
 use std::path::{Path, PathBuf};
+use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use crate::campaign::library::LeftOut;
@@ -10,14 +12,14 @@ use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{files, index, results};
 use crate::campaign::sweep::{plan_for, run_sweep};
-use crate::campaign::{Library, Named, Progress, Sweep, SweepSettings, ordered};
+use crate::campaign::{Library, Named, Sweep, SweepSettings, ordered};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
-use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
-use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, say_folded, say_lines};
+use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, remark, say_folded, say_lines};
 use crate::cli::simulate::shards::{self, Share};
-use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay};
+use crate::cli::simulate::sweep_log::SweepLog;
+use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay, replay_of};
 use crate::cli::simulate::{baseline, core_name, environment, known, left_out, overrides, show, shrink};
 use crate::foreign::builds;
 use crate::foreign::kafka_build::adapter;
@@ -51,7 +53,7 @@ pub struct Arguments {
     /// in Slurm, GitLab and others. Kubernetes needs auto/n, for n jobs.
     #[arg(long, value_parser = shards::parse, default_value = "slice:1/1")]
     partition: Share,
-    /// Begin no run after this time, such as 90s or 5m.
+    /// Begin no run after this time, such as 90s or 5m. Runs that have not ended five seconds later are stopped.
     #[arg(long, value_parser = parse_limit, allow_hyphen_values = true)]
     time_limit: Option<Duration>,
     /// Stop a run after this many events; it is then undecided. [default: 100000000]
@@ -107,7 +109,14 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
     let interrupted = Interrupted::catch()?;
     let index_folder = index_folder(arguments);
-    let (options, left_out) = options(arguments, &index_folder)?;
+    if !arguments.dry_run {
+        prepare_files(arguments, &index_folder)?;
+    }
+    let (options, left_out) = match options(arguments, &index_folder) {
+        Ok(prepared) => prepared,
+        // A signal also ends the build and the start of a core.
+        Err(error) => return interrupted.exit().ok_or(error),
+    };
     if arguments.dry_run {
         return Ok(left_out::say_all(&options, &left_out).map(|()| Exit::Passed)?);
     }
@@ -115,12 +124,12 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         complain(format_args!("kraftbed: nothing to run: {why}"));
         return Ok(Exit::NothingSelected);
     }
-    prepare_files(arguments, &index_folder)?;
+    note_pinned_seeds(&options);
     // The sweep is made even if its output is on a full disk.
     let unannounced = if arguments.output == "text" { announce(arguments, &options).err() } else { None };
     // The speed of the sweep does not include the time to build cores, to write results and to make failures smaller.
     let (detail, building) = (arguments.detail.detail(), descendants_cpu_time());
-    let (mut result, states) = run_with_progress(&options, &interrupted, detail);
+    let (mut result, states, log) = run_with_progress(&options, &interrupted, detail);
     let cpu = cpu_time() + descendants_cpu_time().saturating_sub(building);
     let (kept, mut unkept) = keep(&options, &result, &states);
     let index = index_of(&index_folder, &options, (&result, &states), &kept);
@@ -134,10 +143,10 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     }
     // A signal may have come meanwhile.
     let exit = interrupted.exit().unwrap_or(verdict);
-    let summary = Summary { options: &options, result: &result, kept: &kept, comparison, cpu, exit, detail };
+    let summary = Summary { options: &options, result: &result, kept: &kept, log: &log, comparison, cpu, exit, detail };
     let page = unindexed.is_none().then(|| index_folder.join(index::HTML));
     let said = say_result(arguments, &summary, (&index, &left_out), page.as_deref());
-    let exit = show::unless_unwritten(exit, result.unwritten.take().or(unkept).or(unindexed));
+    let exit = show::unless_unwritten(exit, result.unwritten.take().or(log.unwritten).or(unkept).or(unindexed));
     Ok(show::unless_unwritten(exit, unannounced.or(said.err())))
 }
 
@@ -148,26 +157,41 @@ fn why_nothing_runs(arguments: &Arguments, options: &SweepSettings) -> Option<St
     options.scenarios.is_empty().then(|| format!("no scenario is in {}", arguments.scenarios.join(", ")))
 }
 
-/// Refuses a JUnit report in place of the index, and removes the earlier index of a share.
-fn prepare_files(arguments: &Arguments, index_folder: &Path) -> Result<(), Box<dyn Error>> {
+/// Refuses a JUnit report in place of the index. If this job is killed, no earlier report may pass for its own.
+fn prepare_files(arguments: &Arguments, index_folder: &Path) -> Result<(), WriteError> {
     if let Some(junit) = &arguments.junit {
         files::apart(junit, &[index::JSON, index::HTML].map(|file| index_folder.join(file)))?;
+        files::void_junit(junit);
     }
-    if arguments.partition.share.1 > 1 {
-        // If this job is killed, `merge` must miss its share, and not take the result of an earlier sweep for it.
-        index::remove(index_folder)?;
-    }
-    Ok(())
+    // `merge` would take an earlier result for a share. A whole sweep is made even if its folder cannot be written.
+    index::set_aside(index_folder).or_else(|error| if arguments.partition.share.1 > 1 { Err(error) } else { Ok(()) })
 }
 
-fn run_with_progress(options: &SweepSettings, interrupted: &Interrupted, detail: Detail) -> (Sweep, Vec<NodeStates>) {
-    let line = ProgressLine::new("{bar:32} {pos}/{len} runs  {msg}", detail);
-    let (result, states) = run_sweep(options, interrupted.flag(), &|progress| report(&line, progress));
-    line.clear();
+/// Says why a sweep has fewer runs than were asked for.
+fn note_pinned_seeds(options: &SweepSettings) {
+    if options.runs() < options.seeds {
+        let which = if let [named] = &options.scenarios[..] { &named.path } else { "each scenario" };
+        remark(format_args!(
+            "{which} pins its seed, so it has one run; to try other seeds, remove its \"seed\", and any \"decisions\" and \"otherwise\""
+        ));
+    }
+}
+
+fn run_with_progress<'a>(
+    options: &'a SweepSettings,
+    interrupted: &Interrupted,
+    detail: Detail,
+) -> (Sweep, Vec<NodeStates>, SweepLog<'a>) {
+    let log = Mutex::new(SweepLog::new(options, detail));
+    let (result, states) = run_sweep(options, interrupted.flag(), &|update| {
+        log.lock().unwrap_or_else(PoisonError::into_inner).on_update(update)
+    });
+    let log = log.into_inner().unwrap_or_else(PoisonError::into_inner);
+    log.line.clear();
     if let Some((path, seed)) = &result.panicked {
         complain(format_args!("kraftbed: the run of {path} with seed {seed} panicked; the other results follow"));
     }
-    (result, states)
+    (result, states, log)
 }
 
 /// How the command ends, unless a signal comes or its results cannot be written.
@@ -193,7 +217,8 @@ fn say_result(
     let said = match arguments.output.as_str() {
         _ if misfit.is_some() && summary.result.failed == 0 => Ok(()),
         "json" => {
-            index.judged_words().into_iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
+            let remarks = summary.log.unfinished_words().into_iter().chain(index.judged_words());
+            remarks.for_each(|words| complain(format_args!("kraftbed: {words}")));
             say_lines(summary.json())
         }
         _ => {
@@ -237,7 +262,7 @@ fn announce(arguments: &Arguments, options: &SweepSettings) -> Result<(), Unwrit
         () if are_files => named,
         () => format!("{named}, from {library}"),
     };
-    let (runs, builds) = (counted(options.seeds, "run"), builds_of(options));
+    let (runs, builds) = (counted(options.runs(), "run"), builds_of(options));
     if arguments.detail.detail() == Detail::Verbose {
         say_folded(format_args!("{runs} of {from}"))?;
         return builds.iter().try_for_each(|build| say_folded(format_args!("core: {build}")));
@@ -256,10 +281,8 @@ fn index_of(
     (result, states): (&Sweep, &[NodeStates]),
     kept: &[KeptFailure<'_>],
 ) -> Index {
-    let plants: Vec<Plant> = options.plants.each().collect();
-    let mut index = index::of(result, states, options, &|named, seed| {
-        show::replay(&result.known.played(named, seed), seed, &plants, &options.known, options.events_max)
-    });
+    let mut index =
+        index::of(result, states, options, &|named, seed| replay_of(&result.known.played(named, seed), seed, options));
     // As in the index, unexpected failures replace expected ones with the same signature.
     let folders = kept.iter().rev().filter_map(|it| Some((it.failure.signature.clone(), it.folder.clone()?))).collect();
     index::name_folders(&mut index, &folders, folder);
@@ -278,9 +301,7 @@ fn write(
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.
-        Some(file) => {
-            files::put(file, junit::document(&junit::compared_suites(index, exit, comparison)).as_bytes()).and(indexed)
-        }
+        Some(file) => files::put(file, junit::of_sweep(index, exit, comparison).as_bytes()).and(indexed),
     }
 }
 
@@ -402,14 +423,6 @@ fn hints(arguments: &Arguments, options: &SweepSettings) -> Vec<String> {
     let is_new = |(path, _): &(String, Plant)| options.scenarios.iter().all(|named| named.path != *path);
     let found = arguments.plant.iter().filter_map(made_for).filter(is_new);
     found.map(|(path, plant)| format!("nothing failed; {path} is made for {plant}")).collect()
-}
-
-/// How far a sweep is, how fast, and how many runs failed.
-fn report(line: &ProgressLine, progress: &Progress) {
-    let runs = progress.done as f64 / line.seconds();
-    let rate = |number: f64| if number < 10.0 { format!("{number:.1}") } else { format!("{number:.0}") };
-    let message = format!("{} runs/s  {} failed", rate(runs), progress.failed);
-    line.show((progress.done, progress.total), &format!("{}/{} runs", progress.done, progress.total), message);
 }
 
 fn parse_seeds(text: &str) -> Result<u64, String> {

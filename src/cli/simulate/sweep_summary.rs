@@ -5,10 +5,11 @@ use std::time::Duration;
 
 use crate::campaign::store::{evidence, files};
 use crate::campaign::sweep::plan_for;
-use crate::campaign::{Failure, Sweep, SweepSettings, coverage};
+use crate::campaign::{Failure, Named, Sweep, SweepSettings, coverage};
 use crate::check;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
+use crate::cli::simulate::sweep_log::SweepLog;
 use crate::cli::simulate::{baseline, known, show, shrink};
 use crate::foreign::builds;
 use crate::outcome::{Exit, fault_counts};
@@ -28,6 +29,7 @@ pub(super) struct Summary<'a> {
     pub result: &'a Sweep,
     /// The failures of `result`, in their order.
     pub kept: &'a [KeptFailure<'a>],
+    pub log: &'a SweepLog<'a>,
     pub comparison: Option<&'a Comparison>,
     /// The processor time of the runs, with that of the cores' processes.
     pub cpu: Duration,
@@ -55,7 +57,7 @@ impl Summary<'_> {
     /// Prints the output for people. The notes, and the counts of what was judged, stand before the verdict.
     pub fn say(&self, page: Option<&Path>, notes: &[String], counts: Option<String>) -> Result<(), Unwritten> {
         self.say_failures()?;
-        say_unsettled(self.result)?;
+        say_unsettled(self.result, self.log)?;
         known::say_seen(self.result, self.options, self.detail)?;
         for what in coverage::missing_marks(self.result, self.options) {
             say(format_args!("never exercised: {what}"))?;
@@ -93,8 +95,8 @@ impl Summary<'_> {
     }
 }
 
-/// Says the first run that did not repeat exactly, and the first that is undecided.
-fn say_unsettled(result: &Sweep) -> Result<(), Unwritten> {
+/// Says the first run that did not repeat exactly, the first that is undecided, and those that were stopped.
+fn say_unsettled(result: &Sweep, log: &SweepLog<'_>) -> Result<(), Unwritten> {
     if let Some((scenario, seed, first, second)) = &result.nondeterminism {
         say(format_args!(
             "NONDETERMINISM {scenario} seed {seed}: digests {} and {}",
@@ -106,8 +108,9 @@ fn say_unsettled(result: &Sweep) -> Result<(), Unwritten> {
         let others =
             (result.undecided > 1).then(|| format!("; the smallest seed of {} undecided runs", result.undecided));
         say_folded(show::undecided(path, *seed, why) + &others.unwrap_or_default())?;
+        log.undecided.get(&(*seed, path.clone())).map_or(Ok(()), say_lines)?;
     }
-    Ok(())
+    log.unfinished_words().map_or(Ok(()), say_folded)
 }
 
 /// Says how the runs ended, and how fast they were.
@@ -194,8 +197,13 @@ fn failure_text(kept: &KeptFailure<'_>, runs: u64, options: &SweepSettings) -> S
 
 /// The command that shows the failure with its smallest seed.
 pub(super) fn replay(failure: &Failure, options: &SweepSettings) -> String {
+    replay_of(&failure.named, failure.seed, options)
+}
+
+/// The command that repeats a run of the sweep.
+pub(super) fn replay_of(named: &Named, seed: u64, options: &SweepSettings) -> String {
     let plants: Vec<Plant> = options.plants.each().collect();
-    show::replay(&failure.named, failure.seed, &plants, &options.known, options.events_max)
+    show::replay(named, seed, &plants, &options.known, options.events_max)
 }
 
 fn settle_times(result: &Sweep) -> Option<[f64; 3]> {

@@ -1,0 +1,102 @@
+//! The output of `sweep` while it runs: its progress, and each new result at once, since the job may be killed at any time.
+//!
+//! These lines go to standard error, because their order depends on the threads.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::campaign::store::files::WriteError;
+use crate::campaign::store::results::{self, Remarks};
+use crate::campaign::sweep::{Update, plan_for};
+use crate::campaign::{Named, Progress, SweepSettings};
+use crate::cli::shared::detail::Detail;
+use crate::cli::shared::progress::ProgressLine;
+use crate::cli::simulate::show;
+use crate::cli::simulate::sweep_summary::replay_of;
+use crate::outcome::Exit;
+use crate::plain::{self, counted};
+use crate::sim::Finished;
+
+/// The updates of a sweep so far.
+pub(super) struct SweepLog<'a> {
+    options: &'a SweepSettings,
+    pub line: ProgressLine,
+    /// The signatures of the failures that have been printed.
+    printed: BTreeSet<String>,
+    /// The lines that follow the verdict of an undecided run with a folder, by its seed and its scenario's path.
+    pub undecided: BTreeMap<(u64, String), String>,
+    /// The seeds of the runs that were stopped, by the name of their scenario.
+    unfinished: BTreeMap<String, BTreeSet<u64>>,
+    pub unwritten: Option<WriteError>,
+}
+
+impl SweepLog<'_> {
+    pub fn new(options: &SweepSettings, detail: Detail) -> SweepLog<'_> {
+        let line = ProgressLine::new("{bar:32} {pos}/{len} runs  {msg}", detail);
+        let (printed, undecided, unfinished) = Default::default();
+        SweepLog { options, line, printed, undecided, unfinished, unwritten: None }
+    }
+
+    pub fn on_update(&mut self, update: Update<'_>) {
+        match update {
+            Update::Progress(progress) => self.on_progress(&progress),
+            Update::Failed(named, seed, failure) => {
+                if self.printed.insert(failure.signature.clone().unwrap_or_default()) {
+                    let property = failure.property.as_deref().unwrap_or_default();
+                    self.print(named, seed, &format!("fails {property}: {}", failure.message));
+                }
+            }
+            Update::Nondeterministic(named, seed) => self.print(named, seed, "gives two different runs"),
+            Update::Undecided(named, finished) => self.on_undecided(named, finished),
+            Update::Unfinished(named, seed) => self.unfinished.entry(named.name.clone()).or_default().extend([seed]),
+        }
+    }
+
+    fn on_progress(&self, Progress { done, total, failed, .. }: &Progress) {
+        let rate = *done as f64 / self.line.seconds();
+        let message = format!("{rate:.*} runs/s  {failed} failed", usize::from(rate < 10.0));
+        self.line.show((*done, *total), &format!("{done}/{total} runs"), message);
+    }
+
+    /// The run is not made again for its events: it could hang again, and another run would say nothing about this one.
+    fn on_undecided(&mut self, named: &Named, finished: &Finished) {
+        let (seed, why) = (finished.outcome.seed, finished.outcome.verdict.message().unwrap_or_default());
+        let run = (seed, named.path.clone());
+        let is_smallest = self.undecided.keys().all(|other| run < *other);
+        if finished.outcome.exit() != Exit::Undecided || (self.undecided.len() >= FOLDERS_MAX && !is_smallest) {
+            return;
+        }
+        let (plan, replay) = (plan_for(named, seed, self.options.plants), replay_of(named, seed, self.options));
+        let mut text = format!("{}replay: {replay}", show::last_output(finished));
+        // With `--keep all`, the sweep has written the folder.
+        if self.options.keep_all_below.is_none() {
+            let remarks = Remarks { replay: Some(&replay), ..Remarks::default() };
+            match results::write_run(named, &show::results_root(), &plan, finished, remarks) {
+                Ok(folder) => text += &format!("\nfiles: {}", plain::line(folder.display())),
+                Err(error) => self.unwritten = Some(error),
+            }
+        }
+        if self.undecided.is_empty() {
+            self.print(named, seed, &format!("is undecided: {why}"));
+        }
+        self.undecided.insert(run, text);
+    }
+
+    fn print(&self, named: &Named, seed: u64, result: &str) {
+        let headline = plain::folded(&plain::line(format_args!("kraftbed: {} seed {seed} {result}", named.name)));
+        self.line.print(&format!("{headline}\nreplay: {}", replay_of(named, seed, self.options)));
+    }
+
+    /// A sentence with the runs that a signal or the time limit has stopped.
+    pub fn unfinished_words(&self) -> Option<String> {
+        let runs = self
+            .unfinished
+            .iter()
+            .flat_map(|(name, seeds)| seeds.iter().map(move |seed| format!("{name} seed {seed}")));
+        let runs = Vec::from_iter(runs);
+        (!runs.is_empty())
+            .then(|| format!("{}, not counted: {}", counted(runs.len(), "unfinished run"), runs.join(", ")))
+    }
+}
+
+/// The number of undecided runs that get a folder. The one with the smallest seed always gets one.
+const FOLDERS_MAX: usize = 32;
