@@ -109,7 +109,7 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
-      - run: cargo test --locked --test cores -- --ignored openrafts_alpha
+      - run: cargo test --locked --test cores nightly_
 
   # The same seeds each night: a change of the scenarios or of the judge must not lose a bug that default sweeps find.
   real-bugs:

@@ -7,7 +7,7 @@ use std::process::{Command, Output};
 use crate::libraries::{call, copy_passes_the_check, folder, meets};
 use crate::{is_there, seeds};
 
-fn go(folder: &Path, arguments: &[&str]) -> (bool, String) {
+pub fn go(folder: &Path, arguments: &[&str]) -> (bool, String) {
     let Output { status, stdout, stderr } =
         Command::new("go").args(arguments).current_dir(folder).output().expect("Go");
     (status.success(), String::from_utf8_lossy(&[stdout, stderr].concat()).into_owned())
@@ -46,9 +46,9 @@ fn openraft_passes_where_it_differs_from_other_cores_within_rafts_rules() {
     passes_with("openraft", &cases);
 }
 
+/// The gate skips it, because a second build of openraft takes minutes.
 #[test]
-#[ignore = "a second build of openraft takes minutes; the nightly workflow runs it"]
-fn openrafts_alpha_may_resume_its_leadership_but_not_reuse_a_log_id() {
+fn nightly_openrafts_alpha_may_resume_its_leadership_but_not_reuse_a_log_id() {
     let alpha = "openraft:0.10.0-alpha.37";
     seeds::all([meets(alpha, "restored_leader_reuses_log_id")]);
     let cases = [

@@ -79,7 +79,8 @@ pub fn copy_passes_the_check(flag: &str, language: &str) -> PathBuf {
 #[test]
 fn the_copy_in_go_passes_the_check() {
     if is_there("etcd", &["go"]) {
-        copy_passes_the_check("--language", "go");
+        let (has_passed, told) = crate::kits::go(&copy_passes_the_check("--language", "go").join("my raft"), &["test"]);
+        assert!(has_passed, "{told}");
     }
 }
 
