@@ -24,6 +24,7 @@ pub(super) struct Group {
 }
 
 impl Group {
+    /// Starts the command as the leader of a new group, and then the guard.
     pub fn start(command: &mut Command) -> io::Result<Group> {
         let mut leader = command.process_group(0).spawn()?;
         let guard = Command::new("sh")
@@ -65,6 +66,7 @@ impl Group {
         None
     }
 
+    /// Kills every process of the group. A second call does nothing.
     pub fn kill(&mut self) {
         let Some(mut guard) = self.guard.take() else { return };
         let _ = kill_process_group(Pid::from_child(&self.leader), Signal::KILL);

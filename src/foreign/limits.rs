@@ -24,6 +24,7 @@ impl Limits {
         let _ = LIMITS.set(self);
     }
 
+    /// The limits that were set, or the defaults.
     pub fn current() -> Limits {
         LIMITS.get().copied().unwrap_or(Limits::DEFAULT)
     }
@@ -36,6 +37,7 @@ pub(super) struct Waited {
 }
 
 impl Waited {
+    /// A wait that begins at this moment.
     pub fn start() -> Waited {
         Waited { total: Duration::ZERO, last: Instant::now() }
     }

@@ -12,7 +12,7 @@ const CALM: &str = r#"{"about": "Calm.", "version": 1, "voters": 3, "duration": 
     "workload": [{"clients": 1, "kind": "append", "rate": "4/s"}]}"#;
 
 const SWEEP: [&str; 9] =
-    ["sweep", "calm.json", "--seeds", "2", "-j1", "--core", "python3 core.py", "--junit", "junit.xml"];
+    ["sweep", "calm.json", "--seeds", "2", "-j1", "--core", "exec python3 core.py", "--junit", "junit.xml"];
 
 const HANGS: &str = "say('waiting for a lock'); open('pid', 'w').write(str(os.getpid())); time.sleep(600)";
 

@@ -30,12 +30,14 @@ pub(super) struct SweepLog<'a> {
 }
 
 impl SweepLog<'_> {
+    /// On a terminal, the log has a progress bar.
     pub fn new(options: &SweepSettings, detail: Detail) -> SweepLog<'_> {
         let line = ProgressLine::new("{bar:32} {pos}/{len} runs  {msg}", detail);
         let (printed, undecided, unfinished) = Default::default();
         SweepLog { options, line, printed, undecided, unfinished, unwritten: None }
     }
 
+    /// Prints an update if it is the first of its kind, and keeps what the summary needs.
     pub fn on_update(&mut self, update: Update<'_>) {
         match update {
             Update::Progress(progress) => self.on_progress(&progress),

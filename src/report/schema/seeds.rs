@@ -10,6 +10,7 @@ macro_rules! keys {
             use serde::ser::SerializeMap;
             use serde::{Deserialize, Deserializer, Serializer};
 
+            /// The text is decimal, as `--seed` takes it.
             pub fn serialize<S: Serializer>(seed: &u64, serializer: S) -> Result<S::Ok, S::Error> {
                 let mut keys = serializer.serialize_map(Some(2))?;
                 keys.serialize_entry(stringify!($name), seed)?;
