@@ -3,6 +3,8 @@
 //! The last word of a name is the type of the fact: a `node`, an `epoch`, an `offset`, a `value`, a `key`, or `operations` by
 //! their index in the history; plural for several. So a reader finds every epoch of a violation without knowing the property.
 
+mod crash;
+
 use std::collections::BTreeMap;
 use std::time::Duration;
 
@@ -48,8 +50,18 @@ impl Details {
 
     /// Groups failures that probably have the same cause: by property, by kind, and by the failed check where a kind stands for many.
     /// Faults are left out on purpose: a swarm also switches on faults that have nothing to do with the failure, and one bug
-    /// would fall apart into many groups.
+    /// would fall apart into many groups. Crashes are grouped by their words and their function.
     pub fn signature(&self, property: &str) -> String {
+        let text = |name| self.facts.get(name).and_then(Fact::text);
+        let end = text("trouble").filter(|_| self.kind == "core_ended");
+        match text("panic").map(crash::of_panic).or(end.map(crash::of_end)) {
+            Some(crash) => format!("{property}: {}: {crash}", self.kind),
+            None => self.signature_by_check(property),
+        }
+    }
+
+    /// The signature of a failure that is no crash. The results of commit 72ca10b and earlier have it for crashes, too.
+    pub(crate) fn signature_by_check(&self, property: &str) -> String {
         let check = CHECKS.iter().find_map(|name| self.facts.get(name)?.text());
         let check = check.map_or(String::new(), |check| format!(": {check}"));
         format!("{property}: {}{check}", self.kind)

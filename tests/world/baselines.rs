@@ -52,13 +52,46 @@ fn a_crash_is_old_in_another_line_and_new_in_another_method_or_more_often() {
 
     let other = call(&desk, crash(4, "vote", 10), &compared);
     assert_eq!(other.code, 1);
-    assert!(other.stdout.contains("new: the baseline has this kind of failure only with another"), "{}", other.stdout);
+    assert!(other.stdout.contains("new: the baseline has no failure like this"), "{}", other.stdout);
     assert!(other.stdout.contains("\nGONE never_panics: "), "{}", other.stdout);
 
     let often = call(&desk, crash(1, "poll", 10), &format!("{compared} --output json"));
     let failure = serde_json::from_str::<Value>(&often.stdout).unwrap()["baseline"]["failures"][0].take();
     assert_eq!((often.code, &failure["status"], &failure["runs"]), (1, &json!("new"), &json!(24)));
     assert!(failure["reason"].as_str().unwrap().starts_with("it has become more frequent: 24 of 24 runs"));
+}
+
+fn rust_panic(line: u32, text: &str) -> (u64, Value) {
+    (4, json!({"outputs": [{"type": "crashed", "text": format!("panic at src/raft.rs:{line}: {text}")}]}))
+}
+
+#[test]
+fn a_panic_with_other_words_is_new_even_for_an_older_baseline() {
+    let desk = desk("baseline words");
+    assert_eq!(call(&desk, rust_panic(10, "3 apples"), &format!("{SWEEP} --index before")).code, 1);
+    let (stored, signature) = (desk.read("before/sweep.json"), "N apples, in raft.rs");
+    assert!(stored.contains(signature), "{stored}");
+    desk.write("older.json", stored.replace(signature, "panic at src/raft.rs:"));
+    for baseline in ["before", "older.json"] {
+        let compared = format!("{SWEEP} --baseline {baseline}");
+        let moved = call(&desk, rust_panic(12, "41 apples"), &compared);
+        assert!(moved.code == 0 && moved.stdout.contains("41 apples\nreplay: "), "{}{}", moved.stdout, moved.stderr);
+        assert_eq!(call(&desk, rust_panic(10, "3 pears"), &compared).code, 1, "{baseline}");
+    }
+}
+
+#[test]
+fn every_way_in_which_a_process_ends_has_its_headline_and_replay_line() {
+    let desk = desk("many ends");
+    let end = r#"    for it in json.loads(line):
+        if it["type"] == "start": sys.exit("7 of " + "".join(chr(97 + int(digit)) for digit in str(it["seed"])))
+    print(line"#;
+    desk.write("core.py", CORE.replace("    print(line", end));
+    let told = call(&desk, (1, Value::Null), "sweep calm.json --seeds 12 --jobs 1 --check-determinism 0").stdout;
+    assert!(told.contains("12 failed in 12 ways"), "{told}");
+    for line in ["\nFAILED core_keeps_rules: the core has ended with 7 of ", "\nreplay: "] {
+        assert_eq!(told.matches(line).count(), 12, "{told}");
+    }
 }
 
 #[test]

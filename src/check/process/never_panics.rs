@@ -28,7 +28,7 @@ impl BuiltIn for NeverPanics {
             self.starts += 1;
             return Ok(());
         };
-        // Panics of one assertion are one group, so its message counts only up to the first number.
+        // Lists of known findings name a panic by its message up to the first number.
         let assertion = message.split(|c: char| c.is_ascii_digit()).next().unwrap_or_default().trim_end().to_owned();
         self.violated(seen, Kind::Panicked { assertion, panic: message.to_owned() })
     }

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use crate::campaign::store::index;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say_folded, say_lines};
+use crate::cli::simulate::show;
 use crate::plain;
 use crate::report::index::baseline::{Baseline, Comparison};
 use crate::report::schema::baseline::{ComparedFailure, Status};
@@ -32,7 +33,7 @@ pub(crate) fn old_text(comparison: Option<&Comparison>, signature: &str, detail:
     let comparison = comparison.filter(|comparison| comparison.is_all_old(signature))?;
     let lines = |failure: &ComparedFailure| match detail {
         Detail::Verbose => text(failure),
-        Detail::Brief => headline(failure),
+        Detail::Brief => format!("{}replay: {}\n", headline(failure), plain::line(&failure.replay)),
     };
     Some(comparison.of_group(signature).map(lines).collect())
 }
@@ -65,5 +66,5 @@ fn text(failure: &ComparedFailure) -> String {
 fn headline(failure: &ComparedFailure) -> String {
     let (word, property) =
         (failure.status.word().to_uppercase(), failure.signature.split(':').next().unwrap_or_default());
-    plain::folded(&plain::line(format_args!("{word} {property}: {}", failure.message))) + "\n"
+    plain::folded(&plain::line(format_args!("{word} {property}: {}", show::headline(&failure.message)))) + "\n"
 }

@@ -102,6 +102,7 @@ fn print(joined: &Index, comparison: Option<&Comparison>, exit: Exit, page: Opti
         say(format_args!("page: {}", page.display()))?;
     }
     say(format_args!("digest 0x{:016x}", joined.digest()))?;
+    joined.unchecked_words(exit).map_or(Ok(()), say_folded)?;
     joined.judged_words().map_or(Ok(()), say)?;
     comparison.map(Comparison::words).map_or(Ok(()), say)?;
     say(exit.word().to_uppercase())
@@ -132,7 +133,7 @@ fn say_failures(joined: &Index, comparison: Option<&Comparison>) -> Result<(), U
             continue;
         }
         let property = way.trouble.property.as_deref().unwrap_or_default();
-        say_folded(format_args!("FAILED {property}: {}", way.trouble.message))?;
+        say_folded(format_args!("FAILED {property}: {}", show::headline(&way.trouble.message)))?;
         let rule = plain::folded(&kinds::rule_line(property, way.trouble.details.as_ref()));
         let new = baseline::new_text(signature, comparison, &way.trouble.replay);
         say_lines(format!("{rule}replay: {}\n{new}", plain::line(&way.trouble.replay)).trim_end())?;

@@ -194,7 +194,7 @@ pub fn failure(outcome: &Outcome, word: &str, evidence: &str, replay: &str, fold
 }
 
 /// A message in one line. Of an exception with its stack, that is the line that names it: the last one in Python, else the first.
-fn headline(message: &str) -> String {
+pub(super) fn headline(message: &str) -> String {
     let (first, last) =
         (message.lines().next().unwrap_or_default(), message.trim_end().lines().last().unwrap_or_default());
     match first.strip_suffix("Traceback (most recent call last):") {

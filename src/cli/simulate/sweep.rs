@@ -143,9 +143,19 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     }
     // A signal may have come meanwhile.
     let exit = interrupted.exit().unwrap_or(verdict);
-    let summary = Summary { options: &options, result: &result, kept: &kept, log: &log, comparison, cpu, exit, detail };
+    let summary = Summary {
+        options: &options,
+        result: &result,
+        index: &index,
+        kept: &kept,
+        log: &log,
+        comparison,
+        cpu,
+        exit,
+        detail,
+    };
     let page = unindexed.is_none().then(|| index_folder.join(index::HTML));
-    let said = say_result(arguments, &summary, (&index, &left_out), page.as_deref());
+    let said = say_result(arguments, &summary, &left_out, page.as_deref());
     let exit = show::unless_unwritten(exit, result.unwritten.take().or(log.unwritten).or(unkept).or(unindexed));
     Ok(show::unless_unwritten(exit, unannounced.or(said.err())))
 }
@@ -210,15 +220,16 @@ fn verdict(arguments: &Arguments, result: &Sweep, index: &Index, comparison: Opt
 fn say_result(
     arguments: &Arguments,
     summary: &Summary<'_>,
-    (index, left_out): (&Index, &LeftOut),
+    left_out: &LeftOut,
     page: Option<&Path>,
 ) -> Result<(), Unwritten> {
+    let index = summary.index;
     let misfit = misfit(index);
     let said = match arguments.output.as_str() {
         _ if misfit.is_some() && summary.result.failed == 0 => Ok(()),
         "json" => {
-            let remarks = summary.log.unfinished_words().into_iter().chain(index.judged_words());
-            remarks.for_each(|words| complain(format_args!("kraftbed: {words}")));
+            let remarks = [summary.log.unfinished_words(), index.unchecked_words(summary.exit), index.judged_words()];
+            remarks.into_iter().flatten().for_each(|words| complain(format_args!("kraftbed: {words}")));
             say_lines(summary.json())
         }
         _ => {

@@ -17,6 +17,7 @@ use crate::plain;
 use crate::plain::counted;
 use crate::plant::Plant;
 use crate::report::index::baseline::Comparison;
+use crate::report::index::{Index, Run};
 use crate::report::schema::baseline::BaselineKey;
 use crate::report::schema::disks::OrderedRun;
 use crate::report::schema::sweep::{FailureOutput, NondeterminismLine, SweepOutput, UndecidedRun};
@@ -27,6 +28,7 @@ use crate::trace::states::NodeStates;
 pub(super) struct Summary<'a> {
     pub options: &'a SweepSettings,
     pub result: &'a Sweep,
+    pub index: &'a Index,
     /// The failures of `result`, in their order.
     pub kept: &'a [KeptFailure<'a>],
     pub log: &'a SweepLog<'a>,
@@ -69,6 +71,7 @@ impl Summary<'_> {
         page.map_or(Ok(()), |page| say(format_args!("page: {}", page.display())))?;
         say(format_args!("digest {}", show::digest(self.result.digest)))?;
         notes.iter().try_for_each(say_folded)?;
+        self.index.unchecked_words(self.exit).map_or(Ok(()), say_folded)?;
         counts.map_or(Ok(()), say)?;
         self.comparison.map(Comparison::words).map_or(Ok(()), say_folded)?;
         say(self.exit.word().to_uppercase())
@@ -88,7 +91,7 @@ impl Summary<'_> {
                 say_lines(old.trim_end())?;
             } else {
                 let new = baseline::new_text(&failure.signature, comparison, &replay(failure, self.options));
-                say_lines(failure_text(kept, self.result.runs, self.options) + &new)?;
+                say_lines(failure_text(kept, self.index, self.options) + &new)?;
             }
         }
         baseline::say_changes(self.comparison)
@@ -161,7 +164,7 @@ fn say_details(result: &Sweep, options: &SweepSettings, cpu: Duration) -> Result
     Ok(())
 }
 
-fn failure_text(kept: &KeptFailure<'_>, runs: u64, options: &SweepSettings) -> String {
+fn failure_text(kept: &KeptFailure<'_>, index: &Index, options: &SweepSettings) -> String {
     let (failure, folder) = (kept.failure, kept.folder.as_deref());
     let replay = replay(failure, options);
     let told = match &failure.finished {
@@ -179,7 +182,11 @@ fn failure_text(kept: &KeptFailure<'_>, runs: u64, options: &SweepSettings) -> S
         None => {
             let word = show::word_of(failure.is_as_expected);
             let rule = check::kinds::rule_line(&failure.property, failure.details.as_ref());
-            plain::folded(&format!("{word} {}\n{rule}", plain::line(&failure.signature)))
+            let is_smallest =
+                |run: &&Run| run.seed == failure.seed && index.scenarios[run.scenario].path == failure.named.path;
+            let trouble = index.runs.iter().filter(is_smallest).find_map(|run| run.trouble.as_deref());
+            let headline = show::headline(trouble.map_or(&failure.signature, |trouble| &trouble.message));
+            plain::folded(&format!("{word} {}: {}\n{rule}", failure.property, plain::line(headline)))
                 + &format!("replay: {replay}\n")
         }
     };
@@ -191,7 +198,7 @@ fn failure_text(kept: &KeptFailure<'_>, runs: u64, options: &SweepSettings) -> S
     let smaller = folder.map(|folder| folder.join(files::SMALLER)).filter(|file| file.exists());
     let cores = builds::replay_options(failure.named.scenario.cores(), None);
     let smaller = smaller.map_or(String::new(), |file| format!("smaller: {}{cores}\n", shrink::replay_of(&file)));
-    let (runs, verb) = (counted(runs, "run"), if count == 1 { "fails" } else { "fail" });
+    let (runs, verb) = (counted(index.runs.len(), "run"), if count == 1 { "fails" } else { "fail" });
     format!("{told}{smaller}{count} of {runs} {verb} this way, {scenarios}; seed {seed} is the smallest\n")
 }
 

@@ -1,13 +1,13 @@
 //! Compares the failures of a sweep with those of an earlier sweep, the baseline.
 //!
 //! A changed core makes other runs from the same seeds, so seeds and numbers say nothing. Two failures are *alike* if they
-//! have the same signature, the same role and request, and for a crash the same method. Two bugs can still look alike. So
+//! have the same signature, role and request; stored signatures are computed anew. Two bugs can still look alike. So
 //! a failure is *old* only if the baseline has one like it, and it has not become more frequent than chance explains.
 //! A new bug can also look like a known finding, so those must not become more frequent either.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::check::{Details, Fact, kinds};
+use crate::check::{Details, kinds};
 use crate::outcome::Exit;
 use crate::plain::counted;
 use crate::report::index::{Index, Run, RunFailure};
@@ -116,7 +116,7 @@ impl Baseline {
         let Some((_, then)) = self.like(failure) else {
             let is_near = self.tally.failures.values().any(|then| then.smallest.1.signature == failure.signature);
             let reason = match is_near {
-                true => "the baseline has this kind of failure only with another role, request or method",
+                true => "the baseline has this kind of failure only with another role or request",
                 false => "the baseline has no failure like this",
             };
             return compared(failure, Status::New, reason.to_owned(), [0, runs]);
@@ -255,12 +255,9 @@ fn compared(failure: &RunFailure, status: Status, reason: String, [baseline_runs
     ComparedFailure { baseline_runs, message, reason, replay, runs, signature: signature.unwrap_or_default(), status }
 }
 
-/// The facts that tell the code path. The place of a crash is without its digits, because lines move.
-fn subjects(details: &Details) -> Vec<String> {
-    let text = |name: &str| details.facts.get(name).and_then(Fact::text);
-    let place = text("panic").and_then(|panic| Some(panic.rsplit_once(" at ")?.1)).filter(|place| !place.contains(' '));
-    let place = place.map(|place| place.replace(|letter: char| letter.is_ascii_digit(), ""));
-    SUBJECTS.into_iter().filter_map(text).map(str::to_owned).chain(place).collect()
+/// The facts that tell the code path.
+fn subjects(details: &Details) -> Vec<&str> {
+    SUBJECTS.into_iter().filter_map(|name| details.facts.get(name)?.text()).collect()
 }
 
 /// Whether chance gives the later sweep so many of the failures less often than once in `one_in` times. This is Fisher's

@@ -6,7 +6,7 @@ use crate::check::{self, Evidence};
 use crate::digest::Digest;
 use crate::outcome::Exit;
 use crate::plain::counted;
-use crate::report::index::properties::CORE_LACKS;
+use crate::report::index::properties::{CHECKS, CORE_LACKS};
 use crate::report::index::{FailureGroup, Index, Run, Swept, run_text};
 use crate::report::schema::sweep::{KnownFinding, KnownViolation};
 use crate::sort::Sort;
@@ -32,6 +32,21 @@ impl Index {
     pub(crate) fn judged_words(&self) -> Option<String> {
         (!self.maker.unjudged.is_empty())
             .then(|| check::judged_words(&self.exercised, &self.maker.unjudged, self.evidence()))
+    }
+
+    /// The main guarantees of Raft that no run has checked, in a sentence. `None` unless the sweep ends with a pass. A sweep
+    /// that has only caught injected bugs claims no guarantee.
+    pub(crate) fn unchecked_words(&self, exit: Exit) -> Option<String> {
+        let is_checked = |name: &&str| self.exercised.get(&format!("{CHECKS}{name}")) > Some(&0);
+        let unchecked = GUARANTEES.iter().filter(|(_, properties)| !properties.iter().any(is_checked));
+        let unchecked = Vec::from_iter(unchecked.map(|(guarantee, properties)| {
+            match check::missing(properties[0], self.evidence()).as_slice() {
+                [] => (*guarantee).to_owned(),
+                missing => format!("{guarantee} (needs {})", missing.join(" and ")),
+            }
+        }));
+        let is_pass = exit == Exit::Passed && self.caught() < self.runs.len() as u64;
+        (is_pass && !unchecked.is_empty()).then(|| format!("went unchecked: {}", unchecked.join(", ")))
     }
 
     /// The evidence that the cores of all runs have provided.
@@ -234,6 +249,13 @@ pub fn count_pairs(pairs: &mut BTreeMap<(String, String), u64>, kinds: &BTreeSet
         }
     }
 }
+
+/// The main guarantees of Raft. Each of the properties beside a guarantee suffices to check it.
+const GUARANTEES: [(&str, &[&str]); 3] = [
+    ("election safety", &["one_leader_per_epoch"]),
+    ("agreement of logs", &["offset_and_epoch_identify_content", "machines_agree"]),
+    ("progress", &["leader_emerges"]),
+];
 
 /// Of the shares that are missing, so many are named in a line.
 const SHARES_NAMED: usize = 8;

@@ -282,7 +282,7 @@ fn read_run(number: usize, told: &RunLine, scenarios: &[ScenarioLine]) -> Result
         let expected = format!("\"{}\" beside that property", due.word());
         return Err(misfit(place("verdict"), &told.verdict, &expected));
     }
-    if let Some(trouble) = trouble.as_deref().filter(|trouble| trouble.signature != signature_due(trouble)) {
+    if let Some(trouble) = trouble.as_deref().filter(|trouble| !has_own_signature(trouble)) {
         return Err(misfit(place("signature"), &trouble.signature, "the signature of its property, kind and facts"));
     }
     let scenario = scenarios.iter().position(|scenario| scenario.path == told.scenario);
@@ -308,11 +308,12 @@ fn verdict_due(trouble: Option<&RunFailure>) -> Exit {
     }
 }
 
-fn signature_due(trouble: &RunFailure) -> Option<String> {
-    let property = trouble.property.as_deref()?;
-    Some(match &trouble.details {
-        Some(details) => details.signature(property),
-        None => signature_of(property, &trouble.message),
+/// Whether this version or an earlier one gives a failure the signature that it has.
+fn has_own_signature(trouble: &RunFailure) -> bool {
+    let Some(property) = &trouble.property else { return trouble.signature.is_none() };
+    trouble.signature.as_ref().is_some_and(|stored| match &trouble.details {
+        Some(details) => [details.signature(property), details.signature_by_check(property)].contains(stored),
+        None => *stored == signature_of(property, &trouble.message),
     })
 }
 
