@@ -122,6 +122,32 @@ fn clients_alone_are_enough_for_a_pass() {
     assert!(alone.code == 4 && alone.stderr.contains("is left out: the scenario has no clients"), "{}", alone.stderr);
 }
 
+/// Sweeps the toy with only these facts and no feature. `body` is that of a subclass of its node.
+fn sweep_with_facts(desk: &Desk, facts: &str, body: &str) -> Answer {
+    desk.write("toy.py", toy_in_one_file());
+    let serve = format!("serve({{**HELLO, 'view': '{facts}'.split(), 'features': []}}, Changed)");
+    desk.write("core.py", format!("from toy import *\nclass Changed(Node):\n    {body}\n{serve}\n"));
+    desk.call(&["sweep", "check_calm", "--seeds", "1", "--check-determinism", "0", "--core", "python3 core.py"])
+}
+
+#[test]
+fn a_sweep_that_passes_names_the_guarantees_that_went_unchecked() {
+    let desk = desk("unchecked");
+    let body = "def say(self, word, /, **fields): word == 'applied' or super().say(word, **fields)";
+    let line = "\nwent unchecked: election safety (needs the fact `role`), agreement of logs (needs the feature `entries`), \
+                progress (needs the fact `role` and the fact `leader`)\n";
+    for told in [sweep_with_facts(&desk, "epoch", body), desk.call(&["merge", "sim-results", "--output", "again"])] {
+        assert!(told.code == 0 && told.stdout.contains(line), "{}{}", told.stdout, told.stderr);
+    }
+}
+
+#[test]
+fn role_and_epoch_show_two_leaders() {
+    let body = "def view(self): return {**super().view(), 'role': 'leader' if self.term else self.role}";
+    let told = sweep_with_facts(&desk("roles and leaders"), "role epoch", body);
+    assert!(told.code == 1 && told.stdout.contains("FAILED one_leader_per_epoch: "), "{}{}", told.stdout, told.stderr);
+}
+
 #[test]
 fn a_step_that_cannot_affect_a_core_leaves_its_scenario_out() {
     let desk = desk("left_out_steps");

@@ -72,7 +72,7 @@ impl BuiltIn for OneLeaderPerEpoch {
         name: "one_leader_per_epoch",
         statement: "In an epoch, at most one node ever leads, and every message names the same leader (TLA+ \
                     ElectionSafety).",
-        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER],
+        needs: &[Evidence::ROLE, Evidence::EPOCH],
         ..Description::SAFETY
     };
 
@@ -102,7 +102,8 @@ impl BuiltIn for OneLeaderPerEpoch {
         if leads && !mirror.is_foreign && mirror.voters().len() == 1 && mirror.election.epoch < state.epoch {
             return Ok(());
         }
-        self.claim(seen, state.epoch, if leads { Some(state.key.id) } else { state.leader })
+        let named = state.leader.filter(|_| seen.ledger.is_shown(Evidence::LEADER));
+        self.claim(seen, state.epoch, if leads { Some(state.key.id) } else { named })
     }
 
     fn exercised(&self) -> u64 {
