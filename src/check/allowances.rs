@@ -1,13 +1,153 @@
-//! The designs that Raft permits, and that most cores would show only by mistake.
+//! The table of what the judge excuses in some cores, and reports in the others.
 //!
-//! A property allows each of them only to a core that declares the feature of that name.
+//! A property never asks which kind of core it sees: it asks [`Seen::allows`] for a row. Each row has a test beside that property, in
+//! which a nearby bug still fails (`fixture/excuses.rs`). `tests/tidy` enforces both. An exception for all cores is part of a
+//! property's statement, and a further demand on one core is one of its [`Promises`](crate::check::core_step::Promises).
 
+use crate::check::event::Seen;
+use crate::check::{Evidence, Ledger};
+
+macro_rules! table {
+    ($($(#[doc = $reason:literal])+ $name:ident => $cores:ident,)*) => {
+        /// A behaviour that only some cores may show.
+        #[derive(Clone, Copy, Debug)]
+        pub(super) enum Allowance {
+            $($(#[doc = $reason])+ $name,)*
+        }
+
+        impl Allowance {
+            #[inline]
+            pub(super) const fn cores(self) -> Cores {
+                match self {
+                    $(Allowance::$name => Cores::$cores,)*
+                }
+            }
+        }
+    };
+}
+
+table! {
+    /// A node enters an epoch, and asks for votes, before it has voted for itself. Its own vote counts only once it is durable.
+    SeparateVoteWrites => DeclaringSeparateVoteWrites,
+    /// A leader that restarts leads its epoch again. That is safe if no other node has an entry that the leader has lost.
+    ResumedLeadership => DeclaringResumedLeadership,
+    /// A node sends or shows a decision when it has another role or epoch, because one task decides and another one sends.
+    TaskStalls => DeclaringTaskStalls,
+
+    /// A lone voter leads an epoch that is not on its disk, and that another node may win after a crash. No message leaves until then.
+    LoneLeadBeforeSync => Ours,
+    /// A voter refuses the node that it has voted for, if the directory ids differ. The view of another core names no directories.
+    RefusalByDirectory => Ours,
+    /// Until its install is complete, a node votes by its old log, which is all that it has acknowledged (R17).
+    VoteByLogBeforeInstall => Ours,
+
+    /// The disk of a lone voter names it as the leader at its start, because it has elected itself before it shows its first view.
+    LoneElectionAtStart => Others,
+    /// A lone voter waits for its timer after a start. Raft does not ask it to campaign at once.
+    LoneVoterWaits => Others,
+    /// A node that voted for itself and knows the winner starts as a candidate or as a follower. It keeps its vote either way.
+    EitherRoleAfterDefeat => Others,
+    /// A follower refuses pre-votes after its leader has resigned, as KIP-996 permits. That must not cost the first successor its election.
+    RefusalAfterResignation => Others,
+    /// A node names an epoch as its last one that it has won and written no record of. The voters have judged this very log.
+    EmptyEpoch => Others,
+    /// A Fetch repeats a claim about a log that is being cut or replaced, because Kafka's network client sends in the meantime.
+    FetchDuringCut => Others,
+    /// A recovery is judged only by the files and the first view after it. The core reads its files itself, and reports nothing else.
+    UnreportedRecovery => Others,
+    /// A leader answers a read without asking the voters, because it may hold a lease. The promise `confirmed_reads` gives this up.
+    UnconfirmedReads => Others,
+    /// An upgrade, or the request of a node to join, succeeds before its record is written. Kafka answers in that order.
+    EarlyChangeSuccess => Others,
+    /// A leader adds a voter that caught up long ago. The limit of one fetch timeout is kraftbed's own.
+    StaleCatchUp => Others,
+    /// The voters in a view are not those of the log, because the core tells its voters only at the end of a step.
+    VotersToldLate => Others,
+    /// A node sends a Fetch response that the judge cannot read, because Kafka reads the records from a segment that it may have cut.
+    /// The follower skips them and may take the response's high watermark, so it may commit all that was committed at that time.
+    DamagedFetchResponse => Others,
+
+    /// A consumer gets batches that are in no log, because a gateway makes them from the records that a core tells. Those are judged.
+    RebuiltBatches => RunWithOthers,
+
+    /// A process leads several voters in its first view. Its quorum-state shows whether an earlier process has led that epoch.
+    LeadInFirstView => RunWithKafkaFiles,
+    /// An incomplete node could win with the vote of a node whose own static list lacks it. Such a node does not vote by its id (R22).
+    UnlistedVoter => RunWithKafkaFiles,
+
+    /// A recovery lists no epochs, because only Kafka's files have a `leader-epoch-checkpoint`. Its epoch and vote are judged instead.
+    NoEpochCheckpoint => RunWithOtherFiles,
+    /// A node cuts committed entries above its own high watermark, with a tail that conflicts with a committed entry. A majority without
+    /// the node has that entry and all before it. openraft does this before it installs a snapshot.
+    CutBelowConflict => RunWithOtherFiles,
+    /// The former voters commit a change of voters, and the entries before it. Their majorities overlap the new ones (Raft thesis 4.1).
+    CommitByFormerVoters => RunWithOtherFiles,
+    /// Once a voter record is committed, the durable copies are not counted at the end of the run. The former voters may hold them.
+    FinalCopiesUncounted => RunWithOtherFiles,
+    /// A record that repeats the voters waits for no commit, because it changes no majority.
+    RepeatedVoters => RunWithOtherFiles,
+    /// A node that has just replaced entries looks electable, because a core tells its entries before its view.
+    EntriesBeforeView => RunWithOtherFiles,
+
+    /// A follower's high watermark is in no message that the judge saw, because labels have none. The promise `proved_commits` limits it.
+    UntoldHighWatermark => RunWithOtherMessages,
+    /// A follower that is cut off does not ask for votes during the drill, because a core with its own protocol has its own timers.
+    QuietCutOffFollower => RunWithOtherMessages,
+    /// The first campaign after a handover skips epochs. Raft does not need them to be consecutive.
+    SkippedEpochs => RunWithOtherMessages,
+}
+
+/// The nodes that get an allowance.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Cores {
+    DeclaringSeparateVoteWrites,
+    DeclaringResumedLeadership,
+    DeclaringTaskStalls,
+    /// kraftbed's own nodes.
+    Ours,
+    /// The nodes with any other core.
+    Others,
+    /// All nodes and clients, once a node with another core has started.
+    RunWithOthers,
+    /// All nodes, if all cores of the run write their files in Kafka's format.
+    RunWithKafkaFiles,
+    /// All nodes, if a core does not.
+    RunWithOtherFiles,
+    /// All nodes, if a core does not send its messages in Kafka's format.
+    RunWithOtherMessages,
+}
+
+/// The allowances that a core has declared as features: designs that Raft permits, and that most cores would show only by mistake.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Allowances {
-    /// A node enters an epoch, and asks for votes, before it has voted for itself. Its own vote counts once it is durable.
     pub separate_vote_writes: bool,
-    /// A leader that restarts leads its epoch again. That is safe if no other node has an entry that the leader has lost.
     pub resumed_leadership: bool,
-    /// One task makes a decision, and another one sends or shows it later, when the node may have another role or epoch.
     pub task_stalls: bool,
+}
+
+impl Seen<'_> {
+    /// Whether the node of the observation has this allowance.
+    #[inline(always)]
+    pub(super) fn allows(&self, allowance: Allowance) -> bool {
+        self.ledger.allows(self.observation.node, allowance)
+    }
+}
+
+impl Ledger {
+    /// Whether a node has this allowance. Every caller names a constant row, so inlining leaves one arm.
+    #[inline(always)]
+    pub(super) fn allows(&self, node: usize, allowance: Allowance) -> bool {
+        let declared = || self.node(node).and_then(|mirror| mirror.other_core);
+        match allowance.cores() {
+            Cores::DeclaringSeparateVoteWrites => declared().is_some_and(|it| it.separate_vote_writes),
+            Cores::DeclaringResumedLeadership => declared().is_some_and(|it| it.resumed_leadership),
+            Cores::DeclaringTaskStalls => declared().is_some_and(|it| it.task_stalls),
+            Cores::Ours => declared().is_none(),
+            Cores::Others => declared().is_some(),
+            Cores::RunWithOthers => self.nodes().iter().any(|mirror| mirror.other_core.is_some()),
+            Cores::RunWithKafkaFiles => self.is_shown(Evidence::FILES),
+            Cores::RunWithOtherFiles => !self.is_shown(Evidence::FILES),
+            Cores::RunWithOtherMessages => !self.is_shown(Evidence::WIRE),
+        }
+    }
 }

@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use bytes::Bytes;
 
-use crate::check::allowances::Allowances;
 use crate::check::core_step::CoreStep;
 use crate::check::deliveries::Delivery;
 use crate::check::files::Files;
@@ -98,6 +97,10 @@ pub(crate) enum ObservedEvent<'a> {
     },
     /// A message of another node has reached the node.
     Delivered(&'a Delivery),
+    /// A response to a Fetch leaves for this node, and cannot be decoded.
+    AnsweredUnreadably {
+        follower: usize,
+    },
     /// A linearizable read has reached the node.
     ReadArrived,
     /// The node gives the result of such a read.
@@ -334,16 +337,6 @@ impl Seen<'_> {
     /// The state of the node after the observation; `None` while it is down.
     pub(crate) fn state(&self) -> Option<State> {
         self.ledger.node(self.observation.node)?.state
-    }
-
-    /// The rules that are relaxed for the node of the observation.
-    pub(crate) fn allowances(&self) -> Allowances {
-        self.ledger.node(self.observation.node).map(|mirror| mirror.allowances).unwrap_or_default()
-    }
-
-    /// Whether the observation is of a node with another core than kraftbed's.
-    pub(crate) fn is_foreign(&self) -> bool {
-        self.ledger.node(self.observation.node).is_some_and(|mirror| mirror.is_foreign)
     }
 }
 

@@ -1,5 +1,7 @@
 //! A stage for the judge's own tests: nodes that are told what they look like, and observations made from them.
 
+mod excuses;
+
 use std::time::Duration;
 
 use crate::check::built_in::boxed;
@@ -8,8 +10,8 @@ use crate::check::deliveries::{Content, Delivery};
 use crate::check::event::{Observation, ObservedEvent};
 use crate::check::step::{ClientRequest, ResponseFrame, Step, StepInput};
 use crate::check::{
-    BatchMark, BuiltIn, ClientResponse, Damage, DiskView, Drill, DurabilityGap, End, Evidence, Judge, MarkLog,
-    NodeSettings, Settle, Violation, WrittenVoters,
+    BatchMark, BuiltIn, ClientResponse, Damage, Detailed, DiskView, Drill, DurabilityGap, End, Evidence, Judge,
+    MarkLog, NodeSettings, Settle, Violation, WrittenVoters,
 };
 use crate::history::{ClientId, Invocation, Operation, Outcome};
 use crate::ids::{Endpoint, Epoch, Listener, Offset, ReplicaId, ReplicaKey};
@@ -31,6 +33,8 @@ pub struct Stage {
     name: &'static str,
     nodes: Vec<Actor>,
     voters: VoterSet,
+    /// The kind of the last violation.
+    last_kind: Option<String>,
     pub at: Instant,
 }
 
@@ -45,6 +49,8 @@ pub struct Actor {
     pub high_watermark: Option<Offset>,
     /// The end that the node believes durable, where it differs from the durable end.
     pub flushed: Option<Offset>,
+    /// The end of the log in its view, where it differs from that of its files.
+    pub log_end: Option<Offset>,
     pub is_recovering: bool,
     pub log_start: Offset,
     incarnation: u32,
@@ -72,7 +78,8 @@ pub(crate) fn keyed(node: u32) -> ReplicaKey {
     ReplicaKey { directory: Some(crate::ids::DirectoryId([node as u8 + 1; 16])), ..key(node) }
 }
 
-fn keyed_set(voters: &[u32]) -> VoterSet {
+/// These nodes as the voters of a dynamic quorum.
+pub(crate) fn keyed_set(voters: &[u32]) -> VoterSet {
     let voter = |&id: &u32| Voter { key: keyed(id), endpoints: vec![listener(&format!("n{id}"))] };
     VoterSet::new(voters.iter().map(voter).collect())
 }
@@ -247,6 +254,7 @@ impl Stage {
             name: P::DESCRIPTION.name,
             nodes: (0..voters).map(Actor::new).collect(),
             voters: VoterSet::new((0..voters).map(member).collect()),
+            last_kind: None,
             at: Instant::ZERO,
         }
     }
@@ -392,7 +400,7 @@ impl Stage {
         let disks: Vec<DiskView<'_>> = self.nodes.iter().map(Actor::disk).collect();
         let incarnation = self.nodes.get(node).map_or(0, |actor| actor.incarnation);
         let observation = Observation { at: self.at, node, incarnation, disks: &disks, what };
-        self.judge.show(&observation).map_or(Ok(()), |found| Err(found.violation))
+        self.judge.show(&observation).map_or(Ok(()), |found| Err(self.note_kind(found)))
     }
 
     /// The run ends with all nodes up.
@@ -400,7 +408,12 @@ impl Stage {
         let disks: Vec<DiskView<'_>> = self.nodes.iter().map(Actor::disk).collect();
         let views: Vec<_> = self.nodes.iter().map(|actor| Some(actor.view(&self.voters))).collect();
         let end = End { at: self.at, views: &views, disks: &disks, ..end };
-        self.judge.finish(&end).map_or(Ok(()), Err)
+        self.judge.finish_in_detail(&end).map_or(Ok(()), |found| Err(self.note_kind(found)))
+    }
+
+    fn note_kind(&mut self, found: Detailed) -> Violation {
+        self.last_kind = found.details.map(|details| details.kind);
+        found.violation
     }
 }
 
@@ -414,6 +427,7 @@ impl Actor {
             vote: None,
             high_watermark: None,
             flushed: None,
+            log_end: None,
             is_recovering: false,
             log_start: Offset::ZERO,
             incarnation: 0,
@@ -508,7 +522,7 @@ impl Actor {
             high_watermark: self.high_watermark,
             log_start: self.log_start,
             flushed: self.flushed.unwrap_or(self.disk().durable_end()),
-            log_end: end,
+            log_end: self.log_end.unwrap_or(end),
             last_epoch: self.log.last().map_or(Epoch::ZERO, |mark| mark.epoch),
             voters,
             is_recovering: self.is_recovering,

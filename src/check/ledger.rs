@@ -15,7 +15,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::check::allowances::Allowances;
+use crate::check::allowances::{Allowance, Allowances};
 use crate::check::core_step::Promises;
 use crate::check::deliveries::Heard;
 use crate::check::event::{Observation, ObservedEvent};
@@ -90,14 +90,13 @@ pub struct Mirror {
     pub(super) dead_keys: Vec<(ReplicaKey, MarkLog)>,
     /// The running process knows that the records below this offset are committed.
     pub(super) known_committed: Offset,
-    /// Whether another core than kraftbed's plays it.
-    pub(super) is_foreign: bool,
-    pub(super) allowances: Allowances,
+    /// If another core than kraftbed's plays it, the allowances which that core declares. Only [`Ledger::allows`] reads it.
+    pub(super) other_core: Option<Allowances>,
     pub(super) promises: Promises,
     pub(super) heard: Vec<Heard>,
     /// Whether it is between steps 2 and 6 of an install (R16).
     is_installing: bool,
-    /// For another core, the last epochs that it won, each with its last batch at that moment. All have the same batch.
+    /// With [`Allowance::EmptyEpoch`], the last epochs that it won, each with its last batch at that moment. All have the same batch.
     won: Vec<(Epoch, Option<BatchMark>)>,
 }
 
@@ -285,6 +284,7 @@ impl Ledger {
         self.epoch_max_before = self.epoch_max;
         self.epoch_max = self.epoch_max.max(state.epoch);
         self.mirror(observation.node);
+        let counts_win = state.role == RoleKind::Leader && self.allows(observation.node, Allowance::EmptyEpoch);
         let mirror = &mut self.nodes[observation.node];
         mirror.incarnation = observation.incarnation;
         mirror.before = mirror.state.replace(state);
@@ -302,7 +302,7 @@ impl Ledger {
         }
         mirror.key = Some(state.key);
         mirror.known_committed = mirror.known_committed.max(state.high_watermark.unwrap_or_default());
-        if mirror.is_foreign && state.role == RoleKind::Leader && mirror.won.iter().all(|&(won, _)| won < state.epoch) {
+        if counts_win && mirror.won.iter().all(|&(won, _)| won < state.epoch) {
             let last = mirror.log.last().copied();
             mirror.won.retain(|&(_, earlier)| earlier == last);
             mirror.won.push((state.epoch, last));

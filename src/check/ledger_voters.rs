@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use crate::check::Evidence;
+use crate::check::allowances::Allowance;
 use crate::check::{BatchMark, DiskView, Ledger, MarkLog, Mirror, WrittenVoters};
 use crate::ids::{Epoch, Offset, ReplicaId, ReplicaKey};
 use crate::raft::voters::VoterSet;
@@ -71,10 +71,9 @@ impl Ledger {
         records.take_while(|record| record.voters.keys().eq(voters.keys())).last().map(|record| record.offset)
     }
 
-    /// The sets that may also commit this batch for a node. A core with its own files may count a change of voters, and the
-    /// entries before it, by the former voters: their majorities overlap with the new ones (Raft thesis 4.1).
+    /// The sets that may also commit this batch for a node.
     pub(crate) fn former_majorities(&self, node: usize, mark: &BatchMark) -> Option<&[VoterSet]> {
-        let voters = &self.node(node).filter(|_| !self.is_shown(Evidence::FILES))?.voters;
+        let voters = &self.node(node).filter(|_| self.allows(node, Allowance::CommitByFormerVoters))?.voters;
         let last = voters.records().last().filter(|last| mark.base <= last.offset)?;
         Some(voters.majorities(|record| record.offset < last.offset))
     }

@@ -4,6 +4,7 @@
 //! judge from outside: by a node's files and the part of them that survives a power loss ([`DiskView`]), by messages on the
 //! wire, and by the answers to clients. A replica's own cursors ([`View`](crate::raft::view::View)) are judged, and are never evidence.
 //! Some properties judge a decision when it is made, by the messages that have reached the node (`deliveries.rs`).
+//! The behaviours that are excused only in some cores stand in one table (`allowances.rs`).
 //!
 //! ```text
 //!                      ┌─ Ledger: the last look at every node, the committed batches, the votes

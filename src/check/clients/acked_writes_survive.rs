@@ -3,14 +3,15 @@
 //! When an append returns successfully at offset o, everything up to its last value is committed. Whenever a machine or a
 //! consumer reads committed records, every value is at its acknowledged offset, no value occurs twice, and no refused value
 //! occurs (an open append may occur once, or not at all). When a settled run ends, every acknowledged value was read, and a
-//! majority of the voters holds every committed batch durably.
+//! majority of the voters holds every committed batch durably (but see [`Allowance::FinalCopiesUncounted`]).
 //!
 //! Source: KIP-98 (idempotent producers, exactly once); TLA+ `Durability`, `AckedValueNotLost`.
 //! Values are unique in the run (`history::value`).
 
 use litemap::LiteMap;
 
-use crate::check::event::{ObservedEvent, Seen};
+use crate::check::allowances::Allowance;
+use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::Value;
 use crate::check::kinds::clients::Kind;
 use crate::check::{BuiltIn, Description, Detailed, End, Evidence, ExercisedBy, Interests, Ledger};
@@ -183,8 +184,7 @@ impl AckedWritesSurvive {
                 return Err(Kind::ValueUnread { value, offset, read_offset, leader_node: leader.key.id });
             }
         }
-        // Another kind of core may commit a change with its former voters alone.
-        if !ledger.is_shown(Evidence::FILES) && ledger.committed_voters().is_some() {
+        if ledger.allows(Observation::NO_NODE, Allowance::FinalCopiesUncounted) && ledger.committed_voters().is_some() {
             return Ok(());
         }
         let Some(voters) = ledger.committed_voters().or_else(|| end.up().find_map(|(node, _)| ledger.voters(node)))
@@ -265,8 +265,7 @@ mod tests {
     use super::*;
     use crate::check::BatchMark;
     use crate::check::Violation;
-    use crate::check::event::Observation;
-    use crate::check::fixture::{Stage, append, batch, settled};
+    use crate::check::fixture::{Stage, append, batch, mark, settled};
 
     /// Value 10 at offset 0, values 11 and 12 at 1 and 2, committed.
     fn committed() -> (Stage, Vec<RecordBatch>) {
@@ -381,5 +380,15 @@ mod tests {
         };
         finish(12).unwrap();
         assert!(finish(13).unwrap_err().message.contains("value c0-13 was acknowledged"));
+    }
+
+    #[test]
+    fn copies_are_counted_unless_a_change_of_voters_is_committed() {
+        let stage = || Stage::dynamic(AckedWritesSurvive::default());
+        Allowance::FinalCopiesUncounted.still_reports("committed_on_minority_in_the_end", stage, |stage, variant| {
+            stage.node(0).write(&[mark(3, 4, 2)]).high_watermark(variant.pick(5, 4));
+            stage.writes_voters(0, 4, &[0, 1])?;
+            stage.finish(settled())
+        });
     }
 }

@@ -14,6 +14,7 @@ use std::ops::Range;
 
 use bytes::Bytes;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
 use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests};
@@ -112,8 +113,7 @@ impl BuiltIn for ConsumersSeeCommitted {
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let judged = match seen.observation.what {
-            // A client does not know whether a gateway has made its batches.
-            ObservedEvent::Consumed { .. } if seen.ledger.nodes().iter().any(|node| node.is_foreign) => Ok(()),
+            ObservedEvent::Consumed { .. } if seen.allows(Allowance::RebuiltBatches) => Ok(()),
             ObservedEvent::Consumed { from, batches, high_watermark } => {
                 self.judge(seen, from, batches, high_watermark)
             }
@@ -204,5 +204,19 @@ mod tests {
             judged(&[(1, 11), (2, 99)]),
             Err(Kind::ConsumerGivenOtherValue { from_offset, offset, found, expected })
         );
+    }
+
+    #[test]
+    fn a_gateway_may_rebuild_batches_from_the_true_records() {
+        let stage = || Stage::of(ConsumersSeeCommitted::default(), 3);
+        Allowance::RebuiltBatches.still_reports("consumer_given_another_value", stage, |stage, variant| {
+            let (from, end, stored, value) = (Offset(0), Offset(1), &[batch(0, 2, &[10])], variant.pick(10u64, 99));
+            stage.node(0).write(&[BatchMark::of(&stored[0])]).sync().high_watermark(1);
+            stage.step(0)?;
+            let (records, batches) =
+                (&[(from, Bytes::copy_from_slice(&value.to_be_bytes()))], &[batch(0, 0, &[value])]);
+            stage.see(0, ObservedEvent::ToldRead { from, end, records, stored })?;
+            stage.see(Observation::NO_NODE, ObservedEvent::Consumed { from, batches, high_watermark: end })
+        });
     }
 }

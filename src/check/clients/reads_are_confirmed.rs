@@ -8,6 +8,7 @@
 //!
 //! Source: Raft thesis 6.4 (read index); rule R10 of [`crate::raft`].
 
+use crate::check::allowances::Allowance;
 use crate::check::deliveries::reached_by_majorities;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::clients::Kind;
@@ -51,7 +52,7 @@ impl BuiltIn for ReadsAreConfirmed {
         }
         let ObservedEvent::ReadAnswered { arrived_at } = what else { return Ok(()) };
         let mirror = seen.ledger.node(seen.observation.node);
-        if mirror.is_none_or(|mirror| mirror.is_foreign && !mirror.promises.confirmed_reads) {
+        if mirror.is_none_or(|mirror| seen.allows(Allowance::UnconfirmedReads) && !mirror.promises.confirmed_reads) {
             return Ok(());
         }
         self.reads += 1;
@@ -80,6 +81,7 @@ fn confirmed_until(seen: &Seen<'_>) -> Option<Instant> {
 mod tests {
     use super::*;
     use crate::check::Violation;
+    use crate::check::core_step::Promises;
     use crate::check::deliveries::{Content, Delivery};
     use crate::check::fixture::{Stage, key};
     use crate::ids::Epoch;
@@ -100,5 +102,16 @@ mod tests {
         let early = answers_after(1, |read| Instant(read.0 - 1)).unwrap_err().message;
         assert!(early.contains("no majority of the voters has confirmed the leader"), "{early}");
         assert!(answers_after(3, |read| Instant(read.0 + 1)).is_err(), "node 3 is an observer");
+    }
+
+    #[test]
+    fn another_core_confirms_its_reads_only_if_it_promises_that() {
+        let stage = || Stage::led(ReadsAreConfirmed::default());
+        Allowance::UnconfirmedReads.still_reports("read_not_confirmed", stage, |stage, variant| {
+            stage.has_promised(1, Promises { confirmed_reads: true, ..Promises::default() });
+            let node = variant.pick(0, 1);
+            stage.see(node, ObservedEvent::ReadArrived)?;
+            stage.see(node, ObservedEvent::ReadAnswered { arrived_at: stage.at })
+        });
     }
 }

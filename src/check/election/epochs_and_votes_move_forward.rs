@@ -10,6 +10,7 @@
 //! Source: Kafka's `MonotonicEpoch`. The plant it is made for: a BeginQuorumEpoch of
 //! the same epoch that erases the recorded vote.
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::ledger::Election;
@@ -109,7 +110,7 @@ impl BuiltIn for EpochsAndVotesMoveForward {
         memory_moves_forward(&before, &state).or_else(|kind| self.violated(seen, kind))?;
         let is_new = state.epoch > seen.ledger.epoch_max_before();
         let campaigns =
-            matches!(state.role, RoleKind::Candidate | RoleKind::Leader) || mirror.allowances.separate_vote_writes;
+            matches!(state.role, RoleKind::Candidate | RoleKind::Leader) || seen.allows(Allowance::SeparateVoteWrites);
         let begins_to_recover =
             state.withholds_vote && (before.epoch == Epoch::ZERO || seen.kinds.overlap(Interests::VOTERS));
         if is_new && !campaigns && before.role != RoleKind::Resigned && !begins_to_recover {
@@ -199,5 +200,14 @@ mod tests {
         stage.is(0, RoleKind::Unattached, 1).unwrap();
         let violation = stage.is(0, RoleKind::Prospective, 2).unwrap_err();
         assert_eq!(violation.message, "node 0 is the first node in epoch 2, and enters it as prospective");
+    }
+
+    #[test]
+    fn an_epoch_that_begins_before_its_campaign_does_not_fall() {
+        Allowance::SeparateVoteWrites.still_reports("epoch_fell", stage, |stage, variant| {
+            stage.is(0, RoleKind::Unattached, 1)?;
+            stage.is(0, RoleKind::Unattached, 2)?;
+            stage.is(0, RoleKind::Candidate, variant.pick(2, 1))
+        });
     }
 }

@@ -7,6 +7,7 @@
 //! Source: Raft §5.2; KIP-595 (candidate); KAFKA-10527 (never resume as leader).
 //! It catches quorums that are off by one, grants counted twice, and grants of another epoch.
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
@@ -43,8 +44,7 @@ impl BuiltIn for LeadersAreElected {
             self.led_before.resize(node + 1, None);
         }
         if let ObservedEvent::Started { recovered, .. } = seen.observation.what {
-            // A single voter of another core has elected itself before it first shows its view.
-            let on_disk = match seen.is_foreign() && view.voters.len() == 1 {
+            let on_disk = match seen.allows(Allowance::LoneElectionAtStart) && view.voters.len() == 1 {
                 true => recovered.quorum.as_ref().map(|found| (found.leader, found.epoch)),
                 false => Some((mirror.election.leader, mirror.election.epoch)),
             };
@@ -59,13 +59,14 @@ impl BuiltIn for LeadersAreElected {
         }
         self.elections += 1;
         let (own, epoch) = (view.key.id, view.epoch);
-        // Only Kafka's files name the leader. Another process that leads several voters from its start has asked none of them.
-        let leads_from_start =
-            !seen.ledger.is_shown(Evidence::FILES) && mirror.before.is_none() && !mirror.allowances.resumed_leadership;
+        // A process that leads several voters from its start has asked none of them.
+        let leads_from_start = !seen.allows(Allowance::LeadInFirstView)
+            && mirror.before.is_none()
+            && !seen.allows(Allowance::ResumedLeadership);
         if self.led_before[node] == Some(epoch) || leads_from_start && mirror.voters_before(epoch).len() > 1 {
             return self.violated(seen, Kind::LeadsAgain { epoch });
         }
-        let has_own_vote = !mirror.allowances.separate_vote_writes
+        let has_own_vote = !seen.allows(Allowance::SeparateVoteWrites)
             || (mirror.election.epoch, mirror.election.vote.map(|key| key.id)) == (epoch, Some(own));
         for voters in mirror.voters.majorities(|record| record.epoch < epoch) {
             let grants = voters
@@ -138,5 +139,37 @@ mod tests {
         stage.leads(0, 4).unwrap();
         stage.down(0).unwrap();
         stage.leads(0, 4).unwrap();
+    }
+
+    #[test]
+    fn a_lone_voter_that_leads_at_its_start_has_a_new_epoch() {
+        let stage = || Stage::of(LeadersAreElected::default(), 1);
+        Allowance::LoneElectionAtStart.still_reports("leads_again_after_restart", stage, |stage, variant| {
+            let recovered = stage.node(0).persist(variant.pick(3, 4), Some(0), None).recovered();
+            let node = stage.node(0).persist(4, Some(0), None);
+            (node.role, node.epoch) = (RoleKind::Leader, Epoch(4));
+            stage.start_with(0, &recovered)
+        });
+    }
+
+    #[test]
+    fn a_leader_in_its_first_view_is_judged_by_its_quorum_state() {
+        let stage = || Stage::of(LeadersAreElected::default(), 3);
+        Allowance::LeadInFirstView.still_reports("leads_again_after_restart", stage, |stage, variant| {
+            grant(stage, 1, 0, 4);
+            let node = stage.node(0).persist(4, variant.pick(None, Some(0)), Some(0));
+            (node.role, node.epoch) = (RoleKind::Leader, Epoch(4));
+            stage.start(0)
+        });
+    }
+
+    #[test]
+    fn a_core_resumes_only_an_epoch_that_it_has_won() {
+        let stage = || Stage::of(LeadersAreElected::default(), 3);
+        Allowance::ResumedLeadership.still_reports("leads_without_majority", stage, |stage, variant| {
+            grant(stage, 1, 0, 4);
+            (stage.node(0).role, stage.node(0).epoch) = (RoleKind::Leader, Epoch(variant.pick(4, 5)));
+            stage.start(0)
+        });
     }
 }

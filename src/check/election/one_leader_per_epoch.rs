@@ -10,6 +10,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
@@ -99,7 +100,11 @@ impl BuiltIn for OneLeaderPerEpoch {
         self.claim(seen, mirror.election.epoch, mirror.election.leader)?;
         let Some(state) = mirror.state else { return Ok(()) };
         let leads = state.role == RoleKind::Leader;
-        if leads && !mirror.is_foreign && mirror.voters().len() == 1 && mirror.election.epoch < state.epoch {
+        if leads
+            && seen.allows(Allowance::LoneLeadBeforeSync)
+            && mirror.voters().len() == 1
+            && mirror.election.epoch < state.epoch
+        {
             return Ok(());
         }
         let named = state.leader.filter(|_| seen.ledger.is_shown(Evidence::LEADER));
@@ -172,6 +177,19 @@ mod tests {
         stage.leads(0, 3).unwrap();
         stage.node(1).persist(3, Some(1), None);
         assert!(stage.step(1).is_err());
+    }
+
+    #[test]
+    fn the_lead_of_a_lone_voter_counts_when_its_epoch_is_durable() {
+        let stage = || Stage::of(OneLeaderPerEpoch::default(), 1);
+        Allowance::LoneLeadBeforeSync.still_reports("two_leaders", stage, |stage, variant| {
+            stage.node(0).persist(variant.pick(1, 2), None, None);
+            stage.leads(0, 2)?;
+            stage.down(0)?;
+            let added = stage.observer();
+            stage.node(added).persist(2, None, None);
+            stage.leads(added, 2)
+        });
     }
 
     #[test]

@@ -16,6 +16,7 @@
 //!
 //! Source: Kafka's `QuorumState.initialize`; KAFKA-10527.
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror};
@@ -28,7 +29,7 @@ pub struct RestartsKeepRoles {
     starts: u64,
 }
 
-fn role_is_kept(view: &View<'_>, mirror: &Mirror, recovered: &Recovered) -> Result<(), Kind> {
+fn role_is_kept(seen: &Seen<'_>, view: &View<'_>, mirror: &Mirror, recovered: &Recovered) -> Result<(), Kind> {
     let voters = mirror.voters();
     let file = recovered.quorum.as_ref();
     let (epoch, leader) = file.map_or((Epoch::ZERO, None), |file| (file.epoch, file.leader));
@@ -62,7 +63,8 @@ fn role_is_kept(view: &View<'_>, mirror: &Mirror, recovered: &Recovered) -> Resu
     let is_known = |leader: ReplicaId| voters.find(leader).is_some();
     // A snapshot may have told a removed voter that its removal is committed.
     let campaigns = voters.contains(view.key) || mirror.may_campaign() && role == RoleKind::Candidate;
-    let resumes = campaigns && (leader.is_none() || mirror.kraft_version() == 0 || mirror.is_foreign);
+    let resumes =
+        campaigns && (leader.is_none() || mirror.kraft_version() == 0 || seen.allows(Allowance::EitherRoleAfterDefeat));
     let owed = match (leader, vote) {
         _ if view.is_recovering => match leader.filter(|leader| *leader != own && is_known(*leader)) {
             Some(_) => RoleKind::Follower,
@@ -115,15 +117,15 @@ impl BuiltIn for RestartsKeepRoles {
         let voters = mirror.voters();
         if voters.len() == 1 && voters.contains(view.key) {
             let has_begun = matches!(view.role, RoleKind::Prospective | RoleKind::Candidate | RoleKind::Leader);
-            let is_free = !view.is_recovering && !view.is_unsure && !mirror.is_foreign;
+            let is_free = !view.is_recovering && !view.is_unsure && !seen.allows(Allowance::LoneVoterWaits);
             let kind = Kind::LoneVoterWaits { role: view.role };
             return if is_free && !has_begun { self.violated(seen, kind) } else { Ok(()) };
         }
         self.starts += 1;
-        if mirror.is_foreign && follows_winner(view, mirror, recovered) {
+        if seen.allows(Allowance::EitherRoleAfterDefeat) && follows_winner(view, mirror, recovered) {
             return Ok(());
         }
-        role_is_kept(view, mirror, recovered).or_else(|kind| self.violated(seen, kind))
+        role_is_kept(seen, view, mirror, recovered).or_else(|kind| self.violated(seen, kind))
     }
 
     fn exercised(&self) -> u64 {
@@ -202,5 +204,26 @@ mod tests {
         let mut stage = Stage::of(RestartsKeepRoles::default(), 3);
         stage.node(1).persist(4, None, Some(2)).epoch = Epoch(4);
         assert!(stage.start(1).unwrap_err().message.contains("a vote for node 2"));
+    }
+
+    #[test]
+    fn only_the_lone_voter_is_free_to_wait() {
+        let stage = || Stage::of(RestartsKeepRoles::default(), 1);
+        Allowance::LoneVoterWaits.still_reports("role_not_kept", stage, |stage, variant| {
+            let node = variant.pick(0, stage.observer());
+            stage.node(node).persist(4, Some(0), None).epoch = Epoch(4);
+            stage.start(node)
+        });
+    }
+
+    #[test]
+    fn a_beaten_candidate_may_start_as_a_follower_and_keeps_its_vote() {
+        let stage = || Stage::of(RestartsKeepRoles::default(), 3);
+        Allowance::EitherRoleAfterDefeat.still_reports("role_not_kept", stage, |stage, variant| {
+            let node = stage.node(1).persist(4, Some(2), Some(1));
+            (node.role, node.epoch, node.leader) = (RoleKind::Follower, Epoch(4), Some(ReplicaId(2)));
+            node.vote = variant.pick(Some(node.key), None);
+            stage.start(1)
+        });
     }
 }

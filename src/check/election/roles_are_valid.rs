@@ -8,6 +8,7 @@
 //! Source: TLA+ `ValidRolesAndStates`, `StatesMatchRoles`; KAFKA-17067 (observers that campaign);
 //! rule R11 of [`crate::raft`].
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror};
@@ -19,12 +20,14 @@ pub struct RolesAreValid {
     looked: u64,
 }
 
-fn role_is_valid(view: &View<'_>, mirror: Option<&Mirror>) -> Result<(), Kind> {
+fn role_is_valid(seen: &Seen<'_>, view: &View<'_>) -> Result<(), Kind> {
+    let mirror = seen.ledger.node(seen.observation.node);
     let campaigns = matches!(view.role, RoleKind::Prospective | RoleKind::Candidate | RoleKind::Leader);
     let (role, epoch) = (view.role, view.epoch);
     // A leader that removes itself resigns after the commit, which `voter_changes_finish` judges.
     let has_led = |mirror: &Mirror| {
-        role == RoleKind::Leader && mirror.before.map_or(mirror.allowances.resumed_leadership, |it| it.role == role)
+        role == RoleKind::Leader
+            && mirror.before.map_or(seen.allows(Allowance::ResumedLeadership), |it| it.role == role)
     };
     if campaigns && !mirror.is_some_and(|mirror| mirror.may_campaign() || has_led(mirror)) {
         return Err(Kind::CampaignsAsObserver { epoch, role });
@@ -36,7 +39,7 @@ fn role_is_valid(view: &View<'_>, mirror: Option<&Mirror>) -> Result<(), Kind> {
         return Err(Kind::LeaderNamesOther { epoch, leader_node: view.leader });
     }
     let vote_node = view.vote.map(|key| key.id);
-    let votes_later = vote_node.is_none() && mirror.is_some_and(|mirror| mirror.allowances.separate_vote_writes);
+    let votes_later = vote_node.is_none() && seen.allows(Allowance::SeparateVoteWrites);
     if view.role == RoleKind::Candidate && vote_node != Some(view.key.id) && !votes_later {
         return Err(Kind::CandidateVotedForOther { epoch, vote_node });
     }
@@ -61,9 +64,7 @@ impl BuiltIn for RolesAreValid {
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let judged = match seen.observation.what {
-            ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. } => {
-                role_is_valid(view, seen.ledger.node(seen.observation.node))
-            }
+            ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. } => role_is_valid(seen, view),
             ObservedEvent::Answered { response, .. } if response.body == (ResponseBody::Vote { granted: true }) => {
                 match seen.state() {
                     Some(state) if state.withholds_vote => Err(Kind::VotesUnsure {}),
@@ -111,5 +112,14 @@ mod tests {
         stage.is(1, RoleKind::Candidate, 1).unwrap();
         stage.node(1).vote = Some(key(2));
         assert!(stage.is(1, RoleKind::Candidate, 2).is_err());
+    }
+
+    #[test]
+    fn a_candidate_may_vote_later_but_not_for_another() {
+        let stage = || Stage::of(RolesAreValid::default(), 3);
+        Allowance::SeparateVoteWrites.still_reports("candidate_voted_for_another", stage, |stage, variant| {
+            stage.node(1).vote = variant.pick(None, Some(key(2)));
+            stage.is(1, RoleKind::Candidate, 1)
+        });
     }
 }

@@ -9,6 +9,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, Interests};
@@ -61,7 +62,7 @@ impl BuiltIn for VoteUniqueness {
                 Ok(())
             }
             // Such a request is no vote. `leaders_are_elected` looks for the winner's own vote on its disk.
-            ObservedEvent::Asked { .. } if seen.allowances().separate_vote_writes => Ok(()),
+            ObservedEvent::Asked { .. } if seen.allows(Allowance::SeparateVoteWrites) => Ok(()),
             ObservedEvent::Asked { request: Request::Vote(vote) } if !vote.pre_vote => match vote.candidate {
                 Some(candidate) => self.cast(seen, vote, candidate.id),
                 None => Ok(()),
@@ -124,5 +125,15 @@ mod tests {
         let mut stage = Stage::of(VoteUniqueness::default(), 3);
         stage.ask(0, &vote(0, 4, (0, 0))).unwrap();
         assert!(stage.answer(0, &vote(2, 4, (0, 0)), &answer(4, None, GRANTED)).is_err());
+    }
+
+    #[test]
+    fn a_core_whose_request_is_no_vote_still_has_one_vote() {
+        let stage = || Stage::of(VoteUniqueness::default(), 3);
+        Allowance::SeparateVoteWrites.still_reports("two_votes", stage, |stage, variant| {
+            stage.ask(0, &vote(0, 4, (0, 0)))?;
+            stage.answer(0, &vote(1, 4, (0, 0)), &answer(4, None, GRANTED))?;
+            stage.answer(0, &vote(2, 4, (0, 0)), &answer(4, None, variant.pick(REFUSED, GRANTED)))
+        });
     }
 }

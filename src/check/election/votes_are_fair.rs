@@ -20,6 +20,7 @@
 
 use litemap::LiteMap;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, State};
@@ -65,7 +66,9 @@ impl BuiltIn for VotesAreFair {
         match seen.observation.what {
             ObservedEvent::Started { .. } => self.resigned.retain(|&of, _| of != node),
             ObservedEvent::Answered { response, .. } if response.error != ErrorCode::None => {}
-            ObservedEvent::Answered { request: Request::EndQuorumEpoch(end), .. } if !seen.is_foreign() => {
+            ObservedEvent::Answered { request: Request::EndQuorumEpoch(end), .. }
+                if !seen.allows(Allowance::RefusalAfterResignation) =>
+            {
                 self.resigned.insert(node, end.epoch);
             }
             ObservedEvent::Answered { request: Request::Vote(asked), response } => {
@@ -116,8 +119,9 @@ impl VotesAreFair {
 /// Whether the voter can still vote for this candidate. Its answer may have waited for its disk, and left in a later state.
 fn is_free_for(seen: &Seen<'_>, voter: &State, asked: &VoteRequest) -> bool {
     let is_waiting = matches!(voter.role, RoleKind::Unattached | RoleKind::Prospective);
-    // The view of another core names no directories.
-    let candidate = asked.candidate.map(|key| if seen.is_foreign() { ReplicaKey::of(key.id) } else { key });
+    let candidate = asked
+        .candidate
+        .map(|key| if seen.allows(Allowance::RefusalByDirectory) { key } else { ReplicaKey::of(key.id) });
     voter.epoch == asked.epoch && is_waiting && voter.vote.is_none_or(|vote| Some(vote) == candidate)
 }
 
@@ -125,7 +129,7 @@ fn is_free_for(seen: &Seen<'_>, voter: &State, asked: &VoteRequest) -> bool {
 mod tests {
     use super::*;
     use crate::check::Violation;
-    use crate::check::fixture::{Stage, answer, end, mark, vote};
+    use crate::check::fixture::{Stage, answer, end, key, keyed, mark, vote};
 
     /// Node 1 is unattached in epoch 4, and its log ends at 3 in epoch 2.
     fn stage() -> Stage {
@@ -190,5 +194,23 @@ mod tests {
         refuse(&mut stage, &pre_vote((3, 2)), Some(0)).unwrap();
         stage.answer(1, &end(4, &[2, 1]), &answer(4, Some(0), ResponseBody::EndQuorumEpoch)).unwrap();
         assert!(refuse(&mut stage, &pre_vote((3, 2)), Some(0)).unwrap_err().message.contains("its pre-vote"));
+    }
+
+    #[test]
+    fn another_core_may_refuse_while_it_follows_a_leader_that_has_resigned() {
+        Allowance::RefusalAfterResignation.still_reports("vote_refused_without_reason", stage, |stage, variant| {
+            stage.answer(1, &end(4, &[2, 1]), &answer(4, Some(0), ResponseBody::EndQuorumEpoch))?;
+            refuse(stage, &pre_vote((3, 2)), variant.pick(Some(0), None))
+        });
+    }
+
+    #[test]
+    fn a_vote_is_owed_again_only_to_the_same_directory() {
+        Allowance::RefusalByDirectory.still_reports("vote_refused_without_reason", stage, |stage, variant| {
+            stage.node(1).vote = Some(variant.pick(key(2), keyed(2)));
+            stage.step(1)?;
+            let Request::Vote(asked) = vote(2, 4, (3, 2)) else { unreachable!("a vote") };
+            refuse(stage, &Request::Vote(VoteRequest { candidate: Some(keyed(2)), ..asked }), None)
+        });
     }
 }

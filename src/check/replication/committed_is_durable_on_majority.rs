@@ -71,8 +71,9 @@ fn holds(seen: &Seen<'_>, voter: ReplicaKey, mark: &BatchMark) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::allowances::Allowance;
     use crate::check::event::ObservedEvent;
-    use crate::check::fixture::{Stage, mark};
+    use crate::check::fixture::{Stage, keyed, mark};
     use crate::ids::Offset;
     use crate::raft::note::Note;
 
@@ -218,5 +219,19 @@ mod tests {
         stage.start(1).unwrap();
         stage.node(0).high_watermark(4);
         assert!(stage.step(0).is_err());
+    }
+
+    #[test]
+    fn the_former_voters_commit_a_change_and_nothing_after_it() {
+        let stage = || Stage::of(CommittedIsDurableOnMajority::default(), 3);
+        Allowance::CommitByFormerVoters.still_reports("committed_on_minority", stage, |stage, variant| {
+            for node in [0, 2] {
+                stage.node(node).key = keyed(node as u32);
+                stage.writes_voters(node, 0, &[0, 1])?;
+                stage.node(node).write(&[mark(1, 2, 2)]).sync();
+            }
+            stage.node(0).high_watermark(variant.pick(1, 2));
+            stage.step(0)
+        });
     }
 }

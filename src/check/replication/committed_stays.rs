@@ -5,11 +5,12 @@
 //! removes a batch of C from its files, and a node that went down loses none that was durable (unless a durable fault took
 //! it); a node that becomes leader holds all of C that older epochs committed, and a leader what one of them commits late.
 //! A node may remove a copy that was not needed for the commit, if it is still in an earlier epoch than the leader that
-//! committed the batch, and does not know the batch as committed.
+//! committed the batch, and does not know the batch as committed. See also [`Allowance::CutBelowConflict`].
 //!
 //! Source: Raft, State Machine Safety and Leader Completeness; TLA+ `LeaderHasAllAckedValues`,
 //! `NoLogDivergence`; Kafka's `ConsistentCommittedData`, which looks only at running nodes, only at the end.
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::facts::Checksum;
 use crate::check::kinds::replication::Kind;
@@ -74,10 +75,8 @@ impl CommittedStays {
         // it may never lose a record that it knew as committed. It may have moved on since it decided to truncate, but the disk
         // works in order: the epoch of that decision is the newest one in its files.
         let (epoch, known) = (mirror.election.epoch, mirror.state.and_then(|state| state.high_watermark));
-        // If the tail conflicts with a committed entry, a majority without this node has that entry and all before it. openraft
-        // then cuts back to its own high watermark before it installs a snapshot.
         let conflicts = |mark: &BatchMark| seen.ledger.committed_at(mark.base).is_some_and(|owed| owed != mark);
-        let is_needed = seen.ledger.is_shown(Evidence::FILES) || !removed.iter().any(conflicts);
+        let is_needed = !seen.allows(Allowance::CutBelowConflict) || !removed.iter().any(conflicts);
         let is_committed = |mark: &&BatchMark| {
             seen.ledger.committed().find(mark.base).is_some_and(|index| {
                 let is_binding = is_needed && seen.ledger.committed_in(index) <= epoch
@@ -291,5 +290,15 @@ mod tests {
         stage.leads(2, 2).unwrap();
         stage.node(0).write(&[mark(0, 1, 1)]).sync().high_watermark(1);
         assert!(stage.step(0).unwrap_err().message.contains("node 2 leads epoch 2 without offset 0"));
+    }
+
+    #[test]
+    fn committed_entries_are_cut_only_with_a_conflicting_tail() {
+        Allowance::CutBelowConflict.still_reports("committed_removed", committed, |stage, variant| {
+            stage.node(2).write(&[mark(1, 4, variant.pick(2, 1))]).sync();
+            stage.step(2)?;
+            stage.node(2).truncate(0);
+            stage.step(2)
+        });
     }
 }

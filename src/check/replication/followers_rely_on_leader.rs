@@ -4,9 +4,11 @@
 //!   if a message of that leader reaches so far and continues the follower's log. Otherwise the entries may be those of an earlier
 //!   leader, although they are often right by chance. A core that promises `proved_commits` commits no further either.
 //! - A follower that fetches raises its high watermark only to one that came with a confirmation of its log, or to the end of a snapshot.
+//!   See also [`Allowance::DamagedFetchResponse`].
 //!
 //! Source: Raft figure 2 (AppendEntries) and 5.3 (Log Matching); rule R3 of [`crate::raft`].
 
+use crate::check::allowances::Allowance;
 use crate::check::deliveries::{Content, Delivery, Entries};
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
@@ -53,6 +55,7 @@ impl BuiltIn for FollowersRelyOnLeader {
 
     fn interests(&self) -> Interests {
         Interests::DELIVERED
+            | Interests::ANSWERED_UNREADABLY
             | Interests::LABELLED
             | Interests::HIGH_WATERMARK
             | Interests::SNAPSHOT_NOTED
@@ -65,6 +68,11 @@ impl BuiltIn for FollowersRelyOnLeader {
         let found = match seen.observation.what {
             ObservedEvent::Delivered(&Delivery { content: Content::Commit(end), .. }) => {
                 *committed = end.max(*committed);
+                None
+            }
+            ObservedEvent::AnsweredUnreadably { follower } if seen.allows(Allowance::DamagedFetchResponse) => {
+                let committed = of_node(&mut self.commits, follower);
+                *committed = seen.ledger.committed_end().max(*committed);
                 None
             }
             ObservedEvent::SnapshotNoted(&SnapshotNote::Restored { id, .. })
@@ -108,7 +116,7 @@ impl FollowersRelyOnLeader {
         let follows = state.role == RoleKind::Follower && mirror.before.is_some_and(|it| it.role != RoleKind::Leader);
         let found = if !follows {
             None
-        } else if seen.ledger.is_shown(Evidence::WIRE) {
+        } else if !seen.allows(Allowance::UntoldHighWatermark) {
             self.judged += 1;
             (to > told_offset).then_some(Kind::HighWatermarkUntold { high_watermark_offset: to, told_offset })
         } else if mirror.promises.proved_commits {
@@ -201,18 +209,15 @@ mod tests {
 
     #[test]
     fn a_follower_that_is_sent_entries_commits_only_those_that_are_proved() {
-        let commits_after = |content| {
-            let mut stage = Stage::of(FollowersRelyOnLeader::default(), 3);
-            stage.shows_only(Evidence::MESSAGES);
+        let stage = || Stage::of(FollowersRelyOnLeader::default(), 3);
+        Allowance::UntoldHighWatermark.still_reports("committed_without_proof", stage, |stage, variant| {
             stage.has_promised(1, Promises { proved_commits: true, ..Promises::default() });
             stage.node(1).write(&[mark(0, 1, 1), mark(1, 2, 1), mark(2, 3, 1)]).sync();
             stage.follows(1, 0, 2)?;
-            stage.deliver(1, 0, 2, content)?;
+            stage.deliver(1, 0, 2, entries(1, variant.pick(3, 2), 1))?;
             stage.node(1).high_watermark(3);
             stage.step(1)
-        };
-        commits_after(entries(1, 3, 1)).unwrap();
-        assert!(commits_after(entries(1, 2, 1)).unwrap_err().message.starts_with("node 1 commits offset 2, a record"));
+        });
     }
 
     #[test]
@@ -226,5 +231,22 @@ mod tests {
         };
         commits_after(Content::Commit(Offset(5))).unwrap();
         assert!(commits_after(Content::Commit(Offset(2))).is_err());
+    }
+
+    #[test]
+    fn a_damaged_response_may_tell_only_what_is_committed() {
+        let stage = || Stage::led(FollowersRelyOnLeader::default());
+        Allowance::DamagedFetchResponse.still_reports(
+            "high_watermark_without_confirmation",
+            stage,
+            |stage, variant| {
+                let records = [mark(3, 4, 2), mark(4, 5, 2)];
+                stage.node(0).write(&records).sync().high_watermark(4);
+                stage.step(0)?;
+                stage.see(0, ObservedEvent::AnsweredUnreadably { follower: 1 })?;
+                stage.node(1).write(&records).sync().high_watermark(variant.pick(4, 5));
+                stage.step(1)
+            },
+        );
     }
 }

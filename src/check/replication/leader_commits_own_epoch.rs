@@ -8,6 +8,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
 use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Mirror};
@@ -45,7 +46,7 @@ impl BuiltIn for LeaderCommitsOwnEpoch {
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         let node = seen.observation.node;
         if let ObservedEvent::Labelled { epoch, acknowledged } = seen.observation.what {
-            let acknowledged = acknowledged.filter(|_| seen.allowances().task_stalls);
+            let acknowledged = acknowledged.filter(|_| seen.allows(Allowance::TaskStalls));
             for (node, end) in acknowledged.into_iter().flat_map(|(leader, end)| [(leader, end), (node, end)]) {
                 let known = self.acknowledged.entry((epoch, node)).or_default();
                 *known = end.max(*known);
@@ -61,7 +62,7 @@ impl BuiltIn for LeaderCommitsOwnEpoch {
         let committed = seen.ledger.committed();
         let Some(mark) = committed.find_end(to).map(|index| committed[index]) else { return Ok(()) };
         self.moves += 1;
-        let is_recovered = mirror.allowances.resumed_leadership && !seen.kinds.overlap(Interests::COMMITTED);
+        let is_recovered = seen.allows(Allowance::ResumedLeadership) && !seen.kinds.overlap(Interests::COMMITTED);
         if mark.epoch == state.epoch || is_recovered || self.was_committed_in_its_epoch(mirror, &mark) {
             return Ok(());
         }
@@ -109,5 +110,26 @@ mod tests {
         stage.follows(0, 1, 3).unwrap();
         stage.node(0).write(&[mark(0, 1, 1)]).high_watermark(1);
         stage.step(0).unwrap();
+    }
+
+    #[test]
+    fn a_stalled_task_shows_only_a_commit_that_the_older_epoch_has_made() {
+        let stage = || Stage::of(LeaderCommitsOwnEpoch::default(), 3);
+        Allowance::TaskStalls.still_reports("commits_older_epoch", stage, |stage, variant| {
+            let epoch = Epoch(variant.pick(1, 3));
+            stage.see(1, ObservedEvent::Labelled { epoch, acknowledged: Some((0, Offset(1))) })?;
+            stage.node(0).write(&[mark(0, 1, 1)]).sync().high_watermark(1);
+            stage.leads(0, 3)
+        });
+    }
+
+    #[test]
+    fn a_resumed_leader_recovers_only_a_commit_that_was_made() {
+        let stage = || Stage::led(LeaderCommitsOwnEpoch::default());
+        Allowance::ResumedLeadership.still_reports("commits_older_epoch", stage, |stage, variant| {
+            stage.down(0)?;
+            stage.node(0).write(&[mark(3, 4, 2)]).sync().high_watermark(variant.pick(3, 4));
+            stage.leads(0, 3)
+        });
     }
 }

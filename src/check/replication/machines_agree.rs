@@ -29,9 +29,16 @@ pub struct MachinesAgree {
     /// By node, if it has another core: the incarnation to which its offset in `next` belongs.
     incarnations: Vec<u32>,
     digests: Digests,
-    /// Those of other cores than ours, whose machines count a digest of their own.
-    foreign_digests: Digests,
+    /// Those that came without batches. Such machines count a digest of their own.
+    end_digests: Digests,
     compared: u64,
+}
+
+/// What a machine reports with its digest.
+#[derive(Clone, Copy, Debug)]
+enum Reported {
+    Batches,
+    End,
 }
 
 /// The first node that reached each offset, and its digest there: by the upper part of the offset, then by the lower.
@@ -94,11 +101,14 @@ impl MachinesAgree {
         Ok(())
     }
 
-    fn agree(&mut self, node: usize, end: Offset, machine: u64, is_foreign: bool) -> Result<(), Kind> {
+    fn agree(&mut self, node: usize, end: Offset, machine: u64, reported: Reported) -> Result<(), Kind> {
         if self.next[node] != end {
             return Err(Kind::MachineMisplaced { offset: end, given_offset: self.next[node] });
         }
-        let digests = if is_foreign { &mut self.foreign_digests } else { &mut self.digests };
+        let digests = match reported {
+            Reported::Batches => &mut self.digests,
+            Reported::End => &mut self.end_digests,
+        };
         let (digest, by) = digests.first(end, machine, node);
         self.compared += u64::from(by != node);
         let agreed_offset = std::mem::replace(&mut self.agreed[node], end);
@@ -150,10 +160,10 @@ impl BuiltIn for MachinesAgree {
                 return Ok(());
             }
             ObservedEvent::Applied { batches, end, machine } => {
-                self.feed(seen, batches).and_then(|()| self.agree(node, end, machine, false))
+                self.feed(seen, batches).and_then(|()| self.agree(node, end, machine, Reported::Batches))
             }
             ObservedEvent::AppliedUpTo { end, machine } => {
-                self.move_to(seen, end).and_then(|()| self.agree(node, end, machine, true))
+                self.move_to(seen, end).and_then(|()| self.agree(node, end, machine, Reported::End))
             }
             _ => return Ok(()),
         };

@@ -10,6 +10,7 @@
 
 use litemap::LiteMap;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::Seen;
 use crate::check::facts::Checksum;
 use crate::check::kinds::replication::Kind;
@@ -45,7 +46,7 @@ impl OffsetAndEpochIdentifyContent {
         let incarnation = seen.observation.incarnation;
         let is_lost = |known: &Written| known.by == by && known.replaceable_after.is_some_and(|it| it < incarnation);
         let Some(known) = self.known(seen.ledger, key).filter(|known| !is_lost(known)) else {
-            let replaceable_after = seen.allowances().resumed_leadership.then_some(incarnation);
+            let replaceable_after = seen.allows(Allowance::ResumedLeadership).then_some(incarnation);
             self.written.insert(key, Written { mark, before, by, replaceable_after });
             return Ok(());
         };
@@ -192,5 +193,20 @@ mod tests {
         stage.step(0).unwrap();
         stage.node(0).write(&[BatchMark { crc: 9, ..mark(0, 1, 4) }]);
         assert!(stage.step(0).is_err());
+    }
+
+    #[test]
+    fn a_resumed_leader_replaces_only_a_batch_that_no_other_node_had() {
+        let stage = || Stage::of(OffsetAndEpochIdentifyContent::default(), 3);
+        Allowance::ResumedLeadership.still_reports("content_differs", stage, |stage, variant| {
+            for node in 0..variant.pick(1, 2) {
+                stage.node(node).write(&[mark(0, 1, 1)]);
+                stage.step(node)?;
+            }
+            stage.node(0).truncate(0);
+            stage.down(0)?;
+            stage.node(0).write(&[mark(0, 2, 1)]);
+            stage.step(0)
+        });
     }
 }

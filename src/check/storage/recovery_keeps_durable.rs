@@ -27,6 +27,7 @@ mod verification;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::storage::Kind;
 use crate::check::{BatchMark, BuiltIn, Damage, Description, Detailed, DiskView, Evidence, Interests, Ledger};
@@ -78,7 +79,7 @@ impl RecoveryKeepsDurable {
         election_is_kept(disk, recovered)
     }
 
-    fn judge_foreign(&self, seen: &Seen<'_>, disk: &DiskView<'_>, recovered: &Recovered) -> Result<(), Kind> {
+    fn judge_by_files(&self, seen: &Seen<'_>, disk: &DiskView<'_>, recovered: &Recovered) -> Result<(), Kind> {
         let (end_offset, durable_offset) = (recovered.end, disk.durable_end());
         if end_offset < durable_offset {
             return Err(Kind::DurableCut { end_offset, durable_offset, cuts: Vec::new() });
@@ -96,7 +97,7 @@ impl RecoveryKeepsDurable {
         };
         match mirror.and_then(|mirror| mirror.added().find(|mark| !is_known(mark))) {
             Some(mark) => Err(Kind::RecordsInvented { offset: mark.base, epoch: mark.epoch }),
-            None if !seen.ledger.is_shown(Evidence::FILES) => election_is_kept(disk, recovered),
+            None if seen.allows(Allowance::NoEpochCheckpoint) => election_is_kept(disk, recovered),
             None => epochs_fit_batches(disk, recovered, self.with_snapshot.contains(&seen.observation.node)),
         }
     }
@@ -258,11 +259,11 @@ impl BuiltIn for RecoveryKeepsDurable {
         }
         let Observation { node, disks, what, .. } = *seen.observation;
         let judged = match (what, disks.of(node)) {
-            (ObservedEvent::Started { recovered, .. }, Some(disk)) if seen.is_foreign() => {
+            (ObservedEvent::Started { recovered, .. }, Some(disk)) if seen.allows(Allowance::UnreportedRecovery) => {
                 self.recoveries += 1;
-                self.judge_foreign(seen, &disk, recovered)
+                self.judge_by_files(seen, &disk, recovered)
             }
-            _ if seen.is_foreign() => Ok(()),
+            _ if seen.allows(Allowance::UnreportedRecovery) => Ok(()),
             (ObservedEvent::Started { recovered, .. } | ObservedEvent::Audited { recovered }, Some(disk)) => {
                 self.recoveries += 1;
                 let judged = self.judge(seen.ledger, &disk, recovered);
@@ -390,5 +391,26 @@ mod tests {
         let mut recovered = stage.node(0).recovered();
         recovered.quorum.as_mut().expect("a quorum-state was persisted").epoch = Epoch(0);
         assert!(stage.start_with(0, &recovered).is_err());
+    }
+
+    #[test]
+    fn a_core_need_not_report_what_is_flushed_but_keeps_it() {
+        Allowance::UnreportedRecovery.still_reports("durable_records_cut", stage, |stage, variant| {
+            stage.see(0, ObservedEvent::Closed)?;
+            stage.down(0)?;
+            let (end, flushed) = (Offset(variant.pick(6, 3)), Offset::ZERO);
+            let mut recovered = Recovered { end, flushed, ..stage.node(0).recovered() };
+            recovered.epochs.begin(Epoch(1), Offset::ZERO);
+            stage.start_with(0, &recovered)
+        });
+    }
+
+    #[test]
+    fn a_core_without_a_list_of_epochs_keeps_its_own_epoch() {
+        Allowance::NoEpochCheckpoint.still_reports("quorum_state_older", stage, |stage, variant| {
+            let recovered = stage.node(0).recovered();
+            stage.node(0).persist(variant.pick(1, 2), Some(0), None);
+            stage.start_with(0, &recovered)
+        });
     }
 }

@@ -15,11 +15,12 @@
 //! epoch by now, the log end in its Fetch or Vote request is not judged: it ignores the answer. Nor is that of a Vote request if the
 //! sender follows another leader of that epoch.
 //!
-//! Another core may name an epoch as its last one that it has won and written no record of (`Mirror::empty_epochs_at`).
+//! Another core may name an epoch as its last one that it has won and written no record of ([`Allowance::EmptyEpoch`]).
 //!
 //! Source: rules R2, R5 and R12 of [`crate::raft`]. Where Kafka is synchronous, this is what an
 //! asynchronous core breaks first.
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::storage::Kind;
 use crate::check::{BuiltIn, Description, Detailed, DiskView, Evidence, Interests, Mirror};
@@ -57,10 +58,11 @@ struct Fetched {
 }
 
 impl Fetched {
-    fn note(&mut self, claim: Claim, is_foreign: bool) {
+    fn note(&mut self, seen: &Seen<'_>, claim: Claim) {
+        let is_replaced = claim.2 != self.last.2 && seen.allows(Allowance::FetchDuringCut);
         if claim.0 != self.last.0 {
             self.cut.clear();
-        } else if (claim.1 < self.last.1 || is_foreign && claim.2 != self.last.2) && !self.cut.contains(&self.last) {
+        } else if (claim.1 < self.last.1 || is_replaced) && !self.cut.contains(&self.last) {
             self.cut.push(self.last);
         }
         self.last = claim;
@@ -71,7 +73,6 @@ impl SaidOnlyDurable {
     fn on_asked(&mut self, disk: &DiskView<'_>, seen: &Seen<'_>, request: &Request) -> Result<(), Kind> {
         let node = seen.observation.node;
         let mirror = seen.ledger.node(node);
-        let own = ReplicaId(node as u32);
         match request {
             Request::Fetch(fetch) => {
                 epoch_is_durable(disk, fetch.epoch, None)?;
@@ -83,17 +84,16 @@ impl SaidOnlyDurable {
                 }
                 let claim = (fetch.epoch, fetch.offset, fetch.last_epoch);
                 let fetched = &mut self.fetched[node];
-                // Kafka's network client sends while its core is still cutting the log, before any Fetch with the new end.
-                let is_repeated = seen.is_foreign() && fetched.last == claim;
+                let is_repeated = seen.allows(Allowance::FetchDuringCut) && fetched.last == claim;
                 // A Fetch without an offset, such as that of a broker, claims nothing.
                 if fetch.offset.is_some() && !is_repeated && !fetched.cut.contains(&claim) {
                     fetch_is_durable(disk, mirror, fetch)?;
-                    fetched.note(claim, seen.is_foreign());
+                    fetched.note(seen, claim);
                 }
                 Ok(())
             }
             Request::Vote(vote) if vote.pre_vote => epoch_is_durable(disk, vote.epoch, None),
-            Request::Vote(vote) => candidacy_is_durable(disk, mirror, own, vote),
+            Request::Vote(vote) => candidacy_is_durable(disk, seen, vote),
             Request::BeginQuorumEpoch(begin) => epoch_is_durable(disk, begin.epoch, begin.leader),
             Request::EndQuorumEpoch(end) => epoch_is_durable(disk, end.epoch, end.leader),
         }
@@ -123,7 +123,7 @@ impl SaidOnlyDurable {
             });
         }
         // The log at the time of a vote is kept only until the next vote.
-        if seen.allowances().task_stalls && seen.state().is_some_and(|state| state.epoch > vote.epoch) {
+        if seen.allows(Allowance::TaskStalls) && seen.state().is_some_and(|state| state.epoch > vote.epoch) {
             return Ok(());
         }
         let node = seen.observation.node;
@@ -214,14 +214,10 @@ fn acknowledgement_is_true(
     }
 }
 
-fn candidacy_is_durable(
-    disk: &DiskView<'_>,
-    mirror: Option<&Mirror>,
-    own: ReplicaId,
-    vote: &VoteRequest,
-) -> Result<(), Kind> {
+fn candidacy_is_durable(disk: &DiskView<'_>, seen: &Seen<'_>, vote: &VoteRequest) -> Result<(), Kind> {
+    let (mirror, own) = (seen.ledger.node(seen.observation.node), ReplicaId(seen.observation.node as u32));
     epoch_is_durable(disk, vote.epoch, None)?;
-    if let Some(mirror) = mirror.filter(|mirror| mirror.allowances.separate_vote_writes) {
+    if let Some(mirror) = mirror.filter(|_| seen.allows(Allowance::SeparateVoteWrites)) {
         let campaigns = mirror.state.is_some_and(|state| state.role == RoleKind::Candidate);
         if !campaigns || mirror.election.vote.is_none() {
             return Ok(());
@@ -233,7 +229,7 @@ fn candidacy_is_durable(
     }
     let follows = |leader| leader != own;
     let has_left = disk.quorum.is_some_and(|quorum| quorum.epoch > vote.epoch || quorum.leader.is_some_and(follows));
-    let with_tasks = mirror.filter(|mirror| mirror.allowances.task_stalls).and_then(|mirror| mirror.state);
+    let with_tasks = seen.state().filter(|_| seen.allows(Allowance::TaskStalls));
     let has_left = has_left || with_tasks.is_some_and(|it| it.epoch > vote.epoch || it.leader.is_some_and(follows));
     let Some(offset) = vote.last_offset.filter(|_| !has_left) else { return Ok(()) };
     log_is_durable(disk, mirror, offset, vote.last_epoch).map_err(|undurable| match undurable {
@@ -298,8 +294,7 @@ impl BuiltIn for SaidOnlyDurable {
             ObservedEvent::Stepped { view } => {
                 if let Some(candidate) = view.vote {
                     let vote = self.vote(&disk, node, (view.epoch, candidate.id));
-                    // R17: until its install is complete, a node votes by its old log, which is all that it has acknowledged.
-                    if seen.ledger.is_installing(node) && !seen.is_foreign() {
+                    if seen.ledger.is_installing(node) && seen.allows(Allowance::VoteByLogBeforeInstall) {
                         self.votes[node] = Some(Vote { log: vote.log.min((view.last_epoch, view.log_end)), ..vote });
                     }
                 }
@@ -326,7 +321,9 @@ mod tests {
 
     use super::*;
     use crate::check::fixture::{Stage, answer, begin, key, mark, vote};
+    use crate::log::SnapshotId;
     use crate::raft::message::SaidHighWatermark;
+    use crate::raft::note::SnapshotNote;
 
     fn stage() -> Stage {
         Stage::of(SaidOnlyDurable::default(), 3)
@@ -383,13 +380,12 @@ mod tests {
 
     #[test]
     fn a_fetch_of_another_core_may_leave_while_the_log_is_cut() {
-        let mut stage = stage();
-        stage.has_other_core(1);
-        stage.node(1).persist(2, Some(0), None).write(&[mark(0, 3, 1), mark(3, 4, 1)]).sync();
-        stage.ask(1, &fetch(2, 4, 1)).unwrap();
-        stage.node(1).truncate(1);
-        stage.ask(1, &fetch(2, 4, 1)).expect("a request to another node that was made before the cut");
-        assert!(stage.ask(1, &fetch(2, 5, 1)).is_err(), "a claim that was never true");
+        Allowance::FetchDuringCut.still_reports("fetch_not_durable", stage, |stage, variant| {
+            stage.node(1).persist(2, Some(0), None).write(&[mark(0, 3, 1), mark(3, 4, 1)]).sync();
+            stage.ask(1, &fetch(2, 4, 1))?;
+            stage.node(1).truncate(1);
+            stage.ask(1, &fetch(2, variant.pick(4, 5), 1))
+        });
     }
 
     #[test]
@@ -488,10 +484,49 @@ mod tests {
         }
         stage.ask(1, &fetch(4, 3, 2)).unwrap();
         assert!(stage.ask(0, &fetch(4, 3, 2)).is_err(), "kraftbed's own node names the epoch of a record");
-        assert!(stage.ask(1, &fetch(4, 3, 3)).is_err(), "an epoch that it has not won");
         stage.leads(1, 4).unwrap();
         stage.ask(1, &fetch(4, 3, 2)).expect("a request that leaves after its next victory");
         stage.node(1).write(&[mark(3, 4, 1)]).sync();
         assert!(stage.ask(1, &fetch(4, 4, 2)).is_err(), "another log than the one with which it won");
+    }
+
+    #[test]
+    fn an_epoch_without_a_record_counts_only_for_its_winner() {
+        Allowance::EmptyEpoch.still_reports("fetch_of_another_epoch", stage, |stage, variant| {
+            stage.node(1).write(&[mark(0, 3, 1)]).sync();
+            stage.is(1, variant.pick(RoleKind::Leader, RoleKind::Candidate), 2)?;
+            stage.node(1).persist(4, Some(2), None);
+            stage.ask(1, &fetch(4, 3, 2))
+        });
+    }
+
+    #[test]
+    fn a_request_may_leave_before_the_own_vote_but_not_before_its_epoch() {
+        Allowance::SeparateVoteWrites.still_reports("epoch_not_durable", stage, |stage, variant| {
+            stage.node(2).persist(variant.pick(4, 3), None, None);
+            stage.is(2, RoleKind::Candidate, 4)?;
+            stage.ask(2, &vote(2, 4, (0, 0)))
+        });
+    }
+
+    #[test]
+    fn a_stalled_vote_is_compared_with_the_log_only_in_its_epoch() {
+        Allowance::TaskStalls.still_reports("votes_for_shorter_log", stage, |stage, variant| {
+            stage.node(1).persist(4, None, Some(2)).write(&[mark(0, 3, 3)]).sync();
+            stage.is(1, RoleKind::Unattached, variant.pick(5, 4))?;
+            stage.answer(1, &vote(2, 4, (2, 3)), &answer(4, None, GRANTED))
+        });
+    }
+
+    #[test]
+    fn a_node_that_installs_a_snapshot_votes_by_its_old_log() {
+        Allowance::VoteByLogBeforeInstall.still_reports("votes_for_shorter_log", stage, |stage, variant| {
+            let id = SnapshotId { end: Offset(9), epoch: Epoch(3) };
+            stage.see(1, ObservedEvent::SnapshotNoted(&SnapshotNote::Installing { id }))?;
+            let voter = stage.node(1).persist(4, None, Some(2)).write(&[mark(0, 3, 3), mark(3, 9, 3)]).sync();
+            (voter.vote, voter.log_end) = (Some(key(2)), Some(Offset(3)));
+            stage.is(1, RoleKind::Unattached, 4)?;
+            stage.answer(1, &vote(2, 4, (variant.pick(3, 2), 3)), &answer(4, None, GRANTED))
+        });
     }
 }

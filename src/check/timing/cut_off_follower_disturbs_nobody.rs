@@ -6,6 +6,7 @@
 //!
 //! Source: KIP-996 (pre-vote).
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Drill, Evidence, Interests, State};
@@ -40,8 +41,7 @@ impl BuiltIn for CutOffFollowerDisturbsNobody {
                 return Ok(());
             }
             ObservedEvent::Drilled(_) => {
-                // A core with its own protocol has its own timers.
-                let is_late = !self.has_noticed && seen.ledger.is_shown(Evidence::WIRE);
+                let is_late = !self.has_noticed && !seen.allows(Allowance::QuietCutOffFollower);
                 let Some(away) = self.away.filter(|_| is_late) else { return Ok(()) };
                 return self.violated(seen, Kind::CutOffUnnoticed { cut_off_node: away });
             }
@@ -91,5 +91,15 @@ mod tests {
         let mut stage = Stage::led(CutOffFollowerDisturbsNobody::default());
         stage.drill(Drill::FollowerCut { node: 2 }).unwrap();
         assert!(stage.drill(Drill::Healed).unwrap_err().message.contains("never asked for votes"));
+    }
+
+    #[test]
+    fn a_follower_with_its_own_timers_may_stay_quiet_but_begins_no_epoch() {
+        let stage = || Stage::led(CutOffFollowerDisturbsNobody::default());
+        Allowance::QuietCutOffFollower.still_reports("cut_off_disturbs", stage, |stage, variant| {
+            stage.drill(Drill::FollowerCut { node: 2 })?;
+            stage.is(2, RoleKind::Unattached, variant.pick(2, 3))?;
+            stage.drill(Drill::Healed)
+        });
     }
 }

@@ -65,7 +65,9 @@ impl BuiltIn for CutOffLeaderStepsDown {
                 let owed = cut.owes(seen.observation.at);
                 return owed.map_or(Ok(()), |kind| self.violated(seen, kind));
             }
-            _ if seen.is_foreign() => self.hear(seen).map_or(Ok(()), |kind| self.violated(seen, kind))?,
+            _ if seen.ledger.node(seen.observation.node).is_some_and(|it| it.promises.steps_down_within.is_some()) => {
+                self.hear(seen).map_or(Ok(()), |kind| self.violated(seen, kind))?
+            }
             _ => {}
         }
         let state = seen.state().filter(|_| seen.kinds.overlap(Interests::ELECTION));

@@ -19,6 +19,7 @@ mod transfers;
 
 use std::time::Duration;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::timing::Kind;
 use crate::check::{BuiltIn, Description, Detailed, End, Evidence, Handover, Interests, Ledger, State};
@@ -49,13 +50,13 @@ struct Owed {
     campaigner: Option<usize>,
     /// Whether the best successor has answered such a request.
     has_heard: bool,
-    /// The nodes with another core that have accepted such a request.
+    /// The nodes with [`Allowance::RefusalAfterResignation`] that have accepted such a request.
     informed: Vec<usize>,
     /// The first of them that has then refused its pre-vote to the best successor.
     refuser: Option<usize>,
     /// The first node that campaigned after the time in which the best successor was alone.
     late_campaigner: Option<usize>,
-    /// The epoch of the first candidate, for a core with its own messages. Its epochs need not be consecutive.
+    /// The epoch of the first candidate, with [`Allowance::SkippedEpochs`].
     campaign_epoch: Option<Epoch>,
     /// Whether several elections may be needed.
     is_contested: bool,
@@ -118,7 +119,7 @@ impl BuiltIn for HandoverIsPrompt {
                 return Ok(());
             }
             ObservedEvent::Answered { request, response } => {
-                if seen.is_foreign() && response.error == ErrorCode::None {
+                if seen.allows(Allowance::RefusalAfterResignation) && response.error == ErrorCode::None {
                     owed.sees_answer(node, request, response);
                 }
                 owed.has_heard |= matches!(request, Request::EndQuorumEpoch(_)) && owed.is_first(node);
@@ -128,7 +129,7 @@ impl BuiltIn for HandoverIsPrompt {
         }
         if let Some(State { role: RoleKind::Candidate | RoleKind::Leader, epoch, .. }) = seen.state()
             && epoch > owed.handover.epoch
-            && !seen.ledger.is_shown(Evidence::WIRE)
+            && seen.allows(Allowance::SkippedEpochs)
         {
             owed.campaign_epoch.get_or_insert(epoch);
         }
@@ -402,5 +403,15 @@ mod tests {
         };
         asked(1).unwrap();
         assert!(asked(2).unwrap_err().message.contains("named node 2 first, but node 1 campaigns before it"));
+    }
+
+    #[test]
+    fn a_successor_may_skip_epochs_but_wins_its_first_campaign() {
+        let stage = || Stage::led(HandoverIsPrompt::default());
+        Allowance::SkippedEpochs.still_reports("successor_late", stage, |stage, variant| {
+            stage.see(Observation::NO_NODE, ObservedEvent::HandedOver(&handover(9, 9)))?;
+            stage.is(1, RoleKind::Candidate, 5)?;
+            stage.leads(1, variant.pick(5, 6))
+        });
     }
 }

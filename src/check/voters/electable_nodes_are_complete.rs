@@ -6,6 +6,7 @@
 //!
 //! Source: TLA+ `LeaderCompleteness`; Raft thesis 4.1.
 
+use crate::check::allowances::Allowance;
 use crate::check::event::Seen;
 use crate::check::kinds::voters::{Kind, nodes};
 use crate::check::{BatchMark, BuiltIn, Damage, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror};
@@ -62,9 +63,8 @@ fn majority_without(seen: &Seen<'_>, candidate: &Mirror, batch: &BatchMark) -> O
     if log.1 != state.log_end || candidate.holds(batch) {
         return None;
     }
-    // A core tells its entries before its view. So a log that has replaced one of the same length comes with the old view, and is
-    // judged after its sync.
-    if seen.ledger.evidence.is_some_and(Evidence::has_entries) && !candidate.removed.is_empty() {
+    // A log that has replaced one of the same length comes with the old view, and is judged after its sync.
+    if seen.allows(Allowance::EntriesBeforeView) && !candidate.removed.is_empty() {
         return None;
     }
     // A core that uses a set when it has applied it does so before it campaigns.
@@ -76,7 +76,7 @@ fn majority_without(seen: &Seen<'_>, candidate: &Mirror, batch: &BatchMark) -> O
         let node = voter.id.0 as usize;
         let Some((mirror, disk)) = seen.ledger.node(node).zip(seen.observation.disks.of(node)) else { return false };
         let last = disk.durable.checked_sub(1).map(|last| (disk.log[last].epoch, disk.log[last].end));
-        let votes_by_id = || mirror.is_listed() || !seen.ledger.is_shown(Evidence::FILES);
+        let votes_by_id = || mirror.is_listed() || !seen.ledger.allows(node, Allowance::UnlistedVoter);
         let is_asked = if voter.directory.is_some() { mirror.key == Some(*voter) } else { votes_by_id() };
         is_asked && disk.damage == Damage::None && last.unwrap_or_default() <= log
     };
@@ -107,21 +107,30 @@ mod tests {
 
     #[test]
     fn entries_that_replace_others_are_judged_after_the_next_change_of_the_log() {
-        for is_replaced in [false, true] {
-            let mut stage = Stage::dynamic(ElectableNodesAreComplete::default());
-            stage.shows_only(Evidence::VIEW | Evidence::LOG);
-            stage.down(2).unwrap();
-            stage.node(1).write(&[mark(3, 4, 1)]).sync();
-            stage.step(1).unwrap();
+        let stage = || Stage::dynamic(ElectableNodesAreComplete::default());
+        Allowance::EntriesBeforeView.still_reports("incomplete_node_electable", stage, |stage, variant| {
+            stage.down(2)?;
+            stage.node(1).write(&[mark(3, 4, 1)]);
+            stage.step(1)?;
             stage.node(0).write(&[mark(3, 6, 2)]);
-            stage.writes_voters(0, 6, &[0]).unwrap();
+            stage.writes_voters(0, 6, &[0])?;
             stage.node(0).high_watermark(7);
-            stage.step(0).unwrap();
-            if is_replaced {
-                stage.node(1).truncate(1);
-                stage.writes_voters(1, 3, &[1]).expect("the view may be that of the replaced log");
-            }
-            assert!(stage.writes_voters(1, 4, &[1]).unwrap_err().message.contains("[1] of its voters"));
-        }
+            stage.step(0)?;
+            stage.node(1).truncate(1);
+            (3..variant.pick(4, 5)).try_for_each(|offset| stage.writes_voters(1, offset, &[1]))
+        });
+    }
+
+    #[test]
+    fn a_node_votes_by_its_id_only_if_its_own_list_names_it() {
+        let stage = || Stage::of(ElectableNodesAreComplete::default(), 3);
+        Allowance::UnlistedVoter.still_reports("incomplete_node_electable", stage, |stage, variant| {
+            let (listed, unlisted) = [1, 2].split_at(variant.pick(1, 2));
+            listed.iter().try_for_each(|&node| stage.step(node))?;
+            stage.shows_voters(&[0]);
+            unlisted.iter().try_for_each(|&node| stage.step(node))?;
+            stage.node(0).high_watermark(1);
+            stage.writes_voters(0, 0, &[0])
+        });
     }
 }

@@ -16,6 +16,7 @@
 //!
 //! Source: KIP-853; Kafka's `AddVoterHandler` and `RemoveVoterHandler`.
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::{Kind, nodes};
 use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, Mirror, WrittenVoters};
@@ -80,7 +81,7 @@ impl VoterChangesAreTrue {
     fn is_excused(&mut self, seen: &Seen<'_>, change: &VoterChange, records: usize) -> bool {
         let may_be_early =
             matches!(change, VoterChange::Upgrade { .. } | VoterChange::Add { waits_for_commit: false, .. });
-        if may_be_early && seen.is_foreign() {
+        if may_be_early && seen.allows(Allowance::EarlyChangeSuccess) {
             self.early.push((change.clone(), records));
             return true;
         }
@@ -229,5 +230,13 @@ mod tests {
         };
         gets(126).unwrap();
         assert!(gets(0).is_err());
+    }
+
+    #[test]
+    fn no_core_answers_early_to_a_request_that_waits_for_the_commit() {
+        let stage = || Stage::dynamic(VoterChangesAreTrue::default());
+        Allowance::EarlyChangeSuccess.still_reports("change_not_committed", stage, |stage, variant| {
+            answers(stage, add(3, variant.pick(false, true)), 0)
+        });
     }
 }

@@ -8,6 +8,7 @@
 //!
 //! Source: KIP-853; Kafka's `AddVoterHandler` and `LeaderState.isReplicaCaughtUp`.
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::Kind;
 use crate::check::{
@@ -15,7 +16,6 @@ use crate::check::{
 };
 use crate::ids::ReplicaKey;
 use crate::raft::message::VoterChange;
-use crate::time::Instant;
 
 #[derive(Debug, Default)]
 pub(crate) struct VoterChangesHaveReasons {
@@ -75,7 +75,7 @@ impl BuiltIn for VoterChangesHaveReasons {
                     }
                     self.records += 1;
                     let is_own = mirror.voters.records().contains(record) && mirror.before.is_some();
-                    if is_own && let Some(kind) = process.judge(mirror, record, seen.observation.at) {
+                    if is_own && let Some(kind) = process.judge(seen, mirror, record) {
                         return self.violated(seen, kind);
                     }
                 }
@@ -104,7 +104,7 @@ impl Process {
         }
     }
 
-    fn judge(&mut self, leader: &Mirror, record: &WrittenVoters, now: Instant) -> Option<Kind> {
+    fn judge(&mut self, seen: &Seen<'_>, leader: &Mirror, record: &WrittenVoters) -> Option<Kind> {
         let (change, voters_offset) = (change_in(leader, record)?, record.offset);
         let Some((_, requests @ 1..)) = self.asked.iter_mut().find(|(asked, _)| *asked == change) else {
             let change = match change {
@@ -117,9 +117,9 @@ impl Process {
         *requests -= 1;
         let Change::Add(key) = change else { return None };
         let behind_for = leader.heard_from(key, record.epoch).filter_map(|heard| heard.caught_up_at).max();
-        let behind_for = behind_for.map(|at| now.since(at));
+        let behind_for = behind_for.map(|at| seen.observation.at.since(at));
         // The leader allows one fetch timeout, by a clock that may be slow.
-        let is_recent = |time| leader.is_foreign || time <= 2 * leader.time.settings.fetch_timeout;
+        let is_recent = |time| seen.allows(Allowance::StaleCatchUp) || time <= 2 * leader.time.settings.fetch_timeout;
         (!behind_for.is_some_and(is_recent)).then_some(Kind::NewVoterBehind {
             voter_node: key.id,
             voters_offset,
@@ -144,7 +144,8 @@ mod tests {
     use super::*;
     use crate::check::Violation;
     use crate::check::deliveries::{Content, Delivery};
-    use crate::check::fixture::{Stage, keyed};
+    use crate::check::fixture::{SETTINGS, Stage, keyed};
+    use crate::check::step::StepInput;
     use crate::ids::{Epoch, Offset};
 
     /// The leader has committed three records. It gets a request and a fetch, and adds node 3.
@@ -180,5 +181,19 @@ mod tests {
         stage.node(2).high_watermark(4);
         stage.step(2).unwrap();
         assert!(stage.see(2, ObservedEvent::AsksToJoin).is_err());
+    }
+
+    #[test]
+    fn a_new_voter_of_another_core_has_caught_up_at_some_time() {
+        let stage = || Stage::dynamic(VoterChangesHaveReasons::default());
+        Allowance::StaleCatchUp.still_reports("new_voter_behind", stage, |stage, variant| {
+            stage.handle(0, 0, StepInput::Start(&SETTINGS))?;
+            let (sender, epoch, content) = (keyed(3), Some(Epoch(2)), Content::Match(Offset(variant.pick(3, 2))));
+            stage.see(0, ObservedEvent::Delivered(&Delivery { sender, epoch, sent_at: stage.at, content }))?;
+            stage.at += 3 * SETTINGS.fetch_timeout;
+            let change = &VoterChange::Add { key: sender, listeners: Vec::new(), waits_for_commit: true };
+            stage.see(0, ObservedEvent::ChangeArrived { change })?;
+            stage.writes_voters(0, 3, &[0, 1, 2, 3])
+        });
     }
 }

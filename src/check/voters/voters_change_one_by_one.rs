@@ -11,9 +11,10 @@
 
 use std::sync::Arc;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::Seen;
 use crate::check::kinds::voters::{Kind, nodes};
-use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Ledger, Mirror, WrittenVoters};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror, WrittenVoters};
 use crate::raft::voters::VoterSet;
 
 #[derive(Debug, Default)]
@@ -43,7 +44,7 @@ impl BuiltIn for VotersChangeOneByOne {
         for (index, record) in all.iter().enumerate() {
             if !self.judged[index] && written(mirror).contains(record) {
                 self.judged[index] = true;
-                judge(seen.ledger, mirror, record).or_else(|kind| self.violated(seen, kind))?;
+                judge(seen, mirror, record).or_else(|kind| self.violated(seen, kind))?;
             }
         }
         Ok(())
@@ -59,7 +60,7 @@ fn written(writer: &Mirror) -> &[Arc<WrittenVoters>] {
     if writer.voters.applied.is_some() { writer.voters.queued() } else { writer.voters.records() }
 }
 
-fn judge(ledger: &Ledger, writer: &Mirror, record: &WrittenVoters) -> Result<(), Kind> {
+fn judge(seen: &Seen<'_>, writer: &Mirror, record: &WrittenVoters) -> Result<(), Kind> {
     let WrittenVoters { offset: voters_offset, epoch, .. } = *record;
     let previous = written(writer).iter().rfind(|earlier| earlier.offset < voters_offset);
     let before = previous.map_or(writer.voters.before(|_| false), |previous| &previous.voters);
@@ -77,16 +78,16 @@ fn judge(ledger: &Ledger, writer: &Mirror, record: &WrittenVoters) -> Result<(),
     if previous.is_some_and(|previous| record.kraft_version < previous.kraft_version) {
         return Err(Kind::VersionFell { voters_offset });
     }
-    let repeats_voters = keeps_set && !is_joint && !ledger.is_shown(Evidence::FILES);
+    let repeats_voters = keeps_set && !is_joint && seen.allows(Allowance::RepeatedVoters);
     if record.begins_epoch || repeats_voters {
         return Ok(());
     }
-    let committed = ledger.committed();
+    let committed = seen.ledger.committed();
     let first = committed.get(committed.partition_point(|mark| mark.epoch < epoch));
     if first.is_none_or(|first| first.epoch != epoch) && !is_joint && writer.voters.applied.is_none() {
         return Err(Kind::ChangeBeforeOwnCommit { voters_offset, epoch });
     }
-    match previous.filter(|previous| !ledger.is_committed(previous)) {
+    match previous.filter(|previous| !seen.ledger.is_committed(previous)) {
         Some(previous) => Err(Kind::ChangeOverlaps { voters_offset, previous_offset: previous.offset, epoch }),
         None => Ok(()),
     }
@@ -104,5 +105,14 @@ mod tests {
         assert!(stage.writes_voters(0, 4, &[0]).unwrap_err().message.contains("at offset 3 is not committed"));
         let mut stage = Stage::dynamic(VotersChangeOneByOne::default());
         assert!(stage.writes_voters(0, 3, &[0]).unwrap_err().message.contains("from [0, 1, 2] to [0]"));
+    }
+
+    #[test]
+    fn only_a_record_that_repeats_the_voters_need_not_wait() {
+        let stage = || Stage::dynamic(VotersChangeOneByOne::default());
+        Allowance::RepeatedVoters.still_reports("changes_overlap", stage, |stage, variant| {
+            stage.writes_voters(0, 3, &[0, 1])?;
+            stage.writes_voters(0, 4, variant.pick(&[0, 1][..], &[0]))
+        });
     }
 }

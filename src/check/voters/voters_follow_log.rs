@@ -7,6 +7,7 @@
 //!
 //! Source: KIP-853; Raft thesis 4.1.
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::voters::{Kind, nodes};
 use crate::check::{BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror};
@@ -42,7 +43,11 @@ impl BuiltIn for VotersFollowLog {
         let found = match seen.observation.what {
             ObservedEvent::Stepped { view } | ObservedEvent::Started { view, .. } => {
                 self.changes += u64::from(seen.kinds.overlap(Interests::VOTERS) && mirror.kraft_version() > 0);
-                if seen.is_foreign() { early_campaign(mirror) } else { other_voters(mirror, view.voters) }
+                if seen.allows(Allowance::VotersToldLate) {
+                    early_campaign(mirror)
+                } else {
+                    other_voters(mirror, view.voters)
+                }
             }
             ObservedEvent::KraftVersion(level) => other_version(mirror, level),
             ObservedEvent::ToldVoters { voters, kraft_version } => {
@@ -97,7 +102,7 @@ fn other_members(mirror: &Mirror, told: &[VoterSet]) -> Option<Kind> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::fixture::Stage;
+    use crate::check::fixture::{Stage, keyed_set};
 
     #[test]
     fn a_truncation_brings_back_the_earlier_voters() {
@@ -107,5 +112,15 @@ mod tests {
         assert!(stage.see(1, ObservedEvent::KraftVersion(0)).is_err());
         stage.node(1).truncate(1);
         assert!(stage.step(1).unwrap_err().message.contains("has the voters [0, 1], but its log has [0, 1, 2]"));
+    }
+
+    #[test]
+    fn another_core_has_the_voters_of_its_log_at_the_end_of_the_step() {
+        let stage = || Stage::dynamic(VotersFollowLog::default());
+        Allowance::VotersToldLate.still_reports("voters_differ_from_log", stage, |stage, variant| {
+            stage.writes_voters(1, 3, &[0, 1])?;
+            let voters = &keyed_set(variant.pick(&[0, 1][..], &[0, 1, 2]));
+            stage.see(1, ObservedEvent::ToldVoters { voters, kraft_version: 1 })
+        });
     }
 }

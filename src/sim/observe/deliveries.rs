@@ -72,14 +72,11 @@ impl World<'_> {
         }
     }
 
-    /// Kafka reads the records of a response from its segment when it sends them, so a truncation can damage them. The follower skips
-    /// them, and may still take the response's high watermark.
+    /// Shows that a response to another node's Fetch leaves, which cannot be decoded.
     pub(crate) fn show_unreadable_fetch_answer(&mut self, sender: HostId, follower: HostId) {
-        if self.hosts[sender].node().is_none() && follower.index() < self.hosts.len() {
-            let content = Content::Commit(self.run_judge.judge().ledger().committed_end());
-            let delivery =
-                Delivery { sender: ReplicaKey::of(ReplicaId(sender.0)), epoch: None, sent_at: self.now, content };
-            self.run_judge.show(&self.hosts, self.now, Some(follower), ObservedEvent::Delivered(&delivery));
+        if follower.index() < self.hosts.len() {
+            let what = ObservedEvent::AnsweredUnreadably { follower: follower.index() };
+            self.run_judge.show(&self.hosts, self.now, Some(sender), what);
         }
     }
 
