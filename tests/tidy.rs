@@ -4,6 +4,8 @@
 //! The rules read lines, not syntax, because rustfmt decides where lines begin. Each rule has tests that break it. The message
 //! names the file, the line and the rule.
 
+#[path = "tidy/allowances.rs"]
+mod allowances;
 #[path = "tidy/coverage.rs"]
 mod coverage;
 #[path = "tidy/determinism.rs"]
@@ -118,6 +120,16 @@ fn nothing_is_left_for_later() {
 #[test]
 fn judges_are_judged() {
     obeyed(shape::judges_are_judged(&CRATE));
+}
+
+#[test]
+fn properties_do_not_ask_for_the_kind_of_core() {
+    obeyed(allowances::properties_ask_the_table(&CRATE));
+}
+
+#[test]
+fn every_allowance_is_tested() {
+    obeyed(allowances::rows_are_tested(source("src/check/allowances.rs"), &CRATE));
 }
 
 #[test]
