@@ -11,6 +11,7 @@
 
 use litemap::LiteMap;
 
+use crate::check::deliveries::{Content, Delivery};
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
@@ -34,7 +35,7 @@ struct Told {
     certain: Option<Offset>,
     /// The furthest fetch that was sent.
     possible: Option<Offset>,
-    /// An earlier fetch was answered after a later one was sent, and no other was sent since. The order in which the two arrived is
+    /// An earlier fetch arrived or was answered after a later one was sent, and no other was sent since. The order in which the two arrived is
     /// unknown.
     had_late_fetch: bool,
 }
@@ -66,6 +67,15 @@ impl SuccessorsAreRanked {
             had_late_fetch: false,
         };
         self.voters.insert(key.id, told);
+    }
+
+    /// The answer to a late fetch is never seen if its connection has closed meanwhile.
+    fn on_arrival(&mut self, delivery: &Delivery) {
+        let (Content::Match(offset) | Content::Position(offset)) = delivery.content else { return };
+        let is_late = |told: &&mut Told| Some(told.epoch) == delivery.epoch && told.certain > Some(offset);
+        if let Some(told) = self.voters.get_mut(&delivery.sender.id).filter(is_late) {
+            (told.certain, told.had_late_fetch) = (Some(offset), true);
+        }
     }
 
     fn on_answer(&mut self, fetch: &FetchRequest, response: &Response) {
@@ -111,12 +121,13 @@ impl BuiltIn for SuccessorsAreRanked {
     };
 
     fn interests(&self) -> Interests {
-        Interests::ASKED | Interests::ANSWERED
+        Interests::ASKED | Interests::ANSWERED | Interests::DELIVERED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
         match seen.observation.what {
             ObservedEvent::Asked { request: Request::Fetch(fetch) } => self.on_fetch(fetch),
+            ObservedEvent::Delivered(delivery) => self.on_arrival(delivery),
             ObservedEvent::Answered { request: Request::Fetch(fetch), response } => self.on_answer(fetch, response),
             ObservedEvent::Asked { request: Request::EndQuorumEpoch(end) } => {
                 if let Some(kind) = self.on_end(seen.ledger.voters(seen.observation.node), end) {
@@ -190,6 +201,19 @@ mod tests {
         let mut stage = stage();
         stage.ask(2, &fetch(2, 3)).unwrap();
         stage.ask(0, &end(2, &[2, 1])).unwrap();
+    }
+
+    #[test]
+    fn a_late_fetch_counts_without_an_answer() {
+        let names_node_2_after = |offset: u64, epoch: u32| {
+            let (mut stage, content) = (stage(), Content::Position(Offset(offset)));
+            let late = Delivery { sender: key(1), epoch: Some(Epoch(epoch)), sent_at: Default::default(), content };
+            stage.see(0, ObservedEvent::Delivered(&late)).unwrap();
+            stage.ask(0, &end(2, &[2, 1]))
+        };
+        names_node_2_after(1, 2).unwrap();
+        names_node_2_after(2, 2).unwrap_err();
+        names_node_2_after(1, 1).unwrap_err();
     }
 
     #[test]
