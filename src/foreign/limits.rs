@@ -56,6 +56,11 @@ pub(crate) fn interrupt() {
     let _ = INTERRUPTED_AT.set(Instant::now());
 }
 
+/// Whether such a signal has come.
+pub(super) fn is_interrupted() -> bool {
+    INTERRUPTED_AT.get().is_some()
+}
+
 /// Notes the time limit for the runs of this thread.
 pub(crate) fn set_time_limit(at: Option<Instant>) {
     TIME_LIMIT.set(at);

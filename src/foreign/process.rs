@@ -21,7 +21,7 @@ use rustix::process::Signal;
 
 use crate::foreign::builds;
 use crate::foreign::group::{GRACE, Group, POLL};
-use crate::foreign::limits::{INTERVAL, Limits, Waited};
+use crate::foreign::limits::{self, INTERVAL, Limits, Waited};
 use crate::foreign::shipped::Shipped;
 use crate::sim::foreign::core::shown;
 use crate::sim::foreign::{CoreError, Rule};
@@ -206,17 +206,24 @@ impl Process {
 
     /// Kills a core that is late, or has too much memory.
     fn check_limits(&mut self, waited: &mut Waited, asked: &[u8], what: &str) -> Result<(), CoreError> {
-        let why = if let Some(within) = waited.exceeds(self.patience) {
+        if let Some(within) = waited.exceeds(self.patience) {
             // Most languages keep what is written to a pipe until there is much of it.
             let hint = if self.has_answered { "" } else { "; does it flush standard output after each line?" };
-            format!("the core {what} within {within:?}; it was asked {}{hint}", shown(asked))
-        } else if let Some(bytes) = self.group.excess_memory_bytes() {
+            let error = self.give_up(format!("the core {what} within {within:?}; it was asked {}{hint}", shown(asked)));
+            // After a signal the runs do not count, so only this warning shows the hang.
+            if limits::is_interrupted() && self.has_answered {
+                let last = self.last_words().map_or(String::new(), |line| format!("; its last output: {line}"));
+                builds::remember_warnings([format!("a core did not answer, and was killed{last}")].into_iter());
+            }
+            return Err(error);
+        }
+        if let Some(bytes) = self.group.excess_memory_bytes() {
             let (found, limit) = (bytes.div_ceil(1 << 20), Limits::current().memory_bytes_max >> 20);
-            format!("the core has {found} MiB of memory, and --core-memory allows {limit} MiB")
-        } else {
-            return Ok(());
-        };
-        Err(self.give_up(why))
+            return Err(
+                self.give_up(format!("the core has {found} MiB of memory, and --core-memory allows {limit} MiB"))
+            );
+        }
+        Ok(())
     }
 
     /// Kills the core, and waits for the rest of its standard error.

@@ -78,7 +78,10 @@ pub(crate) async fn take_turns(plan: &Plan, mut runner: Runner<'_>, tape: &Rc<Re
         drop(team);
         _turn = Some(AloneTurn::wait().await);
         if !(runner.is_wanted)() || (matches!(error, CoreError::Silent(_)) && limits::short_wait().is_some()) {
-            let why = format!("no time was left to repeat the run alone; in a process with other runs, {error}");
+            let why = format!(
+                "the runs of one process ended together, and no time was left to find the one at fault; a sweep with \
+                 --core-timeout and without a time limit finds it: {error}"
+            );
             (finished.outcome.verdict, finished.outcome.details) = (Verdict::Undecided(why), None);
             return played;
         }

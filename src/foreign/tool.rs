@@ -40,7 +40,7 @@ fn output_unless_interrupted(command: &mut Command) -> io::Result<Output> {
     let child = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
     let (id, (sender, receiver)) = (Pid::from_child(&child), mpsc::channel());
     std::thread::spawn(move || sender.send(child.wait_with_output()));
-    while limits::short_wait().is_none() {
+    while !limits::is_interrupted() {
         if let Ok(output) = receiver.recv_timeout(limits::INTERVAL) {
             return output;
         }

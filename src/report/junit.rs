@@ -179,8 +179,8 @@ pub(crate) fn compared_suites(index: &Index, exit: Exit, comparison: Option<&Com
     }
     comparison.into_iter().for_each(|comparison| report_risen(&mut suites, index, comparison));
     suites.retain(|suite| !suite.cases.is_empty());
-    // Missing runs and marks concern the whole sweep: its last case reports them.
-    let last = suites.last_mut().and_then(|suite| suite.cases.last_mut()).filter(|case| case.problem.is_none());
+    // Missing runs and marks concern the whole sweep: its last passed case reports them.
+    let last = suites.iter_mut().flat_map(|suite| &mut suite.cases).rfind(|case| case.problem.is_none());
     last.into_iter().for_each(|case| case.problem = Problem::of_gaps(index, exit));
     suites
 }
@@ -233,7 +233,7 @@ pub(crate) fn unfinished() -> String {
         r#"{BEGINNING} {counts}>
   <testsuite name="kraftbed" {counts}>
     <testcase name="finishes" classname="kraftbed" time="0.000">
-      <error type="unfinished" message="kraftbed has not finished; its log has the failures that it found"/>
+      <error type="unfinished" message="kraftbed was stopped before it had a result; its log has any failures"/>
     </testcase>
   </testsuite>
 </testsuites>

@@ -67,6 +67,7 @@ fn a_cancelled_job_ends_its_hung_core_and_writes_its_reports() {
     assert_eq!(end_hung_job(&desk, "TERM"), Some(143));
     let log = read(&desk, "log");
     assert!(log.contains("2 unfinished runs, not counted: calm seed 1, calm seed 2\n"), "{log}");
+    assert!(log.contains("a core did not answer, and was killed; its last output: waiting for a lock"), "{log}");
     assert!(read(&desk, "junit.xml").contains(r#"errors="1""#));
     assert!(read(&desk, "sim-results/sweep/sweep.json").contains(r#""partial": true"#));
 }
