@@ -14,7 +14,13 @@ type Addr int
 func (Addr) Network() string  { return "kraftbed" }
 func (a Addr) String() string { return strconv.Itoa(int(a)) }
 
-// TCP returns the address of the node's listener under [Core.HasTCPAddresses]: 192.0.2.ID:7000.
+// UseTCPAddresses gives listeners and connections a [*net.TCPAddr] instead of an [Addr], for a Raft that expects a host
+// and a port. Call it before [Main]. See [Addr.TCP] and [NodeAt].
+func UseTCPAddresses() { hasTCPAddresses = true }
+
+var hasTCPAddresses bool
+
+// TCP returns the address of the node's listener after [UseTCPAddresses]: 192.0.2.ID:7000.
 func (a Addr) TCP() *net.TCPAddr {
 	host := hosts.Addr().As4()
 	host[3] = byte(a)
@@ -31,7 +37,7 @@ func NodeAt(address string) int {
 }
 
 func (n *Node) address(id, tcpPort int) net.Addr {
-	if !n.process.core.HasTCPAddresses {
+	if !hasTCPAddresses {
 		return Addr(id)
 	}
 	address := Addr(id).TCP()

@@ -31,7 +31,8 @@ func main() {
 		})
 	}
 	if len(os.Args) == 1 {
-		core := kit.Core{Name: "library", Version: "1", HasTCPAddresses: true}
+		core := kit.Core{Name: "library", Version: "1"}
+		kit.UseTCPAddresses()
 		kit.Main(core, func(n *kit.Node) server { return server{n} })
 	}
 }
