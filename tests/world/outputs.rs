@@ -298,7 +298,10 @@ fn what_is_no_shard_of_one_sweep_is_refused() {
     let program = json(&desk, "one/sweep.json")["program"].as_str().expect("a digest").to_owned();
     desk.write("built/sweep.json", one.replace(&program, "0x0123456789abcdef"));
     desk.write("older/sweep.json", one.replacen("\"kraftbed\": \"", "\"kraftbed\": \"0.", 1));
-    desk.write("changed/sweep.json", one.replacen("\"seed\":1,\"seed_text\"", "\"seed\":9,\"seed_text\"", 1));
+    desk.write(
+        "changed/sweep.json",
+        one.replacen(r#":1,"seed_text":"1","verdict""#, r#":9,"seed_text":"9","verdict""#, 1),
+    );
     desk.write("newer/sweep.json", one.replacen("\"version\": 1", "\"version\": 2", 1));
     desk.write("short/sweep.json", &one[..one.len() / 2]);
     desk.write("bare/sweep.json", "{\"version\": 1}");
