@@ -19,7 +19,7 @@ use crate::campaign::known::{Cured, FindingList, Tally};
 use crate::campaign::library::Named;
 use crate::campaign::schedule::Schedule;
 use crate::campaign::store::files::WriteError;
-use crate::check::{Details, Violation};
+use crate::check::{Detailed, Details, Violation};
 use crate::foreign::{self, limits, runner};
 use crate::outcome::{Exit, Outcome, Verdict};
 use crate::plant::Plants;
@@ -193,6 +193,7 @@ pub(crate) enum Update<'a> {
     Progress(Progress),
     /// Neither the scenario nor the baseline expects this failure.
     Failed(&'a Named, u64, &'a RunFailure),
+    Warned(&'a Named, u64, &'a [Detailed]),
     /// The first seed that has come out differently the second time.
     Nondeterministic(&'a Named, u64),
     Undecided(&'a Named, &'a Finished),
@@ -304,6 +305,9 @@ impl Sweeper<'_> {
         let failed = sweep.failed;
         if made.digests.is_some() && sweep.nondeterminism.is_none() {
             (self.report)(Update::Nondeterministic(&named, made.outcome.seed));
+        }
+        if !made.warnings.is_empty() {
+            (self.report)(Update::Warned(&named, made.outcome.seed, &made.warnings));
         }
         sweep.count(&named, &made);
         judged::count_run(&mut sweep.exercised, &made.outcome, violations, (&self.options.known, &found));

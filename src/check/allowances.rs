@@ -3,6 +3,9 @@
 //! A property never asks which kind of core it sees: it asks [`Seen::allows`] for a row. Each row has a test beside that property, in
 //! which a nearby bug still fails (`fixture/excuses.rs`). `tests/tidy` enforces both. An exception for all cores is part of a
 //! property's statement, and a further demand on one core is one of its [`Promises`](crate::check::core_step::Promises).
+//!
+//! The rows for [`Cores::Warned`] are the departures from the Raft paper that do no harm. Every other violation fails such a core:
+//! Raft's safety or progress rests on it, or a feature or promise that the core has declared.
 
 use crate::check::event::Seen;
 use crate::check::{Evidence, Ledger};
@@ -11,7 +14,7 @@ macro_rules! table {
     ($($(#[doc = $reason:literal])+ $name:ident => $cores:ident,)*) => {
         /// A behaviour that only some cores may show.
         #[derive(Clone, Copy, Debug)]
-        pub(super) enum Allowance {
+        pub(crate) enum Allowance {
             $($(#[doc = $reason])+ $name,)*
         }
 
@@ -33,6 +36,28 @@ table! {
     ResumedLeadership => DeclaringResumedLeadership,
     /// A node sends or shows a decision when it has another role or epoch, because one task decides and another one sends.
     TaskStalls => DeclaringTaskStalls,
+
+    /// A node drops or replaces a vote that can elect no node: another node has won the epoch, or the vote is for the node itself, which
+    /// has stopped campaigning. If it wins all the same, its own vote does not count.
+    VoidVote => Warned,
+    /// A node replaces a vote that it has not sent, such as one that is left from the epoch before.
+    UnsentVote => Warned,
+    /// A node shows the role of a candidate before it has voted for itself. It must have done so when it wins.
+    RoleBeforeVote => Warned,
+    /// A node asks for votes before its epoch and its own vote are durable. Both must be durable when it wins.
+    RequestBeforeSync => Warned,
+    /// A node refuses a vote or entries in an epoch that is not durable. A refusal promises nothing.
+    RefusalBeforeSync => Warned,
+    /// A node begins an epoch without campaigning in it. Raft only needs that epochs grow.
+    IdleEpoch => Warned,
+    /// The fact `leader` is wrong for a while. It only directs clients, and must be right on followers when the faults are over.
+    WrongLeaderHint => Warned,
+    /// A high watermark falls. The entries stay committed, and other properties judge what the node applies, cuts and reads.
+    FallingHighWatermark => Warned,
+    /// A follower takes a leader's high watermark that is beyond its own log. Each entry that it has below it must be the committed one.
+    HighWatermarkBeforeEntries => Warned,
+    /// A leader commits an entry of an earlier epoch that is committed already, or durable on all voters (Raft 5.4.2).
+    SafeOlderCommit => Warned,
 
     /// A lone voter leads an epoch that is not on its disk, and that another node may win after a crash. No message leaves until then.
     LoneLeadBeforeSync => Ours,
@@ -84,7 +109,7 @@ table! {
     CommitByFormerVoters => RunWithOtherFiles,
     /// Once a voter record is committed, the durable copies are not counted at the end of the run. The former voters may hold them.
     FinalCopiesUncounted => RunWithOtherFiles,
-    /// A record that repeats the voters waits for no commit, because it changes no majority.
+    /// A record that repeats the voters waits for no commit, and no change waits for it, because it changes no majority.
     RepeatedVoters => RunWithOtherFiles,
     /// A node that has just replaced entries looks electable, because a core tells its entries before its view.
     EntriesBeforeView => RunWithOtherFiles,
@@ -103,6 +128,8 @@ pub(super) enum Cores {
     DeclaringSeparateVoteWrites,
     DeclaringResumedLeadership,
     DeclaringTaskStalls,
+    /// The nodes of a run in which no core comes with kraftbed or sends Kafka's messages. They get a warning.
+    Warned,
     /// kraftbed's own nodes.
     Ours,
     /// The nodes with any other core.
@@ -123,6 +150,8 @@ pub(crate) struct Allowances {
     pub separate_vote_writes: bool,
     pub resumed_leadership: bool,
     pub task_stalls: bool,
+    /// No feature: whether the core is among [`Cores::Warned`].
+    pub is_warned: bool,
 }
 
 impl Seen<'_> {
@@ -142,6 +171,7 @@ impl Ledger {
             Cores::DeclaringSeparateVoteWrites => declared().is_some_and(|it| it.separate_vote_writes),
             Cores::DeclaringResumedLeadership => declared().is_some_and(|it| it.resumed_leadership),
             Cores::DeclaringTaskStalls => declared().is_some_and(|it| it.task_stalls),
+            Cores::Warned => declared().is_some_and(|it| it.is_warned),
             Cores::Ours => declared().is_none(),
             Cores::Others => declared().is_some(),
             Cores::RunWithOthers => self.nodes().iter().any(|mirror| mirror.other_core.is_some()),

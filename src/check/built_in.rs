@@ -5,6 +5,7 @@
 
 use std::fmt;
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, Seen};
 use crate::check::kinds::ViolationKind;
 use crate::check::property::Property;
@@ -41,6 +42,16 @@ pub(crate) trait BuiltIn: fmt::Debug + 'static {
     fn violated(&self, seen: &Seen<'_>, kind: impl ViolationKind) -> Result<(), Detailed> {
         let Observation { at, node, .. } = *seen.observation;
         Err(kind.violation(Self::DESCRIPTION.name, at, (node != Observation::NO_NODE).then_some(node)))
+    }
+
+    /// Makes a violation a warning if it is harmless for this reason, and the node has that allowance. Otherwise returns it.
+    #[cold]
+    fn warn<K: ViolationKind>(seen: &Seen<'_>, reason: Option<Allowance>, kind: K) -> Result<(), K> {
+        if !reason.is_some_and(|reason| seen.allows(reason)) {
+            return Err(kind);
+        }
+        seen.warnings.add(kind.violation(Self::DESCRIPTION.name, seen.observation.at, Some(seen.observation.node)));
+        Ok(())
     }
 
     /// The violation of this property at the end of a run, on a node if it belongs to one.

@@ -10,6 +10,7 @@ use crate::check::core_step::CoreStep;
 use crate::check::deliveries::Delivery;
 use crate::check::files::Files;
 use crate::check::step::{Inbound, Outbound, SnapshotAnswer, SnapshotFetch, Step};
+use crate::check::warnings::Warnings;
 use crate::check::{Disks, Drill, Examined, FilesAtRest, Handover, Interests, Ledger, State};
 use crate::client::quorum_info::QuorumInfo;
 use crate::history::Operation;
@@ -331,6 +332,7 @@ pub(crate) struct Seen<'a> {
     pub kinds: Interests,
     /// The ledger, this observation included.
     pub ledger: &'a Ledger,
+    pub(super) warnings: &'a Warnings,
 }
 
 impl Seen<'_> {

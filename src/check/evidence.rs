@@ -5,6 +5,8 @@
 
 use std::ops::{BitAnd, BitOr};
 
+use crate::raft::view::{RoleKind, View};
+
 /// A set of things that a judge can be shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Evidence(u32);
@@ -22,6 +24,8 @@ impl Evidence {
     pub const LOG_END: Evidence = Evidence(1 << 5);
     /// The view that a node has of the leader and the log. Its vote is not needed to see whether the nodes agree.
     pub const VIEW: Evidence = Evidence(((1 << 6) - 1) & !Evidence::VOTE.0);
+    /// The facts that show whether the nodes have a leader and its log.
+    pub(crate) const PROGRESS: Evidence = Evidence(Evidence::VIEW.0 & !Evidence::LEADER.0);
     /// Its log and its votes, read from its files.
     pub const FILES: Evidence = Evidence(1 << 6 | Evidence::LOG.0 | Evidence::SNAPSHOTS.0 | Evidence::MEMBERS.0);
     /// The messages between nodes, read from the wire.
@@ -72,6 +76,15 @@ impl Evidence {
     /// Whether a core shows its log by the feature `entries`, because the judge cannot read its files.
     pub(crate) fn has_entries(self) -> bool {
         self.has(Evidence::LOG) && !self.has(Evidence::FILES)
+    }
+
+    /// Whether a node accepts this leader. Without the fact `leader`, it does if it is in that epoch and does not campaign.
+    pub(crate) fn is_led_by(self, node: &View<'_>, leader: &View<'_>) -> bool {
+        let accepts = match self.has(Evidence::LEADER) {
+            true => node.leader == Some(leader.key.id) || node.key == leader.key,
+            false => !matches!(node.role, RoleKind::Prospective | RoleKind::Candidate),
+        };
+        accepts && node.epoch == leader.epoch
     }
 
     /// Whether all of these are in the set.

@@ -38,6 +38,8 @@ pub struct Ledger {
     unbacked: Option<Offset>,
     /// The votes of a node in an epoch.
     pub(super) granted: BTreeMap<(Epoch, usize), Vec<Grant>>,
+    /// The first leader of each epoch, among the nodes of other cores.
+    pub(super) winners: BTreeMap<Epoch, ReplicaId>,
     pub(super) voter_records: Vec<Arc<WrittenVoters>>,
     /// The entries with which every node of a core with the feature `initial_state` begins. No leader has written them.
     pub(crate) initial_entries: Vec<BatchMark>,
@@ -306,6 +308,7 @@ impl Ledger {
             let last = mirror.log.last().copied();
             mirror.won.retain(|&(_, earlier)| earlier == last);
             mirror.won.push((state.epoch, last));
+            self.winners.entry(state.epoch).or_insert(state.key.id);
         }
         if mirror.damage == Damage::None && !mirror.lost.is_empty() {
             mirror.lost.truncate(0);

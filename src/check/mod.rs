@@ -70,6 +70,7 @@ mod judge;
 pub(crate) mod kinds;
 mod ledger;
 mod ledger_voters;
+mod ledger_votes;
 mod liveness;
 mod mark_log;
 mod node_voters;
@@ -83,6 +84,7 @@ pub(crate) mod step;
 mod storage;
 mod timing;
 mod voters;
+mod warnings;
 
 pub use evidence::Evidence;
 pub use facts::{Details, Fact, Facts};

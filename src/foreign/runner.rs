@@ -9,6 +9,7 @@ use std::task::Poll;
 use crate::check::Evidence;
 use crate::foreign::hub::Hub;
 use crate::foreign::lists;
+use crate::foreign::name::CoreName;
 use crate::foreign::pool::{self, Choice};
 use crate::foreign::tape::Tape;
 use crate::foreign::{builds, built_in, limits};
@@ -181,7 +182,9 @@ impl Team {
         let index = |core: &str| commands.iter().position(|command| *command == split_settings(core).0);
         let of = Roster::initial(plan).nodes().map(|node| index(plan.cores.get(&node.0)?)).collect();
         let upgrade = plan.upgrade.as_ref().and_then(|upgrade| index(&upgrade.to));
-        Ok(Team { cores: Cores::new(cores, of).with_upgrade(upgrade), hubs })
+        let mut cores = Cores::new(cores, of).with_upgrade(upgrade);
+        cores.are_users_own = commands.iter().all(|command| CoreName::parse(command).is_none());
+        Ok(Team { cores, hubs })
     }
 }
 

@@ -49,8 +49,10 @@ pub(crate) struct Plan {
     pub duration: Duration,
     /// The condition that ends the faults, when all steps are done. Without it, `duration` ends them.
     pub until: Option<Condition>,
-    /// Properties that are not judged.
+    /// Properties and kinds of violation that are not judged.
     pub waive: Vec<String>,
+    /// Whether a warning fails the run.
+    pub strict: bool,
     /// The expected result.
     pub expect: Expect,
     pub plants: Plants,

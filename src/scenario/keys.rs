@@ -36,6 +36,7 @@ pub const SCENARIO: &[&str] = &[
     "plant",
     "beyond_budget",
     "waive",
+    "strict",
     "expect",
     "covers_within",
     "weight",

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::Duration;
 
+use crate::check::kinds;
 use crate::digest::Digest;
 use crate::plant::{Plant, Plants};
 use crate::scenario::decisions::read_decisions;
@@ -53,6 +54,8 @@ pub struct Scenario {
     upgrade_to: Option<String>,
     /// Properties that are waived beside those of the text.
     waived: Vec<String>,
+    /// Whether warnings fail, whatever the text says.
+    pub(crate) strict: bool,
     /// The model that counts instead of that of the text.
     power_loss: Option<PowerLoss>,
     /// The keys that count instead of those of the text.
@@ -93,6 +96,7 @@ impl Scenario {
             written_upgrade,
             upgrade_to: None,
             waived: Vec::new(),
+            strict: false,
             power_loss: None,
             snapshots: None,
             operator: None,
@@ -144,6 +148,7 @@ impl Scenario {
     /// The plan with the keys that count instead of those of the text.
     pub(crate) fn overridden(&self, mut plan: Plan) -> Plan {
         plan.power_loss = self.power_loss.unwrap_or(plan.power_loss);
+        plan.strict |= self.strict;
         plan.snapshots = self.snapshots.unwrap_or(plan.snapshots);
         plan.quorum.is_dynamic |= self.operator.is_some();
         plan.operator = self.operator.or(plan.operator);
@@ -199,7 +204,7 @@ impl Scenario {
         }
     }
 
-    /// Waives a property in addition to those of the text.
+    /// Waives a property, or one kind of violation, in addition to those of the text.
     pub fn waive(&mut self, property: &str) {
         self.waived.push(property.to_owned());
     }
@@ -338,6 +343,7 @@ fn read(reader: &Reader<'_>, root: &Value) -> Result<Plan, ScenarioError> {
         duration: optional(&object, "duration", DURATION, |node| reader.duration(node, 1, DAY))?,
         until: object.get("until").map(|node| script.read_condition(&node)).transpose()?,
         waive: optional(&object, "waive", Vec::new(), |node| read_waive(reader, node))?,
+        strict: optional(&object, "strict", false, |node| reader.truth(node))?,
         expect: optional(&object, "expect", Expect::default(), |node| read_expect(reader, node))?,
         plants: optional(&object, "plant", Plants::NONE, |node| read_plant(reader, node))?,
         beyond_budget,
@@ -469,7 +475,8 @@ fn read_waive(reader: &Reader<'_>, node: &Node<'_>) -> Result<Vec<String>, Scena
     let entries = reader.list(node, "a list of properties")?;
     let mut waived = Vec::new();
     for entry in &entries {
-        let property = reader.property(entry)?;
+        let kind = entry.as_text().and_then(kinds::explanation);
+        let property = kind.map_or_else(|| reader.property(entry), |kind| Ok(kind.word.to_owned()))?;
         // Results of commit 5de6e88 can name a property twice.
         if !waived.contains(&property) {
             waived.push(property);

@@ -1,5 +1,6 @@
 //! Runs a plan to its end, or until the caller stops it.
 
+use crate::check::Detailed;
 use crate::check::property::Property;
 use crate::outcome::Verdict;
 use crate::scenario::drawn::Plan;
@@ -47,6 +48,8 @@ pub(crate) struct Played {
     pub states: NodeStates,
     /// The violations that cures of its cores have prevented.
     pub prevented: Vec<Prevented>,
+    /// The first harmless violation of each kind, in the order of time.
+    pub warnings: Vec<Detailed>,
 }
 
 impl<'r> Runner<'r> {
@@ -93,6 +96,7 @@ impl<'r> Runner<'r> {
         }
         world.end_foreign().await;
         let (is_spent, actions) = (world.digest.events >= most, world.faults.enacted.actions().to_vec());
+        let warnings = world.run_judge.warnings();
         let (mut finished, mut earlier, states) = world.finish_packed();
         if earlier.count() > 0 && matches!(finished.outcome.verdict, Verdict::Violated(_)) {
             finished.outcome.trace = std::mem::take(&mut earlier).followed_by(&finished.outcome.trace).collect();
@@ -100,7 +104,7 @@ impl<'r> Runner<'r> {
         if is_spent && finished.outcome.is_stopped {
             finished.outcome.verdict = Verdict::Undecided(format!("after {most} events it is not over"));
         }
-        Played { finished, actions, earlier, states, prevented: Vec::new() }
+        Played { finished, actions, earlier, states, prevented: Vec::new(), warnings }
     }
 }
 
@@ -110,7 +114,7 @@ impl Played {
         let mut world = World::of(plan, Trace::Digest, ForeignNodes::none());
         world.run_judge.accuse_core(world.now, None, error);
         let (finished, earlier, states) = world.finish_packed();
-        Played { finished, actions: Vec::new(), earlier, states, prevented: Vec::new() }
+        Played { finished, actions: Vec::new(), earlier, states, prevented: Vec::new(), warnings: Vec::new() }
     }
 }
 

@@ -4,7 +4,7 @@ use crate::foreign::toy_in_one_file;
 use crate::program::{Answer, Desk};
 
 /// A desk with `core.py`, which has these methods and takes further features as arguments, and `busy.json`, with these steps.
-fn variant(name: &str, methods: &str, steps: &str) -> Desk {
+pub fn variant(name: &str, methods: &str, steps: &str) -> Desk {
     let desk = Desk::new(&format!("designs/{name}"));
     let main = "if __name__ == \"__main__\":";
     let changes = format!("HELLO['features'] += sys.argv[1:]\nclass Node(Node):{methods}\n{main}");
@@ -17,17 +17,17 @@ fn variant(name: &str, methods: &str, steps: &str) -> Desk {
     desk
 }
 
-fn run(desk: &Desk, arguments: &str) -> Answer {
+pub fn run(desk: &Desk, arguments: &str) -> Answer {
     desk.call(&["run", "busy.json", "--core", format!("python3 core.py {arguments}").trim_end()])
 }
 
 #[track_caller]
-fn passes(answer: Answer) {
+pub fn passes(answer: Answer) {
     assert_eq!(answer.code, 0, "{}{}", answer.stdout, answer.stderr);
 }
 
 #[track_caller]
-fn violates(property: &str, answer: Answer) {
+pub fn violates(property: &str, answer: Answer) {
     assert!(answer.stdout.starts_with(&format!("FAILED {property}: ")), "{}{}", answer.stdout, answer.stderr);
 }
 
@@ -106,7 +106,8 @@ fn a_vote_in_a_write_of_its_own_must_be_declared_and_counts_only_on_disk() {
     let desk = variant("votes", methods, r#"{ "at": "1ms", "do": { "isolate": 2 } }"#);
     passes(run(&desk, "separate_vote_writes"));
     violates("leaders_are_elected", run(&desk, "separate_vote_writes forgetful"));
-    violates("roles_are_valid", run(&desk, ""));
+    assert!(run(&desk, "").stdout.contains("\nWARNING candidate_voted_for_another, in 1 run: "));
+    violates("roles_are_valid", run(&desk, "forgetful"));
 }
 
 #[test]
@@ -122,6 +123,8 @@ fn a_resumed_leadership_must_be_declared_or_waived() {
     violates("leaders_are_elected", run(&desk, ""));
     let waive = |property| desk.call(&["run", "busy.json", "--core", "python3 core.py", "--waive", property]);
     passes(waive("leaders_are_elected"));
+    passes(waive("leads_again_after_restart"));
+    violates("leaders_are_elected", waive("leads_without_majority"));
     assert!(waive("committed_stays").stdout.contains(" --waive committed_stays "), "the replay line has the flag");
     assert!(waive("leader_are_elected").stderr.contains("did you mean leaders_are_elected?"));
 }

@@ -135,7 +135,7 @@ fn a_sweep_that_passes_names_the_guarantees_that_went_unchecked() {
     let desk = desk("unchecked");
     let body = "def say(self, word, /, **fields): word == 'applied' or super().say(word, **fields)";
     let line = "\nwent unchecked: election safety (needs the fact `role`), agreement of logs (needs the feature `entries`), \
-                progress (needs the fact `role` and the fact `leader`)\n";
+                progress (needs the fact `role`)\n";
     for told in [sweep_with_facts(&desk, "epoch", body), desk.call(&["merge", "sim-results", "--output", "again"])] {
         assert!(told.code == 0 && told.stdout.contains(line), "{}{}", told.stdout, told.stderr);
     }
@@ -222,4 +222,20 @@ fn mistakes_in_showing_the_log_are_blamed_on_the_adapter() {
 fn a_core_without_linearizable_reads_is_not_held_to_them() {
     let told = desk("last_read").call(&["run", "cleaned_diverging_tails", "--seed", "1", "--core", "toy"]);
     assert_eq!(told.code, 0, "{}{}", told.stdout, told.stderr);
+}
+
+#[test]
+fn progress_is_checked_without_the_fact_leader() {
+    let (desk, with_log) = (desk("roles and progress"), "role epoch high_watermark log_end");
+    for (facts, stuck, property) in
+        [("role epoch", "epoch=0", "leader_emerges"), (with_log, "high_watermark=0", "nodes_catch_up")]
+    {
+        let sound = sweep_with_facts(&desk, facts, "pass");
+        assert!(sound.code == 0 && !sound.stdout.contains("unchecked"), "{}{}", sound.stdout, sound.stderr);
+        let body = format!(
+            "def view(self): return dict(super().view(), {stuck}) if self.role == 'follower' else super().view()"
+        );
+        let told = sweep_with_facts(&desk, facts, &body);
+        assert!(told.code == 5 && told.stdout.contains(&format!("FAILED {property}: ")), "{}", told.stdout);
+    }
 }

@@ -58,3 +58,4 @@ mod terminal;
 mod texts;
 mod upgrades;
 mod voter_scenarios;
+mod warnings;

@@ -34,8 +34,12 @@ impl WriteError {
 
 /// The builds of cores that a `verdict.json` or `sweep.json` names; none if it cannot be read.
 pub(crate) fn builds_in(file: &Path) -> Vec<CoreBuild> {
-    let stored = std::fs::read(file).ok().and_then(|bytes| serde_json::from_slice::<StoredBuilds>(&bytes).ok());
-    stored.unwrap_or_default().core_builds
+    keys_in::<StoredBuilds>(file).core_builds
+}
+
+/// Some optional keys of a JSON file.
+pub(crate) fn keys_in<Keys: serde::de::DeserializeOwned + Default>(file: &Path) -> Keys {
+    std::fs::read(file).ok().and_then(|bytes| serde_json::from_slice(&bytes).ok()).unwrap_or_default()
 }
 
 /// Writes a file, and the folders above it.

@@ -10,6 +10,7 @@ use crate::campaign::{Failure, Named, coverage};
 use crate::outcome::core_build::CoreBuild;
 use crate::outcome::fault_counts;
 use crate::report::index::baseline::{Baseline, Comparison};
+use crate::report::index::json::Additions;
 use crate::report::index::{self, Index, Nondeterminism, Shard, SweepOrigin, Swept, Totals, html, json};
 use crate::report::schema::baseline::StoredBaseline;
 use crate::trace::states::NodeStates;
@@ -127,19 +128,19 @@ pub fn name_folders(index: &mut Index, folders: &BTreeMap<String, PathBuf>, from
 
 /// Writes both files into a folder. `merge` may read them at any time, and a job may be killed at any time.
 pub fn write(index: &Index, folder: &Path) -> Result<(), WriteError> {
-    write_files(index, &[], None, folder)
+    write_files(index, &Additions::default(), None, folder)
 }
 
-/// The same, with the builds of the cores that have played, and the comparison with a baseline.
+/// The same, with the additions and the comparison with a baseline.
 pub(crate) fn write_files(
     index: &Index,
-    builds: &[CoreBuild],
+    additions: &Additions,
     comparison: Option<&Comparison>,
     folder: &Path,
 ) -> Result<(), WriteError> {
-    put_at_once(&folder.join(JSON), json::file_text(index, builds, comparison).as_bytes())?;
+    put_at_once(&folder.join(JSON), json::file_text(index, additions, comparison).as_bytes())?;
     let _ = std::fs::remove_file(folder.join(EARLIER));
-    put_at_once(&folder.join(HTML), html::render(index, builds, comparison).as_bytes())
+    put_at_once(&folder.join(HTML), html::render(index, &additions.builds, comparison).as_bytes())
 }
 
 /// Reads the earlier sweep in this file or folder, for a command that writes its own index to `output`.
@@ -166,8 +167,15 @@ pub(crate) fn read_baseline(asked: &Path, output: &Path) -> Result<Baseline, Str
     Ok(Baseline::new(file.display().to_string(), &index))
 }
 
+/// The additions of these shards together.
+pub(crate) fn additions_of(shards: &[PathBuf]) -> Result<Additions, String> {
+    let mut all = Additions { builds: builds_of(shards)?, ..Additions::default() };
+    shards.iter().for_each(|file| all.warnings.join(files::keys_in(file)));
+    Ok(all)
+}
+
 /// The builds of the cores of these shards. Their runtimes may differ, but not their code.
-pub(crate) fn builds_of(shards: &[PathBuf]) -> Result<Vec<CoreBuild>, String> {
+fn builds_of(shards: &[PathBuf]) -> Result<Vec<CoreBuild>, String> {
     let mut all: Vec<(&Path, CoreBuild)> = Vec::new();
     for (file, build) in shards.iter().flat_map(|file| files::builds_in(file).into_iter().map(move |it| (file, it))) {
         if let Some((first, other)) = all.iter().find(|(_, it)| it.core == build.core && it.code() != build.code()) {

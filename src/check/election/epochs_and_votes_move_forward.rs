@@ -15,7 +15,7 @@ use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
 use crate::check::ledger::Election;
 use crate::check::{BuiltIn, Damage, Description, Detailed, Evidence, Interests};
-use crate::ids::{Epoch, ReplicaId};
+use crate::ids::Epoch;
 use crate::raft::view::RoleKind;
 
 #[derive(Debug, Default)]
@@ -24,7 +24,7 @@ pub struct EpochsAndVotesMoveForward {
 }
 
 /// Delta check of what is durable.
-fn durable_moves_forward(own: ReplicaId, damage: Damage, from: &Election, to: &Election) -> Result<(), Kind> {
+fn durable_moves_forward(seen: &Seen<'_>, damage: Damage, from: &Election, to: &Election) -> Result<(), Kind> {
     if to.epoch < from.epoch {
         return Err(Kind::DurableEpochFell { from_epoch: from.epoch, to_epoch: to.epoch });
     }
@@ -32,9 +32,14 @@ fn durable_moves_forward(own: ReplicaId, damage: Damage, from: &Election, to: &E
         return Ok(());
     }
     let (voted, votes) = (from.vote.map(|key| key.id), to.vote.map(|key| key.id));
+    let own = seen.own_id();
     let is_cleared_by_leader = votes.is_none() && to.leader == Some(own);
-    if voted.is_some() && votes != voted && !is_cleared_by_leader {
-        return Err(Kind::DurableVoteChanged { epoch: to.epoch, from_node: voted, to_node: votes });
+    if let Some(dropped) = voted.filter(|_| votes != voted && !is_cleared_by_leader) {
+        let kind = match dropped == own && seen.ledger.winner(to.epoch) == Some(own) {
+            true => Kind::WinnerDropsVote { epoch: to.epoch, from_node: voted, to_node: votes },
+            false => Kind::DurableVoteChanged { epoch: to.epoch, from_node: voted, to_node: votes },
+        };
+        EpochsAndVotesMoveForward::warn(seen, seen.harmless_change_of_vote(to.epoch, dropped, votes), kind)?;
     }
     let is_candidate_again = to.leader.is_none() && votes == Some(own);
     // R11 overrides the rules of a restart: a recovering node leads nothing, not even the epoch that it led.
@@ -46,7 +51,7 @@ fn durable_moves_forward(own: ReplicaId, damage: Damage, from: &Election, to: &E
 }
 
 /// Delta check of what is in memory.
-fn memory_moves_forward(from: &crate::check::State, to: &crate::check::State) -> Result<(), Kind> {
+fn memory_moves_forward(seen: &Seen<'_>, from: &crate::check::State, to: &crate::check::State) -> Result<(), Kind> {
     if to.epoch < from.epoch {
         return Err(Kind::EpochFell { from_epoch: from.epoch, to_epoch: to.epoch });
     }
@@ -55,11 +60,13 @@ fn memory_moves_forward(from: &crate::check::State, to: &crate::check::State) ->
     }
     let has_led = matches!(to.role, RoleKind::Leader | RoleKind::Resigned);
     let (voted, votes) = (from.vote.map(|key| key.id), to.vote.map(|key| key.id));
-    if voted.is_some() && votes != voted && !(votes.is_none() && has_led) {
-        return Err(Kind::VoteChanged { epoch: to.epoch, from_node: voted, to_node: votes });
+    if let Some(dropped) = voted.filter(|_| votes != voted && !(votes.is_none() && has_led)) {
+        let kind = Kind::VoteChanged { epoch: to.epoch, from_node: voted, to_node: votes };
+        EpochsAndVotesMoveForward::warn(seen, seen.harmless_change_of_vote(to.epoch, dropped, votes), kind)?;
     }
     if from.leader.is_some() && to.leader != from.leader && to.role != RoleKind::Resigned {
-        return Err(Kind::LeaderChanged { epoch: to.epoch, from_node: from.leader, to_node: to.leader });
+        let kind = Kind::LeaderChanged { epoch: to.epoch, from_node: from.leader, to_node: to.leader };
+        EpochsAndVotesMoveForward::warn(seen, Some(Allowance::WrongLeaderHint), kind)?;
     }
     Ok(())
 }
@@ -69,7 +76,7 @@ impl BuiltIn for EpochsAndVotesMoveForward {
         name: "epochs_and_votes_move_forward",
         statement: "A node's epoch never falls, its vote and leader of an epoch never change, and only campaigns \
                     begin epochs (KIP-996).",
-        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::VOTE],
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::VOTE],
         ..Description::SAFETY
     };
 
@@ -92,9 +99,8 @@ impl BuiltIn for EpochsAndVotesMoveForward {
         let disk = seen.observation.disks.of(node);
         let damage = disk.map_or(Damage::None, |disk| disk.damage);
         let is_gone = damage != Damage::None && disk.is_some_and(|disk| disk.quorum.is_none());
-        let own = ReplicaId(node as u32);
         if seen.kinds.overlap(Interests::QUORUM_STATE) && !is_gone && damage != Damage::Wiped {
-            durable_moves_forward(own, damage, &mirror.election_before, &mirror.election)
+            durable_moves_forward(seen, damage, &mirror.election_before, &mirror.election)
                 .or_else(|kind| self.violated(seen, kind))?;
         }
         let Some(state) = mirror.state else { return Ok(()) };
@@ -107,14 +113,15 @@ impl BuiltIn for EpochsAndVotesMoveForward {
                 false => Ok(()),
             };
         };
-        memory_moves_forward(&before, &state).or_else(|kind| self.violated(seen, kind))?;
+        memory_moves_forward(seen, &before, &state).or_else(|kind| self.violated(seen, kind))?;
         let is_new = state.epoch > seen.ledger.epoch_max_before();
         let campaigns =
             matches!(state.role, RoleKind::Candidate | RoleKind::Leader) || seen.allows(Allowance::SeparateVoteWrites);
         let begins_to_recover =
             state.withholds_vote && (before.epoch == Epoch::ZERO || seen.kinds.overlap(Interests::VOTERS));
         if is_new && !campaigns && before.role != RoleKind::Resigned && !begins_to_recover {
-            return self.violated(seen, Kind::EpochWithoutCampaign { epoch: state.epoch, role: state.role });
+            let kind = Kind::EpochWithoutCampaign { epoch: state.epoch, role: state.role };
+            return Self::warn(seen, Some(Allowance::IdleEpoch), kind).or_else(|kind| self.violated(seen, kind));
         }
         Ok(())
     }
@@ -128,7 +135,8 @@ impl BuiltIn for EpochsAndVotesMoveForward {
 mod tests {
     use super::*;
     use crate::check::core_step::{CoreStep, Promises};
-    use crate::check::fixture::{Stage, key};
+    use crate::check::fixture::{Stage, answer, key, vote};
+    use crate::raft::message::ResponseBody;
 
     fn stage() -> Stage {
         Stage::of(EpochsAndVotesMoveForward::default(), 3)
@@ -208,6 +216,38 @@ mod tests {
             stage.is(0, RoleKind::Unattached, 1)?;
             stage.is(0, RoleKind::Unattached, 2)?;
             stage.is(0, RoleKind::Candidate, variant.pick(2, 1))
+        });
+    }
+
+    #[test]
+    fn only_a_beaten_candidate_may_clear_its_vote() {
+        for (kind, winner) in [("durable_vote_changed", None), ("winner_drops_vote", Some(0))] {
+            Allowance::VoidVote.still_reports(kind, stage, |stage, variant| {
+                stage.node(0).persist(1, None, Some(0));
+                stage.is(0, RoleKind::Candidate, 1)?;
+                variant.pick(Some(1), winner).map_or(Ok(()), |node| stage.leads(node, 1))?;
+                stage.node(0).persist(1, None, None);
+                stage.step(0)
+            });
+        }
+    }
+
+    #[test]
+    fn only_a_vote_that_was_never_sent_may_be_replaced() {
+        Allowance::UnsentVote.still_reports("durable_vote_changed", stage, |stage, variant| {
+            stage.node(0).persist(2, None, Some(1));
+            stage.is(0, RoleKind::Candidate, 2)?;
+            let granted = variant.pick(false, true);
+            stage.answer(0, &vote(1, 2, (0, 0)), &answer(2, None, ResponseBody::Vote { granted }))?;
+            stage.node(0).persist(2, None, Some(0));
+            stage.step(0)
+        });
+    }
+
+    #[test]
+    fn an_epoch_without_a_campaign_is_never_taken_back() {
+        Allowance::IdleEpoch.still_reports("epoch_fell", stage, |stage, variant| {
+            [1, 2, variant.pick(2, 1)].into_iter().try_for_each(|epoch| stage.is(0, RoleKind::Unattached, epoch))
         });
     }
 }

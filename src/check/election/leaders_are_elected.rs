@@ -26,7 +26,7 @@ impl BuiltIn for LeadersAreElected {
         name: "leaders_are_elected",
         statement: "A leader has the votes of a majority for its epoch, sent on the wire, and never leads the same \
                     epoch again after a restart if its disk names it as the leader (Raft 5.2, KAFKA-10527).",
-        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::MESSAGES, Evidence::LOG],
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::MESSAGES, Evidence::LOG],
         ..Description::SAFETY
     };
 
@@ -68,6 +68,8 @@ impl BuiltIn for LeadersAreElected {
         }
         let has_own_vote = !seen.allows(Allowance::SeparateVoteWrites)
             || (mirror.election.epoch, mirror.election.vote.map(|key| key.id)) == (epoch, Some(own));
+        let has_own_vote =
+            has_own_vote && !(seen.allows(Allowance::VoidVote) && seen.ledger.has_voted_for_another(epoch, node));
         for voters in mirror.voters.majorities(|record| record.epoch < epoch) {
             let grants = voters
                 .keys()

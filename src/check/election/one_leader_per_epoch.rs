@@ -46,7 +46,11 @@ impl OneLeaderPerEpoch {
         let known = self.leaders.entry(epoch).or_insert(claim);
         if known.leader != leader {
             let claims = [*known, claim];
-            return self.violated(seen, self.conflict(epoch, claims));
+            if claim.is_own && !known.is_own {
+                *known = claim;
+            }
+            let reason = claims.iter().any(|claim| !claim.is_own).then_some(Allowance::WrongLeaderHint);
+            return Self::warn(seen, reason, self.conflict(epoch, claims)).or_else(|kind| self.violated(seen, kind));
         }
         if claim.is_own {
             (*known, self.latest) = (claim, Some((epoch, leader)));
@@ -200,5 +204,15 @@ mod tests {
         stage.follows(other, 5, 2).unwrap();
         stage.node(0).persist(2, Some(0), None);
         assert!(stage.step(0).is_err());
+    }
+
+    #[test]
+    fn a_wrong_hint_hides_no_second_leader() {
+        let stage = || Stage::of(OneLeaderPerEpoch::default(), 3);
+        Allowance::WrongLeaderHint.still_reports("two_leaders", stage, |stage, variant| {
+            stage.follows(2, 0, 2)?;
+            stage.leads(1, 2)?;
+            stage.leads(0, variant.pick(3, 2))
+        });
     }
 }

@@ -11,7 +11,7 @@
 use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
-use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror};
+use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Mirror, State};
 use crate::raft::message::ResponseBody;
 use crate::raft::view::{RoleKind, View};
 
@@ -35,13 +35,17 @@ fn role_is_valid(seen: &Seen<'_>, view: &View<'_>) -> Result<(), Kind> {
     if campaigns && (view.is_recovering || view.is_unsure) {
         return Err(Kind::CampaignsUnsure { epoch, role });
     }
-    if view.role == RoleKind::Leader && view.leader != Some(view.key.id) {
-        return Err(Kind::LeaderNamesOther { epoch, leader_node: view.leader });
+    if view.role == RoleKind::Leader && view.leader != Some(view.key.id) && seen.ledger.is_shown(Evidence::LEADER) {
+        let kind = Kind::LeaderNamesOther { epoch, leader_node: view.leader };
+        RolesAreValid::warn(seen, Some(Allowance::WrongLeaderHint), kind)?;
     }
     let vote_node = view.vote.map(|key| key.id);
     let votes_later = vote_node.is_none() && seen.allows(Allowance::SeparateVoteWrites);
-    if view.role == RoleKind::Candidate && vote_node != Some(view.key.id) && !votes_later {
-        return Err(Kind::CandidateVotedForOther { epoch, vote_node });
+    let had_not_voted = |it: State| (it.role, it.epoch, it.vote) == (RoleKind::Candidate, epoch, view.vote);
+    let wins_so = role == RoleKind::Leader && mirror.and_then(|mirror| mirror.before).is_some_and(had_not_voted);
+    if (role == RoleKind::Candidate || wins_so) && vote_node != Some(view.key.id) && !votes_later {
+        let reason = (!wins_so).then_some(Allowance::RoleBeforeVote);
+        RolesAreValid::warn(seen, reason, Kind::CandidateVotedForOther { epoch, vote_node })?;
     }
     if view.role == RoleKind::Follower && view.leader.is_none_or(|leader| leader == view.key.id) {
         return Err(Kind::FollowsWrongly { epoch, leader_node: view.leader });
@@ -54,7 +58,7 @@ impl BuiltIn for RolesAreValid {
         name: "roles_are_valid",
         statement: "Only voters that are not recovering campaign, vote and lead, and a role fits the known leader \
                     and vote (TLA+ ValidRolesAndStates).",
-        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::VOTE],
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::VOTE],
         ..Description::SAFETY
     };
 
@@ -120,6 +124,17 @@ mod tests {
         Allowance::SeparateVoteWrites.still_reports("candidate_voted_for_another", stage, |stage, variant| {
             stage.node(1).vote = variant.pick(None, Some(key(2)));
             stage.is(1, RoleKind::Candidate, 1)
+        });
+    }
+
+    #[test]
+    fn a_candidate_votes_for_itself_before_it_wins() {
+        let stage = || Stage::of(RolesAreValid::default(), 3);
+        Allowance::RoleBeforeVote.still_reports("candidate_voted_for_another", stage, |stage, variant| {
+            stage.node(1).vote = Some(key(2));
+            stage.is(1, RoleKind::Candidate, 1)?;
+            stage.node(1).vote = Some(key(variant.pick(1, 2)));
+            stage.leads(1, 1)
         });
     }
 }

@@ -37,7 +37,14 @@ impl VoteUniqueness {
         if first == candidate {
             return Ok(());
         }
-        self.violated(seen, Kind::TwoVotes { epoch, candidate_nodes: [first, candidate] })
+        // A request may leave when its sender has stopped campaigning.
+        let is_late_request = candidate == seen.own_id() && seen.is_void_vote(epoch, candidate);
+        if !is_late_request {
+            known.0 = candidate;
+        }
+        let reason = (is_late_request || seen.is_void_vote(epoch, first)).then_some(Allowance::VoidVote);
+        let kind = Kind::TwoVotes { epoch, candidate_nodes: [first, candidate] };
+        Self::warn(seen, reason, kind).or_else(|kind| self.violated(seen, kind))
     }
 }
 
@@ -134,6 +141,16 @@ mod tests {
             stage.ask(0, &vote(0, 4, (0, 0)))?;
             stage.answer(0, &vote(1, 4, (0, 0)), &answer(4, None, GRANTED))?;
             stage.answer(0, &vote(2, 4, (0, 0)), &answer(4, None, variant.pick(REFUSED, GRANTED)))
+        });
+    }
+
+    #[test]
+    fn a_voter_of_the_winner_has_no_second_vote() {
+        let stage = || Stage::of(VoteUniqueness::default(), 5);
+        Allowance::VoidVote.still_reports("two_votes", stage, |stage, variant| {
+            stage.answer(0, &vote(1, 4, (0, 0)), &answer(4, None, GRANTED))?;
+            stage.leads(variant.pick(3, 1), 4)?;
+            stage.answer(0, &vote(2, 4, (0, 0)), &answer(4, None, GRANTED))
         });
     }
 }

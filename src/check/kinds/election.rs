@@ -67,9 +67,14 @@ kinds! { on node;
         [rule: "The epoch that a node has on disk never falls."]
     DurableVoteChanged "durable_vote_changed" { epoch: Epoch, from_node: Option<ReplicaId>, to_node: Option<ReplicaId> }
         ("node {node}: vote of epoch {epoch} on disk changed from {} to {}", name(from_node), name(to_node))
-        [rule: "The vote that a node has on disk stays until the node enters a later epoch; only the winner may clear \
-                its own."]
+        [rule: "The vote that a node has on disk stays until the node enters a later epoch."]
         [remedy: "node {node} keeps its vote until it enters a later epoch"]
+    WinnerDropsVote "winner_drops_vote" { epoch: Epoch, from_node: Option<ReplicaId>, to_node: Option<ReplicaId> }
+        ("node {node} has won epoch {epoch}, and replaces its own vote on disk by one for {}", name(to_node))
+        [rule: "A leader keeps its vote for itself on disk, unless the disk names it as the leader instead. Otherwise it can \
+                restart and vote for a second leader of that epoch."]
+        [remedy: "node {node} keeps its vote for itself until it enters a later epoch"]
+        [was: "durable_vote_changed"]
     DurableLeaderChanged "durable_leader_changed" { epoch: Epoch, from_node: Option<ReplicaId>, to_node: Option<ReplicaId> }
         ("node {node}: leader of epoch {epoch} on disk changed from {} to {}", name(from_node), name(to_node))
         [rule: "The leader that a node has on disk stays until the node enters a later epoch."]
@@ -85,7 +90,7 @@ kinds! { on node;
         [remedy: "node {node} becomes a follower in epoch {epoch}"]
     VoteChanged "vote_changed" { epoch: Epoch, from_node: Option<ReplicaId>, to_node: Option<ReplicaId> }
         ("node {node}: vote of epoch {epoch} changed from {} to {}", name(from_node), name(to_node))
-        [rule: "A node keeps its vote until it enters a later epoch; only the winner may clear its own."]
+        [rule: "A node keeps its vote until it enters a later epoch. A leader may clear its own in memory."]
         [remedy: "node {node} keeps its vote until it enters a later epoch"]
     LeaderChanged "leader_changed" { epoch: Epoch, from_node: Option<ReplicaId>, to_node: Option<ReplicaId> }
         ("node {node}: leader of epoch {epoch} changed from {} to {}", name(from_node), name(to_node))

@@ -26,7 +26,7 @@ impl BuiltIn for LeaderEmerges {
         name: "leader_emerges",
         statement: "When faults are over, all nodes agree on a leader within a bounded number of election rounds \
                     (TLA+ EventuallyLeaderElected).",
-        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER],
+        needs: &[Evidence::ROLE, Evidence::EPOCH],
         ..Description::LIVENESS
     };
 
@@ -54,13 +54,13 @@ impl BuiltIn for LeaderEmerges {
         Ok(())
     }
 
-    fn finish(&mut self, end: &End<'_>, _ledger: &Ledger) -> Result<(), Detailed> {
+    fn finish(&mut self, end: &End<'_>, ledger: &Ledger) -> Result<(), Detailed> {
         let Some(settle) = end.settle else { return Ok(()) };
         self.judged += 1;
         let Some(leader) = end.leader() else {
             return self.violated_in_the_end(end, None, Kind::NoLeader { after: end.at.since(settle.began) });
         };
-        let believes = |view: &View<'_>| (view.epoch, view.leader) == (leader.epoch, Some(leader.key.id));
+        let believes = |view: &View<'_>| ledger.evidence.unwrap_or(Evidence::ALL).is_led_by(view, &leader);
         if let Some((node, view)) = end.up().find(|(_, view)| !believes(view)) {
             let kind = Kind::LeaderNotFollowed {
                 leader_node: leader.key.id,

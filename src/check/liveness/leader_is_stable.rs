@@ -19,7 +19,7 @@ impl BuiltIn for LeaderIsStable {
     const DESCRIPTION: Description = Description {
         name: "leader_is_stable",
         statement: "In a quiet cluster no node changes its role, its epoch or its leader (Raft 5.2).",
-        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER],
+        needs: &[Evidence::ROLE, Evidence::EPOCH],
         ..Description::LIVENESS
     };
 

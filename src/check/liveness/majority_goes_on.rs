@@ -18,7 +18,7 @@ impl BuiltIn for MajorityGoesOn {
         name: "majority_goes_on",
         statement: "While one node stays away or one link stays cut, a sound majority and its observers have a leader, and \
                     commit its log (Raft paper, section 2).",
-        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::HIGH_WATERMARK, Evidence::LOG_END],
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK, Evidence::LOG_END],
         exercised_by: ExercisedBy::Outage,
         ..Description::LIVENESS
     };

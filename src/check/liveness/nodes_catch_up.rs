@@ -19,7 +19,7 @@ impl BuiltIn for NodesCatchUp {
         statement: "When faults are over, every node is up, may vote, and ends with the leader's log, durable and \
                     known to be committed (Raft §5.3).",
         // A voter that also shows its files must have a durable log.
-        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::LEADER, Evidence::HIGH_WATERMARK, Evidence::LOG_END],
+        needs: &[Evidence::ROLE, Evidence::EPOCH, Evidence::HIGH_WATERMARK, Evidence::LOG_END],
         ..Description::LIVENESS
     };
 

@@ -6,6 +6,7 @@
 //!
 //! Source: Kafka's `MonotonicHighWatermark`, which looks at one leader only; KAFKA-16530.
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
@@ -35,11 +36,14 @@ impl HighWatermarkMovesForward {
         self.moves += 1;
         let before = std::mem::replace(&mut self.reached[node], to);
         if to < before {
-            return self.violated(seen, Kind::HighWatermarkFell { from_offset: before, to_offset: to });
+            let kind = Kind::HighWatermarkFell { from_offset: before, to_offset: to };
+            Self::warn(seen, Some(Allowance::FallingHighWatermark), kind).or_else(|kind| self.violated(seen, kind))?;
         }
         if to > state.log_end {
             let kind = Kind::HighWatermarkPastLog { high_watermark_offset: to, end_offset: state.log_end };
-            return self.violated(seen, kind);
+            let is_told = state.role != RoleKind::Leader && to <= self.led && seen.ledger.is_shown(Evidence::LOG);
+            let reason = is_told.then_some(Allowance::HighWatermarkBeforeEntries);
+            Self::warn(seen, reason, kind).or_else(|kind| self.violated(seen, kind))?;
         }
         if matches!(state.role, RoleKind::Leader | RoleKind::Resigned) {
             self.led = self.led.max(to);
@@ -169,5 +173,23 @@ mod tests {
         let mut stage = led();
         stage.node(0).high_watermark(7);
         assert!(stage.step(0).unwrap_err().message.ends_with("its log ends at 6"));
+    }
+
+    #[test]
+    fn a_high_watermark_that_has_fallen_still_comes_from_a_leader() {
+        Allowance::FallingHighWatermark.still_reports("high_watermark_past_leaders", led, |stage, variant| {
+            [3, 0, variant.pick(3, 6)].into_iter().try_for_each(|to| {
+                stage.node(1).high_watermark(to);
+                stage.follows(1, 0, 1)
+            })
+        });
+    }
+
+    #[test]
+    fn a_high_watermark_beyond_the_log_is_that_of_a_leader() {
+        Allowance::HighWatermarkBeforeEntries.still_reports("high_watermark_past_log", led, |stage, variant| {
+            stage.node(1).truncate(0).high_watermark(variant.pick(3, 4));
+            stage.follows(1, 0, 1)
+        });
     }
 }

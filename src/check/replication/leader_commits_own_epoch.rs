@@ -66,7 +66,13 @@ impl BuiltIn for LeaderCommitsOwnEpoch {
         if mark.epoch == state.epoch || is_recovered || self.was_committed_in_its_epoch(mirror, &mark) {
             return Ok(());
         }
-        self.violated(seen, Kind::CommitsOlderEpoch { epoch: state.epoch, offset: to, record_epoch: mark.epoch })
+        let has_it = |key: ReplicaKey| {
+            seen.observation.disks.of(key.id.0 as usize).and_then(|disk| disk.durable_at(mark.base)) == Some(mark)
+        };
+        let is_safe = !seen.kinds.overlap(Interests::COMMITTED)
+            || mirror.majorities().iter().all(|voters| voters.keys().all(has_it));
+        let kind = Kind::CommitsOlderEpoch { epoch: state.epoch, offset: to, record_epoch: mark.epoch };
+        Self::warn(seen, is_safe.then_some(Allowance::SafeOlderCommit), kind).or_else(|kind| self.violated(seen, kind))
     }
 
     fn exercised(&self) -> u64 {
@@ -129,6 +135,16 @@ mod tests {
         Allowance::ResumedLeadership.still_reports("commits_older_epoch", stage, |stage, variant| {
             stage.down(0)?;
             stage.node(0).write(&[mark(3, 4, 2)]).sync().high_watermark(variant.pick(3, 4));
+            stage.leads(0, 3)
+        });
+    }
+
+    #[test]
+    fn an_older_record_is_safe_on_all_voters_but_not_on_a_majority() {
+        let stage = || Stage::of(LeaderCommitsOwnEpoch::default(), 3);
+        Allowance::SafeOlderCommit.still_reports("commits_older_epoch", stage, |stage, variant| {
+            (0..variant.pick(3, 2)).for_each(|node| _ = stage.node(node).write(&[mark(0, 1, 1)]).sync());
+            stage.node(0).high_watermark(1);
             stage.leads(0, 3)
         });
     }

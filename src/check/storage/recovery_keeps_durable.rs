@@ -97,7 +97,9 @@ impl RecoveryKeepsDurable {
         };
         match mirror.and_then(|mirror| mirror.added().find(|mark| !is_known(mark))) {
             Some(mark) => Err(Kind::RecordsInvented { offset: mark.base, epoch: mark.epoch }),
-            None if seen.allows(Allowance::NoEpochCheckpoint) => election_is_kept(disk, recovered),
+            None if seen.allows(Allowance::NoEpochCheckpoint) => {
+                election_is_kept(disk, recovered).or_else(|kind| Self::warn(seen, harmless_loss(seen, &kind), kind))
+            }
             None => epochs_fit_batches(disk, recovered, self.with_snapshot.contains(&seen.observation.node)),
         }
     }
@@ -204,6 +206,12 @@ fn durable_is_kept(disk: &DiskView<'_>, tail: &[RecordBatch]) -> Result<(), Kind
         }
     }
     Ok(())
+}
+
+/// The node may have changed its vote, and died before the sync.
+fn harmless_loss(seen: &Seen<'_>, kind: &Kind) -> Option<Allowance> {
+    let &Kind::QuorumStateOlder { epoch, vote_node, disk_epoch, disk_vote_node } = kind else { return None };
+    seen.harmless_change_of_vote(epoch, disk_vote_node?, vote_node).filter(|_| epoch == disk_epoch)
 }
 
 fn election_is_kept(disk: &DiskView<'_>, recovered: &Recovered) -> Result<(), Kind> {

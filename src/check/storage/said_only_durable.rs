@@ -23,7 +23,7 @@
 use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::kinds::storage::Kind;
-use crate::check::{BuiltIn, Description, Detailed, DiskView, Evidence, Interests, Mirror};
+use crate::check::{BuiltIn, Description, Detailed, DiskView, Evidence, Interests, Mirror, State, of_node};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::message::{FetchRequest, Request, Response, ResponseBody, VoteRequest};
 use crate::raft::view::RoleKind;
@@ -35,6 +35,8 @@ pub struct SaidOnlyDurable {
     votes: Vec<Option<Vote>>,
     /// By node.
     fetched: Vec<Fetched>,
+    /// By node: the last epoch in which it has used [`Allowance::RequestBeforeSync`], until it wins that epoch.
+    asked_early: Vec<Option<Epoch>>,
 }
 
 /// The last vote of a node.
@@ -93,7 +95,21 @@ impl SaidOnlyDurable {
                 Ok(())
             }
             Request::Vote(vote) if vote.pre_vote => epoch_is_durable(disk, vote.epoch, None),
-            Request::Vote(vote) => candidacy_is_durable(disk, seen, vote),
+            Request::Vote(vote) => {
+                let has_voted = |it: &Mirror| {
+                    it.election.vote.is_some() && it.state.is_some_and(|it| it.role == RoleKind::Candidate)
+                };
+                let is_claim = !seen.allows(Allowance::SeparateVoteWrites) || mirror.is_some_and(has_voted);
+                let durable = match is_claim {
+                    true => candidacy_is_durable(disk, seen.own_id(), vote.epoch),
+                    false => epoch_is_durable(disk, vote.epoch, None),
+                };
+                if let Err(kind) = durable {
+                    *of_node(&mut self.asked_early, node) = Some(vote.epoch);
+                    Self::warn(seen, Some(Allowance::RequestBeforeSync), kind)?;
+                }
+                if is_claim { candidate_log_is_durable(disk, seen, vote) } else { Ok(()) }
+            }
             Request::BeginQuorumEpoch(begin) => epoch_is_durable(disk, begin.epoch, begin.leader),
             Request::EndQuorumEpoch(end) => epoch_is_durable(disk, end.epoch, end.leader),
         }
@@ -106,7 +122,10 @@ impl SaidOnlyDurable {
         request: &Request,
         response: &Response,
     ) -> Result<(), Kind> {
-        epoch_is_durable(disk, response.epoch, response.leader)?;
+        epoch_is_durable(disk, response.epoch, response.leader).or_else(|kind| {
+            let refuses = response.body == ResponseBody::Vote { granted: false };
+            Self::warn(seen, refuses.then_some(Allowance::RefusalBeforeSync), kind)
+        })?;
         let (Request::Vote(vote), ResponseBody::Vote { granted: true }) = (request, &response.body) else {
             return Ok(());
         };
@@ -214,23 +233,23 @@ fn acknowledgement_is_true(
     }
 }
 
-fn candidacy_is_durable(disk: &DiskView<'_>, seen: &Seen<'_>, vote: &VoteRequest) -> Result<(), Kind> {
-    let (mirror, own) = (seen.ledger.node(seen.observation.node), ReplicaId(seen.observation.node as u32));
-    epoch_is_durable(disk, vote.epoch, None)?;
-    if let Some(mirror) = mirror.filter(|_| seen.allows(Allowance::SeparateVoteWrites)) {
-        let campaigns = mirror.state.is_some_and(|state| state.role == RoleKind::Candidate);
-        if !campaigns || mirror.election.vote.is_none() {
-            return Ok(());
-        }
-    }
+fn candidacy_is_durable(disk: &DiskView<'_>, own: ReplicaId, epoch: Epoch) -> Result<(), Kind> {
+    epoch_is_durable(disk, epoch, None)?;
     let voted = disk.quorum.and_then(|quorum| quorum.vote).map(|key| key.id);
-    if disk.quorum.is_some_and(|quorum| quorum.epoch == vote.epoch) && voted != Some(own) && !leads(disk, own) {
-        return Err(Kind::CandidacyNotDurable { epoch: vote.epoch, disk_node: voted });
+    if disk.quorum.is_some_and(|quorum| quorum.epoch == epoch) && voted != Some(own) && !leads(disk, own) {
+        return Err(Kind::CandidacyNotDurable { epoch, disk_node: voted });
     }
+    Ok(())
+}
+
+fn candidate_log_is_durable(disk: &DiskView<'_>, seen: &Seen<'_>, vote: &VoteRequest) -> Result<(), Kind> {
+    let (mirror, own) = (seen.ledger.node(seen.observation.node), seen.own_id());
     let follows = |leader| leader != own;
     let has_left = disk.quorum.is_some_and(|quorum| quorum.epoch > vote.epoch || quorum.leader.is_some_and(follows));
     let with_tasks = seen.state().filter(|_| seen.allows(Allowance::TaskStalls));
-    let has_left = has_left || with_tasks.is_some_and(|it| it.epoch > vote.epoch || it.leader.is_some_and(follows));
+    let leader_of =
+        |it: State| if seen.ledger.is_shown(Evidence::LEADER) { it.leader } else { seen.ledger.winner(it.epoch) };
+    let has_left = has_left || with_tasks.is_some_and(|it| it.epoch > vote.epoch || leader_of(it).is_some_and(follows));
     let Some(offset) = vote.last_offset.filter(|_| !has_left) else { return Ok(()) };
     log_is_durable(disk, mirror, offset, vote.last_epoch).map_err(|undurable| match undurable {
         Undurable::End(durable_offset) => Kind::CandidateLogNotDurable { offset, durable_offset },
@@ -298,11 +317,16 @@ impl BuiltIn for SaidOnlyDurable {
                         self.votes[node] = Some(Vote { log: vote.log.min((view.last_epoch, view.log_end)), ..vote });
                     }
                 }
-                return Ok(());
+                let wins = |epoch: &mut Epoch| (view.role, view.epoch) == (RoleKind::Leader, *epoch);
+                let Some(epoch) = of_node(&mut self.asked_early, node).take_if(wins) else { return Ok(()) };
+                candidacy_is_durable(&disk, view.key.id, epoch)
             }
             ObservedEvent::Labelled { epoch, acknowledged } => {
                 let is_true = |acknowledged| acknowledgement_is_true(&disk, seen, epoch, acknowledged);
-                epoch_is_durable(&disk, epoch, None).and_then(|()| acknowledged.map_or(Ok(()), is_true))
+                // The message is a leader's request, or else a response.
+                let refuses = || acknowledged.is_none() && seen.ledger.winner(epoch) != Some(seen.own_id());
+                let warn = |kind| Self::warn(seen, refuses().then_some(Allowance::RefusalBeforeSync), kind);
+                epoch_is_durable(&disk, epoch, None).or_else(warn).and_then(|()| acknowledged.map_or(Ok(()), is_true))
             }
             _ => return Ok(()),
         };
@@ -527,6 +551,27 @@ mod tests {
             (voter.vote, voter.log_end) = (Some(key(2)), Some(Offset(3)));
             stage.is(1, RoleKind::Unattached, 4)?;
             stage.answer(1, &vote(2, 4, (variant.pick(3, 2), 3)), &answer(4, None, GRANTED))
+        });
+    }
+
+    #[test]
+    fn only_a_refusal_may_name_an_epoch_that_is_not_durable() {
+        Allowance::RefusalBeforeSync.still_reports("epoch_not_durable", stage, |stage, variant| {
+            let granted = variant.pick(false, true);
+            stage.answer(0, &vote(1, 2, (0, 0)), &answer(2, None, ResponseBody::Vote { granted }))
+        });
+        Allowance::RefusalBeforeSync.still_reports("epoch_not_durable", stage, |stage, variant| {
+            stage.leads(variant.pick(1, 0), 2)?;
+            stage.see(0, ObservedEvent::Labelled { epoch: Epoch(2), acknowledged: None })
+        });
+    }
+
+    #[test]
+    fn a_candidate_that_asks_before_its_sync_does_not_win_before_it() {
+        Allowance::RequestBeforeSync.still_reports("candidacy_not_durable", stage, |stage, variant| {
+            stage.ask(0, &vote(0, 2, (0, 0)))?;
+            stage.node(0).persist(2, None, variant.pick(Some(0), None));
+            stage.leads(0, 2)
         });
     }
 }

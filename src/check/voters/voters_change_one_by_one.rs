@@ -60,6 +60,14 @@ fn written(writer: &Mirror) -> &[Arc<WrittenVoters>] {
     if writer.voters.applied.is_some() { writer.voters.queued() } else { writer.voters.records() }
 }
 
+/// Whether a record has [`Allowance::RepeatedVoters`].
+fn is_repetition(seen: &Seen<'_>, writer: &Mirror, record: &WrittenVoters) -> bool {
+    let previous = written(writer).iter().rfind(|earlier| earlier.offset < record.offset);
+    let before = previous.map_or(std::slice::from_ref(writer.voters.before(|_| false)), |it| it.majorities());
+    seen.allows(Allowance::RepeatedVoters)
+        && matches!((before, record.majorities()), ([old], [new]) if old.keys().eq(new.keys()))
+}
+
 fn judge(seen: &Seen<'_>, writer: &Mirror, record: &WrittenVoters) -> Result<(), Kind> {
     let WrittenVoters { offset: voters_offset, epoch, .. } = *record;
     let previous = written(writer).iter().rfind(|earlier| earlier.offset < voters_offset);
@@ -78,8 +86,7 @@ fn judge(seen: &Seen<'_>, writer: &Mirror, record: &WrittenVoters) -> Result<(),
     if previous.is_some_and(|previous| record.kraft_version < previous.kraft_version) {
         return Err(Kind::VersionFell { voters_offset });
     }
-    let repeats_voters = keeps_set && !is_joint && seen.allows(Allowance::RepeatedVoters);
-    if record.begins_epoch || repeats_voters {
+    if record.begins_epoch || is_repetition(seen, writer, record) {
         return Ok(());
     }
     let committed = seen.ledger.committed();
@@ -87,7 +94,9 @@ fn judge(seen: &Seen<'_>, writer: &Mirror, record: &WrittenVoters) -> Result<(),
     if first.is_none_or(|first| first.epoch != epoch) && !is_joint && writer.voters.applied.is_none() {
         return Err(Kind::ChangeBeforeOwnCommit { voters_offset, epoch });
     }
-    match previous.filter(|previous| !seen.ledger.is_committed(previous)) {
+    let mut earlier = written(writer).iter().filter(|earlier| earlier.offset < voters_offset);
+    let last_change = earlier.rfind(|earlier| !is_repetition(seen, writer, earlier));
+    match last_change.filter(|change| !seen.ledger.is_committed(change)) {
         Some(previous) => Err(Kind::ChangeOverlaps { voters_offset, previous_offset: previous.offset, epoch }),
         None => Ok(()),
     }
@@ -113,6 +122,15 @@ mod tests {
         Allowance::RepeatedVoters.still_reports("changes_overlap", stage, |stage, variant| {
             stage.writes_voters(0, 3, &[0, 1])?;
             stage.writes_voters(0, 4, variant.pick(&[0, 1][..], &[0]))
+        });
+    }
+
+    #[test]
+    fn a_change_waits_for_the_last_change_and_not_for_its_repetition() {
+        let stage = || Stage::dynamic(VotersChangeOneByOne::default());
+        Allowance::RepeatedVoters.still_reports("changes_overlap", stage, |stage, variant| {
+            (3..5).try_for_each(|offset| stage.writes_voters(0, offset, variant.pick(&[0, 1, 2][..], &[0, 1])))?;
+            stage.writes_voters(0, 5, variant.pick(&[0, 1][..], &[0]))
         });
     }
 }

@@ -39,7 +39,7 @@ const COMMANDS: &[(&str, &str, Groups)] = &[
 ];
 
 const SIMULATION: Groups = &[
-    ("Runs", "seed seeds seed-base plant power-loss waive library partition check-determinism"),
+    ("Runs", "seed seeds seed-base plant power-loss waive strict library partition check-determinism"),
     ("Limits", "jobs until time-limit events-max max-fail complete"),
     ("Another core", "core upgrade-to core-patch core-timeout core-memory known run-commands debug"),
     ("Replay (set by the line `replay:`)", "commit scenario-hash core-build file-command expect-digest"),

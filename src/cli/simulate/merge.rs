@@ -9,13 +9,13 @@ use crate::check::kinds;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_folded, say_lines};
-use crate::cli::simulate::{baseline, show};
+use crate::cli::simulate::{baseline, show, warnings};
 use crate::outcome::Exit;
-use crate::outcome::core_build::CoreBuild;
 use crate::plain;
 use crate::plain::counted;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::join::join;
+use crate::report::index::json::Additions;
 use crate::report::index::{Index, Nondeterminism};
 use crate::report::junit;
 
@@ -44,7 +44,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     warn_of_format("--output", Some(&arguments.output));
     arguments.junit.iter().for_each(|file| files::void_junit(file));
     let (joined, files) = read_and_join(arguments)?;
-    let builds = index::builds_of(&files)?;
+    let additions = index::additions_of(&files)?;
     let written = [index::JSON, index::HTML].map(|file| arguments.output.join(file));
     written.iter().try_for_each(|file| files::apart(file, &files))?;
     if let Some(junit) = &arguments.junit {
@@ -56,9 +56,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         Exit::Passed if arguments.complete && joined.is_partial() => Exit::Missed,
         exit => exit,
     };
-    let unwritten = write(arguments, &joined, &builds, comparison, exit).err();
+    let unwritten = write(arguments, &joined, &additions, comparison, exit).err();
     let page = arguments.output.join(index::HTML);
-    let said = print(&joined, comparison, exit, unwritten.is_none().then_some(&*page));
+    let said = print(&joined, &additions, comparison, exit, unwritten.is_none().then_some(&*page));
     let exit = show::unless_unwritten(exit, unwritten);
     Ok(show::unless_unwritten(exit, said.err()))
 }
@@ -86,8 +86,15 @@ fn read_and_join(arguments: &Arguments) -> Result<(Index, Vec<PathBuf>), Box<dyn
 }
 
 /// Prints the result, and where its page is.
-fn print(joined: &Index, comparison: Option<&Comparison>, exit: Exit, page: Option<&Path>) -> Result<(), Unwritten> {
+fn print(
+    joined: &Index,
+    additions: &Additions,
+    comparison: Option<&Comparison>,
+    exit: Exit,
+    page: Option<&Path>,
+) -> Result<(), Unwritten> {
     say_failures(joined, comparison)?;
+    warnings::say_all(&additions.warnings)?;
     say_undecided(joined)?;
     say_gaps(joined)?;
     let failed = joined.failed();
@@ -112,11 +119,11 @@ fn print(joined: &Index, comparison: Option<&Comparison>, exit: Exit, page: Opti
 fn write(
     arguments: &Arguments,
     joined: &Index,
-    builds: &[CoreBuild],
+    additions: &Additions,
     comparison: Option<&Comparison>,
     exit: Exit,
 ) -> Result<(), WriteError> {
-    let indexed = index::write_files(joined, builds, comparison, &arguments.output);
+    let indexed = index::write_files(joined, additions, comparison, &arguments.output);
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.

@@ -26,3 +26,4 @@ pub mod sweep;
 mod sweep_log;
 mod sweep_summary;
 mod ticket;
+mod warnings;

@@ -1,4 +1,4 @@
-//! The flags of `run`, `sweep` and `shrink` that override keys of a scenario: `--power-loss` and `--waive`.
+//! The flags of `run`, `sweep` and `shrink` that override keys of a scenario: `--power-loss`, `--waive` and `--strict`.
 
 use crate::campaign::Named;
 use crate::check;
@@ -14,9 +14,12 @@ pub(crate) struct Arguments {
     /// [default: that of the scenario, or else posix]
     #[arg(long, value_name = "MODEL", value_parser = PowerLoss::parse)]
     power_loss: Option<PowerLoss>,
-    /// Do not check this property, to see the failures behind a bug that ends most runs early. May be given several times.
-    #[arg(long, value_name = "PROPERTY", value_parser = parse_property, value_delimiter = ',')]
+    /// Do not check this property, or this kind of violation, to see the failures behind a bug that ends most runs early. May be given several times.
+    #[arg(long, value_name = "NAME", value_parser = parse_property, value_delimiter = ',')]
     waive: Vec<&'static str>,
+    /// Fail at a warning: a harmless departure of your core from the Raft paper. The cores of kraftbed always fail there.
+    #[arg(long)]
+    strict: bool,
 }
 
 impl Arguments {
@@ -25,6 +28,7 @@ impl Arguments {
         if let Some(model) = self.power_loss {
             scenarios.iter_mut().for_each(|named| named.scenario.set_power_loss(model));
         }
+        scenarios.iter_mut().for_each(|named| named.scenario.strict = self.strict);
         for property in &self.waive {
             remark(format_args!("{property} is waived, so no run is checked for it"));
             scenarios.iter_mut().for_each(|named| named.scenario.waive(property));
@@ -33,10 +37,11 @@ impl Arguments {
 }
 
 fn parse_property(text: &str) -> Result<&'static str, String> {
-    let names = Vec::from_iter(check::all().into_iter().chain(check::OF_SCENARIOS).map(|(name, _)| name));
+    let properties = check::all().into_iter().chain(check::OF_SCENARIOS).map(|(name, _)| name);
+    let names = Vec::from_iter(properties.chain(check::kinds::explanations().map(|kind| kind.word)));
     match nearest(text, &names) {
         Some(name) if name == text => Ok(name),
-        Some(near) => Err(format!("no such property; did you mean {near}?")),
-        None => Err("expected one of `kraftbed list properties`".to_owned()),
+        Some(near) => Err(format!("no such property or kind of violation; did you mean {near}?")),
+        None => Err("expected one of `kraftbed list properties`, or the kind of a failure or warning".to_owned()),
     }
 }

@@ -14,7 +14,7 @@ use crate::check;
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_folded, say_lines};
-use crate::cli::simulate::{core_name, debug, environment, known, origin, overrides, show};
+use crate::cli::simulate::{core_name, debug, environment, known, origin, overrides, show, warnings};
 use crate::foreign;
 use crate::foreign::runner;
 use crate::outcome::{Exit, Outcome, Verdict};
@@ -23,6 +23,7 @@ use crate::plant::{Plant, Plants};
 use crate::report::junit::{self, Case, Suite};
 use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::run::{CuredRun, RunOutput};
+use crate::report::schema::warnings::WarningsKey;
 use crate::report::schema::{self, Joined};
 use crate::scenario::drawn::Expect;
 use crate::scenario::drawn::Plan;
@@ -106,14 +107,26 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let first_digest = outcome.digest;
     arguments.debug.end(outcome);
     let (again, last) = known::run_cured(&known, named, seed, &arguments.plant, outcome, options).unzip();
-    let (named, Played { finished, earlier, states, .. }) = &last.flatten().unwrap_or_else(|| (named.clone(), first));
+    let (named, Played { finished, earlier, states, warnings, .. }) =
+        &last.flatten().unwrap_or_else(|| (named.clone(), first));
     foreign::misfit(&finished.outcome).map_or(Ok(()), Err)?;
     let plan = plan_for(named, seed, quirks);
-    let replay = show::replay(named, seed, &arguments.plant, &known, events_max);
+    let replay_of = |named: &Named| show::replay(named, seed, &arguments.plant, &known, events_max);
+    let (replay, warnings) = (replay_of(named), warnings::of_run(named, seed, warnings, replay_of));
     let ordered = ordered::compare(&plan, &finished.outcome, options);
     let evidence = evidence::of_failure(&plan, finished, states);
-    let run =
-        JudgedRun { named, plan: &plan, finished, earlier, again: again.as_ref(), replay, evidence, ordered, detail };
+    let run = JudgedRun {
+        named,
+        plan: &plan,
+        finished,
+        earlier,
+        again: again.as_ref(),
+        replay,
+        warnings,
+        evidence,
+        ordered,
+        detail,
+    };
     let (replay, earlier, states) = (Some(&*run.replay), Some(earlier), Some(states));
     let remarks = Remarks { until, replay, earlier, states, known: run.cured(), ordered: run.ordered.clone() };
     let folder = results::write_run(named, &show::results_root(), &plan, finished, remarks);
@@ -144,6 +157,7 @@ struct JudgedRun<'a> {
     /// The repetition with a cure, if the first run ended in a known finding.
     again: Option<&'a known::Again>,
     replay: String,
+    warnings: WarningsKey,
     evidence: String,
     /// The same run with metadata in order.
     ordered: Option<OrderedRun>,
@@ -169,7 +183,7 @@ impl JudgedRun<'_> {
         let judged = results::judged_words(self.plan, self.last_outcome());
         judged.iter().for_each(|judged| complain(format_args!("kraftbed: {judged}")));
         let output = show::run_output(&self.finished.outcome, &self.plan.expect, &self.replay);
-        let file = RunOutput { known: self.cured(), ..output };
+        let file = Joined { file: RunOutput { known: self.cured(), ..output }, keys: &self.warnings };
         say_lines(schema::pretty(&Joined { file, keys: Disks::of(self.plan, self.ordered.clone()) }))
     }
 
@@ -187,7 +201,10 @@ impl JudgedRun<'_> {
             say_folded(format_args!("faults: {}", show::faults(outcome)))?;
             say(format_args!("files: {} (`kraftbed report` makes a page of them)", folder.display()))?;
         }
-        self.say_verdict(folder)?;
+        match is_violated {
+            true => self.say_verdict(folder).and_then(|()| warnings::say_all(&self.warnings))?,
+            false => warnings::say_all(&self.warnings).and_then(|()| self.say_verdict(folder))?,
+        }
         say_escape(outcome, &self.plan.expect)
     }
 

@@ -110,13 +110,14 @@ pub(crate) fn replay(
     let plants: String = plants.iter().map(|plant| format!(" --plant {plant}")).collect();
     let disks = named.scenario.power_loss().map_or(String::new(), |model| format!(" --power-loss {}", model.name()));
     let waived: String = named.scenario.waived().iter().map(|property| format!(" --waive {property}")).collect();
+    let strict = if named.scenario.strict { " --strict" } else { "" };
     let chosen = named.scenario.chosen_upgrade();
     let upgrade = chosen.map_or(String::new(), |core| format!(" --upgrade-to {}", plain::word(core)));
     let cores = builds::replay_options(named.scenario.cores(), named.scenario.core().into_iter().chain(chosen));
     let limit =
         events_max.map_or(String::new(), |most| format!(" --events-max {most}")) + &core_limits::replay_options();
     format!(
-        "{} run {}{seed}{core}{upgrade}{}{plants}{disks}{waived}{limit}{cores}{} --scenario-hash {}",
+        "{} run {}{seed}{core}{upgrade}{}{plants}{disks}{strict}{waived}{limit}{cores}{} --scenario-hash {}",
         program(),
         plain::path_word(&named.path),
         known.unwrap_or_default(),

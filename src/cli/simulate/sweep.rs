@@ -30,6 +30,7 @@ use crate::plain::counted;
 use crate::plant::{Plant, Plants};
 use crate::report::index::Index;
 use crate::report::index::baseline::Comparison;
+use crate::report::index::json::Additions;
 use crate::report::junit;
 use crate::sim::foreign::core::is_misfit;
 use crate::trace::states::NodeStates;
@@ -136,7 +137,8 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let comparison = options.baseline.as_ref().map(|baseline| baseline.compare(&index));
     let comparison = comparison.as_ref();
     let verdict = verdict(arguments, &result, &index, comparison);
-    let unindexed = write(arguments, &options, &index, comparison, interrupted.exit().unwrap_or(verdict)).err();
+    let additions = Additions { builds: builds_of(&options), warnings: log.warnings.clone() };
+    let unindexed = write(arguments, &additions, &index, comparison, interrupted.exit().unwrap_or(verdict)).err();
     // The search takes minutes. If the job is killed meanwhile, the result of the sweep is there.
     if arguments.shrink && unkept.is_none() {
         unkept = make_smaller(&options, &kept, comparison, &interrupted).err();
@@ -303,12 +305,12 @@ fn index_of(
 /// Writes the index, and JUnit's XML where it is asked for.
 fn write(
     arguments: &Arguments,
-    options: &SweepSettings,
+    additions: &Additions,
     index: &Index,
     comparison: Option<&Comparison>,
     exit: Exit,
 ) -> Result<(), WriteError> {
-    let indexed = index::write_files(index, &builds_of(options), comparison, &index_folder(arguments));
+    let indexed = index::write_files(index, additions, comparison, &index_folder(arguments));
     match &arguments.junit {
         None => indexed,
         // The report may go to another disk.

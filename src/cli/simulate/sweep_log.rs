@@ -10,10 +10,11 @@ use crate::campaign::sweep::{Update, plan_for};
 use crate::campaign::{Named, Progress, SweepSettings};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::progress::ProgressLine;
-use crate::cli::simulate::show;
 use crate::cli::simulate::sweep_summary::replay_of;
+use crate::cli::simulate::{show, warnings};
 use crate::outcome::Exit;
 use crate::plain::{self, counted};
+use crate::report::schema::warnings::WarningsKey;
 use crate::sim::Finished;
 
 /// The updates of a sweep so far.
@@ -26,6 +27,7 @@ pub(super) struct SweepLog<'a> {
     pub undecided: BTreeMap<(u64, String), String>,
     /// The seeds of the runs that were stopped, by the name of their scenario.
     unfinished: BTreeMap<String, BTreeSet<u64>>,
+    pub warnings: WarningsKey,
     pub unwritten: Option<WriteError>,
 }
 
@@ -33,8 +35,8 @@ impl SweepLog<'_> {
     /// On a terminal, the log has a progress bar.
     pub fn new(options: &SweepSettings, detail: Detail) -> SweepLog<'_> {
         let line = ProgressLine::new("{bar:32} {pos}/{len} runs  {msg}", detail);
-        let (printed, undecided, unfinished) = Default::default();
-        SweepLog { options, line, printed, undecided, unfinished, unwritten: None }
+        let (printed, undecided, unfinished, warnings) = Default::default();
+        SweepLog { options, line, printed, undecided, unfinished, warnings, unwritten: None }
     }
 
     /// Prints an update if it is the first of its kind, and keeps what the summary needs.
@@ -46,6 +48,9 @@ impl SweepLog<'_> {
                     let property = failure.property.as_deref().unwrap_or_default();
                     self.print(named, seed, &format!("fails {property}: {}", failure.message));
                 }
+            }
+            Update::Warned(named, seed, found) => {
+                self.warnings.join(warnings::of_run(named, seed, found, |named| replay_of(named, seed, self.options)));
             }
             Update::Nondeterministic(named, seed) => self.print(named, seed, "gives two different runs"),
             Update::Undecided(named, finished) => self.on_undecided(named, finished),

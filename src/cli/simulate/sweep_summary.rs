@@ -10,7 +10,7 @@ use crate::check;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
 use crate::cli::simulate::sweep_log::SweepLog;
-use crate::cli::simulate::{baseline, known, show, shrink};
+use crate::cli::simulate::{baseline, known, show, shrink, warnings};
 use crate::foreign::builds;
 use crate::outcome::{Exit, fault_counts};
 use crate::plain;
@@ -53,12 +53,14 @@ impl Summary<'_> {
     /// The output for programs.
     pub fn json(&self) -> String {
         let keys = BaselineKey { baseline: self.comparison.map(|comparison| &comparison.report) };
+        let keys = Joined { file: keys, keys: &self.log.warnings };
         schema::pretty(&Joined { file: output(self.result, self.options, self.exit, self.cpu), keys })
     }
 
     /// Prints the output for people. The notes, and the counts of what was judged, stand before the verdict.
     pub fn say(&self, page: Option<&Path>, notes: &[String], counts: Option<String>) -> Result<(), Unwritten> {
         self.say_failures()?;
+        warnings::say_all(&self.log.warnings)?;
         say_unsettled(self.result, self.log)?;
         known::say_seen(self.result, self.options, self.detail)?;
         for what in coverage::missing_marks(self.result, self.options) {
@@ -199,7 +201,8 @@ fn failure_text(kept: &KeptFailure<'_>, index: &Index, options: &SweepSettings) 
     let cores = builds::replay_options(failure.named.scenario.cores(), None);
     let smaller = smaller.map_or(String::new(), |file| format!("smaller: {}{cores}\n", shrink::replay_of(&file)));
     let (runs, verb) = (counted(index.runs.len(), "run"), if count == 1 { "fails" } else { "fail" });
-    format!("{told}{smaller}{count} of {runs} {verb} this way, {scenarios}; seed {seed} is the smallest\n")
+    let kind = failure.details.as_ref().map_or(String::new(), |details| format!("kind: {}\n", details.kind));
+    format!("{told}{smaller}{kind}{count} of {runs} {verb} this way, {scenarios}; seed {seed} is the smallest\n")
 }
 
 /// The command that shows the failure with its smallest seed.

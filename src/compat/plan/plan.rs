@@ -75,6 +75,7 @@ pub(super) struct OtherKeys {
     pub operator: Option<OperatorKeys>,
     pub dense: DenseKeys,
     pub power_loss: PowerLoss,
+    pub strict: bool,
     pub unreleased_faults: BTreeMap<Fault, u8>,
 }
 
@@ -129,7 +130,7 @@ impl Plan {
     }
 
     pub(super) fn split(plan: live::Plan) -> (Plan, OtherKeys) {
-        let live::Plan { quorum, upgrade, snapshots, operator, dense, power_loss, .. } = plan;
+        let live::Plan { quorum, upgrade, snapshots, operator, dense, power_loss, strict, .. } = plan;
         let mut unreleased_faults = plan.faults.clone();
         unreleased_faults.retain(|kind, _| kind.released().is_none());
         let released = Plan {
@@ -156,11 +157,11 @@ impl Plan {
             until: plan.until.map(Into::into),
             quirks: plan.plants,
         };
-        (released, OtherKeys { quorum, upgrade, snapshots, operator, dense, power_loss, unreleased_faults })
+        (released, OtherKeys { quorum, upgrade, snapshots, operator, dense, power_loss, strict, unreleased_faults })
     }
 
     pub(super) fn join(self, keys: OtherKeys) -> live::Plan {
-        let OtherKeys { quorum, upgrade, snapshots, operator, dense, power_loss, unreleased_faults } = keys;
+        let OtherKeys { quorum, upgrade, snapshots, operator, dense, power_loss, strict, unreleased_faults } = keys;
         live::Plan {
             name: self.name,
             about: self.about,
@@ -195,6 +196,7 @@ impl Plan {
             operator,
             dense,
             power_loss,
+            strict,
         }
     }
 

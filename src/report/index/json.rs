@@ -23,6 +23,7 @@ use crate::report::index::{
 use crate::report::schema::baseline::BaselineKey;
 use crate::report::schema::read::{Misfit, read as read_as};
 use crate::report::schema::sweep::{FailureLine, NondeterminismLine, RunLine, ScenarioLine, ShardLine, SweepFile};
+use crate::report::schema::warnings::WarningsKey;
 use crate::report::schema::{Hexadecimal, Joined, details_of, facts_of, kind_of};
 
 /// The version of the schema.
@@ -30,15 +31,25 @@ pub const VERSION: u64 = 1;
 
 /// The index as the text of a file.
 pub fn write(index: &Index) -> String {
-    file_text(index, &[], None)
+    file_text(index, &Additions::default(), None)
 }
 
-/// The same, with the builds of the cores that have played, and the comparison with a baseline.
-pub(crate) fn file_text(index: &Index, core_builds: &[CoreBuild], comparison: Option<&Comparison>) -> String {
+/// The parts of a sweep's result that the released [`Index`] cannot hold.
+#[derive(Debug, Default)]
+pub(crate) struct Additions {
+    /// Of the cores that have played.
+    pub builds: Vec<CoreBuild>,
+    pub warnings: WarningsKey,
+}
+
+/// The same, with the additions and the comparison with a baseline.
+pub(crate) fn file_text(index: &Index, additions: &Additions, comparison: Option<&Comparison>) -> String {
     let mut out = Vec::new();
     let mut serializer = Serializer::with_formatter(&mut out, Lines::default());
     let cannot_apply = check::inapplicable(&index.maker.unjudged, index.evidence());
-    let file = Joined { file: file_of(index), keys: StoredBuilds { core_builds: core_builds.to_vec(), cannot_apply } };
+    let file =
+        Joined { file: file_of(index), keys: StoredBuilds { core_builds: additions.builds.clone(), cannot_apply } };
+    let file = Joined { file, keys: &additions.warnings };
     let file = Joined { file, keys: BaselineKey { baseline: comparison.map(|comparison| &comparison.report) } };
     file.serialize(&mut serializer).expect("invariant: names are keys, and a vector takes all bytes");
     out.push(b'\n');

@@ -15,6 +15,7 @@
 //!
 //! Results with another core have two further keys. `core_builds` has the name, version, runtime and libraries of each
 //! core. `cannot_apply` lists the unchecked properties that are about Kafka's formats or kraftbed's own node.
+//! The key `warnings` has each kind of warning, with its `message`, `property`, `replay`, `runs` and `seed`.
 //!
 //! Each `seed` and `seed_base` also stands as a text, in `seed_text` and `seed_base_text`: JavaScript rounds large numbers.
 //!
@@ -34,6 +35,7 @@ pub mod run;
 mod seeds;
 pub mod sweep;
 pub mod torture;
+pub(crate) mod warnings;
 
 use std::fmt;
 

@@ -4,7 +4,9 @@
 //!
 //! | file | job |
 //! |---|---|
-//! | [`settle`] | the end of the faults, the way to a quiet cluster, and the calm period |
+//! | `expectations` | the end of the faults, and the demands of the scenario until then |
+//! | `first_entry` | an append for a leader that cannot commit without one |
+//! | [`settle`] | the way to a quiet cluster, and the calm period |
 //! | `outage` | one fault that stays until the other nodes have gone on without its victim |
 //! | [`examination`] | requests to a quiet cluster, and whether the answers are right |
 //! | `calm_requests` | requests to the quiet cluster of another core, which has promised to serve them |
@@ -15,7 +17,9 @@
 mod calm_requests;
 pub mod drills;
 pub mod examination;
+mod expectations;
 pub mod files_at_rest;
+mod first_entry;
 pub(crate) mod limits;
 pub(crate) mod outage;
 pub mod settle;
@@ -23,6 +27,7 @@ pub mod settle;
 use crate::examiner::Examiner;
 use crate::scenario::drawn::Plan;
 use crate::sim::decide::Decider;
+use crate::time::Instant;
 
 /// The progress of the phases after the faults.
 #[derive(Debug)]
@@ -32,11 +37,19 @@ pub(crate) struct Ending {
     /// `None` before the first examination.
     pub examiner: Option<Examiner>,
     pub drills: drills::Drills,
+    /// Since when the leader has needed an entry of its epoch.
+    without_entry_since: Option<Instant>,
 }
 
 impl Ending {
     /// No phase has begun.
     pub fn new(plan: &Plan, decider: &Decider) -> Ending {
-        Ending { outage: None, settle: settle::Settle::of(plan), examiner: None, drills: drills::Drills::new(decider) }
+        Ending {
+            outage: None,
+            settle: settle::Settle::of(plan),
+            examiner: None,
+            drills: drills::Drills::new(decider),
+            without_entry_since: None,
+        }
     }
 }

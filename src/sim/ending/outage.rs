@@ -68,7 +68,7 @@ impl World<'_> {
         let evidence = self.foreign_nodes.evidence;
         // A core that counts a change when it applies it may need a majority of any earlier set.
         let knows_sets = !self.membership.may_change() || evidence.has(Evidence::WIRE);
-        let is_judged = evidence.has(Evidence::VIEW) && knows_sets && self.ending.settle.is_restful;
+        let is_judged = evidence.has(Evidence::PROGRESS) && knows_sets && self.ending.settle.is_restful;
         if !self.plan.dense.outage || !is_judged || self.plan.beyond_budget {
             return None;
         }
@@ -137,7 +137,7 @@ impl World<'_> {
             outage.goal = Some((led.epoch, led.log_end));
         }
         let reached = |view: View<'_>| {
-            let follows = leader.is_some_and(|(_, led)| (view.epoch, view.leader) == (led.epoch, Some(led.key.id)));
+            let follows = leader.is_some_and(|(_, led)| self.foreign_nodes.evidence.is_led_by(&view, &led));
             follows && outage.goal.is_some_and(|(_, end)| view.high_watermark >= Some(end))
         };
         let demanded =

@@ -8,10 +8,8 @@ use litemap::LiteMap;
 use crate::check;
 use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
-use crate::check::kinds::ViolationKind;
-use crate::check::kinds::driver::Kind;
 use crate::examiner::{Examiner, ProbeSet};
-use crate::ids::{Epoch, ReplicaKey};
+use crate::ids::ReplicaKey;
 use crate::log::SnapshotId;
 use crate::node::Node;
 use crate::node::peer::listeners::PAUSE_MAX;
@@ -239,45 +237,6 @@ impl Settle {
 }
 
 impl World<'_> {
-    /// The faults are over when all steps are done and `until` has come true; without `until`, when their time is over.
-    pub(crate) fn faults_are_over(&mut self) -> bool {
-        let elapsed = self.now.since(Instant::ZERO);
-        if let Some(is_true) = self.until_holds() {
-            if is_true {
-                return true;
-            }
-            let at_most = self.plan.until.as_ref().and_then(|until| until.at_most).unwrap_or(self.plan.duration);
-            if elapsed >= at_most {
-                let lacks_leader = self.foreign_nodes.evidence.has(Evidence::ROLE) && self.hosts.leader().is_none();
-                let leader = if lacks_leader { "; no node leads" } else { "" };
-                let kind = Kind::UntilNotTrue { owed: at_most, status: self.faults.script.status() + leader };
-                return !self.run_judge.violate(kind.violation(check::UNTIL, self.now, None));
-            }
-            return false;
-        }
-        if let Some(stuck) = self.faults.script.stuck_step(&self.plan, self.now) {
-            return !self.run_judge.violate(stuck.violation(check::UNTIL, self.now, None));
-        }
-        elapsed >= self.plan.duration && self.faults.script.is_done()
-    }
-
-    /// Compares the number of leader changes with the limits of the scenario.
-    fn judge_leader_changes(&mut self) {
-        let Some((least, most)) = self.plan.expect.leader_changes else { return };
-        // A leader that is replaced before any record is committed belongs to the first election.
-        let ledger = self.run_judge.judge().ledger();
-        let first = match ledger.committed().is_empty() {
-            true => self.faults.script.first_commit().unwrap_or(Epoch::ZERO),
-            false => ledger.committed_in(0),
-        };
-        let changes = self.leader_changes();
-        if changes < least || self.observers.leaders.changes_since(first) > most {
-            let most = Some(most).filter(|&most| most != u64::MAX);
-            let kind = Kind::LeaderChangesUnexpected { changes, least, most };
-            self.run_judge.violate(kind.violation(check::LEADER_CHANGES, self.now, None));
-        }
-    }
-
     /// Ends all faults: heals the links, makes links and disks fast, starts all nodes, and lets the clients finish.
     pub(crate) fn heal_cluster(&mut self) {
         self.recorder.fault(self.now, None, || "the faults are over".to_owned());
@@ -362,21 +321,22 @@ impl World<'_> {
             return false;
         }
         let evidence = self.foreign_nodes.evidence;
-        if !evidence.has(Evidence::ROLE | Evidence::EPOCH | Evidence::LEADER) {
+        if !evidence.has(Evidence::ROLE | Evidence::EPOCH) {
             return self.hosts.iter().all(Host::is_up);
         }
         let Some(leader) = self.hosts.leader().and_then(|leader| self.hosts[leader].view()) else { return false };
         self.hosts.iter().all(|host| match host.view() {
             Some(view) => {
-                let follows = view.epoch == leader.epoch && view.leader == Some(leader.key.id);
-                let is_at_peace = matches!(view.role, RoleKind::Leader | RoleKind::Follower);
+                let follows = evidence.is_led_by(&view, &leader);
+                let is_at_peace =
+                    matches!(view.role, RoleKind::Leader | RoleKind::Follower) || !evidence.has(Evidence::LEADER);
                 let has_log = view.log_end == leader.log_end
                     && view.high_watermark == Some(leader.log_end)
                     && view.flushed == leader.log_end;
                 follows
                     && is_at_peace
                     // Another core may tell who leads, and not how far its log is.
-                    && (has_log || !evidence.has(Evidence::VIEW))
+                    && (has_log || !evidence.has(Evidence::PROGRESS))
                     && !view.is_recovering
                     && !view.is_unsure
             }

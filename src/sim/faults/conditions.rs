@@ -1,5 +1,6 @@
 //! The conditions of steps, and the nodes of a target that needs no draw.
 
+use crate::check::Evidence;
 use crate::ids::Offset;
 use crate::scenario::script::{Condition, LeaderIs, Step, Target, WatermarkScope};
 use crate::sim::HostId;
@@ -16,12 +17,20 @@ pub(super) struct Cluster<'w> {
     roster: &'w Roster,
     script: &'w Script,
     clients: usize,
+    evidence: Evidence,
 }
 
 impl World<'_> {
     pub(super) fn cluster(&self) -> Cluster<'_> {
         let (now, clients) = (self.now, self.clients.len());
-        Cluster { now, hosts: &self.hosts, roster: &self.roster, script: &self.faults.script, clients }
+        Cluster {
+            now,
+            hosts: &self.hosts,
+            roster: &self.roster,
+            script: &self.faults.script,
+            clients,
+            evidence: self.foreign_nodes.evidence,
+        }
     }
 }
 
@@ -89,10 +98,10 @@ impl Cluster<'_> {
     fn leader_is(&self, leader: &LeaderIs) -> bool {
         match leader {
             LeaderIs::Agreed => {
-                let Some(agreed) = self.hosts.leader() else { return false };
-                let mut views = self.hosts.iter().filter_map(|host| host.view());
-                let epoch = self.hosts[agreed].view().map(|view| view.epoch);
-                views.all(|view| view.leader.map(|id| id.0) == Some(agreed.0) && Some(view.epoch) == epoch)
+                let Some(agreed) = self.hosts.leader().and_then(|leader| self.hosts[leader].view()) else {
+                    return false;
+                };
+                self.hosts.iter().filter_map(Host::view).all(|view| self.evidence.is_led_by(&view, &agreed))
             }
             LeaderIs::One(target) => {
                 let hosts = self.resolve_exactly(target);

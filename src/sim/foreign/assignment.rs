@@ -29,6 +29,8 @@ pub struct Cores {
     pub(super) of: Vec<Option<usize>>,
     /// The index of the core that these nodes have after an upgrade.
     upgrade: Option<usize>,
+    /// Whether none of them comes with kraftbed.
+    pub(crate) are_users_own: bool,
     error: Option<CoreError>,
 }
 
@@ -74,7 +76,7 @@ impl Cores {
     /// `of` names the core of each node by its index; `None` is our own.
     pub fn new(cores: Vec<Core>, of: Vec<Option<usize>>) -> Cores {
         assert!(of.iter().flatten().all(|&core| core < cores.len()), "a node has a core that is not there");
-        Cores { cores, of, upgrade: None, error: None }
+        Cores { cores, of, upgrade: None, are_users_own: false, error: None }
     }
 
     /// The same cores, of which this one plays the foreign nodes after an upgrade.
@@ -180,6 +182,11 @@ impl<'c> ForeignNodes<'c> {
     /// The core's description of itself; `None` for kraftbed's own nodes.
     pub fn hello(&self, host: HostId) -> Option<&Hello> {
         self.core(host).map(Core::hello)
+    }
+
+    /// Whether only the needs of Raft and their own promises bind the cores. Kafka's messages bind a core to Kafka's rules.
+    pub(crate) fn are_plain_raft(&self) -> bool {
+        self.cores.as_ref().is_some_and(|cores| cores.are_users_own) && !self.evidence.has(Evidence::WIRE)
     }
 
     /// The first core of a foreign node, and that of the upgrade.

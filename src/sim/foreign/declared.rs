@@ -50,10 +50,11 @@ pub(crate) enum Promise {
     AppliesBeforeCampaign,
     AdoptsEpochs,
     ProvedCommits,
+    SlowDisks,
 }
 
 impl Promise {
-    pub(crate) const ALL: [Promise; 11] = [
+    pub(crate) const ALL: [Promise; 12] = [
         Promise::CalmAnswers,
         Promise::PromptHandover,
         Promise::HarmlessIsolation,
@@ -65,6 +66,7 @@ impl Promise {
         Promise::AppliesBeforeCampaign,
         Promise::AdoptsEpochs,
         Promise::ProvedCommits,
+        Promise::SlowDisks,
     ];
 
     /// Its name in `promises`.
@@ -81,6 +83,7 @@ impl Promise {
             Promise::AppliesBeforeCampaign => "applies_before_campaign",
             Promise::AdoptsEpochs => "adopts_epochs",
             Promise::ProvedCommits => "proved_commits",
+            Promise::SlowDisks => "slow_disks",
         }
     }
 
@@ -97,7 +100,8 @@ impl Promise {
             | Promise::HandoverGivesUp
             | Promise::AppliesBeforeCampaign
             | Promise::AdoptsEpochs
-            | Promise::ProvedCommits => Evidence::NONE,
+            | Promise::ProvedCommits
+            | Promise::SlowDisks => Evidence::NONE,
         }
     }
 }

@@ -18,6 +18,7 @@ impl ForeignNodes<'_> {
             separate_vote_writes: self.has_feature(host, Feature::SeparateVoteWrites),
             resumed_leadership: self.has_feature(host, Feature::ResumedLeadership),
             task_stalls: self.has_feature(host, Feature::TaskStalls),
+            is_warned: self.are_plain_raft(),
         }
     }
 

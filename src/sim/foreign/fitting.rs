@@ -102,7 +102,7 @@ impl Cores {
         let acts = names || plan.steps.iter().flat_map(|step| &step.actions).any(acts_on_leader);
         let leaders = Evidence::ROLE | Evidence::EPOCH;
         let needs = [
-            (waits, Evidence::VIEW, "waits for a leader or a high watermark"),
+            (waits, Evidence::PROGRESS, "waits for a leader or a high watermark"),
             (counts, leaders | Evidence::HIGH_WATERMARK, "counts the leaders since the first commit"),
             (acts, leaders, "has a step about the leader"),
         ];

@@ -263,6 +263,7 @@ impl Foreign {
     /// cannot serve.
     pub fn leader(&self, told: &[Fact]) -> Option<(ReplicaId, Epoch)> {
         match told.contains(&Fact::Leader) && told.contains(&Fact::Epoch) {
+            true if self.role == RoleKind::Leader => Some((self.key.id, self.epoch)),
             true => Some((self.leader?, self.epoch)),
             false => Some((self.key.id, Epoch::ZERO)),
         }

@@ -16,6 +16,10 @@ use crate::sim::world::World;
 pub(crate) enum OwnRequest {
     Read,
     Append,
+    /// An append that stands in the history, because clients may still read its value.
+    RecordedAppend {
+        value: u64,
+    },
     /// A read that must find the log up to this offset.
     AimedRead {
         known: Offset,
@@ -49,17 +53,21 @@ impl World<'_> {
                 self.send_to_core(host, "read", Fields::Read { msg_id, offset: 0, limit: 0 })
             }
             OwnRequest::Append => {
-                let value =
-                    Bytes::copy_from_slice(&value::foreign(self.digest.events << 8 | u64::from(host.0)).to_be_bytes());
-                self.foreign_nodes.contents.offer(&value);
-                self.send_to_core(host, "append", Fields::Append { msg_id, value: Blob(value) });
+                self.send_append(host, msg_id, value::foreign(self.digest.events << 8 | u64::from(host.0)))
             }
+            OwnRequest::RecordedAppend { value } => self.send_append(host, msg_id, value),
             OwnRequest::Change { voters, .. } => {
                 self.send_to_core(host, "change_voters", Fields::Nothing {});
                 let voters = serde_json::Value::from(voters);
                 self.foreign_nodes.extend_question(format!(r#","msg_id":{msg_id},"voters":{voters}"#).as_bytes());
             }
         }
+    }
+
+    fn send_append(&mut self, host: HostId, msg_id: u64, value: u64) {
+        let value = Bytes::copy_from_slice(&value.to_be_bytes());
+        self.foreign_nodes.contents.offer(&value);
+        self.send_to_core(host, "append", Fields::Append { msg_id, value: Blob(value) });
     }
 
     /// Handles the result of a request; `None` stands for `change_ok`. Returns false unless it fits one of the simulator's own.
@@ -86,6 +94,7 @@ impl World<'_> {
                 self.run_judge.aimed_read_is_done(self.now, host, known, end);
             }
             (OwnRequest::AimedRead { .. }, Some(Done::Failed { .. })) => self.ending.settle.first_answer_is_given(host),
+            (OwnRequest::RecordedAppend { .. }, Some(Done::Appended { .. } | Done::Failed { .. })) => {}
             _ => return false,
         }
         true

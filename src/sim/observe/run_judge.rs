@@ -21,8 +21,8 @@ pub struct RunJudge {
     found: Option<Detailed>,
     /// Why the run is undecided, if it is.
     undecided: Option<String>,
-    /// The properties that the scenario waives.
-    waived: Vec<String>,
+    /// Whether a warning counts as a violation.
+    is_strict: bool,
     /// Only in a run with another core.
     circumstances: Option<Circumstances>,
 }
@@ -30,19 +30,13 @@ pub struct RunJudge {
 impl RunJudge {
     /// A judge that has seen no event.
     pub fn new(options: &Options) -> RunJudge {
-        RunJudge {
-            judge: Judge::of_all(options),
-            found: None,
-            undecided: None,
-            waived: Vec::new(),
-            circumstances: None,
-        }
+        RunJudge { judge: Judge::of_all(options), found: None, undecided: None, is_strict: false, circumstances: None }
     }
 
     /// The judge of a plan.
     pub(crate) fn of(plan: &Plan) -> RunJudge {
         let circumstances = (!plan.cores.is_empty()).then(|| Circumstances::new(plan));
-        RunJudge { waived: plan.waive.clone(), circumstances, ..RunJudge::new(&judge_options(plan)) }
+        RunJudge { is_strict: plan.strict, circumstances, ..RunJudge::new(&judge_options(plan)) }
     }
 
     /// A node has the core of the upgrade from now on.
@@ -62,7 +56,12 @@ impl RunJudge {
             circumstances.on_event(host, &what);
         }
         let observation = Observation { at, node, incarnation, disks: &HostDisks(hosts), what };
-        if let Some(found) = self.judge.show(&observation) {
+        let found = self.judge.show(&observation);
+        if self.is_strict
+            && let Some(warning) = self.judge.warnings.first()
+        {
+            self.accuse(warning);
+        } else if let Some(found) = found {
             self.accuse(found);
         }
     }
@@ -74,13 +73,24 @@ impl RunJudge {
         self.show(hosts, at, Some(host), what);
     }
 
-    /// Like [`Self::accuse`], unless the scenario waives the property. Returns whether the violation counts.
+    /// Like [`Self::accuse`], unless the scenario waives the property or the kind. Returns whether the violation counts.
     pub(crate) fn violate(&mut self, found: Detailed) -> bool {
-        let is_waived = self.waived.iter().any(|name| name == found.violation.property);
+        let is_waived = self.judge.warnings.is_waived(&found);
         if !is_waived {
             self.accuse(found);
         }
         !is_waived
+    }
+
+    /// Like [`Self::violate`], for a violation that counts only in a strict run, and otherwise is a warning.
+    pub(crate) fn warn(&mut self, found: Detailed) -> bool {
+        self.judge.warnings.add(found.clone());
+        self.is_strict && self.violate(found)
+    }
+
+    /// The violations that did not count.
+    pub(crate) fn warnings(&self) -> Vec<Detailed> {
+        if self.is_strict { Vec::new() } else { self.judge.warnings.all() }
     }
 
     /// Reports a violation that the simulator itself has found.

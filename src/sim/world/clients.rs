@@ -8,7 +8,7 @@ use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
 use crate::client::{self, Audit, Client, ClientWork, Config, Delivery, Event, Output};
 use crate::digest::Digest;
-use crate::history::{ClientId, Operation, Outcome, Recorder};
+use crate::history::{ClientId, Invocation, Operation, Outcome, Recorder, value};
 use crate::prng::Prng;
 use crate::protocol::errors;
 use crate::record::Compression;
@@ -227,6 +227,15 @@ impl World<'_> {
             self.clients.clients[index].finish();
             self.client_step(index, client::Input::Tick);
         }
+    }
+
+    /// Enters an append of the simulator into the history, as that of a further client with an unknown outcome. Returns its value.
+    pub(crate) fn record_own_append(&mut self) -> u64 {
+        let (index, serial) = (self.clients.len(), self.clients.history().len() as u64);
+        let value = value::number(ClientId(index as u32), serial as u32);
+        self.client_event(index, Event::Invoked { serial, ask: Invocation::Append { values: vec![value] } });
+        self.client_event(index, Event::Returned { serial, outcome: Outcome::Open });
+        value
     }
 
     fn client_step(&mut self, index: usize, input: client::Input) {

@@ -25,6 +25,7 @@ impl World<'_> {
 
     /// Begins the next phase if the current one is over, and schedules the next check.
     pub(crate) fn advance_phase(&mut self) {
+        self.offer_first_entry();
         if !self.ending.settle.has_begun() {
             // Faults: the nemesis and the script act while the clients work.
             if self.faults_are_over() {
