@@ -22,6 +22,7 @@
 //! | `flip 3 FILE BYTE`, `remove 3 FILE` | damages a file of the partition |
 //! | `trace 3` | shows the node's file operations from here on |
 //! | `crashes 3` | ends the trace, and shows every log that recovery makes of a power loss within it |
+//! | `kills 3` | kills a recovery after each repair, and shows what the next one skips, and which of these files are not synced |
 
 mod addresses;
 mod disk;
@@ -154,6 +155,7 @@ impl Stage {
             "remove" => directory.remove(file(args)?),
             "trace" => directory.begin_trace(),
             "crashes" => self.shown += &directory.crashes(),
+            "kills" => self.shown += &directory.kills(),
             other => return Err(format!("no such command: {other}").into()),
         }
         Ok(())

@@ -1,8 +1,8 @@
 //! Passes over the segments that end below a snapshot of this node, so that the time of a start does not grow with the log.
 //!
-//! Their index files were synced before the snapshot got its name. Of each segment only the part behind the last index entry
-//! is read, which must lead to the next segment. The scan begins with the first segment for which it does not, or which has no
-//! `.timeindex`: the replica removes that file when it finds damage.
+//! Their index files were synced before the snapshot got its name, and rebuilt ones before they got theirs. Of each segment only
+//! the part behind the last index entry is read, which must lead to the next segment. The scan begins with the first segment for
+//! which it does not, or which has no `.timeindex`: the replica removes that file when it finds damage.
 
 use bytes::{Buf, Bytes};
 use litemap::LiteMap;

@@ -38,8 +38,12 @@ impl Directory {
 
     /// Another disk with the same files.
     pub(super) fn copy(&self) -> Directory {
+        self.copy_after(self.history.len())
+    }
+
+    fn copy_after(&self, operations: usize) -> Directory {
         let mut copy = Directory::new(self.meta.node_id, self.is_only_voter, self.settings);
-        self.history.iter().for_each(|op| drop(copy.carry_out(op.clone())));
+        self.history[..operations].iter().for_each(|op| drop(copy.carry_out(op.clone())));
         copy
     }
 
@@ -167,6 +171,27 @@ impl Directory {
                 results.extend((!results.contains(&result)).then_some(result));
             }
         }
+        results.concat()
+    }
+
+    /// Recovers a copy from a kill after each repair. Returns the different results, with the skipped files that are not synced.
+    pub(super) fn kills(&self) -> String {
+        let (mut repaired, mut results) = (self.copy(), Vec::new());
+        repaired.recover(&mut String::new());
+        for operations in self.history.len()..=repaired.history.len() {
+            let (mut left, mut lines) = (repaired.copy_after(operations), String::new());
+            let (_, found, _) = left.recover(&mut lines).expect("a kill loses nothing");
+            for (&file, &number) in left.disk.names.iter() {
+                if let FileName::Segment(base) | FileName::Index(base) | FileName::TimeIndex(base) = file
+                    && base < found.skipped_end
+                    && left.disk.files[number].is_dirty()
+                {
+                    lines += &format!("    {} is not synced\n", short(file));
+                }
+            }
+            results.push(lines);
+        }
+        results.dedup();
         results.concat()
     }
 }
