@@ -118,6 +118,15 @@ impl Settings {
             ..Settings::default()
         }
     }
+
+    /// The same settings, with the defaults for the times that only Kafka's variant of Raft has.
+    pub(crate) fn without_kafkas_times(&self) -> Settings {
+        let Settings { fetch_timeout, election_backoff_max, retry_backoff, .. } = Settings::default();
+        let mut settings = Settings { fetch_timeout, election_backoff_max, retry_backoff, ..self.clone() };
+        let wait = SETTINGS.iter().find(|it| it.name == FETCH_MAX_WAIT).expect("invariant: it is a setting");
+        settings.fetch_max_wait = Duration::from_nanos(settings.default_of(wait).0);
+        settings
+    }
 }
 
 /// All settings, in the order in which they are written.

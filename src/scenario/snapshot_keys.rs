@@ -35,6 +35,12 @@ impl Default for SnapshotKeys {
 }
 
 impl SnapshotKeys {
+    /// Only the keys that every core with snapshots has: whether it takes them, and after how many bytes.
+    pub(crate) fn without_kafkas_limits(&self) -> SnapshotKeys {
+        let snapshot_bytes = self.snapshot_bytes.filter(|_| self.cleans);
+        SnapshotKeys { cleans: self.cleans, snapshot_bytes, ..SnapshotKeys::default() }
+    }
+
     pub(super) fn read(reader: &Reader<'_>, settings: &Object<'_>) -> Result<SnapshotKeys, ScenarioError> {
         let usual = SnapshotKeys::default();
         let size = |name, least, usual| settings.get(name).map_or(Ok(usual), |node| reader.size(&node, least, 1 << 30));

@@ -37,9 +37,10 @@ use crate::report::result::Core;
 use crate::report::schema::disks::{Disks, OrderedRun};
 use crate::report::schema::run::{CuredRun, RunVerdict};
 use crate::report::schema::{self, Hexadecimal, Joined};
-use crate::scenario::core_settings::settings_of;
+use crate::scenario::core_settings::{CoreSetting, settings_of};
 use crate::scenario::drawn::Plan;
 use crate::sim::Finished;
+use crate::sim::foreign::features::Feature;
 use crate::time::Instant;
 use crate::trace;
 use crate::trace::core_log::{self, LogLine};
@@ -219,7 +220,7 @@ pub(crate) fn parameters(plan: &Plan) -> String {
     let (mut shown, evidence) = (plan.clone(), evidence_of(plan));
     shown.waive.retain(|property| !check::cannot_apply(property, evidence));
     let builds = builds::of(plan.all_cores()).into_iter().map(line);
-    plain::folded(&(shown.to_string() + &builds.collect::<String>() + &drawn_settings(plan)))
+    plain::folded(&(shown.to_string() + &builds.collect::<String>() + &drawn_settings(plan, |_| true)))
 }
 
 /// The parameters that differ from their defaults.
@@ -229,14 +230,30 @@ pub(crate) fn changed_parameters(named: &Named, plan: &Plan) -> String {
     let added: String = BTreeSet::from_iter(added.map(|(name, _)| format!(" +{name}"))).into_iter().collect();
     let origin =
         if added.is_empty() { added } else { format!("{:<10}the scenario's core_settings set{added}\n", "note") };
-    plain::folded(&(plan.brief() + &drawn_settings(plan) + &origin))
+    let drawn = drawn_settings(plan, |value| value != CoreSetting::Switch(false));
+    plain::folded(&(without_unused_settings(plan).brief() + &drawn + &origin))
+}
+
+/// The plan with the defaults in the place of Kafka's settings, if its cores are not Kafka's, and of features that they lack.
+fn without_unused_settings(plan: &Plan) -> Plan {
+    let (mut shown, evidence) = (plan.clone(), evidence_of(plan));
+    if evidence.has(Evidence::WIRE) {
+        return shown;
+    }
+    let has = |feature| plan.all_cores().all(|core| builds::declared(core).features.contains(&feature));
+    shown.settings = plan.settings.without_kafkas_times();
+    shown.snapshots = if has(Feature::Snapshots) { plan.snapshots.without_kafkas_limits() } else { Default::default() };
+    shown.quorum = Default::default();
+    shown.quorum.is_dynamic = has(Feature::Members) && plan.may_change_voters();
+    shown.operator = plan.operator.filter(|_| has(Feature::Members));
+    shown
 }
 
 /// A line with the settings that the seed has drawn for each other core.
-fn drawn_settings(plan: &Plan) -> String {
+fn drawn_settings(plan: &Plan, is_shown: fn(CoreSetting) -> bool) -> String {
     let drawn = |core: &str| {
-        let words =
-            builds::declared(core).draw(plan, core).into_iter().map(|(name, value)| format!(" +{name}={value}"));
+        let shown = builds::declared(core).draw(plan, core).into_iter().filter(|(_, value)| is_shown(*value));
+        let words = shown.map(|(name, value)| format!(" +{name}={value}"));
         Some(words.collect::<String>()).filter(|words| !words.is_empty()).map(|words| format!("{:<9}{words}\n", "with"))
     };
     BTreeSet::from_iter(plan.all_cores().filter_map(drawn)).into_iter().collect()
