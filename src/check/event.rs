@@ -309,12 +309,18 @@ pub(crate) enum ObservedEvent<'a> {
     AppendRefused {
         applied: Offset,
     },
-    /// A core with the feature `entries` has applied the log up to `end`. These are the digests of its machine, and of
+    /// A core with the feature `entries` has applied the entries `from..end`. These are the digests of its machine, and of
     /// the replay.
     Digest {
+        from: Offset,
         end: Offset,
         machine: u64,
         replayed: u64,
+    },
+    /// The digest of such a core shows that its machine has applied the entries below `from`, and then those from `to` on.
+    Jumped {
+        from: Offset,
+        to: Offset,
     },
     /// Such a core writes a snapshot, with the same digests.
     SnapshotStored {

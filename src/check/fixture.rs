@@ -241,6 +241,12 @@ impl Stage {
             kraft_version: 1,
             begins_epoch: false,
         };
+        self.writes_record(node, record)
+    }
+
+    /// The same for any voter record.
+    pub(crate) fn writes_record(&mut self, node: usize, record: WrittenVoters) -> Result<(), Violation> {
+        let batch = record.batch;
         self.judge.ledger_mut().enter_write(node, batch.base, vec![record]);
         self.node(node).write(&[batch]).sync();
         self.step(node)

@@ -135,3 +135,9 @@ impl NodeVoters {
         (self.before(|record| record.offset < since).contains(key) && !self.latest().contains(key)).then_some(since)
     }
 }
+
+/// The nodes of these sets, if they are the two of a joint configuration.
+pub(super) fn joint_nodes(sets: &[VoterSet]) -> Option<[Vec<usize>; 2]> {
+    let [new, old] = sets else { return None };
+    Some([new, old].map(|set| set.keys().map(|key| key.id.0 as usize).collect()))
+}

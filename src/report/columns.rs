@@ -361,7 +361,7 @@ impl Table {
             Change::Committed { end } => json!([row, place, "committed", end.map_or(-1, |end| end.0 as i64)]),
             Change::Snapshot { end } => json!([row, place, "snapshot", end.0]),
             Change::Cleaned { start } => json!([row, place, "start", start.0]),
-            Change::Voters { .. } => return None,
+            Change::Voters { .. } | Change::TailKept { .. } | Change::TailDropped => return None,
         })
     }
 

@@ -291,6 +291,11 @@ pub(crate) fn client_request(name: &str, correlation: i32) -> String {
     format!("{name} #{correlation}")
 }
 
+/// Whether the text of a message has only its size or its beginning, so that different messages may have this text.
+pub(crate) fn hides_content(text: &str) -> bool {
+    text.ends_with(" bytes") || text.ends_with('…')
+}
+
 /// The text of a message without its correlation id, which only pairs it with another: `append` for `append #48`.
 pub(crate) fn without_correlation(text: &str) -> String {
     let Some((name, rest)) = text.split_once('#').filter(|(name, _)| *name != "answer to ") else {

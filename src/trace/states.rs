@@ -42,7 +42,7 @@ pub(crate) enum Change {
     /// The appended record at this offset changes the voters.
     VoterRecord {
         offset: Offset,
-        voters: NodeSet,
+        voters: Configuration,
     },
     /// The records below this offset survive a power loss.
     Durable {
@@ -62,9 +62,23 @@ pub(crate) enum Change {
     },
     /// The voters that the node counts, and those that the judge reads from its log.
     Voters {
-        counted: NodeSet,
-        by_log: NodeSet,
+        counted: Configuration,
+        by_log: Configuration,
     },
+    /// The node has installed a snapshot that conflicts with its log, and still has the entries behind it, from `first` on.
+    TailKept {
+        first: Offset,
+        end: Offset,
+    },
+    /// The node has removed those entries.
+    TailDropped,
+}
+
+/// The voters, and during a joint change the former ones.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Configuration {
+    pub voters: NodeSet,
+    pub outgoing: Option<NodeSet>,
 }
 
 /// Nodes by their numbers, with one bit for each.
@@ -102,6 +116,22 @@ pub(crate) enum Purpose {
 impl NodeStates {
     /// The states of a trace that has only events.
     pub const NONE: &NodeStates = &NodeStates { changes: PackedChanges::EMPTY, waits: Vec::new() };
+}
+
+impl Configuration {
+    /// Whether the node is in one of the sets.
+    pub fn contains(self, node: u32) -> bool {
+        self.voters.contains(node) || self.outgoing.is_some_and(|outgoing| outgoing.contains(node))
+    }
+}
+
+impl fmt::Display for Configuration {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.outgoing {
+            Some(outgoing) => write!(f, "{outgoing} to {} (joint)", self.voters),
+            None => self.voters.fmt(f),
+        }
+    }
 }
 
 impl NodeSet {

@@ -8,6 +8,7 @@ use kraftbed::sim::foreign::assignment::settings;
 use kraftbed::sim::foreign::core::with_setting;
 use serde_json::{Value, json};
 
+use crate::foreign::toy_in_one_file;
 use crate::program::Desk;
 
 fn scenario(settings: &str) -> Result<Scenario, String> {
@@ -71,4 +72,23 @@ fn wrong_settings_are_refused() {
         let answer = desk.call(&["run", "check_calm", "--core", core]);
         assert!(answer.code == 2 && answer.stderr.contains(told), "{core}: {}", answer.stderr);
     }
+}
+
+#[test]
+fn a_failure_names_the_skipped_entry_and_only_settings_that_the_core_has() {
+    let desk = Desk::new("settings of a failure");
+    let skipping = "[self.log[at] for at in range(self.commit, end) if at != 3]";
+    desk.write("toy.py", toy_in_one_file().replace("self.log[self.commit : end]", skipping));
+    let scenario = json!({
+        "about": "Settings.", "version": 1, "voters": 3, "duration": "3s",
+        "settings": { "election_timeout": "200ms", "fetch_timeout": "500ms", "request_timeout": "600ms", "cleanup": "delete" },
+        "workload": [{ "clients": 1, "kind": "append", "rate": "20/s" }],
+    });
+    desk.write("skip.json", scenario.to_string());
+    let told = desk.call(&["run", "skip.json", "--core", "python3 toy.py +entries_max=9"]).stdout;
+    assert!(told.contains(" skips offset 3; counted from 1, it goes on with index 5 after 3"), "{told}");
+    assert!(
+        told.contains("\nsettings  election_timeout 200ms, request_timeout 600ms\nwith      +entries_max=9\n"),
+        "{told}"
+    );
 }

@@ -10,6 +10,7 @@
 use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::election::Kind;
+use crate::check::node_voters::joint_nodes;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests};
 use crate::ids::Epoch;
 use crate::raft::view::RoleKind;
@@ -70,14 +71,16 @@ impl BuiltIn for LeadersAreElected {
             || (mirror.election.epoch, mirror.election.vote.map(|key| key.id)) == (epoch, Some(own));
         let has_own_vote =
             has_own_vote && !(seen.allows(Allowance::VoidVote) && seen.ledger.has_voted_for_another(epoch, node));
-        for voters in mirror.voters.majorities(|record| record.epoch < epoch) {
+        let sets = mirror.voters.majorities(|record| record.epoch < epoch);
+        for voters in sets {
             let grants = voters
                 .keys()
                 .filter(|voter| voter.admits(view.key) && has_own_vote || seen.ledger.has_granted(epoch, *voter, own));
             let grants: Vec<usize> = grants.map(|voter| voter.id.0 as usize).collect();
             if grants.len() < voters.majority() {
-                let (votes_needed, voters) = (voters.majority(), voters.len());
-                return self.violated(seen, Kind::NoMajority { epoch, granting_nodes: grants, votes_needed, voters });
+                let (votes_needed, voters, joint) = (voters.majority(), voters.len(), joint_nodes(sets));
+                let kind = Kind::NoMajority { epoch, granting_nodes: grants, votes_needed, voters, joint };
+                return self.violated(seen, kind);
             }
         }
         Ok(())
@@ -91,7 +94,8 @@ impl BuiltIn for LeadersAreElected {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::check::fixture::{Stage, answer, vote};
+    use crate::check::WrittenVoters;
+    use crate::check::fixture::{Stage, answer, keyed_set, mark, vote};
     use crate::raft::message::ResponseBody;
 
     fn grant(stage: &mut Stage, voter: usize, candidate: u32, epoch: u32) {
@@ -114,6 +118,18 @@ mod tests {
         grant(&mut stage, 2, 1, 4);
         let violation = stage.leads(0, 4).unwrap_err();
         assert_eq!(violation.message, "node 0 leads epoch 4 with 1 votes [0], but needs 2 of 3");
+    }
+
+    #[test]
+    fn a_joint_configuration_is_named() {
+        let mut stage = Stage::of(LeadersAreElected::default(), 3);
+        let (batch, voters) = (mark(0, 1, 2), keyed_set(&[0, 1, 2]));
+        let (offset, epoch, joint) = (batch.base, batch.epoch, Some([keyed_set(&[2]), voters.clone()]));
+        let record = WrittenVoters { offset, epoch, batch, voters, joint, kraft_version: 0, begins_epoch: false };
+        stage.writes_record(0, record).unwrap();
+        grant(&mut stage, 1, 0, 4);
+        let message = stage.leads(0, 4).unwrap_err().message;
+        assert!(message.contains("needs 1 of 1; the joint configuration [0, 1, 2] to [2] needs"), "{message}");
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! The kinds of violation of the properties in `check/election/`.
 
-use crate::check::kinds::table::{kinds, name};
+use crate::check::kinds::table::{Joint, in_joint, kinds, name};
 use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::view::RoleKind;
 
@@ -55,9 +55,9 @@ kinds! { on node;
         [rule: "A leader that restarts does not lead the same epoch again, because it may have lost records of that \
                 epoch that other nodes have."]
         [remedy: "node {node} resigns from epoch {epoch} when it starts again"]
-    NoMajority "leads_without_majority" { epoch: Epoch, granting_nodes: Vec<usize>, votes_needed: usize, voters: usize }
-        ("node {node} leads epoch {epoch} with {} votes {granting_nodes:?}, but needs {votes_needed} of {voters}",
-         granting_nodes.len())
+    NoMajority "leads_without_majority" { epoch: Epoch, granting_nodes: Vec<usize>, votes_needed: usize, voters: usize, joint: Joint }
+        ("node {node} leads epoch {epoch} with {} votes {granting_nodes:?}, but needs {votes_needed} of {voters}{}",
+         granting_nodes.len(), in_joint(joint))
         [rule: "A node leads an epoch only after a majority of the voters has voted for it in that epoch."]
         [remedy: "node {node} leads only after {votes_needed} of {voters} voters have voted for it"]
 

@@ -1,7 +1,7 @@
 //! The kinds of violation of the properties in `check/replication/`.
 
 use crate::check::facts::Checksum;
-use crate::check::kinds::table::kinds;
+use crate::check::kinds::table::{Joint, in_joint, kinds, span};
 use crate::ids::{Epoch, Offset, ReplicaId};
 
 kinds! { on node;
@@ -43,6 +43,12 @@ kinds! { on node;
         ("offset {offset}: committed with epoch {} and checksum {:08x}, node {node} has epoch {} and {:08x} below its high watermark \
           {high_watermark_offset}", epochs[0], checksums[0].0, epochs[1], checksums[1].0)
         [rule: "Below its high watermark, a node has exactly the records that were committed at these offsets."]
+    TailKept "tail_kept_behind_snapshot" { offset: Offset, epochs: [Epoch; 2], tail_offsets: [Offset; 2] }
+        ("node {node} keeps {} behind a snapshot that conflicts with its log: at offset {offset} the snapshot has epoch {}, and \
+          the log had epoch {}", span(&tail_offsets[0], &tail_offsets[1]), epochs[0], epochs[1])
+        [rule: "A node that installs a snapshot keeps later entries only if its log has the snapshot's last entry, with the same \
+                epoch."]
+        [was: "committed_differs"]
     CommittedRemoved "committed_removed" { offset: Offset, epoch: Epoch }
         ("node {node} removed offset {offset} of epoch {epoch}, which is committed")
         [rule: "A node never removes a committed record from its log, once it knows of the commit or has reached the \
@@ -57,8 +63,9 @@ kinds! { on node;
         ("high watermark of node {node} is {high_watermark_offset}, but no disk holds a whole batch from {next_offset} up to it")
         [rule: "A high watermark rises only over records that are on disk, and only to the end of a batch."]
         [remedy: "node {node} raises its high watermark only over records that a majority of the voters has on disk"]
-    CommittedOnMinority "committed_on_minority" { offset: Offset, epoch: Epoch, durable_nodes: Vec<usize>, voters: usize }
-        ("node {node} commits offset {offset} of epoch {epoch}, durable on {} of {voters} voters {durable_nodes:?}", durable_nodes.len())
+    CommittedOnMinority "committed_on_minority" { offset: Offset, epoch: Epoch, durable_nodes: Vec<usize>, voters: usize, joint: Joint }
+        ("node {node} commits offset {offset} of epoch {epoch}, durable on {} of {voters} voters {durable_nodes:?}{}",
+         durable_nodes.len(), in_joint(joint))
         [rule: "A record counts as committed only when a majority of the voters has synced it to disk."]
         [remedy: "node {node} waits until a majority of the voters has the record on disk"]
         [stake: "{place} counts the record at offset {offset} as committed; a power loss now would leave it on \
@@ -92,6 +99,18 @@ kinds! { on node;
         [rule: "A node applies records to its state machine in the order of their offsets, each once and without \
                 gaps."]
         [remedy: "node {node} applies the record at offset {next_offset} first"]
+    EntriesSkipped "machine_skips_entries" { offset: Offset, end_offset: Offset }
+        ("the machine of node {node} skips {}; counted from 1, it goes on with index {} after {offset}",
+         span(offset, end_offset), end_offset.0 + 1)
+        [rule: "A state machine applies the value of each committed entry once, in order."]
+        [remedy: "node {node} first applies the entry at offset {offset}, or restores a snapshot that has it"]
+        [was: "machine_differs_from_log"]
+    EntriesRepeated "machine_repeats_entries" { offset: Offset, end_offset: Offset }
+        ("the machine of node {node} applies {} again; counted from 1, it goes on with index {} after {end_offset}",
+         span(offset, end_offset), offset.0 + 1)
+        [rule: "A state machine applies the value of each committed entry once, in order."]
+        [remedy: "node {node} goes on with the entry at offset {end_offset}"]
+        [was: "machine_differs_from_log"]
     MachineAheadOfCommit "machine_given_uncommitted" { offset: Offset, committed_offset: Offset }
         ("the machine of node {node} is given offset {offset}, but the committed log ends at {committed_offset}")
         [rule: "A node applies only committed records to its state machine."]
@@ -101,7 +120,8 @@ kinds! { on node;
          epochs[0], checksums[0].0, epochs[1], checksums[1].0)
         [rule: "The record that a node applies at an offset is the record that was committed at that offset."]
     MachineMisplaced "machine_at_wrong_offset" { offset: Offset, given_offset: Offset }
-        ("the machine of node {node} stands at {offset}, and was given everything up to {given_offset}")
+        ("the machine of node {node} moves to offset {offset}, although it has applied everything below {given_offset}; counted \
+          from 1, that is index {offset} after {given_offset}")
         [rule: "A state machine stands at the end of the records that it has applied, and never goes back while its \
                 process runs."]
     MachineBehind "machine_behind" { given_offset: Offset, high_watermark_offset: Offset }
@@ -158,9 +178,9 @@ kinds! { on node;
         [remedy: "node {node} reports {owed}"]
 
     // commits_are_acknowledged
-    CommitNotAcknowledged "commit_not_acknowledged" { offset: Offset, epoch: Epoch, matching_nodes: Vec<usize>, voter_nodes: Vec<usize> }
+    CommitNotAcknowledged "commit_not_acknowledged" { offset: Offset, epoch: Epoch, matching_nodes: Vec<usize>, voter_nodes: Vec<usize>, joint: Joint }
         ("node {node} commits offset {offset} in epoch {epoch}, but of the voters {voter_nodes:?} only {matching_nodes:?} have \
-          acknowledged it")
+          acknowledged it{}", in_joint(joint))
         [rule: "A leader commits a record only when a majority of the current voters has told it, in its own epoch, that their logs \
                 match its own up to that record. During a joint change it needs a majority of each set."]
         [remedy: "node {node} waits until more voters have acknowledged offset {offset}"]

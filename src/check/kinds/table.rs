@@ -6,7 +6,7 @@ use crate::check::event::Observation;
 use crate::check::facts::{Details, Fact, Facts, Known};
 use crate::check::{Detailed, Violation};
 use crate::history::value;
-use crate::ids::{Epoch, ReplicaId};
+use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::view::RoleKind;
 use crate::time::Instant;
 
@@ -129,6 +129,22 @@ pub(crate) fn first_difference<T: PartialEq + fmt::Debug>(noun: &str, found: &[T
     let index = found.iter().zip(expected).take_while(|(one, other)| one == other).count();
     let value = |list: &[T], absent: &str| list.get(index).map_or(absent.to_owned(), |value| format!("{value:?}"));
     format!("{noun} {} is {}, expected {}", index + 1, value(found, "missing"), value(expected, "none"))
+}
+
+/// The offsets from `first` up to the exclusive `end`: `offset 3`, `offsets 3 to 7`.
+pub(super) fn span(first: &Offset, end: &Offset) -> String {
+    if end.0 > first.0 + 1 { format!("offsets {first} to {}", end.0 - 1) } else { format!("offset {first}") }
+}
+
+/// The nodes of both sets of a joint configuration, the new one first; `None` outside of a joint change.
+pub(crate) type Joint = Option<[Vec<usize>; 2]>;
+
+/// The end of a sentence about a majority.
+pub(super) fn in_joint(joint: &Joint) -> String {
+    let words = |[new, old]: &[Vec<usize>; 2]| {
+        format!("; the joint configuration {old:?} to {new:?} needs a majority of each set")
+    };
+    joint.as_ref().map_or(String::new(), words)
 }
 
 /// A node, or that there is none.

@@ -12,6 +12,7 @@ use crate::check::deliveries::reached_by_majorities;
 use crate::check::event::Seen;
 use crate::check::kinds::replication::Kind;
 use crate::check::kinds::voters::nodes;
+use crate::check::node_voters::joint_nodes;
 use crate::check::{BuiltIn, Description, Detailed, Evidence, Interests, Subject};
 use crate::ids::ReplicaKey;
 use crate::raft::view::RoleKind;
@@ -64,6 +65,7 @@ impl BuiltIn for CommitsAreAcknowledged {
             epoch: state.epoch,
             matching_nodes: matching.map(|voter| voter.id.0 as usize).collect(),
             voter_nodes: nodes(mirror.voters()),
+            joint: joint_nodes(mirror.majorities()),
         };
         self.violated(seen, kind)
     }

@@ -11,6 +11,7 @@
 
 use crate::check::event::Seen;
 use crate::check::kinds::replication::Kind;
+use crate::check::node_voters::joint_nodes;
 use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests};
 use crate::ids::ReplicaKey;
 use crate::raft::voters::VoterSet;
@@ -48,8 +49,11 @@ impl BuiltIn for CommittedIsDurableOnMajority {
             let former = || seen.ledger.former_majorities(seen.observation.node, mark);
             if holders.len() < voters.majority() && !former().is_some_and(|sets| sets.iter().all(is_held)) {
                 let (offset, epoch, voters) = (mark.base, mark.epoch, voters.len());
-                return self
-                    .violated(seen, Kind::CommittedOnMinority { offset, epoch, durable_nodes: holders, voters });
+                let joint = joint_nodes(mirror.majorities());
+                return self.violated(
+                    seen,
+                    Kind::CommittedOnMinority { offset, epoch, durable_nodes: holders, voters, joint },
+                );
             }
         }
         Ok(())

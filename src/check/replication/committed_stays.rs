@@ -10,6 +10,8 @@
 //! Source: Raft, State Machine Safety and Leader Completeness; TLA+ `LeaderHasAllAckedValues`,
 //! `NoLogDivergence`; Kafka's `ConsistentCommittedData`, which looks only at running nodes, only at the end.
 
+use litemap::LiteMap;
+
 use crate::check::allowances::Allowance;
 use crate::check::event::{Observation, ObservedEvent, Seen};
 use crate::check::facts::Checksum;
@@ -23,6 +25,8 @@ pub struct CommittedStays {
     verified: Vec<Verified>,
     leader: Option<(usize, Epoch)>,
     compared: u64,
+    /// The end of the last snapshot that each node of another core has stored.
+    snapshot_ends: LiteMap<usize, Offset>,
 }
 
 /// How far a node's files were compared with what is committed.
@@ -50,12 +54,20 @@ impl CommittedStays {
                     checksums: [committed, mark].map(|mark| Checksum(mark.crc.into())),
                     high_watermark_offset: verified.high_watermark,
                 };
-                return self.violated(seen, kind);
+                return self.violated(seen, self.kept_tail(seen, mirror).unwrap_or(kind));
             }
             verified.batches += 1;
             self.compared += 1;
         }
         Ok(())
+    }
+
+    /// The mirror has entries that a snapshot contradicts only as long as the node stores the entries behind them.
+    fn kept_tail(&self, seen: &Seen<'_>, mirror: &Mirror) -> Option<Kind> {
+        let tail_offsets @ [first, end] = [*self.snapshot_ends.get(&seen.observation.node)?, mirror.log.last()?.end];
+        let own = mirror.log[mirror.log.find_end(first)?];
+        let epochs = [seen.ledger.committed_at(own.base)?.epoch, own.epoch];
+        (first < end && epochs[0] != epochs[1]).then_some(Kind::TailKept { offset: own.base, epochs, tail_offsets })
     }
 
     /// Delta check: nothing of C leaves a node's files.
@@ -144,7 +156,8 @@ impl BuiltIn for CommittedStays {
     };
 
     fn interests(&self) -> Interests {
-        Interests::LOG
+        Interests::SNAPSHOT_STORED
+            | Interests::LOG
             | Interests::HIGH_WATERMARK
             | Interests::COMMITTED
             | Interests::ELECTION
@@ -153,6 +166,10 @@ impl BuiltIn for CommittedStays {
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
+        if let ObservedEvent::SnapshotStored { id, .. } = seen.observation.what {
+            self.snapshot_ends.insert(seen.observation.node, id.end);
+            return Ok(());
+        }
         let node = seen.observation.node;
         if self.verified.len() <= node {
             self.verified.resize(node + 1, Verified::default());
@@ -201,6 +218,20 @@ mod tests {
             stage.step(node).unwrap();
         }
         stage
+    }
+
+    #[test]
+    fn a_tail_behind_a_conflicting_snapshot_is_named() {
+        let mut stage = Stage::of(CommittedStays::default(), 3);
+        stage.node(1).write(&[mark(0, 1, 1), mark(1, 2, 1), mark(2, 3, 1)]).sync();
+        stage.step(1).unwrap();
+        stage.node(0).write(&[mark(0, 1, 2)]).sync().high_watermark(1);
+        stage.step(0).unwrap();
+        let id = crate::log::SnapshotId { end: Offset(1), epoch: Epoch(2) };
+        stage.see(1, ObservedEvent::SnapshotStored { id, machine: 0, replayed: Some(0) }).unwrap();
+        stage.node(1).high_watermark(1);
+        let message = stage.step(1).unwrap_err().message;
+        assert!(message.starts_with("node 1 keeps offsets 1 to 2 behind a snapshot that conflicts"), "{message}");
     }
 
     #[test]

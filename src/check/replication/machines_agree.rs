@@ -149,8 +149,15 @@ impl BuiltIn for MachinesAgree {
             let kind = Kind::MachineMisplaced { offset: id.end, given_offset };
             return if id.end < given_offset { self.violated(seen, kind) } else { Ok(()) };
         }
-        if let ObservedEvent::Digest { end, machine, replayed } = seen.observation.what {
-            let (digests, agreed_offset) = ([machine, replayed].map(Checksum), self.agreed[node]);
+        if let ObservedEvent::Jumped { from, to } = seen.observation.what {
+            let kind = match from < to {
+                true => Kind::EntriesSkipped { offset: from, end_offset: to },
+                false => Kind::EntriesRepeated { offset: to, end_offset: from },
+            };
+            return self.violated(seen, kind);
+        }
+        if let ObservedEvent::Digest { from: agreed_offset, end, machine, replayed } = seen.observation.what {
+            let digests = [machine, replayed].map(Checksum);
             let kind = Kind::MachineDiffersFromLog { offset: end, digests, agreed_offset };
             return if machine == replayed { Ok(()) } else { self.violated(seen, kind) };
         }
@@ -292,6 +299,22 @@ mod tests {
                 .unwrap_err()
                 .message
                 .ends_with("is given offset 3, but the committed log ends at 3")
+        );
+    }
+
+    #[test]
+    fn a_jump_names_its_entries() {
+        let said = |from, to| {
+            let jump = ObservedEvent::Jumped { from: Offset(from), to: Offset(to) };
+            committed().0.see(0, jump).unwrap_err().message
+        };
+        assert_eq!(
+            said(22, 30),
+            "the machine of node 0 skips offsets 22 to 29; counted from 1, it goes on with index 31 after 22"
+        );
+        assert_eq!(
+            said(6, 5),
+            "the machine of node 0 applies offset 5 again; counted from 1, it goes on with index 6 after 6"
         );
     }
 

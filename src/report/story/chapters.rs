@@ -4,7 +4,7 @@ use crate::raft::note::Note;
 use crate::report::story::past::{self, Past};
 use crate::report::story::subjects::Subject;
 use crate::report::story::{Moment, Weight};
-use crate::report::story::{clients, elections, records};
+use crate::report::story::{clients, elections, records, repeats};
 use crate::trace::{EventKind, Place, phrase, words};
 
 pub use crate::compat::report::story_chapters::*;
@@ -36,13 +36,8 @@ pub fn of(past: &Past<'_>, subject: &Subject) -> Vec<Moment> {
 
 /// The message that led to the violation: the last one that arrived at its node before it.
 pub fn trigger(past: &Past<'_>) -> Option<Moment> {
-    let is_arrival = |row: &usize| matches!(past.events[*row].kind, EventKind::Received { .. });
-    let row = past.causes(past.last()).find(is_arrival)?;
-    let EventKind::Received { from, what } = &past.events[row].kind else { return None };
-    // The receiver may know only the length of a frame; its sender knows the content.
-    let sent = past.cause(row).map(|sent| &past.events[sent].kind);
-    let what = if let Some(EventKind::Sent { what, .. }) = sent { what } else { what };
-    Some(Moment::essential(row, format!("gets from {}: {}", words::place(*from), phrase::without_correlation(what))))
+    let (row, (from, what)) = past.causes(past.last()).find_map(|row| Some((row, past.arrival(row)?)))?;
+    Some(Moment::essential(row, format!("gets from {}: {}", words::place(from), phrase::without_correlation(what))))
 }
 
 /// The step in which the violation was seen: its input, what the node noted, and its only message. An answer to a client is left
@@ -50,7 +45,7 @@ pub fn trigger(past: &Past<'_>) -> Option<Moment> {
 pub(crate) fn last_step(past: &Past<'_>) -> Vec<Moment> {
     let violation = &past.events[past.last()];
     let is_at_node = |moment: &Moment| matches!(past.events[moment.row].place, Place::Node(_));
-    let mut told = Vec::from_iter(trigger(past).filter(is_at_node));
+    let mut told = trigger(past).filter(is_at_node).map_or(Vec::new(), |trigger| repeats::of(past, trigger));
     let Some(input) = past.cause(past.last()).filter(|_| matches!(violation.place, Place::Node(_))) else {
         return told;
     };

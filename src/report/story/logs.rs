@@ -7,20 +7,20 @@ use crate::check::Details;
 use crate::ids::{Epoch, Offset};
 use crate::report::story::past::Past;
 use crate::report::story::subjects::{self, Subject};
-use crate::trace::states::{Change, NodeSet};
+use crate::trace::states::{Change, Configuration};
 
 /// The fields are those of [`Change`].
 #[derive(Clone, Debug, Default)]
 pub(crate) struct NodeLog {
     /// The stretches of records with one epoch, ascending.
     pub stretches: Vec<(Range<Offset>, Epoch)>,
-    pub voter_records: Vec<(Offset, NodeSet)>,
+    pub voter_records: Vec<(Offset, Configuration)>,
     pub durable: Offset,
     pub committed: Option<Offset>,
     pub snapshot: Offset,
     pub start: Offset,
     /// The voters that the node counts, and those of its log.
-    pub voters: Option<(NodeSet, NodeSet)>,
+    pub voters: Option<(Configuration, Configuration)>,
 }
 
 /// The logs after the event `row`; empty for a trace without changes.
@@ -65,6 +65,7 @@ impl NodeLog {
             Change::Snapshot { end } => self.snapshot = end,
             Change::Cleaned { start } => self.start = start,
             Change::Voters { counted, by_log } => self.voters = Some((counted, by_log)),
+            Change::TailKept { .. } | Change::TailDropped => {}
         }
     }
 

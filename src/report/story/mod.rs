@@ -27,10 +27,14 @@ pub mod past;
 mod picture;
 pub mod records;
 pub mod remedy;
+mod repeats;
 mod snapshots;
 mod stake;
 mod story;
 pub mod subjects;
+mod tail;
+#[cfg(test)]
+mod tests;
 pub mod text;
 mod voters;
 pub(crate) mod waits;

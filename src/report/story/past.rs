@@ -68,6 +68,11 @@ impl<'e> Past<'e> {
         })
     }
 
+    /// The last event of a place up to this one, other than the violation. A change may follow an event of another place.
+    pub(super) fn own_event(&self, place: Place, row: usize) -> Option<usize> {
+        self.events[..self.last().min(row + 1)].iter().rposition(|event| event.place == place)
+    }
+
     /// The event by which a node became the leader of an epoch, and the node.
     pub fn leader(&self, epoch: u64) -> Option<(usize, u32)> {
         let leads = |note: &Note| matches!(note, Note::Became { role: RoleKind::Leader, epoch: of, .. } if u64::from(of.0) == epoch);
@@ -100,6 +105,14 @@ impl<'e> Past<'e> {
             }
             _ => None,
         })
+    }
+
+    /// The sender and the text of the message that arrives with this event.
+    pub(super) fn arrival(&self, row: usize) -> Option<(Place, &'e str)> {
+        let EventKind::Received { from, what } = &self.events[row].kind else { return None };
+        // The receiver may know only the length of a frame; its sender knows the content.
+        let sent = self.cause(row).map(|sent| &self.events[sent].kind);
+        Some((*from, if let Some(EventKind::Sent { what, .. }) = sent { what } else { what }))
     }
 
     /// The event that caused this one.

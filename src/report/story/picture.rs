@@ -121,7 +121,7 @@ const VOTER_RECORDS_MAX: usize = 3;
 mod tests {
     use super::*;
     use crate::ids::Epoch;
-    use crate::trace::states::{Change, NodeSet};
+    use crate::trace::states::{Change, Configuration, NodeSet};
 
     fn log(changes: impl IntoIterator<Item = Change>) -> NodeLog {
         let mut log = NodeLog::default();
@@ -139,7 +139,7 @@ mod tests {
             appended(1, 0..40),
             Change::Truncated { end: Offset(25) },
             appended(2, 25..46),
-            Change::VoterRecord { offset: Offset(26), voters: NodeSet(0b11) },
+            Change::VoterRecord { offset: Offset(26), voters: Configuration { voters: NodeSet(0b11), outgoing: None } },
             Change::Durable { end: Offset(46) },
             Change::Committed { end: Some(Offset(46)) },
             Change::Snapshot { end: Offset(24) },

@@ -7,6 +7,7 @@ use crate::report::story::beliefs::{self, Belief};
 use crate::report::story::moment::{Moment, Weight};
 use crate::report::story::past::Past;
 use crate::report::story::subjects::{self, Subject};
+use crate::report::story::tail::KeptTail;
 use crate::report::story::{chapters, clients, remedy, snapshots, voters};
 use crate::sort::Sort;
 use crate::trace::{Event, Place};
@@ -40,6 +41,9 @@ impl Story {
     fn around(mut moments: Vec<Moment>, past: &Past<'_>, details: &Details) -> Story {
         let subjects = subjects::of(details);
         moments.extend(voters::miscounted(past));
+        let tail = KeptTail::of_accused(past);
+        // Of several moments of one event, the first one stays.
+        moments.splice(..0, tail.iter().map(KeptTail::moment).chain(voters::joint(past)));
         // The checker finds contradictory answers when the run ends. The story ends with the last of these answers.
         let answers = subjects.iter().filter_map(|subject| match subject {
             Subject::Answer { operation } => past.answer(*operation),
@@ -54,8 +58,15 @@ impl Story {
         moments.extend(restarts(past, &moments, end));
         // The sentence about a stale answer is about a leader that was deposed.
         let has_remedy = details.kind != "stale_tail_read" || clients::is_from_earlier_epoch(past, end);
-        let remedy = remedy::of(details).filter(|_| has_remedy);
-        Story { moments: shortened(moments), beliefs: beliefs::of(past, end), remedy }
+        let remedy = tail.as_ref().map(KeptTail::remedy).or_else(|| remedy::of(details).filter(|_| has_remedy));
+        let mut beliefs = beliefs::of(past, end);
+        if let Some(tail) = tail
+            && let Some(belief) = beliefs.iter_mut().find(|belief| belief.node == tail.node)
+        {
+            // The track of a log takes an install for its end.
+            belief.end = belief.end.max(Some(tail.offsets.end.0));
+        }
+        Story { moments: shortened(moments), beliefs, remedy }
     }
 }
 

@@ -101,7 +101,9 @@ fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
             let last = number("offset").and_then(|end| end.checked_sub(1));
             vec![record(last, number("record_epoch")), leader(number("epoch"))]
         }
-        "committed_differs" => {
+        // The first wrong entry is at this offset, or behind it.
+        "machine_differs_from_log" | "machines_differ" => vec![record(number("agreed_offset"), None)],
+        "committed_differs" | "tail_kept_behind_snapshot" => {
             let of = |epoch: &u64| record(number("offset"), Some(*epoch));
             numbers(facts, "epochs").iter().map(of).collect()
         }

@@ -4,6 +4,7 @@ use crate::check::Details;
 use crate::plain;
 use crate::report::story::beliefs::Belief;
 use crate::report::story::past::Past;
+use crate::report::story::tail::KeptTail;
 use crate::report::story::{Story, logs, picture, voters, waits};
 use crate::trace::{Event, Place, phrase, words};
 
@@ -27,7 +28,11 @@ pub(crate) fn with_logs(story: &Story, past: &Past<'_>, details: &Details) -> St
         false => format!("who waits for whom:\n\n{waiters}\n{moments}"),
     };
     let picture = picture::lines(&logs, logs::contested(details, &logs));
-    format!("{told}{}{picture}{}", if picture.is_empty() { "" } else { "\n" }, remedy(story))
+    let cause =
+        |tail: KeptTail| plain::folded(&format!("the likely cause: node {} {}\n", tail.node, tail.moment().what));
+    let tail = KeptTail::of_accused(past).filter(|_| details.kind != "tail_kept_behind_snapshot");
+    let cause = tail.map_or(String::new(), cause);
+    format!("{cause}{told}{}{picture}{}", if picture.is_empty() { "" } else { "\n" }, remedy(story))
 }
 
 fn moments(story: &Story, events: &[Event]) -> String {

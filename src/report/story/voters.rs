@@ -33,6 +33,20 @@ pub(super) fn of(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     rows.map(|row| Moment::new(weight, row, words::event(&past.events[row]))).collect()
 }
 
+/// The event since which the accused node has a joint configuration. Its events name only the voters of both sets together.
+pub(super) fn joint(past: &Past<'_>) -> Option<Moment> {
+    let mut last = None;
+    for (row, _, change) in past.changes().filter(|(_, node, _)| Place::Node(*node) == past.events[past.last()].place) {
+        if let Change::Voters { counted, .. } = change
+            && last.is_none_or(|(_, before)| before != counted)
+        {
+            last = Some((row, counted));
+        }
+    }
+    let (row, counted) = last.filter(|(_, counted)| counted.outgoing.is_some())?;
+    Some(Moment::essential(past.own_event(past.events[past.last()].place, row)?, format!("has the voters {counted}")))
+}
+
 /// For each running node that counts other voters than its log has, the event since which it does.
 pub(super) fn miscounted(past: &Past<'_>) -> Vec<Moment> {
     let mut last = BTreeMap::new();

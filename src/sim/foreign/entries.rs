@@ -3,6 +3,8 @@
 //! The checksum of a client's entry is the CRC-32 of its value, and the simulator has sent all values. So it knows the content of the
 //! log, and gives the judge a batch for each entry, as if it had read Kafka's segments.
 
+mod jump;
+
 use std::collections::BTreeMap;
 use std::ops::Range;
 
@@ -19,6 +21,7 @@ use crate::raft::Note;
 use crate::record::{BatchBuilder, ControlRecord, RecordBatch};
 use crate::sim::HostId;
 use crate::sim::foreign::core::Rule;
+use crate::sim::foreign::entries::jump::Jump;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::members::Members;
@@ -64,6 +67,8 @@ pub(crate) struct Contents {
     /// The digest of a state machine after each committed entry.
     digests: Vec<u32>,
     machine: Crc,
+    /// Whether a machine has had a wrong digest.
+    has_differed: bool,
 }
 
 impl Stored {
@@ -179,6 +184,19 @@ impl World<'_> {
         contents.digests.get(last as usize).map(|digest| u64::from(*digest))
     }
 
+    /// The jump that explains the first wrong digest of a run, which a machine has after these offsets. A run that waives the
+    /// property has many more, and each search reads the whole log.
+    pub(super) fn first_jump(&mut self, offsets: Range<Offset>, digest: u64) -> Option<Jump> {
+        if self.replayed_digest(offsets.end)? == digest
+            || std::mem::replace(&mut self.foreign_nodes.contents.has_differed, true)
+        {
+            return None;
+        }
+        let committed = self.run_judge.judge().ledger().committed().iter().take(offsets.end.0 as usize);
+        let values = committed.map(|mark| self.foreign_nodes.contents.of(mark).0.as_deref().unwrap_or_default());
+        Jump::find(&Vec::from_iter(values), offsets.start, digest)
+    }
+
     /// Follows a file operation of a node that shows its entries.
     pub(crate) fn follow_entries(&mut self, host: HostId, op: &FileOp) {
         let state = &mut self.hosts[host];
@@ -198,6 +216,9 @@ impl World<'_> {
         self.run_judge.show(&self.hosts, self.now, Some(host), what);
         let (state, committed) = (&mut self.hosts[host], self.run_judge.judge().ledger().committed());
         state.foreign_mut().into_iter().for_each(|node| node.snapshot_end = id.end);
+        if let Some(tail) = state.marks.shown.as_ref().and_then(|shown| shown.stale_tail(id.end, committed)) {
+            self.observers.logs[host.index()].on_conflict(tail);
+        }
         let holder = Holder { file, disk: &state.disk };
         state.marks.shown.iter_mut().for_each(|shown| shown.snapshot(id.end, committed, holder));
         Ok(())

@@ -91,6 +91,10 @@ impl World<'_> {
         let batches = if has_application || has_entries { self.stored_batches(host, from..end) } else { Vec::new() };
         let now = self.now;
         let machine = self.hosts[host].application().map_or(digest, |application| application.apply(&batches, now));
+        if has_entries && let Some(jump) = self.first_jump(from..end, machine) {
+            let what = ObservedEvent::Jumped { from: jump.from, to: jump.to };
+            self.run_judge.show(&self.hosts, self.now, Some(host), what);
+        }
         // The judge can hold the batches against the committed ones only if the node's view is up to date.
         let is_judged = self.foreign_nodes.evidence.has(Evidence::LISTENER | Evidence::LOG | Evidence::HIGH_WATERMARK);
         let what = match is_judged && !batches.is_empty() {
@@ -99,7 +103,12 @@ impl World<'_> {
         };
         self.run_judge.show(&self.hosts, self.now, Some(host), what);
         if let Some(replayed) = Some(end).filter(|_| has_entries).and_then(|end| self.replayed_digest(end)) {
-            self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Digest { end, machine, replayed });
+            self.run_judge.show(
+                &self.hosts,
+                self.now,
+                Some(host),
+                ObservedEvent::Digest { from, end, machine, replayed },
+            );
         }
     }
 

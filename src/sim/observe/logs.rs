@@ -2,13 +2,16 @@
 //!
 //! It compares the node with the last look at it, and runs only if the run is recorded.
 
+use std::slice;
+
 use crate::check::{BatchMark, Evidence, Ledger, MarkLog};
 use crate::ids::Offset;
 use crate::raft::VoterSet;
 use crate::sim::HostId;
 use crate::sim::hosts::Host;
+use crate::sim::observe::marks::StaleTail;
 use crate::sim::world::World;
-use crate::trace::states::{Change, NodeSet};
+use crate::trace::states::{Change, Configuration};
 
 /// A node as the trace has it.
 #[derive(Debug, Default)]
@@ -20,7 +23,10 @@ pub(crate) struct RecordedLog {
     committed: Option<Offset>,
     snapshot: Offset,
     start: Offset,
-    voters: (NodeSet, NodeSet),
+    voters: (Configuration, Configuration),
+    tail: Option<StaleTail>,
+    /// Whether the trace says that the node has kept that tail.
+    has_kept_tail: bool,
 }
 
 impl World<'_> {
@@ -42,15 +48,19 @@ impl World<'_> {
 
     #[cold]
     fn record_changes(&mut self, host: HostId) {
+        let joint = self.hosts[host].foreign_mut().map(|node| configuration(&node.members));
+        let joint = joint.filter(|told| told.outgoing.is_some());
         let (state, ledger) = (&self.hosts[host], self.run_judge.judge().ledger());
         let (recorded, mut changes) = (&mut self.observers.logs[host.index()], Vec::new());
         if self.foreign_nodes.evidence.has(Evidence::LOG) {
             recorded.follow_batches(state.marks.view().log, ledger, &mut changes);
             recorded.follow_ends(state, &mut changes);
+            changes.extend(recorded.follow_tail(state));
         }
         if let Some(view) = state.view() {
-            let counted = nodes(view.voters);
-            let voters = (counted, ledger.voters(host.index()).map_or(counted, nodes));
+            let counted = joint.unwrap_or_else(|| configuration(slice::from_ref(view.voters)));
+            let mirror = ledger.node(host.index()).filter(|mirror| !mirror.voters().is_empty());
+            let voters = (counted, mirror.map_or(counted, |mirror| configuration(mirror.majorities())));
             if std::mem::replace(&mut recorded.voters, voters) != voters {
                 changes.push(Change::Voters { counted, by_log: voters.1 });
             }
@@ -63,6 +73,23 @@ impl RecordedLog {
     /// Another core has replaced its entries from this offset on.
     pub fn on_replaced(&mut self, first: Offset) {
         self.replaced = Some(self.replaced.map_or(first, |earlier| earlier.min(first)));
+    }
+
+    /// Another core has stored a snapshot that conflicts with its log, and must drop these entries.
+    pub fn on_conflict(&mut self, tail: StaleTail) {
+        self.tail = Some(tail);
+    }
+
+    /// A core need not report that it drops a stale tail, so only the end of the log in its view may show that it has not.
+    fn follow_tail(&mut self, host: &Host) -> Option<Change> {
+        let (StaleTail { first, end }, view) = (self.tail?, host.view()?);
+        if view.log_end <= first.base || host.marks.view().log.at(first.base).is_some_and(|mark| mark != first) {
+            self.tail = None;
+            return std::mem::take(&mut self.has_kept_tail).then_some(Change::TailDropped);
+        }
+        let is_kept = view.high_watermark >= Some(first.base) && view.log_end == end;
+        (is_kept && !std::mem::replace(&mut self.has_kept_tail, true))
+            .then_some(Change::TailKept { first: first.base, end })
     }
 
     fn follow_batches(&mut self, log: &MarkLog, ledger: &Ledger, changes: &mut Vec<Change>) {
@@ -85,7 +112,9 @@ impl RecordedLog {
                 _ => changes.push(Change::Appended { epoch, first: base, end }),
             }
             let record = ledger.voter_records().iter().find(|record| record.batch == mark);
-            changes.extend(record.map(|it| Change::VoterRecord { offset: it.offset, voters: nodes(&it.voters) }));
+            changes.extend(
+                record.map(|it| Change::VoterRecord { offset: it.offset, voters: configuration(it.majorities()) }),
+            );
             self.batches.push(mark);
         }
         self.batches.share(ledger.committed());
@@ -111,6 +140,8 @@ impl RecordedLog {
     }
 }
 
-fn nodes(voters: &VoterSet) -> NodeSet {
-    voters.keys().map(|key| key.id.0).collect()
+/// From the sets of which a decision needs a majority, the new one first.
+fn configuration(sets: &[VoterSet]) -> Configuration {
+    let mut sets = sets.iter().map(|set| set.keys().map(|key| key.id.0).collect());
+    Configuration { voters: sets.next().unwrap_or_default(), outgoing: sets.next() }
 }

@@ -26,7 +26,7 @@ use crate::sim::observe::marks::shown::ShownLog;
 use crate::sim::observe::marks::snapshots::SnapshotFiles;
 
 pub use crate::compat::sim::marks::*;
-pub(crate) use shown::Holder;
+pub(crate) use shown::{Holder, StaleTail};
 pub(crate) use snapshots::Finding;
 
 /// The batches of one node's log, where they lie, and how many are durable.

@@ -11,7 +11,7 @@ use crate::ids::Offset;
 use crate::time::Instant;
 use crate::trace::EventId;
 use crate::trace::codec::{DecodeError, Reader, Writer};
-use crate::trace::states::{Change, NodeChange, NodeSet, NodeStates, Purpose, Wait};
+use crate::trace::states::{Change, Configuration, NodeChange, NodeSet, NodeStates, Purpose, Wait};
 
 /// Changes in the order of their events. They stay encoded in memory, because a long run has millions.
 #[derive(Debug, Default, PartialEq, Eq)]
@@ -31,15 +31,17 @@ impl PackedChanges {
         match what {
             Change::Appended { epoch, first, end } => writer.numbers(&[0, epoch.0.into(), first.0, end.0]),
             Change::Truncated { end } => writer.numbers(&[1, end.0]),
-            Change::VoterRecord { offset, voters } => writer.numbers(&[2, offset.0, voters.0.into()]),
+            Change::VoterRecord { offset, voters } => writer.numbers(&[2, offset.0, bits(voters)]),
             Change::Durable { end } => writer.numbers(&[3, end.0]),
             Change::Committed { end } => {
                 writer.number(4);
                 writer.optional(end.map(|end| end.0), Writer::number);
             }
             Change::Snapshot { end } => writer.numbers(&[5, end.0]),
-            Change::Voters { counted, by_log } => writer.numbers(&[6, counted.0.into(), by_log.0.into()]),
+            Change::Voters { counted, by_log } => writer.numbers(&[6, bits(counted), bits(by_log)]),
             Change::Cleaned { start } => writer.numbers(&[7, start.0]),
+            Change::TailKept { first, end } => writer.numbers(&[8, first.0, end.0]),
+            Change::TailDropped => writer.number(9),
         }
         self.bytes = writer.bytes;
     }
@@ -87,19 +89,23 @@ impl Reader<'_> {
         let what = match self.number("change")? {
             0 => Change::Appended { epoch: self.epoch()?, first: self.offset()?, end: self.offset()? },
             1 => Change::Truncated { end: self.offset()? },
-            2 => Change::VoterRecord { offset: self.offset()?, voters: self.node_set()? },
+            2 => Change::VoterRecord { offset: self.offset()?, voters: self.configuration()? },
             3 => Change::Durable { end: self.offset()? },
             4 => Change::Committed { end: self.optional("offset", |reader| reader.number("offset").map(Offset))? },
             5 => Change::Snapshot { end: self.offset()? },
-            6 => Change::Voters { counted: self.node_set()?, by_log: self.node_set()? },
+            6 => Change::Voters { counted: self.configuration()?, by_log: self.configuration()? },
             7 => Change::Cleaned { start: self.offset()? },
+            8 => Change::TailKept { first: self.offset()?, end: self.offset()? },
+            9 => Change::TailDropped,
             other => return Err(self.error("change", format!("tag {other}"))),
         };
         Ok(NodeChange { after: EventId(*event), node, what })
     }
 
-    fn node_set(&mut self) -> Result<NodeSet, DecodeError> {
-        self.small("set of nodes").map(NodeSet)
+    fn configuration(&mut self) -> Result<Configuration, DecodeError> {
+        let bits = self.number("set of nodes")?;
+        let outgoing = (bits >> u32::BITS) as u32;
+        Ok(Configuration { voters: NodeSet(bits as u32), outgoing: (outgoing != 0).then_some(NodeSet(outgoing)) })
     }
 
     fn wait(&mut self) -> Result<Wait, DecodeError> {
@@ -113,6 +119,11 @@ impl Reader<'_> {
     }
 }
 
+/// The outgoing voters are the upper half of the number.
+fn bits(Configuration { voters, outgoing }: Configuration) -> u64 {
+    u64::from(outgoing.unwrap_or_default().0) << u32::BITS | u64::from(voters.0)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -120,7 +131,7 @@ mod tests {
     use crate::trace::{Place, codec};
 
     fn sample() -> NodeStates {
-        let (end, voters) = (Offset(300), NodeSet(0b101));
+        let (end, voters) = (Offset(300), Configuration { voters: NodeSet(0b101), outgoing: None });
         let all = [
             Change::Appended { epoch: Epoch(2), first: Offset(7), end },
             Change::Truncated { end },
@@ -130,7 +141,9 @@ mod tests {
             Change::Committed { end: None },
             Change::Snapshot { end },
             Change::Cleaned { start: end },
-            Change::Voters { counted: voters, by_log: NodeSet(1) },
+            Change::Voters { counted: voters, by_log: Configuration { outgoing: Some(NodeSet(1)), ..voters } },
+            Change::TailKept { first: Offset(7), end },
+            Change::TailDropped,
         ];
         let mut changes = PackedChanges::EMPTY;
         (0..).zip(all).for_each(|(node, what)| changes.push(NodeChange { after: EventId(9), node, what }));

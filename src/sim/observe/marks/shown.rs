@@ -50,6 +50,13 @@ pub(crate) struct Holder<'d> {
     pub disk: &'d Disk,
 }
 
+/// The entries behind a snapshot whose last entry differs from that of the log.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct StaleTail {
+    pub first: BatchMark,
+    pub end: Offset,
+}
+
 impl ShownLog {
     /// Cuts the log at `from`, and appends these entries. Returns the first offset whose entry is gone, if one is.
     pub fn write(&mut self, from: Offset, entries: &[BatchMark], holder: Holder<'_>) -> Option<Offset> {
@@ -77,6 +84,13 @@ impl ShownLog {
             self.marks.extend(Vec::from_iter(missing.copied()));
         }
         self.add(Change::Snapshot(end), holder);
+    }
+
+    /// The entries that a snapshot with this end would leave without the entry before them.
+    pub fn stale_tail(&self, end: Offset, committed: &MarkLog) -> Option<StaleTail> {
+        let last = committed[committed.find_end(end)?];
+        let tail = StaleTail { first: self.marks.at(end)?, end: self.marks.last()?.end };
+        (self.marks.at(last.base)? != last).then_some(tail)
     }
 
     /// Follows an operation that the disk has carried out.
@@ -240,6 +254,14 @@ mod tests {
         let mut node = Node::default();
         assert_eq!(node.store(0, 0, &[1]).store(1, 1, &[1]).sync_names().sync(1).durable(), 0);
         assert_eq!(node.sync(0).durable(), 2);
+    }
+
+    #[test]
+    fn a_tail_is_stale_only_behind_a_conflict() {
+        let (mut node, committed) = (Node::default(), MarkLog::from_iter(marks(0, &[1, 2, 2, 2])));
+        node.store(0, 0, &[1, 1, 1, 1]);
+        let tail = |end| node.log.stale_tail(Offset(end), &committed).map(|tail| tail.first.base.0..tail.end.0);
+        assert_eq!([1, 2, 4].map(tail), [None, Some(2..4), None]);
     }
 
     #[test]

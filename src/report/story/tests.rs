@@ -1,0 +1,50 @@
+//! Stories of short traces, for mistakes that only other cores make.
+
+use crate::check::{Details, Facts};
+use crate::ids::Offset;
+use crate::report::story::past::Past;
+use crate::report::story::{Story, text};
+use crate::time::Instant;
+use crate::trace::states::{Change, Configuration, NodeChange, NodeSet, NodeStates};
+use crate::trace::{Event, EventId, EventKind, Place};
+
+/// The report of node 0, which starts, makes these changes, and gets these messages. The one of the index `cause` leads to a violation.
+fn report(changes: &[Change], messages: &[&str], cause: u64) -> String {
+    let start = EventKind::State { what: "follower@2 end=5".into() };
+    let arrivals = messages.iter().map(|&what| (None, EventKind::Received { from: Place::Node(1), what: what.into() }));
+    let violation = EventKind::Violated { property: "said_only_durable", message: String::new() };
+    let kinds = [(None, start)].into_iter().chain(arrivals).chain([(Some(EventId(cause + 1)), violation)]);
+    let event = |(id, (cause, kind))| Event { id: EventId(id), cause, at: Instant(id), place: Place::Node(0), kind };
+    let (events, mut states) = (Vec::from_iter((0..).zip(kinds).map(event)), NodeStates::default());
+    changes.iter().for_each(|&what| states.changes.push(NodeChange { after: EventId(0), node: 0, what }));
+    let past = Past::with_states(&events, &states).expect("a violation");
+    let details = Details { kind: "candidate_log_not_durable".into(), facts: Facts::default() };
+    text::with_logs(&Story::of_past(&past, &details), &past, &details)
+}
+
+#[test]
+fn both_copies_of_a_message_are_named_whichever_is_the_cause() {
+    let messages = ["Append@2 4..5", "Append@2 5..5", "Append@2 4..5"];
+    for told in [0, 2].map(|cause| report(&[], &messages, cause)) {
+        assert!(told.contains("1s  n0  gets from n1: Append@2 4..5\n"), "{told}");
+        assert!(told.contains("3s  n0  gets from n1 again: Append@2 4..5 (2 times so far)"), "{told}");
+    }
+    assert!(!report(&[], &messages, 1).contains("again"));
+    assert!(!report(&[], &["answer to #7, 36 bytes"; 2], 1).contains("again"), "their content is unknown");
+}
+
+#[test]
+fn a_joint_configuration_is_in_the_story_and_in_the_table() {
+    let counted = Configuration { voters: NodeSet(0b100), outgoing: Some(NodeSet(0b111)) };
+    let told = report(&[Change::Voters { counted, by_log: counted }], &["Vote@3 granted"], 0);
+    assert_eq!(told.matches("n0 n1 n2 to n2 (joint)").count(), 2, "{told}");
+}
+
+#[test]
+fn a_tail_is_blamed_only_while_the_node_has_it() {
+    let kept = Change::TailKept { first: Offset(5), end: Offset(9) };
+    let told = report(&[kept], &["Append@2 5..5"], 0);
+    assert!(told.starts_with("the likely cause: node 0 keeps its entries from offset 5 on"), "{told}");
+    assert!(told.contains("correct behaviour: node 0 discards its whole log"), "{told}");
+    assert!(!report(&[kept, Change::TailDropped], &["Append@2 5..5"], 0).contains("snapshot"));
+}
