@@ -59,10 +59,13 @@ func (n *Node) Restore(snapshot Snapshot) {
 func (n *Node) SnapshotSaved(snapshot Snapshot) { n.reportSnapshot("saved", snapshot) }
 
 // Compacted tells the simulator that the log has dropped its entries up to this index. Some scenarios wait for that.
-func (n *Node) Compacted(index uint64) { n.report("cleaned").Number("start", index).End() }
+func (n *Node) Compacted(index uint64) {
+	n.reportCommitted("cleaned", index).Number("start", index).End()
+}
 
 func (n *Node) reportSnapshot(event string, snapshot Snapshot) {
-	n.report("snapshot").Text("event", event).Number("end", snapshot.Index).Number("epoch", snapshot.Term).End()
+	o := n.reportCommitted("snapshot", snapshot.Index).Text("event", event)
+	o.Number("end", snapshot.Index).Number("epoch", snapshot.Term).End()
 }
 
 func (n *Node) reportMachine() {
@@ -70,11 +73,11 @@ func (n *Node) reportMachine() {
 		return
 	}
 	m := &n.machine
-	if m.restored != nil {
-		n.report("restored").Number("end", m.restored.Index).Number("epoch", m.restored.Term).End()
+	if s := m.restored; s != nil {
+		n.reportCommitted("restored", s.Index).Number("end", s.Index).Number("epoch", s.Term).End()
 	}
 	if m.hasApplied {
-		n.report("applied").Number("end", m.index).Number("digest", uint64(m.digest)).End()
+		n.reportCommitted("applied", m.index).Number("end", m.index).Number("digest", uint64(m.digest)).End()
 	}
 	m.restored, m.hasApplied = nil, false
 }
@@ -84,7 +87,7 @@ func (n *Node) onAppend(m *message) {
 	n.serve(m, codeUncertain, func(id uint64) error {
 		index, err := n.server.Append(value)
 		if err == nil {
-			n.report("append_ok").Number("in_reply_to", id).Number("offset", index-1).End()
+			n.reportCommitted("append_ok", index).Number("in_reply_to", id).Number("offset", index-1).End()
 		}
 		return err
 	})

@@ -1,4 +1,4 @@
-// Reports of goroutines that panic.
+// Reports of goroutines that panic, and stacks as text.
 
 package kit
 
@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"path"
 	"runtime"
+	"slices"
 	"strings"
 )
 
@@ -14,23 +15,41 @@ func (n *Node) reportCrash(cause any) {
 	n.end("crashed").Text("text", text).End()
 }
 
-// callers names the innermost functions of the running goroutine, without addresses, which would differ in a replay.
+// callers names the innermost functions of the running goroutine.
 func callers(count int) string {
-	addresses := make([]uintptr, 64)
-	frames := runtime.CallersFrames(addresses[:runtime.Callers(0, addresses)])
+	stack := make([]uintptr, 64)
+	return describeStack(stack[:runtime.Callers(0, stack)], count)
+}
+
+// describeStack leaves out addresses, which would differ in a replay.
+func describeStack(stack []uintptr, count int) string {
+	frames := slices.DeleteFunc(framesOf(stack), isOfKit)
 	var names []string
-	for hasMore := true; hasMore && len(names) < count; {
-		var frame runtime.Frame
-		frame, hasMore = frames.Next()
-		switch inPackage, _, _ := strings.Cut(frame.Function, "."); inPackage {
-		case "runtime", "sync", "internal/sync", "kraftbed/kit":
-		default:
-			function, file := path.Base(frame.Function), path.Base(frame.File)
-			names = append(names, fmt.Sprintf("%s (%s:%d)", function, file, frame.Line))
-		}
+	for _, frame := range frames[:min(count, len(frames))] {
+		names = append(names, fmt.Sprintf("%s (%s:%d)", path.Base(frame.Function), path.Base(frame.File), frame.Line))
 	}
 	if names == nil {
 		return "the kit"
 	}
 	return strings.Join(names, ", from ")
 }
+
+// framesOf leaves out the frames of Go's runtime and locks.
+func framesOf(stack []uintptr) (kept []runtime.Frame) {
+	frames := runtime.CallersFrames(stack)
+	for hasMore := len(stack) > 0; hasMore; {
+		var frame runtime.Frame
+		frame, hasMore = frames.Next()
+		switch inPackage, _, _ := strings.Cut(frame.Function, "."); inPackage {
+		case "runtime", "sync", "internal/sync":
+		default:
+			kept = append(kept, frame)
+		}
+	}
+	return kept
+}
+
+// isOfKit goes by the folder, because a closure of the kit has the name of the function into which it was inlined.
+func isOfKit(frame runtime.Frame) bool { return path.Dir(frame.File) == path.Dir(ownFile) }
+
+var _, ownFile, _, _ = runtime.Caller(0)

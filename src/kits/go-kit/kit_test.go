@@ -52,6 +52,10 @@ func TestCloseAndReflectSelectAreSchedulingPoints(t *testing.T) {
 	expect(t, p.act(0, "select").texts("log"), "a goroutine stalls")
 }
 
+func TestCallIsNamedWithoutTheFeatureLabels(t *testing.T) {
+	expect(t, newProbe(t).act(0, "call")[0].Kind, "Ping")
+}
+
 func TestDialWithoutListenerIsRefused(t *testing.T) {
 	expect(t, newProbe(t).act(1, "write").texts("crashed"), "connection refused")
 }
@@ -125,14 +129,16 @@ type probe struct {
 	messages *json.Encoder
 	answers  *json.Decoder
 	now      int
-	next     int // Of the last answer.
+	next     int      // Of the last answer.
+	blocked  []string // The same.
 }
 
 type object map[string]any
 
 type outputs []struct {
-	Type, Text, Bytes string
-	Dest              int
+	Type, Text, Bytes, Role, Kind string
+	Dest, Epoch                   int
+	Commit                        int `json:"high_watermark"`
 }
 
 func newProbe(t *testing.T) *probe { return startProgram(t, program) }
@@ -169,9 +175,10 @@ func (p *probe) ask(node int, kind string, message object) outputs {
 	var answers []struct {
 		Outputs outputs
 		Next    int
+		Blocked []string
 	}
 	p.check(p.answers.Decode(&answers))
-	p.next = answers[0].Next
+	p.next, p.blocked = answers[0].Next, answers[0].Blocked
 	return answers[0].Outputs
 }
 

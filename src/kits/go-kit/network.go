@@ -51,8 +51,13 @@ func (n *Node) send(peer int, p packet, label Label) {
 		go n.deliver(peer, p)
 		return
 	}
-	n.ShowView()
-	if n.process.core.has(Labels) {
+	n.showViewIf(func(present View) bool {
+		// The judge compares a vote request with the log of its sender, unless that node has lost the election since.
+		known := n.views.settled
+		hasLost := known.Role == Candidate && present.Role == Follower
+		return label.Kind == VoteRequest && (label.Term > known.Term || hasLost)
+	})
+	if label.Kind != "" || n.process.core.has(Labels) {
 		label.write(n.out.Begin("label")).End()
 	}
 	n.out.Begin("send").Node("dest", peer).Bytes("bytes", p).End()

@@ -17,7 +17,8 @@ import (
 
 type probe struct {
 	*kit.Node
-	mu sync.Mutex
+	mu   sync.Mutex
+	view kit.View
 }
 
 var earlyLogger = log.New(os.Stdout, "", 0)
@@ -25,13 +26,15 @@ var earlyLogger = log.New(os.Stdout, "", 0)
 func init() { fmt.Println("from init") }
 
 func main() {
-	kit.Main(kit.Core{Name: "probe", Version: "1"}, func(n *kit.Node) *probe { return &probe{Node: n} })
+	kit.Main(kit.Core{Name: "probe", Version: "1"}, func(n *kit.Node) *probe {
+		return &probe{Node: n, view: kit.View{Role: kit.Follower, Leader: kit.None, Vote: kit.None}}
+	})
 }
 
 func (p *probe) View() kit.View {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	return kit.View{Role: kit.Follower, Leader: kit.None, Vote: kit.None}
+	return p.view
 }
 
 func (p *probe) Append(action []byte) (uint64, error) {
@@ -55,6 +58,18 @@ var actions = map[string]func(*probe){
 	"spin":    spin,
 	"write":   write,
 	"read":    read,
+
+	"under a mutex":    underMutex,
+	"under an RWMutex": underRWMutex,
+	"after TryLock":    afterTryLock,
+	"after Cond.Wait":  afterCondWait,
+	"in a locked loop": inLockedLoop,
+	"never unlock":     neverUnlock,
+	"lead briefly":     leadBriefly,
+	"apply elsewhere":  applyElsewhere,
+	"ask late":         askLate,
+	"deadlock":         deadlock,
+	"call":             func(p *probe) { log.Print(kit.Method[int, int]{Name: "Ping"}.Call(p.Node, 1, 0)) },
 }
 
 // race shows the order of goroutines, of select and of maps, and random numbers.
