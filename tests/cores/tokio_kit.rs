@@ -46,11 +46,21 @@ fn each_node_has_its_own_printed_lines_and_thread_locals() {
 }
 
 #[test]
-fn a_panic_crashes_the_node_with_its_message() {
+fn a_panic_crashes_the_node_with_its_function_and_message() {
     for (action, message) in [("panic", ": a literal"), ("panic_formatted", ": in panic_formatted")] {
         let text = &texts(probe(action, &[start(0, 7)]))[0][0];
-        assert!(text.starts_with("panic at src/bin/probe.rs:") && text.ends_with(message), "{text}");
+        assert!(text.starts_with("panic in probe::act at src/bin/probe.rs:") && text.ends_with(message), "{text}");
     }
+}
+
+#[test]
+fn a_task_is_listed_as_blocked_after_an_election_timeout() {
+    let list = |now: u64| json!({"type": "list_blocked", "world": 0, "node": 0, "now": now});
+    let output = probe("print", &[start(0, 7), list(600), list(2500)]).wait_with_output().expect("the probe ends");
+    let answers: Value = serde_json::from_slice(&output.stdout).expect("JSON");
+    assert_eq!(answers[1]["blocked"], json!([]));
+    let [Value::String(line)] = &answers[2]["blocked"].as_array().expect("a list")[..] else { panic!("{answers}") };
+    assert!(line.starts_with("1 task spawned at src/bin/probe.rs:") && line.ends_with("waiting for 2s"), "{line}");
 }
 
 #[test]

@@ -6,7 +6,7 @@
 /// The identity of a panic or an exception: `index N is out of range, in raft.(*Raft).commit`.
 pub(super) fn of_panic(text: &str) -> String {
     let text = text.trim();
-    match [rust, go_kit, python, java].iter().find_map(|split| split(text)) {
+    match [tokio_kit, rust, go_kit, python, java].iter().find_map(|split| split(text)) {
         Some((message, place)) => format!("{}, in {}", without_values(message), without_closures(place)),
         None => without_values(text),
     }
@@ -19,6 +19,13 @@ pub(super) fn of_end(trouble: &str) -> String {
         Some((_, words)) => of_panic(before(before(words, " (exit status: "), " (signal: ")),
         None => end.to_owned(),
     }
+}
+
+/// `panic in FUNCTION at src/raft.rs:7: MESSAGE`.
+fn tokio_kit(text: &str) -> Option<(&str, &str)> {
+    let (function, rest) = text.strip_prefix("panic in ")?.split_once(" at ")?;
+    let (place, message) = rest.split_once(char::is_whitespace)?;
+    place.contains(".rs:").then_some((message, function))
 }
 
 /// `panic at src/raft.rs:7: MESSAGE`. The folders above `src` may name a version or a checkout.
@@ -105,6 +112,7 @@ mod tests {
     fn a_panic_keeps_its_words_and_its_function_in_every_language() {
         for (text, identity) in [
             ("panic at raft-0.9.1/src/core/log.rs:7: term 3 has pears", "term N has pears, in core/log.rs"),
+            ("panic in <a::B as a::C>::run at src/b.rs:7: stuck at 3", "stuck at N, in <a::B as a::C>::run"),
             ("7 is lost, in log.Panicf (log.go:4), from a.(*B).run.func2 (b.go:7)", "N is lost, in a.(*B).run"),
             ("no vote, in main.phase2 (b.go:7), from main.run (b.go:3)", "no vote, in main.phase2"),
             ("a.Error: stuck at 7 at a.B.lambda$poll$1(B.java:7)", "a.Error: stuck at N, in a.B.lambda.poll"),

@@ -9,7 +9,7 @@ use rand::SeedableRng;
 use rand::rngs::Xoshiro256PlusPlus;
 
 use crate::protocol::{self, Output};
-use crate::{Feature, Hello, facts, files, machine, network, tasks};
+use crate::{Feature, Hello, blocked, facts, files, machine, network, tasks};
 
 pub struct Context {
     pub hello: Arc<Hello>,
@@ -19,6 +19,7 @@ pub struct Context {
     pub machine: machine::Machine,
     pub shown: facts::Shown,
     pub stalls: Option<tasks::Stalls>,
+    pub polls: blocked::Polls,
     pub is_logging: bool,
     /// The beginning of a line on standard output.
     pub printed: Vec<u8>,
@@ -38,6 +39,7 @@ impl Context {
             machine: machine::Machine::default(),
             shown: facts::Shown::default(),
             stalls: None,
+            polls: blocked::Polls::default(),
             is_logging: false,
             printed: Vec::new(),
             is_down: false,
@@ -47,7 +49,6 @@ impl Context {
 
     pub fn emit(&mut self, output: Output) {
         let is_declared = match output {
-            Output::Label(_) => self.hello.features.contains(&Feature::Labels),
             Output::Stored { .. } | Output::Recovered(_) => self.hello.features.contains(&Feature::Entries),
             _ => true,
         };

@@ -11,6 +11,7 @@ use crate::protocol::Output;
 use crate::{Fact, NodeId, context};
 
 /// Call it at the start and after each change: behind the write of new entries, and before they are applied.
+/// The judge sees exactly these views. So call it when all fields of a change are set, and not from a task that polls.
 /// Only the facts that have changed are sent.
 pub fn view(view: View) {
     context::with(|context| {

@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use serde::Serialize;
+use serde::{Serialize, Serializer};
+use serde_json::json;
 
 #[derive(Serialize)]
 pub struct Hello {
@@ -16,6 +17,7 @@ pub struct Hello {
     /// Whether the core has nodes that copy the log and do not vote.
     pub observers: bool,
     pub faults: Vec<&'static str>,
+    #[serde(serialize_with = "with_blocked_tasks")]
     pub features: Vec<Feature>,
     pub settings: BTreeMap<&'static str, Setting>,
     /// Each promise, with the switches that it needs.
@@ -116,4 +118,9 @@ pub enum Setting {
 impl Setting {
     pub const ON_OR_OFF: Self = Self::Switch(false, true);
     pub const OFF: Self = Self::Switch(false, false);
+}
+
+/// Every adapter has this feature. It is no variant of [`Feature`], because adapters may match on all of them.
+fn with_blocked_tasks<S: Serializer>(features: &[Feature], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_seq(features.iter().map(|feature| json!(feature)).chain([json!("blocked_tasks")]))
 }

@@ -13,7 +13,8 @@ use tokio::sync::SetOnce;
 use crate::context::{self, Context};
 use crate::protocol::{self, Input, Kind, Output};
 use crate::{
-    Core, Failure, Hello, Start, bytes, clock, crashes, files, machine, network, random, tasks, unsupported, watchdog,
+    Core, Failure, Hello, Start, blocked, bytes, clock, crashes, files, machine, network, random, tasks, unsupported,
+    watchdog,
 };
 
 pub struct Node<C> {
@@ -33,7 +34,11 @@ impl<C: Core> Node<C> {
             .enable_time()
             .start_paused(true)
             .rng_seed(RngSeed::from_bytes(&seed.to_le_bytes()))
-            .on_before_task_poll(|task| watchdog::on_poll(task.spawned_at()))
+            .on_before_task_poll(|task| {
+                watchdog::on_poll(task.spawned_at());
+                blocked::on_poll(task);
+            })
+            .on_task_terminate(blocked::on_end)
             // tokio asks for the name in the task that needs the thread.
             .thread_name_fn(|| {
                 unsupported::refuse("calls `spawn_blocking` or `tokio::fs`", "a task, or `kit::files`");
@@ -49,6 +54,10 @@ impl<C: Core> Node<C> {
 
     /// Appends the answer to `line`.
     pub fn step(&mut self, input: Input, line: &mut Vec<u8>) {
+        if let Kind::ListBlocked = input.kind {
+            let blocked = context::with(|context| context.polls.blocked(Duration::from_millis(input.now)));
+            return protocol::write(line, &serde_json::json!({ "blocked": blocked }));
+        }
         let next = self.process.as_mut().and_then(|process| process.step(input));
         line.push(b'{');
         if let Some(next) = next {
@@ -88,6 +97,7 @@ impl<C: Core> Process<C> {
         let passed_ms = input.now.saturating_sub(self.now_ms);
         self.now_ms += passed_ms;
         clock::on_step(self.now_ms);
+        context::with(|context| context.polls.now = Duration::from_millis(self.now_ms));
         random::reseed();
         let (mut polls, ()) = self.runtime.tick_with(POLLS_PER_TURN, || {
             // The first poll moves the clock. The rest of this future only yields.
@@ -122,7 +132,10 @@ fn deliver<C: Core>(core: Arc<SetOnce<C>>, input: Input) {
         Kind::Start => {
             let Input { node, voters, observers, files, settings, .. } = input;
             let start = Start { node, voters, observers, files, settings };
-            context::with(|context| context.is_logging = start.is_on("log"));
+            context::with(|context| {
+                context.is_logging = start.is_on("log");
+                context.polls.wait_min = start.election_timeout();
+            });
             tasks::spawn(async move { core.set(C::start(start).await).is_ok() });
         }
         Kind::Message => {

@@ -47,6 +47,7 @@ pub enum Kind {
     Shutdown,
     StallTasks,
     ResumeTasks,
+    ListBlocked,
     Kill,
     End,
     Unknown(String),
