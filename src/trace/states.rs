@@ -111,6 +111,8 @@ pub(crate) enum Purpose {
     Other,
     /// A message of another core that may need no answer.
     Message,
+    /// Goroutines or tasks wait within their node. The request is the core's description of them.
+    BlockedTasks,
 }
 
 impl NodeStates {

@@ -19,7 +19,8 @@ pub(crate) fn of(past: &Past<'_>) -> Vec<Waiter> {
     let is_progress =
         |kind: &EventKind| matches!(kind, EventKind::Violated { property, .. } if crate::check::is_liveness(property));
     let logs = logs::at(past, past.last());
-    if !is_progress(&past.events[past.last()].kind) || logs.is_empty() {
+    let has_blocked = past.states.waits.iter().any(|wait| wait.purpose == Purpose::BlockedTasks);
+    if !is_progress(&past.events[past.last()].kind) || logs.is_empty() && !has_blocked {
         return Vec::new();
     }
     let beliefs = beliefs::of(past, past.last());
@@ -86,10 +87,11 @@ fn cycle(past: &Past<'_>, node: u32) -> Option<String> {
     })
 }
 
-/// A sentence for each request of a node or client. Receivers that react alike share one.
+/// A sentence for each group of blocked tasks, and for each request of a node or client. Receivers that react alike share one.
 fn requests(past: &Past<'_>, from: Place) -> Vec<String> {
     let now = past.events[past.last()].at;
-    let mut waits = Vec::from_iter(past.states.waits.iter().filter(|wait| wait.from == from));
+    let own = past.states.waits.iter().filter(|wait| wait.from == from);
+    let (blocked, mut waits): (Vec<_>, Vec<_>) = own.partition(|wait| wait.purpose == Purpose::BlockedTasks);
     waits.sort_stable_by_key(|wait| std::cmp::Reverse(wait.sent_at));
     // A request that is not repeated belongs to an earlier role, unless it is the last one.
     let newest = waits.first().map(|wait| wait.sent_at);
@@ -104,6 +106,7 @@ fn requests(past: &Past<'_>, from: Place) -> Vec<String> {
             Purpose::PreVote => format!("asks {to} for a pre-vote ({})", wait.request),
             Purpose::Vote => format!("asks {to} for a vote ({})", wait.request),
             Purpose::Other | Purpose::Message => format!("sends {to} {}", wait.request),
+            Purpose::BlockedTasks => return format!("has {}", wait.request),
         };
         let when = match wait.every.filter(|_| is_current(&wait)) {
             Some(every) => format!(" every {}", rounded(every)),
@@ -116,7 +119,8 @@ fn requests(past: &Past<'_>, from: Place) -> Vec<String> {
             _ => format!("{request}{when}; each {}", wait.reaction),
         }
     };
-    waits.chunk_by(|one, other| key(one) == key(other)).map(sentence).take(REQUESTS_MAX).collect()
+    let requests = waits.chunk_by(|one, other| key(one) == key(other)).take(REQUESTS_MAX);
+    blocked.chunks(1).chain(requests).map(sentence).collect()
 }
 
 /// A duration with two significant digits.

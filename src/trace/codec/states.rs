@@ -110,7 +110,14 @@ impl Reader<'_> {
 
     fn wait(&mut self) -> Result<Wait, DecodeError> {
         let (from, to, tag) = (self.place()?, self.place()?, self.number("purpose")?);
-        let purposes = [Purpose::Connection, Purpose::PreVote, Purpose::Vote, Purpose::Other, Purpose::Message];
+        let purposes = [
+            Purpose::Connection,
+            Purpose::PreVote,
+            Purpose::Vote,
+            Purpose::Other,
+            Purpose::Message,
+            Purpose::BlockedTasks,
+        ];
         let purpose = purposes.into_iter().find(|purpose| *purpose as u64 == tag);
         let purpose = purpose.ok_or_else(|| self.error("purpose", format!("tag {tag}")))?;
         let (request, sent_at) = (self.text("request")?, Instant(self.number("time")?));
