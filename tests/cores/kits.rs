@@ -1,7 +1,8 @@
 //! The example of the kit for goroutines, and the findings in hashicorp/raft and openraft.
 
 use std::collections::BTreeMap;
-use std::path::Path;
+use std::fs;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use crate::libraries::{call, copy_passes_the_check, folder, meets};
@@ -21,6 +22,51 @@ fn the_go_example_and_the_tests_of_its_kit_pass() {
     let copy = copy_passes_the_check("--kit", "go").join("my raft");
     let (has_passed, told) = go(&copy.join("go-kit"), &["test", "./..."]);
     assert!(has_passed, "{told}");
+}
+
+#[test]
+fn a_raft_may_change_its_memory_before_its_disk_and_select_over_two_timers() {
+    if !is_there("hashicorp", &["go"]) {
+        return;
+    }
+    let select =
+        "select { case <-time.After(r.ElectionTimeout/9): case <-time.After(r.ElectionTimeout/9): rand.Int() }";
+    let edits = [
+        ("r.Storage.Save(change)", "defer r.Storage.Save(change)"),
+        ("time.Sleep(r.ElectionTimeout/8 + rand.N(r.ElectionTimeout/8))", select),
+    ];
+    let sweep = ["sweep", "dense_elections", "--seeds", "2", "--check-determinism", "1", "--core", "./core"];
+    let (code, told) = call(&edited_go_example("habits", &edits), &sweep);
+    assert_eq!(code, 0, "{told}");
+}
+
+#[test]
+fn the_report_of_a_deadlock_has_the_blocked_stacks() {
+    if !is_there("hashicorp", &["go"]) {
+        return;
+    }
+    let example = edited_go_example("deadlock", &[("r.votes++", "r.mu.Lock()")]);
+    let (code, told) = call(&example, &["run", "light", "--core", "./core"]);
+    assert!(code != 0 && told.starts_with("FAILED leader_emerges"), "{told}");
+    assert!(told.contains("has 1 goroutine blocked (sync.Mutex.Lock) in main.(*Raft).countVote (raft.go:"), "{told}");
+    assert!(told.contains("holding the mutex from main.(*Raft).ticker"), "{told}");
+}
+
+/// The folder of a built copy of the example, with these replacements in its Raft.
+fn edited_go_example(name: &str, edits: &[(&str, &str)]) -> PathBuf {
+    let folder = folder(name);
+    assert_eq!(call(&folder, &["core", "new", "copy", "--kit", "go"]).0, 0);
+    let example = folder.join("copy/raft");
+    let mut source = fs::read_to_string(example.join("raft.go")).expect("the example");
+    for (old, new) in edits {
+        assert!(source.contains(old), "{old}");
+        source = source.replace(old, new);
+    }
+    fs::write(example.join("raft.go"), source).expect("a file");
+    let build = ["run", "-trimpath", "kraftbed/kit/build", "-trimpath", "-buildvcs=false", "-o", "core", "."];
+    let (is_built, told) = go(&example, &build);
+    assert!(is_built, "{told}");
+    example
 }
 
 #[test]

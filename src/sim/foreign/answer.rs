@@ -28,6 +28,9 @@ pub(crate) struct Answer {
     /// A run is the same with and without these.
     #[serde(default)]
     pub cured: Vec<Prevented>,
+    /// Answers `list_blocked`.
+    #[serde(default)]
+    pub blocked: Vec<String>,
 }
 
 /// A violation that a reporting cure has prevented.

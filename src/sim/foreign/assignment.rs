@@ -18,6 +18,7 @@ use crate::sim::foreign::file_limits::Usage;
 use crate::sim::foreign::labels::Labels;
 use crate::sim::foreign::messages::{Address, Fact, Fields, Format, Hello, Message, Setting};
 use crate::sim::foreign::upgrade;
+use crate::trace::states::Wait;
 
 pub use crate::compat::sim::foreign_assignment::*;
 
@@ -55,6 +56,8 @@ pub struct ForeignNodes<'c> {
     pub(super) contents: Contents,
     pub(crate) labels: Labels,
     pub(super) acknowledged: Acknowledged,
+    /// Their blocked tasks at the end of a recorded run.
+    pub(crate) blocked: Vec<Wait>,
 }
 
 /// A message to a node's core that waits for its answer.
@@ -162,6 +165,7 @@ impl<'c> ForeignNodes<'c> {
             contents: Contents::default(),
             labels: Labels::default(),
             acknowledged: Acknowledged::default(),
+            blocked: Vec::new(),
         }
     }
 
@@ -300,6 +304,12 @@ impl<'c> ForeignNodes<'c> {
         let cores = self.cores.as_mut().expect("invariant: only foreign nodes ask");
         let answer = cores.ask(question.core, std::mem::take(&mut question.line)).await;
         Some((question, answer))
+    }
+
+    /// Asks a node's core outside an event. The questions that a finished run has left stay unsent.
+    pub(super) async fn ask_at_once(&mut self, host: HostId, message: &Message<'_>) -> Result<Answer, CoreError> {
+        let core = self.index_of_core(host).expect("invariant: only foreign nodes ask");
+        self.cores.as_mut().expect("invariant: only foreign nodes ask").ask(core, message.line()).await
     }
 
     /// A core has broken a rule; it is asked nothing more.

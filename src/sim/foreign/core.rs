@@ -175,6 +175,7 @@ impl Core {
         self.prevented.append(&mut answer.cured);
         for output in &answer.outputs {
             if let Output::Label(label) = output
+                && self.has(Feature::Labels)
                 && !self.label_kinds.contains(&label.kind)
             {
                 self.label_kinds.insert(label.kind.clone());

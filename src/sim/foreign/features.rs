@@ -52,6 +52,8 @@ pub(crate) enum Feature {
     SeparateVoteWrites,
     /// A leader that restarts may lead its epoch again.
     ResumedLeadership,
+    /// The message `list_blocked`.
+    BlockedTasks,
 }
 
 impl Feature {
@@ -78,6 +80,7 @@ impl Feature {
         Feature::InitialState,
         Feature::SeparateVoteWrites,
         Feature::ResumedLeadership,
+        Feature::BlockedTasks,
     ];
 
     /// Its name in `features`.
@@ -105,6 +108,7 @@ impl Feature {
             Feature::InitialState => "initial_state",
             Feature::SeparateVoteWrites => "separate_vote_writes",
             Feature::ResumedLeadership => "resumed_leadership",
+            Feature::BlockedTasks => "blocked_tasks",
         }
     }
 

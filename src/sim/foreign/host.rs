@@ -453,6 +453,7 @@ impl World<'_> {
 
     /// Tells all cores that the run is over.
     pub(crate) async fn end_foreign(&mut self) {
+        self.record_blocked_tasks().await;
         if let Err(error) = self.foreign_nodes.end().await {
             self.run_judge.accuse_core(self.now, None, error);
         }
@@ -502,7 +503,7 @@ fn framed(bytes: &Bytes) -> Frame {
     Frame::of(whole.freeze())
 }
 
-const NANOS_PER_MILLI: u64 = 1_000_000;
+pub(super) const NANOS_PER_MILLI: u64 = 1_000_000;
 
 /// The longest name of a file.
 const NAME_BYTES_MAX: usize = 255;

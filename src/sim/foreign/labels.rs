@@ -200,7 +200,7 @@ impl World<'_> {
 
     /// Pairs requests and responses by their kinds: `append_request` and `append_response`, or `Heartbeat` and `HeartbeatResp`.
     fn follow_label(&mut self, (host, to): (HostId, HostId), label: &Label) {
-        let answered = ["_response", "Response", "Resp"].iter().find_map(|end| label.kind.strip_suffix(end));
+        let answered = ["_response", "Response", "Resp", "Reply"].iter().find_map(|end| label.kind.strip_suffix(end));
         let name = answered.or(label.kind.strip_suffix("_request")).unwrap_or(&label.kind).to_owned();
         let purpose = match name.as_str() {
             "pre_vote" => Purpose::PreVote,

@@ -22,6 +22,7 @@
 //! - A core with its own files and messages can show its `entries`, give its messages `labels`, and change its `members`. It has
 //!   `declared` its settings and promises, and all that together is its `evidence`. `order` checks the places of such outputs.
 //! - A core with goroutines or tasks has `background_syncs` and `task_stalls`, and learns of both by `notices`.
+//!   At the end of a run, it lists its `blocked_tasks`.
 //! - The simulator has `own_requests` to such a core, among them `aimed_reads`. `steps` shows the judge each step, for its promises.
 //! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
 //!   not judged.
@@ -31,6 +32,7 @@ pub(crate) mod answer;
 pub mod assignment;
 mod background_syncs;
 pub mod blob;
+mod blocked_tasks;
 mod checksum;
 pub mod core;
 pub(crate) mod declared;

@@ -16,7 +16,7 @@ use crate::sim::foreign::messages::{Fact, Fields, Reads};
 use crate::sim::foreign::node::Peer;
 use crate::sim::net::{Acceptor, Packet};
 use crate::sim::observe::exchanges::Route;
-use crate::sim::observe::peer_requests::PeerMessage;
+use crate::sim::observe::peer_requests::describe_opaque;
 use crate::sim::world::World;
 use crate::trace::EventKind;
 use crate::trace::states::Purpose;
@@ -36,7 +36,7 @@ impl World<'_> {
         } else if self.recorder.is_on() {
             // Without a label, answers cannot be told from requests.
             let route = Route { from: host, to: Some(to), purpose: Purpose::Message, name: String::new() };
-            self.observers.exchanges.on_request(route, self.now, &PeerMessage::Nothing.describe(&bytes), None);
+            self.observers.exchanges.on_request(route, self.now, &describe_opaque(&bytes), None);
         }
         let node = self.hosts[host].foreign_mut().expect("invariant: only a process has outputs");
         if let Some(peer) = node.peers.get_mut(&to) {
@@ -77,7 +77,7 @@ impl World<'_> {
 
     fn post(&mut self, host: HostId, connection: ConnectionId, to: HostId, bytes: Bytes) {
         let (from, to) = (self.hosts.place(host), self.hosts.place(to));
-        let what = || self.foreign_nodes.labels.text(&bytes).unwrap_or_else(|| PeerMessage::Nothing.describe(&bytes));
+        let what = || self.foreign_nodes.labels.text(&bytes).unwrap_or_else(|| describe_opaque(&bytes));
         let sent = self.recorder.record(self.now, from, || EventKind::Sent { to, what: what() });
         self.network.send(context!(self), host, connection, Packet::Frame { bytes, sent, decoded: None });
     }

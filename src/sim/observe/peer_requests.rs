@@ -149,6 +149,11 @@ pub fn describe_answer(frame: &[u8]) -> String {
     text_of(frame).unwrap_or_else(of_request)
 }
 
+/// For the trace: a message that only its core understands.
+pub(crate) fn describe_opaque(message: &[u8]) -> String {
+    text_of(message).unwrap_or_else(|| format!("{} bytes", message.len()))
+}
+
 /// A message in text form, which other cores may send, cut to the length of a line.
 fn text_of(frame: &[u8]) -> Option<String> {
     let text = std::str::from_utf8(frame).ok()?;

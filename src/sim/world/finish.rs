@@ -48,6 +48,7 @@ impl World<'_> {
         self.record_logs();
         if let Some(violation) = self.run_judge.violation() {
             self.recorder.states.waits = self.waits();
+            self.recorder.states.waits.append(&mut self.foreign_nodes.blocked);
             let place = violation.node.map_or(Place::World, |node| Place::Node(node as u32));
             let (property, message) = (violation.property, violation.message.clone());
             self.recorder.record(self.now, place, || EventKind::Violated { property, message });
