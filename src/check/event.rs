@@ -327,6 +327,8 @@ pub(crate) enum ObservedEvent<'a> {
         id: SnapshotId,
         machine: u64,
         replayed: Option<u64>,
+        /// From this offset on, the snapshot covers only entries of the core's own.
+        values_end: Offset,
     },
 }
 

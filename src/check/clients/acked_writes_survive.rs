@@ -226,7 +226,7 @@ impl BuiltIn for AckedWritesSurvive {
     };
 
     fn interests(&self) -> Interests {
-        Interests::RETURNED | Interests::APPLIED | Interests::CONSUMED
+        Interests::RETURNED | Interests::APPLIED | Interests::CONSUMED | Interests::SNAPSHOT_STORED
     }
 
     fn observe(&mut self, seen: &Seen<'_>) -> Result<(), Detailed> {
@@ -239,6 +239,11 @@ impl BuiltIn for AckedWritesSurvive {
                 self.on_told(seen.ledger, told)
             }
             ObservedEvent::Applied { batches, .. } | ObservedEvent::Consumed { batches, .. } => self.on_read(batches),
+            // A core need not give its own entries to the state machine, and after a snapshot it cannot.
+            ObservedEvent::SnapshotStored { id, values_end, .. } if values_end <= self.read => {
+                self.read = self.read.max(id.end);
+                Ok(())
+            }
             _ => Ok(()),
         };
         judged.or_else(|kind| self.violated(seen, kind))
@@ -266,6 +271,8 @@ mod tests {
     use crate::check::BatchMark;
     use crate::check::Violation;
     use crate::check::fixture::{Stage, append, batch, mark, settled};
+    use crate::ids::Epoch;
+    use crate::log::SnapshotId;
 
     /// Value 10 at offset 0, values 11 and 12 at 1 and 2, committed.
     fn committed() -> (Stage, Vec<RecordBatch>) {
@@ -342,6 +349,21 @@ mod tests {
         };
         finish(false).unwrap();
         assert!(finish(true).unwrap_err().message.contains("value c0-12 is committed at offset 2"));
+    }
+
+    #[test]
+    fn a_snapshot_may_cover_unread_entries_only_if_they_have_no_value() {
+        let finish = |values_end: Offset| {
+            let (mut stage, batches) = committed();
+            let id = SnapshotId { end: Offset(1), epoch: Epoch(1) };
+            stage.see(0, ObservedEvent::SnapshotStored { id, machine: 0, replayed: Some(0), values_end }).unwrap();
+            told(&mut stage, &[11, 12], at(1)).unwrap();
+            read(&mut stage, &batches[1..]).unwrap();
+            stage.leads(0, 2).unwrap();
+            stage.finish(settled())
+        };
+        finish(Offset(0)).unwrap();
+        assert!(finish(Offset(1)).unwrap_err().message.contains("has got the records from 0 on"));
     }
 
     #[test]

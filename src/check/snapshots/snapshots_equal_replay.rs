@@ -47,7 +47,7 @@ impl BuiltIn for SnapshotsEqualReplay {
                 let digests = [machine?, replayed?].map(Checksum);
                 (digests[0] != digests[1]).then_some(Kind::RestoredDiffers { end_offset: id.end, digests })
             }),
-            ObservedEvent::SnapshotStored { id, machine, replayed } => misplaced(seen, id).or_else(|| {
+            ObservedEvent::SnapshotStored { id, machine, replayed, .. } => misplaced(seen, id).or_else(|| {
                 let difference = format!("the digest is {machine:08x}, expected {:08x}", replayed.unwrap_or_default());
                 let kind = Kind::SnapshotDiffers { end_offset: id.end, part: "state machine", difference };
                 (replayed != Some(machine)).then_some(kind)

@@ -197,6 +197,13 @@ impl World<'_> {
         Jump::find(&Vec::from_iter(values), offsets.start, digest)
     }
 
+    /// This offset, less the committed entries without a value that come just before it.
+    fn values_end(&self, end: Offset) -> Offset {
+        let (contents, committed) = (&self.foreign_nodes.contents, self.run_judge.judge().ledger().committed());
+        let is_own = |offset: &u64| committed.at(Offset(*offset)).is_some_and(|mark| contents.of(&mark).0.is_none());
+        (0..end.0).rev().take_while(is_own).last().map_or(end, Offset)
+    }
+
     /// Follows a file operation of a node that shows its entries.
     pub(crate) fn follow_entries(&mut self, host: HostId, op: &FileOp) {
         let state = &mut self.hosts[host];
@@ -212,7 +219,8 @@ impl World<'_> {
 
     fn store_snapshot(&mut self, host: HostId, file: Option<FileName>, told: &StoredSnapshot) -> Result<(), Breach> {
         let id = checked_id(&self.snapshots, told.end, told.epoch)?;
-        let what = ObservedEvent::SnapshotStored { id, machine: told.digest, replayed: self.replayed_digest(id.end) };
+        let (replayed, values_end) = (self.replayed_digest(id.end), self.values_end(id.end));
+        let what = ObservedEvent::SnapshotStored { id, machine: told.digest, replayed, values_end };
         self.run_judge.show(&self.hosts, self.now, Some(host), what);
         let (state, committed) = (&mut self.hosts[host], self.run_judge.judge().ledger().committed());
         state.foreign_mut().into_iter().for_each(|node| node.snapshot_end = id.end);
