@@ -1,6 +1,7 @@
 package main
 
 import (
+	"reflect"
 	"slices"
 
 	"go.etcd.io/raft/v3"
@@ -57,7 +58,7 @@ func (n *node) changeVoters(m *message) {
 		return
 	}
 	changes, wanted := &pb.ConfChangeV2{}, fromOne(m.Voters)
-	if n.settings.IsOn("resign_before_removal") && !slices.Contains(wanted, n.core.BasicStatus().ID) {
+	if n.settings.IsOn("resign_before_removal") && n.removesNeededLeader(wanted) {
 		n.leaveToOneOf(wanted)
 		n.clients.fail(m.ID, 11, "another leader must remove this one")
 		return
@@ -85,6 +86,28 @@ func (n *node) changeVoters(m *message) {
 	}
 	last, _ := n.journal.LastIndex()
 	n.clients.changes[last+1] = m.ID
+}
+
+// removesNeededLeader is true if this node leaves, and the voters that stay are no majority of the present ones.
+func (n *node) removesNeededLeader(wanted []uint64) bool {
+	leaves := func(id uint64) bool { return !slices.Contains(wanted, id) }
+	staying := slices.DeleteFunc(slices.Clone(n.members.Voters), leaves)
+	return leaves(n.core.BasicStatus().ID) && len(staying) <= len(n.members.Voters)/2
+}
+
+// noticeNewVoter is the workaround for a voter that has missed a change, and has used up the term of a voter that it does not
+// know. From then on it asks for pre-votes, and answers lower terms with its own.
+func (n *node) noticeNewVoter(received *pb.Message) {
+	kind, term, from := get(received.Type), get(received.Term), get(received.From)
+	isUsedUp := kind == pb.MsgVote && term <= n.told.term || kind == pb.MsgHeartbeat && term < n.told.term
+	if !isUsedUp || !n.settings.IsOn("pre_vote_when_outdated") || slices.Contains(n.members.Voters, from) {
+		return
+	}
+	preVote := reflect.ValueOf(n.core).Elem().FieldByName("raft").Elem().FieldByName("preVote")
+	*(*bool)(preVote.Addr().UnsafePointer()) = true
+	if kind == pb.MsgVote && term < n.told.term {
+		received.Type = set(pb.MsgPreVote) // The library refuses this aloud, and would ignore the vote request.
+	}
 }
 
 // leaveToOneOf hands leadership to a voter that stays. If none does, the first new one is added, so that it can take over later.

@@ -156,6 +156,7 @@ func (n *node) receive(bytes []byte) {
 	check(unmarshal(bytes, received))
 	n.hasHeardPeer = true
 	n.confirmSnapshots(get(received.From))
+	n.noticeNewVoter(received)
 	kind := get(received.Type)
 	if kind == pb.MsgSnap {
 		n.applyAll()
@@ -188,7 +189,7 @@ func (n *node) tick(now int64) {
 	wasTransferring := n.core.BasicStatus().LeadTransferee != raft.None
 	n.core.Tick()
 	if status := n.core.BasicStatus(); wasTransferring && status.LeadTransferee == raft.None &&
-		status.RaftState == raft.StateLeader && n.settings.IsOn("write_after_transfer") {
+		status.RaftState == raft.StateLeader && len(n.members.VotersOutgoing) > 0 && n.settings.IsOn("write_after_transfer") {
 		_ = n.core.Propose(nil) // If it is refused, other entries are under way, and serve as well.
 	}
 	n.tickAt = now + n.tickMs
