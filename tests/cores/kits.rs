@@ -79,6 +79,8 @@ fn hashicorp_has_its_findings_with_and_without_the_simulator() {
         meets("hashicorp", "install_keeps_conflicting_log"),
         meets("hashicorp", "transfer_never_ends"),
         meets("hashicorp", "timed_out_append_renews_lease"),
+        meets("hashicorp", "verify_counts_nonvoters"),
+        meets("hashicorp", "verify_counts_earlier_responses"),
         meets("hashicorp:1.7.3", "torn_vote_skips_log_check"),
     ]);
     let defects = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/cores/hashicorp/defects");

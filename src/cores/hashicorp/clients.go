@@ -32,7 +32,7 @@ func (s *server) AwaitRead() error {
 		}
 		return err
 	}
-	err := await(s.raft.VerifyLeader())
+	err := s.verifyLeader()
 	if err == nil && s.raft.CurrentTerm() != term {
 		return raft.ErrLeadershipLost
 	}
@@ -41,7 +41,7 @@ func (s *server) AwaitRead() error {
 
 func (s *server) Resign() {
 	for range transferAttempts {
-		if s.raft.State() != raft.Leader || s.raft.LeadershipTransfer().Error() == nil {
+		if s.raft.State() != raft.Leader || s.transfers() {
 			return
 		}
 	}
@@ -49,13 +49,23 @@ func (s *server) Resign() {
 
 // Shutdown lets a leader wait for its successor, which may need this node's vote.
 func (s *server) Shutdown() {
-	if s.raft.State() == raft.Leader && s.raft.LeadershipTransfer().Error() == nil {
+	if s.raft.State() == raft.Leader && s.transfers() {
 		timeout := s.node.ElectionTimeout()
 		for begin := time.Now(); s.shown.Leader == kit.None && time.Since(begin) < timeout; {
 			time.Sleep(timeout / 50)
 		}
 	}
 	check(s.raft.Shutdown().Error())
+}
+
+// transfers returns whether a transfer of leadership has succeeded.
+func (s *server) transfers() bool {
+	s.unfinishedTransfers++
+	if s.raft.LeadershipTransfer().Error() != nil {
+		return false
+	}
+	s.unfinishedTransfers--
+	return true
 }
 
 // await marks the errors that the library returns before it has written an entry.

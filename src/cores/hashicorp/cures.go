@@ -1,37 +1,52 @@
 // Cures: switches that take one known finding away, so that a run can go on to whatever lies behind it. known/all.json
 // names the cure of each finding. Only clear_old_candidate is on before a run has met its finding, which most runs do.
+// A cure acts only where the cause of its finding is present, so that another bug with that symptom survives it.
 
 package main
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"reflect"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"syscall"
+	"time"
 
 	"github.com/hashicorp/raft"
 	"kraftbed/kit"
 )
 
 const (
-	endOldTransfer       = "end_old_transfer"
-	retryAfterReset      = "retry_after_reset"
-	waitForSlowDisk      = "wait_for_slow_disk"
-	clearOldCandidate    = "clear_old_candidate"
-	queueHeartbeats      = "queue_heartbeats"
-	barrierReads         = "barrier_reads"
-	dropConflictingLog   = "drop_conflicting_log"
-	trustSnapshot        = "trust_snapshot"
-	skipOlderSnapshots   = "skip_older_snapshots"
-	resignBeforeDemotion = "resign_before_demotion"
-	voteForNonvoters     = "vote_for_nonvoters"
+	endOldTransfer        = "end_old_transfer"
+	retryAfterReset       = "retry_after_reset"
+	waitForSlowDisk       = "wait_for_slow_disk"
+	clearOldCandidate     = "clear_old_candidate"
+	queueHeartbeats       = "queue_heartbeats"
+	dropConflictingLog    = "drop_conflicting_log"
+	trustSnapshot         = "trust_snapshot"
+	skipOlderSnapshots    = "skip_older_snapshots"
+	resignBeforeDemotion  = "resign_before_demotion"
+	voteForNonvoters      = "vote_for_nonvoters"
+	verifyWithVoters      = "verify_with_voters"
+	verifyWithNewRequests = "verify_with_new_requests"
+	dropUnansweredAppend  = "drop_unanswered_append"
+	endFailedPipeline     = "end_failed_pipeline"
+	keepSnapshotVoters    = "keep_snapshot_voters"
+	keepLaterVoters       = "keep_later_voters"
+	preVoteWhenOutdated   = "pre_vote_when_outdated"
+	silenceHangingLeader  = "silence_hanging_leader"
+	// Users' lists may name this one. It bypasses VerifyLeader, and so hides every bug there.
+	barrierReads = "barrier_reads"
 )
 
 var cures = []string{
 	queueHeartbeats, barrierReads, dropConflictingLog, trustSnapshot, skipOlderSnapshots, resignBeforeDemotion,
-	voteForNonvoters, clearOldCandidate, endOldTransfer, retryAfterReset, waitForSlowDisk,
+	voteForNonvoters, clearOldCandidate, endOldTransfer, retryAfterReset, waitForSlowDisk, verifyWithVoters,
+	verifyWithNewRequests, dropUnansweredAppend, endFailedPipeline, keepSnapshotVoters, preVoteWhenOutdated,
+	silenceHangingLeader, keepLaterVoters,
 }
 
 // candidateOfHalfVote is the stored candidate between the two writes of a vote. The library leaves the old one there.
@@ -50,9 +65,17 @@ func (s *store) candidateOfHalfVote(term uint64) []byte {
 
 // queuesHeartbeat leaves a heartbeat to the main goroutine if either of the two could change term or role meanwhile.
 func (s *server) queuesHeartbeat(request *raft.AppendEntriesRequest) bool {
-	term := s.raft.CurrentTerm()
-	return s.node.IsOn(queueHeartbeats) && request.Term >= term &&
-		(request.Term > term || s.store.values.Term != term || s.raft.State() != raft.Follower || s.node.HasStalls())
+	switch term, state := s.raft.CurrentTerm(), s.raft.State(); {
+	case !s.node.IsOn(queueHeartbeats) || request.Term < term:
+		return false
+	case request.Term > term || s.node.HasStalls():
+		return true
+	case state == raft.Candidate:
+		// The library lets no heartbeat of the same term change the target of a transfer.
+		return !field[atomic.Bool](s.raft, "candidateFromLeadershipTransfer").Load()
+	default:
+		return s.store.values.Term != term || state != raft.Follower
+	}
 }
 
 // intercepts may change a request. It returns true if it has answered in the library's place.
@@ -61,6 +84,7 @@ func (s *server) intercepts(rpc raft.RPC) bool {
 	case *raft.AppendEntriesRequest:
 		s.skipEntriesOfSnapshot(request)
 	case *raft.RequestVoteRequest:
+		s.stopUsingUpTerms(request)
 		s.passAsVoter(&request.RPCHeader)
 	case *raft.RequestPreVoteRequest:
 		s.passAsVoter(&request.RPCHeader)
@@ -97,6 +121,50 @@ func (s *server) passAsVoter(candidate *raft.RPCHeader) {
 	}
 }
 
+// stopUsingUpTerms turns pre-votes on at a candidate that has used up the term of a voter that it does not know.
+func (s *server) stopUsingUpTerms(request *raft.RequestVoteRequest) {
+	if s.node.IsOn(preVoteWhenOutdated) && s.raft.State() == raft.Candidate && request.Term <= s.raft.CurrentTerm() &&
+		!slices.Contains(s.voters(), nodeOf(request.ID)) {
+		*field[bool](s.raft, "preVoteDisabled") = false
+	}
+}
+
+// hideCoveredVoters keeps the library from taking its voters from stored entries that a snapshot covers.
+func (s *store) hideCoveredVoters(stored []*raft.Log) {
+	for _, entry := range stored {
+		isCovered := entry.Index <= s.newestSnapshot().Index
+		if isCovered && entry.Type == raft.LogConfiguration && s.node.IsOn(keepSnapshotVoters) {
+			entry.Type = raft.LogNoop
+		}
+	}
+}
+
+// keepVotersOfLog gives the library back a configuration from behind the snapshot that it installs. Its first call
+// after it has taken the snapshot's configuration is for the compaction.
+func (s *server) keepVotersOfLog(installed raft.SnapshotMeta) {
+	entry := s.store.logs[s.configurationIndex()]
+	if !s.node.IsOn(keepLaterVoters) || entry.Index <= installed.Index {
+		return
+	}
+	s.store.beforeCompaction = func() {
+		if s.configurationIndex() == installed.ConfigurationIndex {
+			later := raft.DecodeConfiguration(entry.Data)
+			*field[raft.Configuration](s.raft, "configurations", "latest") = later
+			*field[uint64](s.raft, "configurations", "latestIndex") = entry.Index
+			field[atomic.Value](s.raft, "latestConfiguration").Store(later.Clone())
+			s.store.beforeCompaction = nil
+		}
+	}
+}
+
+// isSilenced keeps a leader whose disk hangs from sending appends, so that its followers elect another one.
+func (s *server) isSilenced() bool {
+	begun := s.store.syncsBegun
+	return len(begun) > 0 && s.node.IsOn(silenceHangingLeader) && time.Since(begun[0]) > 2*s.node.ElectionTimeout()
+}
+
+var errDiskHangs = errors.New("the disk of this node hangs")
+
 // conflictingLog returns the entries to delete together with storing a snapshot, and makes the library forget them.
 func (s *server) conflictingLog(snapshot kit.Snapshot) *span {
 	if !s.node.IsOn(dropConflictingLog) || snapshot.Index <= s.store.newestSnapshot().Index ||
@@ -107,8 +175,9 @@ func (s *server) conflictingLog(snapshot kit.Snapshot) *span {
 	return &span{s.store.first, s.store.last}
 }
 
+// resignsInsteadOfDemoting acts with two voters. Of more, the others are a majority without this node.
 func (s *server) resignsInsteadOfDemoting(changed int) bool {
-	if !s.node.IsOn(resignBeforeDemotion) || changed != s.node.ID {
+	if !s.node.IsOn(resignBeforeDemotion) || changed != s.node.ID || len(s.voters()) > 2 {
 		return false
 	}
 	go s.Resign()
@@ -117,7 +186,7 @@ func (s *server) resignsInsteadOfDemoting(changed int) bool {
 
 // forgetOldTransfer lets a new leader begin without a transfer in progress.
 func (s *server) forgetOldTransfer(observed *raft.Observation) {
-	if observed.Data == raft.Leader && s.node.IsOn(endOldTransfer) {
+	if observed.Data == raft.Leader && s.unfinishedTransfers > 0 && s.node.IsOn(endOldTransfer) {
 		*field[int32](s.raft, "leaderState", "leadershipTransferInProgress") = 0
 	}
 }
@@ -145,10 +214,10 @@ func (s *server) fitTimeoutToDisk() {
 }
 
 // field returns the address of a private field.
-func field[Type any](of *raft.Raft, path ...string) *Type {
-	value := reflect.ValueOf(of).Elem()
+func field[Type any](of any, path ...string) *Type {
+	value := reflect.ValueOf(of)
 	for _, name := range path {
-		if value = value.FieldByName(name); !value.IsValid() {
+		if value = reflect.Indirect(value).FieldByName(name); !value.IsValid() {
 			panic(fmt.Sprintf("the adapter needs the field %s, which this version of the library lacks", name))
 		}
 	}

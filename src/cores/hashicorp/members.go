@@ -39,6 +39,11 @@ func (s *server) configurationIndex() uint64 {
 	return *field[uint64](s.raft, "configurations", "latestIndex")
 }
 
+// voters has no scheduling point, unlike Members. So a cure that only looks leaves the run as it is.
+func (s *server) voters() []int {
+	return membersOf(*field[raft.Configuration](s.raft, "configurations", "latest")).Voters
+}
+
 func firstConfiguration(node *kit.Node) (first raft.Configuration) {
 	for _, member := range slices.Concat(node.Voters, node.Observers) {
 		server := raft.Server{ID: idOf(member), Address: raft.ServerAddress(idOf(member)), Suffrage: raft.Nonvoter}

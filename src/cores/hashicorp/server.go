@@ -19,6 +19,9 @@ type server struct {
 	shown       kit.View
 	ledTerm     uint64 // The last term that this node has led.
 	barrierTerm uint64 // The last term in which this node has committed a barrier.
+
+	unfinishedTransfers int    // They have failed, or not returned.
+	calls               []call // Only with a cure of VerifyLeader.
 }
 
 // entryBytes converts the scenario's distance between snapshots, because the library counts entries.

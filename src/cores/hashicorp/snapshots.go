@@ -123,6 +123,8 @@ func (s *sink) Close() error {
 	s.server.store.commit(transaction{Snapshot: &whole, Deleted: s.server.conflictingLog(whole.State)})
 	if s.isOwn {
 		s.server.node.SnapshotSaved(whole.State)
+	} else {
+		s.server.keepVotersOfLog(s.meta)
 	}
 	return nil
 }

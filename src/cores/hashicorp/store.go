@@ -14,15 +14,18 @@ import (
 )
 
 type store struct {
-	node     *kit.Node
-	journal  *kit.Journal
-	syncTime time.Duration // Of the last transaction.
+	node       *kit.Node
+	journal    *kit.Journal
+	syncTime   time.Duration // Of the last transaction.
+	syncsBegun []time.Time   // Of the transactions that are not yet durable.
 
 	values      values
 	wholeVote   kit.Vote // The last vote of which both writes are durable.
 	logs        map[uint64]raft.Log
 	first, last uint64     // 0 if the log is empty.
 	snapshots   []snapshot // The newest first.
+
+	beforeCompaction func() // Set by a cure.
 }
 
 // values has the three keys of the StableStore.
@@ -72,7 +75,13 @@ func (s *store) bootstrap(config *raft.Config, transport raft.Transport) {
 
 // The LogStore.
 
-func (s *store) FirstIndex() (uint64, error)    { return s.first, nil }
+func (s *store) FirstIndex() (uint64, error) {
+	if s.beforeCompaction != nil {
+		s.beforeCompaction()
+	}
+	return s.first, nil
+}
+
 func (s *store) LastIndex() (uint64, error)     { return s.last, nil }
 func (s *store) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*raft.Log{entry}) }
 
@@ -87,6 +96,7 @@ func (s *store) GetLog(index uint64, into *raft.Log) error {
 
 func (s *store) StoreLogs(entries []*raft.Log) error {
 	s.commit(transaction{Logs: entries})
+	s.hideCoveredVoters(entries)
 	return nil
 }
 
@@ -154,8 +164,9 @@ func (s *store) commit(t transaction) {
 	s.apply(t)
 	s.journal.Describe(s.describe(t))
 	begin := time.Now()
+	s.syncsBegun = append(s.syncsBegun, begin)
 	s.journal.Sync()
-	s.syncTime = time.Since(begin)
+	s.syncTime, s.syncsBegun = time.Since(begin), s.syncsBegun[1:]
 }
 
 func (s *store) apply(t transaction) {

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"io"
 	"net"
 	"time"
 
@@ -59,6 +60,28 @@ func (t *transport) RequestVote(
 	return t.server.retried(func() error { return t.NetworkTransport.RequestVote(id, to, request, response) })
 }
 
+func (t *transport) AppendEntries(
+	id raft.ServerID, to raft.ServerAddress, request *raft.AppendEntriesRequest, response *raft.AppendEntriesResponse,
+) error {
+	if t.server.isSilenced() {
+		return errDiskHangs
+	}
+	// The library uses the response again for its next call.
+	hasSucceeded := false
+	t.server.noteCall(id, &hasSucceeded)
+	err := t.NetworkTransport.AppendEntries(id, to, request, response)
+	hasSucceeded = err == nil && response.Success
+	return err
+}
+
+func (t *transport) InstallSnapshot(
+	id raft.ServerID, to raft.ServerAddress,
+	request *raft.InstallSnapshotRequest, response *raft.InstallSnapshotResponse, data io.Reader,
+) error {
+	t.server.noteCall(id, &response.Success)
+	return t.NetworkTransport.InstallSnapshot(id, to, request, response, data)
+}
+
 // streams is the transport's StreamLayer.
 type streams struct {
 	*kit.Listener
@@ -71,7 +94,7 @@ func (s streams) Dial(address raft.ServerAddress, timeout time.Duration) (net.Co
 		return nil, err
 	}
 	conn.Describe = new(requests).label
-	return conn, nil
+	return &dialed{Conn: conn}, nil
 }
 
 func (s streams) Accept() (net.Conn, error) {

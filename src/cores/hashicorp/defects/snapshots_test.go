@@ -6,6 +6,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/hashicorp/raft"
 )
 
 // installSnapshot keeps a log that conflicts with the snapshot. appendEntries then finds the wrong term at the
@@ -69,3 +71,54 @@ func TestOlderSnapshotInstalled(t *testing.T) {
 		}
 	})
 }
+
+// appendEntries stores entries that an installed snapshot covers, and processConfigurationLogEntry takes a
+// configuration among them for the latest one.
+func TestLateAppendRestoresOldVoters(t *testing.T) {
+	run(t, options{voters: 3, nonvoters: 2, trailingLogs: 1}, func(cl *cluster, a, _, c *node) {
+		cl.elect(a)
+		lateAppend := cl.holdPastTimeout(event{entries, a, c})
+		cl.lose(event{entries, a, c})
+		for _, added := range cl.nodes[3:] {
+			cl.must(a.AddVoter(added.id, added.address(), 0, 0).Error())
+			lateAppend.await()
+		}
+		a.commit("1")
+		cl.must(a.Snapshot().Error())
+		time.Sleep(time.Second)
+		lateAppend.release()
+		cl.heal()
+		a.commit("2")
+		time.Sleep(patience)
+
+		if !slices.Equal(members(c), members(a)) {
+			cl.Fatalf("c has applied %q, and has the members %v; the leader has %v", c.applied(), members(c), members(a))
+		}
+	})
+}
+
+// installSnapshot takes the snapshot's configuration for the latest one, although it keeps a later one in the log.
+func TestInstallForgetsLaterVoters(t *testing.T) {
+	run(t, options{voters: 3, nonvoters: 1, trailingLogs: 2}, func(cl *cluster, a, _, c *node) {
+		cl.elect(a)
+		cl.lose(event{entries.response(), c, a})
+		a.commit("1", "2", "3")
+		slowWrite := cl.hold(event{kind: snapshotWrite, from: a})
+		a.Snapshot()
+		slowWrite.await()
+		cl.lose(event{kind: entries.response(), to: a})
+		a.AddVoter("d", "d", 0, 0)
+		time.Sleep(time.Second)
+		slowWrite.release()
+		time.Sleep(5 * time.Second)
+		cl.heal()
+		a.commit("4")
+		time.Sleep(patience)
+
+		if !slices.Equal(members(c), members(a)) {
+			cl.Fatalf("c has applied %q, and has the members %v; the leader has %v", c.applied(), members(c), members(a))
+		}
+	})
+}
+
+func members(n *node) []raft.Server { return n.GetConfiguration().Configuration().Servers }
