@@ -13,6 +13,7 @@ pub mod known;
 pub mod library;
 pub mod marks;
 pub(crate) mod ordered;
+pub(crate) mod release;
 mod run;
 pub(crate) mod schedule;
 pub(crate) mod shrinker;

@@ -10,6 +10,7 @@ use crate::outcome::{Exit, Outcome, Verdict};
 use crate::report::index::baseline::Comparison;
 use crate::report::index::{Index, Nondeterminism, Run, Swept, not_caught};
 use crate::report::schema;
+use crate::report::schema::baseline::RisenFinding;
 use crate::scenario::drawn::Expect;
 
 /// The cases of one scenario.
@@ -177,7 +178,8 @@ pub(crate) fn compared_suites(index: &Index, exit: Exit, comparison: Option<&Com
         let (property, within) = swept.expects.as_ref().expect("invariant: only what is expected can escape");
         last.into_iter().for_each(|case| case.problem = Some(Problem::of_escape(property, runs, *within)));
     }
-    comparison.into_iter().for_each(|comparison| report_risen(&mut suites, index, comparison));
+    comparison.into_iter().for_each(|comparison| report_risen(&mut suites, index, &comparison.report.more_frequent));
+    report_risen(&mut suites, index, &index.risen_since_release());
     suites.retain(|suite| !suite.cases.is_empty());
     // Missing runs and marks concern the whole sweep: its last passed case reports them.
     let last = suites.iter_mut().flat_map(|suite| &mut suite.cases).rfind(|case| case.problem.is_none());
@@ -186,8 +188,8 @@ pub(crate) fn compared_suites(index: &Index, exit: Exit, comparison: Option<&Com
 }
 
 /// A known finding that has become more frequent fails the first passed case that has met it.
-fn report_risen(suites: &mut [Suite], index: &Index, comparison: &Comparison) {
-    for risen in &comparison.report.more_frequent {
+fn report_risen(suites: &mut [Suite], index: &Index, findings: &[RisenFinding]) {
+    for risen in findings {
         for run in index.runs.iter().filter(|run| run.known.iter().any(|found| found.name == risen.name)) {
             let mut cases = suites[run.scenario].cases.iter_mut();
             if let Some(case) = cases.find(|case| case.seed == run.seed && case.problem.is_none()) {

@@ -7,6 +7,7 @@ use kraftbed::outcome::Verdict;
 
 use crate::bugs::inject::{Build, Injector};
 use crate::bugs::{List, Source, Test, lists};
+use crate::libraries::{call, folder};
 use crate::{KAFKA, ROOT, is_there, play_cured, seeds, shipped};
 
 #[test]
@@ -26,6 +27,23 @@ fn bugs_in_go_violate_their_properties() {
 #[test]
 fn other_bugs_violate_their_properties() {
     are_caught(|list| list.source != Some(Source::Kafka) && !is_go(list));
+}
+
+#[test]
+fn nightly_a_checkout_fails_if_it_shows_a_finding_far_more_often_than_its_release() {
+    if !is_there("hashicorp", &["go"]) {
+        return;
+    }
+    let list = lists().into_iter().find(|list| list.name == "regression/hashicorp_lookalikes").expect("the list");
+    let checkout = Injector::new(&list).edited("frequent", &["a heartbeat stores the old term after its own"]);
+    let (core, folder) = (format!("hashicorp:{}", checkout.display()), folder("more frequent"));
+    let sweep = ["sweep", "dense_losses", "--seeds", "160", "--core", &core, "--junit", "j.xml"];
+    let risen = "the known finding heartbeat_races_main_loop has become more frequent";
+    for command in [&sweep[..], &["merge", "sim-results", "-o", "joined", "--junit", "j.xml"]] {
+        let (code, told) = call(&folder, command);
+        assert!(code == 1 && told.contains(risen) && told.contains("160 passed"), "{told}");
+        assert!(std::fs::read_to_string(folder.join("j.xml")).expect("the report").contains(risen));
+    }
 }
 
 fn is_go(list: &List) -> bool {

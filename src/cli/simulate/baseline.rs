@@ -7,6 +7,7 @@ use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say_folded, say_lines};
 use crate::cli::simulate::show;
 use crate::plain;
+use crate::report::index::Index;
 use crate::report::index::baseline::{Baseline, Comparison};
 use crate::report::schema::baseline::{ComparedFailure, Status};
 
@@ -48,8 +49,9 @@ pub(crate) fn new_text(signature: &str, comparison: Option<&Comparison>, replay:
 }
 
 /// Says the known findings that have become more frequent, and the failures that are gone.
-pub(crate) fn say_changes(comparison: Option<&Comparison>) -> Result<(), Unwritten> {
-    for risen in comparison.into_iter().flat_map(|comparison| &comparison.report.more_frequent) {
+pub(crate) fn say_changes(index: &Index, comparison: Option<&Comparison>) -> Result<(), Unwritten> {
+    let since_baseline = comparison.into_iter().flat_map(|comparison| &comparison.report.more_frequent);
+    for risen in index.risen_since_release().iter().chain(since_baseline) {
         say_folded(format_args!("FAILED: {}", plain::line(risen.words())))?;
         say_lines(format_args!("replay: {}\n", plain::line(&risen.replay)))?;
     }

@@ -145,7 +145,7 @@ fn say_failures(joined: &Index, comparison: Option<&Comparison>) -> Result<(), U
         let new = baseline::new_text(signature, comparison, &way.trouble.replay);
         say_lines(format!("{rule}replay: {}\n{new}", plain::line(&way.trouble.replay)).trim_end())?;
     }
-    baseline::say_changes(comparison)
+    baseline::say_changes(joined, comparison)
 }
 
 /// Says what the runs have not exercised or caught, and the shares that are not whole.

@@ -12,7 +12,7 @@ use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{files, index, results};
 use crate::campaign::sweep::{plan_for, run_sweep};
-use crate::campaign::{Library, Named, Sweep, SweepSettings, ordered};
+use crate::campaign::{Library, Named, Sweep, SweepSettings, ordered, release};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
@@ -132,6 +132,9 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let (detail, building) = (arguments.detail.detail(), descendants_cpu_time());
     let (mut result, states, log) = run_with_progress(&options, &interrupted, detail);
     let cpu = cpu_time() + descendants_cpu_time().saturating_sub(building);
+    if let Err(why) = release::compare(&mut result, &options, interrupted.flag(), &|line| remark(line)) {
+        remark(format_args!("the known findings were not compared with the release: {why}"));
+    }
     let (kept, mut unkept) = keep(&options, &result, &states);
     let index = index_of(&index_folder, &options, (&result, &states), &kept);
     let comparison = options.baseline.as_ref().map(|baseline| baseline.compare(&index));

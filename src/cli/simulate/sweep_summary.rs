@@ -96,7 +96,7 @@ impl Summary<'_> {
                 say_lines(failure_text(kept, self.index, self.options) + &new)?;
             }
         }
-        baseline::say_changes(self.comparison)
+        baseline::say_changes(self.index, self.comparison)
     }
 }
 

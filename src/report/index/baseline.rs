@@ -54,9 +54,9 @@ struct Alike {
 
 /// Failed runs among all runs.
 #[derive(Clone, Copy, Debug)]
-struct Rate {
-    failed: u64,
-    of: u64,
+pub(super) struct Rate {
+    pub failed: u64,
+    pub of: u64,
 }
 
 impl Baseline {
@@ -262,7 +262,7 @@ fn subjects(details: &Details) -> Vec<&str> {
 
 /// Whether chance gives the later sweep so many of the failures less often than once in `one_in` times. This is Fisher's
 /// exact test, one-sided. Each weight is the probability of a split of the failures, relative to the observed split.
-fn has_risen((before, after): (Rate, Rate), one_in: u64) -> bool {
+pub(super) fn has_risen((before, after): (Rate, Rate), one_in: u64) -> bool {
     let weights = |from: Rate, to: Rate| {
         let (mut weight, mut sum) = (OBSERVED, 0);
         for moved in 0..from.failed.min(to.of - to.failed) {

@@ -32,13 +32,14 @@ pub(crate) fn render(index: &Index, builds: &[CoreBuild], comparison: Option<&Co
         hash(STYLE)
     );
     let exit = comparison.map_or_else(|| index.exit(), |comparison| comparison.report.verdict);
-    let compared = comparison.map(|comparison| format!("; {}", escaped_text(&comparison.words())));
+    let risen = index.risen_since_release().into_iter().map(|risen| risen.words());
+    let compared = risen.chain(comparison.map(Comparison::words)).map(|words| format!("; {}", escaped_text(&words)));
     let parts = [
         ("policy", policy),
         ("style", STYLE.to_owned()),
         ("script", SCRIPT.to_owned()),
         ("badge", badge(exit)),
-        ("sentence", sentence(index) + &compared.unwrap_or_default()),
+        ("sentence", sentence(index) + &String::from_iter(compared)),
         ("facts", facts(index, builds)),
         ("properties", property_tables::section(index)),
         ("ways", failures(index, comparison)),

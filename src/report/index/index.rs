@@ -209,7 +209,7 @@ impl Index {
         let escaped_to = |exit| escaped.iter().any(|(_, _, judged)| *judged == exit);
         match () {
             () if !self.nondeterminism.is_empty() => Exit::Nondeterminism,
-            () if came_to(Exit::Violated) => Exit::Violated,
+            () if came_to(Exit::Violated) || !self.risen_since_release().is_empty() => Exit::Violated,
             () if came_to(Exit::NoProgress) => Exit::NoProgress,
             () if self.runs.is_empty() || came_to(Exit::NothingSelected) => Exit::NothingSelected,
             () if escaped_to(Exit::Missed) => Exit::Missed,

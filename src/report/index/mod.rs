@@ -20,6 +20,7 @@ pub mod json;
 mod numbers;
 pub(crate) mod properties;
 mod property_tables;
+pub(crate) mod release;
 pub(crate) mod run_text;
 mod table;
 

@@ -48,7 +48,7 @@ pub(crate) struct ComparedFailure {
     pub status: Status,
 }
 
-/// A known finding that more runs meet than in the baseline. A new mistake may look like it.
+/// A known finding that more runs meet than in the baseline, or with the release. A new mistake may look like it.
 #[derive(Debug, Serialize)]
 pub(crate) struct RisenFinding {
     pub name: String,

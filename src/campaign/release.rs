@@ -1,0 +1,179 @@
+//! Compares the known findings of a checkout or patch with those of its release, because a new bug can look like one.
+//!
+//! The release repeats the runs of the sweep, so no stored rate can become outdated. It goes on only while a finding is *suspect*:
+//! frequent enough to fail the sweep, and not yet seen about as often with the release. A finding fails the sweep only after all
+//! runs, so the early looks add no false alarm. Each shard compares its own runs.
+#![expect(clippy::disallowed_types, reason = "campaigns bring threads and clocks")]
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::sync::mpsc;
+use std::time::Instant;
+
+use crate::campaign::attempts::run_with_cures;
+use crate::campaign::sweep::{Sweep, SweepSettings, WORLDS_EACH};
+use crate::campaign::{FindingList, Named};
+use crate::foreign::name::{CoreName, is_command, with_patch};
+use crate::foreign::{self, limits};
+use crate::outcome::Exit;
+use crate::report::index::Run;
+use crate::report::index::release::Frequency;
+use crate::sim::foreign::core::{split_settings, with_setting};
+use crate::sim::foreign::turns::in_turn;
+use crate::sort::Sort;
+
+/// Marks the findings that have risen. A user's baseline or list replaces this comparison, and a failed sweep needs none.
+/// The error says why the release could not make its runs.
+pub(crate) fn compare(
+    sweep: &mut Sweep,
+    options: &SweepSettings,
+    interrupted: &AtomicBool,
+    tell: &dyn Fn(&str),
+) -> Result<(), String> {
+    let cores = BTreeSet::from_iter(options.scenarios.iter().flat_map(|named| named.scenario.cores()));
+    let releases = BTreeMap::from_iter(cores.into_iter().filter_map(|core| Some((core, release_of(core)?))));
+    let has_failed = sweep.failed > 0 || sweep.panicked.is_some();
+    if releases.is_empty() || options.baseline.is_some() || options.known.asked.is_some() || has_failed {
+        return Ok(());
+    }
+    let with_release = |mut named: Named| {
+        named.scenario.change_cores(|core| releases.get(core).map_or(core, String::as_str).to_owned());
+        named
+    };
+    let released = SweepSettings {
+        jobs: options.jobs,
+        events_max: options.events_max,
+        plants: options.plants,
+        known: options.known.clone(),
+        ..SweepSettings::new(options.scenarios.iter().cloned().map(with_release).collect(), options.seeds)
+    };
+    let deadline = options.time_limit.and_then(|limit| Instant::now().checked_add(limit.saturating_sub(sweep.wall)));
+    // Each finding and each shard is one more opportunity for chance.
+    let one_in = (ONE_IN * options.known.findings.len() as u64).saturating_mul(options.partition.1);
+    let (mut runs, mut unopened) = (sweep.made.clone(), BTreeSet::from_iter(releases.values()));
+    runs.sort_stable_by_key(|run| (run.seed, run.scenario));
+    let risen = risen(&runs, one_in, |batch| {
+        if interrupted.load(Ordering::Relaxed) || deadline.is_some_and(|at| Instant::now() >= at) {
+            return Err("no time is left".to_owned());
+        }
+        while let Some(core) = unopened.pop_first() {
+            tell(&format!("repeating runs with {core}, to compare how often it shows the known findings"));
+            foreign::open(core, tell).map_err(|error| error.to_string())?;
+        }
+        repeat(batch, &released, deadline, interrupted).ok_or_else(|| "one of its runs did not end in time".to_owned())
+    })?;
+    risen.into_iter().for_each(|(name, frequency)| frequency.mark(name, &mut sweep.exercised));
+    Ok(())
+}
+
+/// The release below a patch, or the one whose list a checkout gets, with the same settings. `None` for other cores.
+fn release_of(core: &str) -> Option<String> {
+    CoreName::parse(core).filter(|_| is_command(core))?;
+    Some(with_patch(core, None)).filter(|unpatched| !is_command(unpatched)).or_else(|| {
+        let listed = FindingList::choose(None, [core]).ok()?.core?;
+        Some(split_settings(core).1.iter().fold(listed, |core, setting| with_setting(&core, setting)))
+    })
+}
+
+/// `repeat` returns the names of the findings that the release meets in these runs, once for each run.
+fn risen(
+    runs: &[Run],
+    one_in: u64,
+    mut repeat: impl FnMut(&[Run]) -> Result<Vec<String>, String>,
+) -> Result<BTreeMap<&str, Frequency>, String> {
+    let meeting = |runs: &[Run], name: &str| {
+        runs.iter().filter(|run| run.known.iter().any(|found| found.name == name)).count() as u64
+    };
+    let names = BTreeSet::from_iter(runs.iter().flat_map(|run| &run.known).map(|found| found.name.as_str()));
+    let at_first = |name| (name, Frequency { runs: runs.len() as u64, changed: meeting(runs, name), released: 0 });
+    let (mut suspects, mut done) = (BTreeMap::from_iter(names.into_iter().map(at_first)), 0);
+    loop {
+        suspects.retain(|name, whole| {
+            let so_far = Frequency { runs: done as u64, changed: meeting(&runs[..done], name), ..*whole };
+            whole.has_risen(one_in) && (so_far.released < SAMPLE_MIN || so_far.has_doubled())
+        });
+        let Some(batch) = runs[done..].chunks(BATCH_RUNS).next().filter(|_| !suspects.is_empty()) else {
+            return Ok(suspects);
+        };
+        for name in repeat(batch)? {
+            suspects.get_mut(name.as_str()).into_iter().for_each(|whole| whole.released += 1);
+        }
+        done += batch.len();
+    }
+}
+
+/// `None` if a run was cut short, and so may have missed a finding.
+fn repeat(
+    runs: &[Run],
+    options: &SweepSettings,
+    deadline: Option<Instant>,
+    interrupted: &AtomicBool,
+) -> Option<Vec<String>> {
+    let (next, (sender, results)) = (AtomicUsize::new(0), mpsc::channel());
+    let work = async || {
+        while let Some(run) = runs.get(next.fetch_add(1, Ordering::Relaxed)) {
+            let (cured, _) = run_with_cures(&options.scenarios[run.scenario], run.seed, options, interrupted).await;
+            let whole = cured.filter(|it| it.made.outcome.exit() != Exit::Undecided || run.exit == Exit::Undecided);
+            sender.send(whole.map(|cured| cured.found)).expect("invariant: the receiver outlives the threads");
+        }
+    };
+    let threads = options.jobs.clamp(1, runs.len());
+    std::thread::scope(|scope| {
+        for _ in 0..threads {
+            scope.spawn(|| {
+                limits::set_time_limit(deadline);
+                in_turn((0..WORLDS_EACH.min(runs.len().div_ceil(threads) as u64)).map(|_| work()));
+            });
+        }
+    });
+    let found: Vec<_> = results.try_iter().collect::<Option<_>>()?;
+    Some(found.into_iter().flat_map(|of_run| BTreeSet::from_iter(of_run.into_iter().map(|it| it.name))).collect())
+}
+
+/// Chance fails at most one of so many sweeps.
+const ONE_IN: u64 = 1000;
+
+/// The runs between two looks at the counts. The verdict must not depend on the number of jobs.
+const BATCH_RUNS: usize = 32;
+
+/// The release must meet a finding in so many runs before its rate can clear that finding.
+const SAMPLE_MIN: u64 = 6;
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::report::schema::sweep::KnownViolation;
+
+    /// Each core meets a finding in every n-th of 1,000 runs. Returns whether it has risen, and the runs of the release.
+    fn compared([changed, released]: [u64; 2]) -> (bool, usize) {
+        let found = KnownViolation { message: String::new(), name: "one".to_owned(), ticket: None };
+        let run = |seed: u64| {
+            let known = Vec::from_iter(seed.is_multiple_of(changed).then(|| found.clone()));
+            Run { scenario: 0, seed, exit: Exit::Passed, digest: 0, events: 0, wall_ms: 0, trouble: None, known }
+        };
+        let (runs, mut repeated) = (Vec::from_iter((1..=1000).map(run)), 0);
+        let risen = risen(&runs, 20 * ONE_IN, |batch| {
+            repeated += batch.len();
+            Ok(batch.iter().filter(|run| run.seed.is_multiple_of(released)).map(|_| found.name.clone()).collect())
+        });
+        (!risen.expect("all runs are made").is_empty(), repeated)
+    }
+
+    #[test]
+    fn a_finding_rises_only_after_all_runs() {
+        assert_eq!([[3, 300], [25, 300], [50, 2000]].map(compared), [(true, 1000); 3]);
+    }
+
+    #[test]
+    fn the_release_stops_when_no_finding_is_suspect() {
+        assert_eq!(compared([100, 2000]), (false, 0), "chance explains ten runs");
+        assert_eq!(compared([2, 3]), (false, 32), "it has not doubled");
+        assert_eq!(compared([25, 25]), (false, 160));
+    }
+
+    #[test]
+    fn a_patch_is_compared_with_its_own_version_and_settings() {
+        assert_eq!(release_of("kafka:4.3.0 patch:mine +log_debug").as_deref(), Some("kafka:4.3.0 +log_debug"));
+        assert_eq!(["kafka:4.3.1", "etcd", "./adapter"].map(release_of), [None, None, None]);
+    }
+}
