@@ -4,6 +4,7 @@
 package main
 
 import (
+	"reflect"
 	"slices"
 
 	"github.com/hashicorp/raft"
@@ -25,7 +26,8 @@ func (s *server) noteCall(peer raft.ServerID, hasSucceeded *bool) {
 func (s *server) verifyLeader() error {
 	open := slices.DeleteFunc(slices.Clone(s.calls), func(c call) bool { return *c.hasSucceeded })
 	sent, voters, hadStalls := len(s.calls), s.voters(), s.node.HasStalls()
-	if err := await(s.raft.VerifyLeader()); err != nil {
+	future := s.raft.VerifyLeader()
+	if err := await(future); err != nil || !hasQuorum(future) {
 		return err
 	}
 	for _, voters := range [][]int{voters, s.voters()} {
@@ -40,6 +42,13 @@ func (s *server) verifyLeader() error {
 		}
 	}
 	return nil
+}
+
+// hasQuorum says whether the library has counted as many responses as it wanted.
+func hasQuorum(verification raft.Future) bool {
+	fields := reflect.Indirect(reflect.ValueOf(verification))
+	votes, wanted := fields.FieldByName("votes"), fields.FieldByName("quorumSize")
+	return votes.CanInt() && wanted.CanInt() && wanted.Int() > 0 && votes.Int() >= wanted.Int()
 }
 
 // confirmations counts this node, and the peers with a successful call.
