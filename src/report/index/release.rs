@@ -19,6 +19,7 @@ pub(crate) struct Frequency {
 }
 
 impl Frequency {
+    /// A smaller rise fails no sweep, however many runs prove it.
     pub fn has_doubled(self) -> bool {
         self.changed >= 2 * self.released
     }
