@@ -27,7 +27,7 @@ pub use crate::compat::campaign::coverage::*;
 /// of processes: nothing else promises an election that fails or logs that diverge.
 pub fn expected(scenarios: &[Named], seed_base: u64) -> BTreeSet<String> {
     let mut expected = BTreeSet::new();
-    for named in scenarios.iter().filter(|named| !is_pinned(named)) {
+    for named in scenarios.iter().filter(|named| !has_own_runs(named)) {
         let drawn = (0..DRAWS).map(|draw| plan_for(named, seed_base.wrapping_add(draw), Plants::NONE));
         let drawn: Vec<Plan> = drawn.collect();
         let (mut faults, mut properties) = (BTreeSet::new(), BTreeSet::new());
@@ -98,14 +98,14 @@ fn is_due(sweep: &Sweep, options: &SweepSettings) -> bool {
         let runs = sweep.runs_of.get(&named.path).copied().unwrap_or(0);
         runs >= named.scenario.covers_within()
     };
-    let is_due = options.scenarios.iter().all(has_had_its_runs) && !options.scenarios.iter().all(is_pinned);
+    let is_due = options.scenarios.iter().all(has_had_its_runs) && !options.scenarios.iter().all(has_own_runs);
     // A planted bug ends runs early. A sweep that was cut short may lack marks only because it lacks runs.
     is_due && !sweep.partial && options.plants.is_empty()
 }
 
 /// Whether a scenario has a seed of its own. Then it has one run, which need not reach anything.
-fn is_pinned(named: &Named) -> bool {
-    named.scenario.seed().is_some()
+fn has_own_runs(named: &Named) -> bool {
+    named.scenario.seed().is_some() || named.scenario.kept.is_some()
 }
 
 fn was_reached(sweep: &Sweep, what: &str) -> bool {

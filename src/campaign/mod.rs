@@ -9,6 +9,7 @@ pub mod findings;
 pub(crate) mod general_sweep;
 pub mod hunt;
 mod judged;
+pub(crate) mod keeper;
 pub mod known;
 pub mod library;
 pub mod marks;
@@ -19,6 +20,7 @@ pub(crate) mod schedule;
 pub(crate) mod shrinker;
 pub(crate) mod store;
 pub mod sweep;
+mod workers;
 
 pub(crate) use known::FindingList;
 pub use library::{Library, LoadError, Named, play};

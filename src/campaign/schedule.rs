@@ -9,13 +9,18 @@
 //!
 //! Without weights, all runs of a round have the same seed. With weights, each run has its own, because scenarios that share a seed
 //! draw the same faults and settings.
+//!
+//! Kept failures are in no round. Their own runs come first, in addition to those that were asked for.
 
 use crate::campaign::library::Named;
+use crate::scenario::kept::Kept;
 use crate::sort::Sort;
 
 /// The runs of one share of a sweep. Only a round is stored, so the length of a sweep costs no memory.
 pub(crate) struct Schedule<'a> {
     scenarios: &'a [Named],
+    /// The kept failures, each with its runs.
+    kept: Vec<(usize, u64)>,
     /// The scenario of each run of the first round.
     first_round: Vec<usize>,
     /// The same for the other rounds.
@@ -32,10 +37,16 @@ impl Schedule<'_> {
     pub fn new(scenarios: &[Named], runs: u64, seed_base: u64, partition: (u64, u64)) -> Schedule<'_> {
         let weights: Vec<u64> = scenarios.iter().map(|named| named.scenario.weight()).collect();
         let mut round = round_of(&weights);
-        let first_round = with_early_first_runs(&round, scenarios);
+        let mut first_round = with_early_first_runs(&round, scenarios);
+        let kept_runs = |scenario: usize| scenarios[scenario].scenario.kept.as_ref().map(Kept::sweep_runs);
+        [&mut first_round, &mut round].into_iter().for_each(|round| round.retain(|&it| kept_runs(it).is_none()));
         round.retain(|&scenario| scenarios[scenario].scenario.seed().is_none());
         let all = if round.is_empty() { runs.min(first_round.len() as u64) } else { runs };
-        Schedule { scenarios, first_round, round, all, seed_base, partition }
+        // Without other scenarios, the kept failures share the runs that were asked for, if those are more.
+        let least = if first_round.is_empty() { runs / scenarios.len().max(1) as u64 } else { 0 };
+        let kept = Vec::from_iter((0..scenarios.len()).filter_map(|it| Some((it, kept_runs(it)?.max(least)))));
+        let all = kept.iter().fold(all, |all, (_, runs)| all.saturating_add(*runs));
+        Schedule { scenarios, kept, first_round, round, all, seed_base, partition }
     }
 
     /// Runs of this share.
@@ -46,7 +57,13 @@ impl Schedule<'_> {
 
     /// The scenario and the seed of this share's run, by number from 0.
     pub fn run(&self, turn: u64) -> Option<(usize, u64)> {
-        let index = self.index(turn)?;
+        let mut index = self.index(turn)?;
+        for &(scenario, runs) in &self.kept {
+            match index.checked_sub(runs) {
+                Some(later) => index = later,
+                None => return Some((scenario, self.seed_base.wrapping_add(index))),
+            }
+        }
         let (scenario, rounds) = match index.checked_sub(self.first_round.len() as u64) {
             None => (self.first_round[index as usize], 0),
             Some(later) => {
@@ -54,7 +71,7 @@ impl Schedule<'_> {
                 (self.round[(later % each) as usize], 1 + later / each)
             }
         };
-        let has_weights = self.first_round.len() > self.scenarios.len();
+        let has_weights = self.first_round.len() + self.kept.len() > self.scenarios.len();
         let seed = self.seed_base.wrapping_add(if has_weights { index } else { rounds });
         Some((scenario, self.scenarios[scenario].scenario.seed().unwrap_or(seed)))
     }

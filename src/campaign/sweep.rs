@@ -224,6 +224,8 @@ pub(crate) fn run_sweep(
         next: AtomicU64::new(0),
         failed_anew: AtomicU64::new(0),
         has_misfit: AtomicBool::new(false),
+        is_stopped: options.scenarios.iter().map(|_| AtomicBool::new(false)).collect(),
+        skipped: AtomicU64::new(0),
         shared: &shared,
     };
     let work_in_turn = || {
@@ -235,6 +237,7 @@ pub(crate) fn run_sweep(
         // A thread that panicked has noted its run.
         threads.into_iter().for_each(|thread| drop(thread.join()));
     });
+    let total = total - sweeper.skipped.into_inner();
     let (mut sweep, failures) = shared.into_inner().expect("invariant: no run panics while it counts");
     sweep.failures = in_order(failures.into_values().collect(), &sweep.made, options);
     let states = sweep.record_failures(options);
@@ -261,6 +264,9 @@ struct Sweeper<'a> {
     failed_anew: AtomicU64,
     /// Whether an adapter does not fit the build of its core.
     has_misfit: AtomicBool,
+    /// By scenario: whether it is a kept failure that has failed again, so that its other runs are skipped.
+    is_stopped: Vec<AtomicBool>,
+    skipped: AtomicU64,
     shared: &'a Shared,
 }
 
@@ -272,6 +278,10 @@ impl Sweeper<'_> {
             if self.is_over(&lock().0) {
                 lock().0.partial = true;
                 return;
+            }
+            if self.is_stopped[scenario].load(Ordering::Relaxed) {
+                self.skipped.fetch_add(1, Ordering::Relaxed);
+                continue;
             }
             let named = &self.options.scenarios[scenario];
             let _underway = RunUnderway { named, seed, shared: self.shared };
@@ -315,6 +325,7 @@ impl Sweeper<'_> {
         let has_failed_anew = sweep.failed > failed && !self.options.is_in_baseline(&entry);
         if let Some(failure) = entry.trouble.as_deref().filter(|_| has_failed_anew) {
             self.failed_anew.fetch_add(1, Ordering::Relaxed);
+            self.is_stopped[scenario].store(named.scenario.kept.is_some(), Ordering::Relaxed);
             (self.report)(Update::Failed(&named, entry.seed, failure));
         } else if foreign::misfit(&made.outcome).is_some() {
             self.has_misfit.store(true, Ordering::Relaxed);

@@ -29,6 +29,7 @@ use crate::cli::shared::stdout::{complain, complain_lines};
 use crate::cli::simulate::core;
 use crate::cli::simulate::export;
 use crate::cli::simulate::hunt;
+use crate::cli::simulate::keep;
 use crate::cli::simulate::list;
 use crate::cli::simulate::merge;
 use crate::cli::simulate::report;
@@ -59,6 +60,9 @@ enum Command {
     /// Finds the smallest scenario that fails like a given run.
     #[command(after_help = examples::SHRINK)]
     Shrink(shrink::Arguments),
+    /// Turns a failure into a regression test that shows it for many seeds.
+    #[command(after_help = examples::KEEP)]
+    Keep(keep::Arguments),
     /// Joins the results of the shards of a sweep.
     Merge(merge::Arguments),
     /// Converts a run for Perfetto, ShiViz, Jepsen or Porcupine.
@@ -144,6 +148,7 @@ fn run(command: Command) -> ExitCode {
     match command {
         Command::Run(arguments) => ended(run::run(&arguments)),
         Command::Sweep(arguments) => ended(sweep::run(&arguments)),
+        Command::Keep(arguments) => ended(keep::run(&arguments)),
         Command::Shrink(arguments) => ended(shrink::run(&arguments)),
         Command::Merge(arguments) => ended(merge::run(&arguments)),
         Command::Export(arguments) => ended(export::run(&arguments)),

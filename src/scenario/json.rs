@@ -108,6 +108,12 @@ impl Value {
         self
     }
 
+    /// Removes a member of an object, and returns its value.
+    pub(crate) fn take(&mut self, name: &str) -> Option<Value> {
+        let Shape::Object(members) = &mut self.shape else { return None };
+        Some(members.remove(members.iter().position(|member| member.name == name)?).value)
+    }
+
     /// Removes from an object the members that another one has too, except those with these names.
     pub fn remove_defaults(&mut self, defaults: &Value, kept: &[&str]) {
         let (Shape::Object(members), Shape::Object(defaults)) = (&mut self.shape, &defaults.shape) else { return };

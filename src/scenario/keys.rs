@@ -38,6 +38,7 @@ pub const SCENARIO: &[&str] = &[
     "waive",
     "strict",
     "expect",
+    "kept",
     "covers_within",
     "weight",
     "power_loss",
@@ -45,6 +46,8 @@ pub const SCENARIO: &[&str] = &[
     "otherwise",
     "$schema",
 ];
+
+pub(crate) const KEPT: &[&str] = &["failure", "failed", "tried", "runs"];
 
 pub(crate) const UPGRADE: &[&str] = &["to", "after"];
 

@@ -26,6 +26,7 @@ pub(crate) mod drawn;
 pub mod error;
 pub mod fault;
 pub mod json;
+pub(crate) mod kept;
 pub mod keys;
 pub(crate) mod power_loss;
 pub(crate) mod quorum_keys;

@@ -13,6 +13,7 @@ use crate::scenario::draw::Draws;
 use crate::scenario::drawn::{COVERS_WITHIN, Decisions, DefaultDraw, Expect, Plan, Settings};
 use crate::scenario::error::{ScenarioError, either, nearest};
 use crate::scenario::json::{Shape, Value};
+use crate::scenario::kept::Kept;
 use crate::scenario::power_loss::PowerLoss;
 use crate::scenario::quorum_keys::{OperatorKeys, QuorumKeys};
 use crate::scenario::reader::{DAY, Node, Object, Reader, optional};
@@ -34,7 +35,7 @@ pub use crate::scenario::workload::{CLIENTS_MAX, OPERATIONS_MAX, VALUE_BYTES_MAX
 pub struct Scenario {
     file: String,
     hash: u64,
-    root: Value,
+    pub(crate) root: Value,
     properties: Vec<String>,
     /// The plan at the least of every range: for everything that no seed changes.
     pub(crate) least: Plan,
@@ -44,6 +45,7 @@ pub struct Scenario {
     seed: Option<u64>,
     /// Its runs in each round of a sweep.
     weight: u64,
+    pub(crate) kept: Option<Kept>,
     /// The core of all nodes to which the text gives none.
     core: Option<String>,
     /// Cores that are played instead of those of the text: the new one by the one in the text.
@@ -81,6 +83,7 @@ impl Scenario {
         least.hash = hash;
         core_settings::read(&Reader { file, draws: Draws::Least, properties }, &root)?;
         let written_upgrade = WrittenUpgrade::read(&Reader { file, draws: Draws::Least, properties }, &root)?.to;
+        let kept = Kept::read(&Reader { file, draws: Draws::Least, properties }, &root)?;
         let properties = properties.iter().map(|name| name.to_string()).collect();
         Ok(Scenario {
             file: file.into(),
@@ -91,6 +94,7 @@ impl Scenario {
             observers_most,
             seed,
             weight,
+            kept,
             core: None,
             replaced_cores: BTreeMap::new(),
             written_upgrade,
@@ -284,7 +288,7 @@ impl Scenario {
 
     /// After how many seeds a sweep demands that everything was reached. A scenario with a seed of its own has one run.
     pub fn covers_within(&self) -> u64 {
-        if self.seed.is_some() { 1 } else { self.least.covers_within }
+        if self.seed.is_some() || self.kept.is_some() { 1 } else { self.least.covers_within }
     }
 
     /// After how many runs a sweep counts a planted bug as missed. A scenario with a seed of its own has one run.

@@ -25,6 +25,7 @@ mod help;
 mod jobs;
 mod judged;
 mod kafka_builds;
+mod kept;
 mod known_lists;
 mod library;
 mod limits;

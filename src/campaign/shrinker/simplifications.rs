@@ -95,14 +95,14 @@ fn is_ambient(kind: Fault) -> bool {
     )
 }
 
-fn changed(plan: &Plan, change: impl FnOnce(&mut Plan)) -> Option<Plan> {
+pub(crate) fn changed(plan: &Plan, change: impl FnOnce(&mut Plan)) -> Option<Plan> {
     let mut other = plan.clone();
     change(&mut other);
     (other != *plan).then_some(other)
 }
 
 /// Keys about snapshots, voters and dense faults that are nearer to their defaults, the nearest first.
-pub(super) fn usual_features(plan: &Plan) -> Vec<Plan> {
+pub(crate) fn usual_features(plan: &Plan) -> Vec<Plan> {
     let of_snapshots = plan.snapshots.simpler().into_iter().map(|keys| changed(plan, |plan| plan.snapshots = keys));
     let of_voters = [
         changed(plan, |plan| (plan.quorum, plan.operator) = (QuorumKeys::default(), None)),
@@ -139,14 +139,14 @@ fn shorter(plan: &Plan, failed: &Failed) -> Vec<Plan> {
     changes.into_iter().flatten().filter(|plan| !plan.duration.is_zero()).collect()
 }
 
-fn fewer_faults(plan: &Plan, _: &Failed) -> Vec<Plan> {
+pub(crate) fn fewer_faults(plan: &Plan, _: &Failed) -> Vec<Plan> {
     let none = changed(plan, |plan| plan.faults.clear());
     let without = |kind: &Fault| changed(plan, |plan| _ = plan.faults.remove(kind));
     none.into_iter().chain(plan.faults.keys().filter_map(without)).collect()
 }
 
 /// Without runs of steps: half of them, a quarter, and so on down to single ones.
-fn fewer_steps(plan: &Plan, failed: &Failed) -> Vec<Plan> {
+pub(crate) fn fewer_steps(plan: &Plan, failed: &Failed) -> Vec<Plan> {
     let count = plan.steps.len();
     let is_late = |step: &Step| step.trigger.at.is_some_and(|at| at > failed.at);
     let mut proposals: Vec<Plan> = changed(plan, |plan| plan.steps.retain(|step| !is_late(step))).into_iter().collect();
@@ -198,7 +198,7 @@ fn earlier(plan: &Plan, _: &Failed) -> Vec<Plan> {
     proposals
 }
 
-fn fewer_nodes(plan: &Plan, _: &Failed) -> Vec<Plan> {
+pub(crate) fn fewer_nodes(plan: &Plan, _: &Failed) -> Vec<Plan> {
     let mut proposals: Vec<Plan> = changed(plan, |plan| plan.observers = 0).into_iter().collect();
     let changes_voters = plan.actions().any(Action::is_about_voters);
     let fewer_voters =
@@ -282,7 +282,7 @@ fn ids(target: &Target) -> Vec<u32> {
     }
 }
 
-fn targets_of(action: &mut Action) -> Vec<&mut Target> {
+pub(crate) fn targets_of(action: &mut Action) -> Vec<&mut Target> {
     match action {
         Action::Crash(target)
         | Action::Kill(target)
@@ -322,7 +322,7 @@ fn rename(action: &mut Action, name: &dyn Fn(u32) -> u32) {
     targets_of(action).into_iter().for_each(|target| rename_target(target, name));
 }
 
-fn fewer_clients(plan: &Plan, _: &Failed) -> Vec<Plan> {
+pub(crate) fn fewer_clients(plan: &Plan, _: &Failed) -> Vec<Plan> {
     let groups = 0..plan.workload.len();
     let mut proposals: Vec<Plan> = changed(plan, |plan| plan.workload.clear()).into_iter().collect();
     // Then no step needs a client with a certain number.
@@ -392,7 +392,7 @@ fn no_chance(plan: &Plan, _: &Failed) -> Vec<Plan> {
     proposals
 }
 
-fn usual_settings(plan: &Plan, _: &Failed) -> Vec<Plan> {
+pub(crate) fn usual_settings(plan: &Plan, _: &Failed) -> Vec<Plan> {
     let all = changed(plan, |plan| plan.settings = Settings::default());
     let one = |setting: &crate::scenario::settings::Setting| {
         let default = plan.settings.default_of(setting);

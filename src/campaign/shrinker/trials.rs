@@ -7,9 +7,9 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::time::Duration;
 
 use crate::campaign::shrinker::options::{Progress, ShrinkOptions};
+use crate::campaign::workers::Workers;
 use crate::check;
 use crate::check::is_liveness;
-use crate::foreign::pool::{self, Lent};
 use crate::foreign::runner::take_turns;
 use crate::outcome::{Outcome, Verdict};
 use crate::scenario::drawn::Plan;
@@ -58,8 +58,7 @@ pub struct Trials<'a> {
     last: Failed,
     runs: u64,
     events: u64,
-    /// Processes of other cores than ours, for the threads to come.
-    processes: Vec<Lent>,
+    workers: Workers,
 }
 
 /// A run that was tried: its number, its events, and how it failed, if it did.
@@ -69,7 +68,7 @@ impl<'a> Trials<'a> {
     /// No runs yet. All must fail like this one.
     pub fn new(options: &'a ShrinkOptions, interrupted: &'a AtomicBool, failed: &Failed) -> Trials<'a> {
         let (signature, last) = (failed.signature.clone(), failed.clone());
-        Trials { options, interrupted, signature, last, runs: 0, events: 0, processes: Vec::new() }
+        Trials { options, interrupted, signature, last, runs: 0, events: 0, workers: Workers::default() }
     }
 
     /// Whether no more runs may be made.
@@ -139,17 +138,7 @@ impl<'a> Trials<'a> {
         // Some cores take seconds to start, so a short search has only the process that it began with.
         let is_short = is_foreign && self.runs < BATCH as u64;
         let jobs = if is_short { 1 } else { self.options.jobs.min(plans.len().div_ceil(worlds)) };
-        let work_in_turn = || in_turn((0..worlds).map(|_| work()));
-        let lent = std::thread::scope(|scope| {
-            let lend = || {
-                work_in_turn();
-                pool::lend()
-            };
-            let others: Vec<_> = (1..jobs).map(|_| scope.spawn(lend)).collect();
-            work_in_turn();
-            others.into_iter().map(|other| other.join().expect("invariant: no run panics")).collect::<Vec<_>>()
-        });
-        self.processes.extend(lent.into_iter().flatten());
+        self.workers.run(jobs, &|| in_turn((0..worlds).map(|_| work())));
         let mut tried = tried.into_inner().expect("invariant: no run panics while it counts");
         tried.sort_stable_by_key(|(index, ..)| *index);
         tried
@@ -178,7 +167,7 @@ const WORLDS_EACH: usize = 8;
 const EVENTS_LEAST: u64 = 20_000;
 
 /// Reads a smaller scenario.
-pub(super) fn read(text: &str) -> Result<Scenario, ScenarioError> {
+pub(crate) fn read(text: &str) -> Result<Scenario, ScenarioError> {
     let properties: Vec<&str> = check::all().iter().chain(&check::OF_SCENARIOS).map(|(name, _)| *name).collect();
     Scenario::parse("the smaller scenario", text, &properties)
 }

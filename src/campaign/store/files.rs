@@ -47,7 +47,24 @@ pub fn put(path: &Path, bytes: &[u8]) -> Result<(), WriteError> {
     put_in_parts(path, &|file| file.write_all(bytes))
 }
 
-/// The same for a file that is too large to be kept in memory.
+/// Creates a folder, and those above it.
+pub(crate) fn make_folder(folder: &Path) -> Result<(), WriteError> {
+    std::fs::create_dir_all(folder).map_err(|error| WriteError::new(folder, error))
+}
+
+/// Writes the first of `NAME.json`, `NAME-2.json`, … that the folder lacks, and returns its path.
+pub(crate) fn put_new(folder: &Path, name: &str, bytes: &[u8]) -> Result<PathBuf, WriteError> {
+    let (mut path, mut number) = (folder.join(format!("{name}.json")), 1);
+    loop {
+        match std::fs::File::create_new(&path).and_then(|mut file| file.write_all(bytes)) {
+            Err(error) if error.kind() == std::io::ErrorKind::AlreadyExists => number += 1,
+            written => return written.map_err(|error| WriteError::new(&path, error)).map(|()| path),
+        }
+        path = folder.join(format!("{name}-{number}.json"));
+    }
+}
+
+/// Like [`put`], for a file that is too large to be kept in memory.
 pub(super) fn put_in_parts(
     path: &Path,
     fill: &dyn Fn(&mut BufWriter<File>) -> io::Result<()>,

@@ -169,7 +169,8 @@ pub(crate) fn read_baseline(asked: &Path, output: &Path) -> Result<Baseline, Str
 
 /// The additions of these shards together.
 pub(crate) fn additions_of(shards: &[PathBuf]) -> Result<Additions, String> {
-    let mut all = Additions { builds: builds_of(shards)?, ..Additions::default() };
+    let kept = shards.first().map(|file| files::keys_in(file)).unwrap_or_default();
+    let mut all = Additions { builds: builds_of(shards)?, kept, ..Additions::default() };
     shards.iter().for_each(|file| all.warnings.join(files::keys_in(file)));
     Ok(all)
 }

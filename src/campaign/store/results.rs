@@ -21,7 +21,8 @@ use std::path::{Path, PathBuf};
 
 use crate::campaign::Named;
 use crate::campaign::store::files::{
-    CORE_LOG, LINEARIZABILITY, PAGE, SCENARIO, VERDICT, WriteError, put, put_at_once, put_in_parts, put_sparse,
+    CORE_LOG, LINEARIZABILITY, PAGE, SCENARIO, SMALLER, VERDICT, WriteError, keys_in, put, put_at_once, put_in_parts,
+    put_sparse,
 };
 use crate::campaign::store::history::{linearizability, text_of_run};
 use crate::campaign::store::place::{self, Source};
@@ -143,11 +144,20 @@ pub(crate) fn folder_of(file: &Path) -> Option<&Path> {
     file.parent().filter(|folder| file.ends_with(SCENARIO) && folder.join(VERDICT).is_file())
 }
 
+/// The verdict of the result whose resolved or smaller scenario this file is.
+pub(crate) fn verdict_beside(file: &Path) -> Option<RunVerdict> {
+    [SCENARIO, SMALLER].iter().any(|name| file.ends_with(name)).then(|| keys_in(&file.with_file_name(VERDICT)))?
+}
+
+/// The verdict of the result that a run of this plan will replace.
+pub(crate) fn earlier_verdict(root: &Path, plan: &Plan) -> Option<RunVerdict> {
+    let verdict = verdict_beside(&root.join(&plan.name).join(run_name(plan, None)).join(SCENARIO));
+    verdict.filter(|verdict| verdict.scenario_hash == Some(Hexadecimal(plan.hash)))
+}
+
 /// Names the resolved scenario of a result `NAME-replay`, after the scenario of that result. Other scenarios keep their names.
-#[expect(clippy::disallowed_methods, reason = "results are files")]
 pub(crate) fn name_replay(named: &mut Named) {
-    let verdict = folder_of(Path::new(&named.path)).and_then(|folder| std::fs::read(folder.join(VERDICT)).ok());
-    let verdict = verdict.and_then(|text| serde_json::from_slice::<RunVerdict>(&text).ok());
+    let verdict = folder_of(Path::new(&named.path)).and_then(|folder| verdict_beside(&folder.join(SCENARIO)));
     // The name becomes that of a folder, and the result may come from anywhere.
     let is_plain = |name: &String| {
         (1..=NAME_BYTES_MAX).contains(&name.len()) && name.chars().all(|it| it.is_alphanumeric() || "_-.".contains(it))

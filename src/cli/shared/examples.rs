@@ -30,6 +30,16 @@ Examples:
 
 Exit codes: 0 a smaller scenario was written; 4 the run does not fail.";
 
+pub const KEEP: &str = "\
+Examples:
+  kraftbed keep standard --seed 2 --plant restarts_as_leader    writes a file into the folder kept
+  kraftbed sweep kept
+
+A seed replays only with the same code, so keep a failure before you fix it. The file has the runs after which a miss is
+rarer than 1 in 1,000, even if a change of the code halves its rate of failure.
+
+Exit codes: 0 a test was written; 3 the failure is too rare, and the file promises nothing; 4 the run does not fail.";
+
 pub const EXPORT: &str = "\
 Formats, and the tools that open them:
   perfetto   ui.perfetto.dev

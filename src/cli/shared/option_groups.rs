@@ -33,6 +33,7 @@ const COMMANDS: &[(&str, &str, Groups)] = &[
     ("run", "seed core trace verbose", SIMULATION),
     ("sweep", "seeds seed-base jobs core max-fail verbose", SIMULATION),
     ("shrink", "seed core file", SIMULATION),
+    ("keep", "to seed core time-limit", SIMULATION),
     ("check", "model format timeout output", HISTORY),
     ("bench", "nodes record-bytes time", QUORUM),
     ("torture", "rounds seed fault nodes dynamic", QUORUM),
@@ -43,7 +44,7 @@ const SIMULATION: Groups = &[
     ("Limits", "jobs until time-limit events-max max-fail complete"),
     ("Another core", "core upgrade-to core-patch core-timeout core-memory known run-commands debug"),
     ("Replay (set by the line `replay:`)", "commit scenario-hash core-build file-command expect-digest"),
-    ("Results", "verbose dry-run trace output junit index keep shrink baseline file"),
+    ("Results", "verbose dry-run trace output junit index keep shrink baseline file to"),
 ];
 
 const HISTORY: Groups = &[

@@ -29,7 +29,7 @@ pub(crate) fn with_groups(program: Command) -> Command {
 
 const GROUPS: &[(&str, &[&str])] = &[
     ("Simulate", &["run", "sweep", "hunt", "list"]),
-    ("Read results", &["report", "shrink", "export", "merge"]),
+    ("Read results", &["report", "shrink", "keep", "export", "merge"]),
     ("Test another Raft core", &["core"]),
     ("Check recorded histories", &["check"]),
     ("Run a real quorum", &["quorum", "serve", "storage", "features", "dump-log"]),

@@ -3,13 +3,14 @@
 use std::path::Path;
 
 use crate::campaign::Named;
-use crate::campaign::store::build;
 use crate::campaign::store::files::{SCENARIO, SMALLER, VERDICT, builds_in};
+use crate::campaign::store::{build, results};
 use crate::cli::shared::stdout::complain;
 use crate::cli::simulate::{core_name, show};
 use crate::foreign::builds;
 use crate::outcome::core_build::CoreBuild;
 use crate::plain;
+use crate::scenario::drawn::Plan;
 
 /// Where the run was made that is to be repeated.
 #[derive(Debug, clap::Args)]
@@ -50,6 +51,23 @@ impl Arguments {
         let differences =
             [self.commit.as_deref().and_then(build::other_than), self.other_file(named), self.other_core(named)];
         differences.iter().flatten().for_each(|difference| complain(format_args!("kraftbed: {difference}")));
+    }
+
+    /// The warning for a run that passes, if it may be the replay of a failure. Call it before the new result is written.
+    pub(super) fn doubt_of_pass(&self, named: &Named, plan: &Plan) -> Option<String> {
+        let stored = results::verdict_beside(Path::new(&named.path));
+        let is_replay = stored.is_none() && (named.scenario.seed().is_some() || self.scenario_hash.is_some());
+        let begin =
+            match stored.or_else(|| results::earlier_verdict(&show::results_root(), plan)).and_then(|it| it.property) {
+                Some(property) => {
+                    format!("this run failed {} before, and now takes another course, so", plain::line(property))
+                }
+                None if is_replay => "if this run failed before, it now takes another course, so".to_owned(),
+                None => return None,
+            };
+        Some(format!(
+            "{begin} its passing proves no fix. With the code that failed, put `keep` in place of `run`: that makes a test for many seeds"
+        ))
     }
 
     /// The scenarios in the folder of a result need no option: the verdict beside them names the builds.

@@ -13,7 +13,7 @@ use crate::campaign::{FindingList, Library, Named, ordered};
 use crate::check;
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
-use crate::cli::shared::stdout::{Unwritten, complain, say, say_folded, say_lines};
+use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, say_lines};
 use crate::cli::simulate::{core_name, debug, environment, known, origin, overrides, show, warnings};
 use crate::foreign;
 use crate::foreign::runner;
@@ -129,12 +129,16 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     };
     let (replay, earlier, states) = (Some(&*run.replay), Some(earlier), Some(states));
     let remarks = Remarks { until, replay, earlier, states, known: run.cured(), ordered: run.ordered.clone() };
+    let has_passed =
+        finished.outcome.verdict == Verdict::Passed && until.is_none() && arguments.expect_digest.is_none();
+    let doubt = has_passed.then(|| arguments.origin.doubt_of_pass(named, &plan)).flatten();
     let folder = results::write_run(named, &show::results_root(), &plan, finished, remarks);
     let digest = if arguments.expect_digest == Some(first_digest) { first_digest } else { finished.outcome.digest };
     let case = run.case(took).with_digests((arguments.expect_digest.unwrap_or(digest), digest));
     let junit = arguments.junit.as_ref().map(|file| write_junit(file, named, &plan, case));
     let said = if as_json { run.say_json() } else { run.say_text(arguments, folder.as_deref().ok()) };
     unsaid = unsaid.or(said.err());
+    doubt.into_iter().for_each(remark);
     if let Some(expected) = arguments.expect_digest.filter(|expected| *expected != digest) {
         let (expected, found) = (show::digest(expected), show::digest(digest));
         complain(format_args!("kraftbed: nondeterminism: digest {found} where {expected} is expected"));

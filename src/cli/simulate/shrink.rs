@@ -9,20 +9,18 @@ use crate::campaign::shrinker::{NotShrunk, Progress, ShrinkOptions, Shrunk, shri
 use crate::campaign::store::files::WriteError;
 use crate::campaign::store::results::Remarks;
 use crate::campaign::store::{evidence, files, results};
-use crate::campaign::sweep::plan_for;
-use crate::campaign::{FindingList, Library, Named, ordered};
+use crate::campaign::{FindingList, Named, ordered};
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::numbers;
 use crate::cli::shared::paths::warn_of_format;
 use crate::cli::shared::progress::ProgressLine;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, say, say_lines};
-use crate::cli::simulate::{core_name, environment, origin, overrides, show};
+use crate::cli::simulate::{failed_run, show};
 use crate::foreign::{self, builds};
 use crate::outcome::{Exit, Verdict};
 use crate::plain;
 use crate::plain::counted;
-use crate::plant::{Plant, Plants};
 use crate::scenario::drawn::Plan;
 use crate::sim::runner::Played;
 use crate::sim::{Finished, RunOptions};
@@ -31,33 +29,15 @@ use crate::trace::states::NodeStates;
 /// Arguments of `shrink`.
 #[derive(Debug, clap::Args)]
 pub struct Arguments {
-    /// The name of a scenario, the path of its file, or the folder of a result.
-    scenario: String,
-    /// The seed: decimal, 0x…, or a git hash. 1 unless the scenario pins one.
-    #[arg(long, short = 's', value_parser = show::parse_seed, allow_hyphen_values = true)]
-    seed: Option<u64>,
-    /// Inject this bug of `kraftbed list plants`, in addition to the scenario's.
-    #[arg(long, value_parser = show::parse_plant)]
-    plant: Vec<Plant>,
     #[command(flatten)]
-    core: core_name::Arguments,
-    #[command(flatten)]
-    overrides: overrides::Arguments,
-    #[command(flatten)]
-    origin: origin::Arguments,
+    run: failed_run::Arguments,
     /// Where the smaller scenario goes. [default: smaller.json in the folder of the run's result]
     #[arg(long, short = 'o', value_name = "FILE")]
     file: Option<PathBuf>,
-    /// The number of parallel runs. Without it, one for each processor.
-    #[arg(long, short = 'j', value_parser = show::parse_jobs, allow_hyphen_values = true)]
-    jobs: Option<usize>,
     /// End the search after this many events of all its runs. [default: 20000000, or 5000000 with another core than
     /// kraftbed's; each is one to two minutes of a processor]
     #[arg(long, value_parser = numbers::whole(1..=u64::MAX))]
     events_max: Option<u64>,
-    /// Use the scenarios in this folder, not those in `scenarios` or in the program.
-    #[arg(long, value_name = "FOLDER")]
-    library: Option<PathBuf>,
 }
 
 /// Runs it.
@@ -65,48 +45,20 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
     warn_of_format("-o", arguments.file.as_deref());
     let interrupted = Interrupted::catch()?;
-    let named = &scenario(arguments)?;
-    let plants = arguments.plant.iter().copied().fold(Plants::NONE, Plants::and);
-    let plan = plan_for(named, seed(arguments, named)?, plants);
-    let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
+    let ((named, plan), jobs) = (arguments.run.find("shrink")?, arguments.run.jobs()?);
+    let named = &named;
     let options = ShrinkOptions { jobs, events_max: arguments.events_max.unwrap_or(usual_events_max(&plan)) };
     let shrunk = match search_smaller(&plan, &options, &interrupted) {
         Ok(shrunk) => shrunk,
         Err(why) => return say_not_shrunk(named, &plan, why),
     };
-    let replay = show::replay(named, plan.seed, &arguments.plant, &FindingList::default(), None);
+    let replay = show::replay(named, plan.seed, &arguments.run.plant, &FindingList::default(), None);
     let file = write_original(named, &plan, (&shrunk.original.finished, &shrunk.original.states), &replay)
         .and_then(|folder| write_smaller(&shrunk.text, &folder, arguments.file.as_deref()));
     // The search took minutes, so its result is shown even if it cannot be written.
     say_lines(&shrunk.text)?;
     say_shrunk(&shrunk, &file?, &options)?;
     Ok(interrupted.exit().unwrap_or(Exit::Passed))
-}
-
-/// The one scenario that the arguments name, with their core and their kind of power loss.
-fn scenario(arguments: &Arguments) -> Result<Named, Box<dyn Error>> {
-    let wanted = &arguments.scenario;
-    let mut found = Library::choose(arguments.library.as_deref()).find(wanted)?;
-    arguments.origin.check_commands(&found, &arguments.core)?;
-    arguments.core.fit(&mut found, Detail::Brief)?;
-    arguments.overrides.apply(&mut found);
-    let named = match found.len() {
-        0 => return Err(format!("the core cannot run \"{wanted}\"").into()),
-        1 => found.remove(0),
-        count => return Err(format!("\"{wanted}\" stands for {count} scenarios; `shrink` takes one").into()),
-    };
-    arguments.origin.compare(&named);
-    Ok(named)
-}
-
-fn seed(arguments: &Arguments, named: &Named) -> Result<u64, Box<dyn Error>> {
-    match named.scenario.seed() {
-        Some(pinned) if arguments.seed.is_some_and(|seed| seed != pinned) => {
-            Err(format!("{} pins seed {pinned}; leave --seed out", named.path).into())
-        }
-        Some(pinned) => Ok(pinned),
-        None => Ok(environment::SEED.or_flag(arguments.seed, show::parse_seed)?.unwrap_or(1)),
-    }
 }
 
 /// Says why there is no smaller scenario, and returns how the command ends.

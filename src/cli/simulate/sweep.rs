@@ -31,6 +31,7 @@ use crate::plant::{Plant, Plants};
 use crate::report::index::Index;
 use crate::report::index::baseline::Comparison;
 use crate::report::index::json::Additions;
+use crate::report::index::kept::KeptKey;
 use crate::report::junit;
 use crate::sim::foreign::core::is_misfit;
 use crate::trace::states::NodeStates;
@@ -41,7 +42,8 @@ use crate::usage::{cpu_time, descendants_cpu_time};
 pub struct Arguments {
     /// Scenarios: names, files or folders. Without them, all but those in `planted`, `cores` and `mistakes`.
     scenarios: Vec<String>,
-    /// The number of runs in all. The scenarios take turns, those of a folder by their weights. [default: 1000]
+    /// The number of runs in all. The scenarios take turns, those of a folder by their weights. The files of `keep` have their
+    /// own runs in addition. [default: 1000]
     #[arg(long, value_name = "RUNS", value_parser = parse_seeds, allow_hyphen_values = true)]
     seeds: Option<u64>,
     /// The first seed: decimal, 0x…, or a git hash. [default: 1]
@@ -113,7 +115,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     if !arguments.dry_run {
         prepare_files(arguments, &index_folder)?;
     }
-    let (options, left_out) = match options(arguments, &index_folder) {
+    let (options, left_out, tests) = match options(arguments, &index_folder) {
         Ok(prepared) => prepared,
         // A signal also ends the build and the start of a core.
         Err(error) => return interrupted.exit().ok_or(error),
@@ -140,7 +142,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let comparison = options.baseline.as_ref().map(|baseline| baseline.compare(&index));
     let comparison = comparison.as_ref();
     let verdict = verdict(arguments, &result, &index, comparison);
-    let additions = Additions { builds: builds_of(&options), warnings: log.warnings.clone() };
+    let additions = Additions { builds: builds_of(&options), warnings: log.warnings.clone(), kept: tests };
     let unindexed = write(arguments, &additions, &index, comparison, interrupted.exit().unwrap_or(verdict)).err();
     // The search takes minutes. If the job is killed meanwhile, the result of the sweep is there.
     if arguments.shrink && unkept.is_none() {
@@ -153,6 +155,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         result: &result,
         index: &index,
         kept: &kept,
+        additions: &additions,
         log: &log,
         comparison,
         cpu,
@@ -184,10 +187,10 @@ fn prepare_files(arguments: &Arguments, index_folder: &Path) -> Result<(), Write
 
 /// Says why a sweep has fewer runs than were asked for.
 fn note_pinned_seeds(options: &SweepSettings) {
-    if options.runs() < options.seeds {
+    if options.runs() < options.seeds && options.scenarios.iter().all(|named| named.scenario.seed().is_some()) {
         let which = if let [named] = &options.scenarios[..] { &named.path } else { "each scenario" };
         remark(format_args!(
-            "{which} pins its seed, so it has one run; to try other seeds, remove its \"seed\", and any \"decisions\" and \"otherwise\""
+            "{which} pins its seed, so it has one run; `kraftbed keep` makes a scenario that shows its failure for many seeds"
         ));
     }
 }
@@ -321,7 +324,7 @@ fn write(
     }
 }
 
-fn options(arguments: &Arguments, index_folder: &Path) -> Result<(SweepSettings, LeftOut), Box<dyn Error>> {
+fn options(arguments: &Arguments, index_folder: &Path) -> Result<(SweepSettings, LeftOut, KeptKey), Box<dyn Error>> {
     let baseline = arguments.baseline.read(index_folder)?;
     let library = Library::choose(arguments.library.as_deref());
     let mut scenarios: Vec<Named> = Vec::new();
@@ -342,7 +345,11 @@ fn options(arguments: &Arguments, index_folder: &Path) -> Result<(SweepSettings,
         scenarios = library.sound()?;
     }
     let detail = if arguments.output == "json" { Detail::Verbose } else { arguments.detail.detail() };
-    let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?.unwrap_or(1000);
+    let measurement = |named: &Named| Some((named.path.clone(), named.scenario.kept.clone()?.into()));
+    let kept = KeptKey { kept: scenarios.iter().filter_map(measurement).collect() };
+    // Kept failures have their own numbers of runs.
+    let usual = if kept.kept.len() == scenarios.len() { 1 } else { 1000 };
+    let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?.unwrap_or(usual);
     let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
     adapter::expect_runs(seeds / arguments.partition.share.1 / jobs.max(1) as u64);
     let left_out = arguments.core.fit(&mut scenarios, detail)?;
@@ -365,7 +372,7 @@ fn options(arguments: &Arguments, index_folder: &Path) -> Result<(SweepSettings,
         check_determinism: check_determinism.unwrap_or((5, 100)),
         keep_all_below: (arguments.keep == "all").then(show::results_root),
     };
-    Ok((settings, left_out))
+    Ok((settings, left_out, kept))
 }
 
 /// Writes the folders of failures. Where one cannot be written, the others are not tried.

@@ -17,6 +17,7 @@ use crate::plain;
 use crate::plain::counted;
 use crate::plant::Plant;
 use crate::report::index::baseline::Comparison;
+use crate::report::index::json::Additions;
 use crate::report::index::{Index, Run};
 use crate::report::schema::baseline::BaselineKey;
 use crate::report::schema::disks::OrderedRun;
@@ -31,6 +32,7 @@ pub(super) struct Summary<'a> {
     pub index: &'a Index,
     /// The failures of `result`, in their order.
     pub kept: &'a [KeptFailure<'a>],
+    pub additions: &'a Additions,
     pub log: &'a SweepLog<'a>,
     pub comparison: Option<&'a Comparison>,
     /// The processor time of the runs, with that of the cores' processes.
@@ -53,19 +55,20 @@ impl Summary<'_> {
     /// The output for programs.
     pub fn json(&self) -> String {
         let keys = BaselineKey { baseline: self.comparison.map(|comparison| &comparison.report) };
-        let keys = Joined { file: keys, keys: &self.log.warnings };
+        let keys = Joined { file: keys, keys: Joined { file: &self.additions.warnings, keys: &self.additions.kept } };
         schema::pretty(&Joined { file: output(self.result, self.options, self.exit, self.cpu), keys })
     }
 
     /// Prints the output for people. The notes, and the counts of what was judged, stand before the verdict.
     pub fn say(&self, page: Option<&Path>, notes: &[String], counts: Option<String>) -> Result<(), Unwritten> {
         self.say_failures()?;
-        warnings::say_all(&self.log.warnings)?;
+        warnings::say_all(&self.additions.warnings)?;
         say_unsettled(self.result, self.log)?;
         known::say_seen(self.result, self.options, self.detail)?;
         for what in coverage::missing_marks(self.result, self.options) {
             say(format_args!("never exercised: {what}"))?;
         }
+        self.additions.kept.lines(self.index).try_for_each(say_folded)?;
         say_totals(self.result, self.cpu)?;
         if self.detail == Detail::Verbose {
             say_details(self.result, self.options, self.cpu)?;

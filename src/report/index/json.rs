@@ -17,6 +17,7 @@ use crate::compat::outcome::older::signature_of;
 use crate::outcome::Exit;
 use crate::outcome::core_build::{CoreBuild, StoredBuilds};
 use crate::report::index::baseline::Comparison;
+use crate::report::index::kept::KeptKey;
 use crate::report::index::{
     Failure, FailureGroup, Index, Nondeterminism, Run, RunFailure, Shard, SweepOrigin, Swept, Totals,
 };
@@ -40,6 +41,7 @@ pub(crate) struct Additions {
     /// Of the cores that have played.
     pub builds: Vec<CoreBuild>,
     pub warnings: WarningsKey,
+    pub kept: KeptKey,
 }
 
 /// The same, with the additions and the comparison with a baseline.
@@ -49,7 +51,7 @@ pub(crate) fn file_text(index: &Index, additions: &Additions, comparison: Option
     let cannot_apply = check::inapplicable(&index.maker.unjudged, index.evidence());
     let file =
         Joined { file: file_of(index), keys: StoredBuilds { core_builds: additions.builds.clone(), cannot_apply } };
-    let file = Joined { file, keys: &additions.warnings };
+    let file = Joined { file, keys: Joined { file: &additions.warnings, keys: &additions.kept } };
     let file = Joined { file, keys: BaselineKey { baseline: comparison.map(|comparison| &comparison.report) } };
     file.serialize(&mut serializer).expect("invariant: names are keys, and a vector takes all bytes");
     out.push(b'\n');

@@ -17,6 +17,7 @@ pub mod html;
 pub mod index;
 pub mod join;
 pub mod json;
+pub(crate) mod kept;
 mod numbers;
 pub(crate) mod properties;
 mod property_tables;

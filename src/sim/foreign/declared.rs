@@ -166,6 +166,11 @@ impl Declared {
         chosen.map(|(name, value)| (name.clone(), value)).collect()
     }
 
+    /// Whether the seed decides this setting.
+    pub(crate) fn has_range(&self, name: &str) -> bool {
+        self.settings.get(name).is_some_and(|[least, most]| least != most)
+    }
+
     /// The names of its settings, of the switches that its promises need, and of its special cures.
     pub(crate) fn setting_names(&self) -> Vec<&str> {
         let of_promises = self.promises.iter().flat_map(|(_, switches)| switches);

@@ -1,0 +1,82 @@
+//! The arguments with which `shrink` and `keep` name a run that has failed.
+
+use std::error::Error;
+use std::path::PathBuf;
+
+use crate::campaign::sweep::plan_for;
+use crate::campaign::{Library, Named};
+use crate::cli::shared::detail::Detail;
+use crate::cli::simulate::{core_name, environment, origin, overrides, show};
+use crate::plant::{Plant, Plants};
+use crate::scenario::drawn::Plan;
+
+/// A result, or the words of a replay line.
+#[derive(Debug, clap::Args)]
+#[group(skip)]
+pub(super) struct Arguments {
+    /// The name of a scenario, the path of its file, or the folder of a result.
+    scenario: String,
+    /// The seed: decimal, 0x…, or a git hash. 1 unless the scenario pins one.
+    #[arg(long, short = 's', value_parser = show::parse_seed, allow_hyphen_values = true)]
+    seed: Option<u64>,
+    /// Inject this bug of `kraftbed list plants`, in addition to the scenario's.
+    #[arg(long, value_parser = show::parse_plant)]
+    pub plant: Vec<Plant>,
+    #[command(flatten)]
+    core: core_name::Arguments,
+    #[command(flatten)]
+    overrides: overrides::Arguments,
+    #[command(flatten)]
+    origin: origin::Arguments,
+    /// The number of parallel runs. Without it, one for each processor.
+    #[arg(long, short = 'j', value_parser = show::parse_jobs, allow_hyphen_values = true)]
+    jobs: Option<usize>,
+    /// Use the scenarios in this folder, not those in `scenarios` or in the program.
+    #[arg(long, value_name = "FOLDER")]
+    library: Option<PathBuf>,
+}
+
+impl Arguments {
+    /// Starts the cores, and returns the scenario and the plan of the run. Errors name the command.
+    pub fn find(&self, command: &str) -> Result<(Named, Plan), Box<dyn Error>> {
+        let named = scenario(self, command)?;
+        let plan = plan_for(&named, seed(self, &named)?, self.plant.iter().copied().fold(Plants::NONE, Plants::and));
+        Ok((named, plan))
+    }
+
+    /// The number of threads.
+    pub fn jobs(&self) -> Result<usize, Box<dyn Error>> {
+        Ok(environment::JOBS.or_flag(self.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs))
+    }
+
+    /// The place in which names of scenarios are looked up.
+    pub fn library(&self) -> Library {
+        Library::choose(self.library.as_deref())
+    }
+}
+
+/// The one scenario that the arguments name, with their core and their kind of power loss.
+fn scenario(arguments: &Arguments, command: &str) -> Result<Named, Box<dyn Error>> {
+    let wanted = &arguments.scenario;
+    let mut found = arguments.library().find(wanted)?;
+    arguments.origin.check_commands(&found, &arguments.core)?;
+    arguments.core.fit(&mut found, Detail::Brief)?;
+    arguments.overrides.apply(&mut found);
+    let named = match found.len() {
+        0 => return Err(format!("the core cannot run \"{wanted}\"").into()),
+        1 => found.remove(0),
+        count => return Err(format!("\"{wanted}\" stands for {count} scenarios; `{command}` takes one").into()),
+    };
+    arguments.origin.compare(&named);
+    Ok(named)
+}
+
+fn seed(arguments: &Arguments, named: &Named) -> Result<u64, Box<dyn Error>> {
+    match named.scenario.seed() {
+        Some(pinned) if arguments.seed.is_some_and(|seed| seed != pinned) => {
+            Err(format!("{} pins seed {pinned}; leave --seed out", named.path).into())
+        }
+        Some(pinned) => Ok(pinned),
+        None => Ok(environment::SEED.or_flag(arguments.seed, show::parse_seed)?.unwrap_or(1)),
+    }
+}

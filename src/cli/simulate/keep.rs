@@ -1,0 +1,151 @@
+//! `kraftbed keep RESULT --to FOLDER`: turns a failure into a regression test that survives changes of the code.
+
+use std::error::Error;
+use std::os::unix::ffi::OsStrExt;
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use crate::campaign::keeper::{Failure, KeepOptions, KeptFile, keep};
+use crate::campaign::shrinker::trials::Failed;
+use crate::campaign::store::{files, results};
+use crate::campaign::{FindingList, Named};
+use crate::check;
+use crate::cli::shared::detail::Detail;
+use crate::cli::shared::numbers;
+use crate::cli::shared::progress::ProgressLine;
+use crate::cli::shared::signals::Interrupted;
+use crate::cli::shared::stdout::{Unwritten, complain, remark, say, say_folded, say_lines};
+use crate::cli::simulate::{failed_run, known, show};
+use crate::foreign::{self, runner};
+use crate::outcome::{Exit, Verdict};
+use crate::plain::{self, counted};
+use crate::report::schema::run::RunVerdict;
+use crate::scenario::core_settings::split_settings;
+use crate::scenario::drawn::Plan;
+use crate::scenario::kept::Kept;
+use crate::sim::RunOptions;
+
+/// Arguments of `keep`.
+#[derive(Debug, clap::Args)]
+pub(crate) struct Arguments {
+    #[command(flatten)]
+    run: failed_run::Arguments,
+    /// The folder of your kept failures. No file in it is replaced.
+    #[arg(long, value_name = "FOLDER", default_value = "kept")]
+    to: PathBuf,
+    /// The longest time for the search and the measurement together, such as 90s or 10m.
+    #[arg(long, value_parser = numbers::duration, default_value = "2m", allow_hyphen_values = true)]
+    time_limit: Duration,
+    #[command(flatten)]
+    known: known::Arguments,
+}
+
+/// Runs it.
+pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
+    results::silence_panics();
+    let interrupted = Interrupted::catch()?;
+    let (named, plan) = arguments.run.find("keep")?;
+    let known = arguments.known.list_for(std::slice::from_ref(&named))?;
+    let Some(failure) = failure_of(arguments, &named, &plan, &known)? else {
+        complain(format_args!(
+            "kraftbed: {} with seed {} does not fail; `keep` needs the code with the bug",
+            named.path, plan.seed
+        ));
+        return Ok(Exit::NothingSelected);
+    };
+    files::make_folder(&arguments.to)?;
+    let (line, time_limit) =
+        (ProgressLine::new("{bar:32} {pos}/{len} s  {msg}", Detail::Verbose), arguments.time_limit);
+    let report = |runs, cost: Option<u64>| {
+        let (done, all) = (line.seconds() as u64, time_limit.as_secs());
+        let best =
+            cost.map_or("looking for a first scenario".to_owned(), |cost| format!("{cost} events for a failure"));
+        line.show((done, all), &format!("{done} of at most {all} s"), format!("{}, {best}", counted(runs, "run")));
+    };
+    let list = known.asked.clone();
+    let options = KeepOptions {
+        jobs: arguments.run.jobs()?,
+        time_limit,
+        known,
+        interrupted: interrupted.flag(),
+        report: &report,
+    };
+    let file = keep(&failure, options);
+    line.clear();
+    if let Some(exit) = interrupted.exit() {
+        return Ok(exit);
+    }
+    let file = file.ok_or_else(|| format!("{} cannot be kept: it needs its plant, or several cores", named.path))?;
+    let path = files::put_new(&arguments.to, &failure.property, file.text.as_bytes());
+    // The search took minutes, so its result is shown even if it cannot be written.
+    say_lines(&file.text)?;
+    say_kept(&file.kept, &path?)?;
+    say(format_args!("test: {}", sweep_line(&arguments.to, &file, &plan, list.as_deref())))?;
+    Ok(if file.kept.runs.is_some() { Exit::Passed } else { Exit::Undecided })
+}
+
+/// The failure that a result has stored, or else that of the run; `None` if there is neither.
+fn failure_of(
+    arguments: &Arguments,
+    named: &Named,
+    plan: &Plan,
+    known: &FindingList,
+) -> Result<Option<Failure>, String> {
+    let outcome = runner::run(plan, RunOptions::default()).outcome;
+    foreign::misfit(&outcome).map_or(Ok(()), Err)?;
+    let stored = results::verdict_beside(Path::new(&named.path));
+    let is_same = |property: &str| stored.as_ref().and_then(|it| it.property.as_ref()).is_none_or(|it| it == property);
+    let (property, failed) = match (&outcome.verdict, Failed::of(&outcome)) {
+        (Verdict::Violated(violation), Some(failed)) if is_same(violation.property) => {
+            (violation.property.to_owned(), failed)
+        }
+        _ => {
+            let Some(failure) = stored.as_ref().and_then(stored_failure) else { return Ok(None) };
+            remark("the run takes another course now, so only other seeds can show its failure");
+            failure
+        }
+    };
+    if let Some((finding, _)) = known.finding(named, &outcome) {
+        remark(format_args!(
+            "a sweep may count this as the known finding {}; to keep that, add --known none",
+            finding.name
+        ));
+    }
+    let original = match stored.as_ref().and_then(|it| it.scenario_file.as_ref()) {
+        Some(file) => arguments.run.library().find(file).ok().and_then(|mut found| found.pop()),
+        None => Some(named.clone()),
+    };
+    let (name, seed) = stored.as_ref().map_or((&named.name, plan.seed), |it| (&it.scenario, it.seed));
+    let message = stored.as_ref().and_then(|it| it.message.as_deref()).or(outcome.verdict.message());
+    let about = format!("Kept from {name} with seed {seed}: {}", show::headline(message.unwrap_or_default()));
+    Ok(Some(Failure { plan: plan.clone(), property, failed, original: original.map(|it| it.scenario.root), about }))
+}
+
+fn stored_failure(verdict: &RunVerdict) -> Option<(String, Failed)> {
+    // The name becomes that of a file, and the result may come from anywhere.
+    let property = verdict.property.clone().filter(|name| check::kinds::rule(name, None).is_some())?;
+    let (at, operations) = (Duration::from_nanos(verdict.virtual_nanoseconds), verdict.operations.unwrap_or(0));
+    Some((
+        property,
+        Failed { signature: verdict.signature.clone()?, at, events: verdict.events, operations, is_late: true },
+    ))
+}
+
+fn say_kept(Kept { failed, tried, runs, .. }: &Kept, path: &Path) -> Result<(), Unwritten> {
+    let measured = format!("{}: {failed} of {} fail", plain::line(path.display()), counted(*tried, "new seed"));
+    say_folded(match runs {
+        Some(runs) => format!("KEPT {measured}; {runs} runs miss this bug less than once in 1,000 sweeps"),
+        None => format!("TOO RARE {measured}, so a pass of this file proves nothing; try a longer --time-limit"),
+    })
+}
+
+/// The command that sweeps the folder with the code that has failed.
+fn sweep_line(folder: &Path, file: &KeptFile, plan: &Plan, known: Option<&Path>) -> String {
+    let path = |path: &Path| plain::path_word(path.as_os_str().as_bytes());
+    let mut line = format!("{} sweep {}", show::program(), path(folder));
+    line.extend(file.core.iter().map(|core| format!(" --core {}", plain::word(core))));
+    line.extend(plan.upgrade.iter().map(|it| format!(" --upgrade-to {}", plain::word(split_settings(&it.to).0))));
+    line.extend(known.map(|list| format!(" --known {}", path(list))));
+    line.extend(plan.plants.each().map(|plant| format!(" --plant {plant}")));
+    line
+}

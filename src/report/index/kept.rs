@@ -1,0 +1,65 @@
+//! The kept failures of a sweep: their key in `sweep.json`, and what their runs are worth.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::outcome::Exit;
+use crate::plain::{self, counted};
+use crate::report::index::Index;
+use crate::scenario::kept::Kept;
+
+/// The kept failures that a sweep was asked for, also those that its core cannot run.
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub(crate) struct KeptKey {
+    /// By the paths of their files.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub kept: BTreeMap<String, Measurement>,
+}
+
+/// The fields of the key `kept` of a scenario.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Measurement {
+    failed: u64,
+    failure: String,
+    runs: Option<u64>,
+    tried: u64,
+}
+
+impl From<Kept> for Measurement {
+    fn from(Kept { failure, failed, tried, runs }: Kept) -> Measurement {
+        Measurement { failed, failure, runs, tried }
+    }
+}
+
+impl KeptKey {
+    /// A line for each file.
+    pub fn lines(&self, index: &Index) -> impl Iterator<Item = String> {
+        self.kept.iter().map(|(path, then)| plain::line(format_args!("{path}: {}", then.worth(path, index))))
+    }
+}
+
+impl Measurement {
+    fn worth(&self, path: &str, index: &Index) -> String {
+        let Some(scenario) = index.scenarios.iter().position(|swept| swept.path == path) else {
+            return "not tested, because this core cannot run it".to_owned();
+        };
+        let runs = index.runs.iter().filter(|run| run.scenario == scenario);
+        let signatures = Vec::from_iter(runs.clone().filter_map(|run| run.trouble.as_ref()?.signature.as_ref()));
+        let decided = (runs.filter(|run| run.exit == Exit::Passed).count() + signatures.len()) as u64;
+        let is_unjudged = |name: &String| self.failure.split(": ").any(|part| part == name);
+        let doubt = match self.runs {
+            _ if signatures.contains(&&self.failure) => String::new(),
+            _ if !signatures.is_empty() => ", in another way".to_owned(),
+            _ if index.maker.unjudged.iter().any(is_unjudged) => {
+                ", but this sweep does not check for that failure".to_owned()
+            }
+            None => ", which is too rare: a pass proves nothing".to_owned(),
+            Some(needed) if decided < needed => format!(", so a pass needs {needed} runs"),
+            Some(_) => String::new(),
+        };
+        let verb = if signatures.len() == 1 { "fails" } else { "fail" };
+        let now = format!("{} of {} {verb}", signatures.len(), counted(decided, "run"));
+        format!("{now}; {} of {} did when this was kept{doubt}", self.failed, self.tried)
+    }
+}

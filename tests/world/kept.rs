@@ -1,0 +1,123 @@
+//! `kraftbed keep`, the sweep of its files, and the warning of a replay that passes.
+
+use crate::foreign::toy_in_one_file;
+use crate::program::{Answer, Desk};
+
+const PLANT: &str = "--plant restarts_as_leader";
+
+/// A desk with `kills.json`, in which the leader may restart.
+fn desk(name: &str) -> Desk {
+    let desk = Desk::new(&format!("kept/{name}"));
+    desk.write("kills.json", kills(""));
+    desk
+}
+
+fn kills(key: &str) -> String {
+    format!(
+        r#"{{ "about": "A node restarts.", "version": 1, "voters": 3, "duration": "3s", {key}
+              "steps": [{{ "when": {{ "leader": "agreed" }}, "do": {{ "kill": {{ "any": "voters" }}, "lasting": "10ms" }} }}] }}"#
+    )
+}
+
+#[track_caller]
+fn call(desk: &Desk, line: &str, code: i32) -> Answer {
+    let answer = desk.call(&Vec::from_iter(line.split(' ')));
+    assert_eq!(answer.code, code, "{line}: {}{}", answer.stdout, answer.stderr);
+    answer
+}
+
+/// The folder of a result that has failed.
+fn failure(desk: &Desk, flags: &str) -> String {
+    let told = call(desk, &format!("sweep kills.json --seeds 30 --max-fail 1 {flags}"), 1).stdout;
+    told.lines().find_map(|line| line.strip_prefix("files: ")).expect("a result").to_owned()
+}
+
+#[test]
+fn a_kept_failure_fails_for_new_seeds_and_passes_without_its_bug() {
+    let desk = desk("ours");
+    let result = failure(&desk, PLANT);
+    for jobs in [1, 3] {
+        call(&desk, &format!("keep {result} --to tests --time-limit 1h --jobs {jobs}"), 0);
+    }
+    let text = desk.read("tests/leaders_are_elected.json");
+    assert_eq!(desk.read("tests/leaders_are_elected-2.json"), text, "threads change nothing, and no file is replaced");
+    let file: serde_json::Value = serde_json::from_str(&text).expect("JSON");
+    assert!(["seed", "plant", "expect", "decisions"].iter().all(|key| file.get(key).is_none()), "{text}");
+    let [failed, tried, runs] = ["failed", "tried", "runs"].map(|key| file["kept"][key].as_u64().expect("a number"));
+    assert!(failed * 3 > tried * 2, "the original fails for a third of the seeds: {text}");
+    let worth = format!("-2.json: 0 of {runs} runs fail; {failed} of {tried} did when this was kept\n");
+    assert!(call(&desk, "sweep tests", 0).stdout.contains(&worth));
+    let told = call(&desk, &format!("sweep tests --seed-base 500 --jobs 1 {PLANT}"), 1).stdout;
+    assert!(told.contains(" 2 failed in one way, 0 undecided\n"), "each file stops at its first failure: {told}");
+}
+
+#[test]
+fn the_failure_of_another_core_is_kept_after_its_code_has_changed() {
+    let desk = desk("toy");
+    let bug = toy_in_one_file()
+        .replace("self.change(*json.loads(line[9:]))", "self.change(*json.loads(line[9:])); self.vote = None");
+    desk.write("core.py", &bug);
+    desk.write("core", "#!/bin/sh\nexec python3 core.py");
+    let executable = std::os::unix::fs::PermissionsExt::from_mode(0o755);
+    std::fs::set_permissions(desk.folder.join("core"), executable).expect("a file");
+    let result = failure(&desk, "--core ./core");
+    desk.write(
+        "core.py",
+        bug.replace("self.random.randrange(wait)", "(self.random.random(), self.random.randrange(wait))[1]"),
+    );
+    let told = call(&desk, &format!("keep {result} --core ./core --time-limit 1h"), 0).stdout;
+    assert!(told.ends_with(" sweep kept --core ./core\n"), "{told}");
+    let text = desk.read("kept/recovery_keeps_durable.json");
+    assert!(
+        !text.contains("./core") && !text.contains("answers_are_right"),
+        "no command, and no waiver of this core: {text}"
+    );
+    call(&desk, "sweep kept --core ./core", 1);
+    call(&desk, "sweep kept --core toy", 0);
+    call(&desk, "sweep kept", 0);
+}
+
+#[test]
+fn shards_share_the_runs_of_kept_files_beside_those_of_other_scenarios() {
+    let desk = desk("shards");
+    desk.write("kept/old.json", kills(r#""kept": { "failure": "until", "failed": 14, "tried": 60, "runs": 9 },"#));
+    let sweep = |flags: &str| call(&desk, &format!("sweep kept kills.json --seeds 4 {flags}"), 0).stdout;
+    let whole = sweep("--index whole");
+    assert!(sweep("--partition slice:1/2 --index one").contains("when this was kept, so a pass needs 9 runs\n"));
+    sweep("--partition slice:2/2 --index two");
+    let merged = call(&desk, "merge one two --junit junit.xml", 0).stdout;
+    let digest = whole.lines().find(|line| line.starts_with("digest ")).expect("a digest");
+    assert!(merged.contains("kept/old.json: 0 of 9 runs fail; 14 of 60 did when this was kept\n13 runs "), "{merged}");
+    assert!(merged.contains(digest) && desk.read("junit.xml").contains("<testsuite name=\"old\""), "{merged}");
+    assert!(call(&desk, "sweep kept --seeds 20", 0).stdout.contains(": 0 of 20 runs fail;"));
+}
+
+#[test]
+fn a_failure_that_no_other_seed_shows_promises_nothing() {
+    let desk = desk("rare");
+    let result = failure(&desk, PLANT);
+    let resolved = format!("{result}/scenario.json");
+    desk.write(&resolved, desk.read(&resolved).replace("\"restarts_as_leader\"", ""));
+    let replay = call(&desk, &format!("run {result}"), 0).stderr;
+    assert!(replay.contains("failed leaders_are_elected before") && replay.contains("`keep`"), "{replay}");
+    assert!(call(&desk, &format!("keep {result} --time-limit 1s"), 3).stdout.contains("\nTOO RARE kept/"));
+    assert!(
+        desk.read("kept/leaders_are_elected.json").contains(r#"{"any": "voters"}"#),
+        "the original is the fallback"
+    );
+    assert!(call(&desk, "sweep kept", 0).stdout.contains("a pass proves nothing"));
+    assert!(call(&desk, "keep kills.json", 4).stderr.contains("does not fail"));
+}
+
+#[test]
+fn only_the_replay_of_a_failure_is_told_that_it_proves_no_fix() {
+    let desk = desk("replays");
+    let result = failure(&desk, PLANT);
+    let seed = result.rsplit('/').next().expect("a seed");
+    let is_doubted = |line: &str| call(&desk, line, 0).stderr.contains("its passing proves no fix");
+    assert!(is_doubted(&format!("run kills.json --seed {seed}")));
+    assert!(!is_doubted(&format!("run {result}")), "that result has passed now");
+    assert!(!is_doubted("run kills.json --seed 99"));
+    desk.write("shrunk.json", kills(r#""seed": 5,"#));
+    assert!(is_doubted("run shrunk.json"));
+}
