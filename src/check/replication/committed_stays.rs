@@ -228,7 +228,7 @@ mod tests {
         stage.node(0).write(&[mark(0, 1, 2)]).sync().high_watermark(1);
         stage.step(0).unwrap();
         let id = crate::log::SnapshotId { end: Offset(1), epoch: Epoch(2) };
-        stage.see(1, ObservedEvent::SnapshotStored { id, machine: 0, replayed: Some(0) }).unwrap();
+        stage.see(1, ObservedEvent::SnapshotStored { id, machine: 0, replayed: Some(0), values_end: id.end }).unwrap();
         stage.node(1).high_watermark(1);
         let message = stage.step(1).unwrap_err().message;
         assert!(message.starts_with("node 1 keeps offsets 1 to 2 behind a snapshot that conflicts"), "{message}");
