@@ -36,6 +36,7 @@ const (
 	endFailedPipeline     = "end_failed_pipeline"
 	keepSnapshotVoters    = "keep_snapshot_voters"
 	keepLaterVoters       = "keep_later_voters"
+	refuseLateTransfer    = "refuse_late_transfer"
 	preVoteWhenOutdated   = "pre_vote_when_outdated"
 	silenceHangingLeader  = "silence_hanging_leader"
 	// Users' lists may name this one. It bypasses VerifyLeader, and so hides every bug there.
@@ -46,7 +47,7 @@ var cures = []string{
 	queueHeartbeats, barrierReads, dropConflictingLog, trustSnapshot, skipOlderSnapshots, resignBeforeDemotion,
 	voteForNonvoters, clearOldCandidate, endOldTransfer, retryAfterReset, waitForSlowDisk, verifyWithVoters,
 	verifyWithNewRequests, dropUnansweredAppend, endFailedPipeline, keepSnapshotVoters, preVoteWhenOutdated,
-	silenceHangingLeader, keepLaterVoters,
+	silenceHangingLeader, keepLaterVoters, refuseLateTransfer,
 }
 
 // candidateOfHalfVote is the stored candidate between the two writes of a vote. The library leaves the old one there.
@@ -88,6 +89,11 @@ func (s *server) intercepts(rpc raft.RPC) bool {
 		s.passAsVoter(&request.RPCHeader)
 	case *raft.RequestPreVoteRequest:
 		s.passAsVoter(&request.RPCHeader)
+	case *raft.TimeoutNowRequest:
+		if s.node.IsOn(refuseLateTransfer) && !slices.Contains(s.voters(), s.node.ID) {
+			rpc.Respond(&raft.TimeoutNowResponse{}, raft.ErrNotVoter)
+			return true
+		}
 	case *raft.InstallSnapshotRequest:
 		if s.node.IsOn(skipOlderSnapshots) && request.LastLogIndex < s.shown.CommitIndex {
 			go func() {

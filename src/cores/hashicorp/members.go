@@ -15,6 +15,7 @@ import (
 func (s *server) Members() kit.Members { return membersOf(s.raft.GetConfiguration().Configuration()) }
 
 func (s *server) ChangeVoters(wanted []int) error {
+	index := s.configurationIndex() // Before Members, in which this goroutine can stall.
 	voters := s.Members().Voters
 	changed := slices.DeleteFunc(slices.Concat(voters, wanted), func(node int) bool {
 		return slices.Contains(voters, node) && slices.Contains(wanted, node)
@@ -27,7 +28,7 @@ func (s *server) ChangeVoters(wanted []int) error {
 	}
 	// The library takes the request only when the last change is committed, and the timeout turns that wait into
 	// a refusal. With the index of the configuration, it also refuses a request that another one has overtaken.
-	id, index, timeout := idOf(changed[0]), s.configurationIndex(), time.Millisecond
+	id, timeout := idOf(changed[0]), time.Millisecond
 	if slices.Contains(wanted, changed[0]) {
 		return await(s.raft.AddVoter(id, raft.ServerAddress(id), index, timeout))
 	}
