@@ -11,6 +11,8 @@ mod cures;
 mod defects;
 #[path = "cores/injected.rs"]
 mod injected;
+#[path = "cores/kit_updates.rs"]
+mod kit_updates;
 #[path = "cores/kits.rs"]
 mod kits;
 #[path = "cores/libraries.rs"]

@@ -11,8 +11,8 @@
 //! `shipped` is the table of the cores that come with kraftbed, and `name` reads their names. [`built_in`] builds them, and
 //! `cache` keeps them. `builds` remembers which build of each core has played. [`check`] tries an adapter, rule by rule.
 //!
-//! The adapters are in `src/cores`, and the kits with their examples in `src/kits`. The links from this folder to
-//! `src/cores` serve the commands on the pages of earlier releases.
+//! The adapters are in `src/cores`, and the kits with their examples in `src/kits`; `kit_copy` updates a user's copy.
+//! The links from this folder to `src/cores` serve the commands on the pages of earlier releases.
 
 pub(crate) mod builds;
 pub mod built_in;
@@ -22,6 +22,7 @@ pub(crate) mod debug;
 mod group;
 pub mod hub;
 pub(crate) mod kafka_build;
+pub(crate) mod kit_copy;
 mod library;
 pub(crate) mod limits;
 pub(crate) mod lists;

@@ -1,12 +1,13 @@
 //! `kraftbed core check COMMAND`: tries an adapter for another core.
 //! `kraftbed core new FOLDER`: copies an adapter to begin with.
+//! `kraftbed core update FOLDER`: brings its kit up to date.
 //! `kraftbed core source`: fetches a file of Kafka for a patch.
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;
 use std::error::Error;
 use std::os::unix::ffi::OsStrExt;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::campaign::Named;
 use crate::campaign::known::Cured;
@@ -14,7 +15,7 @@ use crate::check::{self, Evidence};
 use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::stdout::{complain, remark, say, say_folded, say_lines};
 use crate::cli::shared::{examples, long_help};
-use crate::cli::simulate::{core_limits, core_name, core_new, findings, known, show, ticket};
+use crate::cli::simulate::{core_limits, core_name, core_new, core_update, findings, known, show, ticket};
 use crate::foreign;
 use crate::foreign::builds;
 use crate::foreign::check::{Played, RuleResult, SEED, check, rule_of};
@@ -56,6 +57,14 @@ start, or does not answer `hello`; 3 it does not answer later.")]
     },
     /// Copies an adapter that comes with kraftbed into a folder, as a start for your own.
     New(core_new::Arguments),
+    /// Replaces the kit in a folder of `core new` by that of this kraftbed, and overwrites none of your work.
+    #[command(after_help = "\
+The kit is go-kit, tokio-kit or conversation.py. Files that you have added or changed there stay. If the new kit changes
+one of them too, nothing is updated, and the exit code is 2.")]
+    Update {
+        /// The folder that you gave to `core new`.
+        folder: PathBuf,
+    },
     /// Writes the source of one of Kafka's classes into a folder, so that you can change it and test it with --core-patch.
     Source {
         /// The version, such as kafka:4.3.1.
@@ -84,6 +93,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             run_check(&patch.on(core), known, detail.detail())
         }
         Action::New(arguments) => core_new::run(arguments),
+        Action::Update { folder } => core_update::run(folder),
         Action::Source { core, class, folder } => run_source(core, class, &name::folder(folder)),
         Action::Findings(arguments) => findings::run(arguments),
         Action::Ticket(arguments) => ticket::run(arguments),

@@ -11,6 +11,7 @@ use crate::campaign::store::files;
 use crate::cli::shared::stdout::say;
 use crate::cli::simulate::show;
 use crate::foreign::built_in;
+use crate::foreign::kit_copy::KitCopy;
 use crate::foreign::shipped::Adapter;
 use crate::outcome::Exit;
 use crate::plain;
@@ -57,12 +58,15 @@ struct Template {
 
 /// Runs it.
 pub(super) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
-    let (folder, Template { sources, replace, build, command }) = (&arguments.folder, template(arguments));
+    let (folder, Template { mut sources, replace, build, command }) = (&arguments.folder, template(arguments));
     if folder.exists() && !folder.is_dir() {
         return Err(format!("{} is a file; expected a folder, or a name that is free", folder.display()).into());
     }
     if let Some(taken) = sources.iter().map(|(path, _)| folder.join(path)).find(|file| file.exists()) {
         return Err(format!("{} exists already; expected a folder without the adapter's files", taken.display()).into());
+    }
+    if arguments.kit.is_some() && !folder.join("raft/.gitignore").exists() {
+        sources.push(("raft/.gitignore".to_owned(), "/core\n/sim-results/\n/target/\n".to_owned()));
     }
     for (path, text) in &sources {
         let file = folder.join(path);
@@ -82,31 +86,31 @@ fn template(Arguments { folder, language, kit }: &Arguments) -> Template {
     let word = |below: &str| plain::word(Path::new(".").join(folder).join(below).as_os_str().as_bytes());
     match (kit, language) {
         (Some(Kit::Go), _) => Template {
-            sources: built_in::files("go-example", Adapter::GoKit),
+            sources: sources("go-example", Adapter::GoKit),
             replace: "raft/raft.go, and adapt raft/adapter.go",
             build: Some(format!("go run -C {} kraftbed/kit/build -o core .", word("raft"))),
             command: word("raft/core"),
         },
         (Some(Kit::Tokio), _) => Template {
-            sources: built_in::files("tokio-example", Adapter::TokioKit),
+            sources: sources("tokio-example", Adapter::TokioKit),
             replace: "raft/src/raft.rs, and adapt raft/src/main.rs",
             build: Some(format!("(cd {} && cargo build --release --target-dir target)", word("raft"))),
             command: word("raft/target/release/adapter"),
         },
         (None, Language::Python) => Template {
-            sources: built_in::files("toy", Adapter::Python),
+            sources: sources("toy", Adapter::Python),
             replace: "HELLO and the class Node in toy.py",
             build: None,
             command: format!("python3 {}", word("toy.py")),
         },
         (None, Language::Go) => Template {
-            sources: built_in::files("etcd", Adapter::Go),
+            sources: sources("etcd", Adapter::Go),
             replace: "hello in hello.go, and newNode and step in node.go",
             build: Some(format!("go build -C {} -o core .", word(""))),
             command: word("core"),
         },
         (None, Language::Rust) => Template {
-            sources: built_in::files("raft-rs", Adapter::Rust),
+            sources: sources("raft-rs", Adapter::Rust),
             replace: "hello, Node::start and Node::step in src/node.rs",
             build: Some(format!(
                 "cargo build --release --manifest-path {} --target-dir {}",
@@ -116,4 +120,8 @@ fn template(Arguments { folder, language, kit }: &Arguments) -> Template {
             command: word("target/release/adapter"),
         },
     }
+}
+
+fn sources(example: &str, adapter: Adapter) -> Vec<(String, String)> {
+    built_in::files(example, adapter).into_iter().chain(KitCopy::of(adapter).map(|kit| kit.list())).collect()
 }

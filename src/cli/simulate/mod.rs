@@ -6,6 +6,7 @@ pub mod core;
 mod core_limits;
 pub(crate) mod core_name;
 mod core_new;
+mod core_update;
 mod debug;
 pub mod environment;
 pub mod export;
