@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use crate::libraries::{call, copy_passes_the_check, folder, meets};
-use crate::{is_there, seeds};
+use crate::{ROOT, is_there, seeds};
 
 pub fn go(folder: &Path, arguments: &[&str]) -> (bool, String) {
     let Output { status, stdout, stderr } =
@@ -22,6 +22,27 @@ fn the_go_example_and_the_tests_of_its_kit_pass() {
     let copy = copy_passes_the_check("--kit", "go").join("my raft");
     let (has_passed, told) = go(&copy.join("go-kit"), &["test", "./..."]);
     assert!(has_passed, "{told}");
+    project_test_sweeps(&copy.join("raft"), &["go", "test", "-v", "."]);
+}
+
+/// The test of a new project passes, is never cached, and fails without kraftbed or for a file in `kept`.
+pub fn project_test_sweeps(example: &Path, command: &[&str]) {
+    let test = |kraftbed: &str| {
+        let variables = [("KRAFTBED", kraftbed), ("KRAFTBED_SEED", "1"), ("KRAFTBED_SEEDS", "1")];
+        let output = Command::new(command[0]).args(&command[1..]).envs(variables).current_dir(example).output();
+        let Output { status, stdout, stderr } = output.expect("the tool is installed");
+        (status.success(), String::from_utf8_lossy(&[stdout, stderr].concat()).into_owned())
+    };
+    for _ in 0..2 {
+        let (has_passed, told) = test(env!("CARGO_BIN_EXE_kraftbed"));
+        assert!(has_passed && told.contains("1 passed, 0 failed") && !told.contains("(cached)"), "{told}");
+    }
+    let (has_passed, told) = test("./missing");
+    assert!(!has_passed && told.contains("Install kraftbed"), "{told}");
+    fs::create_dir(example.join("kept")).expect("a folder");
+    fs::write(example.join("kept/torn.json"), "{").expect("a file");
+    let (has_passed, told) = test(env!("CARGO_BIN_EXE_kraftbed"));
+    assert!(!has_passed && told.contains("torn.json") && told.contains("KRAFTBED_SEED=1 "), "{told}");
 }
 
 #[test]
@@ -50,6 +71,38 @@ fn the_report_of_a_deadlock_has_the_blocked_stacks() {
     assert!(code != 0 && told.starts_with("FAILED leader_emerges"), "{told}");
     assert!(told.contains("has 1 goroutine blocked (sync.Mutex.Lock) in main.(*Raft).countVote (raft.go:"), "{told}");
     assert!(told.contains("holding the mutex from main.(*Raft).ticker"), "{told}");
+}
+
+#[test]
+fn nightly_the_tutorials_bisection_finds_a_kept_bug_and_skips_broken_commits() {
+    if !is_there("hashicorp", &["go"]) {
+        return;
+    }
+    let example = edited_go_example("bisection", &[(" && r.term == args.Term", "")]);
+    let (_, told) = call(&example, &["sweep", "dense_losses", "--max-fail", "1", "-j", "1", "--core", "./core"]);
+    let result = told.lines().find_map(|line| line.strip_prefix("files: ")).expect(&told);
+    assert_eq!(call(&example, &["keep", result, "--time-limit", "10m", "--run-commands", "yes"]).0, 0);
+    // Git tries the commits in the middle first.
+    let history = r#"
+        PATH="$(dirname "$1"):$PATH" good="$2/src/kits/go-example/raft.go" bad="$(cat raft/raft.go)"
+        git init --quiet; git config user.name test; git config user.email test@example.org
+        commit() { cat > raft/raft.go; git add raft/raft.go; git commit --quiet -m "$1"; git tag "$1"; }
+        commit GOOD < "$good"
+        echo "package main" | commit no_build
+        { cat "$good"; echo 'func init() { panic("no hello") }'; } | commit no_hello
+        sed 's/go r.ticker()/panic("no node")/' "$good" | commit no_node
+        commit repaired < "$good"
+        printf '%s' "$bad" | commit bug
+        printf '%s' "$bad // later" | commit BAD
+        export TMPDIR="$PWD/.."
+    "#;
+    let page = fs::read_to_string(format!("{ROOT}/src/foreign/README.md")).expect("the tutorial");
+    let mut blocks = page.split("```").filter_map(|block| block.strip_prefix("sh"));
+    let script = history.to_owned() + blocks.find(|block| block.contains("git bisect")).expect("the commands");
+    let arguments = ["-ec", &script, "sh", env!("CARGO_BIN_EXE_kraftbed"), ROOT];
+    let output = Command::new("sh").args(arguments).current_dir(example.join("..")).output().expect("a shell");
+    let told = String::from_utf8_lossy(&output.stdout);
+    assert!(told.contains("] no_node\n") && told.contains("\n    bug\n"), "{output:?}");
 }
 
 /// The folder of a built copy of the example, with these replacements in its Raft.

@@ -9,10 +9,11 @@ use std::{fs, str};
 
 use serde_json::{Value, json};
 
+use crate::kits::project_test_sweeps;
 use crate::libraries::copy_passes_the_check;
 
 #[test]
-fn the_tokio_example_passes_the_check() {
+fn the_tokio_example_passes_the_check_and_its_own_test() {
     LazyLock::force(&EXAMPLE);
 }
 
@@ -144,6 +145,7 @@ fn cargo(arguments: &[&str]) -> String {
 /// A built copy of the example, with the probe and its libraries added afterwards.
 static EXAMPLE: LazyLock<PathBuf> = LazyLock::new(|| {
     let example = copy_passes_the_check("--kit", "tokio").join("my raft/raft");
+    project_test_sweeps(&example, &["cargo", "test", "--release", "--test", "sweep", "--target-dir", "target"]);
     let manifest = fs::read_to_string(example.join("Cargo.toml")).expect("a manifest");
     fs::write(example.join("Cargo.toml"), manifest.replace("[dependencies]", DEPENDENCIES)).expect("a file");
     fs::create_dir_all(example.join("src/bin")).expect("a folder");
