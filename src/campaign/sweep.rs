@@ -75,9 +75,11 @@ impl SweepSettings {
     }
 
     /// How many runs take turns on a thread. A foreign core answers the questions of several runs at once. Where all
-    /// results are kept, each run is alone, because otherwise the core's standard error would mix the runs.
+    /// results are kept, each run is alone, because otherwise the core's standard error would mix the runs. So is each run of
+    /// kept failures, which end at the first that fails.
     fn worlds_each(&self) -> u64 {
-        let is_foreign = self.scenarios.iter().any(|named| named.scenario.cores().next().is_some());
+        let is_foreign =
+            self.scenarios.iter().any(|named| named.scenario.cores().next().is_some() && named.scenario.kept.is_none());
         if is_foreign && self.keep_all_below.is_none() { WORLDS_EACH } else { 1 }
     }
 

@@ -10,6 +10,8 @@ use crate::scenario::reader::{Node, Reader};
 pub(crate) struct Kept {
     /// The signature of the violation.
     pub failure: String,
+    /// The name of the core that had it, for messages alone; `None` for kraftbed's own.
+    pub found_in: Option<String>,
     /// So many of the `tried` runs had it.
     pub failed: u64,
     pub tried: u64,
@@ -28,6 +30,7 @@ impl Kept {
         let tried = reader.number(&reader.require(&object, "tried")?, 0, u64::MAX)?;
         Ok(Some(Kept {
             failure: reader.text(&reader.require(&object, "failure")?)?.to_owned(),
+            found_in: object.get("found_in").map(|node| reader.text(&node).map(str::to_owned)).transpose()?,
             failed: reader.number(&reader.require(&object, "failed")?, 0, tried)?,
             tried,
             runs: object.get("runs").map(|node| reader.number(&node, 1, u32::MAX.into())).transpose()?,
@@ -39,6 +42,7 @@ impl Kept {
         let counts =
             [("failed", self.failed), ("tried", self.tried)].into_iter().chain(self.runs.map(|it| ("runs", it)));
         Value::object([("failure", Value::text(&*self.failure))])
+            .with_members(self.found_in.iter().map(|name| ("found_in", Value::text(name))))
             .with_members(counts.map(|(key, it)| (key, Value::number(it))))
     }
 

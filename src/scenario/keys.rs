@@ -47,7 +47,7 @@ pub const SCENARIO: &[&str] = &[
     "$schema",
 ];
 
-pub(crate) const KEPT: &[&str] = &["failure", "failed", "tried", "runs"];
+pub(crate) const KEPT: &[&str] = &["failure", "found_in", "failed", "tried", "runs"];
 
 pub(crate) const UPGRADE: &[&str] = &["to", "after"];
 

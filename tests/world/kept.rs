@@ -14,7 +14,8 @@ fn desk(name: &str) -> Desk {
 
 fn kills(key: &str) -> String {
     format!(
-        r#"{{ "about": "A node restarts.", "version": 1, "voters": 3, "duration": "3s", {key}
+        r#"{{ "about": "A node restarts.", "version": 1, "voters": 3, "duration": "200ms", {key}
+              "settings": {{ "election_timeout": "100ms", "fetch_timeout": "200ms", "fetch_max_wait": "50ms", "request_timeout": "200ms" }},
               "steps": [{{ "when": {{ "leader": "agreed" }}, "do": {{ "kill": {{ "any": "voters" }}, "lasting": "10ms" }} }}] }}"#
     )
 }
@@ -72,9 +73,9 @@ fn the_failure_of_another_core_is_kept_after_its_code_has_changed() {
         !text.contains("./core") && !text.contains("answers_are_right"),
         "no command, and no waiver of this core: {text}"
     );
-    call(&desk, "sweep kept --core ./core", 1);
+    assert!(call(&desk, "sweep kept --core ./core --jobs 1", 1).stdout.contains(" 1 failed in one way"));
     call(&desk, "sweep kept --core toy", 0);
-    call(&desk, "sweep kept", 0);
+    assert!(call(&desk, "sweep kept", 0).stdout.contains("but with toy, and this sweep tests kraftbed's own node"));
 }
 
 #[test]

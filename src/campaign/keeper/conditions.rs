@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::campaign::shrinker::simplifications::targets_of;
+use crate::campaign::shrinker::simplifications::{ids, targets_of};
 use crate::raft::{Note, RoleKind};
 use crate::scenario::script::{Condition, LeaderIs, Step, Target, Trigger};
 use crate::trace::{Event, EventKind, Place};
@@ -25,6 +25,8 @@ pub(super) fn elections(trace: &[Event]) -> Vec<(Duration, u32)> {
 pub(super) fn by_roles(steps: &[Step], voters: u32, elections: &[(Duration, u32)]) -> Option<Vec<Step>> {
     let (mut relative, mut names) = (Vec::new(), BTreeMap::<u32, String>::new());
     let (mut before, mut leaders) = (Duration::ZERO, Vec::new());
+    let mut actions = Vec::from_iter(steps.iter().flat_map(|step| step.actions.clone()));
+    let used = Vec::from_iter(actions.iter_mut().flat_map(targets_of).flat_map(|target| ids(target)));
     for step in steps {
         let at = step.trigger.at?;
         if let Some(&(elected, leader)) = elections.iter().rfind(|(elected, _)| before < *elected && *elected <= at) {
@@ -32,7 +34,8 @@ pub(super) fn by_roles(steps: &[Step], voters: u32, elections: &[(Duration, u32)
             let leads = former.map_or(LeaderIs::One(Target::Leader), LeaderIs::Not);
             leaders.push(leader);
             let mut roles = vec![(leader, format!("leader_{}", leaders.len()), Target::Leader)];
-            let followers = (0..voters).filter(|id| *id != leader && !names.contains_key(id)).zip(1..);
+            let followers =
+                (0..voters).filter(|id| *id != leader && used.contains(id) && !names.contains_key(id)).zip(1..);
             roles.extend(
                 followers.map(|(id, nth)| (id, format!("follower_{nth}"), Target::Any(Box::new(Target::Followers)))),
             );

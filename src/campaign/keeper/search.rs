@@ -10,6 +10,7 @@ use crate::campaign::keeper::proposals::{PASSES, Pass, dense};
 use crate::campaign::keeper::rate::Rate;
 use crate::campaign::keeper::sampler::Sampler;
 use crate::campaign::keeper::{conditions, file};
+use crate::campaign::shrinker::simplifications::round;
 use crate::campaign::shrinker::trials::Failed;
 use crate::campaign::shrinker::{ShrinkOptions, shrink};
 use crate::campaign::sweep::plan_for;
@@ -113,7 +114,8 @@ impl Search<'_> {
         let is_enough = |rate: &Rate| rate.failed() >= FAILURES_MEASURED;
         let rate = self.sampler.extend(Rate::default(), &best.named, &self.shared.ends_all, &is_enough);
         let failure = self.failure.failed.signature.clone();
-        let kept = Kept { failure, failed: rate.failed(), tried: rate.runs, runs: rate.runs_needed() };
+        let found_in = builds::of(self.sampler.core.as_deref().into_iter()).pop().map(|build| build.name);
+        let kept = Kept { failure, found_in, failed: rate.failed(), tried: rate.runs, runs: rate.runs_needed() };
         Some(KeptFile {
             text: file::text(best.named.scenario.root, &self.failure.about, &kept),
             kept,
@@ -151,6 +153,7 @@ impl Search<'_> {
         };
         let mut fixed = self.for_all_seeds(&shrunk.plan);
         fixed.dense.ends_early |= !self.failure.failed.is_late;
+        fixed.steps.iter_mut().for_each(|step| round(step, Duration::from_millis(1)));
         let elections = conditions::elections(&shrunk.played.finished.outcome.trace);
         let relative =
             conditions::by_roles(&fixed.steps, fixed.voters, &elections).map(|steps| Plan { steps, ..fixed.clone() });

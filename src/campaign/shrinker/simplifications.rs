@@ -274,7 +274,7 @@ fn keep(target: &mut Target, is_kept: &dyn Fn(u32) -> bool) -> bool {
     }
 }
 
-fn ids(target: &Target) -> Vec<u32> {
+pub(crate) fn ids(target: &Target) -> Vec<u32> {
     match target {
         Target::Id(id) => vec![*id],
         Target::List(targets) => targets.iter().flat_map(ids).collect(),
@@ -443,7 +443,7 @@ fn wait_for_sync(action: &mut Action) {
 }
 
 /// Rounds the times of a step down, but leaves no duration at zero.
-fn round(step: &mut Step, unit: Duration) {
+pub(crate) fn round(step: &mut Step, unit: Duration) {
     let whole = |time: Duration| Duration::from_nanos((time.as_nanos() / unit.as_nanos() * unit.as_nanos()) as u64);
     let some = |time: Duration| whole(time).max(unit.min(time.max(LASTING_LEAST)));
     step.trigger.at = step.trigger.at.map(whole);

@@ -58,9 +58,12 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         (ProgressLine::new("{bar:32} {pos}/{len} s  {msg}", Detail::Verbose), arguments.time_limit);
     let report = |runs, cost: Option<u64>| {
         let (done, all) = (line.seconds() as u64, time_limit.as_secs());
-        let best =
-            cost.map_or("looking for a first scenario".to_owned(), |cost| format!("{cost} events for a failure"));
-        line.show((done, all), &format!("{done} of at most {all} s"), format!("{}, {best}", counted(runs, "run")));
+        let state = match cost {
+            None if runs == 0 => "shrinking the failure".to_owned(),
+            None => format!("{}, comparing the first scenarios", counted(runs, "run")),
+            Some(cost) => format!("{runs} runs, a failure now takes {cost} events"),
+        };
+        line.show((done, all), &format!("{done} of at most {all} s"), state);
     };
     let list = known.asked.clone();
     let options = KeepOptions {

@@ -97,7 +97,7 @@ fn print(
     warnings::say_all(&additions.warnings)?;
     say_undecided(joined)?;
     say_gaps(joined)?;
-    additions.kept.lines(joined).try_for_each(say_folded)?;
+    additions.kept.lines(joined, &additions.builds).try_for_each(say_folded)?;
     let failed = joined.failed();
     let (runs, passed, undecided) = (counted(joined.runs.len(), "run"), joined.count(Exit::Passed), joined.undecided());
     let caught = show::caught(joined.caught());

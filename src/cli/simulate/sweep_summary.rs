@@ -1,5 +1,6 @@
 //! The output of `sweep` after its last run: lines for people, or one JSON object.
 
+use std::os::unix::ffi::OsStrExt;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -68,7 +69,7 @@ impl Summary<'_> {
         for what in coverage::missing_marks(self.result, self.options) {
             say(format_args!("never exercised: {what}"))?;
         }
-        self.additions.kept.lines(self.index).try_for_each(say_folded)?;
+        self.additions.kept.lines(self.index, &self.additions.builds).try_for_each(say_folded)?;
         say_totals(self.result, self.cpu)?;
         if self.detail == Detail::Verbose {
             say_details(self.result, self.options, self.cpu)?;
@@ -205,7 +206,11 @@ fn failure_text(kept: &KeptFailure<'_>, index: &Index, options: &SweepSettings) 
     let smaller = smaller.map_or(String::new(), |file| format!("smaller: {}{cores}\n", shrink::replay_of(&file)));
     let (runs, verb) = (counted(index.runs.len(), "run"), if count == 1 { "fails" } else { "fail" });
     let kind = failure.details.as_ref().map_or(String::new(), |details| format!("kind: {}\n", details.kind));
-    format!("{told}{smaller}{kind}{count} of {runs} {verb} this way, {scenarios}; seed {seed} is the smallest\n")
+    let keep = folder.filter(|_| failure.named.scenario.kept.is_none()).map_or(String::new(), |folder| {
+        let core = builds::core_options(failure.named.scenario.core(), failure.named.scenario.cores());
+        format!("keep it: {} keep {}{core}\n", show::program(), plain::path_word(folder.as_os_str().as_bytes()))
+    });
+    format!("{told}{smaller}{keep}{kind}{count} of {runs} {verb} this way, {scenarios}; seed {seed} is the smallest\n")
 }
 
 /// The command that shows the failure with its smallest seed.

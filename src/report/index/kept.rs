@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::outcome::Exit;
+use crate::outcome::core_build::CoreBuild;
 use crate::plain::{self, counted};
 use crate::report::index::Index;
 use crate::scenario::kept::Kept;
@@ -22,25 +23,26 @@ pub(crate) struct KeptKey {
 pub(crate) struct Measurement {
     failed: u64,
     failure: String,
+    found_in: Option<String>,
     runs: Option<u64>,
     tried: u64,
 }
 
 impl From<Kept> for Measurement {
-    fn from(Kept { failure, failed, tried, runs }: Kept) -> Measurement {
-        Measurement { failed, failure, runs, tried }
+    fn from(Kept { failure, found_in, failed, tried, runs }: Kept) -> Measurement {
+        Measurement { failed, failure, found_in, runs, tried }
     }
 }
 
 impl KeptKey {
     /// A line for each file.
-    pub fn lines(&self, index: &Index) -> impl Iterator<Item = String> {
-        self.kept.iter().map(|(path, then)| plain::line(format_args!("{path}: {}", then.worth(path, index))))
+    pub fn lines(&self, index: &Index, builds: &[CoreBuild]) -> impl Iterator<Item = String> {
+        self.kept.iter().map(|(path, then)| plain::line(format_args!("{path}: {}", then.worth(path, index, builds))))
     }
 }
 
 impl Measurement {
-    fn worth(&self, path: &str, index: &Index) -> String {
+    fn worth(&self, path: &str, index: &Index, builds: &[CoreBuild]) -> String {
         let Some(scenario) = index.scenarios.iter().position(|swept| swept.path == path) else {
             return "not tested, because this core cannot run it".to_owned();
         };
@@ -48,9 +50,12 @@ impl Measurement {
         let signatures = Vec::from_iter(runs.clone().filter_map(|run| run.trouble.as_ref()?.signature.as_ref()));
         let decided = (runs.filter(|run| run.exit == Exit::Passed).count() + signatures.len()) as u64;
         let is_unjudged = |name: &String| self.failure.split(": ").any(|part| part == name);
+        let [then, now] = [self.found_in.as_deref(), builds.first().map(|build| &*build.name)]
+            .map(|name| name.unwrap_or("kraftbed's own node"));
         let doubt = match self.runs {
             _ if signatures.contains(&&self.failure) => String::new(),
             _ if !signatures.is_empty() => ", in another way".to_owned(),
+            _ if then != now => format!(", but with {then}, and this sweep tests {now}; see --core"),
             _ if index.maker.unjudged.iter().any(is_unjudged) => {
                 ", but this sweep does not check for that failure".to_owned()
             }
