@@ -56,6 +56,8 @@ table! {
     FallingHighWatermark => Warned,
     /// A follower takes a leader's high watermark that is beyond its own log. Each entry that it has below it must be the committed one.
     HighWatermarkBeforeEntries => Warned,
+    /// A node restores a snapshot, and only then drops its shorter log. Its next entry must still follow the snapshot.
+    RestoreBeforeCut => Warned,
     /// A leader commits an entry of an earlier epoch that is committed already, or durable on all voters (Raft 5.4.2).
     SafeOlderCommit => Warned,
 

@@ -5,7 +5,7 @@
 
 use std::ops::{BitAnd, BitOr};
 
-use crate::raft::view::{RoleKind, View};
+use crate::raft::view::View;
 
 /// A set of things that a judge can be shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,13 +78,10 @@ impl Evidence {
         self.has(Evidence::LOG) && !self.has(Evidence::FILES)
     }
 
-    /// Whether a node accepts this leader. Without the fact `leader`, it does if it is in that epoch and does not campaign.
+    /// Whether a node accepts this leader. Without the fact `leader`, it does if it stays in that epoch.
     pub(crate) fn is_led_by(self, node: &View<'_>, leader: &View<'_>) -> bool {
-        let accepts = match self.has(Evidence::LEADER) {
-            true => node.leader == Some(leader.key.id) || node.key == leader.key,
-            false => !matches!(node.role, RoleKind::Prospective | RoleKind::Candidate),
-        };
-        accepts && node.epoch == leader.epoch
+        let names_it = node.leader == Some(leader.key.id) || node.key == leader.key;
+        node.epoch == leader.epoch && (names_it || !self.has(Evidence::LEADER))
     }
 
     /// Whether all of these are in the set.

@@ -95,6 +95,8 @@ pub struct Mirror {
     /// If another core than kraftbed's plays it, the allowances which that core declares. Only [`Ledger::allows`] reads it.
     pub(super) other_core: Option<Allowances>,
     pub(super) promises: Promises,
+    /// The last epoch in which it has asked for votes, or was seen as a candidate.
+    pub(super) campaigned_in: Epoch,
     pub(super) heard: Vec<Heard>,
     /// Whether it is between steps 2 and 6 of an install (R16).
     is_installing: bool,
@@ -159,6 +161,10 @@ impl Ledger {
                     let grants = self.granted.entry((asked.epoch, node)).or_default();
                     grants.extend((!grants.contains(&grant)).then_some(grant));
                 }
+            }
+            ObservedEvent::Asked { request: Request::Vote(asked) } if !asked.pre_vote => {
+                let mirror = self.mirror(node);
+                mirror.campaigned_in = mirror.campaigned_in.max(asked.epoch);
             }
             ObservedEvent::Noted(&Note::HighWatermark { to }) => {
                 let mirror = self.mirror(node);
@@ -303,6 +309,9 @@ impl Ledger {
             kinds = kinds | Interests::VOTERS;
         }
         mirror.key = Some(state.key);
+        if state.role == RoleKind::Candidate {
+            mirror.campaigned_in = mirror.campaigned_in.max(state.epoch);
+        }
         mirror.known_committed = mirror.known_committed.max(state.high_watermark.unwrap_or_default());
         if counts_win && mirror.won.iter().all(|&(won, _)| won < state.epoch) {
             let last = mirror.log.last().copied();

@@ -44,11 +44,12 @@ impl Seen<'_> {
         if self.is_void_vote(epoch, from) {
             return Some(Allowance::VoidVote);
         }
-        let own = self.own_id();
+        let (own, mirror) = (self.own_id(), self.ledger.node(self.observation.node)?);
         let is_unsent = match self.ledger.is_shown(Evidence::MESSAGES) {
-            true => from != own && !self.ledger.has_granted(epoch, ReplicaKey::of(own), from),
-            // Without labels, only the second write of a candidate is known to replace such a vote.
-            false => to == Some(own) && self.allows(Allowance::SeparateVoteWrites),
+            _ if from == own => mirror.campaigned_in < epoch && self.ledger.winner(epoch) != Some(own),
+            true => !self.ledger.has_granted(epoch, ReplicaKey::of(own), from),
+            // Without labels, only the second write with which a node enters an epoch is known to replace such a vote.
+            false => self.allows(Allowance::SeparateVoteWrites) && (to == Some(own) || mirror.before?.epoch < epoch),
         };
         is_unsent.then_some(Allowance::UnsentVote)
     }

@@ -55,3 +55,12 @@ fn progress_with_a_hanging_disk_is_demanded_only_with_its_promise() {
     desk.write("busy.json", desk.read("busy.json").replace(r#""slow_sync": "all", "by": "1m""#, r#""kill": "all""#));
     violates("until", run(&desk, ""));
 }
+
+#[test]
+fn a_beaten_candidate_may_keep_its_role_while_it_follows() {
+    let methods = "
+    HELLO['view'] = ['role', 'epoch', 'high_watermark', 'log_end']
+    def view(self):
+        return dict(super().view(), role=self.role.replace('follower', 'candidate'))";
+    passes(run(&variant("beaten", methods, ""), ""));
+}

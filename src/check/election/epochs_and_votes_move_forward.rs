@@ -250,4 +250,16 @@ mod tests {
             [1, 2, variant.pick(2, 1)].into_iter().try_for_each(|epoch| stage.is(0, RoleKind::Unattached, epoch))
         });
     }
+
+    #[test]
+    fn an_own_vote_of_the_epoch_before_may_be_cleared_unless_the_node_has_asked_again() {
+        Allowance::UnsentVote.still_reports("durable_vote_changed", stage, |stage, variant| {
+            stage.is(0, RoleKind::Candidate, 2)?;
+            stage.node(0).persist(3, None, Some(0));
+            stage.step(0)?;
+            stage.ask(0, &vote(0, variant.pick(2, 3), (0, 0)))?;
+            stage.node(0).persist(3, None, None);
+            stage.step(0)
+        });
+    }
 }

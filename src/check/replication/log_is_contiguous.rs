@@ -6,6 +6,7 @@
 //!
 //! Source: Kafka's `MockLog` refuses gaps.
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::replication::Kind;
 use crate::check::{BatchMark, BuiltIn, Description, Detailed, Evidence, Interests, Mirror};
@@ -68,7 +69,9 @@ impl BuiltIn for LogIsContiguous {
         let node = seen.observation.node;
         let Some(mirror) = seen.ledger.node(node) else { return Ok(()) };
         self.looked += 1;
-        let mut judged = cursors_are_ordered(mirror);
+        let is_covered = || mirror.state.is_some_and(|it| it.log_start <= seen.ledger.committed_end());
+        let warn = |kind| Self::warn(seen, is_covered().then_some(Allowance::RestoreBeforeCut), kind);
+        let mut judged = cursors_are_ordered(mirror).or_else(warn);
         if seen.kinds.overlap(Interests::LOG) {
             judged = judged.and_then(|()| batches_are_contiguous(mirror));
         }
@@ -112,5 +115,14 @@ mod tests {
         stage.step(0).unwrap();
         stage.node(0).write(&[mark(1, 2, 1)]);
         assert!(stage.step(0).unwrap_err().message.contains("epoch 2 at offset 0 is followed by epoch 1"));
+    }
+
+    #[test]
+    fn only_a_snapshot_of_committed_entries_may_end_behind_the_log() {
+        let stage = || Stage::led(LogIsContiguous::default());
+        Allowance::RestoreBeforeCut.still_reports("cursors_disagree", stage, |stage, variant| {
+            stage.node(1).truncate(0).log_start = crate::ids::Offset(variant.pick(3, 4));
+            stage.step(1)
+        });
     }
 }

@@ -57,14 +57,17 @@ impl Arguments {
     pub(super) fn doubt_of_pass(&self, named: &Named, plan: &Plan) -> Option<String> {
         let stored = results::verdict_beside(Path::new(&named.path));
         let is_replay = stored.is_none() && (named.scenario.seed().is_some() || self.scenario_hash.is_some());
-        let begin =
-            match stored.or_else(|| results::earlier_verdict(&show::results_root(), plan)).and_then(|it| it.property) {
-                Some(property) => {
-                    format!("this run failed {} before, and now takes another course, so", plain::line(property))
-                }
-                None if is_replay => "if this run failed before, it now takes another course, so".to_owned(),
-                None => return None,
-            };
+        let earlier = stored.or_else(|| results::earlier_verdict(&show::results_root(), plan));
+        let is_waived =
+            earlier.iter().flat_map(|it| it.property.iter().chain(&it.kind)).any(|it| plan.waive.contains(it));
+        let begin = match earlier.and_then(|it| it.property) {
+            _ if is_waived => return None,
+            Some(property) => {
+                format!("this run failed {} before, and now takes another course, so", plain::line(property))
+            }
+            None if is_replay => "if this run failed before, it now takes another course, so".to_owned(),
+            None => return None,
+        };
         Some(format!(
             "{begin} its passing proves no fix. With the code that failed, put `keep` in place of `run`: that makes a test for many seeds"
         ))

@@ -24,5 +24,9 @@ pub(super) fn say_all(all: &WarningsKey) -> Result<(), Unwritten> {
     all.warnings.iter().try_for_each(|(kind, Warning { message, replay, runs, .. })| {
         say_folded(plain::line(format_args!("WARNING {kind}, in {}: {message}", counted(*runs, "run"))))?;
         say(format_args!("replay: {replay}"))
-    })
+    })?;
+    match all.warnings.is_empty() {
+        true => Ok(()),
+        false => say("these warnings did no harm here; each replay line makes one of them fail, to show its story"),
+    }
 }

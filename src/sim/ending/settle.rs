@@ -329,7 +329,9 @@ impl World<'_> {
             Some(view) => {
                 let follows = evidence.is_led_by(&view, &leader);
                 let is_at_peace =
-                    matches!(view.role, RoleKind::Leader | RoleKind::Follower) || !evidence.has(Evidence::LEADER);
+                    matches!(view.role, RoleKind::Leader | RoleKind::Follower) || !evidence.has(Evidence::LEADER)
+// A beaten candidate may keep its role while it follows.
+ || self.foreign_nodes.are_plain_raft();
                 let has_log = view.log_end == leader.log_end
                     && view.high_watermark == Some(leader.log_end)
                     && view.flushed == leader.log_end;
