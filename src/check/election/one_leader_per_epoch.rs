@@ -104,7 +104,7 @@ impl BuiltIn for OneLeaderPerEpoch {
         self.claim(seen, mirror.election.epoch, mirror.election.leader)?;
         let Some(state) = mirror.state else { return Ok(()) };
         let leads = state.role == RoleKind::Leader;
-        if leads
+        if (leads || state.role == RoleKind::Resigned)
             && seen.allows(Allowance::LoneLeadBeforeSync)
             && mirror.voters().len() == 1
             && mirror.election.epoch < state.epoch
@@ -189,6 +189,8 @@ mod tests {
         Allowance::LoneLeadBeforeSync.still_reports("two_leaders", stage, |stage, variant| {
             stage.node(0).persist(variant.pick(1, 2), None, None);
             stage.leads(0, 2)?;
+            stage.node(0).role = RoleKind::Resigned;
+            stage.step(0)?;
             stage.down(0)?;
             let added = stage.observer();
             stage.node(added).persist(2, None, None);
