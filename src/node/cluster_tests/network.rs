@@ -38,6 +38,8 @@ pub(super) struct Network {
     accepted: u64,
     /// One bit for each node that gets no responses.
     stalled: u32,
+    /// The node whose disk reports no completions.
+    pub hanging: Option<u32>,
     pub inputs: VecDeque<(u32, Input)>,
 }
 
@@ -165,7 +167,12 @@ impl Stage {
                 Output::Close { connection } => network.close((id, connection)),
                 Output::File(queued) => {
                     lines.extend(host.directory.carry_out(queued.op));
-                    network.inputs.extend(queued.completes.map(|seq| (id, Input::DiskDone { seq })));
+                    network.inputs.extend(
+                        queued
+                            .completes
+                            .filter(|_| network.hanging != Some(id))
+                            .map(|seq| (id, Input::DiskDone { seq })),
+                    );
                 }
                 Output::Load { load, range } => {
                     network.inputs.push_back((id, Input::Loaded { load, bytes: host.directory.disk.load(range) }));
