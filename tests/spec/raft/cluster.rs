@@ -3,7 +3,7 @@
 //! | command | what it does |
 //! |---|---|
 //! | `cluster voters=3 observers=0 disks=auto\|held loads=auto\|held quirk=… …` | describes the replicas; nothing starts; with `load=gone` the first load finds nothing |
-//! | `cluster voters=1 observers=1 bootstrap=1` | the observers know no voters, only the address of this replica |
+//! | `cluster voters=1 observers=1 bootstrap=1` | the observers know no voters, only the addresses of so many replicas |
 //! | `image 3 0..3@1 3..5@3 epoch=3 leader=1 vote=2 recovering=3 point=3` | what lies on a disk before the start |
 //! | `start [3]` | starts all, or one; again after `crash` (what was not synced is gone) or `kill` (the page cache stays) |
 //! | `wipe 3`, `forget 3` | the process is gone, and with it the disk; or the quorum-state alone |
@@ -187,9 +187,9 @@ impl Cluster {
         }
         for id in 1..=voters + observers {
             let mut config = Config { id: ReplicaId(id), listeners: vec![listener(id)], ..config.clone() };
-            if let Some(server) = bootstrap.filter(|_| id > voters) {
+            if let Some(servers) = bootstrap.filter(|_| id > voters) {
                 config.voters = VoterSet::default();
-                config.bootstrap = vec![listener(server).endpoint];
+                config.bootstrap = (1..=servers).map(|server| listener(server).endpoint).collect();
             }
             let node = Node {
                 config,
