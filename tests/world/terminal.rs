@@ -45,7 +45,8 @@ fn keep_former_leader(desk: &Desk) {
 }
 
 fn sweep_changed_toy(desk: &Desk, flags: &[&str]) -> Answer {
-    let sweep = ["sweep", "check_faults", "--core", "python3 core.py", "--seeds", "2", "--check-determinism", "0"];
+    let sweep =
+        ["sweep", "check_faults", "--core", "python3 core.py", "--strict", "--seeds", "2", "--check-determinism", "0"];
     desk.call(&[&sweep, flags].concat())
 }
 

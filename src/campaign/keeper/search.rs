@@ -114,7 +114,7 @@ impl Search<'_> {
         let is_enough = |rate: &Rate| rate.failed() >= FAILURES_MEASURED;
         let rate = self.sampler.extend(Rate::default(), &best.named, &self.shared.ends_all, &is_enough);
         let failure = self.failure.failed.signature.clone();
-        let found_in = builds::of(self.sampler.core.as_deref().into_iter()).pop().map(|build| build.name);
+        let found_in = builds::of(self.sampler.core.as_deref()).pop().map(|build| build.name);
         let kept = Kept { failure, found_in, failed: rate.failed(), tried: rate.runs, runs: rate.runs_needed() };
         Some(KeptFile {
             text: file::text(best.named.scenario.root, &self.failure.about, &kept),
