@@ -14,6 +14,10 @@ use super::{Bug, Edit, List, ROOT, Source};
 pub struct Injector<'a> {
     list: &'a List,
     pub folder: PathBuf,
+    /// Every build has these edits, with or without a bug.
+    pub harmless: &'a [Edit],
+    /// The profile in which cargo builds our node.
+    pub profile: &'a str,
     /// Has all bugs that are behind `$ON`.
     shared: OnceCell<Build>,
 }
@@ -30,7 +34,7 @@ impl Injector<'_> {
     pub fn new(list: &List) -> Injector<'_> {
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(env!("CARGO_CRATE_NAME")).join(&list.name);
         fs::create_dir_all(&folder).expect("target/tmp can be written");
-        Injector { list, folder, shared: OnceCell::new() }
+        Injector { list, folder, harmless: &[], profile: "dev", shared: OnceCell::new() }
     }
 
     pub fn with_bug(&self, name: &str) -> Build {
@@ -43,7 +47,7 @@ impl Injector<'_> {
     }
 
     pub fn without_bug(&self) -> Build {
-        let shipped = self.list.core.clone().filter(|_| self.shared.get().is_none());
+        let shipped = self.list.core.clone().filter(|_| self.shared.get().is_none() && self.harmless.is_empty());
         shipped.map_or_else(|| self.switch_to(""), Build::Core)
     }
 
@@ -59,7 +63,8 @@ impl Injector<'_> {
         let _ = fs::remove_dir_all(&copy);
         fs::create_dir_all(&copy).expect("target/tmp can be written");
         let root = self.fetch(&copy);
-        for (name, edit) in names.iter().flat_map(|&name| self.list.bugs[name].edits.iter().map(move |it| (name, it))) {
+        let bugs = names.iter().flat_map(|&name| self.list.bugs[name].edits.iter().map(move |it| (name, it)));
+        for (name, edit) in bugs.chain(self.harmless.iter().map(|it| ("harmless.toml", it))) {
             let (file, is_kafka) = (root.join(&edit.file), *self.source() == Source::Kafka);
             if is_kafka && !file.exists() {
                 let class = edit.file.trim_end_matches(".java");
@@ -108,8 +113,9 @@ impl Injector<'_> {
         let target_flag = format!("--target-dir={}", target.display());
         let adapter = match self.source() {
             Source::Node => {
-                call(copy, &["cargo", "build", &target_flag]);
-                fs::copy(target.join("debug/kraftbed"), copy.join("kraftbed")).expect("the program");
+                call(copy, &["cargo", "build", "--profile", self.profile, &target_flag]);
+                let built = target.join(if self.profile == "dev" { "debug" } else { self.profile });
+                fs::copy(built.join("kraftbed"), copy.join("kraftbed")).expect("the program");
                 return Build::Node(copy.join("kraftbed"));
             }
             Source::Kafka => return Build::Core(format!("{} patch:{}", self.core(), copy.display())),
