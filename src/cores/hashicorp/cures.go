@@ -25,6 +25,7 @@ const (
 	waitForSlowDisk       = "wait_for_slow_disk"
 	clearOldCandidate     = "clear_old_candidate"
 	queueHeartbeats       = "queue_heartbeats"
+	dropLateVote          = "drop_late_vote"
 	dropConflictingLog    = "drop_conflicting_log"
 	trustSnapshot         = "trust_snapshot"
 	skipOlderSnapshots    = "skip_older_snapshots"
@@ -47,7 +48,7 @@ var cures = []string{
 	queueHeartbeats, barrierReads, dropConflictingLog, trustSnapshot, skipOlderSnapshots, resignBeforeDemotion,
 	voteForNonvoters, clearOldCandidate, endOldTransfer, retryAfterReset, waitForSlowDisk, verifyWithVoters,
 	verifyWithNewRequests, dropUnansweredAppend, endFailedPipeline, keepSnapshotVoters, preVoteWhenOutdated,
-	silenceHangingLeader, keepLaterVoters, refuseLateTransfer,
+	silenceHangingLeader, keepLaterVoters, refuseLateTransfer, dropLateVote,
 }
 
 // candidateOfHalfVote is the stored candidate between the two writes of a vote. The library leaves the old one there.
@@ -77,6 +78,18 @@ func (s *server) queuesHeartbeat(request *raft.AppendEntriesRequest) bool {
 	default:
 		return s.store.values.Term != term || state != raft.Follower
 	}
+}
+
+// noteFastHeartbeat records a candidacy that ends without waking the main goroutine.
+func (s *server) noteFastHeartbeat(request *raft.AppendEntriesRequest) {
+	if s.shown.Role == kit.Candidate && request.Term > s.shown.Term {
+		s.overtakenTerm = s.shown.Term
+	}
+}
+
+// dropsVote withholds a vote for such a candidacy, until the node campaigns again.
+func (s *server) dropsVote(request *raft.RequestVoteRequest) bool {
+	return s.node.IsOn(dropLateVote) && request.Term == s.overtakenTerm && s.shown.Role == kit.Follower
 }
 
 // intercepts may change a request. It returns true if it has answered in the library's place.

@@ -21,6 +21,7 @@ type server struct {
 	barrierTerm uint64 // The last term in which this node has committed a barrier.
 
 	unfinishedTransfers int    // They have failed, or not returned.
+	overtakenTerm       uint64 // Of the last candidacy that a heartbeat of a later term has ended.
 	calls               []call // Only with a cure of VerifyLeader.
 }
 

@@ -45,9 +45,10 @@ func (t *transport) Consumer() <-chan raft.RPC { return t.requests }
 
 func (t *transport) SetHeartbeatHandler(fastPath func(raft.RPC)) {
 	t.NetworkTransport.SetHeartbeatHandler(func(rpc raft.RPC) {
-		if t.server.queuesHeartbeat(rpc.Command.(*raft.AppendEntriesRequest)) {
+		if request := rpc.Command.(*raft.AppendEntriesRequest); t.server.queuesHeartbeat(request) {
 			t.requests <- rpc
 		} else {
+			t.server.noteFastHeartbeat(request)
 			fastPath(rpc)
 		}
 	})
@@ -57,7 +58,9 @@ func (t *transport) RequestVote(
 	id raft.ServerID, to raft.ServerAddress, request *raft.RequestVoteRequest, response *raft.RequestVoteResponse,
 ) error {
 	t.server.fitTimeoutToDisk()
-	return t.server.retried(func() error { return t.NetworkTransport.RequestVote(id, to, request, response) })
+	err := t.server.retried(func() error { return t.NetworkTransport.RequestVote(id, to, request, response) })
+	response.Granted = response.Granted && !t.server.dropsVote(request)
+	return err
 }
 
 func (t *transport) AppendEntries(

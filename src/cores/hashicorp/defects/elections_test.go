@@ -61,6 +61,31 @@ func TestHeartbeatRacesMainLoop_LogsDiverge(t *testing.T) {
 	})
 }
 
+// A heartbeat makes a candidate a follower of a later term, while runCandidate waits in its select. That function
+// then counts a vote of the old term.
+func TestHeartbeatRacesMainLoop_TwoLeaders(t *testing.T) {
+	run(t, options{voters: 3}, func(cl *cluster, a, b, c *node) {
+		cl.elect(c)
+		lateTransfer := cl.holdPastTimeout(event{timeoutNow, c, b})
+		c.LeadershipTransferToServer(b.id, b.address())
+		lateTransfer.await()
+
+		// a campaigns in term 3, and b wins term 4. Of b's requests, only heartbeats reach a.
+		cl.lose(event{vote.response(), b, a}, event{vote, b, a}, event{entries, b, a}, event{entries, a, b})
+		lateVote := cl.hold(event{vote.response(), c, a})
+		c.LeadershipTransferToServer(a.id, a.address())
+		lateVote.await()
+		lateTransfer.release()
+		cl.must(b.VerifyLeader().Error()) // Sends heartbeats at once.
+		synctest.Wait()
+		lateVote.release()
+
+		if a.leads() && b.leads() && a.CurrentTerm() == b.CurrentTerm() {
+			cl.Fatalf("a and b both lead term %d", a.CurrentTerm())
+		}
+	})
+}
+
 // A heartbeat is compared with the term in memory while the main goroutine stores a later term.
 func TestHeartbeatRacesMainLoop_TermFalls(t *testing.T) {
 	run(t, options{voters: 3}, func(cl *cluster, a, b, c *node) {
