@@ -55,7 +55,7 @@ fn role_is_kept(seen: &Seen<'_>, view: &View<'_>, mirror: &Mirror, recovered: &R
     let may_vote = voters.contains(view.key) || voters.is_empty() || mirror.kraft_version() > 0;
     if let Some(above) = recovered.recovering.filter(|above| epoch < above.next() && (may_vote || epoch < *above)) {
         let kind = Kind::RoleInRecovery { epoch: view.epoch, role, leader_node, vote_node, lost_epoch: above };
-        return if begins_anew_in(if may_vote { above.next() } else { above }) { Ok(()) } else { Err(kind) };
+        return if begins_anew_in(last.max(if may_vote { above.next() } else { above })) { Ok(()) } else { Err(kind) };
     }
     if epoch < last {
         return begins_anew_in(last).then_some(()).ok_or_else(differs);
