@@ -33,6 +33,8 @@ struct Told {
     directory: Option<DirectoryId>,
     /// The leader has answered a fetch from here.
     certain: Option<Offset>,
+    /// The last fetch that has arrived. It may still wait for its answer.
+    arrived: Option<Offset>,
     /// The furthest fetch that was sent.
     possible: Option<Offset>,
     /// An earlier fetch arrived or was answered after a later one was sent, and no other was sent since. The order in which the two arrived is
@@ -63,6 +65,7 @@ impl SuccessorsAreRanked {
             directory: key.directory,
             // A voter that has lost its disk begins again.
             certain: told.certain.map(|certain| certain.min(offset)),
+            arrived: told.arrived.min(Some(offset)),
             possible: told.possible.max(Some(offset)),
             had_late_fetch: false,
         };
@@ -72,9 +75,12 @@ impl SuccessorsAreRanked {
     /// The answer to a late fetch is never seen if its connection has closed meanwhile.
     fn on_arrival(&mut self, delivery: &Delivery) {
         let (Content::Match(offset) | Content::Position(offset)) = delivery.content else { return };
-        let is_late = |told: &&mut Told| Some(told.epoch) == delivery.epoch && told.certain > Some(offset);
-        if let Some(told) = self.voters.get_mut(&delivery.sender.id).filter(is_late) {
-            (told.certain, told.had_late_fetch) = (Some(offset), true);
+        let Some(told) = self.voters.get_mut(&delivery.sender.id).filter(|told| Some(told.epoch) == delivery.epoch)
+        else {
+            return;
+        };
+        if told.certain.max(told.arrived.replace(offset)) > Some(offset) {
+            (told.certain, told.had_late_fetch) = (told.certain.min(Some(offset)), true);
         }
     }
 
@@ -214,6 +220,20 @@ mod tests {
         names_node_2_after(1, 2).unwrap();
         names_node_2_after(2, 2).unwrap_err();
         names_node_2_after(1, 1).unwrap_err();
+    }
+
+    #[test]
+    fn a_fetch_is_late_if_it_follows_a_further_one_that_waits() {
+        let names_node_1_after = |arrivals: [u64; 2]| {
+            let mut stage = stage();
+            stage.ask(2, &fetch(2, 4))?;
+            arrivals.into_iter().try_for_each(|offset| stage.deliver(0, 2, 2, Content::Position(Offset(offset))))?;
+            let body = ResponseBody::Fetch(FetchResponse::without_result(Offset::ZERO));
+            stage.answer(0, &fetch(2, 4), &answer(2, Some(0), body))?;
+            stage.ask(0, &end(2, &[1, 2]))
+        };
+        names_node_1_after([4, 1]).unwrap();
+        names_node_1_after([1, 4]).unwrap_err();
     }
 
     #[test]

@@ -14,7 +14,7 @@ use crate::check::kinds::voters::Kind;
 use crate::check::{
     BuiltIn, Description, Detailed, Evidence, ExercisedBy, Interests, Mirror, Subject, WrittenVoters, of_node,
 };
-use crate::ids::ReplicaKey;
+use crate::ids::{Epoch, Offset, ReplicaKey};
 use crate::raft::message::VoterChange;
 
 #[derive(Debug, Default)]
@@ -31,6 +31,8 @@ struct Process {
     asked: Vec<(Change, u64)>,
     /// Whether it has known that it is a committed voter.
     has_joined: bool,
+    /// The epoch and the log end of its first view. An earlier process may have written a record, and died before its next view.
+    started_with: (Epoch, Offset),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,6 +64,7 @@ impl BuiltIn for VoterChangesHaveReasons {
         let is_voter = |end| mirror.voters.before(|it| it.offset < end).keys().any(|key| Some(key) == mirror.key);
         match seen.observation.what {
             ObservedEvent::Down { .. } => *process = Process::default(),
+            ObservedEvent::Started { view, .. } => process.started_with = (view.epoch, view.log_end),
             ObservedEvent::ChangeArrived { change } => process.on_request(change),
             ObservedEvent::AsksToJoin if process.has_joined && !is_voter(mirror.known_committed) => {
                 return self.violated(seen, Kind::RemovedNodeRejoins {});
@@ -74,7 +77,8 @@ impl BuiltIn for VoterChangesHaveReasons {
                         break;
                     }
                     self.records += 1;
-                    let is_own = mirror.voters.records().contains(record) && mirror.before.is_some();
+                    let is_new = record.epoch > process.started_with.0 || record.offset >= process.started_with.1;
+                    let is_own = mirror.voters.records().contains(record) && mirror.before.is_some() && is_new;
                     if is_own && let Some(kind) = process.judge(seen, mirror, record) {
                         return self.violated(seen, kind);
                     }
@@ -146,7 +150,6 @@ mod tests {
     use crate::check::deliveries::{Content, Delivery};
     use crate::check::fixture::{SETTINGS, Stage, keyed};
     use crate::check::step::StepInput;
-    use crate::ids::{Epoch, Offset};
 
     /// The leader has committed three records. It gets a request and a fetch, and adds node 3.
     fn adds_after(asked: ReplicaKey, (sender, offset): (ReplicaKey, u64)) -> Result<(), Violation> {
@@ -160,6 +163,19 @@ mod tests {
             ObservedEvent::Delivered(&Delivery { sender, epoch: Some(Epoch(2)), sent_at: stage.at, content }),
         )?;
         stage.writes_voters(0, 3, &[0, 1, 2, 3])
+    }
+
+    #[test]
+    fn only_a_record_that_the_process_found_at_its_start_needs_no_request() {
+        let removes_after_start_with = |log_end| {
+            let mut stage = Stage::dynamic(VoterChangesHaveReasons::default());
+            stage.node(0).log_end = Some(Offset(log_end));
+            stage.start(0)?;
+            stage.node(0).log_end = None;
+            stage.writes_voters(0, 3, &[0, 1])
+        };
+        removes_after_start_with(4).unwrap();
+        assert!(removes_after_start_with(3).unwrap_err().message.ends_with("no request for that has reached it"));
     }
 
     #[test]

@@ -305,6 +305,16 @@ impl World<'_> {
         }
     }
 
+    /// Whether a voter of another core shows entries that are not durable. A slow sync in the background may outlast the faults.
+    pub(crate) fn has_unsynced_voter(&self) -> bool {
+        let is_unsynced = |host: &Host| {
+            host.view().is_some_and(|view| {
+                view.voters.find(view.key.id).is_some() && host.marks.view().durable_end() < view.log_end
+            })
+        };
+        self.foreign_nodes.evidence.has_entries() && self.hosts.iter().any(is_unsynced)
+    }
+
     /// Shows the judge the files for the last time, and ends the run.
     pub(crate) fn end_run(&mut self) {
         self.show_files();

@@ -53,6 +53,7 @@ impl World<'_> {
                         // End: `World::finish` judges the final state.
                         None => self.end_run(),
                     },
+                    Calm::Skipped if self.has_unsynced_voter() => {}
                     Calm::Skipped => self.end_run(),
                 }
             }
