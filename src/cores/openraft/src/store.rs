@@ -33,6 +33,8 @@ pub struct Store {
     pub log_file: Journal<Change>,
     pub snapshot_file: Journal<SavedSnapshot>,
     node: NodeId,
+    /// Counts while the log is empty: openraft cuts a conflicting log before it installs a snapshot.
+    first_membership: Membership,
     role: Role,
     high_watermark: u64,
 }
@@ -56,9 +58,12 @@ impl Store {
         };
         let (log_file, snapshot_file) = (Journal::open(start, LOG_FILE), Journal::open(start, SNAPSHOT_FILE));
         let high_watermark = log.committed.next_index();
-        let mut store = Self { log, snapshot, log_file, snapshot_file, node: start.node, role, high_watermark };
+        let first_membership =
+            Membership::new_with_defaults(vec![start.voters.clone()], start.observers.iter().copied());
+        let mut store =
+            Self { log, snapshot, log_file, snapshot_file, node: start.node, first_membership, role, high_watermark };
         if store.log.last().is_none() {
-            store.write(Change::Append(vec![first_entry(start)]));
+            store.write(Change::Append(vec![first_entry(store.first_membership.clone())]));
             store.log_file.sync_blocking();
         }
         store.show();
@@ -129,7 +134,7 @@ impl Store {
     fn members(&self) -> Members {
         let in_log = self.log.memberships.range(self.snapshot_end()..).next_back().map(|(_, last)| last);
         let in_snapshot = self.snapshot.as_ref().map(|snapshot| snapshot.meta.last_membership.membership());
-        members(in_log.or(in_snapshot).expect("invariant: the first entry is a membership"))
+        members(in_log.or(in_snapshot).unwrap_or(&self.first_membership))
     }
 
     fn snapshot_end(&self) -> u64 {
@@ -211,8 +216,7 @@ impl Log {
 }
 
 /// All nodes begin with this entry. `Raft::initialize` takes no learners, and gives it another id on each node.
-fn first_entry(start: &Start) -> Entry {
-    let membership = Membership::new_with_defaults(vec![start.voters.clone()], start.observers.iter().copied());
+fn first_entry(membership: Membership) -> Entry {
     Entry { log_id: LogId::new(LeaderId { term: 0, node_id: 0 }, 0), payload: EntryPayload::Membership(membership) }
 }
 
