@@ -41,7 +41,7 @@ fn short_help_is_short() {
 
 /// The toy keeps the name of its former leader in a new term.
 fn keep_former_leader(desk: &Desk) {
-    change_toy(desk, "self.term:\n            self.follow(None)", "self.term:\n            self.follow(self.leader)");
+    change_toy(desk, "self.follow(None)", "self.follow(self.leader)");
 }
 
 fn sweep_changed_toy(desk: &Desk, flags: &[&str]) -> Answer {

@@ -71,7 +71,9 @@ class Node(Conversation):
     def on_message(self, message):
         term, kind, *body = json.loads(base64.b64decode(message["bytes"]))
         if term > self.term:
+            deadline = None if self.role == "leader" else self.next
             self.follow(None)
+            self.next = deadline or self.next  # Candidates that cannot win must not delay this node's campaign.
             self.save(term, None, len(self.log), [])
         if term == self.term:
             getattr(self, "on_" + kind)(message["src"], *body)
