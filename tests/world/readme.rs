@@ -223,7 +223,9 @@ fn all_hold(page: &str, folder: &str, commands: impl Fn() -> Vec<Command>) {
                 command.holds(&desk);
             }
             "check" if command.words[1].starts_with("--") => command.has_flags(&desk),
-            "sweep" | "run" | "shrink" | "list" | "report" | "export" | "merge" | "check" => command.holds(&desk),
+            "sweep" | "run" | "shrink" | "keep" | "list" | "report" | "export" | "merge" | "check" => {
+                command.holds(&desk)
+            }
             "core" if ["check", "new"].contains(&command.words[1].as_str()) => command.holds(&desk),
             "hunt" if command.words.len() > 1 => command.holds(&desk),
             "serve" => assert!(desk.folder.join(&command.words[1]).is_file(), "{}", command.text()),
