@@ -19,7 +19,7 @@ pub(crate) struct KitCopy {
     pub path: &'static str,
     /// The list of checksums.
     list: &'static str,
-    /// Path and text of the files in this program's version.
+/// The action that an update takes for one file.
     files: BTreeMap<String, String>,
 }
 
