@@ -19,11 +19,11 @@ pub(crate) struct KitCopy {
     pub path: &'static str,
     /// The list of checksums.
     list: &'static str,
-/// The action that an update takes for one file.
+    /// Path and text of the files in this program's version.
     files: BTreeMap<String, String>,
 }
 
-/// What an update has to do with a file.
+/// The action that an update takes for one file.
 #[derive(Debug, PartialEq)]
 pub(crate) enum Step<'a> {
     Write(&'a str),
