@@ -142,6 +142,7 @@ fn exercises(plan: &Plan, needed: ExercisedBy) -> bool {
         ExercisedBy::Snapshots => plan.snapshots.are_set() && plan.cores.is_empty(),
         ExercisedBy::Cleaning => plan.snapshots.cleans && plan.cores.is_empty(),
         ExercisedBy::VoterChanges => plan.quorum.is_dynamic && plan.cores.is_empty(),
+        ExercisedBy::WholeServer => !plan.cores.is_empty(),
         ExercisedBy::Outage => plan.dense.outage,
         ExercisedBy::CanaryPlant => plan.plants.contains(Plant::Canary),
     }

@@ -262,6 +262,11 @@ impl Library {
         load_sound(&self.root, &self.files()?)
     }
 
+    /// The default scenarios for a whole server, if this library has some.
+    pub(crate) fn of_servers(&self) -> Result<Option<Vec<Named>>, LoadError> {
+        self.find_inside(Path::new(SERVERS))
+    }
+
     /// The planted scenarios.
     pub fn planted(&self) -> Result<Vec<Named>, LoadError> {
         let folder = self.root.join(PLANTED);
@@ -311,7 +316,10 @@ impl File {
 fn load_sound(folder: &Path, files: &[File]) -> Result<Vec<Named>, LoadError> {
     let is_special = |file: &&File| {
         let below = file.path.strip_prefix(folder).unwrap_or(&file.path);
-        below.components().any(|part| [PLANTED, CORES, MISTAKES].iter().any(|name| part.as_os_str() == *name))
+        // A user's own folder may be called `servers`, too.
+        let is_for_servers = below.starts_with(SERVERS) && BUILT_IN.iter().any(|(path, _)| below == Path::new(path));
+        is_for_servers
+            || below.components().any(|part| [PLANTED, CORES, MISTAKES].iter().any(|name| part.as_os_str() == *name))
     };
     files.iter().filter(|file| !is_special(file)).map(File::load).collect()
 }
@@ -398,6 +406,9 @@ const PLANTED: &str = "planted";
 
 /// The folder of scenarios that show findings of other cores.
 const CORES: &str = "cores";
+
+/// The folder of the default scenarios for whole servers.
+const SERVERS: &str = "servers";
 
 /// The folder of scenarios in which an operator makes a mistake.
 const MISTAKES: &str = "mistakes";

@@ -97,6 +97,14 @@ impl Description {
 
     /// The defaults for a liveness property.
     pub(super) const LIVENESS: Description = Description { is_liveness: true, ..Description::SAFETY };
+
+    /// The defaults for a property of whole servers.
+    pub(super) const OF_SERVERS: Description = Description {
+        needs: &[Evidence::KEYS],
+        not_for_kafka: Some("it is about whole key-value servers"),
+        exercised_by: ExercisedBy::WholeServer,
+        ..Description::SAFETY
+    };
 }
 
 /// The part of a run that a property judges.
@@ -134,6 +142,8 @@ pub(crate) enum ExercisedBy {
     VoterChanges,
     /// A fault that stays when the others end.
     Outage,
+    /// A core with the feature `key_values`.
+    WholeServer,
     /// The planted bug `canary`.
     CanaryPlant,
 }

@@ -9,6 +9,7 @@ use bytes::Bytes;
 use crate::check::core_step::CoreStep;
 use crate::check::deliveries::Delivery;
 use crate::check::files::Files;
+use crate::check::server_event::ServerEvent;
 use crate::check::step::{Inbound, Outbound, SnapshotAnswer, SnapshotFetch, Step};
 use crate::check::warnings::Warnings;
 use crate::check::{Disks, Drill, Examined, FilesAtRest, Handover, Interests, Ledger, State};
@@ -176,6 +177,11 @@ pub(crate) enum ObservedEvent<'a> {
         allowed: u64,
     },
     OutageEnded(&'a OutageEnd),
+    /// An event of a whole server, with the operations of its clients so far.
+    Server {
+        event: &'a ServerEvent<'a>,
+        history: &'a [Operation],
+    },
 
     // Snapshots, and the files of the log.
     /// The replica took note of something about its snapshots.

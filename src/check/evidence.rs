@@ -58,7 +58,11 @@ impl Evidence {
     pub(crate) const STEP_DOWN: Evidence = Evidence(1 << 20);
     /// The promise that the voters confirm the leader for each read.
     pub(crate) const CONFIRMED_READS: Evidence = Evidence(1 << 21);
-    pub const ALL: Evidence = Evidence((1 << 22) - 1);
+    /// Operations on keys, and their answers.
+    pub(crate) const KEYS: Evidence = Evidence(1 << 22);
+    /// The writes that the watches of a whole server see.
+    pub(crate) const WATCHES: Evidence = Evidence(1 << 23);
+    pub const ALL: Evidence = Evidence((1 << 24) - 1);
 
     /// The evidence for a drill that tests this promise.
     pub(super) const fn of_drill(promise: Evidence) -> [Evidence; 6] {
@@ -70,7 +74,17 @@ impl Evidence {
         // The lowest bit is the kind's own, and the others are those that it implies.
         let own_bits =
             WORDS.iter().filter(|(_, words)| is_missing(words)).map(|(kind, _)| 1 << kind.0.trailing_zeros());
-        Evidence(own_bits.fold(Evidence::ALL.0, |all, bit: u32| all & !bit))
+        let shown = Evidence(own_bits.fold(Evidence::ALL.0, |all, bit: u32| all & !bit));
+        // The results of commit 72ca10b and earlier do not say that another core lacks keys.
+        match shown.has(Evidence::OURS) || shown.is_of_server() {
+            true => shown,
+            false => Evidence(shown.0 & !(Evidence::KEYS.0 | Evidence::WATCHES.0)),
+        }
+    }
+
+    /// Whether the core is a whole server, which shows only its keys.
+    pub(crate) fn is_of_server(self) -> bool {
+        self.0 & !Evidence::WATCHES.0 == Evidence::KEYS.0
     }
 
     /// Whether a core shows its log by the feature `entries`, because the judge cannot read its files.
@@ -144,4 +158,6 @@ const WORDS: &[(Evidence, &str)] = &[
     (Evidence::ISOLATION, "the promise `harmless_isolation`"),
     (Evidence::STEP_DOWN, "the promise `leader_steps_down`"),
     (Evidence::CONFIRMED_READS, "the promise `confirmed_reads`"),
+    (Evidence::KEYS, "the feature `key_values`"),
+    (Evidence::WATCHES, "the feature `watches`"),
 ];

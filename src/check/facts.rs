@@ -54,7 +54,7 @@ impl Details {
     pub fn signature(&self, property: &str) -> String {
         let text = |name| self.facts.get(name).and_then(Fact::text);
         let end = text("trouble").filter(|_| self.kind == "core_ended");
-        match text("panic").map(crash::of_panic).or(end.map(crash::of_end)) {
+        match text("panic").or(text("start_error")).map(crash::of_panic).or(end.map(crash::of_end)) {
             Some(crash) => format!("{property}: {}: {crash}", self.kind),
             None => self.signature_by_check(property),
         }

@@ -23,6 +23,7 @@ mod histories;
 pub(crate) mod liveness;
 pub(crate) mod process;
 pub(crate) mod replication;
+pub(crate) mod servers;
 pub(crate) mod snapshots;
 pub(crate) mod storage;
 mod table;
@@ -75,6 +76,7 @@ const TABLES: &[&[Explanation]] = &[
     liveness::EXPLANATIONS,
     process::EXPLANATIONS,
     replication::EXPLANATIONS,
+    servers::EXPLANATIONS,
     snapshots::EXPLANATIONS,
     storage::EXPLANATIONS,
     timing::EXPLANATIONS,

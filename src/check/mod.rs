@@ -40,6 +40,7 @@
 //! | `clients/` | the answers to clients |
 //! | `timing/` | timers, and the reaction of a quiet cluster to a single fault |
 //! | `liveness/` | the progress after the faults have ended |
+//! | `servers/` | whole key-value servers, by their starts and answers alone |
 //! | `process/` | panics, CPU time and memory |
 //!
 //! **Adding a property to kraftbed**
@@ -79,6 +80,8 @@ mod process;
 pub(crate) mod property;
 mod registry;
 mod replication;
+pub(crate) mod server_event;
+mod servers;
 mod snapshots;
 pub(crate) mod step;
 mod storage;

@@ -6,7 +6,7 @@ use crate::check::built_in::boxed;
 use crate::check::process::canary::{Canary, CanaryProperty};
 use crate::check::property::Property;
 use crate::check::{BuiltIn, Description, Evidence, Subject, UNTIL};
-use crate::check::{clients, election, liveness, process, replication, snapshots, storage, timing, voters};
+use crate::check::{clients, election, liveness, process, replication, servers, snapshots, storage, timing, voters};
 
 /// Causes stand before their consequences: if one step violates two properties, the first one is reported.
 const PROPERTIES: &[Entry] = &[
@@ -52,6 +52,11 @@ const PROPERTIES: &[Entry] = &[
     entry::<clients::reads_are_confirmed::ReadsAreConfirmed>(),
     entry::<clients::log_linearizable::LogLinearizable>(),
     entry::<clients::producers_in_order::ProducersInOrder>(),
+    entry::<servers::nodes_start_again::NodesStartAgain>(),
+    entry::<servers::cluster_serves::ClusterServes>(),
+    entry::<servers::acked_puts_survive::AckedPutsSurvive>(),
+    entry::<servers::replicas_agree::ReplicasAgree>(),
+    entry::<servers::watches_see_writes::WatchesSeeWrites>(),
     entry::<clients::kv_linearizable::KvLinearizable>(),
     entry::<clients::honest_clients_are_served::HonestClientsAreServed>(),
     entry::<voters::voter_changes_are_true::VoterChangesAreTrue>(),
@@ -118,11 +123,14 @@ pub fn unjudged(shown: Evidence) -> impl Iterator<Item = &'static str> {
     unjudged.map(|property| property.name)
 }
 
-/// Whether a property is about Kafka's formats or kraftbed's own node, and a core with this evidence has neither. No further
-/// fact of its adapter would let the property judge it.
+/// Whether a property is about another kind of core: one with Kafka's formats, kraftbed's own node, a whole server, or a log. No further
+/// fact of its adapter would let the property judge a core with this evidence.
 pub(crate) fn cannot_apply(property: &str, shown: Evidence) -> bool {
-    let is_lacked =
-        |needed: &Evidence| [Evidence::OURS, Evidence::FILES, Evidence::WIRE].contains(needed) && !shown.has(*needed);
+    let is_of_others = |needed: &Evidence| match shown.is_of_server() {
+        true => *needed != Evidence::WATCHES,
+        false => [Evidence::OURS, Evidence::FILES, Evidence::WIRE, Evidence::KEYS].contains(needed),
+    };
+    let is_lacked = |needed: &Evidence| is_of_others(needed) && !shown.has(*needed);
     descriptions().any(|known| known.name == property && known.needs.iter().any(is_lacked))
 }
 

@@ -340,10 +340,12 @@ fn advice(rule: Rule) -> &'static str {
         }
         Rule::Strangers => {
             "Keep a map from (world, node) to a node, and no state beside it: no shared counter, cache or random generator. \
-             Fill caches that take random numbers before the first node starts."
+             Fill caches that take random numbers before the first node starts. With the Go kit, the cause is a package \
+             variable: +process_per_node behind the command gives each node its own."
         }
         Rule::FilesAreOutputs => {
-            "After `kill`, and after `end`, drop all state of the node. A node must write the state that it needs again to its files."
+            "After `kill`, and after `end`, drop all state of the node. A node must write the state that it needs again to its files. \
+             With the Go kit, the cause is a package variable: +process_per_node behind the command gives each node its own."
         }
         Rule::TicksWork => "In a `tick`, do all work that is due at `now`, and ask for the next tick at a later time.",
         Rule::ReferencesExist => {

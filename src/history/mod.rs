@@ -86,6 +86,9 @@ pub enum Completion {
     Unreadable { reason: String },
 }
 
+/// The offset of a write to a whole server, which tells none. [`Completion`] is released, and a log begins with a record of its own.
+pub(crate) const NO_OFFSET: u64 = 0;
+
 /// How an operation ended.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {

@@ -13,6 +13,11 @@ pub fn number(client: ClientId, sequence: u32) -> u64 {
     u64::from(client.0) << 32 | u64::from(sequence)
 }
 
+/// The client whose value this is.
+pub(crate) fn client(number: u64) -> ClientId {
+    ClientId((number >> 32) as u32)
+}
+
 /// The number of a value that no client of the history can have appended, from a fingerprint of its bytes.
 pub fn foreign(fingerprint: u64) -> u64 {
     fingerprint | FOREIGN

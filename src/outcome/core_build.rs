@@ -27,7 +27,7 @@ pub(crate) struct CoreBuild {
 pub(crate) struct StoredBuilds {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub core_builds: Vec<CoreBuild>,
-    /// The unjudged properties that are about Kafka's formats or kraftbed's own node. The others lack facts that the
+    /// The unjudged properties that are about other kinds of core. The others lack facts that the
     /// cores could show.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub cannot_apply: Vec<String>,

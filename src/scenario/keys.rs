@@ -72,6 +72,7 @@ pub const CONDITION: &[&str] = &[
     "high_watermark_ahead_of",
     "log_start_over",
     "log_start_ahead_of",
+    "acknowledged",
     "voters",
     "leader",
     "elapsed",

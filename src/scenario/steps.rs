@@ -93,24 +93,21 @@ impl<'a, 'r> ScriptReader<'a, 'r> {
             high_watermark_ahead_of: self.optional_target(&object, "high_watermark_ahead_of")?,
             log_start_over: number("log_start_over", OFFSETS)?,
             log_start_ahead_of: self.optional_target(&object, "log_start_ahead_of")?,
+            acknowledged: number("acknowledged", OFFSETS)?,
             voters: object.get("voters").map(|node| self.reader.number(&node, 1, self.nodes.into())).transpose()?,
             leader: object.get("leader").map(|node| self.leader(&node)).transpose()?,
             elapsed: duration("elapsed")?,
             on: object.get("on").map_or(Ok(WatermarkScope::Any), |node| self.on(&node))?,
             at_most: duration("at_most")?,
         };
-        let speaks_of_offsets = condition.high_watermark_over.is_some()
-            || condition.high_watermark_gains.is_some()
-            || condition.high_watermark_times.is_some()
-            || condition.high_watermark_ahead_of.is_some()
-            || condition.is_about_log_start();
-        if !speaks_of_offsets && let Some(on) = object.get("on") {
+        if !condition.is_about_offsets()
+            && let Some(on) = object.get("on")
+        {
             let expected = r#"it beside a condition on the high watermark, such as "high_watermark_over""#;
             return Err(self.reader.refuse(&on, "nodes without a condition", expected));
         }
-        if !speaks_of_offsets && condition.voters.is_none() && condition.leader.is_none() && condition.elapsed.is_none()
-        {
-            let expected = format!("at least one of {}", either(&keys::CONDITION[..9]));
+        if condition == (Condition { at_most: condition.at_most, ..Condition::default() }) {
+            let expected = format!("at least one of {}", either(&keys::CONDITION[..10]));
             return Err(self.reader.refuse(node, "a condition that says nothing", expected));
         }
         Ok(condition)

@@ -170,6 +170,7 @@ pub(crate) fn condition(condition: &Condition) -> Value {
     members.extend(condition.high_watermark_ahead_of.as_ref().map(|of| ("high_watermark_ahead_of", target(of))));
     members.extend(number(condition.log_start_over).map(|value| ("log_start_over", value)));
     members.extend(condition.log_start_ahead_of.as_ref().map(|of| ("log_start_ahead_of", target(of))));
+    members.extend(number(condition.acknowledged).map(|value| ("acknowledged", value)));
     members.extend(number(condition.voters).map(|value| ("voters", value)));
     members.extend(condition.leader.as_ref().map(|is| ("leader", leader(is))));
     members.extend(condition.elapsed.map(|elapsed| ("elapsed", duration(elapsed))));

@@ -26,6 +26,7 @@
 //! | `ending` | the phases after the faults: healing, settling, examination, drill |
 //! | `observe` | shows files and frames to the judge, records the trace, counts marks |
 //! | [`foreign`] | nodes that another program plays |
+//! | `servers` | the clients and the last phase, where those nodes are whole key-value servers |
 //! | `roster` | which nodes vote, which observe, and what a majority is |
 //! | `hosts`, [`clock`] | a machine with its process, and its clocks |
 //! | [`disk`], [`image`] | a disk with its cache, and what a power loss leaves of it |
@@ -51,6 +52,7 @@ pub(crate) mod operator;
 pub mod queue;
 pub(crate) mod roster;
 pub(crate) mod runner;
+pub(crate) mod servers;
 pub mod world;
 
 pub use runner::RunOptions;

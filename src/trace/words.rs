@@ -1,6 +1,6 @@
 //! Events in words: one short line for people.
 
-use crate::history::{Completion, Invocation, Operation, Outcome, value};
+use crate::history::{Completion, Invocation, NO_OFFSET, Operation, Outcome, value};
 use crate::ids::ReplicaId;
 use crate::raft::note::Note;
 use crate::raft::view::RoleKind;
@@ -110,6 +110,8 @@ pub fn operation(operation: &Operation) -> String {
         Outcome::Ok(Completion::Read { values, next }) => format!("{asked} ⇒ {} values, next {next}", values.len()),
         Outcome::Ok(Completion::Unreadable { reason }) => format!("{asked} ⇒ unreadable: {reason}"),
         Outcome::Ok(Completion::Got { value }) => format!("{asked} ⇒ {}", held(*value)),
+        Outcome::Ok(Completion::Put { offset: NO_OFFSET }) => format!("{asked} ⇒ ok"),
+        Outcome::Ok(Completion::Compared { offset: NO_OFFSET, found }) => format!("{asked} ⇒ found {}", held(*found)),
         Outcome::Ok(Completion::Put { offset }) => format!("{asked} ⇒ at {offset}"),
         Outcome::Ok(Completion::Compared { offset, found }) => match &operation.ask {
             Invocation::Cas { from, .. } if from == found => format!("{asked} ⇒ set at {offset}"),

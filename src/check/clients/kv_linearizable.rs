@@ -260,8 +260,8 @@ impl BuiltIn for KvLinearizable {
         name: "kv_linearizable",
         statement: "For each key there is an order of its operations, in real time, that explains every answer \
                     (Herlihy and Wing, linearizability).",
-        needs: &[Evidence::OURS],
-        not_for_kafka: Some("an adapter offers appends and reads, and no operations on keys"),
+        needs: &[Evidence::KEYS],
+        not_for_kafka: Some("its adapter offers appends and reads, and no operations on keys"),
         judges: Subject::History,
         exercised_by: ExercisedBy::KeyOperations,
         ..Description::SAFETY

@@ -170,7 +170,7 @@ fn gains(core: &str) -> Vec<String> {
     let others = unjudged.iter().filter(|property| check::cannot_apply(property, shown)).count();
     let (all, declared) = (check::all().len(), builds::declared(core));
     let mut lines = vec![format!(
-        "checked by {} of {all} properties; {others} are about Kafka's formats or kraftbed's own node, and cannot apply",
+        "checked by {} of {all} properties; {others} are about other kinds of core, and cannot apply",
         all - unjudged.len()
     )];
     let gained = check::by_missing(unjudged.into_iter(), shown).into_iter();

@@ -14,6 +14,7 @@ use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, settings_of
 use crate::scenario::nearest;
 use crate::sim::foreign::CoreError;
 use crate::sim::foreign::core::{split_settings, with_setting};
+use crate::sim::foreign::features::Feature;
 
 /// The core that plays the nodes.
 #[derive(Debug, clap::Args)]
@@ -86,6 +87,14 @@ impl Arguments {
         scenarios.iter().for_each(warn_of_settings);
         core.iter().chain(&self.upgrade_to).for_each(|core| warn_of_undeclared(core));
         Ok(left_out)
+    }
+
+    /// Starts the core to learn whether it is a whole server. Only Kafka takes a patch.
+    pub(crate) fn is_whole_server(&self) -> Result<bool, CoreError> {
+        let Some(core) = self.core.as_deref().filter(|_| self.patch.core_patch.is_none()) else { return Ok(false) };
+        self.limits.set();
+        crate::foreign::open(core, &|line| remark(line))?;
+        Ok(builds::declared(core).features.contains(&Feature::KeyValues))
     }
 }
 

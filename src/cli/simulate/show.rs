@@ -36,8 +36,7 @@ pub(super) fn unjudged(properties: &[String], shown: Evidence) -> Vec<String> {
         false => format!("not checked without {}: {}", missing.join(" and "), properties.join(", ")),
     };
     let others = Some(check::inapplicable(properties, shown).join(", ")).filter(|names| !names.is_empty());
-    let others = others
-        .map(|names| format!("cannot apply, because they are about Kafka's formats or kraftbed's own node: {names}"));
+    let others = others.map(|names| format!("cannot apply, because they are about other kinds of core: {names}"));
     check::by_missing(properties.iter().map(String::as_str), shown).into_iter().map(line).chain(others).collect()
 }
 

@@ -352,6 +352,9 @@ fn options(arguments: &Arguments, index_folder: &Path) -> Result<(SweepSettings,
     let seeds = environment::SEEDS.or_flag(arguments.seeds, parse_seeds)?.unwrap_or(usual);
     let jobs = environment::JOBS.or_flag(arguments.jobs, show::parse_jobs)?.unwrap_or_else(show::default_jobs);
     adapter::expect_runs(seeds / arguments.partition.share.1 / jobs.max(1) as u64);
+    if arguments.scenarios.is_empty() && arguments.core.is_whole_server()? {
+        scenarios = library.of_servers()?.unwrap_or(scenarios);
+    }
     let left_out = arguments.core.fit(&mut scenarios, detail)?;
     arguments.overrides.apply(&mut scenarios);
     let known = arguments.known.list_for(&scenarios)?;

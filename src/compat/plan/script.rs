@@ -10,7 +10,7 @@
 //! | `Move`, `Advertise` | the same |
 //! | `Reformat` | a `Wipe` of such a list |
 //! | `Moment::File` | a `Timed` around a `OneOf`, whose second part names the moment |
-//! | `log_start_over`, `log_start_ahead_of`, `voters` | a list in `high_watermark_ahead_of` |
+//! | `log_start_over`, `log_start_ahead_of`, `voters`, `acknowledged` | a list in `high_watermark_ahead_of` |
 
 use std::time::Duration;
 
@@ -137,10 +137,11 @@ impl From<Step> for live::Step {
 
 impl From<live::Condition> for Condition {
     fn from(it: live::Condition) -> Condition {
-        let high_watermark_ahead_of = match it.is_about_log_start() || it.voters.is_some() {
+        let high_watermark_ahead_of = match it.is_about_log_start() || it.voters.or(it.acknowledged).is_some() {
             false => it.high_watermark_ahead_of,
             true => {
-                let name = Target::Name(format!("{CONDITION_MARK}{} {}", text(it.log_start_over), text(it.voters)));
+                let numbers = [it.log_start_over, it.voters, it.acknowledged].map(text).join(" ");
+                let name = Target::Name(format!("{CONDITION_MARK}{numbers}"));
                 let list = |target: Option<Target>| Target::List(target.into_iter().collect());
                 Some(Target::List(vec![name, list(it.high_watermark_ahead_of), list(it.log_start_ahead_of)]))
             }
@@ -172,13 +173,15 @@ impl From<Condition> for live::Condition {
         };
         if let Some(Target::List(parts)) = &it.high_watermark_ahead_of
             && let [Target::Name(name), Target::List(high_watermark), Target::List(log_start)] = parts.as_slice()
-            && let Some((over, voters)) = name.strip_prefix(CONDITION_MARK).and_then(|numbers| numbers.split_once(' '))
+            && let Some(numbers) = name.strip_prefix(CONDITION_MARK)
+            && let [over, voters, acknowledged] = Vec::from_iter(numbers.split(' '))[..]
         {
             return live::Condition {
                 high_watermark_ahead_of: high_watermark.first().cloned(),
                 log_start_over: over.parse().ok(),
                 log_start_ahead_of: log_start.first().cloned(),
                 voters: voters.parse().ok(),
+                acknowledged: acknowledged.parse().ok(),
                 ..plain
             };
         }

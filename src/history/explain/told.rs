@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::history::{Completion, Invocation, Operation, Outcome, value};
+use crate::history::{Completion, Invocation, NO_OFFSET, Operation, Outcome, value};
 
 /// The request and answer of each operation of a conflict, without the operation's name.
 pub fn of_log(conflict: &[&Operation]) -> Vec<String> {
@@ -68,6 +68,8 @@ fn words(operation: &Operation, offsets: &BTreeSet<u64>) -> String {
     let told = match &operation.outcome {
         Outcome::Open => "never answered".to_owned(),
         Outcome::Failed => "refused".to_owned(),
+        Outcome::Ok(Completion::Put { offset: NO_OFFSET }) => "ok".to_owned(),
+        Outcome::Ok(Completion::Compared { offset: NO_OFFSET, found }) => format!("found {}", held(*found)),
         Outcome::Ok(Completion::Appended { offset } | Completion::Put { offset }) => format!("offset {offset}"),
         Outcome::Ok(Completion::Tail { end }) => format!("ends at {end}"),
         Outcome::Ok(Completion::Read { values, next }) => {

@@ -42,6 +42,7 @@ impl Index {
         let unchecked = Vec::from_iter(unchecked.map(|(guarantee, properties)| {
             match check::missing(properties[0], self.evidence()).as_slice() {
                 [] => (*guarantee).to_owned(),
+                _ if self.evidence().is_of_server() => format!("{guarantee} (this whole server does not show it)"),
                 missing => format!("{guarantee} (needs {})", missing.join(" and ")),
             }
         }));
@@ -253,8 +254,8 @@ pub fn count_pairs(pairs: &mut BTreeMap<(String, String), u64>, kinds: &BTreeSet
 /// The main guarantees of Raft. Each of the properties beside a guarantee suffices to check it.
 const GUARANTEES: [(&str, &[&str]); 3] = [
     ("election safety", &["one_leader_per_epoch"]),
-    ("agreement of logs", &["offset_and_epoch_identify_content", "machines_agree"]),
-    ("progress", &["leader_emerges"]),
+    ("agreement of logs", &["offset_and_epoch_identify_content", "machines_agree", "replicas_agree"]),
+    ("progress", &["leader_emerges", "cluster_serves"]),
 ];
 
 /// Of the shares that are missing, so many are named in a line.

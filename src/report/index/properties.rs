@@ -87,7 +87,7 @@ fn reason(index: &Index, name: &str) -> String {
         (None, _) if !missing.is_empty() => match check::only_for_ours(name) {
             Some(reason) => format!("Cannot apply to another core: {reason}."),
             None if check::cannot_apply(name, index.evidence()) => {
-                "Cannot apply: it is about Kafka's protocol or files.".to_owned()
+                format!("Cannot apply: it needs {}.", missing.join(" and "))
             }
             None => format!("Needs {}.", missing.join(" and ")),
         },
@@ -112,6 +112,7 @@ fn needs(exercised_by: ExercisedBy) -> Option<&'static str> {
         ExercisedBy::Snapshots => "a small `snapshot_bytes`",
         ExercisedBy::Cleaning => "`cleanup` set to `delete`",
         ExercisedBy::VoterChanges => "a dynamic quorum",
+        ExercisedBy::WholeServer => "a whole server as the core",
         ExercisedBy::Outage => "`outage` in `faults`",
         ExercisedBy::CanaryPlant => "the injected bug `canary`",
     })

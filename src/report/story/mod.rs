@@ -28,6 +28,7 @@ mod picture;
 pub mod records;
 pub mod remedy;
 mod repeats;
+mod servers;
 mod snapshots;
 mod stake;
 mod story;

@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::check::Details;
+use crate::check::{Details, kinds};
 use crate::report::story::beliefs::{self, Belief};
 use crate::report::story::moment::{Moment, Weight};
 use crate::report::story::past::Past;
 use crate::report::story::subjects::{self, Subject};
 use crate::report::story::tail::KeptTail;
-use crate::report::story::{chapters, clients, remedy, snapshots, voters};
+use crate::report::story::{chapters, clients, remedy, servers, snapshots, voters};
 use crate::sort::Sort;
 use crate::trace::{Event, Place};
 
@@ -49,7 +49,7 @@ impl Story {
             Subject::Answer { operation } => past.answer(*operation),
             _ => None,
         });
-        let end = answers.map(|(row, _)| row).max();
+        let end = answers.map(|(row, _)| row).max().filter(|_| !kinds::servers::has(&details.kind));
         match end {
             Some(end) => moments.retain(|moment| moment.row <= end),
             None => moments.extend(chapters::last_step(past).into_iter().chain([chapters::violation(past)])),
@@ -75,6 +75,7 @@ fn of_subjects(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let mut moments: Vec<Moment> =
         subjects::of(details).iter().flat_map(|subject| chapters::of(past, subject)).collect();
     moments.extend(clients::acknowledged_twice(past, details));
+    moments.extend(servers::stops(past, details));
     let background = [snapshots::of_accused(past, details), voters::of(past, details)].concat();
     let has_subjects = !moments.is_empty() || background.iter().any(|moment| moment.weight == Weight::Essential);
     moments.extend(background.into_iter().filter(|_| has_subjects));

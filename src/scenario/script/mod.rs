@@ -49,6 +49,8 @@ pub(crate) struct Condition {
     pub log_start_over: Option<u64>,
     /// The log start is larger than the log end of each of these nodes.
     pub log_start_ahead_of: Option<Target>,
+    /// So many writes were acknowledged since the previous step.
+    pub acknowledged: Option<u64>,
     /// The committed set has so many voters.
     pub voters: Option<u64>,
     /// The required leader.
@@ -62,6 +64,15 @@ pub(crate) struct Condition {
 }
 
 impl Condition {
+    /// Whether it waits for a high watermark or a log start.
+    pub fn is_about_offsets(&self) -> bool {
+        self.high_watermark_over.is_some()
+            || self.high_watermark_gains.is_some()
+            || self.high_watermark_times.is_some()
+            || self.high_watermark_ahead_of.is_some()
+            || self.is_about_log_start()
+    }
+
     /// Whether it waits until a log is cleaned.
     pub fn is_about_log_start(&self) -> bool {
         self.log_start_over.is_some() || self.log_start_ahead_of.is_some()

@@ -59,6 +59,7 @@ impl Cluster<'_> {
                 let ends = self.resolve_exactly(target).into_iter().map(|host| self.script.log_ends[host.index()]);
                 starts_over(ends.max().unwrap_or_default())
             })
+            && condition.acknowledged.is_none_or(|least| self.script.acknowledged >= least)
             && condition.voters.is_none_or(|voters| self.roster.voters().len() as u64 == voters)
             && condition.leader.as_ref().is_none_or(|leader| self.leader_is(leader))
             && condition.elapsed.is_none_or(|elapsed| self.now.since(armed.at) >= elapsed)

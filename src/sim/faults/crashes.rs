@@ -86,6 +86,7 @@ impl World<'_> {
         let cause = if power { DownCause::PowerLost } else { DownCause::ProcessEnded };
         self.recorder.record(self.now, place, || EventKind::Down { what: cause.text().to_owned() });
         self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Down { power });
+        self.server_went_down(host);
     }
 
     pub(crate) fn node_stopped(&mut self, host: HostId) {

@@ -41,6 +41,10 @@ pub struct Script {
     log_end: Offset,
     /// The epoch in which a node with another core first knew a committed record. The judge may not be able to read its log.
     first_commit: Option<Epoch>,
+    /// The writes that were acknowledged since the previous step.
+    pub(crate) acknowledged: u64,
+    /// Whether a condition waits for them.
+    counts_writes: bool,
 }
 
 /// The values at the time of the previous step, with which conditions are compared.
@@ -66,6 +70,8 @@ impl Script {
             log_ends: vec![Offset::ZERO; nodes],
             log_end: Offset::ZERO,
             first_commit: None,
+            acknowledged: 0,
+            counts_writes: plan.conditions().any(|condition| condition.acknowledged.is_some()),
         }
     }
 
@@ -91,6 +97,12 @@ impl Script {
 
     /// The progress, for messages.
     pub fn status(&self) -> String {
+        if self.counts_writes {
+            return format!(
+                "{} of {} steps done, {} writes acknowledged since",
+                self.next, self.steps, self.acknowledged
+            );
+        }
         let largest = self.largest();
         format!(
             "{} of {} steps done, largest high watermark {largest}, log end {}",
@@ -172,6 +184,7 @@ impl World<'_> {
                 self.act(action);
             }
             self.faults.script.next += 1;
+            self.faults.script.acknowledged = 0;
             self.faults.script.armed = self.faults.script.arm(self.now);
         }
     }

@@ -163,6 +163,28 @@ pub(crate) enum Output {
     Label(Box<Label>),
     /// The members in force.
     Members(Members),
+    /// This and the next six are the outputs of a whole server.
+    Ready {},
+    StartFailed {
+        text: String,
+    },
+    PutOk {
+        in_reply_to: u64,
+    },
+    GetOk {
+        in_reply_to: u64,
+        value: Option<Blob>,
+    },
+    CasOk {
+        in_reply_to: u64,
+        value: Option<Blob>,
+    },
+    Watching {},
+    Watched {
+        key: String,
+        value: Blob,
+        revision: Option<u64>,
+    },
     ChangeOk {
         in_reply_to: u64,
     },

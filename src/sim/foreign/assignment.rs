@@ -252,7 +252,7 @@ impl<'c> ForeignNodes<'c> {
     }
 
     /// A node has served a client, or shown a fact.
-    pub(super) fn note_judged(&mut self, host: HostId) {
+    pub(crate) fn note_judged(&mut self, host: HostId) {
         if let Some(core) = self.cores.as_ref().and_then(|cores| cores.of[host.index()]) {
             self.unjudged.remove(&core);
         }

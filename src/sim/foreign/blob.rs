@@ -15,6 +15,11 @@ use serde::{Deserialize, Deserializer};
 pub struct Blob(pub Bytes);
 
 impl Blob {
+    /// The bytes as the text of a message.
+    pub(crate) fn base64(&self) -> String {
+        STANDARD.encode(&self.0)
+    }
+
     /// Reads base64; `None` if it is none.
     pub fn parse(text: &[u8]) -> Option<Blob> {
         let (groups, []) = text.as_chunks::<4>() else { return None };

@@ -67,7 +67,14 @@ fn fold(output: &Output, digest: &mut Digest) {
         Output::Stored(stored) | Output::Recovered(stored) => stored.fold(digest),
         Output::Label(label) => label.fold(digest),
         Output::Members(members) => members.fold(digest),
-        Output::ChangeOk { in_reply_to } => digest.word(*in_reply_to),
+        Output::Ready {} => add_named(digest, b"ready", &[]),
+        Output::StartFailed { text } => add(digest, &[], &[b"start_failed", text.as_bytes()]),
+        Output::GetOk { in_reply_to, value } | Output::CasOk { in_reply_to, value } => {
+            add_named(digest, value.as_ref().map_or(b"missing", |value| &value.0), &[*in_reply_to]);
+        }
+        Output::Watching {} => add_named(digest, b"watching", &[]),
+        Output::Watched { key, value, revision } => add(digest, &[known(*revision)], &[key.as_bytes(), &value.0]),
+        Output::ChangeOk { in_reply_to } | Output::PutOk { in_reply_to } => digest.word(*in_reply_to),
         Output::BeginSync { id, file } => add(digest, &[18, *id], &[file.as_deref().unwrap_or_default().as_bytes()]),
     }
 }

@@ -193,7 +193,9 @@ impl Declared {
 }
 
 fn range(name: &str, ends: &Value) -> Result<[CoreSetting; 2], String> {
-    if !is_switch(name) || TIMES.contains(&name) || Feature::ALL.iter().any(|feature| feature.name() == name) {
+    // A released adapter may have a setting with the name of a later feature.
+    let mut reserved = Feature::ALL.iter().take_while(|feature| **feature != Feature::KeyValues);
+    if !is_switch(name) || TIMES.contains(&name) || reserved.any(|feature| feature.name() == name) {
         return Err(format!(
             "a setting is called {name:?}, expected small letters, digits and _, and no name of the protocol"
         ));

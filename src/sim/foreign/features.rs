@@ -52,6 +52,14 @@ pub(crate) enum Feature {
     SeparateVoteWrites,
     /// A leader that restarts may lead its epoch again.
     ResumedLeadership,
+    /// The core is a whole key-value server. The next three features need this one.
+    KeyValues,
+    /// The message `get_local`.
+    LocalReads,
+    /// The outputs `watching` and `watched`.
+    Watches,
+    /// The messages `add_member` and `remove_member`.
+    Joins,
     /// The message `list_blocked`.
     BlockedTasks,
 }
@@ -80,6 +88,10 @@ impl Feature {
         Feature::InitialState,
         Feature::SeparateVoteWrites,
         Feature::ResumedLeadership,
+        Feature::KeyValues,
+        Feature::LocalReads,
+        Feature::Watches,
+        Feature::Joins,
         Feature::BlockedTasks,
     ];
 
@@ -108,6 +120,10 @@ impl Feature {
             Feature::InitialState => "initial_state",
             Feature::SeparateVoteWrites => "separate_vote_writes",
             Feature::ResumedLeadership => "resumed_leadership",
+            Feature::KeyValues => "key_values",
+            Feature::LocalReads => "local_reads",
+            Feature::Watches => "watches",
+            Feature::Joins => "joins",
             Feature::BlockedTasks => "blocked_tasks",
         }
     }

@@ -41,6 +41,7 @@ impl Cores {
         let evidence = self.evidence();
         match evidence.has(Evidence::CLIENTS) {
             true => plan.workload.iter_mut().for_each(|work| simplify(work, evidence)),
+            false if evidence.is_of_server() => plan.workload.iter_mut().for_each(|work| work.kind = Kind::Kv),
             false => plan.workload.clear(),
         }
         for name in check::unjudged(evidence).map(str::to_owned) {
@@ -95,7 +96,8 @@ impl Cores {
         {
             return Some(format!("the scenario waits until a log is cleaned, and {name} has no snapshots"));
         }
-        let waits = plan.conditions().any(|condition| condition.elapsed.is_none());
+        let waits = plan.conditions().any(|condition| condition.is_about_offsets() || condition.leader.is_some());
+        let awaits_writes = plan.conditions().any(|condition| condition.acknowledged.is_some());
         let counts = plan.expect.leader_changes.is_some();
         let names = plan.steps.iter().flat_map(|step| &step.bind).any(|(_, target)| needs_leader(target));
         // Without a leader, such a step would do nothing, and the run would pass.
@@ -104,6 +106,7 @@ impl Cores {
         let needs = [
             (waits, Evidence::PROGRESS, "waits for a leader or a high watermark"),
             (counts, leaders | Evidence::HIGH_WATERMARK, "counts the leaders since the first commit"),
+            (awaits_writes && !self.evidence().is_of_server(), Evidence::CLIENTS, "waits for acknowledged writes"),
             (acts, leaders, "has a step about the leader"),
         ];
         let shown = self.evidence();

@@ -37,7 +37,7 @@ use crate::time::Instant;
 use crate::trace::EventKind;
 
 /// A rule that an output breaks, and how.
-pub(super) type Breach = (Rule, String);
+pub(crate) type Breach = (Rule, String);
 
 /// The next thing to do after an output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -88,13 +88,16 @@ impl World<'_> {
         let drawn = self.foreign_nodes.core(host).map(|it| it.declared.draw(plan, &core)).unwrap_or_default();
         let mut settings = settings_for(plan, &core, &drawn);
         add_snapshot_settings(&self.snapshots, &mut settings);
-        self.add_voter_settings(&mut settings);
+        self.add_voter_settings(host, &mut settings);
         if self.foreign_nodes.hello(host).is_some_and(|hello| hello.wire == Format::Kafka) {
             add_wire_settings(plan, &mut settings);
         }
         node.directory = key.directory.filter(|_| self.membership.may_change() && !self.membership.changes_members());
         self.members_follow(host, Offset::ZERO);
-        let is_listed = |node: &u32| config.raft.voters.find(ReplicaId(*node)).is_some();
+        let is_listed = |node: &u32| match self.later_members(host) {
+            Some(members) => members.is_voter(HostId(*node)),
+            None => config.raft.voters.find(ReplicaId(*node)).is_some(),
+        };
         let (voters, observers): (Vec<u32>, Vec<u32>) = self.roster.nodes().map(|node| node.0).partition(is_listed);
         let state = &mut self.hosts[host];
         let hello = self.foreign_nodes.hello(host);
@@ -319,6 +322,12 @@ impl World<'_> {
             | Output::Sync { .. }
             | Output::BeginSync { .. }
             | Output::SyncNames {} => return self.file_output(host, output),
+            Output::Ready {} | Output::Watching {} | Output::Watched { .. } => self.server_output(host, output)?,
+            Output::PutOk { .. } | Output::GetOk { .. } | Output::CasOk { .. } => self.server_output(host, output)?,
+            Output::Error { .. } | Output::ChangeOk { .. } if self.servers.is_some() => {
+                self.server_output(host, output)?
+            }
+            Output::StartFailed { .. } => return self.server_output(host, output).map(|()| Next::Nothing),
             Output::AppendOk { in_reply_to, offset } => {
                 self.client_told(host, in_reply_to, Done::Appended { at: Offset(offset) })?;
             }
@@ -509,4 +518,4 @@ pub(super) const NANOS_PER_MILLI: u64 = 1_000_000;
 const NAME_BYTES_MAX: usize = 255;
 
 /// How much of the text of `crashed` is kept.
-const CRASH_CHARS_MAX: usize = 4096;
+pub(crate) const CRASH_CHARS_MAX: usize = 4096;

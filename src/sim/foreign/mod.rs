@@ -58,7 +58,7 @@ mod snapshots;
 mod spelling;
 mod steps;
 mod task_stalls;
-mod traffic;
+pub(crate) mod traffic;
 pub mod turns;
 mod upgrade;
 pub(crate) mod voters;

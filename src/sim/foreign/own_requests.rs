@@ -10,6 +10,7 @@ use crate::sim::HostId;
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::gateway::Done;
 use crate::sim::foreign::messages::Fields;
+use crate::sim::servers::Request;
 use crate::sim::world::World;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,6 +24,11 @@ pub(crate) enum OwnRequest {
     /// A read that must find the log up to this offset.
     AimedRead {
         known: Offset,
+    },
+    /// A request to a whole server, for the call of this number.
+    OfServer {
+        call: u64,
+        request: Request,
     },
     /// The voters shall be these nodes. When the operator made its call of this number, the judge knew so many voter records.
     Change {
@@ -56,6 +62,12 @@ impl World<'_> {
                 self.send_append(host, msg_id, value::foreign(self.digest.events << 8 | u64::from(host.0)))
             }
             OwnRequest::RecordedAppend { value } => self.send_append(host, msg_id, value),
+            OwnRequest::OfServer { request, .. } => {
+                self.send_to_core(host, request.kind, Fields::Nothing {});
+                for (name, value) in [("msg_id", msg_id.into())].into_iter().chain(request.fields) {
+                    self.foreign_nodes.extend_question(format!(r#","{name}":{value}"#).as_bytes());
+                }
+            }
             OwnRequest::Change { voters, .. } => {
                 self.send_to_core(host, "change_voters", Fields::Nothing {});
                 let voters = serde_json::Value::from(voters);
@@ -102,4 +114,4 @@ impl World<'_> {
 }
 
 /// The errors of an operation that did not happen.
-const DEFINITE: [u32; 3] = [10, 11, 14];
+pub(crate) const DEFINITE: [u32; 3] = [10, 11, 14];

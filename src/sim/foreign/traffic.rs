@@ -183,7 +183,7 @@ impl World<'_> {
 }
 
 /// The error of an answer to no request.
-pub(super) fn not_open(number: u64) -> Breach {
+pub(crate) fn not_open(number: u64) -> Breach {
     (Rule::ReferencesExist, format!("`in_reply_to` is {number}, which names no open operation of this kind"))
 }
 

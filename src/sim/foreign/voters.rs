@@ -93,9 +93,10 @@ impl Cores {
         plan.quorum.is_dynamic && self.with_fixed_voters().is_none()
     }
 
-    /// Whether all nodes change their voters by the feature `members`. The operator must find their leader.
+    /// Whether all nodes change their voters by the feature `joins`, or by `members`, where the operator must find their leader.
     fn changes_members(&self) -> bool {
         self.evidence().has_entries() && self.evidence().has(Evidence::MEMBERS | Evidence::VIEW)
+            || self.evidence().is_of_server() && self.without(Feature::Joins).is_none()
     }
 
     /// A core whose voters cannot change as Kafka's do. The judge needs Kafka's files and messages to follow such a change.
@@ -112,9 +113,14 @@ impl World<'_> {
     }
 
     /// Adds the settings of the features to those of a `start`.
-    pub(super) fn add_voter_settings(&self, all: &mut BTreeMap<&str, Setting>) {
+    pub(super) fn add_voter_settings(&self, host: HostId, all: &mut BTreeMap<&str, Setting>) {
         let changes = if self.membership.changes_members() { Feature::Members } else { Feature::Voters };
-        let switches = [(changes, self.membership.may_change()), (Feature::AutoJoin, self.plan.quorum.auto_join)];
+        let joins = self.later_members(host).is_some_and(|members| members.is_voter(host));
+        let switches = [
+            (Feature::Joins, joins),
+            (changes, self.membership.may_change()),
+            (Feature::AutoJoin, self.plan.quorum.auto_join),
+        ];
         all.extend(switches.into_iter().filter(|(_, is_on)| *is_on).map(|(it, _)| (it.name(), Setting::Switch(true))));
     }
 

@@ -48,6 +48,8 @@ impl World<'_> {
         operator.due = None;
         if changes_members {
             self.change_members();
+        } else if self.servers.is_some() {
+            self.change_server_members();
         } else if operator.call.is_some() {
             self.end_call(None);
         } else if !operator.wishes.is_empty() {
@@ -76,7 +78,7 @@ impl World<'_> {
     }
 
     /// Sets the time of the next call, or the end of the one under way.
-    pub(super) fn wake_operator(&mut self, at: Instant) {
+    pub(crate) fn wake_operator(&mut self, at: Instant) {
         self.operator.iter_mut().for_each(|operator| operator.due = Some(at));
         self.schedule_operator(at);
     }
@@ -263,7 +265,7 @@ impl World<'_> {
         }
     }
 
-    pub(super) fn end_wish(&mut self, place: usize) {
+    pub(crate) fn end_wish(&mut self, place: usize) {
         let Some(operator) = &mut self.operator else { return };
         operator.wishes.remove(place);
         operator.next_node = None;

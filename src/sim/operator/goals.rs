@@ -57,6 +57,11 @@ impl World<'_> {
         self.operator.as_ref().is_some_and(|operator| operator.host == host)
     }
 
+    /// The goal on which the operator works.
+    pub(crate) fn first_goal(&self) -> Option<Goal> {
+        Some(self.operator.as_ref()?.wishes.front()?.goal)
+    }
+
     /// Gives the operator a goal, behind its others. With `refusal` it is a mistake, which is sent whatever the budget says, and must
     /// get this error. Any unknown outcome counts as REQUEST_TIMED_OUT, so with that error the request is sent only once.
     pub(crate) fn operator_wants(&mut self, goal: Goal, refusal: Option<i16>) {
@@ -100,6 +105,9 @@ impl World<'_> {
 
     /// Small quorums grow more often than they shrink, and a third of the removals hit the leader.
     fn random_goal(&mut self) -> Option<Goal> {
+        if self.servers.is_some() {
+            return self.random_change_of_members().filter(|_| self.first_goal().is_none());
+        }
         let (leader, is_dynamic) =
             (self.hosts.leader(), self.membership.is_dynamic() || self.membership.changes_members());
         let dead: Vec<HostId> = self.keys_to_replace().map(|key| HostId(key.id.0)).collect();

@@ -8,7 +8,7 @@ use crate::check::Evidence;
 use crate::check::event::ObservedEvent;
 use crate::client::{self, Audit, Client, ClientWork, Config, Delivery, Event, Output};
 use crate::digest::Digest;
-use crate::history::{ClientId, Invocation, Operation, Outcome, Recorder, value};
+use crate::history::{ClientId, Completion, Invocation, Operation, Outcome, Recorder, value};
 use crate::prng::Prng;
 use crate::protocol::errors;
 use crate::record::Compression;
@@ -83,6 +83,11 @@ impl Clients {
         self.clients.iter_mut().for_each(Client::read_tails);
     }
 
+    /// Ends the Kafka sessions before their first step, and returns their work. The clients keep their numbers.
+    pub(super) fn take_work(&mut self) -> Vec<ClientWork> {
+        self.clients.drain(..).map(|client| *client.workload().brief()).collect()
+    }
+
     /// Counts the operator as the last client, and returns its host.
     pub(super) fn add_operator(&mut self, nodes: usize) -> HostId {
         self.has_operator = true;
@@ -92,12 +97,12 @@ impl Clients {
     /// The operator has the number after those of the workload. Its timer is a `ClientTimer`, because `ScheduledEvent`
     /// is released and cannot get a variant.
     pub fn operator_number(&self) -> usize {
-        self.clients.len()
+        self.timers.len()
     }
 
     /// The number of clients.
     pub fn len(&self) -> usize {
-        self.clients.len() + usize::from(self.has_operator)
+        self.timers.len() + usize::from(self.has_operator)
     }
 
     /// Whether there are no clients.
@@ -209,6 +214,9 @@ impl World<'_> {
         if index == self.clients.operator_number() {
             return self.operator_timer();
         }
+        if self.servers.is_some() {
+            return self.key_client_acts(index);
+        }
         if self.clients.timers[index] != Some(self.now) {
             return;
         }
@@ -255,7 +263,8 @@ impl World<'_> {
         self.clients.arm(&mut self.queue, self.now, index);
     }
 
-    fn client_event(&mut self, index: usize, event: Event) {
+    /// Enters an event of a client into the history, and shows it to the judge.
+    pub(crate) fn client_event(&mut self, index: usize, event: Event) {
         let client = ClientId(index as u32);
         if let Event::Consumed { from, batches, high_watermark } = &event {
             let what = ObservedEvent::Consumed { from: *from, batches, high_watermark: *high_watermark };
@@ -268,7 +277,10 @@ impl World<'_> {
             let what = ObservedEvent::RefusedUnfairly { client: index, error: &errors::describe(error) };
             return self.run_judge.show(&self.hosts, self.now, None, what);
         }
-        if let Event::Returned { outcome: Outcome::Ok(_), .. } = &event {
+        if let Event::Returned { outcome: Outcome::Ok(done), .. } = &event {
+            let is_write =
+                matches!(done, Completion::Appended { .. } | Completion::Put { .. } | Completion::Compared { .. });
+            self.faults.script.acknowledged += u64::from(is_write);
             self.clients.answered = self.now;
         }
         let Some(number) = event.record(self.now, client, &mut self.clients.history) else { return };

@@ -40,7 +40,8 @@ impl Membership {
             true => hosts[host].key(),
             false => ReplicaKey::of(ReplicaId(host.0)),
         };
-        let changes = match plan.may_change_voters() {
+        // A whole server shows no voter records. Its operator changes the roster.
+        let changes = match plan.may_change_voters() && !evidence.is_of_server() {
             false => Changes::Never,
             true if evidence.has_entries() => Changes::ByMembers,
             true => Changes::ByKeys,

@@ -26,12 +26,16 @@ impl World<'_> {
     /// Begins the next phase if the current one is over, and schedules the next check.
     pub(crate) fn advance_phase(&mut self) {
         self.offer_first_entry();
+        self.give_up_late_calls();
         if !self.ending.settle.has_begun() {
             // Faults: the nemesis and the script act while the clients work.
             if self.faults_are_over() {
                 // Healing.
                 self.heal_cluster();
             }
+        } else if self.servers.is_some() {
+            // Audit: whole servers have this in place of all later phases.
+            self.advance_audit();
         } else if self.ending.outage.is_some() {
             // Outage: one fault stays, and the other nodes must go on.
             self.follow_outage();
