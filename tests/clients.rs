@@ -20,6 +20,9 @@
 //! | `voters.rs` | Kafka's tools change our voters, and our tool Kafka's |
 //! | `namespaces.rs` | a network of packets, which are lost |
 //! | `browser.rs` | the page of a run, in a browser |
+//!
+//! The tests download pinned versions of the clients once, to `target/clients`. Those with lost packets need root, `ip`
+//! and `nft`.
 #![expect(clippy::disallowed_methods, clippy::disallowed_types, reason = "real processes, files, ports and clocks")]
 
 #[path = "clients/browser.rs"]

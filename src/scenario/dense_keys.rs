@@ -1,6 +1,6 @@
 //! The keys of `faults` that make a run dense: how often random faults come, what they aim at, and which one outlasts the others.
 //!
-//! `scenarios/REFERENCE.md` explains each.
+//! `scenarios/schema.json` explains each.
 
 use std::time::Duration;
 

@@ -1,5 +1,6 @@
 //! How many mistakes in the code of the node does a sweep notice? `cargo bench --bench mutants` puts mistakes into a copy of the
 //! source, all behind one switch. It tries each with those runs of `kraftbed sweep --seeds 1000` that reach it.
+//! That takes half an hour.
 //!
 //! | option | |
 //! |---|---|

@@ -7,7 +7,7 @@
 //!
 //! ```sh
 //! cargo bench --bench speed | tee earlier.txt
-//! cargo bench --bench speed -- --compare earlier.txt    # fails if an event has become more expensive
+//! cargo bench --bench speed -- --compare earlier.txt    # fails if an event costs 2 % more instructions, or 25 % more time
 //! cargo bench --bench speed -- --kafka                  # only the tests of Apache Kafka, beside ours
 //! ```
 #![expect(clippy::disallowed_methods, reason = "a benchmark starts processes and reads files")]
