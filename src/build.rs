@@ -3,6 +3,9 @@
 //!
 //! `campaign::library`, `foreign::built_in` and `campaign::store::build` read its output. Markdown pages are no part of
 //! the program: they count neither for its digest nor for the `+` after its commit.
+//!
+//! A commit compiles only release builds again, so that an installed program names it. A new file beside a page is
+//! built in at the next change of another file.
 #![expect(clippy::disallowed_methods, reason = "a build script works on files")]
 
 use std::env;

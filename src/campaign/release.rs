@@ -3,6 +3,9 @@
 //! The release repeats the runs of the sweep, so no stored rate can become outdated. It goes on only while a finding is *suspect*:
 //! frequent enough to fail the sweep, and not yet seen about as often with the release. A finding fails the sweep only after all
 //! runs, so the early looks add no false alarm. Each shard compares its own runs.
+//!
+//! The runs of the release count towards `--time-limit`. Chance fails at most one sweep in 1,000, so a finding needs
+//! about 15 runs in one shard.
 #![expect(clippy::disallowed_types, reason = "campaigns bring threads and clocks")]
 
 use std::collections::{BTreeMap, BTreeSet};

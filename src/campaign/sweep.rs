@@ -4,6 +4,9 @@
 //! recorded, unless all results are kept. The smallest seed of each kind of failure is run again with a recording. That
 //! changes nothing in a run, so the second run must have the same digest. A thread makes one run at a time, or several in
 //! turn if another core than kraftbed's plays nodes.
+//!
+//! At the time limit, runs get five more seconds. A core that is silent for five seconds leaves all its runs undecided,
+//! up to 16; the first has its standard error.
 #![expect(clippy::disallowed_types, reason = "campaigns bring threads and clocks")]
 
 use std::cmp::Reverse;

@@ -1,6 +1,9 @@
 //! JUnit's XML, which every build server reads: a suite is a scenario, a case is a seed.
 //!
 //! Texts of a run may have any character; XML may not. Characters that XML 1.0 cannot spell are shown as U+FFFD.
+//!
+//! The type of a failure is the property. Undecided and missing runs are errors. Failures that the baseline has too are
+//! skipped.
 
 use std::fmt::Write;
 use std::time::Duration;

@@ -8,6 +8,17 @@
 //! - Memory is bounded by the size of the input, not by the sizes that the input claims.
 //!
 //! `tests/spec/damage.rs` runs the checks on damaged samples, with fixed seeds. `target.rs` runs them under a fuzzer.
+//!
+//! To fuzz the parser `scenarios`:
+//!
+//! ```sh
+//! cargo install cargo-fuzz
+//! cargo +nightly fuzz run --fuzz-dir tests/fuzz/.crate --target-dir target/fuzz -s none scenarios -- -max_total_time=600
+//! ```
+//!
+//! To make a test of a failing input, copy it from `tests/fuzz/.crate/artifacts/scenarios` to
+//! `tests/fuzz/finds/scenarios.what_is_wrong`. The crate is hidden so that `cargo install --git` does not find its
+//! programs.
 #![expect(clippy::disallowed_methods, reason = "samples are files")]
 
 #[path = "parsers/batches.rs"]

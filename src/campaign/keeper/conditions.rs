@@ -1,6 +1,8 @@
 //! Turns the fixed times and ids of a shrunk scenario into steps that wait for leaders, and name nodes by their roles.
 //!
 //! With another seed, other nodes win the elections, and at other times.
+//!
+//! A kept file may waive `until`, because its conditions only aim the faults.
 
 use std::collections::BTreeMap;
 use std::time::Duration;

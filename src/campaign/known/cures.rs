@@ -3,6 +3,14 @@
 //! A *reporting* cure changes nothing in a run until it prevents the violation of its finding, and then says so. A sweep switches
 //! it on from the start, and needs no second run. An *unfit* cure cannot work with this build of the core. A run that meets its finding
 //! ends there: a waived property would let the consequences of the finding look like new failures.
+//!
+//! With the feature `cures`, the field of that name in `hello_ok` can have two keys:
+//!
+//! - `"reporting": ["rest"]`. When such a cure prevents a violation, the answer to that message has
+//!   `"cured":[{"cure":"rest","finding":"spins","text":"node 3 would spin"}]`. If the sweep's list lacks that finding,
+//!   the run is repeated without the cure.
+//! - `"unfit": {"rest": "it has no field timer"}`. kraftbed names these cures before the first run. A run that ends at
+//!   such a finding counts as passed.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;

@@ -2,6 +2,9 @@
 //!
 //! A checkout has Gradle's layout, which Kafka's `bin/kafka-run-class.sh` reads too: each module has its jar in
 //! `build/libs`, and `core/build/dependant-libs*` has the other libraries.
+//!
+//! A module's jar is that of the version in `gradle.properties`. Its classes replace it if they are newer. A release
+//! has its jars in `libs/`.
 
 use std::collections::BTreeMap;
 use std::fs;

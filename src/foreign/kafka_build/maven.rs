@@ -1,6 +1,9 @@
 //! Asks Maven for jars. They stay in its local repository, and the cache keeps the list of their paths.
 //!
 //! A user can install other jars there under any version. So a list holds only while its jars are unchanged.
+//!
+//! Maven fetches ASM and SLF4J once, unless the build has `asm-9.x`, `asm-commons-9.x` and `slf4j-api-1.7.x`. Each
+//! command asks Maven again for a `-SNAPSHOT` version.
 #![expect(clippy::disallowed_methods, reason = "Maven is another program, and its settings are files")]
 
 use std::path::{Path, PathBuf};

@@ -4,6 +4,9 @@
 //! have the same signature, role and request; stored signatures are computed anew. Two bugs can still look alike. So
 //! a failure is *old* only if the baseline has one like it, and it has not become more frequent than chance explains.
 //! A new bug can also look like a known finding, so those must not become more frequent either.
+//!
+//! Panics are told apart by their words and by the function or file that they name, without values and line numbers.
+//! Baselines of earlier releases work, too; the oldest are compared only by property.
 
 use std::collections::{BTreeMap, BTreeSet};
 

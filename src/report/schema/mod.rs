@@ -18,10 +18,11 @@
 //! The key `warnings` has each kind of warning, with its `message`, `property`, `replay`, `runs` and `seed`.
 //!
 //! Each `seed` and `seed_base` also stands as a text, in `seed_text` and `seed_base_text`: JavaScript rounds large numbers.
+//! A scenario takes that text as its `seed`.
 //!
 //! A reader and a writer share the type. Fields are declared in the order in which they are written: alphabetical, but for the
 //! top level of `sweep.json`. A new field does not raise the version of a file; readers give it a default, because the results
-//! of earlier versions lack it.
+//! of earlier versions lack it. The version rises only when a key is removed or changes its meaning.
 
 pub(crate) mod baseline;
 pub mod bench;

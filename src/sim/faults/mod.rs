@@ -18,6 +18,9 @@
 //! | [`fault_counts`] | how many faults of each kind took effect |
 //!
 //! [`crate::scenario::fault`] lists the kinds of fault, and says how to add one.
+//!
+//! Some random faults wait for a role, a file operation or the work on a snapshot, because random times rarely hit
+//! these. A long run has fewer lost and damaged disks, because a node must copy the whole log after each.
 
 pub mod awaited_role;
 mod budget;

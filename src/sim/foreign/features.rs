@@ -3,6 +3,23 @@
 //! The protocol keeps its version. `hello` lists the features that the simulator knows, `hello_ok` those that the core
 //! has, and each side ignores names that it does not know. A feature is a variant of [`Feature`], and its outputs are
 //! variants of [`Output`](super::answer::Output).
+//!
+//! # Features for Kafka's formats
+//!
+//! - `recovery`. The first `view` after `start` follows all repairs, and comes before the node acts. With files
+//!   `kafka`, `recovery_keeps_durable` and `restarts_keep_roles` then compare it with the segments,
+//!   `leader-epoch-checkpoint` and `quorum-state`.
+//! - `listener`. The output `leadership`, with `epoch` and `leader` (a node or `null`), whenever the core tells its
+//!   application of a leader. The view is up to date before it, and before `applied` and `read_ok`. With files `kafka`,
+//!   `leadership_announced_once` and `consumers_see_committed` check these three outputs.
+//! - `elections`. The core votes, resigns and hands over as KIP-595 and KIP-996 say. With wire and files `kafka`,
+//!   `votes_are_fair` checks it; with `listener`, so does `leader_change_is_true`. A run ends with a drill: the leader
+//!   resigns or stops, or a node is cut off. `handover_is_prompt` and both `cut_off_*` properties check the reaction. A
+//!   follower is cut off only if all nodes have one version.
+//! - `kraft_upgrade`. With `voters`: the core answers UpdateFeatures, and raises `kraft.version` from 0 to 1.
+//! - `auto_join`. With `voters`: if `settings` has `"auto_join": true`, an observer adds itself to the voters.
+//! - `addresses`. With wire `kafka`: nodes move, and advertise wrong addresses. In such runs `start` has `hosts` (the
+//!   present host of each node, by id), `advertised_host` and `bootstrap_hosts`.
 
 use serde_json::Value;
 

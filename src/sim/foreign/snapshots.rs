@@ -2,6 +2,11 @@
 //!
 //! Such a core stores and sends snapshots, but does not know their content. The simulator is its [`Application`], with the state of
 //! kraftbed's own node. So the judge reads all snapshots alike, and the nodes of a mixed quorum install each other's.
+//!
+//! At each `applied` the simulator applies the batches of the node's segments, and ignores `digest`. When a snapshot is
+//! due, it sends the message `snapshot`, with the `end` of a recent `applied`, the `epoch` of its last record, and
+//! `values`, an array of base64. The core writes them as the records of a `.checkpoint` file (KIP-630), at once or
+//! later, and gives them back in the `values` of `restored`.
 
 use std::collections::BTreeMap;
 

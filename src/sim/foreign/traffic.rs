@@ -1,4 +1,19 @@
 //! The messages of foreign nodes to each other, and their answers to clients.
+//!
+//! # Wire `kafka`
+//!
+//! Messages travel on connections, in order. `bytes` is one frame of Kafka's protocol without its length field. Node N
+//! listens at `nN:9092`, until it moves. The node numbers the connections that it opens -1, -2, …; the simulator
+//! numbers those that it accepts 0, 1, …. Numbers are not used again before the next `start`. Only nodes and the
+//! operator connect to the core: clients reach it through `append` and `read`.
+//!
+//! | direction | type | further fields | meaning |
+//! |---|---|---|---|
+//! | from the core | `connect` | `connection`, `address` | Open a connection; `opened` or `closed` comes back. |
+//! | to the core | `opened` | `connection` | The connection is up: one that the node asked for, or a new one from a peer. |
+//! | both | `frame` | `connection`, `bytes` | A request or a response. It is dropped if the connection is gone. |
+//! | to the core | `closed` | `connection` | The connection is gone, or could not be made. |
+//! | from the core | `close` | `connection` | Close it; no `closed` comes back. |
 
 use bytes::Bytes;
 

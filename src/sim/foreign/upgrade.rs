@@ -1,6 +1,11 @@
 //! Upgrades: a foreign node comes back from a restart with the later core of its scenario, and keeps its disk.
 //!
 //! A node never goes back. Evidence and faults are those that both cores have, for the whole run.
+//!
+//! - Both cores must declare the same `files` and the same `wire`. If one of these is `opaque`, they must have the same
+//!   `name` too.
+//! - Each core has its own `+` words, and both get the scenario's `core_settings` and all workarounds.
+//! - A violation counts as known only by the list of the core that the accused node had at that time.
 
 use crate::scenario::drawn::Plan;
 use crate::sim::HostId;

@@ -2,6 +2,31 @@
 //!
 //! The simulator formats the disks, so a core finds its first voters in the bootstrap checkpoint. The operator is a client, but its
 //! requests about voters pass the gateway, and reach the core as frames of a connection.
+//!
+//! # The protocol
+//!
+//! With the feature `voters`, a core with Kafka's wire and files changes its voters as KIP-853 says. It does so only if
+//! the `settings` of `start` have `"voters": true`: in scenarios whose voters may change, if all other cores of the run
+//! have the feature. A quorum that begins static also needs `kraft_upgrade`.
+//!
+//! | with that setting | |
+//! |---|---|
+//! | `voters` of `start` | The node's static list. It is empty in a dynamic quorum, and may become so after an upgrade. `observers` has all other nodes. Every node can be a bootstrap server. |
+//! | `files` of `start` | An initial voter of a dynamic quorum finds its bootstrap checkpoint, `00000000000000000000-0000000000.checkpoint`. |
+//! | `directory_id` of `start` | It is new for each disk. So a dynamic quorum gets the fault `wipe`, even if the core does not list it. |
+//! | connections | The operator connects too, and sends DescribeQuorum 2, AddRaftVoter 0, RemoveRaftVoter 0 and UpdateFeatures 0 or 1. The core's answer to a peer's ApiVersions names `kraft.version`. |
+//! | observers | Every node can become a voter, so it syncs its records before it fetches. |
+//!
+//! The output `keys` stands before the first `view`, and before each one for which it has changed. It counts from that
+//! `view` on:
+//!
+//! ```text
+//! {"type":"keys","voters":[[0,"HFL1TYmCM4SzKg5oOojzMw"],[3,"g5DOGVCa5eJPaq_Z66MO1A"]],"kraft_version":1,"vote":"HFL1TYmCM4SzKg5oOojzMw"}
+//! ```
+//!
+//! `voters` are those in force, ascending, each with its directory id or `null`. `vote` is the directory id of the
+//! node's candidate, or `null`. At the end of each answer, `voters_follow_log` compares `voters` and `kraft_version`
+//! with the node's log.
 
 use std::collections::BTreeMap;
 
