@@ -36,6 +36,8 @@ table! {
     ResumedLeadership => DeclaringResumedLeadership,
     /// A node sends or shows a decision when it has another role or epoch, because one task decides and another one sends.
     TaskStalls => DeclaringTaskStalls,
+    /// A process ends after a write or a sync has failed, because it cannot know what its files hold. The next process has no excuse.
+    EndAfterDiskError => WithDiskError,
 
     /// A node drops or replaces a vote that can elect no node: another node has won the epoch, or the vote is for the node itself, which
     /// has stopped campaigning. If it wins all the same, its own vote does not count.
@@ -130,6 +132,8 @@ pub(super) enum Cores {
     DeclaringSeparateVoteWrites,
     DeclaringResumedLeadership,
     DeclaringTaskStalls,
+    /// The nodes whose present process has got an error from its disk, by the feature `disk_errors`.
+    WithDiskError,
     /// The nodes of a run in which no core comes with kraftbed or sends Kafka's messages. They get a warning.
     Warned,
     /// kraftbed's own nodes.
@@ -154,6 +158,8 @@ pub(crate) struct Allowances {
     pub task_stalls: bool,
     /// No feature: whether the core is among [`Cores::Warned`].
     pub is_warned: bool,
+    /// No feature: whether the node is among [`Cores::WithDiskError`].
+    pub has_got_disk_error: bool,
 }
 
 impl Seen<'_> {
@@ -173,6 +179,7 @@ impl Ledger {
             Cores::DeclaringSeparateVoteWrites => declared().is_some_and(|it| it.separate_vote_writes),
             Cores::DeclaringResumedLeadership => declared().is_some_and(|it| it.resumed_leadership),
             Cores::DeclaringTaskStalls => declared().is_some_and(|it| it.task_stalls),
+            Cores::WithDiskError => declared().is_some_and(|it| it.has_got_disk_error),
             Cores::Warned => declared().is_some_and(|it| it.is_warned),
             Cores::Ours => declared().is_none(),
             Cores::Others => declared().is_some(),

@@ -30,7 +30,7 @@ use crate::time::{Instant, Now, Timestamp};
 /// Some nodes, all of them voters, and a judge of one property.
 #[derive(Debug)]
 pub struct Stage {
-    judge: Judge,
+    pub(super) judge: Judge,
     name: &'static str,
     nodes: Vec<Actor>,
     voters: VoterSet,

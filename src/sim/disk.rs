@@ -13,6 +13,7 @@
 //! - operations are carried out one after another, in the order of the [`FileQueue`].
 
 pub(super) mod journal;
+pub(crate) mod tree;
 
 use std::borrow::Cow;
 use std::collections::{BTreeSet, VecDeque};
@@ -26,6 +27,7 @@ use crate::log::file::Directory;
 use crate::log::{DiskSeq, FileName, FileOp, FileQueue, FileRange, Gone, QueuedOp};
 use crate::scenario::power_loss::PowerLoss;
 use crate::sim::disk::journal::Journal;
+use crate::sim::disk::tree::Tree;
 use crate::trace::EventId;
 
 pub use crate::compat::sim::disk::*;
@@ -162,6 +164,8 @@ pub struct Files {
     many: usize,
     /// Only if metadata is kept in order. It stands here because `Disk` is released and gets no further field.
     pub(super) journal: Option<Box<Journal>>,
+    /// The files of a core with the feature `directories`, which has no others. It stands here for the same reason.
+    pub(crate) tree: Option<Box<Tree>>,
 }
 
 impl Files {
@@ -186,7 +190,7 @@ impl Files {
             false => (*number, File::default()),
         };
         let journal = self.journal.as_ref().map(|journal| Box::new(journal.copy(is_wanted)));
-        Files { held: self.held.iter().map(copy).collect(), journal, ..*self }
+        Files { held: self.held.iter().map(copy).collect(), journal, tree: self.tree.clone(), ..*self }
     }
 
     fn create(&mut self) -> FileNumber {
@@ -429,6 +433,7 @@ impl Disk {
         self.queue = FileQueue::default();
         self.current = None;
         self.causes.clear();
+        self.files.tree.iter_mut().for_each(|tree| tree.forget_syncs());
     }
 
     fn create(&mut self, name: FileName) -> FileNumber {

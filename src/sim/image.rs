@@ -58,6 +58,9 @@ pub struct Loss {
 /// Changes the disk as a power loss would: reads then return the surviving bytes, and these are durable.
 pub fn lose_power(disk: &mut Disk, crash_model: CrashModel, stream: &mut Stream) -> Loss {
     disk.forget_queue();
+    if let Some(tree) = &mut disk.files.tree {
+        return tree.lose_power(crash_model, stream);
+    }
     if let Some(journal) = disk.files.journal.take() {
         return lose_in_order(disk, *journal, crash_model, stream);
     }
@@ -225,23 +228,31 @@ fn lose_sectors(file: &mut File, crash_model: CrashModel, stream: &mut Stream) -
     is_mixed.then_some(kind)
 }
 
-/// The old bytes with a prefix of the changed sectors. Of several sectors, mostly some survive and some do not.
+/// The old bytes with a prefix of the changed sectors.
 fn first_sectors(old: &[u8], new: &[u8], stream: &mut Stream) -> Vec<u8> {
     let changed = changed_sectors(old, new);
-    let all = changed.len() as u64;
-    let survive = stream.decide(0, |prng| match all > 1 && prng.chance(3, 4) {
-        true => pick(prng, 1, all - 1),
-        false => pick(prng, 0, all),
-    });
-    let Some(&lost) = changed.get(survive.min(all) as usize) else { return new.to_vec() };
+    let Some(&lost) = changed.get(surviving_prefix(changed.len(), stream)) else { return new.to_vec() };
     let cut = (lost * SECTOR_BYTES).min(new.len());
     let mut image = new[..cut].to_vec();
     image.extend_from_slice(old.get(cut..).unwrap_or_default());
     image
 }
 
+/// How many of the changed sectors survive a tear. Of several sectors, mostly some survive and some do not.
+pub(super) fn surviving_prefix(changed: usize, stream: &mut Stream) -> usize {
+    let all = changed as u64;
+    let survive = stream.decide(0, |prng| match all > 1 && prng.chance(3, 4) {
+        true => pick(prng, 1, all - 1),
+        false => pick(prng, 0, all),
+    });
+    survive.min(all) as usize
+}
+
 /// The largest number of sectors in one file that a power loss might change.
 pub fn unsynced_sectors(disk: &Disk) -> usize {
+    if let Some(tree) = &disk.files.tree {
+        return tree.unsynced_sectors();
+    }
     // A planned power loss comes at the same time under both models.
     let disk = disk.files.journal.as_ref().map_or(disk, |journal| &journal.twin);
     let of = |file: &File| if file.is_dirty() { changed_sectors(&file.durable(), &file.cache).len() } else { 0 };

@@ -3,6 +3,7 @@
 //! Source: the implicit check of Kafka's `RaftEventSimulationTest` (exceptions in `poll`
 //! fail the test). Every `assert!` of the node is thereby a property of its own.
 
+use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
 use crate::check::kinds::process::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Interests};
@@ -28,6 +29,9 @@ impl BuiltIn for NeverPanics {
             self.starts += 1;
             return Ok(());
         };
+        if seen.allows(Allowance::EndAfterDiskError) {
+            return Ok(());
+        }
         // Lists of known findings name a panic by its message up to the first number.
         let assertion = message.split(|c: char| c.is_ascii_digit()).next().unwrap_or_default().trim_end().to_owned();
         self.violated(seen, Kind::Panicked { assertion, panic: message.to_owned() })
@@ -41,7 +45,21 @@ impl BuiltIn for NeverPanics {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::check::Allowances;
+    use crate::check::core_step::Promises;
     use crate::check::fixture::Stage;
+
+    #[test]
+    fn only_the_process_that_has_got_a_disk_error_may_end() {
+        let new_stage = || Stage::of(NeverPanics::default(), 1);
+        Allowance::EndAfterDiskError.still_reports("panicked", new_stage, |stage, variant| {
+            if variant.pick(false, true) {
+                stage.judge.note_foreign(0, Allowances::default(), Promises::default());
+            }
+            stage.start(0)?;
+            stage.see(0, ObservedEvent::Panicked { message: "cannot write the log" })
+        });
+    }
 
     #[test]
     fn a_panic_is_a_violation() {

@@ -108,6 +108,10 @@ impl World<'_> {
                     self.stall_tasks(host);
                     continue;
                 }
+                Fault::DiskFull => {
+                    self.fill_disk(host);
+                    continue;
+                }
                 _ => continue,
             }
             self.faults.counts.add(kind);
@@ -149,6 +153,7 @@ impl World<'_> {
     pub(crate) fn end_impairments(&mut self) {
         self.end_on_nodes(|_| true);
         self.end_on_links(|_| true);
+        (0..self.hosts.len()).for_each(|node| self.end_write_faults(HostId(node as u32)));
     }
 
     fn end_on_nodes(&mut self, ends: impl Fn(&Held<HostId>) -> bool) {
@@ -158,6 +163,7 @@ impl World<'_> {
                 Fault::Jump => self.hosts[host].clock.jump(-impairment.by.0),
                 Fault::SlowSync => self.hosts[host].end_slow_sync(&mut self.queue, &self.plan, self.now),
                 Fault::TaskStall => self.resume_tasks(host),
+                Fault::DiskFull => self.end_write_faults(host),
                 _ => {}
             }
             self.recorder.fault(self.now, None, || format!("{} on n{} ends", impairment.kind.name(), host.0));
@@ -178,7 +184,7 @@ impl World<'_> {
     }
 
     /// The node's impairment of this kind, if it hits the next file operation.
-    fn impairment_hits(&mut self, kind: Fault, host: HostId) -> Option<Impairment> {
+    pub(crate) fn impairment_hits(&mut self, kind: Fault, host: HostId) -> Option<Impairment> {
         let impairment = self.faults.impaired.of(kind, host)?;
         let (some, all) = impairment.odds;
         (some == all || self.hosts[host].stream.chance(some, all)).then_some(impairment)

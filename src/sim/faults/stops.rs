@@ -113,13 +113,18 @@ impl World<'_> {
         if task == Some(Task::Download) && kind_of(op, &self.hosts[host].disk) == Some(Operation::Create) {
             self.maybe_stop_install(host);
         }
-        self.hosts[host].stop.is_some() && self.follow_stop(host, op, task)
+        self.hosts[host].stop.is_some()
+            && kind_of(op, &self.hosts[host].disk).is_some_and(|kind| self.follow_stop(host, kind, op, task))
+    }
+
+    /// The same for an operation on a tree of directories, whose kind the caller knows.
+    pub(crate) fn stops_before_kind(&mut self, host: HostId, kind: Operation, op: &FileOp) -> bool {
+        self.hosts[host].stop.is_some() && self.follow_stop(host, kind, op, self.hosts[host].task)
     }
 
     #[cold]
-    fn follow_stop(&mut self, host: HostId, op: &FileOp, task: Option<Task>) -> bool {
+    fn follow_stop(&mut self, host: HostId, next: Operation, op: &FileOp, task: Option<Task>) -> bool {
         let state = &mut self.hosts[host];
-        let Some(next) = kind_of(op, &state.disk) else { return false };
         let stop = state.stop.as_mut().expect("invariant: the caller has seen the stop");
         let last = stop.last.replace((state.incarnation, next, task, op.clone()));
         let last = last.filter(|(incarnation, ..)| *incarnation == state.incarnation);

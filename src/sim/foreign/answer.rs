@@ -5,6 +5,7 @@ use serde::{Deserialize, Deserializer};
 use serde_json::Value;
 
 use crate::sim::foreign::blob::Blob;
+use crate::sim::foreign::disk_errors::WriteError;
 use crate::sim::foreign::entries::Stored;
 use crate::sim::foreign::labels::Label;
 use crate::sim::foreign::members::Members;
@@ -188,6 +189,19 @@ pub(crate) enum Output {
     ChangeOk {
         in_reply_to: u64,
     },
+    MakeDirectory {
+        file: String,
+    },
+    /// Give a file a further name.
+    Link {
+        file: String,
+        to: String,
+    },
+    /// The node has let a write fail, as the simulator told it to.
+    WriteFailed {
+        file: String,
+        error: WriteError,
+    },
     /// Sync a file, or else the names, while the node goes on.
     BeginSync {
         id: u64,
@@ -214,6 +228,13 @@ pub(crate) enum SnapshotEvent {
     Abandoned,
     Installing,
     Installed,
+}
+
+impl Output {
+    /// The core's number for a background sync.
+    pub fn background_id(&self) -> Option<u64> {
+        if let Output::BeginSync { id, .. } = self { Some(*id) } else { None }
+    }
 }
 
 impl Answer {

@@ -94,6 +94,11 @@ impl Cores {
                 "the scenario has an upgrade whose core was not started: use `kraftbed::campaign::Run`".to_owned(),
             );
         };
+        if let Some(Hello { name, version, .. }) = self.without(Feature::Directories)
+            && self.players().any(|(core, _)| self.cores[core].has(Feature::Directories))
+        {
+            return Some(format!("{name} {version} lacks the feature `directories`, which the other version has"));
+        }
         self.hellos().find_map(|earlier| upgrade::refuse(earlier, later))
     }
 

@@ -30,6 +30,9 @@ fn fold(output: &Output, digest: &mut Digest) {
         Output::Remove { file } => add(digest, &[8], &[file.as_bytes()]),
         Output::Sync { file } => add(digest, &[9], &[file.as_bytes()]),
         Output::SyncNames {} => add(digest, &[10], &[]),
+        Output::MakeDirectory { file } => add(digest, &[], &[b"make_directory", file.as_bytes()]),
+        Output::Link { file, to } => add(digest, &[], &[b"link", file.as_bytes(), to.as_bytes()]),
+        Output::WriteFailed { file, error } => add(digest, &[*error as u64], &[b"write_failed", file.as_bytes()]),
         Output::AppendOk { in_reply_to, offset } => add(digest, &[11, *in_reply_to, *offset], &[]),
         Output::ReadOk { in_reply_to, records, end } => {
             add(digest, &[12, *in_reply_to, *end, records.len() as u64], &[]);

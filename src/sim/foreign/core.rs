@@ -8,6 +8,7 @@ use std::task::Poll;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
+use crate::scenario::FaultKind;
 use crate::sim::foreign::answer::{Answer, Output, Prevented};
 use crate::sim::foreign::declared::Declared;
 use crate::sim::foreign::features::Feature;
@@ -134,7 +135,7 @@ impl Core {
     pub fn open(mut pipe: Pipe) -> Result<Core, CoreError> {
         let line = Message { kind: "hello", to: None, fields: Fields::Hello { protocol: PROTOCOL } }.line();
         let answer = wait(poll_fn(|_| pipe(&line)))?;
-        let hello: Hello = read(&line, &answer).map_err(|error| misfit(&answer).unwrap_or(error))?;
+        let mut hello: Hello = read(&line, &answer).map_err(|error| misfit(&answer).unwrap_or(error))?;
         let broken = |what: String| Err(Rule::ValidJson.broken(format!("{what}; it answered {}", shown(&answer))));
         if hello.kind != "hello_ok" {
             misfit(&answer).map_or(Ok(()), Err)?;
@@ -145,6 +146,11 @@ impl Core {
         }
         match Declared::parse(&answer) {
             Ok(declared) => {
+                let has_errors = declared.features.contains(&Feature::DiskErrors);
+                if has_errors && !declared.features.contains(&Feature::Directories) {
+                    return broken("`features` has `disk_errors`; expected `directories` with it".to_owned());
+                }
+                hello.faults.retain(|kind| has_errors || *kind != FaultKind::DiskFull);
                 Ok(Core { pipe, hello, declared, line, prevented: Vec::new(), label_kinds: BTreeSet::new() })
             }
             Err(what) => broken(what),

@@ -19,6 +19,7 @@ impl ForeignNodes<'_> {
             resumed_leadership: self.has_feature(host, Feature::ResumedLeadership),
             task_stalls: self.has_feature(host, Feature::TaskStalls),
             is_warned: self.are_plain_raft(),
+            has_got_disk_error: false,
         }
     }
 

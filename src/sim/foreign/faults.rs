@@ -17,7 +17,7 @@ impl Hello {
     }
 }
 
-/// Why a kind of fault has no effect on any other core than kraftbed's, even if the core lists it.
+/// Why a kind of fault has no effect on another core without features, even if the core lists it.
 pub(crate) fn without_effect(kind: Fault) -> Option<&'static str> {
     match kind {
         Fault::Offset | Fault::Jump => Some("it sees no wall clock"),
@@ -27,9 +27,14 @@ pub(crate) fn without_effect(kind: Fault) -> Option<&'static str> {
     }
 }
 
+/// The same for one core. Only a core with the feature `disk_errors` still lists `disk_full` after its greeting.
+fn without_effect_on(hello: &Hello, kind: Fault) -> Option<&'static str> {
+    without_effect(kind).filter(|_| kind != Fault::DiskFull || !hello.lists(kind))
+}
+
 /// Whether a core gets random faults of this kind.
 pub(super) fn takes(hello: &Hello, kind: Fault) -> bool {
-    hello.lists(kind) && without_effect(kind).is_none() && (!kind.needs_datagrams() || takes_datagrams(hello))
+    hello.lists(kind) && without_effect_on(hello, kind).is_none() && (!kind.needs_datagrams() || takes_datagrams(hello))
 }
 
 /// Whether the messages of a core may travel one by one, outside the order of their connection.
@@ -45,7 +50,7 @@ pub(super) fn refuse(hello: &Hello, plan: &Plan, plays: &dyn Fn(u32) -> bool) ->
     plan.steps.iter().flat_map(|step| &step.actions).for_each(|action| asked_for(action, &mut asked));
     for (kind, target) in asked {
         let fault = kind.name();
-        let is_taken = match without_effect(kind) {
+        let is_taken = match without_effect_on(hello, kind) {
             Some(why) if target.is_none_or(|target| may_name(target, plan, plan.steps.len(), plays)) => {
                 return Some(format!("the scenario asks for the fault `{fault}`, which cannot affect {name}: {why}"));
             }

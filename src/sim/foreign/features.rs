@@ -61,6 +61,10 @@ pub(crate) enum Feature {
     Cures,
     /// The output `begin_sync`, and the message `synced`.
     BackgroundSyncs,
+    /// Files have paths, and each directory has its own sync.
+    Directories,
+    /// With `directories`: failed writes and syncs reach the core.
+    DiskErrors,
     /// A node has several goroutines or tasks, and stalls single ones between `stall_tasks` and `resume_tasks`.
     TaskStalls,
     /// A new node stores an epoch and entries before its first view.
@@ -101,6 +105,8 @@ impl Feature {
         Feature::Addresses,
         Feature::Cures,
         Feature::BackgroundSyncs,
+        Feature::Directories,
+        Feature::DiskErrors,
         Feature::TaskStalls,
         Feature::InitialState,
         Feature::SeparateVoteWrites,
@@ -133,6 +139,8 @@ impl Feature {
             Feature::Addresses => "addresses",
             Feature::Cures => "cures",
             Feature::BackgroundSyncs => "background_syncs",
+            Feature::Directories => "directories",
+            Feature::DiskErrors => "disk_errors",
             Feature::TaskStalls => "task_stalls",
             Feature::InitialState => "initial_state",
             Feature::SeparateVoteWrites => "separate_vote_writes",

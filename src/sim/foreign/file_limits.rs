@@ -6,7 +6,8 @@
 //! Measuring all disks at each write would be slow. So growth is added up, and the disks are measured only when that sum passes
 //! a limit.
 
-use crate::log::FileOp;
+use crate::log::{FileName, FileOp};
+use crate::scenario::script::moment::Operation;
 use crate::sim::HostId;
 use crate::sim::disk::Disk;
 use crate::sim::foreign::core::Rule;
@@ -23,6 +24,9 @@ pub(super) struct Usage {
 impl Usage {
     /// Frees the memory that a disk does not need, and measures the rest. It includes what a power loss could bring back.
     fn measure(disk: &mut Disk) -> Usage {
+        if let Some((files, bytes)) = disk.files.tree.as_ref().map(|tree| tree.usage()) {
+            return Usage { files, bytes };
+        }
         disk.forget_files();
         let mut own = Usage { files: disk.files.count(), bytes: 0 };
         for (_, file) in disk.files.iter_mut() {
@@ -48,12 +52,24 @@ impl World<'_> {
             FileOp::Truncate { file, length } => (file, *length),
             _ => return Ok(()),
         };
-        if length > FILE_BYTES_MAX {
-            return Err((Rule::ValidJson, format!("a file has at most {FILE_BYTES_MAX} bytes, and this one {length}")));
-        }
         let disk = &self.hosts[host].disk;
         let before = disk.names.get(file).map(|&number| disk.files[number].cache.len() as u64);
         let growth = Usage { files: usize::from(before.is_none()), bytes: length.saturating_sub(before.unwrap_or(0)) };
+        self.admit_growth(host, *file, length, growth)
+    }
+
+    /// The same for a tree of directories, where only written bytes count.
+    pub(super) fn admit_tree_op(&mut self, host: HostId, kind: Operation, op: &FileOp) -> Result<(), Breach> {
+        let FileOp::Write { file, at, bytes } = op else { return Ok(()) };
+        let bytes = bytes.iter().map(|part| part.len() as u64).sum();
+        let growth = Usage { files: usize::from(kind == Operation::Create), bytes };
+        self.admit_growth(host, *file, at.saturating_add(bytes), growth)
+    }
+
+    fn admit_growth(&mut self, host: HostId, file: FileName, length: u64, growth: Usage) -> Result<(), Breach> {
+        if length > FILE_BYTES_MAX {
+            return Err((Rule::ValidJson, format!("a file has at most {FILE_BYTES_MAX} bytes, and this one {length}")));
+        }
         let mut usage = self.foreign_nodes.usage_most.plus(growth);
         if usage.files > FILES_MAX || usage.bytes > RUN_BYTES_MAX {
             let foreign = self.roster.nodes().filter(|&node| self.foreign_nodes.hello(node).is_some());
@@ -67,7 +83,7 @@ impl World<'_> {
             }
             _ => return Ok(()),
         };
-        let name = self.foreign_nodes.name(host, *file);
+        let name = self.foreign_nodes.name(host, file);
         Err((Rule::ValidJson, format!("{limit}, and with {name:?} there would be {found}")))
     }
 }

@@ -13,10 +13,12 @@ use crate::protocol::{ConnectionId, Frame};
 use crate::scenario::Fault;
 use crate::sim::HostId;
 use crate::sim::context::context;
+use crate::sim::disk::tree::ROOT_PATH;
 use crate::sim::foreign::answer::{Answer, Output};
 use crate::sim::foreign::assignment::{Question, WORLD, add_wire_settings, settings_for};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::{CoreError, Rule};
+use crate::sim::foreign::disk_errors::KEEP_FAILED_PAGES;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::file_limits::NAMES_MAX;
 use crate::sim::foreign::gateway::{Done, Gateway};
@@ -41,7 +43,7 @@ pub(crate) type Breach = (Rule, String);
 
 /// The next thing to do after an output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Next {
+pub(super) enum Next {
     /// The next output.
     Output,
     /// The next output, when the disk is done.
@@ -51,9 +53,12 @@ enum Next {
 }
 
 impl ForeignNodes<'_> {
-    fn file_named(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {
-        let is_wrong = name.is_empty() || name.len() > NAME_BYTES_MAX || name.contains(['/', '\0']);
-        match is_wrong || matches!(name, "." | "..") {
+    pub(super) fn file_named(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {
+        let is_wrong =
+            |name: &str| matches!(name, "" | "." | "..") || name.len() > NAME_BYTES_MAX || name.contains(['/', '\0']);
+        let is_path =
+            || self.has_feature(host, Feature::Directories) && (name == ROOT_PATH || !name.split('/').any(is_wrong));
+        match is_wrong(name) && !is_path() {
             true => Err((
                 Rule::ReferencesExist,
                 format!("no file can be called {name:?}: a name has 1 to {NAME_BYTES_MAX} bytes without `/`"),
@@ -121,7 +126,11 @@ impl World<'_> {
         if self.recorder.is_on() && self.foreign_nodes.has_feature(host, Feature::Log) {
             start.settings.insert(Feature::Log.name(), Setting::Switch(true));
         }
-        let what = format!("{core_words}{} files", start.files.len());
+        if let Some(tree) = state.disk.files.tree.as_mut().filter(|_| !start.settings.contains_key(KEEP_FAILED_PAGES)) {
+            tree.evict_failed_sectors();
+        }
+        let count = state.disk.files.tree.as_ref().map_or(start.files.len(), |tree| tree.listing().len());
+        let what = format!("{core_words}{count} files");
         let incarnation = state.starts - 1;
         self.hosts[host].last_role = None;
         self.digest.mark(self.now, u64::from(host.0), EventClass::Start, u64::from(incarnation));
@@ -130,6 +139,10 @@ impl World<'_> {
         self.send_to_core(host, "start", Fields::Start(Box::new(start)));
         if plan.varies_addresses() {
             self.foreign_nodes.extend_question(&address_fields(&self.hosts[host], plan));
+        }
+        if self.foreign_nodes.has_feature(host, Feature::Directories) {
+            self.send_tree(host);
+            self.start_with_full_disk(host);
         }
         self.stall_tasks(host);
     }
@@ -258,8 +271,7 @@ impl World<'_> {
         if self.hosts[host].incarnation != incarnation {
             return;
         }
-        if let Err((rule, what)) = order::check(&answer.outputs, self.foreign_nodes.has_feature(host, Feature::Labels))
-        {
+        if let Err((rule, what)) = order::check(&answer.outputs, |it| self.foreign_nodes.has_feature(host, it)) {
             return self.breaks_rule(host, rule, &what);
         }
         let Some(node) = self.hosts[host].foreign_mut() else { return };
@@ -321,6 +333,8 @@ impl World<'_> {
             | Output::Remove { .. }
             | Output::Sync { .. }
             | Output::BeginSync { .. }
+            | Output::MakeDirectory { .. }
+            | Output::Link { .. }
             | Output::SyncNames {} => return self.file_output(host, output),
             Output::Ready {} | Output::Watching {} | Output::Watched { .. } => self.server_output(host, output)?,
             Output::PutOk { .. } | Output::GetOk { .. } | Output::CasOk { .. } => self.server_output(host, output)?,
@@ -328,6 +342,7 @@ impl World<'_> {
                 self.server_output(host, output)?
             }
             Output::StartFailed { .. } => return self.server_output(host, output).map(|()| Next::Nothing),
+            Output::WriteFailed { file, error } => self.on_write_failed(host, &file, error)?,
             Output::AppendOk { in_reply_to, offset } => {
                 self.client_told(host, in_reply_to, Done::Appended { at: Offset(offset) })?;
             }
@@ -346,8 +361,7 @@ impl World<'_> {
             Output::Cleaned { start } => self.on_cleaned(host, checked_id(&self.snapshots, start, 0)?.end),
             Output::Keys(keys) => self.on_keys(host, &keys)?,
             Output::Stored(stored) => {
-                let name = stored.file.as_ref().ok_or((Rule::ValidJson, "`stored` lacks its `file`".to_owned()))?;
-                let file = self.foreign_nodes.file_named(host, name)?;
+                let file = self.stored_file(host, stored.file.as_deref())?;
                 self.on_stored(host, Some(file), &stored)?;
             }
             Output::Recovered(found) => self.on_stored(host, None, &found)?,
@@ -397,14 +411,23 @@ impl World<'_> {
 
     /// Writes are in the operating system's hands at once; a sync takes its time.
     fn file_output(&mut self, host: HostId, output: Output) -> Result<Next, Breach> {
-        let background_id = if let Output::BeginSync { id, .. } = output { Some(id) } else { None };
+        let background_id = output.background_id();
         if background_id.is_some() && !self.foreign_nodes.has_feature(host, Feature::BackgroundSyncs) {
             return Err((
                 Rule::ValidJson,
                 "the output `begin_sync`, but `features` lacks `background_syncs`".to_owned(),
             ));
         }
+        if self.hosts[host].disk.files.tree.is_some() {
+            return self.tree_output(host, &output);
+        }
         let op = match output {
+            Output::MakeDirectory { file } | Output::Link { to: file, .. } => {
+                return Err((
+                    Rule::ValidJson,
+                    format!("the directory or link {file:?}, but `features` lacks `directories`"),
+                ));
+            }
             Output::Write { file, at, bytes } => {
                 FileOp::Write { file: self.foreign_nodes.file_named(host, &file)?, at, bytes: vec![bytes.0] }
             }
@@ -419,8 +442,7 @@ impl World<'_> {
             _ => FileOp::SyncDirectory(Directory::Partition),
         };
         self.admit_file_op(host, &op)?;
-        if let Some(kind) = self.hosts[host].dies_in_recovery() {
-            self.die_in_boot(host, kind);
+        if self.dies_in_recovery(host) {
             return Ok(Next::Nothing);
         }
         let Host { state: State::Foreign(node), disk, .. } = &mut self.hosts[host] else {
@@ -435,16 +457,30 @@ impl World<'_> {
             self.carry_out(host, &op);
             return Ok(Next::Output);
         }
+        Ok(self.queue_sync(host, &op, background_id))
+    }
+
+    /// Ends the process if a fault waits for this file operation of its recovery.
+    pub(super) fn dies_in_recovery(&mut self, host: HostId) -> bool {
+        let Some(kind) = self.hosts[host].dies_in_recovery() else { return false };
+        self.die_in_boot(host, kind);
+        true
+    }
+
+    pub(super) fn queue_sync(&mut self, host: HostId, op: &FileOp, background_id: Option<u64>) -> Next {
+        let Host { state: State::Foreign(node), disk, .. } = &mut self.hosts[host] else {
+            unreachable!("only a process has outputs")
+        };
         node.syncs += 1;
         let seq = DiskSeq(node.syncs);
         disk.push(QueuedOp { op: op.clone(), completes: Some(seq) }, self.recorder.cause());
         let Some(id) = background_id else {
             node.is_blocked = true;
-            return Ok(Next::Disk);
+            return Next::Disk;
         };
-        node.background_syncs.begin(id, seq, &op, disk);
+        node.background_syncs.begin(id, seq, op, disk);
         self.kick_disk(host);
-        Ok(Next::Output)
+        Next::Output
     }
 
     fn file_there(&mut self, host: HostId, name: &str) -> Result<FileName, Breach> {

@@ -23,6 +23,7 @@
 //!   `declared` its settings and promises, and all that together is its `evidence`. `order` checks the places of such outputs.
 //! - A core with goroutines or tasks has `background_syncs` and `task_stalls`, and learns of both by `notices`.
 //!   At the end of a run, it lists its `blocked_tasks`.
+//! - A core with real storage has `directories`, and may get `disk_errors`.
 //! - The simulator has `own_requests` to such a core, among them `aimed_reads`. `steps` shows the judge each step, for its promises.
 //! - [`ForeignNodes`] knows which nodes of a world are foreign. Properties that need facts which their cores do not tell are
 //!   not judged.
@@ -36,6 +37,8 @@ mod blocked_tasks;
 mod checksum;
 pub mod core;
 pub(crate) mod declared;
+mod directories;
+mod disk_errors;
 pub(crate) mod entries;
 mod evidence;
 pub(crate) mod faults;

@@ -14,6 +14,7 @@ use crate::raft::{Note, RoleKind, View, VoterSet};
 use crate::sim::HostId;
 use crate::sim::foreign::answer::Output;
 use crate::sim::foreign::background_syncs::BackgroundSyncs;
+use crate::sim::foreign::disk_errors::WriteFaults;
 use crate::sim::foreign::entries::checked_epoch;
 use crate::sim::foreign::gateway::Gateway;
 use crate::sim::foreign::labels::Label;
@@ -67,6 +68,7 @@ pub struct Foreign {
     /// Outputs that happen after the sync.
     pub(crate) after_sync: VecDeque<Output>,
     pub(crate) background_syncs: BackgroundSyncs,
+    pub(crate) write_faults: WriteFaults,
     /// Those that wait until the node is idle.
     pub(crate) notices: VecDeque<Notice>,
     /// The end of the last snapshot that it has stored or recovered.
@@ -167,6 +169,7 @@ impl Foreign {
             behind: VecDeque::new(),
             after_sync: VecDeque::new(),
             background_syncs: BackgroundSyncs::default(),
+            write_faults: WriteFaults::default(),
             notices: VecDeque::new(),
             snapshot_end: Offset::ZERO,
             applied: Offset::ZERO,

@@ -1,4 +1,4 @@
-//! The messages to a core that need no reply: the end of a background sync, and the beginning and the end of task stalls.
+//! The messages to a core that need no reply: the end of a background sync, and the beginning and the end of some faults.
 //!
 //! Like all inputs, they wait while the node is busy or paused.
 
@@ -9,6 +9,10 @@ use crate::sim::world::World;
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Notice {
     Synced { id: u64 },
+    SyncFailed { id: u64 },
+    DiskFull { one_in: u64 },
+    FailWrite,
+    DiskOk,
     StallTasks { one_in: u64, max_ms: u64 },
     ResumeTasks,
 }
@@ -26,9 +30,16 @@ impl World<'_> {
     pub(crate) fn send_notice(&mut self, host: HostId) {
         let is_paused = self.hosts[host].is_paused;
         let Some(node) = self.hosts[host].foreign_mut().filter(|node| !node.is_busy() && !is_paused) else { return };
-        let (kind, fields) = match node.notices.pop_front() {
+        let (kind, fields) = match node.notices.pop_front().inspect(|notice| node.write_faults.follow(*notice)) {
             None => return,
             Some(Notice::Synced { id }) => ("synced", format!(r#","id":{id}"#)),
+            Some(Notice::SyncFailed { id }) => {
+                self.run_judge.judge.note_disk_error(host.index());
+                ("sync_failed", format!(r#","id":{id}"#))
+            }
+            Some(Notice::DiskFull { one_in }) => ("disk_full", format!(r#","one_in":{one_in}"#)),
+            Some(Notice::FailWrite) => ("fail_write", String::new()),
+            Some(Notice::DiskOk) => ("disk_ok", String::new()),
             Some(Notice::StallTasks { one_in, max_ms }) => {
                 ("stall_tasks", format!(r#","one_in":{one_in},"max_ms":{max_ms}"#))
             }

@@ -2,10 +2,11 @@
 
 use crate::sim::foreign::answer::Output;
 use crate::sim::foreign::core::Rule;
+use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
 
 /// Checks the outputs of one answer. A core with labels has one for every message.
-pub(super) fn check(outputs: &[Output], has_labels: bool) -> Result<(), Breach> {
+pub(super) fn check(outputs: &[Output], has: impl Fn(Feature) -> bool) -> Result<(), Breach> {
     let broken = |what: String| Err((Rule::ReferencesExist, what));
     let mut unsynced: Vec<&str> = Vec::new();
     let mut label: Option<&str> = None;
@@ -14,7 +15,7 @@ pub(super) fn check(outputs: &[Output], has_labels: bool) -> Result<(), Breach> 
             (Output::Log { .. }, _) => {}
             (Output::Send { .. }, Some(_)) => label = None,
             (_, Some(_)) => break,
-            (Output::Send { dest, .. }, None) if has_labels => {
+            (Output::Send { dest, .. }, None) if has(Feature::Labels) => {
                 return broken(format!(
                     "a `send` to node {dest} has no `label` before it, but `features` lists `labels`"
                 ));
@@ -26,7 +27,8 @@ pub(super) fn check(outputs: &[Output], has_labels: bool) -> Result<(), Breach> 
             (Output::Sync { file } | Output::BeginSync { file: Some(file), .. }, None) => {
                 unsynced.retain(|changed| *changed != file.as_str())
             }
-            (Output::Stored(stored), None) => {
+            // A real store syncs before it returns to the adapter, which can describe the write only then.
+            (Output::Stored(stored), None) if !has(Feature::Directories) => {
                 if let Some(file) = stored.file.as_deref().filter(|file| !unsynced.contains(file)) {
                     return broken(format!(
                         "`stored` names the file {file:?}, but this answer has not changed it since its last `sync`; \

@@ -89,6 +89,7 @@ impl<'l> Text<'l> {
             b"remove" => Output::Remove { file: text(given.file)? },
             b"sync" => Output::Sync { file: text(given.file)? },
             b"begin_sync" => Output::BeginSync { id: given.id?, file: Some(text(given.file)?) },
+            b"make_directory" => Output::MakeDirectory { file: text(given.file)? },
             b"sync_names" => Output::SyncNames {},
             b"append_ok" => Output::AppendOk { in_reply_to: given.in_reply_to?, offset: given.offset? },
             b"read_ok" => Output::ReadOk { in_reply_to: given.in_reply_to?, records: given.records?, end: given.end? },

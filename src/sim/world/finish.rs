@@ -56,6 +56,13 @@ impl World<'_> {
         self.hosts.iter().filter_map(Host::node).for_each(|node| self.observers.coverage.ended(node));
         let foreign_nodes = &self.foreign_nodes;
         let contents = |Host { id, disk, .. }: Host| {
+            if let Some(tree) = &disk.files.tree {
+                return tree
+                    .listing()
+                    .into_iter()
+                    .filter_map(|(path, _, file)| Some((path, file?.written())))
+                    .collect();
+            }
             disk.into_files().into_iter().map(|(file, bytes)| (foreign_nodes.path(id, file), bytes)).collect()
         };
         let disks = self.hosts.take().into_iter().map(contents).collect();

@@ -72,6 +72,9 @@ impl World<'_> {
             return state.waiting.push_back(Deferred::Disk);
         }
         let Some(QueuedOp { op, completes }) = state.disk.current.take() else { return };
+        if let (Some(_), Some(seq)) = (&state.disk.files.tree, completes) {
+            return self.tree_sync_done(host, &op, seq);
+        }
         if self.stops_before(host, &op) || self.impairment_fails(host, &op) {
             return;
         }
@@ -132,6 +135,17 @@ impl World<'_> {
         let committed = self.run_judge.judge().ledger().committed();
         state.marks.follow_snapshots(&state.disk, committed);
         state.marks.share(committed);
+        self.record_file_op(host, op, remark);
+        self.follow_entries(host, op);
+        self.record_log(host);
+        self.show_snapshot_files(host);
+        self.follow_segment_syncs(host, op);
+        self.maybe_audit_after(host, op);
+    }
+
+    /// Adds an operation to the digest and the trace.
+    #[inline]
+    pub(crate) fn record_file_op(&mut self, host: HostId, op: &FileOp, remark: &str) {
         self.digest.mark(self.now, u64::from(host.0), EventClass::FileOperation, op_digest(op));
         let place = self.hosts.place(host);
         let (foreign_nodes, recorder) = (&self.foreign_nodes, &mut self.recorder);
@@ -140,11 +154,6 @@ impl World<'_> {
             _ => phrase::file_op(op, |file| foreign_nodes.path(host, file)),
         };
         recorder.begin(self.now, place, || EventKind::Disk { what: what() + remark });
-        self.follow_entries(host, op);
-        self.record_log(host);
-        self.show_snapshot_files(host);
-        self.follow_segment_syncs(host, op);
-        self.maybe_audit_after(host, op);
     }
 
     pub(crate) fn sync_fails(&mut self, host: HostId, op: &FileOp) -> bool {

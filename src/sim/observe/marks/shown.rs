@@ -38,8 +38,8 @@ enum Change {
 struct Pending {
     change: Change,
     file: FileName,
-    /// The length of the file after the change.
-    file_bytes: usize,
+    /// How far a sync of the file must reach: to its length after the change, or in a tree to the stamp of the change.
+    reach: usize,
     is_synced: bool,
 }
 
@@ -144,8 +144,11 @@ impl ShownLog {
         let last = self.pending.iter().rfind(|pending| pending.change.is_like(&change));
         match (file, last) {
             (Some(file), _) => {
-                let file_bytes = disk.names.get(&file).map_or(0, |&number| disk.files[number].cache.len());
-                self.pending.push(Pending { change, file, file_bytes, is_synced: false });
+                let reach = match (&disk.files.tree, file) {
+                    (Some(tree), FileName::Numbered(inode)) => tree.last_change(inode),
+                    _ => disk.names.get(&file).map_or(0, |&number| disk.files[number].cache.len()),
+                };
+                self.pending.push(Pending { change, file, reach, is_synced: false });
             }
             (None, Some(last)) => self.pending.push(Pending { change, ..*last }),
             (None, None) => self.make_durable(change),
@@ -155,15 +158,13 @@ impl ShownLog {
 
     fn settle(&mut self, disk: &Disk) {
         for mut next in std::mem::take(&mut self.pending) {
-            let number = disk.names.get(&next.file);
-            let file = number.map(|&number| &disk.files[number]);
-            next.is_synced |= file.is_none_or(|file| !file.is_dirty() || file.is_synced_up_to(next.file_bytes));
+            let is_durable = next.follow(disk);
             let follows_gap = matches!(next.change, Change::Log(_))
                 && self
                     .pending
                     .iter()
                     .any(|earlier| matches!(earlier.change, Change::Log(count) if count > self.durable));
-            if next.is_synced && disk.durable_names.get(&next.file) == number && !follows_gap {
+            if is_durable && !follows_gap {
                 self.pending.retain(|earlier| !earlier.change.is_like(&next.change));
                 self.make_durable(next.change);
             } else {
@@ -181,6 +182,19 @@ impl ShownLog {
                 self.durable = self.durable.max(self.marks.partition_point(|mark| mark.end <= end));
             }
         }
+    }
+}
+
+impl Pending {
+    /// Notes a sync of its file, and returns whether the bytes and the name are durable.
+    fn follow(&mut self, disk: &Disk) -> bool {
+        if let (Some(tree), FileName::Numbered(inode)) = (&disk.files.tree, self.file) {
+            return tree.is_synced(inode, self.reach) && tree.has_durable_path(inode);
+        }
+        let number = disk.names.get(&self.file);
+        let file = number.map(|&number| &disk.files[number]);
+        self.is_synced |= file.is_none_or(|file| !file.is_dirty() || file.is_synced_up_to(self.reach));
+        self.is_synced && disk.durable_names.get(&self.file) == number
     }
 }
 

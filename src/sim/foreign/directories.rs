@@ -1,0 +1,121 @@
+//! The feature `directories`: the file outputs of a core have paths, and act on a [`Tree`].
+//!
+//! The faults and the queue of syncs are those of every disk. They see each output as the [`FileOp`] that comes nearest.
+
+use std::collections::BTreeMap;
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::json;
+
+use crate::log::file::Directory;
+use crate::log::{DiskSeq, FileName, FileOp};
+use crate::node::Input;
+use crate::scenario::script::moment::Operation;
+use crate::sim::HostId;
+use crate::sim::disk::tree::Tree;
+use crate::sim::foreign::answer::Output;
+use crate::sim::foreign::core::Rule;
+use crate::sim::foreign::host::{Breach, Next};
+use crate::sim::world::World;
+use crate::trace::{EventKind, phrase};
+
+impl World<'_> {
+    pub(super) fn tree(&mut self, host: HostId) -> &mut Tree {
+        self.hosts[host].disk.files.tree.get_or_insert_with(|| Box::new(Tree::new(self.plan.power_loss)))
+    }
+
+    /// Adds the field `tree` to the message `start`.
+    pub(super) fn send_tree(&mut self, host: HostId) {
+        let (mut first_paths, mut entries) = (BTreeMap::new(), Vec::new());
+        for (path, id, content) in self.tree(host).listing() {
+            let first = first_paths.entry(id).or_insert_with(|| path.clone());
+            entries.push(match content {
+                None => json!({ "path": path, "directory": true }),
+                Some(_) if *first != path => json!({ "path": path, "link": first }),
+                Some(file) => {
+                    let parts =
+                        file.parts().into_iter().map(|(at, it)| json!({ "at": at, "bytes": STANDARD.encode(it) }));
+                    json!({ "path": path, "length": file.length, "parts": Vec::from_iter(parts) })
+                }
+            });
+        }
+        self.foreign_nodes.extend_question(format!(r#","tree":{}"#, serde_json::Value::Array(entries)).as_bytes());
+    }
+
+    /// The file that a `stored` names. In a tree it has the number of its inode, which no rename changes.
+    pub(super) fn stored_file(&mut self, host: HostId, path: Option<&str>) -> Result<FileName, Breach> {
+        let path = path.ok_or_else(|| (Rule::ValidJson, "`stored` lacks its `file`".to_owned()))?;
+        match &self.hosts[host].disk.files.tree {
+            Some(tree) => tree.find(path).map(FileName::Numbered).map_err(|what| (Rule::ReferencesExist, what)),
+            None => self.foreign_nodes.file_named(host, path),
+        }
+    }
+
+    pub(super) fn tree_output(&mut self, host: HostId, output: &Output) -> Result<Next, Breach> {
+        let (kind, op) = self.nearest_op(host, output)?;
+        self.admit_tree_op(host, kind, &op)?;
+        if self.dies_in_recovery(host) || (kind != Operation::Sync && self.stops_before_kind(host, kind, &op)) {
+            return Ok(Next::Nothing);
+        }
+        let tree = self.tree(host);
+        let done = match output {
+            Output::Write { file, at, bytes } => tree.write(file, *at, &bytes.0),
+            Output::Truncate { file, length } => tree.resize(file, *length),
+            Output::MakeDirectory { file } => tree.make_directory(file),
+            Output::Link { file, to } => tree.link(file, to),
+            Output::Rename { file, to } => tree.rename(file, to),
+            Output::Remove { file } => tree.remove(file),
+            Output::Sync { file } | Output::BeginSync { file: Some(file), .. } => tree.begin_sync(Some(file)),
+            _ => tree.begin_sync(None),
+        };
+        done.map_err(|what| (Rule::ReferencesExist, what))?;
+        if kind == Operation::Sync {
+            return Ok(self.queue_sync(host, &op, output.background_id()));
+        }
+        let what = || match output {
+            Output::MakeDirectory { file } => format!("make directory {file}"),
+            Output::Link { file, to } => format!("link {file} {to}"),
+            _ => phrase::file_op(&op, |file| self.foreign_nodes.path(host, file)),
+        };
+        self.recorder.begin(self.now, self.hosts.place(host), || EventKind::Disk { what: what() });
+        Ok(Next::Output)
+    }
+
+    /// The time of a sync is over.
+    pub(crate) fn tree_sync_done(&mut self, host: HostId, op: &FileOp, seq: DiskSeq) {
+        if self.stops_before(host, op) || self.tree_sync_fails(host, op, seq) {
+            return;
+        }
+        self.recorder.caused_by(self.hosts[host].disk.cause());
+        self.tree(host).finish_sync();
+        self.record_file_op(host, op, "");
+        self.follow_entries(host, op);
+        self.record_log(host);
+        self.hosts[host].disk.complete(seq);
+        self.node_step(host, Input::DiskDone { seq });
+    }
+
+    fn nearest_op(&mut self, host: HostId, output: &Output) -> Result<(Operation, FileOp), Breach> {
+        let is_new = matches!(output, Output::Write { file, .. } if self.tree(host).find(file).is_err());
+        let mut named = |path: &str| self.foreign_nodes.file_named(host, path);
+        Ok(match output {
+            Output::Write { file, at, bytes } => (
+                if is_new { Operation::Create } else { Operation::Write },
+                FileOp::Write { file: named(file)?, at: *at, bytes: vec![bytes.0.clone()] },
+            ),
+            Output::MakeDirectory { file } | Output::Link { to: file, .. } => {
+                (Operation::Create, FileOp::Write { file: named(file)?, at: 0, bytes: Vec::new() })
+            }
+            Output::Truncate { file, length } => {
+                (Operation::Truncate, FileOp::Truncate { file: named(file)?, length: *length })
+            }
+            Output::Rename { file, to } => (Operation::Rename, FileOp::Rename { from: named(file)?, to: named(to)? }),
+            Output::Remove { file } => (Operation::Remove, FileOp::Remove { file: named(file)? }),
+            Output::Sync { file } | Output::BeginSync { file: Some(file), .. } => {
+                (Operation::Sync, FileOp::Sync { file: named(file)? })
+            }
+            _ => (Operation::Sync, FileOp::SyncDirectory(Directory::Partition)),
+        })
+    }
+}

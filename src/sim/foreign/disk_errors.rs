@@ -1,0 +1,124 @@
+//! The feature `disk_errors`: a full disk, a failed write and a failed sync reach the core as errors.
+//!
+//! A write is an output, and has no answer. So the simulator tells the node in advance that writes fail, and the node reports each
+//! one that did. The judge lets a process end once it has got an error, so a report without such a notice breaks a rule.
+
+use serde::Deserialize;
+
+use crate::log::{DiskSeq, FileOp};
+use crate::scenario::Fault;
+use crate::sim::HostId;
+use crate::sim::foreign::core::Rule;
+use crate::sim::foreign::features::Feature;
+use crate::sim::foreign::host::Breach;
+use crate::sim::foreign::notices::Notice;
+use crate::sim::hosts::config::crash_model;
+use crate::sim::world::World;
+
+/// The writes that a process has been told to fail.
+#[derive(Debug, Default)]
+pub(crate) struct WriteFaults {
+    is_full: bool,
+    fails_next: bool,
+}
+
+/// The `error` of the output `write_failed`.
+#[derive(Clone, Copy, Debug, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum WriteError {
+    NoSpace,
+    Io,
+}
+
+impl WriteFaults {
+    /// Follows a notice that the process gets.
+    pub(super) fn follow(&mut self, notice: Notice) {
+        match notice {
+            Notice::DiskFull { .. } => self.is_full = true,
+            Notice::FailWrite => self.fails_next = true,
+            Notice::DiskOk => *self = WriteFaults::default(),
+            _ => {}
+        }
+    }
+}
+
+impl World<'_> {
+    /// Tells a running node that the fault `disk_full` begins.
+    pub(crate) fn fill_disk(&mut self, host: HostId) {
+        if let Some(one_in) = self.full_one_in(host) {
+            self.notify(host, Notice::DiskFull { one_in });
+        }
+    }
+
+    /// Adds the field `disk_full` to the message `start`, while that fault lasts.
+    pub(super) fn start_with_full_disk(&mut self, host: HostId) {
+        if let Some((one_in, node)) = self.full_one_in(host).zip(self.hosts[host].foreign_mut()) {
+            node.write_faults.is_full = true;
+            self.foreign_nodes.extend_question(format!(r#","disk_full":{one_in}"#).as_bytes());
+        }
+    }
+
+    /// Tells a node that its writes succeed again.
+    pub(crate) fn end_write_faults(&mut self, host: HostId) {
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
+        node.notices.retain(|notice| !matches!(notice, Notice::DiskFull { .. } | Notice::FailWrite));
+        if node.write_faults.is_full || node.write_faults.fails_next {
+            self.notify(host, Notice::DiskOk);
+        }
+    }
+
+    pub(super) fn on_write_failed(&mut self, host: HostId, file: &str, error: WriteError) -> Result<(), Breach> {
+        let told = &mut self.hosts[host].foreign_mut().expect("invariant: only a process has outputs").write_faults;
+        let (is_told, notice, fault, why) = match error {
+            WriteError::NoSpace => (told.is_full, "disk_full", Fault::DiskFull, "no space left"),
+            WriteError::Io => (std::mem::take(&mut told.fails_next), "fail_write", Fault::FailedSync, "I/O error"),
+        };
+        if !is_told {
+            return Err((Rule::ReferencesExist, format!("`write_failed` for {file:?}; expected `{notice}` before it")));
+        }
+        self.faults.counts.add(fault);
+        self.recorder.fault(self.now, Some(fault), || format!("a write of {file} fails on n{}: {why}", host.0));
+        self.run_judge.judge.note_disk_error(host.index());
+        Ok(())
+    }
+
+    /// Lets a sync fail if a fault hits it. A blocking sync has no answer, so its failure is a power loss, as without the feature.
+    pub(super) fn tree_sync_fails(&mut self, host: HostId, op: &FileOp, seq: DiskSeq) -> bool {
+        let is_scripted = self.impairment_hits(Fault::FailedSync, host).is_some();
+        if !is_scripted && !self.sync_fails(host, op) {
+            return false;
+        }
+        let has_errors = self.foreign_nodes.has_feature(host, Feature::DiskErrors);
+        let state = &mut self.hosts[host];
+        if has_errors && !is_scripted && state.stream.chance(1, FAILURES_PER_FAILED_WRITE) {
+            // The notice leaves with the end of this sync.
+            state.foreign_mut().into_iter().for_each(|node| node.notices.push_back(Notice::FailWrite));
+            return false;
+        }
+        let Some(id) = state.foreign_mut().and_then(|node| node.background_syncs.finish(seq)).filter(|_| has_errors)
+        else {
+            self.fail_sync(host);
+            self.stopped_gracefully(host);
+            return true;
+        };
+        state.disk.complete(seq);
+        state.disk.files.tree.iter_mut().for_each(|tree| tree.fail_sync(crash_model(&self.plan), &mut state.stream));
+        self.faults.counts.add(Fault::FailedSync);
+        let of = if let FileOp::Sync { file } = op { self.foreign_nodes.path(host, *file) } else { "names".to_owned() };
+        self.recorder.fault(self.now, Some(Fault::FailedSync), || format!("a sync of {of} fails on n{}", host.0));
+        self.notify(host, Notice::SyncFailed { id });
+        self.kick_disk(host);
+        true
+    }
+
+    fn full_one_in(&self, host: HostId) -> Option<u64> {
+        let (hit, all) = self.faults.impaired.of(Fault::DiskFull, host)?.odds;
+        all.checked_div(hit).filter(|_| self.foreign_nodes.has_feature(host, Feature::DiskErrors))
+    }
+}
+
+/// The setting with which the pages of a failed sync stay in the cache when the process ends.
+pub(super) const KEEP_FAILED_PAGES: &str = "keep_failed_pages";
+
+/// One in so many hits of the random fault `failed_sync` lets the next write fail instead.
+const FAILURES_PER_FAILED_WRITE: u64 = 3;
