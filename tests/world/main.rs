@@ -45,6 +45,7 @@ mod sample;
 mod scenarios;
 #[path = "../support/seeds.rs"]
 mod seeds;
+mod servers;
 #[path = "../support/shell.rs"]
 mod shell;
 mod shrink;

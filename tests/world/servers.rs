@@ -1,0 +1,61 @@
+//! The clients, the operator and the audit of whole servers, tried with a mock.
+
+use crate::designs::{passes, run, violates};
+use crate::program::Desk;
+
+/// In the scenario, node 1 restarts, and node 3 replaces node 0.
+fn desk(name: &str) -> Desk {
+    let desk = Desk::new(&format!("servers/{name}"));
+    desk.write("core.py", include_str!("shared_store.py"));
+    let scenario = r#"{ "about": "A restart and a new member.", "version": 1, "voters": 3, "observers": 1, "quorum": "dynamic",
+        "workload": [{ "clients": 3, "kind": "kv", "rate": "40/s", "operations": 90 }], "duration": "2s", "steps": [
+        { "when": { "acknowledged": 10 }, "do": [{ "kill": 1, "lasting": "100ms" }, { "add_voter": 3 }] },
+        { "when": { "voters": 4 }, "do": { "remove_voter": 0 } },
+        { "when": { "voters": 3 }, "do": "heal" }] }"#;
+    desk.write("busy.json", scenario);
+    desk
+}
+
+#[test]
+fn a_start_may_give_up_once_and_a_follower_may_refuse_gets() {
+    passes(run(&desk("passes"), ""));
+}
+
+#[test]
+fn each_mistake_of_a_server_violates_its_property() {
+    let desk = desk("mistakes");
+    for (mistake, property, words) in [
+        ("start_fails", "nodes_start_again", "node 1 cannot start"),
+        ("refuses_get", "cluster_serves", "a get at node 1"),
+        ("refuses_get_local", "cluster_serves", "a get at node 1"),
+        ("refuses_put", "cluster_serves", "a put has not succeeded"),
+        ("refuses_add_member", "cluster_serves", "the request to add n3"),
+        ("loses", "acked_puts_survive", "to key 0 was acknowledged"),
+        ("loses_on_3", "replicas_agree", "key 0 is nil on node 3"),
+        ("watch_skips", "watches_see_writes", "the watch of node"),
+        ("stale_get", "kv_linearizable", "the operations that conflict"),
+    ] {
+        let answer = run(&desk, mistake);
+        assert!(answer.stdout.contains(words), "{mistake}: {}{}", answer.stdout, answer.stderr);
+        violates(property, answer);
+    }
+}
+
+#[test]
+fn a_condition_that_never_holds_fails_after_a_clean_audit() {
+    let desk = desk("condition");
+    let scenario = r#"{ "about": "No client writes.", "version": 1, "voters": 3, "duration": "1s", "until": { "acknowledged": 1 } }"#;
+    desk.write("busy.json", scenario);
+    violates("until", run(&desk, ""));
+}
+
+#[test]
+fn only_a_whole_server_gets_the_scenarios_of_servers() {
+    let desk = desk("default");
+    let has_them = |core: &str| {
+        let answer = desk.call(&["sweep", "--dry-run", "--core", core]);
+        (answer.stdout + &answer.stderr).contains("scenarios/servers/")
+    };
+    // Neither core has stalls of tasks, so each would name the scenarios that it leaves out.
+    assert_eq!(["python3 core.py", "toy"].map(has_them), [true, false]);
+}
