@@ -65,6 +65,8 @@ pub(crate) enum Feature {
     Directories,
     /// With `directories`: failed writes and syncs reach the core.
     DiskErrors,
+    /// The message `reset`.
+    Resets,
     /// A node has several goroutines or tasks, and stalls single ones between `stall_tasks` and `resume_tasks`.
     TaskStalls,
     /// A new node stores an epoch and entries before its first view.
@@ -107,6 +109,7 @@ impl Feature {
         Feature::BackgroundSyncs,
         Feature::Directories,
         Feature::DiskErrors,
+        Feature::Resets,
         Feature::TaskStalls,
         Feature::InitialState,
         Feature::SeparateVoteWrites,
@@ -141,6 +144,7 @@ impl Feature {
             Feature::BackgroundSyncs => "background_syncs",
             Feature::Directories => "directories",
             Feature::DiskErrors => "disk_errors",
+            Feature::Resets => "resets",
             Feature::TaskStalls => "task_stalls",
             Feature::InitialState => "initial_state",
             Feature::SeparateVoteWrites => "separate_vote_writes",

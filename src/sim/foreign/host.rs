@@ -221,7 +221,7 @@ impl World<'_> {
                 let Some(from) = from else { return };
                 self.send_to_core(host, "message", Fields::Message { src: from.0, bytes: Blob(frame) });
             }
-            Input::Closed { connection } => node.peers.retain(|_, peer| peer.connection != connection),
+            Input::Closed { connection } => self.peer_closed(host, connection),
             Input::Resign => self.send_to_core(host, "resign", Fields::Nothing {}),
             Input::Shutdown { .. } if self.foreign_nodes.can_take(host, Fault::Shutdown) => {
                 self.send_to_core(host, "shutdown", Fields::Nothing {});

@@ -29,6 +29,7 @@ use crate::sim::foreign::gateway::{CoreRequest, Done};
 use crate::sim::foreign::host::Breach;
 use crate::sim::foreign::messages::{Fact, Fields, Reads};
 use crate::sim::foreign::node::Peer;
+use crate::sim::foreign::notices::Notice;
 use crate::sim::net::{Acceptor, Packet};
 use crate::sim::observe::exchanges::Route;
 use crate::sim::observe::peer_requests::describe_opaque;
@@ -87,6 +88,16 @@ impl World<'_> {
         peer.is_open = true;
         for bytes in std::mem::take(&mut peer.waiting) {
             self.post(host, connection, to, bytes);
+        }
+    }
+
+    /// A connection to another node is refused or broken. A core with its own TCP resets its sockets to that node.
+    pub(super) fn peer_closed(&mut self, host: HostId, connection: ConnectionId) {
+        let Some(node) = self.hosts[host].foreign_mut() else { return };
+        let Some((&peer, _)) = node.peers.iter().find(|(_, peer)| peer.connection == connection) else { return };
+        node.peers.remove(&peer);
+        if self.foreign_nodes.has_feature(host, Feature::Resets) {
+            self.notify(host, Notice::Reset { peer });
         }
     }
 
