@@ -20,7 +20,7 @@ use crate::history::format::nemesis::Fault;
 use crate::history::objects::Clock;
 use crate::ids::Offset;
 use crate::report::story::waits::Waiter;
-use crate::report::tracks::{Field, ROLES, Track, tracks, voter_track};
+use crate::report::tracks::{Field, STATES, Track, tracks, voter_track};
 use crate::report::{Finding, Operation, Report, schema};
 use crate::sort::Sort;
 use crate::time::Instant;
@@ -79,7 +79,7 @@ struct PageData<'a> {
     /// The names of the kinds of event.
     kinds: [&'static str; KINDS.len()],
     /// The names of the states of a node.
-    roles: [&'static str; ROLES.len()],
+    roles: [&'static str; STATES.len()],
     /// Client, text, ending, row of the invoke, row of the return; -1 is none.
     operations: Vec<(usize, usize, u8, i64, i64)>,
     /// The state of each node over time, by the index of its place.
@@ -325,7 +325,7 @@ impl Table {
             finding: finding(&report.finding),
             places: &self.places,
             kinds: KINDS,
-            roles: ROLES,
+            roles: STATES,
             operations,
             tracks: tracks
                 .map(|(node, of)| {

@@ -13,7 +13,7 @@ use crate::trace::{Event, EventKind, Place, voter_phrase};
 /// Something that a node has at every moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Field {
-    /// Its role, as an index of [`ROLES`].
+    /// Its role, as an index of [`ROLES`]. A whole server has two further states: ready, and idle.
     Role,
     Epoch,
     /// The leader that it follows; a node's number, or -1.
@@ -59,10 +59,15 @@ impl Field {
 }
 
 /// The states of a node: a role, or none of them.
-pub const ROLES: [&str; 8] =
-    ["unattached", "follower", "prospective", "candidate", "leader", "resigned", "down", "starting"];
+pub const ROLES: [&str; 8] = *STATES.first_chunk().expect("invariant: there are more states");
+
+/// The same, and behind them those of a whole server.
+pub(crate) const STATES: [&str; 10] =
+    ["unattached", "follower", "prospective", "candidate", "leader", "resigned", "down", "starting", "ready", "idle"];
 const DOWN: i64 = 6;
 const STARTING: i64 = 7;
+const READY: i64 = 8;
+const IDLE: i64 = 9;
 
 /// One node's changes of one field: event and value.
 pub type Track = Vec<(usize, i64)>;
@@ -118,6 +123,8 @@ impl Tracks {
                     set(field, if field == Field::Recovering { 0 } else { -1 });
                 }
             }
+            EventKind::State { what } if what == phrase::READY => set(Field::Role, READY),
+            EventKind::State { what } if what == phrase::IDLE => set(Field::Role, IDLE),
             EventKind::State { what } => {
                 let installed = SnapshotEvent::of(kind).filter(|(event, _)| *event == SnapshotEvent::Installed);
                 if let Some(end) = phrase::log_end_in_state(what).or(installed.map(|(_, end)| end)) {

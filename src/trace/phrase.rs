@@ -16,6 +16,10 @@ use crate::raft::message::{FetchResponse, Fetched, Request, Response, ResponseBo
 use crate::raft::view::RoleKind;
 use crate::trace::EventKind;
 
+/// The states of a whole server behind its start.
+pub(crate) const READY: &str = "is ready";
+pub(crate) const IDLE: &str = "stays idle, because it is no member";
+
 /// A fault that hits one node, or its end. The text begins with the node: `n2 loses its disk`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeFault {

@@ -357,7 +357,7 @@ fn readme_pages_name_the_cores_of_the_program() {
     let (named, _) = named.expect("the first paragraph lists the libraries");
     assert_eq!(named.split(", ").count(), libraries.len(), "README.md names {named}; the program has {libraries:?}");
     for library in libraries {
-        assert!(named.contains(library), "README.md does not name {library}");
+        assert!(named.replace(' ', "-").contains(library), "README.md does not name {library}");
         assert!(
             read("src/cores/README.md").contains(&format!("`{library}")),
             "the page of cores does not name {library}"

@@ -91,7 +91,7 @@ const Draw = (() => {
   function drawBand(lane, value, epochIndex, epoch, begin, end) {
     const name = Run.roles[value]
     c.fillStyle = Lanes.roleColour(value)
-    const isThin = ['follower', 'unattached', 'starting'].includes(name)
+    const isThin = ['follower', 'unattached', 'starting', 'ready', 'idle'].includes(name)
     const [offset, thickness] = !isThin ? [2, 15] : View.isFolded ? [7, 5] : [11, 5]
     c.fillRect(begin, lane.band + offset, Math.max(end - begin, 1), thickness)
     if (name === 'down') {

@@ -160,7 +160,7 @@ const Lanes = (() => {
 
   const roleColour = role => {
     const name = Run.roles[role]
-    return colours[name === 'prospective' ? 'candidate' : name === 'starting' ? 'unattached' : name] ?? colours.unattached
+    return colours[name === 'prospective' ? 'candidate' : name === 'ready' ? 'follower' : name] ?? colours.unattached
   }
 
   // What a message is about decides its colour; told once for each text.

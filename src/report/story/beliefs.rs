@@ -1,7 +1,7 @@
 //! The state of each node at the time of a violation, as the node itself saw it.
 
 use crate::report::story::past::Past;
-use crate::report::tracks::{Field, ROLES};
+use crate::report::tracks::{Field, STATES};
 
 /// The state of a node. `None` means that the trace does not show the value, or that the node has none.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -23,7 +23,7 @@ pub struct Belief {
 pub fn of(past: &Past<'_>, row: usize) -> Vec<Belief> {
     let belief = |node| {
         let value = |field| past.value(node, field, row);
-        let role = value(Field::Role).and_then(|role| ROLES.get(role as usize).copied());
+        let role = value(Field::Role).and_then(|role| STATES.get(role as usize).copied());
         Belief {
             node,
             role: role.unwrap_or("unknown"),

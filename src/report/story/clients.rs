@@ -7,7 +7,7 @@ use crate::raft::view::RoleKind;
 use crate::report::story::past::Past;
 use crate::report::story::records::{cut, record};
 use crate::report::story::{Moment, Weight, voters};
-use crate::report::tracks::{Field, ROLES};
+use crate::report::tracks::{Field, STATES};
 use crate::scenario::FaultKind;
 use crate::trace::{Event, EventKind, Place, phrase, words};
 
@@ -117,7 +117,7 @@ fn sender(past: &Past<'_>, row: usize) -> Option<(u32, usize)> {
 
 /// A node with its role: `n1, leader of epoch 4`.
 fn state(past: &Past<'_>, node: u32, row: usize) -> String {
-    let role = past.value(node, Field::Role, row).and_then(|role| ROLES.get(role as usize));
+    let role = past.value(node, Field::Role, row).and_then(|role| STATES.get(role as usize));
     match (role, past.value(node, Field::Epoch, row)) {
         (Some(role), Some(epoch)) => format!("n{node}, {role} of epoch {epoch}"),
         _ => format!("n{node}"),

@@ -5,7 +5,7 @@ use crate::raft::note::Note;
 use crate::report::story::logs::NodeLog;
 use crate::report::story::past::{Past, is_node, loses_data};
 use crate::report::story::{Moment, Weight};
-use crate::report::tracks::{Field, ROLES};
+use crate::report::tracks::{Field, STATES};
 use crate::trace::entry_phrase::EntryEvent;
 use crate::trace::phrase::{DownCause, Fetch, SegmentOp, SnapshotEvent};
 use crate::trace::states::Change;
@@ -93,7 +93,7 @@ pub fn cut(past: &Past<'_>, of: u64) -> Vec<Moment> {
     let (mut log, mut last) = (NodeLog::default(), None);
     for (row, _, change) in past.changes().filter(|(_, node, _)| u64::from(*node) == of) {
         if let Change::Truncated { end } = change {
-            let is_down = past.value(of as u32, Field::Role, row).is_some_and(|role| ROLES[role as usize] == "down");
+            let is_down = past.value(of as u32, Field::Role, row).is_some_and(|role| STATES[role as usize] == "down");
             let verb = if is_down { "loses the end of its log" } else { "truncates its log" };
             last = Some(Moment::essential(row, format!("{verb} from offset {end} on; it ended at {}", log.end())));
         }

@@ -3,22 +3,25 @@
 use crate::check::Details;
 use crate::report::story::past::Past;
 use crate::report::story::{Moment, Weight};
-use crate::trace::{EventKind, Place, words};
+use crate::trace::{Event, EventKind, Place, phrase, words};
 
-/// The first stops and starts since the operations of a violation began, on the accused node or else on any. A write is most
-/// likely lost there.
+/// The first stops and starts since the trouble can have begun, on the accused node or else on any. That is since the operations of
+/// the violation, or since a node that does not start was last ready.
 pub(super) fn stops(past: &Past<'_>, details: &Details) -> Vec<Moment> {
-    let operations = details.facts.numbers("operation");
-    let is_named =
-        |kind: &EventKind| matches!(kind, EventKind::Operation { index, .. } if operations.contains(&(*index as u64)));
-    let first = past.events.iter().position(|event| is_named(&event.kind));
-    let Some(first) = first.filter(|_| past.notes().next().is_none()) else { return Vec::new() };
-    let accused = past.events[past.last()].place;
-    let stops = past.events.iter().enumerate().skip(first).filter(|(_, event)| {
-        matches!(event.kind, EventKind::Down { .. } | EventKind::Started { .. })
+    let (operations, accused) = (details.facts.numbers("operation"), past.events[past.last()].place);
+    let is_named = |event: &Event| matches!(event.kind, EventKind::Operation { index, .. } if operations.contains(&(index as u64)));
+    let is_ready = |event: &Event| matches!(&event.kind, EventKind::State { what } if what == phrase::READY);
+    let first = match details.kind.as_str() {
+        "start_fails" | "start_hangs" => {
+            past.events.iter().rposition(|it| it.place == accused && is_ready(it)).or(Some(0))
+        }
+        _ => past.events.iter().position(is_named).filter(|_| past.events.iter().any(is_ready)),
+    };
+    let stops = past.events.iter().enumerate().skip(first.unwrap_or(usize::MAX)).filter(|(_, event)| {
+        (is_ready(event) || matches!(event.kind, EventKind::Down { .. } | EventKind::Started { .. }))
             && [event.place, Place::World].contains(&accused)
     });
     stops.take(STOPS_SHOWN).map(|(row, event)| Moment::new(Weight::Helpful, row, words::what(event))).collect()
 }
 
-const STOPS_SHOWN: usize = 4;
+const STOPS_SHOWN: usize = 5;

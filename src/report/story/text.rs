@@ -25,7 +25,7 @@ pub(crate) fn with_logs(story: &Story, past: &Past<'_>, details: &Details) -> St
     let (waiters, moments) = (table(waiters.collect()), moments(story, past.events));
     let told = match waiters.is_empty() {
         // A whole server shows no state.
-        true if past.notes().next().is_none() => moments,
+        true if story.beliefs.iter().all(|belief| belief.epoch.or(belief.end).is_none()) => moments,
         true => moments + &nodes(story, |node| logs.get(&node)?.voters_in_words()),
         false => format!("who waits for whom:\n\n{waiters}\n{moments}"),
     };

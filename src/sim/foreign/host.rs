@@ -145,6 +145,7 @@ impl World<'_> {
             self.start_with_full_disk(host);
         }
         self.stall_tasks(host);
+        self.record_idle_server(host);
     }
 
     /// Gives an input to the node's process, or keeps it while the process waits for its disk or its core.

@@ -20,7 +20,7 @@ use crate::sim::servers::audit::Audit;
 use crate::sim::servers::calls::{Reply, parse_key};
 use crate::sim::servers::clients::KeyClient;
 use crate::sim::world::{ScheduledEvent, World};
-use crate::trace::EventKind;
+use crate::trace::{EventKind, phrase};
 
 /// One node, across its restarts.
 #[derive(Clone, Debug, Default)]
@@ -80,7 +80,7 @@ impl World<'_> {
             }
             Output::Ready {} => {
                 (node.is_ready, node.was_ready, node.start_errors) = (true, true, Vec::new());
-                self.record_of_server(host, || "is ready".to_owned());
+                self.record_of_server(host, || phrase::READY.to_owned());
                 self.show_server(Some(host), ServerEvent::Ready);
             }
             Output::StartFailed { text } => self.on_start_failed(host, text.chars().take(CRASH_CHARS_MAX).collect()),
@@ -118,6 +118,13 @@ impl World<'_> {
         if !self.faults.script.keeps_down(host) {
             let incarnation = self.hosts[host].incarnation;
             self.queue.push(self.now + pause, ScheduledEvent::Restart { host, incarnation });
+        }
+    }
+
+    /// Records the start of a node that is no member.
+    pub(crate) fn record_idle_server(&mut self, host: HostId) {
+        if self.servers.is_some() && !self.roster.is_voter(host) {
+            self.record_of_server(host, || phrase::IDLE.to_owned());
         }
     }
 
