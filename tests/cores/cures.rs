@@ -4,8 +4,11 @@
 
 use std::fs;
 
+use kraftbed::campaign::Known;
+use kraftbed::outcome::Verdict;
+
 use crate::patches::{call, folder, patch};
-use crate::{KAFKA, is_there, play_shipped, seeds};
+use crate::{KAFKA, is_there, play_cured, play_shipped, seeds, shipped, violating};
 
 /// The cures that a sweep switches on from the start.
 const REPORTING: &str = "+rest_as_observer +sync_on_append +drop_late_acknowledgement +follow_known_leader \
@@ -20,6 +23,19 @@ fn reporting_cures_change_no_run_in_which_they_prevent_nothing() {
         let [plain, cured] = ["", REPORTING].map(|cures| play_shipped(scenario, &format!("{KAFKA} {cures}"), 1));
         assert_eq!(plain.outcome.digest, cured.outcome.digest, "{scenario}");
     }
+}
+
+/// A torn offset has the same symptom, and its cure does not help here.
+#[test]
+fn truncated_records_before_an_empty_segment_are_known() {
+    if !is_there(KAFKA, &["javac", "mvn"]) {
+        return;
+    }
+    let named = shipped("power_loss_in_new_segment", KAFKA);
+    let known = Known::choose(None, [KAFKA]).expect("the shipped list");
+    let cured = play_cured(&named, violating(&named, "durable_records_cut").seed, &known);
+    assert_eq!(cured.made.verdict, Verdict::Passed);
+    assert_eq!(cured.found[0].name, "truncated_records_return");
 }
 
 /// One process for both: the patch renames a field of one cure, and the other findings have reporting cures.

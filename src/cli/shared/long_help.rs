@@ -114,6 +114,8 @@ Circumstances of the accused node (for idle_ticks, its role and voters count at 
   power_lost                  its power has failed at least once
   new_disk                    its disk has been replaced
   log_truncated               since its start, it has shortened its log or installed a snapshot
+  power_lost_after_truncation
+                              its last process had done so, and ended in a power loss
   log_ends_at_own_snapshot    its log ends with the last snapshot that it has taken since its start
   log_not_grown               its log has not grown beyond the end that it had at its start
   epoch_has_had_leader        a leader has been elected in its epoch or a later one
@@ -130,6 +132,7 @@ Circumstances of the quorum:
   node_moved                  some node has restarted at another address
   wrong_address_advertised    some node has advertised another address than its own
   bootstrap_name              the only bootstrap server is one name for all nodes
+  long_fetch_wait             fetch_max_wait is more than two fifths of fetch_timeout
   candidate_misses_voter      three times or more, a node became a candidate without a pre-vote, and did not count a
                               node that was a voter by its own log
   leader_challenged           some node became a candidate without a pre-vote while another one led an earlier epoch

@@ -42,6 +42,8 @@ pub(crate) struct Circumstances {
     has_node_moved: bool,
     is_wrong_address_advertised: bool,
     has_bootstrap_name: bool,
+    /// Whether two Fetches in a row, with their round trips, can outlast the fetch timeout.
+    is_fetch_wait_long: bool,
 }
 
 #[derive(Debug, Default)]
@@ -66,6 +68,8 @@ struct NodeHistory {
     /// Whether a process was killed since the last power loss. Its unsynced writes can still be in the page cache.
     was_killed: bool,
     has_lost_power: bool,
+    /// Whether the last process had truncated its log, and ended in a power loss.
+    is_power_lost_after_truncation: bool,
     end_at_start: Offset,
     has_log_grown: bool,
     /// The last epoch in which the node sent a Vote request that was no pre-vote.
@@ -101,6 +105,7 @@ impl Circumstances {
             has_node_moved: false,
             is_wrong_address_advertised: false,
             has_bootstrap_name: plan.quorum.bootstrap_name,
+            is_fetch_wait_long: plan.settings.fetch_max_wait > plan.settings.fetch_timeout * 2 / 5,
         }
     }
 
@@ -135,6 +140,7 @@ impl Circumstances {
                     is_upgraded: node.is_upgraded,
                     was_killed,
                     has_lost_power: *power || node.has_lost_power,
+                    is_power_lost_after_truncation: *power && node.has_truncated,
                     idle: node.idle,
                     ..NodeHistory::default()
                 };
@@ -266,6 +272,7 @@ const OF_NODE: &[(&str, OfNode)] = &[
     (UPGRADED, |node, _| node.is_upgraded),
     ("restarted_after_kill", |node, _| node.was_killed),
     ("power_lost", |node, _| node.has_lost_power),
+    ("power_lost_after_truncation", |node, _| node.is_power_lost_after_truncation),
     ("new_disk", |node, _| node.has_new_disk),
     ("log_truncated", |node, _| node.has_truncated),
     ("log_ends_at_own_snapshot", |node, _| node.saved_end == Some(node.log_end)),
@@ -286,6 +293,7 @@ const OF_QUORUM: &[(&str, OfQuorum)] = &[
     ("node_moved", |run| run.has_node_moved),
     ("wrong_address_advertised", |run| run.is_wrong_address_advertised),
     ("bootstrap_name", |run| run.has_bootstrap_name),
+    ("long_fetch_wait", |run| run.is_fetch_wait_long),
     ("leader_challenged", |run| run.is_leader_challenged),
     ("candidate_misses_voter", |run| run.candidacies_past_voter >= REPEATED),
     ("leader_resigned", |run| run.elections.has_leader_resigned),

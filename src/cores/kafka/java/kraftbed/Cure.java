@@ -63,6 +63,8 @@ public enum Cure {
     /** An observer grants pre-votes when its fetch timeout is over. */
     GRANT_AFTER_FETCH_TIMEOUT(Kind.REPAIRS, "FollowerState.hasFetchTimeoutExpired",
         "FollowerState.hasFetchedFromLeader"),
+    /** An idle follower takes further endpoints of its leader without the transition that drops its pending Fetch. */
+    KEEP_PENDING_FETCH(Kind.REPAIRS, "FollowerState.leaderEndpoints"),
     /** A node survives a message that names it as the leader of an epoch of which it knows no leader. */
     DROP_OWN_LEADERSHIP(Kind.REPAIRS),
     /** A response with INVALID_VOTER_KEY is sent late, in place of a backoff. */
@@ -74,6 +76,9 @@ public enum Cure {
 
     /** A leader that is asked to remove itself resigns, so that its successor removes it. */
     RESIGN_BEFORE_REMOVAL(Kind.AVOIDS),
+    /** A follower cannot fetch its removal from an even number of voters until that is committed. */
+    WITHHOLD_REMOVAL(Kind.AVOIDS, "internals.KRaftControlRecordStateMachine.lastVoterSetOffset",
+        "internals.KRaftControlRecordStateMachine.voterSetAtOffset"),
     /** The time for UpdateRaftVoter never comes. */
     SKIP_VOTER_UPDATES(Kind.AVOIDS, "FollowerState.resetUpdateVoterPeriod"),
     /** All voters are bootstrap servers. */

@@ -230,7 +230,7 @@ final class Incoming {
         }
     }
 
-    private static boolean hasRecords(ApiMessage body) {
+    static boolean hasRecords(ApiMessage body) {
         return body instanceof FetchResponseData fetched && fetched.responses().stream().flatMap(topic -> topic.partitions().stream())
             .anyMatch(partition -> partition.records() != null && partition.records().sizeInBytes() > 0);
     }

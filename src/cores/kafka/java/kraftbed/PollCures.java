@@ -1,8 +1,10 @@
 package kraftbed;
 
+import org.apache.kafka.common.message.BeginQuorumEpochRequestData;
 import org.apache.kafka.common.message.BeginQuorumEpochResponseData;
 import org.apache.kafka.common.message.EndQuorumEpochRequestData;
 import org.apache.kafka.common.message.EndQuorumEpochResponseData;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.FetchSnapshotResponseData;
 import org.apache.kafka.common.message.RemoveRaftVoterRequestData;
@@ -74,6 +76,8 @@ final class PollCures {
 
     /** Passes a request on to the core, and returns the response. */
     CompletionStage<ApiMessage> handle(RaftRequest.Inbound request) {
+        if (cures.has(Cure.KEEP_PENDING_FETCH) && request.data() instanceof BeginQuorumEpochRequestData begin)
+            takeEndpoints(begin);
         boolean removesLeader = request.data() instanceof RemoveRaftVoterRequestData removal && quorum.isLeader()
             && removal.voterId() == quorum.localIdOrThrow();
         if (removesLeader && cures.has(Cure.RESIGN_BEFORE_REMOVAL)) {
@@ -84,6 +88,8 @@ final class PollCures {
         CompletionStage<ApiMessage> response = Versions.handle(core, request).thenApply(RaftResponse::data);
         if (removesLeader && quorum.isVoter() && cures.has(Cure.RESIGN_WHEN_REMOVED))
             response.thenAccept(this::onRemovalAnswered);
+        if (cures.has(Cure.WITHHOLD_REMOVAL) && request.data() instanceof FetchRequestData fetch)
+            return response.thenApply(fetched -> withholdRemoval(fetch, fetched));
         return response;
     }
 
@@ -102,6 +108,28 @@ final class PollCures {
         if (((RemoveRaftVoterResponseData) response).errorCode() == Errors.REQUEST_TIMED_OUT.code()
                 && quorum.isLeader() && !quorum.isVoter())
             removalTimedOutIn = quorum.epoch();
+    }
+
+    /** The core then finds no new endpoint in the request. Only the Fetch of an idle follower waits at the leader. */
+    private void takeEndpoints(BeginQuorumEpochRequestData begin) {
+        boolean isFromLeader = begin.topics().stream().flatMap(topic -> topic.partitions().stream())
+            .anyMatch(it -> it.leaderEpoch() == quorum.epoch() && it.leaderId() == quorum.leaderIdOrSentinel());
+        if (!isFromLeader || !quorum.isFollower() || core.highWatermark().orElse(-1) != core.logEndOffset())
+            return;
+        Object follower = quorum.followerStateOrThrow();
+        Endpoints endpoints = Endpoints.fromBeginQuorumEpochRequest(begin.leaderEndpoints());
+        if (endpoints.size() > ((Endpoints) Versions.field(follower, "leaderEndpoints")).size())
+            Versions.setField(follower, "leaderEndpoints", endpoints);
+    }
+
+    /** The follower takes this error for a lost connection, and fetches again after its backoff. */
+    private ApiMessage withholdRemoval(FetchRequestData fetch, ApiMessage response) {
+        if (!quorum.isLeader() || voters.keys().size() % 2 == 0 || !Incoming.hasRecords(response))
+            return response;
+        var partition = fetch.topics().get(0).partitions().get(0);
+        var follower = new Voters.Key(fetch.replicaState().replicaId(), partition.replicaDirectoryId().toString());
+        return voters.areRemoving(follower, partition.fetchOffset())
+            ? new FetchResponseData().setErrorCode(Errors.BROKER_NOT_AVAILABLE.code()) : response;
     }
 
     private boolean dropsAcknowledgement(RaftMessage message) {

@@ -44,9 +44,7 @@ final class Voters {
         var last = history().lastVoterSet();
         if (last != set) {
             set = last;
-            keys = last.voterKeys().stream()
-                    .map(key -> new Key(key.id(), key.directoryId().map(Uuid::toString).orElse(null)))
-                .sorted(Comparator.comparingInt(Key::id)).toList();
+            keys = keysOf(last);
         }
         return keys;
     }
@@ -67,6 +65,12 @@ final class Voters {
         return core.highWatermark().orElse(-1) > lastOffset();
     }
 
+    /** Whether an uncommitted record at this offset or a later one removes this voter. */
+    boolean areRemoving(Key voter, long from) {
+        return lastOffset() >= from && !areCommitted() && !have(voter.id)
+            && setAt(lastOffset() - 1).filter(former -> keysOf(former).contains(voter)).isPresent();
+    }
+
     /** Makes the core read its log again from this offset on, or its last snapshot if that is -1. */
     void rewind(long offset) {
         Versions.setField(history(), "nextOffset", Math.min(offset, (long) Versions.field(history(), "nextOffset")));
@@ -74,7 +78,7 @@ final class Voters {
 
     /** Makes the core read its snapshot and its log again, if it has voters at the snapshot's end and none below. */
     void restoreBelow(long end) {
-        if (lastOffset() < end || hasSetAt(end - 1) || !hasSetAt(end))
+        if (lastOffset() < end || setAt(end - 1).isPresent() || setAt(end).isEmpty())
             return;
         rewind(-1);
         Versions.invoke(history(), "updateState");
@@ -122,8 +126,15 @@ final class Voters {
         return ((OptionalLong) Versions.invoke(history(), "lastVoterSetOffset")).orElse(-1);
     }
 
-    private boolean hasSetAt(long offset) {
-        return ((Optional<?>) Versions.invoke(history(), "voterSetAtOffset", offset)).isPresent();
+    private Optional<?> setAt(long offset) {
+        return (Optional<?>) Versions.invoke(history(), "voterSetAtOffset", offset);
+    }
+
+    /** The package of VoterSet depends on the version, so the cast does not name the class. */
+    private List<Key> keysOf(Object voterSet) {
+        return history().lastVoterSet().getClass().cast(voterSet).voterKeys().stream()
+            .map(key -> new Key(key.id(), key.directoryId().map(Uuid::toString).orElse(null)))
+            .sorted(Comparator.comparingInt(Key::id)).toList();
     }
 
     private static CompletableFuture<ApiMessage> answered(Errors error, String text) {
