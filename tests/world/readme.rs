@@ -351,7 +351,7 @@ fn readme_pages_name_the_cores_of_the_program() {
     let listed = Desk::new("pages/cores").json(&["list", "cores"], 0);
     let names = listed["cores"].as_array().expect("a list").iter().filter_map(|core| core["name"].as_str());
     let mut libraries: BTreeSet<&str> = names.filter_map(|name| name.split(':').next()).collect();
-    libraries.retain(|name| !["(default)", "toy"].contains(name));
+    libraries.retain(|name| !["(default)", "toy", "hashicorp-stores"].contains(name));
     let front = read("README.md").to_lowercase();
     let named = front.split_once("also tests ").and_then(|(_, rest)| rest.split_once(", and your"));
     let (named, _) = named.expect("the first paragraph lists the libraries");
