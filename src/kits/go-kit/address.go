@@ -27,6 +27,9 @@ func (a Addr) TCP() *net.TCPAddr {
 	return &net.TCPAddr{IP: host[:], Port: listeningPort}
 }
 
+// Host returns the IP address that the node has with the feature [Linux]: 192.0.2.ID. Its name is "node" and its id.
+func (a Addr) Host() string { return a.TCP().IP.String() }
+
 // NodeAt returns the node of a TCP address, or [None].
 func NodeAt(address string) int {
 	parsed, err := netip.ParseAddrPort(address)

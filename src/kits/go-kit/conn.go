@@ -20,8 +20,15 @@ type Listener struct {
 
 // Listen opens the node's only port. Without it, connections are refused.
 func (n *Node) Listen() *Listener {
-	n.sockets.listener = &Listener{node: n, changed: sync.Cond{L: noLock{}}}
+	n.sockets.listener = n.newListener()
 	return n.sockets.listener
+}
+
+func (n *Node) newListener() *Listener { return &Listener{node: n, changed: sync.Cond{L: noLock{}}} }
+
+func (l *Listener) add(c *Conn) {
+	l.backlog = append(l.backlog, c)
+	l.changed.Broadcast()
 }
 
 func (l *Listener) Accept() (net.Conn, error) {
@@ -66,7 +73,7 @@ type Conn struct {
 // Dial connects to a peer. A node that is down does not answer, so the call then ends with the timeout.
 // With a timeout of 0, it ends when TCP gives up, after five request timeouts.
 func (n *Node) Dial(peer int, timeout time.Duration) (*Conn, error) {
-	c := n.sockets.open(peer, unknownPort)
+	c := n.sockets.open(peer, unknownPort, nil)
 	if timeout != 0 {
 		c.readDeadline = time.Now().Add(timeout)
 	}

@@ -23,7 +23,10 @@ func callers(count int) string {
 
 // describeStack leaves out addresses, which would differ in a replay.
 func describeStack(stack []uintptr, count int) string {
-	frames := slices.DeleteFunc(framesOf(stack), isOfKit)
+	return describeFrames(slices.DeleteFunc(framesOf(stack), isOfKit), count)
+}
+
+func describeFrames(frames []runtime.Frame, count int) string {
 	var names []string
 	for _, frame := range frames[:min(count, len(frames))] {
 		names = append(names, fmt.Sprintf("%s (%s:%d)", path.Base(frame.Function), path.Base(frame.File), frame.Line))

@@ -5,69 +5,142 @@ package kit
 import (
 	"maps"
 	"slices"
+	"strings"
 )
 
-// A File is a name in the node's only directory. The first write creates it.
+// A File is a name in the node's only directory, or with the feature [Linux] a path. The first write creates it.
+// Its writes never fail, and a failed sync ends the node.
 type File struct {
 	node *Node
 	name string
 }
 
 type disk struct {
-	found map[string][]byte
-	syncs uint64          // Begun so far.
-	open  []chan struct{} // Syncs end in the order in which they began.
+	found      map[string][]byte
+	foundZeros map[string]int // The reserved bytes behind those.
+	// Only with the feature Linux can a node read its writes. Otherwise root is nil.
+	root       *inode
+	inodes     uint64
+	faults     writeFaults
+	syncs      uint64       // Begun so far.
+	open       []chan error // Syncs end in the order in which they began.
+	beforeSync func(File)
 }
 
 // FilesAtStart returns the names that the node has found, sorted.
 func (n *Node) FilesAtStart() []string { return slices.Sorted(maps.Keys(n.disk.found)) }
 
-func (n *Node) File(name string) File { return File{n, name} }
-
-// ContentAtStart is empty for a missing file. It does not show later writes.
-func (f File) ContentAtStart() []byte { return f.node.disk.found[f.name] }
-
-func (f File) Write(at int, data []byte) {
-	f.report("write").Number("at", uint64(at)).Bytes("bytes", data).End()
+func (n *Node) File(name string) File {
+	if n.disk.root != nil {
+		name = strings.TrimPrefix(name, "/")
+	}
+	return File{n, name}
 }
 
-func (f File) Truncate(size int) { f.report("truncate").Number("length", uint64(size)).End() }
-func (f File) Remove()           { f.report("remove").End() }
+// Name has no slash at its beginning. The root directory is ".".
+func (f File) Name() string { return f.name }
 
-// Rename replaces any file of the new name. The file must not be in a sync.
+// ContentAtStart is empty for a missing file. It does not show later writes.
+func (f File) ContentAtStart() []byte {
+	d := &f.node.disk
+	return append(slices.Clip(d.found[f.name]), make([]byte, d.foundZeros[f.name])...)
+}
+
+func (f File) Write(at int, data []byte) {
+	f.reportWrite(at, data)
+	if e, isCached := f.entry(); isCached {
+		if e.inode() == nil {
+			e.link(f.node.newFile())
+		}
+		e.inode().write(at, data)
+	}
+}
+
+func (f File) Truncate(size int) {
+	f.report("truncate").Number("length", uint64(size)).End()
+	if e, isCached := f.entry(); isCached && e.inode() != nil {
+		e.inode().resize(size)
+	}
+}
+
+func (f File) Remove() {
+	f.report("remove").End()
+	if e, isCached := f.entry(); isCached {
+		e.unlink()
+	}
+}
+
+// Rename replaces any file of the new name. Without the feature [Linux], the file must not be in a sync.
 func (f File) Rename(to string) File {
-	f.report("rename").Text("to", to).End()
-	return f.node.File(to)
+	renamed := f.node.File(to)
+	f.report("rename").Text("to", renamed.name).End()
+	if from, isCached := f.entry(); isCached && from.inode() != nil {
+		if to, isCached := renamed.entry(); isCached && to.inode() != from.inode() {
+			to.link(from.inode())
+			from.unlink()
+		}
+	}
+	return renamed
 }
 
 // Sync blocks its goroutine until the earlier writes are durable. While the node starts, it stops the whole node.
 func (f File) Sync() {
-	if f.node.server == nil {
-		f.report("sync").End()
-	} else {
-		f.node.disk.await(f.report("begin_sync"))
+	if err := f.sync(); err != nil {
+		panic("cannot sync " + f.name + ": " + err.Error())
 	}
 }
 
-// SyncNames makes created, renamed and removed names durable. It blocks as [File.Sync] does.
+// SyncNames makes created, renamed and removed names durable, in all directories. It blocks as [File.Sync] does.
 func (n *Node) SyncNames() {
-	if n.server == nil {
-		n.report("sync_names").End()
-	} else {
-		n.disk.await(n.report("begin_sync"))
+	if err := n.sync("sync_names", n.report); err != nil {
+		panic("cannot sync the names of files: " + err.Error())
 	}
 }
 
-func (f File) report(kind string) *output { return f.node.report(kind).Text("file", f.name) }
+// BeforeSync sets a function that runs before each sync of a file or a directory, on its goroutine. With it, an adapter
+// can [File.Describe] the writes of a store that syncs by itself.
+func (n *Node) BeforeSync(observe func(File)) { n.disk.beforeSync = observe }
 
-func (d *disk) await(beginSync *output) {
-	done := make(chan struct{})
-	d.syncs, d.open = d.syncs+1, append(d.open, done)
-	beginSync.Number("id", d.syncs).End()
-	<-done
+func (f File) report(kind string) *output {
+	// The node may die at this operation, and its earlier writes to sockets have left by then.
+	f.node.sockets.flush()
+	return f.node.report(kind).Text("file", f.name)
 }
 
-func (n *Node) onSynced(*message) {
-	close(n.disk.open[0])
-	n.disk.open = slices.Delete(n.disk.open, 0, 1)
+func (f File) reportWrite(at int, data []byte) {
+	f.report("write").Number("at", uint64(at)).Bytes("bytes", data).End()
+}
+
+// entry leaves it to the simulator to refuse a wrong path.
+func (f File) entry() (e entry, isCached bool) {
+	if f.node.disk.root == nil {
+		return entry{}, false
+	}
+	e, errno := f.node.disk.root.walk(f.name)
+	return e, errno == 0
+}
+
+func (f File) sync() error {
+	if observe := f.node.disk.beforeSync; observe != nil {
+		observe(f)
+	}
+	return f.node.sync("sync", f.report)
+}
+
+func (n *Node) sync(blockingKind string, report func(kind string) *output) error {
+	if n.server == nil {
+		report(blockingKind).End()
+		return nil
+	}
+	d, done := &n.disk, make(chan error, 1)
+	d.syncs, d.open = d.syncs+1, append(d.open, done)
+	report("begin_sync").Number("id", d.syncs).End()
+	return <-done
+}
+
+func (n *Node) onSynced(*message) { n.disk.endSync(nil) }
+
+func (d *disk) endSync(err error) {
+	d.open[0] <- err
+	d.open = slices.Delete(d.open, 0, 1)
 }

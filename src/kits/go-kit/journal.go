@@ -32,6 +32,10 @@ func (n *Node) OpenJournal(name string) (*Journal, [][]byte) {
 	} else if j.size < len(content) {
 		j.file.Truncate(j.size)
 	}
+	if n.disk.faults.hasFailedPages {
+		// Only a new write lets a sync try those pages again.
+		j.file.Write(0, content[:j.size])
+	}
 	// A killed process leaves writes that can be read and are not durable.
 	j.file.Sync()
 	n.SyncNames()

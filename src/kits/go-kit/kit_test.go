@@ -102,7 +102,7 @@ func TestBuildWithoutOverlayNamesTheRightCommand(t *testing.T) {
 	expect(t, string(text), "built without the kit's overlay", "go run kraftbed/kit/build")
 }
 
-var program string
+var program, builds string
 
 func TestMain(m *testing.M) {
 	folder, err := os.MkdirTemp("", "probe")
@@ -110,7 +110,7 @@ func TestMain(m *testing.M) {
 		log.Fatal(err)
 	}
 	defer os.RemoveAll(folder)
-	program = build(folder, "probe")
+	program, builds = build(folder, "probe"), folder
 	m.Run()
 }
 
@@ -126,11 +126,12 @@ func build(folder, name string) string {
 // A probe is a process in which the nodes 0 and 1 have started.
 type probe struct {
 	*testing.T
-	messages *json.Encoder
-	answers  *json.Decoder
-	now      int
-	next     int      // Of the last answer.
-	blocked  []string // The same.
+	messages  *json.Encoder
+	answers   *json.Decoder
+	processID int
+	now       int
+	next      int      // Of the last answer.
+	blocked   []string // The same.
 }
 
 type object map[string]any
@@ -151,6 +152,7 @@ func startProgram(t *testing.T, program string, environment ...string) *probe {
 	output, err := command.StdoutPipe()
 	p.check(err)
 	p.check(command.Start())
+	p.processID = command.Process.Pid
 	t.Cleanup(func() {
 		p.check(input.Close())
 		p.check(command.Wait())
@@ -188,13 +190,14 @@ func (p *probe) check(err error) {
 	}
 }
 
-func (all outputs) texts(kind string) (lines string) {
+func (all outputs) texts(kind string) string {
+	var lines strings.Builder
 	for _, output := range all {
 		if output.Type == kind {
-			lines += output.Text + "\n"
+			lines.WriteString(output.Text + "\n")
 		}
 	}
-	return lines
+	return lines.String()
 }
 
 func expect(t *testing.T, text string, parts ...string) {

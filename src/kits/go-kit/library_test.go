@@ -3,26 +3,43 @@
 package kit_test
 
 import (
+	"log"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 )
+
+var library = sync.OnceValue(func() string { return build(builds, "library") })
+
+var plainLibrary = sync.OnceValue(func() string {
+	built := filepath.Join(builds, "plain")
+	if text, err := exec.Command("go", "build", "-trimpath", "-o", built, "./testdata/library").CombinedOutput(); err != nil {
+		log.Panicf("%s%v", text, err)
+	}
+	return built
+})
 
 func TestStandardLibraryGivesPlainResultsAndReplays(t *testing.T) {
 	t.Parallel()
 	parts := strings.Fields(`maps addresses ranges collector timers contexts goroutines random encodings
 		connections rpc http`)
-	program := build(t.TempDir(), "library")
-	arguments := append([]string{"run", "-trimpath", "./testdata/library"}, parts...)
-	plain, err := exec.Command("go", arguments...).CombinedOutput()
+	compareWithPlainGo(t, parts)
+}
+
+func compareWithPlainGo(t *testing.T, parts []string, environment ...string) {
+	command := exec.Command(plainLibrary(), parts...)
+	command.Dir = t.TempDir()
+	plain, err := command.CombinedOutput()
 	if err != nil {
 		t.Fatalf("%s%v", plain, err)
 	}
-	fresh := startProgram(t, program).play(1, parts)
+	fresh := startProgram(t, library(), environment...).play(1, parts)
 	expectLines(t, "plain Go", results(fresh), results(strings.Split(string(plain), "\n")))
 
-	used, reversed := startProgram(t, program, "GOGC=20"), slices.Clone(parts)
+	used, reversed := startProgram(t, library(), append(environment, "GOGC=20")...), slices.Clone(parts)
 	slices.Reverse(reversed)
 	used.play(2, reversed)
 	expectLines(t, "a fresh process", used.play(1, parts), fresh)
@@ -35,7 +52,11 @@ func (p *probe) play(seed int, actions []string) []string {
 	p.start(0, seed)
 	for _, action := range actions {
 		all := p.act(0, action)
-		for all.texts("append_ok") == "" {
+		for synced := 0; all.texts("append_ok") == ""; {
+			if synced < strings.Count(all.texts("begin_sync"), "\n") {
+				all, synced = append(all, p.ask(0, "synced", object{})...), synced+1
+				continue
+			}
 			if p.now = p.next; p.now == 0 || p.now > 60_000 {
 				p.Fatalf("%s does not end: %v", action, all)
 			}
@@ -52,12 +73,12 @@ func results(lines []string) []string {
 
 func expectLines(t *testing.T, source string, found, expected []string) {
 	t.Helper()
-	if len(found) != len(expected) {
-		t.Fatalf("found %q, but %s gives %q", found, source, expected)
-	}
-	for i := range found {
+	for i := range min(len(found), len(expected)) {
 		if found[i] != expected[i] {
-			t.Errorf("found %q, but %s gives %q", found[i], source, expected[i])
+			t.Fatalf("found %q, but %s gives %q, after\n%s", found[i], source, expected[i], strings.Join(found[max(0, i-10):i], "\n"))
 		}
+	}
+	if len(found) != len(expected) {
+		t.Fatalf("found %d lines, but %s gives %d", len(found), source, len(expected))
 	}
 }

@@ -36,6 +36,7 @@ const (
 	requestPacket
 	replyPacket
 	segmentPacket
+	bundlePacket
 )
 
 // Send sends a message that may be lost, doubled or overtaken. It does not block.
@@ -77,6 +78,8 @@ func (n *Node) deliver(peer int, p packet) {
 		n.onReply(fields)
 	case segmentPacket:
 		n.sockets.onSegment(peer, parseSegment(fields))
+	case bundlePacket:
+		n.sockets.onBundle(peer, fields)
 	}
 }
 

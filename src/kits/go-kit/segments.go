@@ -9,6 +9,7 @@ package kit
 import (
 	"cmp"
 	"math/rand/v2"
+	"net/netip"
 	"slices"
 	"sync"
 	"syscall"
@@ -44,7 +45,7 @@ const (
 	roundsPerRequestTimeout = 4
 	keepAliveRounds         = 32
 	giveUpRounds            = 20
-	resentSegmentsMax       = 16 // In one round.
+	resentSegmentsMax       = 16 // In one round, if each is a message.
 )
 
 // The pauses grow, so that a slow network does not get ever more messages.
@@ -56,6 +57,9 @@ type sockets struct {
 	listener *Listener
 	conns    []*Conn
 	hasTimer bool
+	// For the feature Linux.
+	listeners map[netip.AddrPort]*Listener
+	bundles   []*bundle
 }
 
 // A stream is one end of a connection.
@@ -72,10 +76,11 @@ type stream struct {
 	changed        sync.Cond
 	isClosed       bool
 	failure        error
+	flow           *flow // nil unless a socket holds the stream.
 }
 
-func (s *sockets) open(peer int, remote port) *Conn {
-	c := &Conn{stream: stream{node: s.node, peer: peer, local: 1 + rand.N[port](1<<42), remote: remote}}
+func (s *sockets) open(peer int, remote port, f *flow) *Conn {
+	c := &Conn{stream: stream{node: s.node, peer: peer, local: 1 + rand.N[port](1<<42), remote: remote, flow: f}}
 	c.changed.L, c.early = noLock{}, map[uint64]*segment{}
 	c.dialer = cmp.Or(remote, c.local)
 	s.conns = append(s.conns, c)
@@ -84,7 +89,7 @@ func (s *sockets) open(peer int, remote port) *Conn {
 		go s.runRounds()
 	}
 	if remote == unknownPort {
-		c.transmit(emptySegment, nil, Label{Kind: "tcp_open"})
+		c.transmit(emptySegment, f.addresses(), Label{Kind: "tcp_open"})
 	} else {
 		c.received++
 		c.transmit(emptySegment, nil, Label{Kind: "tcp_accept"})
@@ -94,28 +99,34 @@ func (s *sockets) open(peer int, remote port) *Conn {
 
 func (s *sockets) runRounds() {
 	for len(s.conns) > 0 {
-		time.Sleep(s.node.RequestTimeout() / roundsPerRequestTimeout)
+		time.Sleep(s.round())
 		s.conns = slices.DeleteFunc(s.conns, (*Conn).isGone)
 		for _, c := range s.conns {
 			c.onRound()
 		}
+		s.deliverLocally()
 	}
 	s.hasTimer = false
 }
 
-func (s *sockets) onSegment(peer int, arrived *segment) {
+func (s *sockets) round() time.Duration { return s.node.RequestTimeout() / roundsPerRequestTimeout }
+
+func (s *sockets) receiverOf(peer int, arrived *segment) *Conn {
 	for _, c := range s.conns {
 		if c.peer == peer && c.isReceiverOf(arrived) && !c.isGone() {
-			c.onSegment(arrived)
-			return
+			return c
 		}
 	}
-	if l := s.listener; arrived.to == unknownPort && l != nil && !l.isClosed {
-		l.backlog = append(l.backlog, s.open(peer, arrived.from))
-		l.changed.Broadcast()
+	return nil
+}
+
+func (s *sockets) onSegment(peer int, arrived *segment) {
+	if c := s.receiverOf(peer, arrived); c != nil {
+		c.onSegment(arrived)
+	} else if l := s.listener; arrived.to == unknownPort && l != nil && !l.isClosed {
+		l.add(s.open(peer, arrived.from, nil))
 	} else if arrived.kind != resetSegment {
-		reset := segment{kind: resetSegment, from: arrived.to, to: arrived.from}
-		s.node.send(peer, reset.packet(), Label{Kind: "tcp_reset"})
+		s.node.send(peer, arrived.reset(), Label{Kind: "tcp_reset"})
 	}
 }
 
@@ -144,8 +155,7 @@ func (s *stream) onSegment(arrived *segment) {
 	switch {
 	case arrived.kind == ackSegment:
 	case arrived.number < s.received:
-		ack := segment{kind: ackSegment, from: s.local, to: s.remote, received: s.received}
-		s.node.send(s.peer, ack.packet(), Label{Kind: "tcp_ack"})
+		s.acknowledge()
 	case arrived.number > s.received:
 		s.early[arrived.number] = arrived
 	default:
@@ -162,17 +172,22 @@ func (s *stream) onSegment(arrived *segment) {
 
 func (s *stream) onRound() {
 	s.quietRounds++
+	if s.flow != nil && s.flow.owesAck {
+		s.acknowledge()
+	}
 	switch {
 	case len(s.unacknowledged) == 0:
-		if s.quietRounds >= keepAliveRounds {
+		if s.wantsKeepAlive() {
 			s.transmit(emptySegment, nil, Label{Kind: "tcp_keep_alive"})
 		}
 	case s.quietRounds >= giveUpRounds:
 		s.fail(syscall.ETIMEDOUT)
 	case slices.Contains(resendRounds, s.quietRounds):
 		// The Raft has sent the message once, and the judge has seen its label then.
-		for _, p := range s.unacknowledged[:min(len(s.unacknowledged), resentSegmentsMax)] {
-			s.node.send(s.peer, p, Label{Kind: "tcp_resend"})
+		for i, p := range s.unacknowledged {
+			if i < resentSegmentsMax || s.flow != nil {
+				s.send(p, Label{Kind: "tcp_resend"})
+			}
 		}
 	}
 }
@@ -183,12 +198,35 @@ func (s *stream) transmit(kind segmentKind, data []byte, label Label) {
 	}
 	p := (&segment{kind, s.local, s.remote, s.sent, s.received, label, data}).packet()
 	s.sent, s.unacknowledged = s.sent+1, append(s.unacknowledged, p)
-	s.node.send(s.peer, p, label)
+	s.send(p, label)
+}
+
+func (s *stream) acknowledge() {
+	if s.flow != nil {
+		s.flow.owesAck = true
+		s.node.sockets.bundleFor(s.peer)
+	} else {
+		ack := segment{kind: ackSegment, from: s.local, to: s.remote, received: s.received}
+		s.send(ack.packet(), Label{Kind: "tcp_ack"})
+	}
+}
+
+func (s *stream) send(p packet, label Label) {
+	if s.flow != nil {
+		s.node.sockets.bundleFor(s.peer).add(p)
+	} else {
+		s.node.send(s.peer, p, label)
+	}
 }
 
 func (s *stream) fail(err error) {
 	s.failure = err
 	s.changed.Broadcast()
+}
+
+// reset answers a segment that has no receiver.
+func (s *segment) reset() packet {
+	return (&segment{kind: resetSegment, from: s.to, to: s.from}).packet()
 }
 
 func (s *segment) packet() packet {

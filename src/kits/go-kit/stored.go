@@ -39,6 +39,8 @@ func (n *Node) Recovered(content Stored) {
 }
 
 // Describe says what the last Write, Truncate or Rename has stored. Call it directly after that, before the sync.
+// With the feature [Linux] it may come later, and describes all writes to the file so far. The change is durable when
+// these are synced, and so are the names of the file and of the directories above it.
 func (f File) Describe(change Stored) {
 	if f.node.process.core.has(Entries) && change != (Stored{}) {
 		change.write(f.node.out.Begin("stored").Text("file", f.name)).End()

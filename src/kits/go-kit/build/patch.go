@@ -52,7 +52,7 @@ func editedFiles(library string) (map[string]string, error) {
 		_, err := os.Stat(filepath.Join(library, file))
 		return err == nil
 	}
-	for _, e := range slices.Concat(edits, editsByVersion(has)) {
+	for _, e := range slices.Concat(edits, kernelEdits, editsByVersion(has)) {
 		if _, isRead := files[e.file]; !isRead {
 			text, err := os.ReadFile(filepath.Join(library, e.file))
 			if err != nil {

@@ -74,6 +74,8 @@ func (in *input) message(m *Message) {
 		case "files":
 			m.Files = map[string][]byte{}
 			in.object(func(name []byte) { m.Files[string(name)] = in.base64() })
+		case "tree":
+			in.array(func() { m.Tree = append(m.Tree, in.treeEntry()) })
 		case "cluster_id", "directory_id":
 			in.text()
 		default:
@@ -82,9 +84,43 @@ func (in *input) message(m *Message) {
 	})
 }
 
+func (in *input) treeEntry() (e TreeEntry) {
+	in.object(func(name []byte) {
+		switch string(name) {
+		case "path":
+			e.Path = string(in.text())
+		case "directory":
+			e.Directory = in.setting() == true
+		case "length":
+			e.Length = int(in.number())
+		case "parts":
+			in.array(func() { e.Parts = append(e.Parts, in.part()) })
+		default:
+			in.ok = false
+		}
+	})
+	return e
+}
+
+func (in *input) part() (p Part) {
+	in.object(func(name []byte) {
+		switch string(name) {
+		case "at":
+			p.At = int(in.number())
+		case "bytes":
+			p.Bytes = in.base64()
+		default:
+			in.ok = false
+		}
+	})
+	return p
+}
+
 // object calls field for each field, behind its colon.
 func (in *input) object(field func(name []byte)) {
-	in.take('{')
+	if in.take('{'); in.skip('}') {
+		return
+	}
 	for in.ok {
 		name := in.text()
 		in.take(':')
@@ -97,7 +133,9 @@ func (in *input) object(field func(name []byte)) {
 }
 
 func (in *input) array(element func()) {
-	in.take('[')
+	if in.take('['); in.skip(']') {
+		return
+	}
 	for in.ok {
 		element()
 		if !in.skip(',') {
@@ -107,12 +145,8 @@ func (in *input) array(element func()) {
 	in.take(']')
 }
 
-// nodes reads a list that may be empty.
 func (in *input) nodes(nodes *[]int) {
-	if bytes.HasPrefix(in.rest, []byte("[]")) {
-		*nodes, in.rest = []int{}, in.rest[2:]
-		return
-	}
+	*nodes = []int{}
 	in.array(func() { *nodes = append(*nodes, int(in.number())) })
 }
 

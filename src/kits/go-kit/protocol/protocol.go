@@ -24,6 +24,21 @@ type Message struct {
 	ID                uint64 `json:"msg_id"`
 	OneIn             uint32 `json:"one_in"`
 	MaxMs             uint32 `json:"max_ms"`
+	DiskFull          uint32 `json:"disk_full"`
+	Tree              []TreeEntry
+}
+
+// A TreeEntry is a directory, a file, or a further name of the file at Link.
+type TreeEntry struct {
+	Path, Link string
+	Directory  bool
+	Length     int
+	Parts      []Part // All other bytes are zeros.
+}
+
+type Part struct {
+	At    int
+	Bytes []byte
 }
 
 // Settings has a float64 for each number, and true for each switch that is on.

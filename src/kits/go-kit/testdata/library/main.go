@@ -23,15 +23,22 @@ type network struct {
 	dial   func(address string) (net.Conn, error)
 }
 
+var loopback = network{
+	func() net.Listener { return must(net.Listen("tcp", "127.0.0.1:0")) },
+	func(address string) (net.Conn, error) { return net.DialTimeout("tcp", address, 0) },
+}
+
+var hasLinux = os.Getenv("WITH_LINUX") != ""
+
 func main() {
 	for _, name := range os.Args[1:] {
-		parts[name](network{
-			func() net.Listener { return must(net.Listen("tcp", "127.0.0.1:0")) },
-			func(address string) (net.Conn, error) { return net.DialTimeout("tcp", address, 0) },
-		})
+		parts[name](loopback)
 	}
 	if len(os.Args) == 1 {
 		core := kit.Core{Name: "library", Version: "1"}
+		if hasLinux {
+			core.Features = []kit.Feature{kit.Linux}
+		}
 		kit.UseTCPAddresses()
 		kit.Main(core, func(n *kit.Node) server { return server{n} })
 	}
@@ -42,6 +49,10 @@ type server struct{ node *kit.Node }
 func (server) View() kit.View { return kit.View{Role: kit.Follower, Leader: kit.None, Vote: kit.None} }
 
 func (s server) Append(name []byte) (uint64, error) {
+	if hasLinux {
+		parts[string(name)](loopback)
+		return 1, nil
+	}
 	parts[string(name)](network{
 		func() net.Listener { return s.node.Listen() },
 		func(address string) (net.Conn, error) { return s.node.Dial(kit.NodeAt(address), 0) },
