@@ -14,6 +14,7 @@ mod dense;
 mod designs;
 mod determinism;
 mod dialects;
+mod directories;
 mod disks;
 mod embed;
 mod findings;

@@ -87,6 +87,7 @@ struct OpenSync {
 }
 
 impl Tree {
+    /// An empty root directory.
     pub fn new(model: PowerLoss) -> Tree {
         Tree {
             model,
@@ -131,6 +132,7 @@ impl Tree {
         Ok(())
     }
 
+    /// The directory above it must exist.
     pub fn make_directory(&mut self, path: &str) -> Result<(), String> {
         self.create(self.free_entry(path)?, Inode { is_directory: true, ..Inode::default() });
         Ok(())
@@ -142,6 +144,7 @@ impl Tree {
         Ok(())
     }
 
+    /// Replaces a file or an empty directory of the new name.
     pub fn rename(&mut self, from: &str, to: &str) -> Result<(), String> {
         let (id, replaced) = (self.find(from)?, self.find(to).ok());
         if replaced == Some(id) {

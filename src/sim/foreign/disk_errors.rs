@@ -20,6 +20,8 @@ use crate::sim::world::World;
 pub(crate) struct WriteFaults {
     is_full: bool,
     fails_next: bool,
+    /// Whether a write or a sync has failed.
+    has_failed: bool,
 }
 
 /// The `error` of the output `write_failed`.
@@ -36,7 +38,8 @@ impl WriteFaults {
         match notice {
             Notice::DiskFull { .. } => self.is_full = true,
             Notice::FailWrite => self.fails_next = true,
-            Notice::DiskOk => *self = WriteFaults::default(),
+            Notice::DiskOk => (self.is_full, self.fails_next) = (false, false),
+            Notice::SyncFailed { .. } => self.has_failed = true,
             _ => {}
         }
     }
@@ -76,10 +79,19 @@ impl World<'_> {
         if !is_told {
             return Err((Rule::ReferencesExist, format!("`write_failed` for {file:?}; expected `{notice}` before it")));
         }
+        told.has_failed = true;
         self.faults.counts.add(fault);
         self.recorder.fault(self.now, Some(fault), || format!("a write of {file} fails on n{}: {why}", host.0));
         self.run_judge.judge.note_disk_error(host.index());
         Ok(())
+    }
+
+    /// Handles the output `crashed`. The text of an excused crash is in no violation, so the trace gets it.
+    pub(super) fn on_crashed(&mut self, host: HostId, text: &str) {
+        if self.hosts[host].foreign_mut().is_some_and(|node| node.write_faults.has_failed) {
+            self.record_text(host, || format!("ends after a disk error: {text}"));
+        }
+        self.node_panicked(host, text);
     }
 
     /// Lets a sync fail if a fault hits it. A blocking sync has no answer, so its failure is a power loss, as without the feature.
@@ -102,7 +114,11 @@ impl World<'_> {
             return true;
         };
         state.disk.complete(seq);
-        state.disk.files.tree.iter_mut().for_each(|tree| tree.fail_sync(crash_model(&self.plan), &mut state.stream));
+        if let Some(tree) = &mut state.disk.files.tree
+            && let Some(file) = tree.fail_sync(crash_model(&self.plan), &mut state.stream)
+        {
+            state.marks.shown.iter_mut().for_each(|shown| shown.fail_sync(file, tree));
+        }
         self.faults.counts.add(Fault::FailedSync);
         let of = if let FileOp::Sync { file } = op { self.foreign_nodes.path(host, *file) } else { "names".to_owned() };
         self.recorder.fault(self.now, Some(Fault::FailedSync), || format!("a sync of {of} fails on n{}", host.0));

@@ -304,7 +304,7 @@ impl World<'_> {
         }
     }
 
-    fn record_text(&mut self, host: HostId, what: impl FnOnce() -> String) {
+    pub(super) fn record_text(&mut self, host: HostId, what: impl FnOnce() -> String) {
         let place = self.hosts.place(host);
         self.recorder.record(self.now, place, || EventKind::State { what: what() });
     }

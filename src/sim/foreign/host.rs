@@ -380,7 +380,7 @@ impl World<'_> {
                 return Ok(Next::Nothing);
             }
             Output::Crashed { text } => {
-                self.node_panicked(host, &text.chars().take(CRASH_CHARS_MAX).collect::<String>());
+                self.on_crashed(host, &text.chars().take(CRASH_CHARS_MAX).collect::<String>());
                 return Ok(Next::Nothing);
             }
         }

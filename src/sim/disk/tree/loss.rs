@@ -59,19 +59,21 @@ impl Tree {
     }
 
     /// Lets the oldest sync fail. It writes the sectors that a power loss would leave. Names stay unsynced.
-    pub fn fail_sync(&mut self, crash_model: CrashModel, stream: &mut Stream) {
+    /// Returns the file, unless it is a sync of names.
+    pub fn fail_sync(&mut self, crash_model: CrashModel, stream: &mut Stream) -> Option<InodeId> {
         let sync = self.syncs.front_mut().expect("invariant: a sync begins before it ends");
         let Some(file) = sync.inode.and_then(|id| self.inodes.get_mut(&id)).filter(|file| !file.is_directory) else {
             self.syncs.pop_front();
-            return;
+            return None;
         };
         sync.written.sectors = Survivors::draw(sync.written.clone(), None, crash_model, stream).written.sectors;
         let lost =
             file.dirty.iter().filter(|&(sector, at)| *at <= sync.at && !sync.written.sectors.contains_key(sector));
         file.failed.extend(lost.map(|(sector, _)| *sector));
-        let (id, synced) = (sync.inode.unwrap_or(ROOT), file.synced);
+        let (id, synced) = (sync.inode?, file.synced);
         self.finish_sync();
         self.inode_mut(id).synced = synced;
+        Some(id)
     }
 
     /// Drops from the cache what failed syncs have not written.

@@ -26,7 +26,7 @@ fn run(tree: &mut Tree, script: &str) -> Result<(), String> {
             ["remove", path] => tree.remove(path)?,
             ["begin", path] => tree.begin_sync(Some(path))?,
             ["finish"] => tree.finish_sync(),
-            ["fail"] => tree.fail_sync(CrashModel::default(), &mut stream()),
+            ["fail"] => _ = tree.fail_sync(CrashModel::default(), &mut stream()),
             ["sync", path] => tree.begin_sync(Some(path)).map(|()| tree.finish_sync())?,
             ["sync_names"] => tree.begin_sync(None).map(|()| tree.finish_sync())?,
             _ => panic!("no step {step:?}"),

@@ -11,6 +11,7 @@ use crate::check::{BatchMark, Damage, DiskView, MarkLog};
 use crate::ids::Offset;
 use crate::log::{FileName, FileOp, QuorumState};
 use crate::sim::disk::Disk;
+use crate::sim::disk::tree::{InodeId, Tree};
 
 #[derive(Debug, Default)]
 pub(crate) struct ShownLog {
@@ -102,6 +103,11 @@ impl ShownLog {
             FileOp::Sync { .. } | FileOp::SyncDirectory(_) => self.settle(disk),
             _ => {}
         }
+    }
+
+    /// After a failed sync of a file, no later sync makes its unsynced changes durable.
+    pub fn fail_sync(&mut self, file: InodeId, tree: &Tree) {
+        self.pending.retain(|pending| pending.file != FileName::Numbered(file) || tree.is_synced(file, pending.reach));
     }
 
     /// Only the durable state is certain after a power loss. The node's next start tells what else has survived.
@@ -211,6 +217,7 @@ mod tests {
     use super::*;
     use crate::ids::Epoch;
     use crate::log::file::Directory;
+    use crate::scenario::power_loss::PowerLoss;
 
     #[derive(Default)]
     struct Node {
@@ -253,6 +260,29 @@ mod tests {
             crc: 0,
         };
         (from..).zip(epochs).map(mark).collect()
+    }
+
+    #[test]
+    fn entries_in_a_tree_need_their_directory_and_a_sync_that_succeeds() {
+        for has_failed in [false, true] {
+            let (mut log, mut disk, mut tree) = (ShownLog::default(), Disk::default(), Tree::new(PowerLoss::Posix));
+            tree.make_directory("wal").and(tree.write("wal/0", 0, &Bytes::from_static(b"entry"))).unwrap();
+            let inode = tree.find("wal/0").unwrap();
+            let file = FileName::Numbered(inode);
+            disk.files.tree = Some(Box::new(tree.clone()));
+            log.write(Offset::ZERO, &marks(0, &[1]), Holder { file: Some(file), disk: &disk });
+            if has_failed {
+                log.fail_sync(inode, &tree);
+            }
+            let durable = ["wal/0", "wal", "."].map(|path| {
+                let tree = disk.files.tree.as_mut().unwrap();
+                tree.begin_sync(Some(path)).unwrap();
+                tree.finish_sync();
+                log.follow(&FileOp::Sync { file }, &disk);
+                log.durable
+            });
+            assert_eq!(durable, [0, 0, usize::from(!has_failed)]);
+        }
     }
 
     #[test]
