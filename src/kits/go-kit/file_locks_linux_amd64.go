@@ -24,7 +24,9 @@ const (
 )
 
 func (f *openFile) lockWhole(operation int) errno {
-	modes := map[int]int16{syscall.LOCK_SH: syscall.F_RDLCK, syscall.LOCK_EX: syscall.F_WRLCK, syscall.LOCK_UN: syscall.F_UNLCK}
+	modes := map[int]int16{
+		syscall.LOCK_SH: syscall.F_RDLCK, syscall.LOCK_EX: syscall.F_WRLCK, syscall.LOCK_UN: syscall.F_UNLCK,
+	}
 	mode, isKnown := modes[operation&^syscall.LOCK_NB]
 	if !isKnown {
 		return syscall.EINVAL
@@ -71,7 +73,9 @@ func (f *openFile) lockRange(c systemCall) errno {
 
 func (f *openFile) release() {
 	k := f.kernel
-	k.locks = slices.DeleteFunc(k.locks, func(l fileLock) bool { return l.owner == f || l.owner == nil && l.inode == f.inode })
+	k.locks = slices.DeleteFunc(k.locks, func(l fileLock) bool {
+		return l.owner == f || l.owner == nil && l.inode == f.inode
+	})
 	k.unlocked.Broadcast()
 }
 

@@ -91,7 +91,8 @@ func (s *sockets) takeBundle(at int) *bundle {
 	for _, c := range s.conns {
 		if f := c.flow; f != nil && f.owesAck && c.peer == b.peer && c.failure == nil {
 			f.owesAck, f.reportedRead = false, f.read
-			b.add((&segment{kind: ackSegment, from: c.local, to: c.remote, number: f.read, received: c.received}).packet())
+			ack := segment{kind: ackSegment, from: c.local, to: c.remote, number: f.read, received: c.received}
+			b.add(ack.packet())
 		}
 	}
 	return b

@@ -95,7 +95,8 @@ func (p *probe) exchange(pending outputs) (lines string) {
 			case fate == 1:
 				pending = append(pending, sent, sent)
 			default:
-				pending = append(pending, p.ask(sent.Dest, "message", object{"src": 1 - sent.Dest, "bytes": sent.Bytes})...)
+				message := object{"src": 1 - sent.Dest, "bytes": sent.Bytes}
+				pending = append(pending, p.ask(sent.Dest, "message", message)...)
 			}
 		}
 	}

@@ -16,7 +16,8 @@ var library = sync.OnceValue(func() string { return build(builds, "library") })
 
 var plainLibrary = sync.OnceValue(func() string {
 	built := filepath.Join(builds, "plain")
-	if text, err := exec.Command("go", "build", "-trimpath", "-o", built, "./testdata/library").CombinedOutput(); err != nil {
+	command := exec.Command("go", "build", "-trimpath", "-o", built, "./testdata/library")
+	if text, err := command.CombinedOutput(); err != nil {
 		log.Panicf("%s%v", text, err)
 	}
 	return built
@@ -75,7 +76,8 @@ func expectLines(t *testing.T, source string, found, expected []string) {
 	t.Helper()
 	for i := range min(len(found), len(expected)) {
 		if found[i] != expected[i] {
-			t.Fatalf("found %q, but %s gives %q, after\n%s", found[i], source, expected[i], strings.Join(found[max(0, i-10):i], "\n"))
+			before := strings.Join(found[max(0, i-10):i], "\n")
+			t.Fatalf("found %q, but %s gives %q, after\n%s", found[i], source, expected[i], before)
 		}
 	}
 	if len(found) != len(expected) {

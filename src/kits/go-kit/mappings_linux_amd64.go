@@ -50,7 +50,8 @@ func (k *kernel) mmap(c systemCall) (int, errno) {
 }
 
 func (k *kernel) munmap(c systemCall) errno {
-	at := slices.IndexFunc(k.mappings, func(m mapping) bool { return m.address == c.arguments[0] && m.size == c.arguments[1] })
+	address, size := c.arguments[0], c.arguments[1]
+	at := slices.IndexFunc(k.mappings, func(m mapping) bool { return m.address == address && m.size == size })
 	if at < 0 {
 		return k.refuse(c, " except for a whole mapping of the node")
 	}
@@ -89,7 +90,8 @@ func (m memoryFile) resize(size int) { m.kernel.callLinux(syscall.SYS_FTRUNCATE,
 
 func (m memoryFile) write(at int, data []byte) {
 	for len(data) > 0 {
-		size := m.kernel.callLinux(syscall.SYS_PWRITE64, m.fd, uintptr(unsafe.Pointer(&data[0])), uintptr(len(data)), uintptr(at))
+		size := m.kernel.callLinux(syscall.SYS_PWRITE64, m.fd,
+			uintptr(unsafe.Pointer(&data[0])), uintptr(len(data)), uintptr(at))
 		at, data = at+int(size), data[size:]
 	}
 }

@@ -28,6 +28,7 @@ type socket struct {
 type socketOption struct{ level, name int }
 
 var (
+	typeOption      = socketOption{syscall.SOL_SOCKET, syscall.SO_TYPE}
 	keepAliveOption = socketOption{syscall.SOL_SOCKET, syscall.SO_KEEPALIVE}
 	keepIdleOption  = socketOption{syscall.IPPROTO_TCP, syscall.TCP_KEEPIDLE}
 )
@@ -46,7 +47,7 @@ func (k *kernel) newSocket(c systemCall) (int, errno) {
 	case c.int(2) != 0 && c.int(2) != syscall.IPPROTO_TCP:
 		return 0, syscall.EPROTONOSUPPORT
 	}
-	options := map[socketOption]int32{{syscall.SOL_SOCKET, syscall.SO_TYPE}: syscall.SOCK_STREAM, keepIdleOption: keepIdleSeconds}
+	options := map[socketOption]int32{typeOption: syscall.SOCK_STREAM, keepIdleOption: keepIdleSeconds}
 	return k.install(&socket{kernel: k, flags: syscall.O_RDWR | c.int(1)&syscall.SOCK_NONBLOCK, options: options}), 0
 }
 

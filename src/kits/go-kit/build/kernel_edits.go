@@ -24,8 +24,8 @@ var kernelEdits = []edit{
 
 	// Waits for a socket, and for the lock of a descriptor.
 	{pollFile, "import (", extendLine, `"runtime"`},
-	{pollFile, "*pollDesc) init(", extendLine,
-		ifKernel + "{ if !k.CanPoll(fd.Sysfd) { return syscall.EPERM }; pd.runtimeCtx = uintptr(fd.Sysfd); return nil }"},
+	{pollFile, "*pollDesc) init(", extendLine, ifKernel +
+		"{ if !k.CanPoll(fd.Sysfd) { return syscall.EPERM }; pd.runtimeCtx = uintptr(fd.Sysfd); return nil }"},
 	{pollFile, "*pollDesc) close(", extendLine, ifKernel + "{ pd.runtimeCtx = 0 }"},
 	{pollFile, "*pollDesc) evict(", extendLine, ifKernel + "{ k.Evict(int(pd.runtimeCtx)); return }"},
 	{pollFile, "res := runtime_pollReset(", replace,

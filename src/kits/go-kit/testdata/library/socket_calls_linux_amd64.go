@@ -47,7 +47,8 @@ func stayOnOneProcessor() {
 	var mask [1024]byte
 	syscall.RawSyscall(sysGetCPU, uintptr(unsafe.Pointer(&processor)), 0, 0)
 	mask[processor/8] = 1 << (processor % 8)
-	if _, _, err := syscall.RawSyscall(syscall.SYS_SCHED_SETAFFINITY, 0, 1024, uintptr(unsafe.Pointer(&mask))); err != 0 {
+	_, _, err := syscall.RawSyscall(syscall.SYS_SCHED_SETAFFINITY, 0, 1024, uintptr(unsafe.Pointer(&mask)))
+	if err != 0 {
 		panic(err)
 	}
 }
@@ -72,7 +73,8 @@ func onSocket(d *dice, fd *int) []any {
 	case 2:
 		return []any{"shutdown", syscall.Shutdown(*fd, syscall.SHUT_WR)}
 	case 3:
-		return []any{"linger", syscall.SetsockoptLinger(*fd, syscall.SOL_SOCKET, syscall.SO_LINGER, &syscall.Linger{Onoff: 1})}
+		none := syscall.Linger{Onoff: 1}
+		return []any{"linger", syscall.SetsockoptLinger(*fd, syscall.SOL_SOCKET, syscall.SO_LINGER, &none)}
 	case 4:
 		_, err := syscall.Getpeername(*fd)
 		return []any{"getpeername", err}
