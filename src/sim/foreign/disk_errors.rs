@@ -11,6 +11,7 @@ use crate::sim::HostId;
 use crate::sim::foreign::core::Rule;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::host::Breach;
+use crate::sim::foreign::messages::Start;
 use crate::sim::foreign::notices::Notice;
 use crate::sim::hosts::config::crash_model;
 use crate::sim::world::World;
@@ -58,6 +59,13 @@ impl World<'_> {
         if let Some((one_in, node)) = self.full_one_in(host).zip(self.hosts[host].foreign_mut()) {
             node.write_faults.is_full = true;
             self.foreign_nodes.extend_question(format!(r#","disk_full":{one_in}"#).as_bytes());
+        }
+    }
+
+    /// Before a start, the cache drops what failed syncs have not written, unless a setting keeps it.
+    pub(super) fn evict_failed_pages(&mut self, host: HostId, start: &Start<'_>) {
+        if !start.settings.contains_key(KEEP_FAILED_PAGES) {
+            self.hosts[host].disk.files.tree.iter_mut().for_each(|tree| tree.evict_failed_sectors());
         }
     }
 
@@ -134,7 +142,7 @@ impl World<'_> {
 }
 
 /// The setting with which the pages of a failed sync stay in the cache when the process ends.
-pub(super) const KEEP_FAILED_PAGES: &str = "keep_failed_pages";
+const KEEP_FAILED_PAGES: &str = "keep_failed_pages";
 
 /// One in so many hits of the random fault `failed_sync` lets the next write fail instead.
 const FAILURES_PER_FAILED_WRITE: u64 = 3;

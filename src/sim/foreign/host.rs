@@ -18,7 +18,6 @@ use crate::sim::foreign::answer::{Answer, Output};
 use crate::sim::foreign::assignment::{Question, WORLD, add_wire_settings, settings_for};
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::core::{CoreError, Rule};
-use crate::sim::foreign::disk_errors::KEEP_FAILED_PAGES;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::file_limits::NAMES_MAX;
 use crate::sim::foreign::gateway::{Done, Gateway};
@@ -126,12 +125,10 @@ impl World<'_> {
         if self.recorder.is_on() && self.foreign_nodes.has_feature(host, Feature::Log) {
             start.settings.insert(Feature::Log.name(), Setting::Switch(true));
         }
-        if let Some(tree) = state.disk.files.tree.as_mut().filter(|_| !start.settings.contains_key(KEEP_FAILED_PAGES)) {
-            tree.evict_failed_sectors();
-        }
         let count = state.disk.files.tree.as_ref().map_or(start.files.len(), |tree| tree.listing().len());
         let what = format!("{core_words}{count} files");
         let incarnation = state.starts - 1;
+        self.evict_failed_pages(host, &start);
         self.hosts[host].last_role = None;
         self.digest.mark(self.now, u64::from(host.0), EventClass::Start, u64::from(incarnation));
         let place = self.hosts.place(host);
