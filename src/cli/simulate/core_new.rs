@@ -25,7 +25,7 @@ pub(super) struct Arguments {
     /// The language, for a core without threads, clock or I/O.
     #[arg(long, value_enum, ignore_case = true, default_value_t = Language::Python)]
     language: Language,
-    /// The kit, for a core with goroutines or async tasks. A small Raft comes with it.
+    /// The kit, for a core with goroutines or async tasks. A small example comes with it.
     #[arg(long, value_enum, ignore_case = true, conflicts_with = "language")]
     kit: Option<Kit>,
 }
@@ -44,6 +44,8 @@ enum Language {
 enum Kit {
     /// Goroutines, mutexes, timers and blocking calls.
     Go,
+    /// A whole key-value server in Go, with its own files and sockets.
+    GoServer,
     /// Async Rust on tokio.
     Tokio,
 }
@@ -88,6 +90,12 @@ fn template(Arguments { folder, language, kit }: &Arguments) -> Template {
         (Some(Kit::Go), _) => Template {
             sources: sources("go-example", Adapter::GoKit),
             replace: "raft/raft.go, and adapt raft/adapter.go",
+            build: Some(format!("go run -C {} kraftbed/kit/build -o core .", word("raft"))),
+            command: word("raft/core"),
+        },
+        (Some(Kit::GoServer), _) => Template {
+            sources: sources("go-server-example", Adapter::GoKit),
+            replace: "raft/server.go and raft/log.go, and adapt raft/adapter.go",
             build: Some(format!("go run -C {} kraftbed/kit/build -o core .", word("raft"))),
             command: word("raft/core"),
         },

@@ -126,7 +126,7 @@ func (n *Node) serve(m *message, code uint64, operation func(id uint64) error) {
 	id := m.ID
 	go func() {
 		err := ErrRefused
-		if n.server != nil {
+		if n.server != nil || n.store != nil {
 			err = operation(id)
 		}
 		if errors.Is(err, ErrRefused) {

@@ -10,6 +10,9 @@ import (
 	"strings"
 )
 
+// Crash ends the node as os.Exit does, with a reason for the report. It suits the fatal level of a logger.
+func (n *Node) Crash(reason string) { n.scheduler.Crash(reason) }
+
 func (n *Node) reportCrash(cause any) {
 	text := fmt.Sprintf("%v, in %s", cause, callers(8))
 	n.end("crashed").Text("text", text).End()

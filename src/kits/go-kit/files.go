@@ -128,7 +128,7 @@ func (f File) sync() error {
 }
 
 func (n *Node) sync(blockingKind string, report func(kind string) *output) error {
-	if n.server == nil {
+	if n.isStarting {
 		report(blockingKind).End()
 		return nil
 	}

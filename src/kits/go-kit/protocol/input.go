@@ -62,6 +62,12 @@ func (in *input) message(m *Message) {
 			m.Bytes = in.base64()
 		case "value":
 			m.Value = in.base64()
+		case "key":
+			m.Key = string(in.text())
+		case "from":
+			m.From = in.base64OrNull()
+		case "member":
+			m.Member = int(in.number())
 		case "seed":
 			m.Seed = uint64(in.number())
 		case "voters":
@@ -187,6 +193,14 @@ func (in *input) base64() []byte {
 	value, err := base64.StdEncoding.AppendDecode(make([]byte, 0, len(text)/4*3), text)
 	in.ok = in.ok && err == nil
 	return value
+}
+
+func (in *input) base64OrNull() []byte {
+	if rest, isNull := bytes.CutPrefix(in.rest, []byte("null")); isNull {
+		in.rest = rest
+		return nil
+	}
+	return in.base64()
 }
 
 // number reads an integer of at most 16 digits.

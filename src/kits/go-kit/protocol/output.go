@@ -78,6 +78,11 @@ func (o *Output) BeginEntry(epoch uint64, checksum uint32) {
 // Take moves the elements of another output here.
 func (o *Output) Take(from *Output) { o.line, from.line = append(o.line, from.line...), from.line[:0] }
 
+// TakeLine adds the answers in a line that another process has written with [Serve].
+func (o *Output) TakeLine(line []byte) {
+	o.line = append(append(o.line, line[len("["):len(line)-len("]\n")]...), ',')
+}
+
 func (o *Output) integer(value uint64) *Output {
 	o.line = strconv.AppendUint(o.line, value, 10)
 	return o.raw(",")

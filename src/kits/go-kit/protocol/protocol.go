@@ -19,7 +19,9 @@ type Message struct {
 	Settings          Settings
 	Files             map[string][]byte
 	Bytes, Value      []byte
-	Limit             int
+	Key               string
+	From              []byte
+	Limit, Member     int
 	Source            int    `json:"src"`
 	ID                uint64 `json:"msg_id"`
 	OneIn             uint32 `json:"one_in"`

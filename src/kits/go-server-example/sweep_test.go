@@ -1,0 +1,1 @@
+../go-example/sweep_test.go
