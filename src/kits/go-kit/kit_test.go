@@ -74,6 +74,24 @@ func TestKillFreesGoroutinesThatWaitForMutex(t *testing.T) {
 	expect(t, p.act(1, "count").texts("log"), before)
 }
 
+func TestKillLosesNoWaiterOfAnotherNode(t *testing.T) {
+	p := newProbe(t)
+	p.act(1, "contend")
+	p.act(0, "contend")
+	p.ask(0, "kill", object{})
+	p.now++
+	expect(t, fmt.Sprint(p.ask(1, "tick", object{})), "append_ok")
+}
+
+func TestKillTakesGoroutinesOutOfSharedChannel(t *testing.T) {
+	p := newProbe(t)
+	for range 3 {
+		p.act(0, "receive")
+	}
+	p.ask(0, "kill", object{})
+	expect(t, p.act(1, "offer").texts("log"), "false")
+}
+
 func TestResumeEndsStallAtOnce(t *testing.T) {
 	p := newProbe(t)
 	p.ask(0, "stall_tasks", object{"one_in": 1, "max_ms": 1000})

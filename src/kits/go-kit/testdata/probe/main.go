@@ -23,6 +23,8 @@ type probe struct {
 
 var earlyLogger = log.New(os.Stdout, "", 0)
 
+var shared = make(chan int)
+
 func init() { fmt.Println("from init") }
 
 func main() {
@@ -58,6 +60,9 @@ var actions = map[string]func(*probe){
 	"spin":    spin,
 	"write":   write,
 	"read":    read,
+	"contend": contend,
+	"receive": func(*probe) { <-shared },
+	"offer":   func(*probe) { log.Print(reflect.ValueOf(shared).TrySend(reflect.ValueOf(1))) },
 
 	"under a mutex":    underMutex,
 	"under an RWMutex": underRWMutex,
@@ -70,6 +75,23 @@ var actions = map[string]func(*probe){
 	"ask late":         askLate,
 	"deadlock":         deadlock,
 	"call":             func(p *probe) { log.Print(kit.Method[int, int]{Name: "Ping"}.Call(p.Node, 1, 0)) },
+}
+
+// contend has several goroutines wait for each of many mutexes, for a millisecond.
+func contend(*probe) {
+	var group sync.WaitGroup
+	defer group.Wait()
+	for range 1000 {
+		var mutex sync.Mutex
+		mutex.Lock()
+		time.AfterFunc(time.Millisecond, mutex.Unlock)
+		for range 3 {
+			group.Go(func() {
+				mutex.Lock()
+				defer mutex.Unlock()
+			})
+		}
+	}
 }
 
 // race shows the order of goroutines, of select and of maps, and random numbers.
