@@ -23,6 +23,8 @@ mod patches;
 mod released_kits;
 #[path = "support/seeds.rs"]
 mod seeds;
+#[path = "cores/servers.rs"]
+mod servers;
 #[path = "cores/snapshots.rs"]
 mod snapshots;
 #[path = "support/swarm.rs"]

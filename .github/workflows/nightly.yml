@@ -103,12 +103,13 @@ jobs:
           path: sim-results
           overwrite: true
 
-  # The gate builds only the default version of openraft.
-  openraft-alpha:
+  # The gate builds only the default versions of openraft and of etcd's server.
+  slow-tests:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
+      - run: sudo apt-get update && sudo apt-get install --yes strace
       - run: cargo test --locked --test cores nightly_
 
   # The same seeds each night: a change of the scenarios or of the judge must not lose a bug that default sweeps find.

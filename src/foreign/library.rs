@@ -56,7 +56,7 @@ pub(super) fn command(core: CoreName<'_>, tell: &dyn Fn(&str)) -> Result<String,
 impl<'a> Source<'a> {
     /// Reads a folder, so that a change of its sources gives another build.
     fn find(adapter: Adapter, package: &Package, origin: Origin<'a>) -> Result<Source<'a>, String> {
-        let Package { name, repository, oldest } = package;
+        let Package { name, repository, oldest, part } = package;
         let folder = match origin {
             // With a kit, an older version can compile and then not replay. Without one, the compiler decides.
             Origin::Version(version) if adapter.kit().is_some() && order(version) < order(oldest) => {
@@ -70,11 +70,12 @@ impl<'a> Source<'a> {
             _ => ("Cargo.toml", format!("name = \"{name}\""), "crate"),
         };
         let has_it = |place: &PathBuf| {
-            let text = fs::read_to_string(place.join(manifest)).unwrap_or_default();
+            let text = fs::read_to_string(place.join(part.unwrap_or_default()).join(manifest)).unwrap_or_default();
             text.lines().any(|found| found.split_whitespace().eq(line.split(' ')))
         };
         let place = [folder.clone(), folder.join(name)].into_iter().find(has_it).ok_or_else(|| {
             let found = plain::line(folder.display());
+            let manifest = part.map_or(manifest.to_owned(), |part| format!("{part}/{manifest}"));
             format!("{found} has no {manifest} of the {kind} {name}; expected a checkout of {repository}, or a version")
         })?;
         let place = fs::canonicalize(place).map_err(tool::at(&folder))?;
@@ -116,8 +117,11 @@ impl Build<'_> {
         let edit = |change: &str| go(&["mod", "edit", change], "`go mod edit` failed");
         let mut build = if self.adapter == Adapter::Go { vec!["build"] } else { vec!["run", "kraftbed/kit/build"] };
         let (link, mut variable) = (place.join("library"), String::from("-ldflags=-X main.folderHash="));
-        if let Some((Package { name: module, .. }, source)) = &self.library {
-            if self.adapter == Adapter::GoKit {
+        if let Some((Package { name: module, part, .. }, source)) = &self.library {
+            if part.is_some() {
+                drop_requirements(&place.join("go.mod"))?;
+                build.insert(1, "-mod=mod");
+            } else if self.adapter == Adapter::GoKit {
                 // hashicorp/raft 1.7 imports a package that the newest go-metrics lacks.
                 edit("-droprequire=github.com/hashicorp/go-metrics")?;
                 edit(&format!("-droprequire={module}"))?;
@@ -131,12 +135,14 @@ impl Build<'_> {
                     variable += hash;
                     // Go takes everything after an `@` for a version, and a link has none in its name.
                     std::os::unix::fs::symlink(folder, &link).map_err(tool::at(&link))?;
-                    edit(&format!("-replace={module}=./library"))?
+                    for sibling in part.map_or(Ok(Vec::new()), |part| siblings(&folder.join(part).join("go.mod")))? {
+                        edit(&sibling)?;
+                    }
+                    edit(&format!("-replace={module}=./library/{}", part.unwrap_or_default()))?
                 }
             };
-            // Before version 3.7, the messages of etcd's raft are made by gogo/protobuf.
             let packages = go(&["list", "-mod=mod", "-e", "-deps", module], "`go list` failed")?;
-            build.extend(packages.contains("github.com/gogo/protobuf").then_some("-tags=gogo"));
+            build.extend(GO_TAGS.iter().find(|(package, _)| packages.contains(package)).map(|(_, tag)| *tag));
             build.extend(["-mod=mod", &variable]);
         }
         build.extend(["-trimpath", "-buildvcs=false", "-o", "core", "."]);
@@ -194,6 +200,20 @@ impl Build<'_> {
     }
 }
 
+/// Leaves it to the library to choose the versions of all modules. Go would keep the newer ones that the adapter pins.
+fn drop_requirements(manifest: &Path) -> Result<(), String> {
+    let text = fs::read_to_string(manifest).map_err(tool::at(manifest))?;
+    let kept = text.split_inclusive('\n').filter(|line| !line.contains(" v") || line.contains("kraftbed/kit"));
+    tool::write(manifest, String::from_iter(kept))
+}
+
+/// The flags of `go mod edit` for the modules that this one takes from its checkout. Go ignores a library's own `replace`.
+fn siblings(manifest: &Path) -> Result<Vec<String>, String> {
+    let text = fs::read_to_string(manifest).map_err(tool::at(manifest))?;
+    let pairs = text.lines().filter_map(|line| line.trim_start_matches("replace").trim().split_once(" => ../"));
+    Ok(pairs.map(|(module, folder)| format!("-replace={module}=./library/{folder}")).collect())
+}
+
 /// A key that sorts versions, with a pre-release such as `alpha.37` before its release.
 fn order(version: &str) -> impl Ord {
     let numbers = |text: &str| Vec::from_iter(text.split('.').filter_map(|part| part.parse::<u32>().ok()));
@@ -217,3 +237,7 @@ fn hash_of_sources(folder: &Path) -> io::Result<String> {
     }
     Ok(cache::hash(parts))
 }
+
+/// Packages that only older libraries import, and the adapter's build tag for them. The first match counts.
+const GO_TAGS: [(&str, &str); 2] =
+    [("go.etcd.io/etcd/server/v3/wal", "-tags=etcd35"), ("github.com/gogo/protobuf", "-tags=gogo")];

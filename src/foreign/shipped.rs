@@ -31,6 +31,8 @@ pub(crate) struct Package {
     pub repository: &'static str,
     /// The oldest version that the adapter fits.
     pub oldest: &'static str,
+    /// Its folder, if it is one of several Go modules that a repository releases together.
+    pub part: Option<&'static str>,
 }
 
 /// The names of an adapter's settings, without the workarounds of its known findings.
@@ -56,11 +58,18 @@ pub(crate) static SHIPPED: &[Shipped] = &[
             (":PATH", "The same library from a checkout."),
         ],
         adapter: Adapter::Go,
-        package: Some(Package { name: "go.etcd.io/raft/v3", repository: "etcd-io/raft", oldest: "3.6.0" }),
+        package: Some(Package { name: "go.etcd.io/raft/v3", repository: "etcd-io/raft", oldest: "3.6.0", part: None }),
         settings: Some(Settings {
             switches: &["async_storage", "check_quorum", "joint_always", "pre_vote"],
             numbers: &["apply_bytes", "entries_kept", "inflight_bytes", "inflight_messages", "message_bytes", "stall_ticks"],
         }),
+    },
+    Shipped {
+        name: "etcd-server",
+        listed: &[("", "Whole etcd 3.7.5 servers, with their files and sockets. Also with :VERSION, from 3.5.0 on, or :PATH.")],
+        adapter: Adapter::GoKit,
+        package: Some(Package { name: "go.etcd.io/etcd/server/v3", repository: "etcd-io/etcd", oldest: "3.5.0", part: Some("server") }),
+        settings: None,
     },
     Shipped {
         name: "raft-rs",
@@ -73,14 +82,14 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         name: "hashicorp",
         listed: &[("", "hashicorp/raft 1.8.0, with its goroutines. Also with :VERSION, from 1.7.2 on, or :PATH.")],
         adapter: Adapter::GoKit,
-        package: Some(Package { name: "github.com/hashicorp/raft", repository: "hashicorp/raft", oldest: "1.7.2" }),
+        package: Some(Package { name: "github.com/hashicorp/raft", repository: "hashicorp/raft", oldest: "1.7.2", part: None }),
         settings: None,
     },
     Shipped {
         name: "openraft",
         listed: &[("", "openraft 0.10.2, with its tokio tasks. Also with :VERSION, from 0.10.0-alpha.37 on, or :PATH.")],
         adapter: Adapter::TokioKit,
-        package: Some(Package { name: "openraft", repository: "databendlabs/openraft", oldest: "0.10.0-alpha.37" }),
+        package: Some(Package { name: "openraft", repository: "databendlabs/openraft", oldest: "0.10.0-alpha.37", part: None }),
         settings: None,
     },
     Shipped {

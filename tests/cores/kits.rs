@@ -105,17 +105,21 @@ fn nightly_the_tutorials_bisection_finds_a_kept_bug_and_skips_broken_commits() {
     assert!(told.contains("] no_node\n") && told.contains("\n    bug\n"), "{output:?}");
 }
 
-/// The folder of a built copy of the example, with these replacements in its Raft.
 fn edited_go_example(name: &str, edits: &[(&str, &str)]) -> PathBuf {
+    edited_example(name, ("go", "raft.go"), edits)
+}
+
+/// The folder of a built copy of a Go kit's example, with these replacements in one file.
+pub fn edited_example(name: &str, (kit, file): (&str, &str), edits: &[(&str, &str)]) -> PathBuf {
     let folder = folder(name);
-    assert_eq!(call(&folder, &["core", "new", "copy", "--kit", "go"]).0, 0);
+    assert_eq!(call(&folder, &["core", "new", "copy", "--kit", kit]).0, 0);
     let example = folder.join("copy/raft");
-    let mut source = fs::read_to_string(example.join("raft.go")).expect("the example");
+    let mut source = fs::read_to_string(example.join(file)).expect("the example");
     for (old, new) in edits {
         assert!(source.contains(old), "{old}");
         source = source.replace(old, new);
     }
-    fs::write(example.join("raft.go"), source).expect("a file");
+    fs::write(example.join(file), source).expect("a file");
     let build = ["run", "-trimpath", "kraftbed/kit/build", "-trimpath", "-buildvcs=false", "-o", "core", "."];
     let (is_built, told) = go(&example, &build);
     assert!(is_built, "{told}");

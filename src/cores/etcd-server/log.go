@@ -1,0 +1,53 @@
+// Puts etcd's log into the trace, and its fatal errors into the report of the crash.
+
+package main
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+
+	"go.etcd.io/etcd/server/v3/embed"
+	"go.uber.org/zap"
+	"go.uber.org/zap/zapcore"
+
+	"kraftbed/kit"
+)
+
+type logger struct{ node *kit.Node }
+
+// Raft begins some messages with the member's id, but known findings are recognised by the beginning of a crash.
+var memberID = regexp.MustCompile("^[0-9a-f]{12,16} ")
+
+func logTo(node *kit.Node) func(*embed.Config) error {
+	return embed.NewZapLoggerBuilder(zap.New(logger{node}))
+}
+
+func (l logger) Enabled(level zapcore.Level) bool  { return level >= zap.InfoLevel }
+func (l logger) With([]zapcore.Field) zapcore.Core { return l }
+func (l logger) Sync() error                       { return nil }
+
+func (l logger) Check(entry zapcore.Entry, checked *zapcore.CheckedEntry) *zapcore.CheckedEntry {
+	return checked.AddCore(entry, l)
+}
+
+func (l logger) Write(entry zapcore.Entry, fields []zapcore.Field) error {
+	// The process ends here. A panic would first run etcd's deferred functions, which its Fatal does not.
+	if entry.Level >= zap.PanicLevel {
+		l.node.Crash(memberID.ReplaceAllString(describe(entry, fields), ""))
+	}
+	if l.node.IsOn("log") {
+		l.node.Quietly(func() { l.node.Logf("%s", describe(entry, fields)) })
+	}
+	cureAt(entry.Message, l.node)
+	return nil
+}
+
+func describe(entry zapcore.Entry, fields []zapcore.Field) string {
+	encoder := zapcore.NewJSONEncoder(zapcore.EncoderConfig{EncodeDuration: zapcore.StringDurationEncoder})
+	line, err := encoder.EncodeEntry(entry, fields)
+	if err != nil {
+		return fmt.Sprint(entry.Message, " ", err)
+	}
+	return strings.TrimSuffix(entry.Message+" "+strings.TrimSpace(line.String()), " {}")
+}

@@ -1,0 +1,68 @@
+// Reads and watches of a node's own replica.
+
+package main
+
+import (
+	"context"
+	"iter"
+	"math/rand/v2"
+
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"kraftbed/kit"
+)
+
+func (s *store) GetLocal(ctx context.Context, key string) ([]byte, error) {
+	response, err := s.readLocally(ctx, key)
+	if err != nil {
+		return nil, err
+	}
+	return valueOf(response.Kvs), nil
+}
+
+// Watch begins at an older revision. Now and then it pauses and resumes, as a client does that has lost its connection.
+// It ends if its next revision is compacted.
+func (s *store) Watch(ctx context.Context) (iter.Seq[kit.Write], error) {
+	present, err := s.revision(ctx)
+	if err != nil {
+		return nil, err
+	}
+	next := max(1, present+1-rand.Int64N(2+int64(s.node.Number("kept_revisions", 10))))
+	return func(yield func(kit.Write) bool) {
+		for s.watchForAWhile(ctx, &next, yield) && s.wait(ctx, rand.N(s.node.ElectionTimeout()/2)) {
+			s.node.Logf("the watch resumes at revision %d", next)
+		}
+	}, nil
+}
+
+func (s *store) watchForAWhile(ctx context.Context, next *int64, yield func(kit.Write) bool) (canResume bool) {
+	ctx, cancel := context.WithTimeout(ctx, s.node.ElectionTimeout()+s.interval("rewatch_every_ms"))
+	defer cancel()
+	for response := range s.client.Watch(ctx, "", clientv3.WithPrefix(), clientv3.WithRev(*next)) {
+		if response.CompactRevision != 0 {
+			return false
+		}
+		for _, event := range response.Events {
+			*next = event.Kv.ModRevision + 1
+			if !yield(kit.Write{Key: string(event.Kv.Key), Value: event.Kv.Value, Revision: uint64(event.Kv.ModRevision)}) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+func (s *store) revision(ctx context.Context) (int64, error) {
+	response, err := s.readLocally(ctx, "any key")
+	if err != nil {
+		return 0, err
+	}
+	return response.Header.Revision, nil
+}
+
+func (s *store) readLocally(ctx context.Context, key string) (*clientv3.GetResponse, error) {
+	if s.isStopping() {
+		return nil, kit.ErrRefused
+	}
+	return s.client.Get(ctx, key, clientv3.WithSerializable())
+}
