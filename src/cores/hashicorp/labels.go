@@ -72,11 +72,8 @@ func labelResponse(request kit.Label, written []byte) kit.Label {
 	return kit.Label{Kind: responseKinds[request.Kind], Term: f.Term, OK: isOK, LastIndex: request.LastIndex}
 }
 
-// All nodes share these, because they are costly to make. They keep nothing from one call to the next.
-var (
-	decoder = codec.NewDecoderBytes(nil, new(codec.MsgpackHandle))
-	encoder = codec.NewEncoderBytes(new([]byte), new(codec.MsgpackHandle))
-)
+// All nodes share it, because it is costly to make. It keeps nothing from one call to the next.
+var decoder = codec.NewDecoderBytes(nil, new(codec.MsgpackHandle))
 
 func decode(data []byte, values ...any) error {
 	decoder.ResetBytes(data)
@@ -86,10 +83,4 @@ func decode(data []byte, values ...any) error {
 		}
 	}
 	return nil
-}
-
-func encode(value any) (data []byte) {
-	encoder.ResetBytes(&data)
-	encoder.MustEncode(value)
-	return data
 }

@@ -29,8 +29,8 @@ type server struct {
 const entryBytes = 64
 
 func start(node *kit.Node) *server {
-	s := &server{node: node, store: openStore(node)}
 	config := configOf(node)
+	s := &server{node: node, store: openStore(node, config.Logger)}
 	transport := newTransport(s, config.Logger)
 	if s.store.values.Term == 0 {
 		s.store.bootstrap(config, transport)

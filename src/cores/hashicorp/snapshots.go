@@ -1,73 +1,15 @@
-// The library's FSM and SnapshotStore. Snapshots are records of the store's journal.
+// The library's SnapshotStore. Snapshots are records of the store's journal.
 
 package main
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/binary"
 	"fmt"
 	"io"
-	"slices"
 
 	"github.com/hashicorp/raft"
-	"kraftbed/kit"
 )
-
-// machine passes the library's calls to the kit's state machine.
-type machine struct{ node *kit.Node }
-
-func (m machine) Apply(entry *raft.Log) any {
-	m.node.Apply(entry.Index, entry.Data)
-	return nil
-}
-
-func (m machine) StoreConfiguration(index uint64, _ raft.Configuration) { m.node.Apply(index, nil) }
-
-func (m machine) Snapshot() (raft.FSMSnapshot, error) { return digest(m.node.Digest()), nil }
-
-func (m machine) Restore(source io.ReadCloser) error {
-	var state kit.Snapshot
-	err := binary.Read(source, binary.BigEndian, &state)
-	if err == nil {
-		m.node.Restore(state)
-	}
-	return err
-}
-
-type digest uint32
-
-// Persist adds the snapshot's index and term, because the library does not pass them to Restore.
-func (d digest) Persist(to raft.SnapshotSink) error {
-	own := to.(*sink)
-	own.isOwn = true
-	state := kit.Snapshot{Index: own.meta.Index, Term: own.meta.Term, Digest: uint32(d)}
-	check(binary.Write(to, binary.BigEndian, state))
-	return to.Close()
-}
-
-func (digest) Release() {}
-
-type snapshot struct {
-	Meta  raft.SnapshotMeta
-	State kit.Snapshot
-}
-
-const snapshotsKept = 2
-
-func (s *store) addSnapshot(added snapshot) {
-	s.snapshots = append([]snapshot{added}, s.snapshots...)
-	slices.SortStableFunc(s.snapshots, func(a, b snapshot) int { return cmp.Compare(b.Meta.Index, a.Meta.Index) })
-	s.snapshots = s.snapshots[:min(len(s.snapshots), snapshotsKept)]
-}
-
-// newestSnapshot has the index 0 if there is none.
-func (s *store) newestSnapshot() kit.Snapshot {
-	if len(s.snapshots) == 0 {
-		return kit.Snapshot{}
-	}
-	return s.snapshots[0].State
-}
 
 type snapshots struct{ *server }
 
