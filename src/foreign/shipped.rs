@@ -86,6 +86,13 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         settings: None,
     },
     Shipped {
+        name: "hashicorp-stores",
+        listed: &[("", "The same on raft-boltdb or raft-wal, with FileSnapshotStore. Only for Linux on x86-64.")],
+        adapter: Adapter::GoKit,
+        package: Some(Package { name: "github.com/hashicorp/raft", repository: "hashicorp/raft", oldest: "1.7.2", part: None }),
+        settings: None,
+    },
+    Shipped {
         name: "openraft",
         listed: &[("", "openraft 0.10.2, with its tokio tasks. Also with :VERSION, from 0.10.0-alpha.37 on, or :PATH.")],
         adapter: Adapter::TokioKit,

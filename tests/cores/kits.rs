@@ -151,6 +151,29 @@ fn hashicorp_has_its_findings_with_and_without_the_simulator() {
 }
 
 #[test]
+#[cfg(all(target_os = "linux", target_arch = "x86_64"))]
+fn hashicorp_has_its_findings_on_both_real_stores() {
+    if is_there("hashicorp-stores", &["go"]) {
+        seeds::all([
+            meets("hashicorp-stores +raft_wal=false", "torn_vote_skips_log_check"),
+            meets("hashicorp-stores +raft_wal=false", "snapshot_files_not_synced"),
+            meets("hashicorp-stores +raft_wal", "sealed_segment_refuses_appends"),
+            meets("hashicorp-stores +raft_wal", "reopened_segment_not_synced"),
+        ]);
+    }
+}
+
+#[test]
+#[cfg(all(target_os = "linux", target_arch = "x86_64"))]
+fn nightly_raft_wal_loses_entries_to_a_late_snapshot_and_its_adapter_keeps_the_rules() {
+    if is_there("hashicorp-stores", &["go"]) {
+        seeds::all([meets("hashicorp-stores", "install_deletes_acknowledged_entries")]);
+        let (code, told) = call(&folder("checked stores"), &["core", "check", "hashicorp-stores"]);
+        assert_eq!(code, 0, "{told}");
+    }
+}
+
+#[test]
 fn openraft_passes_where_it_differs_from_other_cores_within_rafts_rules() {
     let cases = [(Behaviour::HandoverSkipsEpochs, "slow_votes"), (Behaviour::VoteLeavesAfterItsEpoch, "dense_disks")];
     passes_with("openraft", &cases);

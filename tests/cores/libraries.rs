@@ -36,7 +36,7 @@ fn findings(core: &str, scenario: &str, seed: u64) -> Result<Vec<String>, String
 
 /// A run that meets a known finding, in the scenario that the core's list names for it.
 pub fn meets(core: &str, finding: &str) -> Result<(String, u64), String> {
-    let lists = Known::lists(None, core.split(':').next().expect("a name")).expect("the core's lists");
+    let lists = Known::lists(None, core.split([':', ' ']).next().expect("a name")).expect("the core's lists");
     let runs = lists.into_iter().flat_map(|list| list.findings).find(|it| it.name == finding).expect(finding).shown_by;
     seeds::find(&format!("{core}: {finding}"), 10 * runs.seeds, |seed| match findings(core, &runs.scenario, seed)? {
         found if found.iter().any(|name| name == finding) => Ok((runs.scenario.clone(), seed)),

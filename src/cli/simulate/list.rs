@@ -58,7 +58,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
             ("properties", 36, all.map(property).collect())
         }
         What::Plants => ("plants", 34, Plant::ALL.iter().map(|plant| entry(plant.name(), plant.about())).collect()),
-        What::Cores => ("cores", 12, cores()?),
+        What::Cores => ("cores", 16, cores()?),
     };
     if arguments.output == "json" {
         say_lines(schema::pretty(&BTreeMap::from([(key, entries)])))?;
