@@ -68,6 +68,11 @@ impl Details {
     }
 }
 
+/// The fact `assertion`: the start of a message, which is the same in all runs.
+pub(super) fn before_numbers(message: &str) -> String {
+    message.split(|c: char| c.is_ascii_digit()).next().unwrap_or_default().trim_end().to_owned()
+}
+
 /// The facts that say which check failed: the assertion of a panic, the question that was answered wrongly, the rule that
 /// another core broke.
 const CHECKS: [&str; 3] = ["assertion", "question", "rule"];

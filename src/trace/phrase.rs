@@ -20,6 +20,9 @@ use crate::trace::EventKind;
 pub(crate) const READY: &str = "is ready";
 pub(crate) const IDLE: &str = "stays idle, because it is no member";
 
+/// The start of the list of files that a power loss has changed, on a node with directories.
+pub(crate) const AFTER_POWER_LOSS: &str = "after the power loss, ";
+
 /// A fault that hits one node, or its end. The text begins with the node: `n2 loses its disk`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeFault {

@@ -83,7 +83,10 @@ pub const CRATES: &[(&str, &str)] = &[
     // Positions of keys in scenario files, which serde_json does not keep.
     ("jsonc_parser", "scenario"),
     // quorum-state is JSON on disk; the rest is what people and tools read.
-    ("serde_json", "compat log/quorum_state scenario trace report recorded campaign lab cli sim/foreign foreign"),
+    (
+        "serde_json",
+        "compat log/quorum_state scenario trace report recorded campaign lab cli sim/foreign sim/servers/calls foreign",
+    ),
     // Results are types, and a broken file is told by the place of the error; the messages of other cores are types too.
     (
         "serde",

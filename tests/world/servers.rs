@@ -27,7 +27,8 @@ fn each_mistake_of_a_server_violates_its_property() {
     for (mistake, property, words) in [
         ("start_fails", "nodes_start_again", "node 1 cannot start"),
         ("refuses_get", "cluster_serves", "a get at node 1"),
-        ("refuses_get_local", "cluster_serves", "a get at node 1"),
+        ("refuses_get_local", "cluster_serves", "a local get at node"),
+        ("refuses_cas", "cluster_serves", "a compare-and-set has not succeeded"),
         ("refuses_put", "cluster_serves", "a put has not succeeded"),
         ("refuses_add_member", "cluster_serves", "the request to add n3"),
         ("loses", "acked_puts_survive", "to key 0 was acknowledged"),

@@ -7,7 +7,7 @@ use crate::history::value;
 
 kinds! { on node;
     // nodes_start_again
-    StartFails "start_fails" { start_error: String }
+    StartFails "start_fails" { assertion: String, start_error: String }
         ("node {node} cannot start, although the faults are over: {start_error}")
         [rule: "When the faults are over, every member starts from the files that its last stop has left."]
     StartHangs "start_hangs" { waited: Duration }

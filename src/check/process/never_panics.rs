@@ -5,6 +5,7 @@
 
 use crate::check::allowances::Allowance;
 use crate::check::event::{ObservedEvent, Seen};
+use crate::check::facts::before_numbers;
 use crate::check::kinds::process::Kind;
 use crate::check::{BuiltIn, Description, Detailed, Interests};
 
@@ -33,7 +34,7 @@ impl BuiltIn for NeverPanics {
             return Ok(());
         }
         // Lists of known findings name a panic by its message up to the first number.
-        let assertion = message.split(|c: char| c.is_ascii_digit()).next().unwrap_or_default().trim_end().to_owned();
+        let assertion = before_numbers(message);
         self.violated(seen, Kind::Panicked { assertion, panic: message.to_owned() })
     }
 

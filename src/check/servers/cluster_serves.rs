@@ -1,4 +1,4 @@
-//! When the faults are over, a whole server takes a put, finishes the changes of its members, and answers gets.
+//! When the faults are over, a whole server takes a put and a compare-and-set, finishes the changes of its members, and answers gets.
 //!
 //! A member may refuse a linearizable get, as long as another one answers it. It must not leave it open.
 //!

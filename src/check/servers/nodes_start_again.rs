@@ -5,6 +5,7 @@
 //! Source: the Raft paper, section 2: servers may recover from stable storage and rejoin the cluster.
 
 use crate::check::event::{ObservedEvent, Seen};
+use crate::check::facts::before_numbers;
 use crate::check::kinds::servers::Kind;
 use crate::check::server_event::ServerEvent;
 use crate::check::{BuiltIn, Description, Detailed, Interests};
@@ -30,7 +31,8 @@ impl BuiltIn for NodesStartAgain {
         let ObservedEvent::Server { event, .. } = seen.observation.what else { return Ok(()) };
         self.starts += u64::from(matches!(event, ServerEvent::Ready));
         let ServerEvent::NotReady { waited, error } = *event else { return Ok(()) };
-        let fails = error.map(|error| Kind::StartFails { start_error: error.to_owned() });
+        let fails =
+            error.map(|error| Kind::StartFails { assertion: before_numbers(error), start_error: error.to_owned() });
         self.violated(seen, fails.unwrap_or(Kind::StartHangs { waited }))
     }
 

@@ -214,11 +214,13 @@ impl JudgedRun<'_> {
 
     fn say_verdict(&self, folder: Option<&Path>) -> Result<(), Unwritten> {
         let outcome = &self.finished.outcome;
+        // A whole server shows no leader.
+        let is_of_server = outcome.exercised.get("property:nodes_start_again").is_some_and(|starts| *starts > 0);
         let summary = format!(
-            "{}, {}, {}, {:.1} virtual seconds, digest {}",
+            "{}, {}, {}{:.1} virtual seconds, digest {}",
             counted(outcome.events, "event"),
             counted(outcome.operations, "operation"),
-            counted(outcome.leader_changes, "leader change"),
+            if is_of_server { String::new() } else { counted(outcome.leader_changes, "leader change") + ", " },
             outcome.virtual_time.as_secs_f64(),
             show::digest(outcome.digest),
         );

@@ -29,6 +29,12 @@ fn path_and_text(list: &'static ShippedList) -> (&'static str, &'static str) {
 fn text_for(all: &str, core: &str) -> String {
     let mut all: Value = serde_json::from_str(all).expect("invariant: the shipped lists are JSON");
     keep(&mut all["findings"], lists::version(core));
+    if let Some(included) = all["include"].as_str().and_then(lists::of_core) {
+        let mut more: Value = serde_json::from_str(&text_for(included.text, core)).expect("invariant: that is JSON");
+        if let (Some(own), Some(more)) = (all["findings"].as_array_mut(), more["findings"].as_array_mut()) {
+            own.append(more);
+        }
+    }
     format!("{:#}\n", serde_json::json!({ "about": all["about"], "core": core, "findings": all["findings"] }))
 }
 

@@ -11,6 +11,8 @@ pub(super) fn stops(past: &Past<'_>, details: &Details) -> Vec<Moment> {
     let (operations, accused) = (details.facts.numbers("operation"), past.events[past.last()].place);
     let is_named = |event: &Event| matches!(event.kind, EventKind::Operation { index, .. } if operations.contains(&(index as u64)));
     let is_ready = |event: &Event| matches!(&event.kind, EventKind::State { what } if what == phrase::READY);
+    let is_loss =
+        |event: &Event| matches!(&event.kind, EventKind::Disk { what } if what.starts_with(phrase::AFTER_POWER_LOSS));
     let first = match details.kind.as_str() {
         "start_fails" | "start_hangs" => {
             past.events.iter().rposition(|it| it.place == accused && is_ready(it)).or(Some(0))
@@ -18,10 +20,10 @@ pub(super) fn stops(past: &Past<'_>, details: &Details) -> Vec<Moment> {
         _ => past.events.iter().position(is_named).filter(|_| past.events.iter().any(is_ready)),
     };
     let stops = past.events.iter().enumerate().skip(first.unwrap_or(usize::MAX)).filter(|(_, event)| {
-        (is_ready(event) || matches!(event.kind, EventKind::Down { .. } | EventKind::Started { .. }))
+        (is_ready(event) || is_loss(event) || matches!(event.kind, EventKind::Down { .. } | EventKind::Started { .. }))
             && [event.place, Place::World].contains(&accused)
     });
     stops.take(STOPS_SHOWN).map(|(row, event)| Moment::new(Weight::Helpful, row, words::what(event))).collect()
 }
 
-const STOPS_SHOWN: usize = 5;
+const STOPS_SHOWN: usize = 6;

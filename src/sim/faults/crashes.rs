@@ -13,7 +13,7 @@ use crate::sim::net::HostState;
 use crate::sim::observe::run_digest::EventClass;
 use crate::sim::world::{ScheduledEvent, World};
 use crate::trace::EventKind;
-use crate::trace::phrase::{DownCause, NodeFault};
+use crate::trace::phrase::{AFTER_POWER_LOSS, DownCause, NodeFault};
 
 impl World<'_> {
     /// Kills the process. Its files keep everything that it wrote.
@@ -31,6 +31,7 @@ impl World<'_> {
         let crash_model = crash_model(&self.plan);
         let state = &mut self.hosts[host];
         state.state = State::Dark;
+        let before = state.disk.files.tree.as_ref().filter(|_| self.recorder.is_on()).cloned();
         let loss = lose_power(&mut state.disk, crash_model, &mut state.stream);
         state.marks.shown.iter_mut().for_each(|shown| shown.lose_power());
         state.marks.reread(&state.disk, self.run_judge.judge().ledger().committed());
@@ -38,6 +39,11 @@ impl World<'_> {
             self.faults.counts.add_described(kind.into(), || NodeFault::UnorderedLoss.on(host.0));
         }
         self.went_down(host, HostState::Dark);
+        let trees = self.hosts[host].disk.files.tree.as_ref().zip(before);
+        if let Some(losses) = trees.map(|(tree, before)| tree.losses_since(&before)).filter(|it| !it.is_empty()) {
+            let what = format!("{AFTER_POWER_LOSS}{}", losses.join("; "));
+            self.recorder.record(self.now, self.hosts.place(host), || EventKind::Disk { what });
+        }
     }
 
     /// Counts what a process has reached before it ends.

@@ -1,5 +1,5 @@
-//! The last phase of a run with whole servers. It waits until all members are ready, puts one more key, and then reads all keys on all
-//! members.
+//! The last phase of a run with whole servers. It waits until all members are ready, puts one more key, reads all keys on all
+//! members, and ends with a compare-and-set.
 //!
 //! Each stage is repeated until it succeeds, because a replica may lag and an unanswered write may still arrive. The judge is shown a
 //! failure only after [`PATIENCE`] without progress. The gets are many at a time, and stay out of the history.
@@ -23,8 +23,8 @@ pub(super) struct Audit {
     progressed_at: Instant,
     /// The earliest time of the next attempt.
     next_at: Instant,
-    /// The end of the last attempt to put.
-    put: Option<Reply>,
+    /// The end of the last attempt to write.
+    write: Option<Reply>,
     /// The keys on which the members do not agree yet, with the replies of the last attempt.
     keys: BTreeMap<u32, BTreeMap<HostId, Reply>>,
     /// The members whose watch must still see the put.
@@ -43,14 +43,16 @@ enum Stage {
     CatchUp,
     AllKeys,
     Watches,
+    /// On a further key.
+    Cas,
 }
 
 impl Audit {
-    pub fn on_get_ended(&mut self, key: u32, node: HostId, reply: Reply) {
+    pub(super) fn on_get_ended(&mut self, key: u32, node: HostId, reply: Reply) {
         self.keys.entry(key).or_default().insert(node, reply);
     }
 
-    pub fn end_wait_for_watch(&mut self, node: HostId) {
+    pub(super) fn end_wait_for_watch(&mut self, node: HostId) {
         self.watches.remove(&node);
     }
 }
@@ -96,9 +98,10 @@ impl World<'_> {
         is_settled
             && match audit.stage {
                 Stage::Members => true,
-                Stage::Put => audit.put == Some(Reply::Done),
+                Stage::Put => audit.write == Some(Reply::Done),
                 Stage::Get | Stage::CatchUp | Stage::AllKeys => audit.keys.is_empty(),
                 Stage::Watches => audit.watches.is_empty(),
+                Stage::Cas => matches!(audit.write, Some(Reply::Found(_))),
             }
     }
 
@@ -111,7 +114,8 @@ impl World<'_> {
             Stage::Get => (Stage::CatchUp, last..last + 1),
             Stage::CatchUp => (Stage::AllKeys, 0..last),
             Stage::AllKeys => (Stage::Watches, 0..0),
-            Stage::Watches => {
+            Stage::Watches => (Stage::Cas, 0..0),
+            Stage::Cas => {
                 if let Some(missed) = servers.missed_condition.take() {
                     self.run_judge.violate(missed);
                 }
@@ -130,17 +134,19 @@ impl World<'_> {
         let (members, kind) = (self.roster.voters().to_vec(), if self.reads_locally() { "get_local" } else { "get" });
         let (client, sequence) = (self.clients.len(), self.clients.history().len());
         let servers = self.servers();
-        if servers.audit.stage == Stage::Put {
-            let ask = Invocation::Put {
-                key: servers.last_key(),
-                value: value::number(ClientId(client as u32), sequence as u32),
-            };
+        let (key, value) = (servers.last_key(), value::number(ClientId(client as u32), sequence as u32));
+        let write = match servers.audit.stage {
+            Stage::Put => Some(Invocation::Put { key, value }),
+            Stage::Cas => Some(Invocation::Cas { key: key + 1, from: None, to: value }),
+            _ => None,
+        };
+        if let Some(ask) = write {
             let request = servers.request(&ask);
             servers.audit.watches =
                 members.iter().copied().filter(|node| servers.nodes[node.index()].is_watching).collect();
             self.client_event(client, Event::Invoked { serial: SERIAL, ask });
             // Each attempt asks the next member.
-            return self.call(Caller::AuditPut, members[sequence % members.len()], request);
+            return self.call(Caller::AuditWrite, members[sequence % members.len()], request);
         }
         for key in Vec::from_iter(servers.audit.keys.keys().copied().take(KEYS_AT_ONCE)) {
             for &member in &members {
@@ -150,10 +156,10 @@ impl World<'_> {
         }
     }
 
-    pub(super) fn on_last_put_ended(&mut self, reply: &Reply) {
-        let put = self.clients.history().last().expect("invariant: the put is in the history");
-        self.client_event(self.clients.len(), Event::Returned { serial: SERIAL, outcome: outcome(&put.ask, reply) });
-        self.servers().audit.put = Some(reply.clone());
+    pub(super) fn on_audit_write_ended(&mut self, reply: &Reply) {
+        let write = self.clients.history().last().expect("invariant: the write is in the history");
+        self.client_event(self.clients.len(), Event::Returned { serial: SERIAL, outcome: outcome(&write.ask, reply) });
+        self.servers().audit.write = Some(reply.clone());
         if *reply == Reply::Done {
             self.show_server(None, ServerEvent::Served);
         }
@@ -192,6 +198,7 @@ impl World<'_> {
     /// Shows the judge why the present stage does not end.
     fn show_obstacle(&mut self, waited: Duration) {
         let (unready, goal) = (self.unready_member(), self.first_goal());
+        let get = if self.reads_locally() { "a local get" } else { "a get" };
         let servers = self.servers();
         let (node, request, error) = if let Some(node) = unready {
             let error = servers.nodes[node.index()].start_errors.last().cloned();
@@ -201,14 +208,15 @@ impl World<'_> {
         } else if let Some(&key) = servers.audit.keys.keys().next() {
             match self.values_found(key) {
                 Ok(found) => return self.show_server(None, ServerEvent::LastValues { key, found: &found, waited }),
-                Err(Some((node, reply))) => (Some(node), format!("a get at node {}", node.0), reply.error()),
-                Err(None) => (None, "a get".to_owned(), None),
+                Err(Some((node, reply))) => (Some(node), format!("{get} at node {}", node.0), reply.error()),
+                Err(None) => (None, get.to_owned(), None),
             }
         } else if servers.audit.stage == Stage::Watches {
             let node = servers.audit.watches.first().copied();
             return self.show_server(node, ServerEvent::WatchWaited { waited });
         } else {
-            (None, "a put".to_owned(), servers.audit.put.as_ref().and_then(Reply::error))
+            let write = if servers.audit.stage == Stage::Cas { "a compare-and-set" } else { "a put" };
+            (None, write.to_owned(), servers.audit.write.as_ref().and_then(Reply::error))
         };
         self.show_server(node, ServerEvent::NotServed { request: &request, waited, error: error.as_deref() });
     }

@@ -37,7 +37,7 @@ pub(super) struct Call {
 pub(super) enum Caller {
     Client(usize),
     Operator,
-    AuditPut,
+    AuditWrite,
     AuditGet { key: u32 },
 }
 
@@ -58,12 +58,12 @@ impl Request {
 }
 
 impl Reply {
-    pub fn of_error(code: u32, text: String) -> Reply {
+    pub(super) fn of_error(code: u32, text: String) -> Reply {
         let text = if text.is_empty() { format!("code {code}") } else { text };
         if DEFINITE.contains(&code) { Reply::Refused(text) } else { Reply::Unknown(Some(text)) }
     }
 
-    pub fn error(&self) -> Option<String> {
+    pub(super) fn error(&self) -> Option<String> {
         if let Reply::Refused(error) | Reply::Unknown(Some(error)) = self { Some(error.clone()) } else { None }
     }
 }
@@ -148,7 +148,7 @@ impl World<'_> {
         match call.caller {
             Caller::Client(client) => self.on_operation_ended(client, &reply),
             Caller::Operator => self.on_change_ended(&reply),
-            Caller::AuditPut => self.on_last_put_ended(&reply),
+            Caller::AuditWrite => self.on_audit_write_ended(&reply),
             Caller::AuditGet { key } => self.servers().audit.on_get_ended(key, call.to, reply),
         }
     }
@@ -157,7 +157,7 @@ impl World<'_> {
         Place::Client(match caller {
             Caller::Client(client) => client,
             Caller::Operator => self.clients.operator_number(),
-            Caller::AuditPut | Caller::AuditGet { .. } => self.clients.len(),
+            Caller::AuditWrite | Caller::AuditGet { .. } => self.clients.len(),
         } as u32)
     }
 

@@ -23,7 +23,7 @@ pub(super) struct KeyClient {
 }
 
 impl KeyClient {
-    pub fn new(work: ClientWork) -> KeyClient {
+    pub(super) fn new(work: ClientWork) -> KeyClient {
         KeyClient { work, invoked: 0, asked: None, node: None }
     }
 }

@@ -55,12 +55,14 @@ impl World<'_> {
         }
         self.hosts.iter().filter_map(Host::node).for_each(|node| self.observers.coverage.ended(node));
         let foreign_nodes = &self.foreign_nodes;
+        // Only the files of a recorded run are saved.
+        let zeros_max = if self.recorder.is_on() { RESERVED_BYTES_SAVED } else { 0 };
         let contents = |Host { id, disk, .. }: Host| {
             if let Some(tree) = &disk.files.tree {
                 return tree
                     .listing()
                     .into_iter()
-                    .filter_map(|(path, _, file)| Some((path, file?.written())))
+                    .filter_map(|(path, _, file)| Some((path, file?.to_bytes(zeros_max))))
                     .collect();
             }
             disk.into_files().into_iter().map(|(file, bytes)| (foreign_nodes.path(id, file), bytes)).collect()
@@ -136,3 +138,6 @@ impl World<'_> {
         exercised
     }
 }
+
+/// The most reserved bytes at the end of a saved file.
+const RESERVED_BYTES_SAVED: u64 = 128 << 20;

@@ -54,9 +54,16 @@ impl Content {
         self.sectors.last_key_value().map_or(0, |(number, bytes)| number * SECTOR + bytes.len() as u64)
     }
 
-    /// The bytes up to that end.
-    pub fn written(&self) -> Vec<u8> {
-        let mut all = vec![0; self.written_end() as usize];
+    /// The range from the first to the last sector of this file that another one lacks, or has with other bytes.
+    pub(super) fn missing_in(&self, other: &Content) -> Option<Range<u64>> {
+        let differing = self.sectors.iter().filter(|(number, bytes)| other.sectors.get(number) != Some(bytes));
+        let ranges = differing.map(|(number, bytes)| number * SECTOR..number * SECTOR + bytes.len() as u64);
+        ranges.reduce(|first, last| first.start..last.end)
+    }
+
+    /// The bytes of the file, with at most so many of the reserved zeros at its end.
+    pub fn to_bytes(&self, zeros_max: u64) -> Vec<u8> {
+        let mut all = vec![0; self.length.min(self.written_end() + zeros_max) as usize];
         for (number, bytes) in &self.sectors {
             all[(number * SECTOR) as usize..][..bytes.len()].copy_from_slice(bytes);
         }

@@ -58,6 +58,30 @@ impl Tree {
         Loss { kinds }
     }
 
+    /// The differences that a power loss has made, in words. A lost directory stands for its files.
+    pub fn losses_since(&self, before: &Tree) -> Vec<String> {
+        let mut losses = Vec::new();
+        for (path, id, content) in before.listing() {
+            match (self.find(&path), content) {
+                (Err(_), _) => losses.extend(self.entry(&path).is_ok().then(|| format!("{path} is gone"))),
+                (Ok(found), _) if found != id => losses.push(format!("{path} is an earlier file of that name")),
+                (Ok(_), Some(content)) => {
+                    let left = &self.inodes[&id].cache;
+                    if let Some(lost) = content.missing_in(left) {
+                        losses.push(format!("{path} lacks writes between the bytes {} and {}", lost.start, lost.end));
+                    }
+                    if left.length != content.length {
+                        losses.push(format!("{path} has {} of {} bytes", left.length, content.length));
+                    }
+                }
+                (Ok(_), None) => {}
+            }
+        }
+        let returned = self.listing().into_iter().filter(|(path, ..)| before.free_entry(path).is_ok());
+        losses.extend(returned.map(|(path, ..)| format!("{path} is back")));
+        losses
+    }
+
     /// Lets the oldest sync fail. It writes the sectors that a power loss would leave. Names stay unsynced.
     /// Returns the file, unless it is a sync of names.
     pub fn fail_sync(&mut self, crash_model: CrashModel, stream: &mut Stream) -> Option<InodeId> {

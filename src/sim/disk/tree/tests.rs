@@ -45,7 +45,7 @@ fn after(model: PowerLoss, script: &str) -> Tree {
 fn shown(tree: &Tree) -> String {
     let show = |(path, _, content): (String, InodeId, Option<&Content>)| match content {
         Some(file) => {
-            format!("{path}={}:{}", String::from_utf8(file.written()).unwrap().replace('\0', ""), file.length)
+            format!("{path}={}:{}", String::from_utf8(file.to_bytes(0)).unwrap().replace('\0', ""), file.length)
         }
         None => format!("{path}/"),
     };
@@ -161,4 +161,14 @@ fn after_any_operations_a_power_loss_leaves_what_is_synced() {
         tree.lose_power(ALL_FAULTS, &mut stream);
         assert_eq!(shown(&tree), before);
     }
+}
+
+#[test]
+fn a_power_loss_names_what_it_has_changed() {
+    let before =
+        after(Posix, "write a 0 x; write b 0 x; sync a; sync_names; remove b; write a 512 yz; mkdir d; write d/c 0 x");
+    let mut tree = before.clone();
+    tree.lose_power(CrashModel::default(), &mut stream());
+    let expected = ["a lacks writes between the bytes 512 and 514", "a has 1 of 514 bytes", "d is gone", "b is back"];
+    assert_eq!(tree.losses_since(&before), expected);
 }
