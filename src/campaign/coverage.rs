@@ -143,6 +143,7 @@ fn exercises(plan: &Plan, needed: ExercisedBy) -> bool {
         ExercisedBy::Cleaning => plan.snapshots.cleans && plan.cores.is_empty(),
         ExercisedBy::VoterChanges => plan.quorum.is_dynamic && plan.cores.is_empty(),
         ExercisedBy::WholeServer => !plan.cores.is_empty(),
+        ExercisedBy::TightBounds => plan.dense.tight_bounds,
         ExercisedBy::Outage => plan.dense.outage,
         ExercisedBy::CanaryPlant => plan.plants.contains(Plant::Canary),
     }

@@ -62,6 +62,8 @@ table! {
     RestoreBeforeCut => Warned,
     /// A leader commits an entry of an earlier epoch that is committed already, or durable on all voters (Raft 5.4.2).
     SafeOlderCommit => Warned,
+    /// A cluster needs more time or more elections than its timeouts suggest. The wide limits for progress still hold, and so do promises.
+    SlowRecovery => Warned,
 
     /// A lone voter leads an epoch that is not on its disk, and that another node may win after a crash. No message leaves until then.
     LoneLeadBeforeSync => Ours,

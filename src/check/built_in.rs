@@ -142,6 +142,7 @@ pub(crate) enum ExercisedBy {
     VoterChanges,
     /// A fault that stays when the others end.
     Outage,
+    TightBounds,
     /// A core with the feature `key_values`.
     WholeServer,
     /// The planted bug `canary`.

@@ -9,6 +9,7 @@ use bytes::Bytes;
 use crate::check::core_step::CoreStep;
 use crate::check::deliveries::Delivery;
 use crate::check::files::Files;
+use crate::check::reach::Reach;
 use crate::check::server_event::ServerEvent;
 use crate::check::step::{Inbound, Outbound, SnapshotAnswer, SnapshotFetch, Step};
 use crate::check::warnings::Warnings;
@@ -177,6 +178,8 @@ pub(crate) enum ObservedEvent<'a> {
         allowed: u64,
     },
     OutageEnded(&'a OutageEnd),
+    /// Shown again and again while the faults last.
+    Reach(&'a Reach),
     /// An event of a whole server, with the operations of its clients so far.
     Server {
         event: &'a ServerEvent<'a>,

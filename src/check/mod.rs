@@ -78,6 +78,7 @@ mod node_voters;
 mod observation;
 mod process;
 pub(crate) mod property;
+pub(crate) mod reach;
 mod registry;
 mod replication;
 pub(crate) mod server_event;

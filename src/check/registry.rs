@@ -65,6 +65,7 @@ const PROPERTIES: &[Entry] = &[
     entry::<replication::leaders_count_fetches::LeadersCountFetches>(),
     entry::<timing::timers_are_kept::TimersAreKept>(),
     entry::<timing::requests_are_timely::RequestsAreTimely>(),
+    entry::<timing::service_is_steady::ServiceIsSteady>(),
     entry::<liveness::majority_goes_on::MajorityGoesOn>(),
     entry::<liveness::leader_emerges::LeaderEmerges>(),
     entry::<liveness::leader_is_stable::LeaderIsStable>(),

@@ -26,6 +26,8 @@ pub(crate) struct DenseKeys {
     pub mixed_settings: bool,
     /// Whether `examined` is false: the run ends as soon as the cluster is quiet.
     pub ends_early: bool,
+    /// Whether `service_is_steady` judges the time of the faults.
+    pub tight_bounds: bool,
 }
 
 impl DenseKeys {
@@ -43,6 +45,7 @@ impl DenseKeys {
             outage: is_on("outage", false)?,
             mixed_settings: is_on("mixed_settings", false)?,
             ends_early: !is_on("examined", true)?,
+            tight_bounds: is_on("tight_bounds", false)?,
         })
     }
 
@@ -57,6 +60,7 @@ impl DenseKeys {
             ("spot_checks", share(self.spot_checks)),
             ("outage", truth(self.outage)),
             ("mixed_settings", truth(self.mixed_settings)),
+            ("tight_bounds", truth(self.tight_bounds)),
             ("examined", self.ends_early.then(|| Value::new(Shape::Truth(false)))),
         ];
         members.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()

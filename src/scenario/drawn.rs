@@ -111,6 +111,14 @@ impl Plan {
             || self.actions().any(Action::is_about_addresses)
     }
 
+    /// Whether all faults are steps that cut links or stop processes, on nodes with equal settings.
+    pub fn has_only_cuts_and_stops(&self) -> bool {
+        self.faults.is_empty()
+            && self.dense.held.is_none()
+            && !self.dense.mixed_settings
+            && self.actions().all(Action::cuts_or_stops)
+    }
+
     /// The number of fixed choices.
     pub fn decisions_count(&self) -> usize {
         self.decisions.values().map(BTreeMap::len).sum()

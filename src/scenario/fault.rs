@@ -2,7 +2,7 @@
 //!
 //! One table describes all kinds. Plans and the simulator use `Fault`. [`FaultKind`] has the released kinds and never
 //! grows; results, traces and the greetings of other cores name those. To add a kind:
-//! 1. Add a row under `unreleased`. No swarm draws it, because that would change the faults of all seeds.
+//! 1. Add a row under `unreleased`. No family has it, so users' scenarios stay as they are. Name it in the shipped swarms.
 //! 2. Inject it: at random times in `sim/faults/nemesis.rs`, or with a message or disk operation in `sim/net.rs` or
 //!    `sim/world/storage.rs`. Count it with `FaultCounts::add`.
 //! 3. Describe it in `scenarios/REFERENCE.md` and `scenarios/schema.json`.
@@ -144,12 +144,12 @@ faults! {
         Offset: "offset", Clock, Ambient, Nothing, "a node's wall clock is wrong from the start";
         Jump: "jump", Clock, Nemesis, Nothing, "a node's wall clock jumps";
         DiskFull: "disk_full", Disk, Nemesis, Nothing,
-            "a disk has no space left and the node must stop (no swarm draws it)";
+            "a disk has no space left and the node must stop (in no family)";
     }
     unreleased {
-        Move: "move", Network, Nemesis, Nothing, "one node or all restart at other addresses (no swarm draws it)";
+        Move: "move", Network, Nemesis, Nothing, "one node or all restart at other addresses (in no family)";
         Advertise: "advertise", Network, Nemesis, Nothing,
-            "a node restarts, and advertises a wrong address (no swarm draws it)";
+            "a node restarts, and advertises a wrong address (in no family)";
         TaskStall: "task_stall", Process, Nemesis, Nothing,
             "single goroutines or tasks of another core stall (on wherever pause is)";
     }
@@ -185,7 +185,7 @@ impl Fault {
         FaultKind::ALL.get(self as usize).copied()
     }
 
-    /// Whether a swarm may turn it on. An additional kind in swarms would change the faults of all seeds.
+    /// Whether a swarm of its family may turn it on. A swarm must name a later kind.
     pub(crate) fn is_in_swarms(self) -> bool {
         self < Fault::DiskFull
     }

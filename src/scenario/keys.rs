@@ -56,7 +56,7 @@ pub const WORK: &[&str] = &["clients", "kind", "operations", "rate", "value_byte
 
 /// The keys of `faults` that are not kinds of fault.
 pub const SWARM: &[&str] =
-    &["swarm", "odds", "every", "aimed", "held", "spot_checks", "outage", "mixed_settings", "examined"];
+    &["swarm", "odds", "every", "aimed", "held", "spot_checks", "outage", "mixed_settings", "examined", "tight_bounds"];
 
 /// One entry of `steps`.
 pub const STEP: &[&str] = &["at", "after", "when", "let", "do"];
@@ -222,7 +222,7 @@ pub(crate) fn action_for(kind: Fault) -> Option<&'static str> {
     ACTIONS.contains(&name).then_some(name)
 }
 
-/// The words of `swarm`.
+/// The families that `swarm` can name.
 pub fn families() -> Vec<&'static str> {
     Family::ALL.map(Family::name).to_vec()
 }

@@ -383,6 +383,10 @@ fn check_whole(reader: &Reader<'_>, object: &Object<'_>, plan: &Plan) -> Result<
             r#""plant" with the bug that causes it, or "beyond_budget": true"#,
         ));
     }
+    if plan.dense.tight_bounds && !plan.has_only_cuts_and_stops() {
+        let expected = "only steps that cut, heal, kill, crash, restart or change the voters";
+        return Err(reader.refuse(&reader.require(object, "faults")?, "tight bounds beside other faults", expected));
+    }
     let has_swarm = object.get("faults").is_some_and(|faults| match &faults.value.shape {
         Shape::Object(members) => members.iter().any(|member| member.name == "swarm"),
         _ => false,

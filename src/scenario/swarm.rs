@@ -65,9 +65,8 @@ pub(crate) fn read_faults(
             None => Ok(on),
         };
     };
-    let families = families(reader, &swarm)?;
-    let is_drawn = |kind: &Fault| kind.is_in_swarms() && families.contains(&kind.row().family);
-    let kinds = Fault::ALL.iter().copied().filter(|kind| is_drawn(kind) && !on.contains_key(kind));
+    let named = named_kinds(reader, &swarm)?;
+    let kinds = Fault::ALL.iter().copied().filter(|kind| named.contains(kind) && !on.contains_key(kind));
     let possible: Vec<Fault> = kinds.filter(|&kind| cluster.lacks(kind).is_none()).collect();
     on.extend(draw(reader.draws, &possible, odds.unwrap_or((1, 2))));
     Ok(on)
@@ -87,11 +86,15 @@ fn draw(draws: Draws, possible: &[Fault], (numerator, denominator): (u64, u64)) 
     BTreeMap::from([(only, strength(only))])
 }
 
-fn families(reader: &Reader<'_>, node: &Node<'_>) -> Result<Vec<Family>, ScenarioError> {
-    let table = Family::ALL.map(|family| (family.name(), family));
+/// The kinds of the named families, and the later kinds that are named one by one.
+fn named_kinds(reader: &Reader<'_>, node: &Node<'_>) -> Result<Vec<Fault>, ScenarioError> {
+    let (first, later): (Vec<Fault>, Vec<Fault>) = Fault::ALL.iter().partition(|kind| kind.is_in_swarms());
+    let kinds = |family| Vec::from_iter(first.iter().copied().filter(|kind| kind.row().family == family));
+    let mut table = Family::ALL.map(|family| (family.name(), kinds(family))).to_vec();
+    table.extend(later.into_iter().map(|kind| (kind.name(), vec![kind])));
     let entries = reader.list(node, "a list of families of faults")?;
     if entries.is_empty() {
         return Err(reader.wrong(node, "at least one family of faults"));
     }
-    entries.iter().map(|entry| reader.word(entry, &table)).collect()
+    Ok(entries.iter().map(|entry| reader.word(entry, &table)).collect::<Result<Vec<_>, _>>()?.concat())
 }

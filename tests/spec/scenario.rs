@@ -142,7 +142,10 @@ fn schema_and_reader_know_the_same_keys() {
     }
     let enums: [(&str, Vec<&str>); 4] = [
         ("/definitions/choice/anyOf/2/enum", keys::words(keys::CHOICES)),
-        ("/definitions/faults/properties/swarm/items/enum", keys::families()),
+        (
+            "/definitions/faults/properties/swarm/items/enum",
+            [keys::families(), vec!["disk_full", "move", "advertise", "task_stall"]].concat(),
+        ),
         ("/definitions/work/properties/kind/enum", [keys::words(&keys::work_kinds()), vec!["operator"]].concat()),
         ("/definitions/work/properties/reads/enum", keys::words(keys::READS)),
     ];

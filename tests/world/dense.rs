@@ -90,3 +90,14 @@ fn a_weight_counts_in_a_folder_and_shards_merge_to_one_digest() {
     let merged = desk.call(&["merge", "1", "2", "3", "-o", "joined"]);
     assert!(merged.stdout.contains(digest.as_str().expect("a digest")), "{}", merged.stdout);
 }
+
+#[test]
+fn tight_bounds_show_an_election_that_harms_no_record() {
+    let desk = Desk::new("dense tight");
+    let plant = ["--plant", "follower_grants_pre_votes", "--waive", "votes_are_fair"];
+    let told =
+        desk.json(&[&["sweep", "follower_loses_link", "--seeds", "100", "--max-fail", "1"][..], &plant].concat(), 5);
+    assert_eq!(told["failures"][0]["property"], "service_is_steady", "{told}");
+    save(&desk, "paused.json", &json!({ "tight_bounds": true, "pause": "weak" }), 1);
+    assert!(desk.call(&["run", "paused.json"]).stderr.contains("tight bounds beside other faults"));
+}

@@ -153,3 +153,16 @@ fn core_check_notices_a_node_that_differs_as_the_first_of_its_process() {
     let told = variant("first", methods, "").call(&["core", "check", "python3 core.py"]);
     assert!(told.code == 1 && told.stdout.contains("BROKEN  rule 6, "), "{}", told.stdout);
 }
+
+#[test]
+fn faults_and_limits_keep_pace_with_a_constant_timeout() {
+    let methods = "
+    def __init__(self, start):
+        super().__init__(start)
+        self.patience = 900_000
+if 'declared' in sys.argv:
+    HELLO['settings']['election_timeout_ms'] = [900_000, 900_000]";
+    let desk = variant("constant timeout", methods, "");
+    violates("leader_emerges", run(&desk, ""));
+    passes(run(&desk, "declared"));
+}

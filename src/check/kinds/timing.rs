@@ -7,6 +7,17 @@ use crate::ids::{Epoch, Offset, ReplicaId};
 use crate::raft::view::RoleKind;
 
 kinds! { on node;
+    // service_is_steady
+    ServiceLate "service_late" { nodes: Vec<usize>, owed: Duration }
+        ("the nodes {nodes:?} are a connected majority, but have neither committed nor begun an epoch for {owed:?}")
+        [rule: "A majority that has lost its leader holds an election within a few timeouts, and a leader that it follows commits."]
+    NeedlessElection "needless_election" { epoch: Epoch, role: RoleKind, own_epoch: Epoch }
+        ("node {node} led epoch {epoch} and was always connected to a majority, but is {} in epoch {own_epoch}", role.name())
+        [rule: "A leader stays while a majority follows it. With pre-votes, no node that is cut off or returns deposes it."]
+    LeaderUnheard "leader_unheard" { leader_node: usize, epoch: Epoch, waited: Duration, owed: Duration }
+        ("node {node} does not follow leader {leader_node} of epoch {epoch}, although they have been connected for {waited:?}; the limit is {owed:?}")
+        [rule: "A voter that returns follows the leader within a few timeouts, however long it was away."]
+
     // requests_are_timely
     RequestLate "request_late" { role: RoleKind, epoch: Epoch, request: &'static str, asked_node: Option<usize>, late: Duration }
         ("node {node} is {} in epoch {epoch}, and its next {request}{} was due {late:?} ago", role.name(),

@@ -106,6 +106,16 @@ impl Action {
         matches!(self, Action::AddVoter { .. } | Action::RemoveVoter { .. } | Action::UpgradeQuorum { .. })
     }
 
+    /// Whether it only cuts or heals links, stops or starts processes at once, or asks the operator.
+    pub fn cuts_or_stops(&self) -> bool {
+        match self {
+            Action::Crash(_) | Action::Kill(_) | Action::Restart(_) | Action::Heal | Action::HealNodes(_) => true,
+            Action::Isolate(_) | Action::Partition(_) | Action::Cut(_) | Action::CutOneWay(_) => true,
+            Action::Timed { action, .. } => action.cuts_or_stops(),
+            other => other.is_request(),
+        }
+    }
+
     /// Whether it can change the keys of the voters.
     pub fn is_about_voters(&self) -> bool {
         self.is_request() || matches!(self, Action::Reformat { .. })

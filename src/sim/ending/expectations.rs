@@ -68,13 +68,12 @@ impl World<'_> {
 
     /// Reports a demand that was not met, and the promise on which it rests. Returns whether the run fails.
     fn miss_demand(&mut self, property: &'static str, kind: &Kind, promise: Option<Promise>) -> bool {
-        let is_made = |promise| self.roster.nodes().all(|node| self.foreign_nodes.promises(&self.plan, node, promise));
         let found = kind.violation(property, self.now, None);
         if let (Some(servers), None) = (&mut self.servers, promise) {
             servers.missed_condition = Some(found);
             return false;
         }
-        match promise.is_none_or(is_made) || !self.foreign_nodes.are_plain_raft() {
+        match promise.is_none_or(|promise| self.all_promise(promise)) || !self.foreign_nodes.are_plain_raft() {
             true => self.run_judge.violate(found),
             false => self.run_judge.warn(found),
         }

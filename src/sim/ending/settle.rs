@@ -64,7 +64,7 @@ pub struct Settle {
     /// The length of the calm period. Zero if the settings themselves cause timeouts.
     calm_for: Duration,
     /// Whether the settings cause no timeouts.
-    pub(super) is_restful: bool,
+    pub(crate) is_restful: bool,
 }
 
 /// The state of the calm period, in which the examiner sends its requests and nothing else may happen.

@@ -4,7 +4,6 @@
 
 use crate::sim::foreign::assignment::WORLD;
 use crate::sim::foreign::features::Feature;
-use crate::sim::foreign::host::NANOS_PER_MILLI;
 use crate::sim::foreign::messages::{Address, Fields, Message};
 use crate::sim::world::World;
 use crate::trace::states::{Purpose, Wait};
@@ -20,7 +19,7 @@ impl World<'_> {
             if !is_idle || !self.foreign_nodes.has_feature(host, Feature::BlockedTasks) {
                 continue;
             }
-            let now = self.hosts[host].clock.read(self.now).monotonic.0 / NANOS_PER_MILLI;
+            let now = self.core_time(host);
             let to = Some(Address { world: WORLD, node: Some(host.0), now: Some(now) });
             let message = Message { kind: "list_blocked", to, fields: Fields::Nothing {} };
             // The message `end` reports the error.

@@ -19,6 +19,8 @@ pub(crate) struct Declared {
     pub features: Vec<Feature>,
     /// The least and the largest value of each setting.
     settings: BTreeMap<String, [CoreSetting; 2]>,
+    /// The election timeout, if the core cannot take that of the scenario.
+    pub(super) election_timeout_ms: Option<u64>,
     /// Each promise, with the switches that it needs.
     promises: Vec<(Promise, Vec<String>)>,
     pub cures: DeclaredCures,
@@ -118,8 +120,10 @@ impl Declared {
                 Err(format!("`{0}` is {found}, expected an object, because `features` lists `{0}`", feature.name()))
             }
         };
-        let settings =
-            fields(Feature::Settings)?.into_iter().map(|(name, ends)| Ok((name.clone(), range(&name, &ends)?)));
+        let mut settings = fields(Feature::Settings)?;
+        let election_timeout_ms =
+            settings.remove("election_timeout_ms").map(|ends| constant_timeout(&ends)).transpose()?;
+        let settings = settings.into_iter().map(|(name, ends)| Ok((name.clone(), range(&name, &ends)?)));
         let settings: BTreeMap<_, _> = settings.collect::<Result<_, String>>()?;
         let known = Vec::from_iter(Feature::ALL.iter().map(|feature| feature.name()));
         let listed = greeting[0]["features"].as_array().into_iter().flatten().filter_map(Value::as_str);
@@ -143,13 +147,15 @@ impl Declared {
         }
         let cures =
             serde_json::from_value(fields(Feature::Cures)?.into()).map_err(|error| format!("`cures`: {error}"))?;
-        Ok(Declared { features, settings, promises, cures, warnings })
+        Ok(Declared { features, settings, election_timeout_ms, promises, cures, warnings })
     }
 
     /// The value of each declared setting in a run, unless the text of the core gives it one. A scenario that expects a certain
     /// leader relies on pre-vote and the like, so there the switches are on that the promises need.
     pub(crate) fn draw(&self, plan: &Plan, core: &str) -> Vec<(String, CoreSetting)> {
-        let has_expectation = plan.until.is_some() || plan.expect.leader_changes.is_some();
+        // Tight bounds follow from the promises, so three of four such runs have them all.
+        let is_tight = plan.dense.tight_bounds && Prng::new(plan.seed, Digest::of(b"promises")).chance(3, 4);
+        let has_expectation = plan.until.is_some() || plan.expect.leader_changes.is_some() || is_tight;
         let is_needed = |name| has_expectation && self.promises.iter().any(|(_, switches)| switches.contains(name));
         let value = |name, ends: [CoreSetting; 2]| {
             let prng = &mut Prng::new(plan.seed, Digest::of(format!("setting {name}").as_bytes()));
@@ -189,6 +195,15 @@ impl Declared {
         let value = |switch: &String| drawn.iter().find(|(name, _)| name == switch).map(|(_, value)| *value);
         let is_on = |switch| value(switch).or_else(|| CoreSetting::of(core, switch)) == Some(CoreSetting::Switch(true));
         self.promises.iter().any(|(made, switches)| *made == promise && switches.iter().all(is_on))
+    }
+}
+
+fn constant_timeout(ends: &Value) -> Result<u64, String> {
+    match serde_json::from_value::<[u64; 2]>(ends.clone()) {
+        Ok([least, most]) if least == most && least > 0 => Ok(least),
+        _ => Err(format!(
+            "the setting `election_timeout_ms` is {ends}, expected [N,N] with the core's shortest election timeout"
+        )),
     }
 }
 
@@ -259,6 +274,7 @@ mod tests {
             (r#""promises":{}"#, "`settings` is null, expected an object"),
             (r#""settings":{"bytes":[9,1]},"promises":{}"#, "the setting `bytes` is [9,1]"),
             (r#""settings":{"fetch_timeout_ms":[1,2]},"promises":{}"#, "no name of the protocol"),
+            (r#""settings":{"election_timeout_ms":[150,300]},"promises":{}"#, "expected [N,N]"),
             (r#""settings":{},"promises":{"calm_answers":true}"#, "the promise `calm_answers` has true"),
         ] {
             let error = parse(fields).expect_err(fields);

@@ -11,6 +11,7 @@ use crate::log::{DiskSeq, FileName, FileOp, QueuedOp, QuorumState};
 use crate::node::Input;
 use crate::protocol::{ConnectionId, Frame};
 use crate::scenario::Fault;
+use crate::scenario::core_settings::TIMES;
 use crate::sim::HostId;
 use crate::sim::context::context;
 use crate::sim::disk::tree::ROOT_PATH;
@@ -34,7 +35,6 @@ use crate::sim::hosts::{Host, State};
 use crate::sim::net::Acceptor;
 use crate::sim::observe::run_digest::EventClass;
 use crate::sim::world::World;
-use crate::time::Instant;
 use crate::trace::EventKind;
 
 /// A rule that an output breaks, and how.
@@ -92,6 +92,7 @@ impl World<'_> {
         let drawn = self.foreign_nodes.core(host).map(|it| it.declared.draw(plan, &core)).unwrap_or_default();
         let mut settings = settings_for(plan, &core, &drawn);
         add_snapshot_settings(&self.snapshots, &mut settings);
+        self.pace(host).convert(&mut settings, TIMES.into_iter().chain(["snapshot_interval_ms", "retention_ms"]));
         self.add_voter_settings(host, &mut settings);
         if self.foreign_nodes.hello(host).is_some_and(|hello| hello.wire == Format::Kafka) {
             add_wire_settings(plan, &mut settings);
@@ -236,8 +237,7 @@ impl World<'_> {
     /// Asks the node's core. The answer comes when the current event is over, before the next one.
     pub(super) fn send_to_core(&mut self, host: HostId, kind: &'static str, fields: Fields<'_>) {
         self.begin_core_step(host, kind, &fields);
-        let state = &self.hosts[host];
-        let (now, incarnation) = (state.clock.read(self.now).monotonic.0 / NANOS_PER_MILLI, state.incarnation);
+        let (now, incarnation) = (self.core_time(host), self.hosts[host].incarnation);
         let to = Some(Address { world: WORLD, node: Some(host.0), now: Some(now) });
         self.foreign_nodes.ask((host, incarnation), now, &Message { kind, to, fields });
         if let Some(node) = self.hosts[host].foreign_mut() {
@@ -255,6 +255,7 @@ impl World<'_> {
 
     fn on_answer(&mut self, question: Question, answer: Result<Answer, CoreError>) {
         let Question { host, incarnation, kind, now, .. } = question;
+        let pace = self.pace(host);
         let answer = match answer {
             Ok(answer) => answer,
             Err(error) => return self.run_judge.accuse_core(self.now, Some(host), error),
@@ -286,7 +287,7 @@ impl World<'_> {
         let earliest = now + u64::from(is_spinning);
         let Some(node) = self.hosts[host].foreign_mut() else { return };
         node.is_asked = false;
-        node.next = answer.next.map(|next| Instant(next.max(earliest).saturating_mul(NANOS_PER_MILLI)));
+        node.next = answer.next.map(|next| pace.to_node(next.max(earliest)));
         self.execute_foreign(host, answer.outputs.into());
         self.drain_inbox(host);
     }
@@ -545,8 +546,6 @@ fn framed(bytes: &Bytes) -> Frame {
     whole.put_slice(bytes);
     Frame::of(whole.freeze())
 }
-
-pub(super) const NANOS_PER_MILLI: u64 = 1_000_000;
 
 /// The longest name of a file.
 const NAME_BYTES_MAX: usize = 255;

@@ -55,6 +55,7 @@ pub mod node;
 mod notices;
 mod order;
 pub(crate) mod own_requests;
+mod pace;
 pub mod reader;
 mod reports;
 mod snapshots;

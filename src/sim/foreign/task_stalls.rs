@@ -15,7 +15,10 @@ impl World<'_> {
         let ((hit, all), (_, nanos)) = (fault.odds, fault.by);
         if hit > 0 && self.foreign_nodes.has_feature(host, Feature::TaskStalls) {
             self.faults.counts.add(Fault::TaskStall);
-            self.notify(host, Notice::StallTasks { one_in: all / hit, max_ms: (nanos as u64 / 1_000_000).max(1) });
+            self.notify(
+                host,
+                Notice::StallTasks { one_in: all / hit, max_ms: self.pace(host).to_core(nanos as u64).max(1) },
+            );
         }
     }
 

@@ -8,6 +8,7 @@
 //! | [`client_frames`] | the frames between clients and nodes |
 //! | `change_frames` | the requests that change the voters, and their responses |
 //! | [`marks`] | the batches in the log files of a node |
+//! | `reach` | the links and processes of a run with tight bounds |
 //! | `replay` | the judge's own replay of the committed log, and the snapshots that it is compared with |
 //! | `voters` | the voter records that a node finds or writes |
 //! | [`audit`] | the recovery of a copy of a disk, as a power loss would leave it |
@@ -36,6 +37,7 @@ mod logs;
 pub mod marks;
 mod memory;
 pub mod peer_requests;
+mod reach;
 pub mod recorder;
 pub(crate) mod replay;
 pub(crate) mod run_digest;

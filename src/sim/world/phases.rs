@@ -29,6 +29,7 @@ impl World<'_> {
         self.give_up_late_calls();
         if !self.ending.settle.has_begun() {
             // Faults: the nemesis and the script act while the clients work.
+            self.show_reach();
             if self.faults_are_over() {
                 // Healing.
                 self.heal_cluster();
