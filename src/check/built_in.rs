@@ -145,6 +145,8 @@ pub(crate) enum ExercisedBy {
     TightBounds,
     /// A core with the feature `key_values`.
     WholeServer,
+    /// A core with the feature `limits`, which no plan shows.
+    DeclaredLimits,
     /// The planted bug `canary`.
     CanaryPlant,
 }

@@ -12,7 +12,7 @@ use crate::ids::Epoch;
 pub(crate) struct CoreStep {
     /// The running time of the process, up to this step.
     pub running: Duration,
-    /// Whether the input may make a leader hand its leadership over: `resign`, `shutdown` or `change_voters`.
+    /// Whether the input may make a leader hand its leadership over: `resign`, `shutdown` or a change of voters.
     pub may_hand_over: bool,
     /// If the step before handled a message whose epoch Raft has a node adopt: the sender and that epoch.
     pub last_told: Option<(usize, Epoch)>,
@@ -35,4 +35,18 @@ pub(crate) struct Promises {
     pub adopts_epochs: bool,
     /// As a follower it commits only entries that its leader has proved to match.
     pub proved_commits: bool,
+    pub limits: Limits,
+}
+
+/// The values that the feature `limits` has in a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Limits {
+    pub appends_in_flight: Option<u64>,
+    pub entries_per_append: Option<u64>,
+}
+
+impl Limits {
+    pub(super) fn has_any(self) -> bool {
+        self != Limits::default()
+    }
 }

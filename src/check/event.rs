@@ -7,7 +7,7 @@ use std::time::Duration;
 use bytes::Bytes;
 
 use crate::check::core_step::CoreStep;
-use crate::check::deliveries::Delivery;
+use crate::check::deliveries::{Delivery, Entries};
 use crate::check::files::Files;
 use crate::check::reach::Reach;
 use crate::check::server_event::ServerEvent;
@@ -266,6 +266,11 @@ pub(crate) enum ObservedEvent<'a> {
         records: usize,
         refusal: Option<u32>,
     },
+    /// A core answers that it has removed one of its voters from the cluster. The ledger had so many voter records at the request.
+    VoterRemoved {
+        voter: usize,
+        records: usize,
+    },
     /// The operator has its answer to a request that the scenario expects to be refused.
     MistakeAnswered {
         change: &'a VoterChange,
@@ -307,6 +312,16 @@ pub(crate) enum ObservedEvent<'a> {
     Labelled {
         epoch: Epoch,
         acknowledged: Option<(usize, Offset)>,
+    },
+    /// An `append_request` leaves, whose label has `from` and `end`.
+    SendsAppend {
+        follower: usize,
+        epoch: Epoch,
+        entries: &'a Entries,
+    },
+    /// A message leaves that stands for the whole log below its `end`.
+    SendsSnapshot {
+        follower: usize,
     },
     /// A node with another core is about to handle an input.
     CoreStep(&'a CoreStep),

@@ -36,6 +36,7 @@ const PROPERTIES: &[Entry] = &[
     entry::<replication::followers_rely_on_leader::FollowersRelyOnLeader>(),
     entry::<election::votes_are_fair::VotesAreFair>(),
     entry::<replication::requests_keep_rules::RequestsKeepRules>(),
+    entry::<replication::limits_are_kept::LimitsAreKept>(),
     entry::<storage::flushed_is_durable::FlushedIsDurable>(),
     entry::<storage::completed_is_durable::CompletedIsDurable>(),
     entry::<storage::dependencies_are_durable::DependenciesAreDurable>(),

@@ -20,6 +20,8 @@ pub(crate) struct QuorumKeys {
     pub bootstrap_name: bool,
     /// Whether an attempt to connect to an address without a node times out. Otherwise it is refused at once.
     pub silent_addresses: bool,
+    /// Whether the nodes that do not vote are outside the cluster, if its core has that state. `None` leaves it to the simulator.
+    pub joins: Option<bool>,
 }
 
 /// An operator who changes voters at random.
@@ -32,15 +34,15 @@ pub(crate) struct OperatorKeys {
 impl QuorumKeys {
     pub(super) fn read(reader: &Reader<'_>, scenario: &Object<'_>) -> Result<QuorumKeys, ScenarioError> {
         let settings = scenario.get("settings").map(|node| reader.open_object(&node)).transpose()?;
-        let truth = |name, usual| {
-            settings.as_ref().and_then(|settings| settings.get(name)).map_or(Ok(usual), |node| reader.truth(&node))
-        };
+        let given = |name| settings.as_ref().and_then(|settings| settings.get(name)).map(|node| reader.truth(&node));
+        let truth = |name, usual| given(name).unwrap_or(Ok(usual));
         Ok(QuorumKeys {
             is_dynamic: scenario.get("quorum").map_or(Ok(0), |node| reader.rank(&node, &QUORUMS))? == 1,
             auto_join: truth(AUTO_JOIN, false)?,
             founders_ask: !truth(NEW_VOTERS, true)?,
             bootstrap_name: truth(BOOTSTRAP_NAME, false)?,
             silent_addresses: truth(SILENT_ADDRESSES, false)?,
+            joins: given(JOINS).transpose()?,
         })
     }
 
@@ -61,6 +63,7 @@ impl QuorumKeys {
             self.founders_ask.then_some((NEW_VOTERS, false)),
             self.bootstrap_name.then_some((BOOTSTRAP_NAME, true)),
             self.silent_addresses.then_some((SILENT_ADDRESSES, true)),
+            self.joins.map(|joins| (JOINS, joins)),
         ];
         set.into_iter().flatten().map(|(name, truth)| (name, Value::new(Shape::Truth(truth))))
     }
@@ -103,6 +106,7 @@ pub(super) const AUTO_JOIN: &str = "auto_join";
 pub(super) const NEW_VOTERS: &str = "new_voters";
 pub(super) const BOOTSTRAP_NAME: &str = "bootstrap_name";
 const SILENT_ADDRESSES: &str = "silent_addresses";
-pub(super) const SETTINGS: [&str; 4] = [AUTO_JOIN, NEW_VOTERS, BOOTSTRAP_NAME, SILENT_ADDRESSES];
+pub(super) const JOINS: &str = "joins";
+pub(super) const SETTINGS: [&str; 5] = [AUTO_JOIN, NEW_VOTERS, BOOTSTRAP_NAME, SILENT_ADDRESSES, JOINS];
 
 const QUORUMS: [&str; 2] = ["static", "dynamic"];

@@ -6,7 +6,7 @@
 use crate::scenario::draw::Draws;
 use crate::scenario::drawn::Plan;
 use crate::scenario::error::ScenarioError;
-use crate::scenario::quorum_keys::{AUTO_JOIN, BOOTSTRAP_NAME, NEW_VOTERS, QuorumKeys};
+use crate::scenario::quorum_keys::{AUTO_JOIN, BOOTSTRAP_NAME, JOINS, NEW_VOTERS, QuorumKeys};
 use crate::scenario::reader::{Node, Object, Reader};
 use crate::scenario::repeats;
 use crate::scenario::script::{Action, Condition, Format};
@@ -18,6 +18,9 @@ pub(super) fn check(reader: &Reader<'_>, scenario: &Object<'_>, plan: &mut Plan)
     if reader.draws == Draws::Most {
         if plan.quorum.auto_join && !may_change {
             return Err(reader.refuse(&setting(AUTO_JOIN)?, "auto join in a static quorum", DYNAMIC_OR_UPGRADED));
+        }
+        if plan.quorum.joins == Some(true) && !may_change {
+            return Err(reader.refuse(&setting(JOINS)?, "joins in a static quorum", DYNAMIC_OR_UPGRADED));
         }
         if plan.quorum.bootstrap_name && !may_change {
             return Err(reader.refuse(
@@ -36,6 +39,7 @@ pub(super) fn check(reader: &Reader<'_>, scenario: &Object<'_>, plan: &mut Plan)
     }
     plan.quorum.auto_join &= may_change;
     plan.quorum.bootstrap_name &= may_change;
+    plan.quorum.joins = plan.quorum.joins.filter(|_| may_change);
     plan.quorum.founders_ask &= is_dynamic;
 
     let mut can_change = is_dynamic || plan.operator.is_some();

@@ -165,6 +165,18 @@ kinds! { on node;
                 its request."]
         [remedy: "node {node} pauses before it asks node {asked_node} again"]
 
+    // limits_are_kept
+    AppendTooLong "append_too_long" { follower_node: usize, epoch: Epoch, entries: u64, limit: u64 }
+        ("node {node} sends node {follower_node} an append of {entries} entries in epoch {epoch}; its core declares a limit of {limit}")
+        [rule: "An append has at most as many entries as the core declares in `entries_per_append`."]
+        [remedy: "node {node} sends these entries in several appends"]
+    TooManyInFlight "too_many_appends_in_flight" { follower_node: usize, epoch: Epoch, appends: u64, matched_offset: Offset, limit: u64 }
+        ("node {node} has {appends} appends in flight to node {follower_node}, which has acknowledged the log below \
+          {matched_offset} in epoch {epoch}; its core declares a limit of {limit}")
+        [rule: "A leader sends a follower at most as many unacknowledged appends with entries as the core declares in \
+                `appends_in_flight`."]
+        [remedy: "node {node} sends further entries only after an acknowledgement of node {follower_node}"]
+
     // leaders_count_fetches
     CommitMissed "commit_missed" { offset: Offset, epoch: Epoch, holders: usize, voters: usize }
         ("node {node} leads epoch {epoch} and knows that {holders} of {voters} voters have offset {offset} on disk, but has not committed it")

@@ -7,6 +7,7 @@ pub(super) mod followers_rely_on_leader;
 pub(super) mod high_watermark_moves_forward;
 pub(super) mod leader_commits_own_epoch;
 pub(super) mod leaders_count_fetches;
+pub(super) mod limits_are_kept;
 pub(super) mod log_is_contiguous;
 pub(super) mod machines_agree;
 pub(super) mod offset_and_epoch_identify_content;

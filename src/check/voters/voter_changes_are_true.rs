@@ -66,6 +66,11 @@ impl BuiltIn for VoterChangesAreTrue {
                 self.answers += 1;
                 untrue(seen.ledger, voters, records, refusal)
             }
+            ObservedEvent::VoterRemoved { voter, records } => {
+                self.answers += 1;
+                (!was_removed(seen.ledger, voter, records))
+                    .then(|| Kind::ChangeNotCommitted { change: format!("remove node {voter}") })
+            }
             _ => None,
         };
         kind.map_or(Ok(()), |kind| self.violated(seen, kind))
@@ -120,6 +125,13 @@ fn untrue(ledger: &Ledger, voters: &[usize], records: usize, refusal: Option<u32
             Some(Kind::RefusedChangeMade { change, error: code.to_string(), offset: made.offset })
         }
     }
+}
+
+/// Whether the committed voters have lacked this node at some time since the judge knew so many voter records.
+fn was_removed(ledger: &Ledger, voter: usize, records: usize) -> bool {
+    let (earlier, later) = ledger.voter_records().split_at(records);
+    let mut since = earlier.iter().rfind(|record| ledger.is_committed(record)).into_iter().chain(later);
+    since.any(|record| ledger.is_committed(record) && !nodes(&record.majorities()[0]).contains(&voter))
 }
 
 /// Whether the change has come as far as its success says. The judge knew so many voter records before the request.

@@ -88,6 +88,11 @@ fn other_version(mirror: &Mirror, level: i16) -> Option<Kind> {
 }
 
 fn other_members(mirror: &Mirror, told: &[VoterSet]) -> Option<Kind> {
+    // A node that joins knows no voters until it gets them from a leader.
+    let is_new = mirror.voters.records().is_empty() && (!mirror.is_listed() || mirror.log.last().is_none());
+    if is_new && told.iter().all(VoterSet::is_empty) {
+        return None;
+    }
     let owed = mirror.majorities();
     let set = |sets: &[VoterSet], index: usize| sets.get(index).map(nodes).unwrap_or_default();
     let index = (0..2).find(|&index| set(told, index) != set(owed, index))?;
@@ -112,6 +117,15 @@ mod tests {
         assert!(stage.see(1, ObservedEvent::KraftVersion(0)).is_err());
         stage.node(1).truncate(1);
         assert!(stage.step(1).unwrap_err().message.contains("has the voters [0, 1], but its log has [0, 1, 2]"));
+    }
+
+    #[test]
+    fn a_node_may_show_no_voters_only_before_its_first_record_of_them() {
+        let (mut stage, none) = (Stage::dynamic(VotersFollowLog::default()), [VoterSet::default()]);
+        stage.see(1, ObservedEvent::ToldMembers(&none)).unwrap();
+        stage.shows_voters(&[0, 1]);
+        stage.writes_voters(1, 3, &[0, 1]).unwrap();
+        assert!(stage.see(1, ObservedEvent::ToldMembers(&none)).is_err());
     }
 
     #[test]

@@ -114,6 +114,7 @@ fn needs(exercised_by: ExercisedBy) -> Option<&'static str> {
         ExercisedBy::VoterChanges => "a dynamic quorum",
         ExercisedBy::WholeServer => "a whole server as the core",
         ExercisedBy::TightBounds => "`tight_bounds` in `faults`, and fast links and disks",
+        ExercisedBy::DeclaredLimits => "a core with the feature `limits`",
         ExercisedBy::Outage => "`outage` in `faults`",
         ExercisedBy::CanaryPlant => "the injected bug `canary`",
     })

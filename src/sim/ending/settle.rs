@@ -277,6 +277,7 @@ impl World<'_> {
     /// Notes whether the cluster is quiet, and returns whether it has been quiet for long enough.
     pub(crate) fn stays_quiet(&mut self) -> bool {
         self.replace_dead_keys();
+        self.admit_next_node();
         // A node may change the voters between two of these checks.
         let has_same_voters = self.ending.settle.voters == self.membership.committed;
         self.ending.settle.voters.clone_from(&self.membership.committed);

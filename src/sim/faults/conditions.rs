@@ -18,6 +18,7 @@ pub(super) struct Cluster<'w> {
     script: &'w Script,
     clients: usize,
     evidence: Evidence,
+    has_joins: bool,
 }
 
 impl World<'_> {
@@ -30,6 +31,7 @@ impl World<'_> {
             script: &self.faults.script,
             clients,
             evidence: self.foreign_nodes.evidence,
+            has_joins: self.membership.has_joins(),
         }
     }
 }
@@ -77,7 +79,7 @@ impl Cluster<'_> {
             WatermarkScope::Any => self.roster.nodes().any(holds),
             // If all nodes are down, or none leads, the condition would hold for none, and so at once.
             WatermarkScope::All => {
-                let mut started = self.roster.nodes().filter(|&host| self.hosts[host].is_started()).peekable();
+                let mut started = self.members().filter(|&host| self.hosts[host].is_started()).peekable();
                 started.peek().is_some() && started.all(holds)
             }
             WatermarkScope::Target(Target::Leader) => self.hosts.leader().is_some_and(holds),
@@ -86,6 +88,11 @@ impl Cluster<'_> {
             }
             WatermarkScope::Target(target) => self.resolve_exactly(target).into_iter().all(holds),
         }
+    }
+
+    /// The nodes that get the log.
+    fn members(&self) -> impl Iterator<Item = HostId> {
+        self.roster.nodes().filter(|&host| !self.has_joins || self.roster.is_voter(host))
     }
 
     /// The high watermark of a node; if it is down, the last one.
@@ -102,7 +109,9 @@ impl Cluster<'_> {
                 let Some(agreed) = self.hosts.leader().and_then(|leader| self.hosts[leader].view()) else {
                     return false;
                 };
-                self.hosts.iter().filter_map(Host::view).all(|view| self.evidence.is_led_by(&view, &agreed))
+                self.members()
+                    .filter_map(|host| self.hosts[host].view())
+                    .all(|view| self.evidence.is_led_by(&view, &agreed))
             }
             LeaderIs::One(target) => {
                 let hosts = self.resolve_exactly(target);

@@ -20,6 +20,7 @@ impl World<'_> {
         self.faults.enacted.record(self.now, || match goal {
             Goal::Add(node) => Action::AddVoter { nodes: Target::Id(node.0), refused },
             Goal::Remove(node) => Action::RemoveVoter { nodes: Target::Id(node.0), refused },
+            Goal::Admit(_) => unreachable!("only the end of the faults gives this goal"),
             Goal::Upgrade => Action::UpgradeQuorum { refused },
         });
         self.operator_wants(goal, refused);

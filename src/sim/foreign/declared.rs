@@ -1,4 +1,4 @@
-//! The parts of `hello_ok` that belong to features: the settings that seeds draw for a core, its promises and its cures.
+//! The parts of `hello_ok` that belong to features: the settings that seeds draw for a core, its promises, limits and cures.
 
 use std::collections::BTreeMap;
 
@@ -6,6 +6,7 @@ use serde::Deserialize;
 use serde_json::Value;
 
 use crate::check::Evidence;
+use crate::check::core_step::Limits;
 use crate::digest::Digest;
 use crate::prng::Prng;
 use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, is_switch};
@@ -23,9 +24,17 @@ pub(crate) struct Declared {
     pub(super) election_timeout_ms: Option<u64>,
     /// Each promise, with the switches that it needs.
     promises: Vec<(Promise, Vec<String>)>,
+    limits: BTreeMap<String, Limit>,
     pub cures: DeclaredCures,
-    /// A warning for each misspelt feature or promise.
+    /// A warning for each misspelt feature, promise or limit.
     pub(super) warnings: Vec<String>,
+}
+
+#[derive(Clone, Debug)]
+enum Limit {
+    Fixed(u64),
+    /// The value of the setting with this name.
+    Setting(String),
 }
 
 /// The adapter's switches for known findings, as far as they are special.
@@ -128,7 +137,8 @@ impl Declared {
         let known = Vec::from_iter(Feature::ALL.iter().map(|feature| feature.name()));
         let listed = greeting[0]["features"].as_array().into_iter().flatten().filter_map(Value::as_str);
         let mut warnings = Vec::from_iter(listed.filter_map(|name| misspelt("feature", name, &known)));
-        let unlisted = [Feature::Settings, Feature::Promises].into_iter().filter(|it| !features.contains(it));
+        let unlisted =
+            [Feature::Settings, Feature::Promises, Feature::Limits].into_iter().filter(|it| !features.contains(it));
         for name in unlisted.map(Feature::name).filter(|name| greeting[0][name].is_object()) {
             warnings.push(format!("`hello_ok` has `{name}`, which is ignored unless `features` lists \"{name}\""));
         }
@@ -145,9 +155,14 @@ impl Declared {
             // A later version may know more promises.
             promises.extend(Promise::ALL.into_iter().find(|it| it.name() == name).map(|promise| (promise, switches)));
         }
+        let mut limits = BTreeMap::new();
+        for (name, value) in fields(Feature::Limits)? {
+            warnings.extend(misspelt("limit", &name, &LIMITS));
+            limits.insert(name.clone(), limit(&name, &value, &settings)?);
+        }
         let cures =
             serde_json::from_value(fields(Feature::Cures)?.into()).map_err(|error| format!("`cures`: {error}"))?;
-        Ok(Declared { features, settings, election_timeout_ms, promises, cures, warnings })
+        Ok(Declared { features, settings, election_timeout_ms, promises, limits, cures, warnings })
     }
 
     /// The value of each declared setting in a run, unless the text of the core gives it one. A scenario that expects a certain
@@ -170,6 +185,18 @@ impl Declared {
         let chosen =
             self.settings.iter().map(|(name, ends)| (name, CoreSetting::of(core, name).unwrap_or(value(name, *ends))));
         chosen.map(|(name, value)| (name.clone(), value)).collect()
+    }
+
+    /// The values of its limits in this run. A setting of 0 means no limit.
+    pub(crate) fn limits(&self, plan: &Plan, core: &str) -> Limits {
+        let [appends_in_flight, entries_per_append] = LIMITS.map(|name| match self.limits.get(name)? {
+            Limit::Fixed(number) => Some(*number),
+            Limit::Setting(setting) => match self.draw(plan, core).into_iter().find(|(name, _)| name == setting)? {
+                (_, CoreSetting::Number(number @ 1..)) => Some(number),
+                _ => None,
+            },
+        });
+        Limits { appends_in_flight, entries_per_append }
     }
 
     /// Whether the seed decides this setting.
@@ -223,12 +250,22 @@ fn range(name: &str, ends: &Value) -> Result<[CoreSetting; 2], String> {
     })
 }
 
+fn limit(name: &str, value: &Value, settings: &BTreeMap<String, [CoreSetting; 2]>) -> Result<Limit, String> {
+    let setting = value.as_str().filter(|setting| matches!(settings.get(*setting), Some([CoreSetting::Number(_), _])));
+    let fixed = value.as_u64().filter(|number| *number > 0).map(Limit::Fixed);
+    fixed.or(setting.map(str::to_owned).map(Limit::Setting)).ok_or_else(|| {
+        format!("the limit `{name}` is {value}, expected a number from 1 on, or the name of a number in `settings`")
+    })
+}
+
 /// A number of the range, with each order of magnitude as likely as the others: small limits reach the rarest code.
 fn spread(prng: &mut Prng, least: u64, most: u64) -> u64 {
     let bits = |number: u64| u64::from(u64::BITS - number.leading_zeros());
     let drawn = prng.range(bits(least)..bits(most) + 1);
     prng.range(((1 << drawn) / 2).max(least)..(1 << drawn).min(most + 1))
 }
+
+const LIMITS: [&str; 2] = ["appends_in_flight", "entries_per_append"];
 
 #[cfg(test)]
 mod tests {
@@ -279,6 +316,25 @@ mod tests {
         ] {
             let error = parse(fields).expect_err(fields);
             assert!(error.contains(expected), "{error}");
+        }
+    }
+
+    #[test]
+    fn a_limit_is_a_number_or_follows_a_setting() {
+        let parse = |window: &str| {
+            let fields = r#""features":["settings","limits"],"settings":{"window":[4,4],"flag":[false,true]}"#;
+            let greeting =
+                format!(r#"[{{{fields},"limits":{{"appends_in_flight":{window},"entries_per_append":9}}}}]"#);
+            Declared::parse(greeting.as_bytes())
+        };
+        for (core, appends_in_flight) in [("mine", Some(4)), ("mine +window=7", Some(7)), ("mine +window=0", None)] {
+            let limits = parse(r#""window""#).unwrap().limits(&plan("", 1), core);
+            assert_eq!(limits, Limits { appends_in_flight, entries_per_append: Some(9) });
+        }
+        for wrong in ["0", "-1", r#""flag""#, r#""widow""#] {
+            assert!(
+                parse(wrong).unwrap_err().starts_with(&format!("the limit `appends_in_flight` is {wrong}, expected"))
+            );
         }
     }
 

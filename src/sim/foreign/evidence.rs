@@ -37,6 +37,7 @@ impl ForeignNodes<'_> {
             applies_before_campaign: makes(Promise::AppliesBeforeCampaign),
             adopts_epochs: makes(Promise::AdoptsEpochs),
             proved_commits: makes(Promise::ProvedCommits),
+            limits: self.core(host).map(|it| it.declared.limits(plan, self.core_text(plan, host))).unwrap_or_default(),
         }
     }
 

@@ -75,16 +75,18 @@ pub(crate) enum Feature {
     SeparateVoteWrites,
     /// A leader that restarts may lead its epoch again.
     ResumedLeadership,
-    /// The core is a whole key-value server. The next three features need this one.
+    /// The core is a whole key-value server. The next two features need this one.
     KeyValues,
     /// The message `get_local`.
     LocalReads,
     /// The outputs `watching` and `watched`.
     Watches,
-    /// The messages `add_member` and `remove_member`.
+    /// The messages `add_member` and `remove_member`, for a whole server or with `members`.
     Joins,
     /// The message `list_blocked`.
     BlockedTasks,
+    /// `hello_ok` has the field of this name.
+    Limits,
 }
 
 impl Feature {
@@ -119,6 +121,7 @@ impl Feature {
         Feature::Watches,
         Feature::Joins,
         Feature::BlockedTasks,
+        Feature::Limits,
     ];
 
     /// Its name in `features`.
@@ -154,6 +157,7 @@ impl Feature {
             Feature::Watches => "watches",
             Feature::Joins => "joins",
             Feature::BlockedTasks => "blocked_tasks",
+            Feature::Limits => "limits",
         }
     }
 

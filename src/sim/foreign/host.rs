@@ -103,7 +103,8 @@ impl World<'_> {
             Some(members) => members.is_voter(HostId(*node)),
             None => config.raft.voters.find(ReplicaId(*node)).is_some(),
         };
-        let (voters, observers): (Vec<u32>, Vec<u32>) = self.roster.nodes().map(|node| node.0).partition(is_listed);
+        let members = self.roster.nodes().filter(|&node| !self.begins_outside(node));
+        let (voters, observers): (Vec<u32>, Vec<u32>) = members.map(|node| node.0).partition(is_listed);
         let state = &mut self.hosts[host];
         let hello = self.foreign_nodes.hello(host);
         node.has_facts = hello.is_none_or(|hello| hello.view.is_empty());
@@ -127,8 +128,7 @@ impl World<'_> {
             start.settings.insert(Feature::Log.name(), Setting::Switch(true));
         }
         let count = state.disk.files.tree.as_ref().map_or(start.files.len(), |tree| tree.listing().len());
-        let what = format!("{core_words}{count} files");
-        let incarnation = state.starts - 1;
+        let (what, incarnation) = (format!("{core_words}{count} files"), state.starts - 1);
         self.evict_failed_pages(host, &start);
         self.hosts[host].last_role = None;
         self.digest.mark(self.now, u64::from(host.0), EventClass::Start, u64::from(incarnation));

@@ -158,6 +158,7 @@ impl World<'_> {
             return Ok(());
         }
         self.foreign_nodes.labels.remember((host, to), bytes, label, self.now);
+        self.show_replication((host, to), label);
         if label.kind == "timeout_now" {
             self.run_judge.show(
                 &self.hosts,
@@ -196,6 +197,18 @@ impl World<'_> {
         };
         self.run_judge.show(&self.hosts, self.now, Some(host), ObservedEvent::Labelled { epoch, acknowledged });
         Ok(())
+    }
+
+    fn show_replication(&mut self, (host, to): (HostId, HostId), label: &Label) {
+        let (Content::Entries(entries), Some(epoch)) = (&label.content(), label.epoch.map(Epoch)) else { return };
+        let what = match label.from {
+            Some(_) if label.kind == "append_request" => {
+                ObservedEvent::SendsAppend { follower: to.index(), epoch, entries }
+            }
+            None if entries.end > Offset::ZERO => ObservedEvent::SendsSnapshot { follower: to.index() },
+            _ => return,
+        };
+        self.run_judge.show(&self.hosts, self.now, Some(host), what);
     }
 
     /// Pairs requests and responses by their kinds: `append_request` and `append_response`, or `Heartbeat` and `HeartbeatResp`.

@@ -1,6 +1,6 @@
 //! The feature `members`: a core with its own messages and files changes its voters by entries of its log.
 //!
-//! All nodes of the run stay members, and those that do not vote are observers. The operator names the new voters in a message of the
+//! Members that do not vote are observers. The operator names the new voters in a message of the
 //! protocol. There are no directory ids, so no disk is replaced.
 
 use serde::Deserialize;
@@ -38,7 +38,10 @@ impl Members {
 impl World<'_> {
     /// Handles the output `members`.
     pub(super) fn on_members(&mut self, host: HostId, members: &Members) -> Result<(), Breach> {
-        let Some((all, joint)) = self.checked_members(members)? else { return Ok(()) };
+        let may_join = self.membership.changes_members() && self.foreign_nodes.has_feature(host, Feature::Joins);
+        let has_none = may_join && members.voters.is_empty() && members.outgoing.is_empty();
+        let sets = if has_none { Some(Sets::default()) } else { self.checked_members(members)? };
+        let Some((all, joint)) = sets else { return Ok(()) };
         if let Some(node) = self.hosts[host].foreign_mut() {
             node.members = joint.map_or_else(|| vec![all.clone()], Vec::from);
             (node.keys.voters, node.has_unjudged_voters) = (all, true);

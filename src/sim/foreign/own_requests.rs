@@ -10,6 +10,7 @@ use crate::sim::HostId;
 use crate::sim::foreign::blob::Blob;
 use crate::sim::foreign::gateway::Done;
 use crate::sim::foreign::messages::Fields;
+use crate::sim::operator::MemberChange;
 use crate::sim::servers::Request;
 use crate::sim::world::World;
 
@@ -34,6 +35,11 @@ pub(crate) enum OwnRequest {
     Change {
         voters: Vec<usize>,
         records: usize,
+        call: u64,
+    },
+    /// The operator's call of this number adds or removes a member.
+    Member {
+        change: MemberChange,
         call: u64,
     },
 }
@@ -68,6 +74,11 @@ impl World<'_> {
                     self.foreign_nodes.extend_question(format!(r#","{name}":{value}"#).as_bytes());
                 }
             }
+            OwnRequest::Member { change, .. } => {
+                let (kind, HostId(member)) = change.message();
+                self.send_to_core(host, kind, Fields::Nothing {});
+                self.foreign_nodes.extend_question(format!(r#","msg_id":{msg_id},"member":{member}"#).as_bytes());
+            }
             OwnRequest::Change { voters, .. } => {
                 self.send_to_core(host, "change_voters", Fields::Nothing {});
                 let voters = serde_json::Value::from(voters);
@@ -96,6 +107,9 @@ impl World<'_> {
                     let what = ObservedEvent::MembersAnswered { voters: &voters, records, refusal: error };
                     self.run_judge.show(&self.hosts, self.now, Some(host), what);
                 }
+            }
+            (OwnRequest::Member { change, call }, None | Some(Done::Failed { .. })) => {
+                self.on_member_change_ended(host, change, call, error);
             }
             (request @ OwnRequest::Read, Some(Done::Read { .. } | Done::Failed { .. }))
             | (request @ OwnRequest::Append, Some(Done::Appended { .. } | Done::Failed { .. })) => {

@@ -52,7 +52,7 @@ impl World<'_> {
             Fields::Read { msg_id, .. } => _ = steps.open.insert(msg_id, Operation::Read { arrived_at: now }),
             _ => {}
         }
-        let may_hand_over = matches!(kind, "resign" | "shutdown" | "change_voters");
+        let may_hand_over = matches!(kind, "resign" | "shutdown" | "change_voters" | "remove_member");
         let step = CoreStep { running: steps.running, may_hand_over, last_told: replace(&mut steps.last_told, told) };
         self.run_judge.show(&self.hosts, now, Some(host), ObservedEvent::CoreStep(&step));
         if let Fields::Read { .. } = fields {

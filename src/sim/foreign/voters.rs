@@ -39,6 +39,7 @@ use crate::node::Input;
 use crate::protocol::ConnectionId;
 use crate::raft::{Voter, VoterSet};
 use crate::scenario::drawn::Plan;
+use crate::scenario::quorum_keys::QuorumKeys;
 use crate::scenario::script::Action;
 use crate::scenario::script::Format::InitialControllers;
 use crate::scenario::{Fault, FaultKind};
@@ -67,7 +68,8 @@ impl Cores {
     pub(super) fn fit_quorum(&self, plan: &mut Plan) {
         // Its nodes always start with the initial voters, and have no keys.
         if self.changes_members() {
-            plan.quorum = Default::default();
+            let joins = if self.without(Feature::Joins).is_some() { Some(false) } else { plan.quorum.joins };
+            plan.quorum = QuorumKeys { joins, ..QuorumKeys::default() };
             return;
         }
         let cannot_upgrade = !plan.quorum.is_dynamic && self.without(Feature::KraftUpgrade).is_some();

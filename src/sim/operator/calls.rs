@@ -268,6 +268,7 @@ impl World<'_> {
     pub(crate) fn end_wish(&mut self, place: usize) {
         let Some(operator) = &mut self.operator else { return };
         operator.wishes.remove(place);
+        operator.joins.on_goal_ended();
         operator.next_node = None;
         self.clients.note_progress(self.now);
         self.wake_operator(self.now);

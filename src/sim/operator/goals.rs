@@ -12,6 +12,7 @@ use crate::ids::ReplicaKey;
 use crate::protocol::errors;
 use crate::sim::HostId;
 use crate::sim::decide::Decider;
+use crate::sim::operator::joins::Joins;
 use crate::sim::operator::{Goal, Operator, Wish};
 use crate::sim::world::World;
 
@@ -29,6 +30,7 @@ impl Operator {
             goals: decider.stream("goals"),
             slips: decider.stream("slips"),
             receivers: decider.stream("operator"),
+            joins: Joins::default(),
         }
     }
 }
@@ -36,7 +38,7 @@ impl Operator {
 impl Goal {
     pub(super) fn node(self) -> Option<HostId> {
         match self {
-            Goal::Add(node) | Goal::Remove(node) => Some(node),
+            Goal::Add(node) | Goal::Remove(node) | Goal::Admit(node) => Some(node),
             Goal::Upgrade => None,
         }
     }
@@ -47,6 +49,7 @@ impl fmt::Display for Goal {
         match self {
             Goal::Add(node) => write!(f, "add n{}", node.0),
             Goal::Remove(node) => write!(f, "remove n{}", node.0),
+            Goal::Admit(node) => write!(f, "add n{} as an observer", node.0),
             Goal::Upgrade => f.write_str("upgrade the quorum"),
         }
     }

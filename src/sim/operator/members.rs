@@ -7,8 +7,8 @@ use crate::check::kinds::voters::nodes;
 use crate::sim::HostId;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::own_requests::OwnRequest;
-use crate::sim::operator::Goal;
 use crate::sim::operator::calls::pause_between_calls;
+use crate::sim::operator::{Goal, MemberChange};
 use crate::sim::world::World;
 
 impl World<'_> {
@@ -22,7 +22,7 @@ impl World<'_> {
             None => self.roster.voters().iter().map(|voter| voter.index()).collect(),
         };
         match with_goals(&committed, [first]) {
-            wanted if wanted == committed => {
+            wanted if wanted == committed && !self.needs_member_change(first) => {
                 self.recorder.fault(self.now, None, || format!("the operator has reached its goal to {first}"))
             }
             wanted if wanted.is_empty() => {
@@ -38,11 +38,14 @@ impl World<'_> {
 
     /// Records a core's answer to a request for these voters. Returns the number of the operator's last request.
     pub(crate) fn change_is_answered_by_core(&mut self, from: HostId, voters: &[usize], error: Option<u32>) -> u64 {
-        let outcome = error.map_or("succeeds".to_owned(), |code| format!("ends with error {code}"));
-        self.recorder.fault(self.now, None, || {
-            format!("the operator's request for the voters {} {outcome} at n{}", names(voters), from.0)
-        });
+        self.record_outcome(from, error, || format!("for the voters {}", names(voters)));
         self.operator.as_ref().map_or(0, |operator| operator.calls)
+    }
+
+    pub(super) fn record_outcome(&mut self, from: HostId, error: Option<u32>, request: impl FnOnce() -> String) {
+        let outcome = error.map_or("succeeds".to_owned(), |code| format!("ends with error {code}"));
+        self.recorder
+            .fault(self.now, None, || format!("the operator's request {} {outcome} at n{}", request(), from.0));
     }
 
     fn ask_leader(&mut self, leader: HostId, first: Goal, second: Option<Goal>) {
@@ -57,6 +60,9 @@ impl World<'_> {
             return;
         };
         let present = nodes(&node.members[0]);
+        if !is_changing && let Some(change) = self.draw_member_change(first, &present) {
+            return self.ask_for_member(leader, change);
+        }
         let voters = match with_goals(&present, [first].into_iter().chain(second)) {
             _ if is_changing => with_goals(&present, second),
             both if is_joint && !both.is_empty() => both,
@@ -72,13 +78,22 @@ impl World<'_> {
         let call = operator.calls;
         self.request_of_core(leader, OwnRequest::Change { voters, records, call });
     }
+
+    fn ask_for_member(&mut self, leader: HostId, change: MemberChange) {
+        self.recorder.fault(self.now, None, || format!("the operator asks n{} to {change}", leader.0));
+        let Some(operator) = &mut self.operator else { return };
+        operator.calls += 1;
+        let call = operator.calls;
+        operator.joins.on_call(call);
+        self.request_of_core(leader, OwnRequest::Member { change, call });
+    }
 }
 
 /// The voters after these goals, ascending.
 fn with_goals(voters: &[usize], goals: impl IntoIterator<Item = Goal>) -> Vec<usize> {
     let mut voters = voters.to_vec();
     for goal in goals {
-        voters.retain(|voter| goal.node().is_none_or(|node| node.index() != *voter));
+        voters.retain(|voter| !matches!(goal, Goal::Add(node) | Goal::Remove(node) if node.index() == *voter));
         voters.extend(if let Goal::Add(node) = goal { Some(node.index()) } else { None });
     }
     voters.sort();

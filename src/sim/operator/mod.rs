@@ -12,11 +12,13 @@
 //! | `calls` | the requests for a goal, each on a connection of its own |
 //! | `slips` | dry runs and requests with wrong ids, which must change nothing |
 //! | `members` | the requests to a core that does not speak Kafka's protocol |
+//! | `joins` | the nodes that are outside the cluster of such a core |
 //!
 //! The operator is the last client of a world whose voters may change. Other worlds have none.
 
 mod calls;
 mod goals;
+mod joins;
 mod members;
 mod slips;
 
@@ -29,12 +31,16 @@ use crate::sim::HostId;
 use crate::sim::decide::Stream;
 use crate::time::Instant;
 
+pub(crate) use joins::MemberChange;
+
 /// A state of the voters that the operator brings about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Goal {
     /// The node votes with its present key. A dead key with its id is removed first.
     Add(HostId),
     Remove(HostId),
+    /// The node is a member of the cluster, at least as an observer.
+    Admit(HostId),
     /// `kraft.version` is 1.
     Upgrade,
 }
@@ -58,6 +64,7 @@ pub(crate) struct Operator {
     receivers: Stream,
     /// Draws the requests that must change nothing.
     slips: Stream,
+    joins: joins::Joins,
 }
 
 /// A goal that is not reached yet.

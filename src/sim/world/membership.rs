@@ -31,6 +31,8 @@ enum Changes {
     ByKeys,
     /// By the feature `members` of another core.
     ByMembers,
+    /// With its feature `joins` too: the nodes that do not vote are outside the cluster.
+    ByJoins,
 }
 
 impl Membership {
@@ -43,6 +45,7 @@ impl Membership {
         // A whole server shows no voter records. Its operator changes the roster.
         let changes = match plan.may_change_voters() && !evidence.is_of_server() {
             false => Changes::Never,
+            true if evidence.has_entries() && draws_joins(plan) => Changes::ByJoins,
             true if evidence.has_entries() => Changes::ByMembers,
             true => Changes::ByKeys,
         };
@@ -56,7 +59,12 @@ impl Membership {
 
     /// Whether the voters may change, by the feature `members`.
     pub fn changes_members(&self) -> bool {
-        self.changes == Changes::ByMembers
+        matches!(self.changes, Changes::ByMembers | Changes::ByJoins)
+    }
+
+    /// Whether a node that does not vote may be outside the cluster.
+    pub fn has_joins(&self) -> bool {
+        self.changes == Changes::ByJoins
     }
 
     /// Whether `kraft.version` 1 is committed.
@@ -142,4 +150,10 @@ impl World<'_> {
         self.roster.follow(&keys);
         self.membership.committed = keys;
     }
+}
+
+/// A scenario with conditions or expectations may rely on its observers, so it has joins only if it asks for them.
+fn draws_joins(plan: &Plan) -> bool {
+    let is_open = plan.conditions().next().is_none() && plan.expect.leader_changes.is_none();
+    plan.quorum.joins.unwrap_or_else(|| is_open && Prng::new(plan.seed, Digest::of(b"joins")).chance(1, 2))
 }
