@@ -15,7 +15,7 @@ pub(crate) struct Reach {
     /// By node: the number of its starts.
     pub starts: Vec<u32>,
     pub members: Nodes,
-    /// None while they change.
+    /// None while they change, or while a removed node may disturb them.
     pub voters: Nodes,
     pub bounds: Bounds,
 }

@@ -13,7 +13,8 @@ kinds! { on node;
         [rule: "A majority that has lost its leader holds an election within a few timeouts, and a leader that it follows commits."]
     NeedlessElection "needless_election" { epoch: Epoch, role: RoleKind, own_epoch: Epoch }
         ("node {node} led epoch {epoch} and was always connected to a majority, but is {} in epoch {own_epoch}", role.name())
-        [rule: "A leader stays while a majority follows it. With pre-votes, no node that is cut off or returns deposes it."]
+        [rule: "A leader stays while a majority follows it. With pre-votes, no node that is cut off or returns deposes it. With the \
+                promise `harmless_removal`, no removed node does."]
     LeaderUnheard "leader_unheard" { leader_node: usize, epoch: Epoch, waited: Duration, owed: Duration }
         ("node {node} does not follow leader {leader_node} of epoch {epoch}, although they have been connected for {waited:?}; the limit is {owed:?}")
         [rule: "A voter that returns follows the leader within a few timeouts, however long it was away."]

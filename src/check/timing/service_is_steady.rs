@@ -69,7 +69,8 @@ impl BuiltIn for ServiceIsSteady {
         self.follow(seen.ledger, now);
         let Some((node, kind)) = self.disturbance(seen.ledger, now).or_else(|| self.delay(now)) else { return Ok(()) };
         let found = kind.violation(Self::DESCRIPTION.name, now, Some(node));
-        let is_only_slow = !matches!(kind, Kind::NeedlessElection { .. }) || !reach.bounds.has_pre_vote;
+        let has_promised = reach.bounds.has_pre_vote || places(reach.members).count() < reach.starts.len();
+        let is_only_slow = !(has_promised && matches!(kind, Kind::NeedlessElection { .. }));
         if !(is_only_slow && seen.ledger.allows(node, Allowance::SlowRecovery)) {
             return Err(found);
         }

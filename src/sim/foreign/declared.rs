@@ -11,6 +11,7 @@ use crate::digest::Digest;
 use crate::prng::Prng;
 use crate::scenario::core_settings::{CoreSetting, NUMBER_MAX, TIMES, is_switch};
 use crate::scenario::drawn::Plan;
+use crate::scenario::script::Action;
 use crate::sim::foreign::features::Feature;
 use crate::sim::foreign::spelling::misspelt;
 
@@ -62,10 +63,11 @@ pub(crate) enum Promise {
     AdoptsEpochs,
     ProvedCommits,
     SlowDisks,
+    HarmlessRemoval,
 }
 
 impl Promise {
-    pub(crate) const ALL: [Promise; 12] = [
+    pub(crate) const ALL: [Promise; 13] = [
         Promise::CalmAnswers,
         Promise::PromptHandover,
         Promise::HarmlessIsolation,
@@ -78,6 +80,7 @@ impl Promise {
         Promise::AdoptsEpochs,
         Promise::ProvedCommits,
         Promise::SlowDisks,
+        Promise::HarmlessRemoval,
     ];
 
     /// Its name in `promises`.
@@ -95,6 +98,7 @@ impl Promise {
             Promise::AdoptsEpochs => "adopts_epochs",
             Promise::ProvedCommits => "proved_commits",
             Promise::SlowDisks => "slow_disks",
+            Promise::HarmlessRemoval => "harmless_removal",
         }
     }
 
@@ -112,7 +116,8 @@ impl Promise {
             | Promise::AppliesBeforeCampaign
             | Promise::AdoptsEpochs
             | Promise::ProvedCommits
-            | Promise::SlowDisks => Evidence::NONE,
+            | Promise::SlowDisks
+            | Promise::HarmlessRemoval => Evidence::NONE,
         }
     }
 }
@@ -168,8 +173,11 @@ impl Declared {
     /// The value of each declared setting in a run, unless the text of the core gives it one. A scenario that expects a certain
     /// leader relies on pre-vote and the like, so there the switches are on that the promises need.
     pub(crate) fn draw(&self, plan: &Plan, core: &str) -> Vec<(String, CoreSetting)> {
-        // Tight bounds follow from the promises, so three of four such runs have them all.
-        let is_tight = plan.dense.tight_bounds && Prng::new(plan.seed, Digest::of(b"promises")).chance(3, 4);
+        // Tight bounds follow from the promises, so three of four such runs have them all. But a removed voter has a higher epoch
+        // only without pre-votes.
+        let is_tight = plan.dense.tight_bounds
+            && !plan.actions().any(Action::is_request)
+            && Prng::new(plan.seed, Digest::of(b"promises")).chance(3, 4);
         let has_expectation = plan.until.is_some() || plan.expect.leader_changes.is_some() || is_tight;
         let is_needed = |name| has_expectation && self.promises.iter().any(|(_, switches)| switches.contains(name));
         let value = |name, ends: [CoreSetting; 2]| {

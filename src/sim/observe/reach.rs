@@ -22,13 +22,15 @@ impl World<'_> {
         let select = |holds: &dyn Fn(HostId) -> bool| -> Nodes {
             self.roster.nodes().filter(|&node| holds(node)).fold(0, |all, node| all | 1 << node.0)
         };
-        let runs = |node: HostId| self.hosts[node].view().is_some();
+        let is_member = |node: HostId| !self.membership.has_joins() || self.roster.is_voter(node);
+        let runs = |node: HostId| is_member(node) && self.hosts[node].view().is_some();
         let receivers = |from| select(&|to| runs(from) && runs(to) && (from == to || !self.network.is_cut(from, to)));
-        let is_settled = self.voters_are_settled();
+        let is_undisturbed = self.roster.nodes().all(is_member) || self.all_promise(Promise::HarmlessRemoval);
+        let is_settled = is_undisturbed && self.voters_are_settled();
         let reach = Reach {
             receivers: self.roster.nodes().map(receivers).collect(),
             starts: self.hosts.iter().map(|host| host.starts).collect(),
-            members: select(&|_| true),
+            members: select(&is_member),
             voters: select(&|node| is_settled && self.roster.is_voter(node)),
             bounds: self.bounds(),
         };
