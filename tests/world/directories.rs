@@ -40,5 +40,6 @@ fn only_a_process_that_has_got_a_disk_error_may_crash() {
     expect(&desk, (r#"{ "failed_sync": 0, "lasting": "1s" }"#, ""), 0, &["a sync of wal/0 fails on n0", "found"]);
     expect(&desk, (FULL_DISK, "invents_error"), 1, &["expected `disk_full` before it"]);
     expect(&desk, (FULL_DISK, "crashes_again"), 1, &["node 0 panicked: gives up"]);
-    assert_eq!(desk.read("sim-results/test/1/nodes/0/wal/0"), "a");
+    let saved = desk.read("sim-results/test/1/nodes/0/wal/0");
+    assert_eq!((&saved[..2], saved.len()), ("a\0", 1 + (128 << 20)), "128 MiB of the reserved length are saved");
 }
