@@ -69,6 +69,11 @@ impl BuiltIn for LeaderCommitsOwnEpoch {
         let has_it = |key: ReplicaKey| {
             seen.observation.disks.of(key.id.0 as usize).and_then(|disk| disk.durable_at(mark.base)) == Some(mark)
         };
+        // A lone voter commits by its own sync, without an acknowledgement.
+        let is_alone = mirror.majorities().iter().all(|voters| voters.keys().all(|key| key.id == state.key.id));
+        if is_alone && has_it(state.key) && seen.allows(Allowance::TaskStalls) {
+            return Ok(());
+        }
         let is_safe = !seen.kinds.overlap(Interests::COMMITTED)
             || mirror.majorities().iter().all(|voters| voters.keys().all(has_it));
         let kind = Kind::CommitsOlderEpoch { epoch: state.epoch, offset: to, record_epoch: mark.epoch };
@@ -125,6 +130,15 @@ mod tests {
             let epoch = Epoch(variant.pick(1, 3));
             stage.see(1, ObservedEvent::Labelled { epoch, acknowledged: Some((0, Offset(1))) })?;
             stage.node(0).write(&[mark(0, 1, 1)]).sync().high_watermark(1);
+            stage.leads(0, 3)
+        });
+    }
+
+    #[test]
+    fn a_stalled_task_of_a_lone_voter_shows_only_a_durable_commit() {
+        let stage = || Stage::of(LeaderCommitsOwnEpoch::default(), 1);
+        Allowance::TaskStalls.still_reports("commits_older_epoch", stage, |stage, variant| {
+            stage.node(0).write(&[mark(0, 1, 1)]).sync().write(&[mark(1, 2, 1)]).high_watermark(variant.pick(1, 2));
             stage.leads(0, 3)
         });
     }

@@ -87,6 +87,8 @@ impl World<'_> {
         let Some((&to, peer)) = node.peers.iter_mut().find(|(_, peer)| peer.connection == connection) else { return };
         peer.is_open = true;
         for bytes in std::mem::take(&mut peer.waiting) {
+            // These messages come from many steps, and would together look like a busy loop.
+            self.hosts[host].activity.end_exchange();
             self.post(host, connection, to, bytes);
         }
     }
