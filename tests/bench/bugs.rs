@@ -41,12 +41,17 @@ fn main() -> ExitCode {
             let runs = seeds.or(bug.runs).or(list.runs).unwrap_or(1000);
             if check {
                 bug.core.is_none().then(|| injector.edited("check", &[name]));
-            } else if let Some(found) = sweep(&injector, &list, name, runs) {
-                println!("caught    {name}: {found}");
-                caught += 1;
-            } else {
-                println!("survived  {name}: {runs} runs. {}", bug.harm.as_deref().unwrap_or_default());
-                missed.extend((bug.finding.is_some() || !bug.properties.is_empty()).then(|| name.clone()));
+                continue;
+            }
+            match sweep(&injector, &list, name, runs) {
+                Ok(found) => {
+                    println!("caught    {name}: {found}");
+                    caught += 1;
+                }
+                Err(made) => {
+                    println!("survived  {name}: {made} runs. {}", bug.harm.as_deref().unwrap_or_default());
+                    missed.extend((bug.finding.is_some() || !bug.properties.is_empty()).then(|| name.clone()));
+                }
             }
         }
         if !check && !wanted.is_empty() {
@@ -63,25 +68,27 @@ fn main() -> ExitCode {
     ExitCode::from(u8::from(tried == 0 || !missed.is_empty()))
 }
 
-/// Says how the sweep found the bug.
-fn sweep(injector: &Injector<'_>, list: &List, name: &str, runs: u64) -> Option<String> {
+/// Says how the sweep found the bug, or else how many runs it made.
+fn sweep(injector: &Injector<'_>, list: &List, name: &str, runs: u64) -> Result<String, u64> {
     let call = |build: Build, words: &str| {
         let (mut command, core) = match build {
             Build::Node(program) => (Command::new(program), None),
             Build::Core(core) => (Command::new(env!("CARGO_BIN_EXE_kraftbed")), Some(core)),
         };
         command.args(words.split(' ')).args(core.map(|it| format!("--core={it} {}", list.settings).trim().to_owned()));
-        if matches!(list.source, Some(Source::Module(_))) {
+        if matches!(list.source, Some(Source::Module(_) | Source::Modules(_))) {
             // A program for each bug would fill the user's cache.
             command.env("XDG_CACHE_HOME", &injector.folder);
         }
         command.current_dir(&injector.folder).output().expect("kraftbed starts")
     };
     let (bug, slices, mut made) = (&list.bugs[name], list.slices.unwrap_or(1).min(runs), 0);
+    let with_bug = || if bug.is_unfixed { injector.without_bug() } else { injector.with_bug(name) };
+    let without_bug = || if bug.is_unfixed { injector.with_bug(name) } else { injector.without_bug() };
     for slice in 1..=slices {
         let flags = "--seed-base 1 --max-fail 1 --check-determinism 0 --output json";
         let words = format!("sweep --seeds {runs} --partition slice:{slice}/{slices} {flags}");
-        let output = call(injector.with_bug(name), &words);
+        let output = call(with_bug(), &words);
         let told: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
         let errors = String::from_utf8_lossy(&output.stderr);
         made += told["runs"].as_u64().unwrap_or_else(|| panic!("{name}: the sweep did not run: {errors}{told}"));
@@ -92,12 +99,12 @@ fn sweep(injector: &Injector<'_>, list: &List, name: &str, runs: u64) -> Option<
             let replay = format!("run {scenario} --seed {}", found["seed"]);
             let is_expected = bug.properties.is_empty() || bug.properties.iter().any(|it| it == property);
             match &bug.finding {
-                Some(finding) if finding == what => return Some(seen),
+                Some(finding) if finding == what => return Ok(seen),
                 Some(_) => {}
-                None if is_expected && call(injector.without_bug(), &replay).status.success() => return Some(seen),
+                None if is_expected && call(without_bug(), &replay).status.success() => return Ok(seen),
                 None => println!("          {name} does not explain {seen}"),
             }
         }
     }
-    None
+    Err(made)
 }

@@ -67,8 +67,9 @@ impl Injector<'_> {
         for (name, edit) in bugs.chain(self.harmless.iter().map(|it| ("harmless.toml", it))) {
             let (file, is_kafka) = (root.join(&edit.file), *self.source() == Source::Kafka);
             if is_kafka && !file.exists() {
-                let class = edit.file.trim_end_matches(".java");
-                call(&root, &[env!("CARGO_BIN_EXE_kraftbed"), "core", "source", self.core(), class, "."]);
+                let class = edit.file.trim_end_matches(".java").replace('/', ".");
+                let folder = file.with_file_name("").display().to_string();
+                call(&root, &[env!("CARGO_BIN_EXE_kraftbed"), "core", "source", self.core(), &class, &folder]);
             }
             let switch = if is_kafka { "bugs.Switch.isOn" } else { "crate::is_on" };
             let changed = apply(edit, &read(&file), &format!("{switch}({name:?})"));
@@ -81,6 +82,10 @@ impl Injector<'_> {
     fn fetch(&self, copy: &Path) -> PathBuf {
         let switch = format!("{:?}", self.folder.join("switch"));
         let json = |folder: &Path, words: &[&str]| serde_json::from_slice::<Value>(&call(folder, words)).expect("JSON");
+        let copy_module = |module: &str, to: &Path| {
+            let fetched = json(copy, &["go", "mod", "download", "-json", module]);
+            copy_all(Path::new(fetched["Dir"].as_str().expect("a folder")), to);
+        };
         match self.source() {
             Source::Node => {
                 for part in ["src", "scenarios", "tests", "Cargo.toml", "Cargo.lock", "README.md"] {
@@ -89,10 +94,8 @@ impl Injector<'_> {
                 append(&copy.join("src/lib.rs"), &RUST_SWITCH.replace("FILE", &switch));
             }
             Source::Kafka => write(&copy.join("Switch.java"), JAVA_SWITCH.replace("FILE", &switch)),
-            Source::Module(module) => {
-                let fetched = json(copy, &["go", "mod", "download", "-json", module]);
-                copy_all(Path::new(fetched["Dir"].as_str().expect("a folder")), copy);
-            }
+            Source::Module(module) => copy_module(module, copy),
+            Source::Modules(modules) => modules.iter().for_each(|(to, module)| copy_module(module, &copy.join(to))),
             Source::Folder(path) => return copy_adapter(path, copy),
             Source::Crate(name) => {
                 let adapter = copy_adapter(&format!("cores/{}", self.core()), copy);
@@ -119,7 +122,7 @@ impl Injector<'_> {
                 return Build::Node(copy.join("kraftbed"));
             }
             Source::Kafka => return Build::Core(format!("{} patch:{}", self.core(), copy.display())),
-            Source::Module(_) => {
+            Source::Module(_) | Source::Modules(_) => {
                 return Build::Core(format!("{}:{}", self.core().split(':').next().expect("a name"), copy.display()));
             }
             Source::Folder(path) => copy.join(path),

@@ -5,6 +5,7 @@
 //! | `regression` | from the history of Raft libraries, and from the rules of Raft; the checks were improved with them |
 //! | `real` | of released versions, by ticket; a default sweep must find each |
 //! | `rare` | for `cargo bench --bench keep`, which also makes the edits of `harmless.toml` |
+//! | `fixed` | from the histories of Kafka and etcd, by the rule at the top of each file; for a score |
 //! | `unseen` | for a score; once a check is changed for one of them, a new score needs a new set |
 //!
 //! `cargo test --test cores injected` runs the [`Test`] of each bug that has one. `cargo bench --bench bugs` sweeps.
@@ -48,9 +49,11 @@ pub enum Source {
     Folder(String),
     /// The core's library in Go, as `MODULE@VERSION`.
     Module(String),
+    /// A checkout of several such modules, by their folders.
+    Modules(BTreeMap<String, String>),
     /// The core's library in Rust, in the version that its adapter pins.
     Crate(String),
-    /// Files are named without their packages.
+    /// Files are named without the folders of their packages, unless two have the same name.
     Kafka,
 }
 
@@ -58,6 +61,8 @@ pub enum Source {
 #[serde(default, deny_unknown_fields)]
 pub struct Bug {
     pub edits: Vec<Edit>,
+    /// The unchanged source has the bug, and the edits remove it. Only for sweeps.
+    pub is_unfixed: bool,
     /// In place of edits: the released core that has the bug.
     pub core: Option<String>,
     /// A sweep must report this known finding.
@@ -107,7 +112,7 @@ pub struct Test {
 /// The lists of all sets, by name.
 pub fn lists() -> Vec<List> {
     let mut lists = Vec::new();
-    for set in ["rare", "real", "regression", "unseen"] {
+    for set in ["fixed", "rare", "real", "regression", "unseen"] {
         for entry in std::fs::read_dir(format!("{ROOT}/tests/bugs/{set}")).expect(set) {
             let file = entry.expect("a file").path();
             let list = toml::from_str(&inject::read(&file)).unwrap_or_else(|why| panic!("{}: {why}", file.display()));

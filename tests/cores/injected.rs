@@ -49,7 +49,7 @@ fn nightly_a_checkout_fails_if_it_shows_a_finding_far_more_often_than_its_releas
 fn is_go(list: &List) -> bool {
     match &list.source {
         Some(Source::Folder(path)) => Path::new(&format!("{ROOT}/src/{path}/go.mod")).exists(),
-        other => matches!(other, Some(Source::Module(_))),
+        other => matches!(other, Some(Source::Module(_) | Source::Modules(_))),
     }
 }
 
