@@ -17,7 +17,7 @@ const ProcessPerNode = "process_per_node"
 
 type child struct {
 	command  *exec.Cmd
-	messages io.Writer
+	messages io.WriteCloser
 	answers  *bufio.Reader
 }
 
@@ -55,6 +55,11 @@ func (c *child) forward(m *message, out *output) {
 }
 
 func (c *child) kill() {
+	// A program writes the counters of its coverage only if it ends by itself.
+	if os.Getenv("GOCOVERDIR") != "" && c.messages.Close() == nil {
+		_ = c.command.Wait()
+		return
+	}
 	// Both errors only say how the child has ended.
 	_, _ = c.command.Process.Kill(), c.command.Wait()
 }
