@@ -1,6 +1,7 @@
 //! The result of a run: verdict, signature, exit code.
 
 pub(crate) mod core_build;
+pub(crate) mod coverage;
 
 use std::collections::BTreeMap;
 use std::time::Duration;

@@ -8,8 +8,9 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use std::sync::{Mutex, PoisonError};
 
+use crate::foreign::coverage::session;
 use crate::foreign::kafka_build::adapter;
-use crate::foreign::library;
+use crate::foreign::library::{self, Counters};
 use crate::foreign::name::{CoreName, DEFAULT_VERSION, with_patch};
 use crate::foreign::shipped::Adapter;
 use crate::plain;
@@ -20,13 +21,19 @@ pub use crate::compat::foreign::built_in::*;
 /// The command of a core that comes with kraftbed, which is built if necessary. Any other text is a command already.
 /// `tell` is called before something is built.
 pub fn command(core: &str, tell: &dyn Fn(&str)) -> Result<String, CoreError> {
+    if let Some(measured) = session::command(core, tell).map_err(CoreError::Silent)? {
+        return Ok(measured);
+    }
     let mut commands = COMMANDS.lock().unwrap_or_else(PoisonError::into_inner);
     let new = match commands.entry(core.to_owned()) {
         Entry::Occupied(known) => return Ok(known.get().clone()),
         Entry::Vacant(new) => new,
     };
     let Some(name) = CoreName::parse(core) else { return Ok(core.to_owned()) };
-    let built = name.kafka().map_or_else(|| library::command(name, tell), |kafka| adapter::command(kafka, tell));
+    let built = match name.kafka() {
+        Some(kafka) => adapter::build(kafka, tell).map(|built| built.command),
+        None => library::build(name, Counters::Without, tell).map(|built| built.command),
+    };
     let name = plain::line(with_patch(core, None));
     let cannot = |why| CoreError::Silent(format!("the core {name} cannot be built: {why}"));
     Ok(new.insert(built.map_err(cannot)?).clone())

@@ -2,6 +2,7 @@
 #![expect(clippy::disallowed_methods, reason = "cores are built from files, by other programs")]
 
 use std::os::unix::ffi::OsStrExt;
+use std::os::unix::fs::PermissionsExt;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs, io};
@@ -13,10 +14,28 @@ use crate::foreign::{cache, tool};
 use crate::plain;
 use crate::sort::Sort;
 
+/// A core in the cache.
+pub(super) struct Built {
+    /// For a shell.
+    pub command: String,
+    pub program: PathBuf,
+    /// The folder whose manifest leads to the library's sources.
+    pub project: PathBuf,
+}
+
+/// Whether a program counts which of the library's code it runs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Counters {
+    With,
+    Without,
+}
+
 /// An adapter, and the library that replaces the one it pins.
 struct Build<'a> {
     adapter: Adapter,
     library: Option<(&'static Package, Source<'a>)>,
+    /// The packages or crates that get counters.
+    counted: &'static [&'static str],
 }
 
 enum Source<'a> {
@@ -25,20 +44,23 @@ enum Source<'a> {
     Folder(PathBuf, String),
 }
 
-/// The shell command of this core, which is built if necessary. `tell` is called before that.
-pub(super) fn command(core: CoreName<'_>, tell: &dyn Fn(&str)) -> Result<String, String> {
+/// Builds this core if necessary. `tell` is called before that.
+pub(super) fn build(core: CoreName<'_>, counters: Counters, tell: &dyn Fn(&str)) -> Result<Built, String> {
     let Shipped { name, adapter, ref package, .. } = *core.shipped;
     let find = |(package, origin)| Source::find(adapter, package, origin).map(|source| (package, source));
-    let build = Build { adapter, library: package.as_ref().zip(core.origin).map(find).transpose()? };
+    let counted = if counters == Counters::With { core.shipped.measured.code } else { &[] };
+    let build = Build { adapter, counted, library: package.as_ref().zip(core.origin).map(find).transpose()? };
     let (root, files) = (cache::root(tell)?, built_in::files(name, adapter));
     let recipe = format!("{name}-{}", build.hash(&files));
+    let sources = |place: &Path| adapter.kit().map_or(place.to_owned(), |_| place.join(BESIDE_KIT));
     let add = || {
         if adapter != Adapter::Python {
-            tell(&format!("building {name} in {}, once; this needs {}", root.display(), adapter.needs()));
+            let with = if counters == Counters::With { " with counters" } else { "" };
+            tell(&format!("building {name}{with} in {}, once; this needs {}", root.display(), adapter.needs()));
         }
         cache::add(&root, &recipe, |place| {
             files.iter().try_for_each(|(path, text)| tool::write(&place.join(path), text))?;
-            build.run(&adapter.kit().map_or(place.to_owned(), |_| place.join(BESIDE_KIT)))
+            build.run(&sources(place))
         })
     };
     let folder = cache::whole_folders(&root, &recipe).next().map_or_else(add, Ok)?;
@@ -50,7 +72,12 @@ pub(super) fn command(core: CoreName<'_>, tell: &dyn Fn(&str)) -> Result<String,
         Adapter::TokioKit => "raft/bin/adapter",
         Adapter::Kafka => unreachable!("invariant: `kafka_build` builds Kafka"),
     };
-    Ok(format!("cd {} && exec {program}", plain::word(folder.as_os_str().as_bytes())))
+    let project = match &build.library {
+        Some((package, Source::Folder(checkout, _))) => checkout.join(package.part.unwrap_or_default()),
+        _ => sources(&folder),
+    };
+    let command = format!("cd {} && exec {program}", plain::word(folder.as_os_str().as_bytes()));
+    Ok(Built { command, program: folder.join(program), project })
 }
 
 impl<'a> Source<'a> {
@@ -97,6 +124,7 @@ impl Build<'_> {
             Source::Folder(_, hash) => hash,
         });
         let texts = files.iter().flat_map(|(path, text)| [path.as_str(), text]).chain(library);
+        let texts = texts.chain(self.counted.iter().copied());
         cache::hash(texts.map(str::as_bytes).chain(values.iter().map(|value| value.as_bytes())))
     }
 
@@ -145,6 +173,9 @@ impl Build<'_> {
             build.extend(GO_TAGS.iter().find(|(package, _)| packages.contains(package)).map(|(_, tag)| *tag));
             build.extend(["-mod=mod", &variable]);
         }
+        // A program writes its counters only if its main package has some.
+        let cover = format!("-coverpkg=.,{}...", self.counted.join("...,"));
+        build.extend((!self.counted.is_empty()).then_some(cover.as_str()));
         build.extend(["-trimpath", "-buildvcs=false", "-o", "core", "."]);
         go(&build, &self.failure("go build"))?;
         let _ = fs::remove_file(link);
@@ -152,9 +183,11 @@ impl Build<'_> {
     }
 
     fn run_cargo(&self, place: &Path) -> Result<(), String> {
+        let wrapper = (!self.counted.is_empty()).then(|| write_wrapper(place, self.counted)).transpose()?;
         let cargo = |arguments: &[&str]| {
             let mut cargo = Command::new("cargo");
             cargo.args(arguments).current_dir(place).env("CARGO_TARGET_DIR", place.join("target"));
+            cargo.envs(wrapper.iter().map(|wrapper| ("RUSTC_WRAPPER", wrapper)));
             if self.adapter == Adapter::TokioKit {
                 // The user's flags would replace those that the kit needs.
                 cargo.env_remove("RUSTFLAGS").env_remove("CARGO_ENCODED_RUSTFLAGS");
@@ -198,6 +231,16 @@ impl Build<'_> {
             None => format!("`{command}` failed"),
         }
     }
+}
+
+/// Writes a script around rustc that gives counters to these crates, and to the adapter, which compiles their generic code.
+/// Each crate becomes one object file, because the linker would leave out those whose functions are never called.
+fn write_wrapper(place: &Path, crates: &[&str]) -> Result<PathBuf, String> {
+    let (file, crates) = (place.join("rustc-with-counters"), crates.join("|"));
+    let with = r#"exec "$@" -Cinstrument-coverage -Ccodegen-units=1"#;
+    tool::write(&file, format!("#!/bin/sh\ncase $CARGO_CRATE_NAME in adapter|{crates}) {with};; esac\nexec \"$@\"\n"))?;
+    fs::set_permissions(&file, fs::Permissions::from_mode(0o700)).map_err(tool::at(&file))?;
+    Ok(file)
 }
 
 /// Leaves it to the library to choose the versions of all modules. Go would keep the newer ones that the adapter pins.

@@ -10,6 +10,7 @@
 //!
 //! `shipped` is the table of the cores that come with kraftbed, and `name` reads their names. [`built_in`] builds them, and
 //! `cache` keeps them. `builds` remembers which build of each core has played. [`check`] tries an adapter, rule by rule.
+//! `coverage` measures which code of a core a sweep reaches.
 //!
 //! The adapters are in `src/cores`, and the kits with their examples in `src/kits`; `kit_copy` updates a user's copy.
 //! The links from this folder to `src/cores` serve the commands on the pages of earlier releases.
@@ -18,6 +19,7 @@ pub(crate) mod builds;
 pub mod built_in;
 pub(crate) mod cache;
 pub mod check;
+pub(crate) mod coverage;
 pub(crate) mod debug;
 mod group;
 pub mod hub;

@@ -7,6 +7,7 @@ pub(crate) struct Shipped {
     /// Its lines in `kraftbed list cores`: the text behind the name, and a description.
     pub listed: &'static [(&'static str, &'static str)],
     pub adapter: Adapter,
+    pub measured: Measured,
     /// With a package, the name also has the forms `NAME:VERSION` and `NAME:PATH`.
     pub package: Option<Package>,
     /// With these, a wrong setting is refused before the core is built. Otherwise a started core's declaration gives a warning.
@@ -23,6 +24,14 @@ pub(crate) enum Adapter {
     TokioKit,
     /// `kafka_build` builds it, for any version or folder of Kafka.
     Kafka,
+}
+
+/// The code whose coverage a sweep measures.
+pub(crate) struct Measured {
+    /// The beginnings of the paths of Go packages or Java classes, or the names of crates.
+    pub code: &'static [&'static str],
+    /// Parts of the paths of files that serve tests or tools, although their names do not say so.
+    pub without: &'static [&'static str],
 }
 
 /// The Go module or the crate that an adapter runs.
@@ -47,6 +56,7 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         name: "toy",
         listed: &[("", "A small Raft in Python, the example for an adapter of your own.")],
         adapter: Adapter::Python,
+        measured: Measured { code: &[], without: &[] },
         package: None,
         settings: None,
     },
@@ -58,6 +68,7 @@ pub(crate) static SHIPPED: &[Shipped] = &[
             (":PATH", "The same library from a checkout."),
         ],
         adapter: Adapter::Go,
+        measured: Measured { code: &["go.etcd.io/raft"], without: &[] },
         package: Some(Package { name: "go.etcd.io/raft/v3", repository: "etcd-io/raft", oldest: "3.6.0", part: None }),
         settings: Some(Settings {
             switches: &["async_storage", "check_quorum", "joint_always", "pre_vote"],
@@ -68,6 +79,7 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         name: "etcd-server",
         listed: &[("", "Whole etcd 3.7.5 servers, with their files and sockets. Also with :VERSION, from 3.5.0 on, or :PATH.")],
         adapter: Adapter::GoKit,
+        measured: Measured { code: &["go.etcd.io/etcd/server", "go.etcd.io/etcd/raft", "go.etcd.io/raft"], without: &[] },
         package: Some(Package { name: "go.etcd.io/etcd/server/v3", repository: "etcd-io/etcd", oldest: "3.5.0", part: Some("server") }),
         settings: None,
     },
@@ -75,6 +87,7 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         name: "raft-rs",
         listed: &[("", "TiKV's Raft library, the crate raft 0.7.0. Its adapter is the example in Rust.")],
         adapter: Adapter::Rust,
+        measured: Measured { code: &["raft"], without: &[] },
         package: None,
         settings: Some(Settings { switches: &["check_quorum", "pre_vote"], numbers: &["inflight_messages", "message_bytes"] }),
     },
@@ -82,6 +95,7 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         name: "hashicorp",
         listed: &[("", "hashicorp/raft 1.8.0, with its goroutines. Also with :VERSION, from 1.7.2 on, or :PATH.")],
         adapter: Adapter::GoKit,
+        measured: HASHICORP,
         package: Some(Package { name: "github.com/hashicorp/raft", repository: "hashicorp/raft", oldest: "1.7.2", part: None }),
         settings: None,
     },
@@ -89,6 +103,7 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         name: "hashicorp-stores",
         listed: &[("", "The same on raft-boltdb or raft-wal, with FileSnapshotStore. Only for Linux on x86-64.")],
         adapter: Adapter::GoKit,
+        measured: HASHICORP,
         package: Some(Package { name: "github.com/hashicorp/raft", repository: "hashicorp/raft", oldest: "1.7.2", part: None }),
         settings: None,
     },
@@ -96,6 +111,7 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         name: "openraft",
         listed: &[("", "openraft 0.10.2, with its tokio tasks. Also with :VERSION, from 0.10.0-alpha.37 on, or :PATH.")],
         adapter: Adapter::TokioKit,
+        measured: Measured { code: &["openraft"], without: &[] },
         package: Some(Package { name: "openraft", repository: "databendlabs/openraft", oldest: "0.10.0-alpha.37", part: None }),
         settings: None,
     },
@@ -103,6 +119,10 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         name: "kafka",
         listed: &[(":PATH", "A built checkout, a release or a folder of jars. --core-patch changes any Kafka.")],
         adapter: Adapter::Kafka,
+        measured: Measured {
+            code: &["org/apache/kafka/raft/", "org/apache/kafka/snapshot/", "kafka/raft/KafkaMetadataLog"],
+            without: &["/StringSerde", "/IdentitySerde", "/DynamicVoter", "/KRaftConfigs"],
+        },
         package: None,
         settings: Some(Settings {
             switches: &["controller_observers", "log_debug", "log_trace", "real_fetch_wait", "snapshots_inside_batches"],
@@ -113,6 +133,10 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         }),
     },
 ];
+
+/// The path is also the beginning of raft-boltdb's and raft-wal's.
+const HASHICORP: Measured =
+    Measured { code: &["github.com/hashicorp/raft"], without: &["/inmem_", "/discard_snapshot"] };
 
 impl Shipped {
     /// The row of a name without a version.

@@ -112,6 +112,10 @@ pub const CRATES: &[(&str, &str)] = &[
     ("signal_hook", "server cli"),
     // The name of an address, which std does not look up.
     ("dns_lookup", "server/net/addresses"),
+    // JaCoCo's report, the changed lines of a patch, and the folder for counters.
+    ("roxmltree", "foreign/coverage/jacoco"),
+    ("similar", "foreign/coverage/changes"),
+    ("tempfile", "foreign/coverage/session"),
     ("clap", "cli"),
     // Completions and manual pages, from what clap knows.
     ("clap_complete", "cli"),

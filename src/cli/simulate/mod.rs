@@ -1,6 +1,7 @@
 //! The commands of the simulator, and the options and output that they share.
 
 mod baseline;
+mod code_coverage;
 mod consent;
 pub mod core;
 mod core_limits;

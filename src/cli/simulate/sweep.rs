@@ -17,6 +17,7 @@ use crate::cli::shared::detail::{self, Detail};
 use crate::cli::shared::numbers;
 use crate::cli::shared::signals::Interrupted;
 use crate::cli::shared::stdout::{Unwritten, complain, complain_lines, remark, say_folded, say_lines};
+use crate::cli::simulate::code_coverage::{self, Measurement};
 use crate::cli::simulate::shards::{self, Share};
 use crate::cli::simulate::sweep_log::SweepLog;
 use crate::cli::simulate::sweep_summary::{KeptFailure, Summary, replay, replay_of};
@@ -25,6 +26,7 @@ use crate::foreign::builds;
 use crate::foreign::kafka_build::adapter;
 use crate::outcome::Exit;
 use crate::outcome::core_build::CoreBuild;
+use crate::outcome::coverage::CoverageKey;
 use crate::plain;
 use crate::plain::counted;
 use crate::plant::{Plant, Plants};
@@ -73,6 +75,8 @@ pub struct Arguments {
     known: known::Arguments,
     #[command(flatten)]
     baseline: baseline::Arguments,
+    #[command(flatten)]
+    coverage: code_coverage::Arguments,
     /// Make this share of the runs twice, and compare them: a ratio from 0 to 1. [default: 0.05; 1 without a ratio]
     #[arg(long, num_args = 0..=1, default_missing_value = "1", value_parser = parse_ratio, value_name = "RATIO")]
     check_determinism: Option<(u64, u64)>,
@@ -107,6 +111,14 @@ pub struct Arguments {
     library: Option<PathBuf>,
 }
 
+/// A sweep whose cores have started.
+struct Prepared {
+    options: SweepSettings,
+    left_out: LeftOut,
+    tests: KeptKey,
+    measurement: Option<Measurement>,
+}
+
 /// Runs it.
 pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     results::silence_panics();
@@ -115,7 +127,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     if !arguments.dry_run {
         prepare_files(arguments, &index_folder)?;
     }
-    let (options, left_out, tests) = match options(arguments, &index_folder) {
+    let Prepared { options, left_out, tests, measurement } = match prepare(arguments, &index_folder) {
         Ok(prepared) => prepared,
         // A signal also ends the build and the start of a core.
         Err(error) => return interrupted.exit().ok_or(error),
@@ -134,6 +146,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let (detail, building) = (arguments.detail.detail(), descendants_cpu_time());
     let (mut result, states, log) = run_with_progress(&options, &interrupted, detail);
     let cpu = cpu_time() + descendants_cpu_time().saturating_sub(building);
+    let (coverage, unmeasured) = write_coverage(measurement.as_ref(), &interrupted);
     if let Err(why) = release::compare(&mut result, &options, interrupted.flag(), &|line| remark(line)) {
         remark(format_args!("the known findings were not compared with the release: {why}"));
     }
@@ -158,6 +171,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
         additions: &additions,
         log: &log,
         comparison,
+        coverage: &coverage,
         cpu,
         exit,
         detail,
@@ -165,7 +179,19 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let page = unindexed.is_none().then(|| index_folder.join(index::HTML));
     let said = say_result(arguments, &summary, &left_out, page.as_deref());
     let exit = show::unless_unwritten(exit, result.unwritten.take().or(log.unwritten).or(unkept).or(unindexed));
-    Ok(show::unless_unwritten(exit, unannounced.or(said.err())))
+    Ok(show::unless_unwritten(show::unless_unwritten(exit, unmeasured), unannounced.or(said.err())))
+}
+
+/// The reports, or the reason why there are none.
+fn write_coverage(measurement: Option<&Measurement>, interrupted: &Interrupted) -> (CoverageKey, Option<String>) {
+    match measurement.map(Measurement::write).transpose() {
+        Ok(coverage) => (coverage.unwrap_or_default(), None),
+        // A signal ends the tools, too.
+        Err(_) if interrupted.exit().is_some() => {
+            (CoverageKey::default(), Some("a signal leaves no time for --coverage; --time-limit does".to_owned()))
+        }
+        Err(why) => (CoverageKey::default(), Some(why)),
+    }
 }
 
 fn why_nothing_runs(arguments: &Arguments, options: &SweepSettings) -> Option<String> {
@@ -324,7 +350,8 @@ fn write(
     }
 }
 
-fn options(arguments: &Arguments, index_folder: &Path) -> Result<(SweepSettings, LeftOut, KeptKey), Box<dyn Error>> {
+fn prepare(arguments: &Arguments, index_folder: &Path) -> Result<Prepared, Box<dyn Error>> {
+    let session = if arguments.dry_run { None } else { arguments.coverage.begin() };
     let baseline = arguments.baseline.read(index_folder)?;
     let library = Library::choose(arguments.library.as_deref());
     let mut scenarios: Vec<Named> = Vec::new();
@@ -375,7 +402,8 @@ fn options(arguments: &Arguments, index_folder: &Path) -> Result<(SweepSettings,
         check_determinism: check_determinism.unwrap_or((5, 100)),
         keep_all_below: (arguments.keep == "all").then(show::results_root),
     };
-    Ok((settings, left_out, kept))
+    let measurement = session.map(|session| Measurement::prepare(session, index_folder)).transpose()?;
+    Ok(Prepared { options: settings, left_out, tests: kept, measurement })
 }
 
 /// Writes the folders of failures. Where one cannot be written, the others are not tried.

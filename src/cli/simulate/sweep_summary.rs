@@ -11,8 +11,9 @@ use crate::check;
 use crate::cli::shared::detail::Detail;
 use crate::cli::shared::stdout::{Unwritten, say, say_folded, say_lines};
 use crate::cli::simulate::sweep_log::SweepLog;
-use crate::cli::simulate::{baseline, known, show, shrink, warnings};
+use crate::cli::simulate::{baseline, code_coverage, known, show, shrink, warnings};
 use crate::foreign::builds;
+use crate::outcome::coverage::CoverageKey;
 use crate::outcome::{Exit, fault_counts};
 use crate::plain;
 use crate::plain::counted;
@@ -36,6 +37,7 @@ pub(super) struct Summary<'a> {
     pub additions: &'a Additions,
     pub log: &'a SweepLog<'a>,
     pub comparison: Option<&'a Comparison>,
+    pub coverage: &'a CoverageKey,
     /// The processor time of the runs, with that of the cores' processes.
     pub cpu: Duration,
     pub exit: Exit,
@@ -57,6 +59,7 @@ impl Summary<'_> {
     pub fn json(&self) -> String {
         let keys = BaselineKey { baseline: self.comparison.map(|comparison| &comparison.report) };
         let keys = Joined { file: keys, keys: Joined { file: &self.additions.warnings, keys: &self.additions.kept } };
+        let keys = Joined { file: keys, keys: self.coverage };
         schema::pretty(&Joined { file: output(self.result, self.options, self.exit, self.cpu), keys })
     }
 
@@ -70,6 +73,7 @@ impl Summary<'_> {
             say(format_args!("never exercised: {what}"))?;
         }
         self.additions.kept.lines(self.index, &self.additions.builds).try_for_each(say_folded)?;
+        self.coverage.coverage.iter().flat_map(code_coverage::brief).try_for_each(say_folded)?;
         say_totals(self.result, self.cpu)?;
         if self.detail == Detail::Verbose {
             say_details(self.result, self.options, self.cpu)?;

@@ -17,8 +17,17 @@ use crate::foreign::name::{Kafka, Origin};
 use crate::foreign::{cache, tool};
 use crate::plain;
 
-/// The shell command of this Kafka, which is built if necessary. `tell` is called before each slow step.
-pub(crate) fn command(kafka: Kafka<'_>, tell: &dyn Fn(&str)) -> Result<String, String> {
+/// A Kafka in the cache.
+pub(crate) struct Built {
+    /// For a shell.
+    pub command: String,
+    /// The folder of the patch's classes.
+    pub patch: Option<PathBuf>,
+    pub libraries: Vec<PathBuf>,
+}
+
+/// Builds this Kafka if necessary. `tell` is called before each slow step.
+pub(crate) fn build(kafka: Kafka<'_>, tell: &dyn Fn(&str)) -> Result<Built, String> {
     let patch = kafka.patch.map(Patch::read).transpose()?;
     let root = cache::root(tell)?;
     let libraries = match kafka.origin {
@@ -33,7 +42,8 @@ pub(crate) fn command(kafka: Kafka<'_>, tell: &dyn Fn(&str)) -> Result<String, S
     let entries = [PathBuf::from(CLASSES)].into_iter().chain(patch.iter().chain(&copies).map(from_folder));
     let class_path = plain::word(class_path(entries).as_bytes());
     let compiler = if IS_LONG.load(Ordering::Relaxed) { " -XX:TieredStopAtLevel=4" } else { "" };
-    Ok(format!("cd {} && {JAVA}{compiler} -cp {class_path} {MAIN}", word(&folder)))
+    let command = format!("cd {} && {JAVA}{compiler} -cp {class_path} {MAIN}", word(&folder));
+    Ok(Built { command, patch, libraries: copies })
 }
 
 /// Chooses the JVM's compiler for the commands that are made from here on, by the runs that each process will make.

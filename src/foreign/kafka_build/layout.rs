@@ -134,7 +134,8 @@ fn jars_in(folder: &Path) -> Vec<PathBuf> {
     paths_in(folder).into_iter().filter(|file| is_used(file_name(file))).collect()
 }
 
-fn paths_in(folder: &Path) -> Vec<PathBuf> {
+/// The entries of a folder, sorted, without hidden ones.
+pub(super) fn paths_in(folder: &Path) -> Vec<PathBuf> {
     let mut paths: Vec<PathBuf> = fs::read_dir(folder).into_iter().flatten().flatten().map(|it| it.path()).collect();
     paths.retain(|path| !file_name(path).starts_with('.'));
     paths.sort_stable();
@@ -146,7 +147,7 @@ fn is_kafkas(jar: &Path) -> bool {
 }
 
 /// `kafka-raft` for `kafka-raft-4.3.1.jar`.
-fn artifact(jar: &str) -> &str {
+pub(super) fn artifact(jar: &str) -> &str {
     let version = jar.as_bytes().windows(2).position(|pair| pair[0] == b'-' && pair[1].is_ascii_digit());
     version.map_or(jar.trim_end_matches(".jar"), |end| &jar[..end])
 }

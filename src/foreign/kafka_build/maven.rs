@@ -41,13 +41,17 @@ impl Request {
 
     /// The jar with the sources of one of Kafka's modules, such as `kafka-raft`.
     pub fn sources(module: &str, version: &str) -> Request {
-        let dependency = format!(
-            "<groupId>org.apache.kafka</groupId><artifactId>{module}</artifactId><version>{version}</version>\
-             <classifier>sources</classifier>\
-             <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>"
-        );
+        let dependency = single_jar(["org.apache.kafka", module, version, "sources"]);
         let (what, pom) = (format!("the sources of {module} {version}"), pom_of([dependency.as_str()]));
         Request { what, pom, version: version.to_owned(), needs: NEEDS }
+    }
+
+    /// JaCoCo's runtime, and then its command line.
+    pub fn jacoco() -> Request {
+        let jars = [("org.jacoco.agent", "runtime"), ("org.jacoco.cli", "nodeps")];
+        let jars = jars.map(|(artifact, classifier)| single_jar(["org.jacoco", artifact, JACOCO, classifier]));
+        let pom = pom_of(jars.iter().map(String::as_str));
+        Request { what: format!("JaCoCo {JACOCO}"), pom, version: String::new(), needs: NEEDS }
     }
 
     /// The paths of the jars. `tell` is called before Maven is started.
@@ -104,6 +108,17 @@ fn pom_of<'a>(dependencies: impl IntoIterator<Item = &'a str>) -> String {
          <version>1</version><dependencies>{listed}</dependencies></project>"
     )
 }
+
+/// A dependency without its own dependencies.
+fn single_jar([group, artifact, version, classifier]: [&str; 4]) -> String {
+    format!(
+        "<groupId>{group}</groupId><artifactId>{artifact}</artifactId><version>{version}</version>\
+         <classifier>{classifier}</classifier>\
+         <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>"
+    )
+}
+
+const JACOCO: &str = "0.8.14";
 
 const GOAL: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:build-classpath";
 

@@ -4,9 +4,11 @@
 //! copies them into the cache and compiles the adapter against the copies, so a running sweep does not notice that
 //! its checkout is built again. `patch` compiles the user's files. Each step is repeated only if its inputs change.
 //! [`source`] fetches a file to begin a patch with. [`ticket`] writes the report of a defect, with the fix that `edits` applies.
+//! `instrumented` adds the counters for `--coverage`.
 
 pub(crate) mod adapter;
 mod edits;
+pub(super) mod instrumented;
 mod jar;
 mod layout;
 mod maven;

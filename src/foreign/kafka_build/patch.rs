@@ -15,7 +15,7 @@ pub(super) struct Patch {
     /// The folder, for messages.
     name: String,
     /// Path and content, sorted by path.
-    files: Vec<(PathBuf, Vec<u8>)>,
+    pub files: Vec<(PathBuf, Vec<u8>)>,
 }
 
 impl Patch {

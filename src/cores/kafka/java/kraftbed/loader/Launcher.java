@@ -23,6 +23,10 @@ public final class Launcher extends URLClassLoader {
 
     public static void main(String[] arguments) throws Throwable {
         List<URL> classPath = new ArrayList<>();
+        // A sweep with --coverage has a folder with copies of some classes, which have JaCoCo's counters.
+        String instrumented = System.getProperty("kraftbed.instrumented");
+        if (instrumented != null)
+            classPath.add(Path.of(instrumented).toUri().toURL());
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator))
             classPath.add(Path.of(entry).toUri().toURL());
         try (Launcher loader = new Launcher(classPath.toArray(URL[]::new))) {

@@ -1,0 +1,132 @@
+//! The argument `--coverage` of `sweep`, and the summary of the code that no run reached.
+
+use std::error::Error;
+use std::path::{Path, PathBuf};
+
+use crate::campaign::store::files;
+use crate::foreign::coverage::session::{RESULTS, Session};
+use crate::outcome::coverage::{Coverage, CoverageKey, File, Function, PatchedFile};
+use crate::plain::{self, counted};
+use crate::sim::foreign::CoreError;
+use crate::sort::Sort;
+
+/// Whether to measure, and which files.
+#[derive(Debug, clap::Args)]
+#[group(skip)]
+pub(super) struct Arguments {
+    /// Measure which code of the core the runs reach, with Go's cover, JaCoCo or llvm-cov. The reports go to the folder
+    /// `coverage` beside sweep.json. With values, only the files count whose paths contain one of them.
+    #[arg(long, value_name = "PATH", num_args = 0..=1, require_equals = true, value_delimiter = ',')]
+    coverage: Option<Vec<String>>,
+}
+
+/// The measurement of a sweep whose cores have counters.
+pub(super) struct Measurement {
+    session: Session,
+    /// One for each core.
+    folders: Vec<PathBuf>,
+}
+
+impl Arguments {
+    /// Comes before any core is started.
+    pub fn begin(&self) -> Option<Session> {
+        self.coverage.clone().map(Session::begin)
+    }
+}
+
+impl Measurement {
+    /// Refuses cores that cannot be measured, and removes the reports of an earlier sweep.
+    pub fn prepare(session: Session, index_folder: &Path) -> Result<Measurement, Box<dyn Error>> {
+        let cores = session.check().map_err(CoreError::Silent)?;
+        if cores == 0 {
+            return Err(OWN_NODE.into());
+        }
+        let name = |number| if number == 1 { "coverage".to_owned() } else { format!("coverage-{number}") };
+        let folders = Vec::from_iter((1..=cores).map(|number| index_folder.join(name(number))));
+        for folder in &folders {
+            files::make_folder(folder)?;
+            RESULTS.iter().chain(&[SUMMARY]).for_each(|file| drop(std::fs::remove_file(folder.join(file))));
+        }
+        Ok(Measurement { session, folders })
+    }
+
+    /// Writes the reports of the runs so far.
+    pub fn write(&self) -> Result<CoverageKey, String> {
+        let mut coverage = self.session.report(&self.folders)?;
+        for (of_core, folder) in coverage.iter_mut().zip(&self.folders) {
+            of_core.files.retain(|file| file.total > 0);
+            of_core.files.sort_stable_by_key(|file| std::cmp::Reverse(file.total - file.reached));
+            files::put(&folder.join(SUMMARY), whole(of_core).as_bytes()).map_err(|error| error.to_string())?;
+        }
+        Ok(CoverageKey { coverage })
+    }
+}
+
+/// The lines for the terminal.
+pub(super) fn brief(coverage: &Coverage) -> Vec<String> {
+    let summary = Path::new(&coverage.profile).with_file_name(SUMMARY);
+    let mut lines = lines(coverage, FUNCTIONS_SHOWN);
+    lines
+        .extend([format!("  all files and functions: {}", summary.display()), format!("  data: {}", coverage.profile)]);
+    lines.extend(coverage.page.iter().map(|page| format!("  source lines: {page}")));
+    lines
+}
+
+fn whole(coverage: &Coverage) -> String {
+    let mut lines = lines(coverage, usize::MAX);
+    lines.push(format!("  reached {}s by file:", coverage.unit));
+    lines.extend(
+        coverage.files.iter().map(|File { file, reached, total }| format!("{reached:>7} of {total:<5} {file}")),
+    );
+    lines.extend(coverage.left_out.iter().map(|file| format!("  left out: {file}")));
+    lines.iter().map(|line| plain::line(line) + "\n").collect()
+}
+
+fn lines(coverage: &Coverage, functions_max: usize) -> Vec<String> {
+    let Coverage { core, unit, reached, total, never_entered, .. } = coverage;
+    let share = 100.0 * *reached as f64 / (*total).max(1) as f64;
+    let mut lines = vec![format!("coverage of {core}: {share:.1}%, {reached} of {}", counted(*total, unit))];
+    if coverage.lost_processes > 0 {
+        lines.push(format!("  this may be too low: {} of its processes wrote no counters", coverage.lost_processes));
+    }
+    if !never_entered.is_empty() {
+        lines.push(format!("  no run entered {}; the largest, in {unit}s:", counted(never_entered.len(), "function")));
+    }
+    let row = |Function { name, file, line, size }: &Function| format!("{size:>7}  {name}  {file}:{line}");
+    lines.extend(never_entered.iter().take(functions_max).map(row));
+    lines.extend(coverage.patch.iter().flat_map(patch_lines));
+    lines
+}
+
+fn patch_lines(patched: &PatchedFile) -> Vec<String> {
+    let PatchedFile { file, is_compared, reached, partly_reached, never_reached, not_measured } = patched;
+    let ran = reached.len() + partly_reached.len();
+    let head = match (is_compared, ran + never_reached.len() + not_measured.len()) {
+        (true, 0) => "no changed line".to_owned(),
+        (true, all) => format!("runs reached {ran} of {}", counted(all, "changed line")),
+        (false, all) => format!("no source to compare; runs reached {ran} of its {}", counted(all, "line")),
+    };
+    let kinds = [
+        ("NEVER REACHED", never_reached),
+        ("with a branch that no run took", partly_reached),
+        ("without instructions to measure", not_measured),
+    ];
+    let listed = kinds.into_iter().filter(|(_, lines)| !lines.is_empty());
+    let listed = listed.map(|(kind, lines)| format!("    {kind}: {}", ranges(lines)));
+    [format!("  {file}: {head}")].into_iter().chain(listed).collect()
+}
+
+/// `lines 3-5, 9`.
+fn ranges(lines: &[usize]) -> String {
+    let range =
+        |run: &[usize]| if let [first, .., last] = run { format!("{first}-{last}") } else { run[0].to_string() };
+    let ranges = Vec::from_iter(lines.chunk_by(|one, next| one + 1 == *next).map(range));
+    format!("{} {}", if lines.len() == 1 { "line" } else { "lines" }, ranges.join(", "))
+}
+
+const SUMMARY: &str = "summary.txt";
+
+const FUNCTIONS_SHOWN: usize = 10;
+
+const OWN_NODE: &str = "--coverage needs --core, because kraftbed's own node is part of this program; to measure that \
+    node, install cargo-llvm-cov, and run in kraftbed's checkout: cargo llvm-cov run --html -- sweep --jobs 1";

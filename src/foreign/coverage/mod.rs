@@ -1,0 +1,14 @@
+//! Measures which code of a core a sweep reaches, with the tool of the core's language.
+//!
+//! [`session`] gives each process a folder for its counters. `go`, `llvm` and `jacoco` read them, and write the tool's
+//! usual files. `selection` says which source files count, and `changes` finds the changed lines of a patch.
+
+mod changes;
+mod go;
+mod jacoco;
+mod llvm;
+pub(super) mod selection;
+pub(crate) mod session;
+
+/// The first page of each tool's HTML report, in the folder of the results.
+const PAGE: &str = "html/index.html";

@@ -1,0 +1,174 @@
+//! Gives JaCoCo's counters to the classes of Kafka's Raft code and of a patch, and collects their sources.
+//!
+//! JaCoCo knows a class by a checksum, and the adapter rewrites some classes when it loads them. So the counters are
+//! added before the start, and not by JaCoCo's agent. They then fit Kafka's own jars.
+#![expect(clippy::disallowed_methods, reason = "classes and sources are files")]
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::os::unix::ffi::OsStrExt;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use crate::foreign::coverage::selection::Selection;
+use crate::foreign::kafka_build::maven::Request;
+use crate::foreign::kafka_build::patch::Patch;
+use crate::foreign::kafka_build::{adapter, jar, layout};
+use crate::foreign::name::{self, Kafka, Origin};
+use crate::foreign::{cache, tool};
+use crate::plain;
+
+/// A Kafka with counters.
+pub(crate) struct Instrumented {
+    command: String,
+    jacoco: PathBuf,
+    /// The folder of the measured classes, without counters.
+    pub classes: PathBuf,
+    pub sources: PathBuf,
+    /// By the path of the top-level class.
+    pub patched: BTreeMap<String, Patched>,
+    pub left_out: Vec<String>,
+}
+
+/// A file of a patch.
+pub(crate) struct Patched {
+    /// For messages.
+    pub file: String,
+    /// `None` for a compiled class.
+    pub source: Option<String>,
+    /// Kafka's source, if it can be found.
+    pub original: Option<String>,
+}
+
+/// Contents by path.
+type Files = BTreeMap<String, Vec<u8>>;
+
+impl Instrumented {
+    /// Writes its files below `folder`.
+    pub fn build(
+        kafka: Kafka<'_>,
+        selection: &Selection,
+        folder: &Path,
+        tell: &dyn Fn(&str),
+    ) -> Result<Instrumented, String> {
+        let built = adapter::build(kafka, tell)?;
+        let jars = Request::jacoco().jars(&cache::root(tell)?, tell)?;
+        let [runtime, jacoco] =
+            <[PathBuf; 2]>::try_from(jars).map_err(|_| "Maven has not listed two jars of JaCoCo")?;
+        let patch = built.patch.map_or(Ok(Files::new()), |classes| files_of(&classes, &|_| true))?;
+        let patched = BTreeSet::from_iter(patch.keys().map(|path| top_level(path)));
+        let is_wanted = |path: &str| {
+            let (class, source) = (top_level(path), format!("{}.java", top_level(path)));
+            path.ends_with(".class")
+                && (patched.contains(class) || (selection.has_package_of(path) && selection.wants(&source)))
+        };
+        let (mut classes, mut sources) = (Files::new(), Files::new());
+        // The first entry of the class path wins.
+        for library in built.libraries.iter().rev() {
+            let found = files_of(library, &is_wanted)?;
+            if !found.is_empty() {
+                let originals = sources_of(kafka.origin, library, &found, tell);
+                let warn = |_: &String| tell("some sources of Kafka cannot be fetched, so the reports lack them");
+                sources.extend(originals.inspect_err(warn).unwrap_or_default());
+            }
+            classes.extend(found);
+        }
+        classes.retain(|path, _| !patched.contains(top_level(path)));
+        let (helpers, mut classes): (Files, Files) = classes.into_iter().partition(|(it, _)| selection.is_helper(it));
+        let patched =
+            kafka.patch.map_or(Ok(BTreeMap::new()), |typed| replace_sources(typed, &patched, &mut sources))?;
+        classes.extend(patch);
+        if classes.is_empty() {
+            return Err(selection.nothing());
+        }
+        let (counting, word) = (folder.join("counting"), |path: &Path| plain::word(path.as_os_str().as_bytes()));
+        // The class path stays the same, because results and replay lines name its libraries.
+        let options = format!("-Xbootclasspath/a:{} -Dkraftbed.instrumented={}", word(&runtime), word(&counting));
+        let instrumented = Instrumented {
+            command: adapter::with_option(&built.command, &options),
+            jacoco,
+            classes: write(folder.join("classes"), &classes)?,
+            sources: write(folder.join("sources"), &sources)?,
+            patched,
+            left_out: Vec::from_iter(BTreeSet::from_iter(helpers.keys().map(|it| format!("{}.java", top_level(it))))),
+        };
+        let mut jacoco = instrumented.jacoco("instrument");
+        jacoco.arg(&instrumented.classes).arg("--dest").arg(counting);
+        tool::run(&mut jacoco, adapter::NEEDS, || "JaCoCo cannot instrument the classes".to_owned())?;
+        Ok(instrumented)
+    }
+
+    /// The shell command of a process that writes its counters to the file which this shell word names.
+    pub fn command(&self, file: &str) -> String {
+        // Without an id, JaCoCo would look up the machine's name.
+        adapter::with_option(&self.command, &format!("-Djacoco-agent.sessionid=$$ -Djacoco-agent.destfile={file}"))
+    }
+
+    /// A call of JaCoCo's command line.
+    pub fn jacoco(&self, command: &str) -> Command {
+        let mut java = Command::new("java");
+        java.args(["-XX:TieredStopAtLevel=1", "-jar"]).arg(&self.jacoco).arg(command);
+        java
+    }
+}
+
+/// The wanted files of a jar or folder.
+fn files_of(library: &Path, is_wanted: &dyn Fn(&str) -> bool) -> Result<Files, String> {
+    let read = |file: &Path| fs::read(file).map_err(tool::at(file));
+    if library.is_dir() {
+        let files = layout::files_below(library)?;
+        let paths = files.iter().filter_map(|file| file.strip_prefix(library).ok()?.to_str());
+        return paths.filter(|it| is_wanted(it)).map(|it| Ok((it.to_owned(), read(&library.join(it))?))).collect();
+    }
+    let bytes = read(library)?;
+    let entries = jar::entries(&bytes).into_iter().flatten().filter(|it| is_wanted(it.path) && !it.path.contains(".."));
+    let files = entries.map(|entry| Some((entry.path.to_owned(), entry.content()?))).collect::<Option<_>>();
+    files.ok_or_else(|| format!("{} is damaged", plain::line(library.display())))
+}
+
+/// The sources of these classes of one library, from Maven or from the checkout.
+fn sources_of(origin: Origin<'_>, library: &Path, classes: &Files, tell: &dyn Fn(&str)) -> Result<Files, String> {
+    let paths = BTreeSet::from_iter(classes.keys().map(|class| format!("{}.java", top_level(class))));
+    let places = match origin {
+        Origin::Version(version) => {
+            let jar = library.file_name().unwrap_or_default().to_string_lossy();
+            Request::sources(layout::artifact(&jar), version).jars(&cache::root(tell)?, tell)?
+        }
+        Origin::Folder(typed) => {
+            let modules = layout::paths_in(&name::folder(typed)).into_iter();
+            modules.map(|module| module.join("src/main/java")).filter(|sources| sources.is_dir()).collect()
+        }
+    };
+    let found = places.iter().map(|place| files_of(place, &|path| paths.contains(path)));
+    Ok(found.collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect())
+}
+
+/// Puts the sources of a patch in the place of Kafka's, and returns both for each of its classes.
+fn replace_sources(
+    typed: &str,
+    classes: &BTreeSet<&str>,
+    sources: &mut Files,
+) -> Result<BTreeMap<String, Patched>, String> {
+    let (patch, mut patched) = (Patch::read(typed)?, BTreeMap::new());
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    for class in classes {
+        let path = format!("{class}.java");
+        let (package, name) = path.rsplit_once('/').unwrap_or(("", &path));
+        let declaration = format!("package {};", package.replace('/', "."));
+        let own = patch.files.iter().find(|(file, source)| file.ends_with(name) && text(source).contains(&declaration));
+        let original = sources.remove(&path).as_deref().map(text);
+        sources.extend(own.map(|(_, source)| (path.clone(), source.clone())));
+        let file = own.map_or(format!("{class}.class"), |(file, _)| file.display().to_string());
+        patched.insert((*class).to_owned(), Patched { file, source: own.map(|(_, source)| text(source)), original });
+    }
+    Ok(patched)
+}
+
+fn write(folder: PathBuf, files: &Files) -> Result<PathBuf, String> {
+    files.iter().try_for_each(|(path, content)| tool::write(&folder.join(path), content)).map(|()| folder)
+}
+
+/// `a/B` for `a/B$C.class`.
+fn top_level(path: &str) -> &str {
+    path.split(['$', '.']).next().unwrap_or(path)
+}

@@ -1,0 +1,64 @@
+//! The code of a core that the runs of a sweep have reached: the key `coverage` of `sweep --output json`.
+
+use serde::Serialize;
+
+/// A further key of a sweep's output.
+#[derive(Debug, Default, Serialize)]
+pub(crate) struct CoverageKey {
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub coverage: Vec<Coverage>,
+}
+
+/// The coverage of one core.
+#[derive(Debug, Default, Serialize)]
+pub(crate) struct Coverage {
+    pub core: String,
+    /// The unit of all sizes: `statement` for Go, and `line` for Java and Rust.
+    pub unit: &'static str,
+    pub reached: u64,
+    pub total: u64,
+    pub files: Vec<File>,
+    /// The functions that no run entered, largest first.
+    pub never_entered: Vec<Function>,
+    /// The files that count as test helpers or generated code.
+    pub left_out: Vec<String>,
+    /// The files of `--core-patch`.
+    pub patch: Vec<PatchedFile>,
+    /// The processes that were killed, or crashed, before they wrote their counters.
+    pub lost_processes: usize,
+    /// The file in the format of the language's tool.
+    pub profile: String,
+    /// The tool's HTML report. Go makes none without the sources.
+    pub page: Option<String>,
+}
+
+/// A source file of the code under test.
+#[derive(Debug, PartialEq, Eq, Serialize)]
+pub(crate) struct File {
+    pub file: String,
+    pub reached: u64,
+    pub total: u64,
+}
+
+/// A function, with the line at which it begins.
+#[derive(Debug, PartialEq, Eq, Serialize)]
+pub(crate) struct Function {
+    pub name: String,
+    pub file: String,
+    pub line: usize,
+    pub size: u64,
+}
+
+/// The numbers of the changed lines of a file. A removal counts as a change of a line beside it.
+#[derive(Debug, Default, PartialEq, Eq, Serialize)]
+pub(crate) struct PatchedFile {
+    pub file: String,
+    /// Without both sources, all lines count as changed.
+    pub is_compared: bool,
+    pub reached: Vec<usize>,
+    /// Reached, with a branch that no run took.
+    pub partly_reached: Vec<usize>,
+    pub never_reached: Vec<usize>,
+    /// Lines without instructions, such as constants and declarations.
+    pub not_measured: Vec<usize>,
+}
