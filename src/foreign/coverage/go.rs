@@ -13,6 +13,7 @@ use crate::outcome::coverage::{Coverage, File, Function};
 /// A source file in the counters.
 struct Counted<'a> {
     module: &'a str,
+    package: &'a str,
     /// Each with the number of its reached statements.
     functions: Vec<(Function, u64)>,
 }
@@ -35,9 +36,13 @@ pub(super) fn report(
     let dump = go(&["covdata", "debugdump", "-i", &inputs])?;
     let mut files = parse(&dump).ok_or("the output of `go tool covdata debugdump` has an unknown format")?;
     files.retain(|file, _| selection.has_package_of(file) && selection.wants(file));
+    // If the Raft is another module, the whole main package is its adapter.
+    if selection.asked.is_empty() && BTreeSet::from_iter(files.values().map(|file| file.module)).len() > 1 {
+        files.retain(|_, file| file.package != "main");
+    }
     let sources = sources(project, &Vec::from_iter(files.keys().copied()));
     let mut coverage = Coverage { unit: "statement", ..Coverage::default() };
-    for (file, Counted { module, functions }) in files {
+    for (file, Counted { module, functions, .. }) in files {
         if selection.is_helper(file.trim_start_matches(module)) || sources.get(file).is_some_and(|it| is_generated(it))
         {
             coverage.left_out.push(file.to_owned());
@@ -69,14 +74,16 @@ pub(super) fn report(
 
 /// By import path and file name. A block of statements is a line such as `0: L7:C2 -- L9:C3 NS=2 = 1`.
 fn parse(dump: &str) -> Option<BTreeMap<&str, Counted<'_>>> {
-    let (mut files, mut module, mut name, mut file) = (BTreeMap::<_, Counted<'_>>::new(), "", "", "");
+    let (mut files, [mut module, mut package, mut name, mut file]) = (BTreeMap::new(), [""; 4]);
     for (key, value) in dump.lines().filter_map(|line| line.split_once(": ")) {
         match (key, value.split_once(" NS=")) {
             ("Module path", _) => module = value,
+            ("Package name", _) => package = value,
             ("Func", _) => name = value.trim_start_matches('*'),
             ("Srcfile", _) => file = value,
             (block, Some((place, numbers))) => {
-                let functions = &mut files.entry(file).or_insert(Counted { module, functions: Vec::new() }).functions;
+                let functions =
+                    &mut files.entry(file).or_insert(Counted { module, package, functions: Vec::new() }).functions;
                 if block == "0" {
                     let line = place.strip_prefix('L')?.split(':').next()?.parse().ok()?;
                     functions.push((Function { name: name.to_owned(), file: file.to_owned(), line, size: 0 }, 0));
