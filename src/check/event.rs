@@ -319,7 +319,7 @@ pub(crate) enum ObservedEvent<'a> {
         epoch: Epoch,
         entries: &'a Entries,
     },
-    /// A message leaves that stands for the whole log below its `end`.
+    /// A message leaves whose label has an `end` and no `from`, like that of a snapshot.
     SendsSnapshot {
         follower: usize,
     },

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use crate::check::core_step::CoreStep;
 use crate::check::event::ObservedEvent;
-use crate::ids::Epoch;
+use crate::ids::{Epoch, ReplicaId};
 use crate::sim::HostId;
 use crate::sim::foreign::gateway::Done;
 use crate::sim::foreign::messages::Fields;
@@ -45,6 +45,9 @@ impl World<'_> {
             _ => None,
         };
         let Some(node) = self.hosts[host].foreign_mut() else { return };
+        // A node may ignore a sender that is outside its cluster, and it shows only its voters.
+        let is_known = |sender| node.keys.voters.find(ReplicaId(sender as u32)).is_some();
+        let told = told.filter(|&(sender, _)| !self.membership.has_joins() || is_known(sender));
         let (steps, until) = (&mut node.steps, node.next.map_or(clock, |next| next.min(clock)));
         steps.running += steps.idle_since.take().filter(|_| !is_held_up).map_or(Duration::ZERO, |it| until.since(it));
         match *fields {

@@ -59,7 +59,8 @@ impl World<'_> {
         }
         if let Some(view) = state.view() {
             let counted = joint.unwrap_or_else(|| configuration(slice::from_ref(view.voters)));
-            let mirror = ledger.node(host.index()).filter(|mirror| !mirror.voters().is_empty());
+            let is_new = self.membership.changes_members() && view.voters.is_empty() && view.log_end == Offset::ZERO;
+            let mirror = ledger.node(host.index()).filter(|mirror| !is_new && !mirror.voters().is_empty());
             let voters = (counted, mirror.map_or(counted, |mirror| configuration(mirror.majorities())));
             if std::mem::replace(&mut recorded.voters, voters) != voters {
                 changes.push(Change::Voters { counted, by_log: voters.1 });
