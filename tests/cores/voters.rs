@@ -1,4 +1,4 @@
-//! Kafka's core changes its voters under the operator: alone, and in one quorum with our nodes.
+//! Other cores change their voters under the operator. Kafka's does so alone, and in one quorum with our nodes.
 
 use kraftbed::foreign::{refusal, run_full};
 use kraftbed::outcome::{Outcome, Verdict};
@@ -71,6 +71,32 @@ fn kafka_updates_its_entry_and_looks_for_the_leader_since_4_0() {
     if is_there("kafka:4.0.0", &["javac", "mvn"]) {
         for scenario in ["voter_has_second_listener", "removed_voter_starts"] {
             assert_eq!(play_shipped(scenario, "kafka:4.0.0", 1).outcome.verdict, Verdict::Passed, "{scenario}");
+        }
+    }
+}
+
+/// A run passes only if all nodes catch up after the faults.
+#[test]
+fn nodes_of_etcd_are_outside_the_cluster_until_they_are_added() {
+    let text = r#"{
+        "about": "Node 3 joins, node 0 leaves, and node 4 waits.", "version": 1, "voters": 3, "observers": 2, "quorum": "dynamic",
+        "core": "etcd +pre_vote", "settings": { "joins": true },
+        "workload": [{ "clients": 1, "kind": "append", "rate": "10/s", "reads": "none" }],
+        "steps": [
+            { "when": { "high_watermark_over": 5, "on": "all" }, "do": { "add_voter": 3 } },
+            { "when": { "voters": 4 }, "do": { "remove_voter": 0 } }
+        ],
+        "until": { "voters": 3, "high_watermark_gains": 20, "on": NODES, "at_most": "20s" }
+    }"#;
+    if !is_there("etcd", &["go"]) {
+        return;
+    }
+    for (nodes, get_log) in [(r#""all""#, true), ("0", false), ("4", false)] {
+        let scenario = Scenario::parse("joins.json", &text.replace("NODES", nodes), &[]).expect("a scenario");
+        match run_full(&scenario.draw_full(1, "joins"), RunOptions::default()).outcome.verdict {
+            Verdict::Passed if get_log => {}
+            Verdict::Violated(violation) if !get_log && violation.property == "until" => {}
+            other => panic!("{nodes}: {other:?}"),
         }
     }
 }

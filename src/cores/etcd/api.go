@@ -41,6 +41,8 @@ func newChange(kind pb.ConfChangeType, id uint64) change {
 	return &pb.ConfChangeSingle{Type: &kind, NodeId: &id}
 }
 
+func asVersion1(c change) pb.ConfChangeI { return &pb.ConfChange{Type: c.Type, NodeId: c.NodeId} }
+
 func changedNode(c change) uint64 { return c.GetNodeId() }
 
 func marshal(message proto.Message) ([]byte, error) {

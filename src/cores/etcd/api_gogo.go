@@ -25,6 +25,8 @@ func pointer[T any](message T) *T { return &message }
 
 func newChange(kind pb.ConfChangeType, id uint64) change { return change{Type: kind, NodeID: id} }
 
+func asVersion1(c change) pb.ConfChangeI { return pb.ConfChange{Type: c.Type, NodeID: c.NodeID} }
+
 func changedNode(c change) uint64 { return c.NodeID }
 
 func marshal(message interface{ Marshal() ([]byte, error) }) ([]byte, error) {

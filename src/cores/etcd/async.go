@@ -13,6 +13,8 @@ import (
 type thread struct {
 	waiting      []*pb.Message
 	stalledTicks uint64
+	// A snapshot takes so many ticks more while no message arrives, so that an election timeout can pass during it.
+	installTicks uint64
 }
 
 const (
@@ -25,9 +27,12 @@ const (
 )
 
 func (n *node) enqueue(t *thread, m *pb.Message) {
-	if m.Snapshot != nil || n.promptTicks == 0 && n.random.Uint64()%lateOneIn == 0 {
+	if m.Snapshot != nil || n.promptTicks == 0 && n.draws(lateOneIn) {
 		t.stalledTicks = 1 + n.random.Uint64()%max(1, n.settings.Number("stall_ticks", 1))
 		n.promptTicks = t.stalledTicks
+	}
+	if m.Snapshot != nil {
+		t.installTicks = 2 * ticksOfElection
 	}
 	t.waiting = append(t.waiting, m)
 }
@@ -42,7 +47,7 @@ func (t *thread) tick(isAwaited bool) {
 // due takes the messages out, unless the thread is stalled.
 func (t *thread) due() (messages []*pb.Message) {
 	if t.stalledTicks == 0 {
-		messages, t.waiting = t.waiting, nil
+		messages, t.waiting, t.installTicks = t.waiting, nil, 0
 	}
 	return messages
 }
@@ -125,6 +130,8 @@ func (n *node) runThreads() {
 func (n *node) tickThreads() {
 	isAwaited := len(n.clients.appends)+len(n.clients.reads) > 0
 	switch {
+	case n.writer.installTicks > 0 && !n.hasHeardPeer:
+		n.writer.installTicks--
 	case n.writer.stalledTicks > 0:
 		if n.hasHeardPeer || n.told.role != "leader" || len(n.members.Voters) == 1 {
 			n.writer.tick(isAwaited)

@@ -131,7 +131,7 @@ func (c *clients) apply(e entry) {
 	}
 	if id, isOpen := c.changes[index]; isOpen && get(e.Term) == c.term {
 		delete(c.changes, index)
-		if get(e.Type) == pb.EntryConfChangeV2 {
+		if get(e.Type) != pb.EntryNormal {
 			c.out.Begin("change_ok").Number("in_reply_to", id).End()
 		} else {
 			c.fail(id, 14, "the leader has put an empty entry in its place, because another change was under way")

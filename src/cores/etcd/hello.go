@@ -14,6 +14,7 @@ var folderHash string
 // hello is the answer to the first message.
 func hello() map[string]any {
 	version, libraries := build()
+	flag := []bool{false, true}
 	return map[string]any{
 		"type": "hello_ok", "protocol": 1, "name": "etcd", "version": version,
 		"runtime": runtime.Version(), "libraries": libraries,
@@ -22,18 +23,22 @@ func hello() map[string]any {
 		"view": strings.Fields("role epoch leader vote high_watermark log_end"),
 		"faults": strings.Fields(`cut cut_one_way isolate reset stall jitter drop duplicate reorder pause drift kill power
 			torn lost_sectors lost_entries slow_sync failed_sync kill_in_recovery shutdown resign`),
-		"features": strings.Fields("log entries labels snapshots members members_when_applied joint_changes background_syncs settings promises"),
+		"features": strings.Fields(`log entries labels snapshots members members_when_applied joint_changes joins background_syncs resets
+			settings promises limits`),
 		"settings": map[string]any{
-			"pre_vote": []bool{false, true}, "check_quorum": []bool{false, true}, "joint_always": []bool{false, true},
+			"pre_vote": flag, "check_quorum": flag, "joint_always": flag,
 			"message_bytes": []int{16, 1 << 20}, "inflight_messages": []int{1, 32}, "inflight_bytes": []int{256, 1 << 24},
 			"entries_kept": []int{0, 255}, "apply_bytes": []int{16, 1 << 20},
-			"async_storage": []bool{false, true}, "stall_ticks": []int{1, 15},
+			"async_storage": flag, "stall_ticks": []int{1, 15}, "late_advance": flag, "keeps_applied": flag,
+			"short_reads": flag, "late_compaction": flag, "snapshot_on_demand": flag,
+			"report_ticks": []int{1, 15}, "reports_only_failures": flag, "suspects_leader": flag,
 		},
+		"limits": map[string]string{"appends_in_flight": "inflight_messages"},
 		"promises": map[string][]string{
 			"calm_answers": {}, "prompt_handover": {}, "datagram_reads": {},
 			"confirmed_reads": {}, "caught_up_successor": {}, "handover_gives_up": {}, "applies_before_campaign": {},
 			"adopts_epochs": {}, "proved_commits": {},
-			"harmless_isolation": {"pre_vote", "check_quorum"}, "leader_steps_down": {"check_quorum"},
+			"harmless_isolation": {"pre_vote", "check_quorum"}, "leader_steps_down": {"check_quorum"}, "harmless_removal": {"check_quorum"},
 		},
 	}
 }

@@ -158,7 +158,7 @@ func (j *journal) describe(out *output, saved *pb.Message) {
 		out.BeginArray("entries")
 		for _, e := range saved.Entries {
 			out.BeginEntry(get(e.Term), crc32.ChecksumIEEE(valueOf(e)))
-			if get(e.Type) == pb.EntryConfChangeV2 {
+			if get(e.Type) != pb.EntryNormal {
 				out.Value(j.membersAfter(get(e.Index)))
 			}
 			out.EndArray()
@@ -170,7 +170,7 @@ func (j *journal) describe(out *output, saved *pb.Message) {
 
 func (j *journal) membersAfter(index uint64) members {
 	_, state, _ := j.InitialState()
-	all := membersOf(state)
+	all := membersOf(state.Voters, state.VotersOutgoing)
 	for _, e := range j.afterSnapshot(index) {
 		if changes := changesOf(e); changes != nil {
 			all = all.after(changes)

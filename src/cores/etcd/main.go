@@ -42,7 +42,7 @@ func answer(m *message, nodes map[place]*node, out *output) {
 		out.Value(hello())
 	case "start":
 		step(m, nodes, out)
-	case "message", "tick", "synced", "append", "read", "resign", "shutdown", "change_voters":
+	case "message", "tick", "synced", "reset", "append", "read", "resign", "shutdown", "change_voters", "add_member", "remove_member":
 		if nodes[at] == nil {
 			out.Refuse(fmt.Sprintf("a %s for node %d, which has not started", m.Type, m.Node))
 			return

@@ -6,6 +6,7 @@ import (
 	"io"
 	"log"
 	"math/rand/v2"
+	"slices"
 	"strings"
 
 	"go.etcd.io/raft/v3"
@@ -20,6 +21,7 @@ import (
 type node struct {
 	core     *raft.RawNode
 	journal  *journal
+	storage  *storage
 	clients  *clients
 	out      *output
 	settings protocol.Settings
@@ -33,7 +35,7 @@ type node struct {
 	members confState
 	// The bytes of the entries that were applied since the last snapshot.
 	unsavedBytes uint64
-	// The snapshots that were sent since the last tick.
+	// The snapshots whose result is not reported yet.
 	snapshotsSent []sentSnapshot
 	// With the setting async_storage: the notices of finished writes, and the committed entries for the state machine.
 	writer, applier thread
@@ -43,6 +45,8 @@ type node struct {
 	promptTicks uint64
 	// Whether a message has arrived since the last tick.
 	hasHeardPeer bool
+	// With late_advance: the Ready that is done, but whose Advance comes after the next input. raft.Node has that order.
+	unadvanced *raft.Ready
 }
 
 // view is what the core believes.
@@ -72,13 +76,36 @@ func newNode(start *message, out *output) *node {
 	n.tickMs = int64(max(1, n.settings.Number("election_timeout_ms", 1000)/ticksOfElection))
 	n.tickAt = start.Now + n.tickMs
 	cryptorand.Reader = n.random
-	core, err := raft.NewRawNode(n.config(uint64(start.Node) + 1))
+	id := uint64(start.Node) + 1
+	n.storage = &storage{journal: n.journal, node: n, beginsOutside: !isMember(first, id)}
+	config, kept := n.config(id), n.keptEntries()
+	if len(kept) > 0 {
+		config.Applied = get(kept[len(kept)-1].Index)
+	}
+	core, err := raft.NewRawNode(config)
 	check(err)
 	n.core, n.clients = core, newClients(core, out, start)
 	n.tellView()
 	n.restore(n.journal.snapshot())
+	n.apply(kept)
 	return n
 }
+
+// keptEntries are those after the snapshot that a durable state machine still has at a start, with keeps_applied. They end before
+// a change of members, because the core starts with the members of the snapshot.
+func (n *node) keptEntries() []entry {
+	if !n.settings.IsOn("keeps_applied") {
+		return nil
+	}
+	committed := n.journal.afterSnapshot(n.journal.hard.commit)
+	if at := slices.IndexFunc(committed, func(e entry) bool { return changesOf(e) != nil }); at >= 0 {
+		return committed[:at]
+	}
+	return committed
+}
+
+// draws is true with a chance of one in this number.
+func (n *node) draws(oneIn uint64) bool { return n.random.Uint64()%oneIn == 0 }
 
 func (n *node) config(id uint64) *raft.Config {
 	lines := io.Discard
@@ -87,7 +114,7 @@ func (n *node) config(id uint64) *raft.Config {
 	}
 	messageBytes := max(1, n.settings.Number("message_bytes", 1<<20))
 	return &raft.Config{
-		ID: id, Storage: n.journal, ElectionTick: ticksOfElection, HeartbeatTick: 1,
+		ID: id, Storage: n.storage, ElectionTick: ticksOfElection, HeartbeatTick: 1,
 		PreVote: n.settings.IsOn("pre_vote"), CheckQuorum: n.settings.IsOn("check_quorum"), StepDownOnRemoval: true,
 		MaxSizePerMsg: messageBytes, MaxInflightBytes: max(messageBytes, n.settings.Number("inflight_bytes", 1<<24)),
 		MaxInflightMsgs: int(max(1, n.settings.Number("inflight_messages", 256))), MaxUncommittedEntriesSize: uncommittedBytesMax,
@@ -122,8 +149,10 @@ func (n *node) step(m *message) int64 {
 		} else {
 			n.clients.read(m)
 		}
-	case "change_voters":
-		n.changeVoters(m)
+	case "reset":
+		n.onReset(uint64(m.Source) + 1)
+	case "change_voters", "add_member", "remove_member":
+		n.changeMembers(m)
 	case "resign":
 		n.resign()
 	case "shutdown":
@@ -133,6 +162,9 @@ func (n *node) step(m *message) int64 {
 		}
 	}
 	n.work()
+	if n.unadvanced != nil {
+		return m.Now + 1
+	}
 	n.maybeSnapshot()
 	isSucceeded := n.told.role == "follower"
 	if m.Now >= n.stopAt || n.stopAt != never && isSucceeded {
@@ -144,6 +176,10 @@ func (n *node) step(m *message) int64 {
 
 // work goes on until the core asks for nothing more.
 func (n *node) work() {
+	if n.unadvanced != nil {
+		n.core.Advance(*n.unadvanced)
+		n.unadvanced = nil
+	}
 	for n.core.HasReady() {
 		ready := n.core.Ready()
 		n.act(&ready)
@@ -155,10 +191,10 @@ func (n *node) receive(bytes []byte) {
 	received := &pb.Message{}
 	check(unmarshal(bytes, received))
 	n.hasHeardPeer = true
-	n.confirmSnapshots(get(received.From))
+	n.confirmSnapshots(received)
 	n.noticeNewVoter(received)
 	kind := get(received.Type)
-	if kind == pb.MsgSnap {
+	if kind == pb.MsgSnap && n.settings.IsOn("async_storage") {
 		n.applyAll()
 	}
 	if kind == pb.MsgReadIndex && n.holdsReads() {
@@ -184,7 +220,10 @@ func (n *node) tick(now int64) {
 	if now < n.tickAt {
 		return
 	}
-	n.tickThreads()
+	if n.settings.IsOn("async_storage") {
+		n.tickThreads()
+	}
+	n.storage.compact()
 	n.reportSnapshots()
 	wasTransferring := n.core.BasicStatus().LeadTransferee != raft.None
 	n.core.Tick()
@@ -192,6 +231,7 @@ func (n *node) tick(now int64) {
 		status.RaftState == raft.StateLeader && len(n.members.VotersOutgoing) > 0 && n.settings.IsOn("write_after_transfer") {
 		_ = n.core.Propose(nil) // If it is refused, other entries are under way, and serve as well.
 	}
+	n.maybeLeaveJoint()
 	n.tickAt = now + n.tickMs
 }
 
@@ -217,26 +257,23 @@ func (n *node) act(ready *raft.Ready) {
 	}
 	n.clients.confirm(ready.ReadStates)
 	n.clients.follow(n.core.BasicStatus())
-	if isAsync {
+	hasWaited := ready.MustSync || !raft.IsEmptySnap(ready.Snapshot)
+	switch {
+	case isAsync:
 		n.route(ready)
-	} else {
+	case hasWaited && n.settings.IsOn("late_advance") && n.draws(lateOneIn) && !n.core.HasReady():
+		n.unadvanced = new(*ready)
+	default:
 		n.core.Advance(*ready)
 	}
-}
-
-func (n *node) send(sent *pb.Message) {
-	bytes, err := marshal(sent)
-	check(err)
-	if get(sent.Type) == pb.MsgSnap {
-		n.snapshotsSent = append(n.snapshotsSent, sentSnapshot{get(sent.To), raft.SnapshotFailure})
-	}
-	label(sent, n.out)
-	n.out.Begin("send").Node("dest", fromZero(get(sent.To))).Bytes("bytes", bytes).End()
 }
 
 // apply takes committed entries into the state machine.
 func (n *node) apply(entries []entry) {
 	for _, committed := range entries {
+		if len(n.members.Voters) == 0 {
+			n.applyFirstMembers()
+		}
 		n.unsavedBytes += uint64(len(committed.Data))
 		n.clients.apply(committed)
 		if changes := changesOf(committed); changes != nil {

@@ -4,48 +4,38 @@ import (
 	"encoding/binary"
 
 	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
 )
 
-// sentSnapshot is a snapshot whose result the core waits for. The simulated network does not tell whether a message has arrived,
-// so a snapshot counts as failed unless its receiver sends any message before the next tick. As with a real transport, either
-// report can be wrong: the leader then sends the snapshot again, or the follower refuses the next entries.
-type sentSnapshot struct {
-	to     uint64
-	status raft.SnapshotStatus
-}
-
-func (n *node) confirmSnapshots(receiver uint64) {
-	for i, sent := range n.snapshotsSent {
-		if sent.to == receiver {
-			n.snapshotsSent[i].status = raft.SnapshotFinish
-		}
-	}
-}
-
-func (n *node) reportSnapshots() {
-	for _, sent := range n.snapshotsSent {
-		n.core.ReportSnapshot(sent.to, sent.status)
-	}
-	n.snapshotsSent = nil
-}
-
-// maybeSnapshot saves the state machine if that is due, and compacts the log. The state is the digest of all values.
+// maybeSnapshot saves the state machine if that is due, and compacts the log.
 func (n *node) maybeSnapshot() {
 	if !n.settings.IsOn("snapshots") || n.unsavedBytes < max(1, n.settings.Number("snapshot_bytes", 0)) {
 		return
 	}
 	n.unsavedBytes = 0
 	end := n.clients.end()
-	saved, err := n.journal.CreateSnapshot(end, pointer(n.members), binary.BigEndian.AppendUint32(nil, n.clients.digest))
+	saved, err := n.journal.CreateSnapshot(end, pointer(n.members), n.state())
 	check(err)
 	n.journal.rewrite()
 	n.out.Begin("sync_names").End()
 	n.tellSnapshot("snapshot", saved).Text("event", "saved").End()
 	n.out.Begin("cleaned").Number("start", end).End()
 	// As in etcd, some entries stay in memory for followers that are a little behind.
-	if first, _ := n.journal.FirstIndex(); end >= first+n.settings.Number("entries_kept", 0) {
-		check(n.journal.Compact(end - n.settings.Number("entries_kept", 0)))
+	n.storage.compactTo = end - min(end, n.settings.Number("entries_kept", 0))
+	if !n.settings.IsOn("late_compaction") {
+		n.storage.compact()
 	}
+}
+
+// state is the content of a snapshot: the digest of all values.
+func (n *node) state() []byte { return binary.BigEndian.AppendUint32(nil, n.clients.digest) }
+
+// presentSnapshot has all applied entries, and is not saved.
+func (n *node) presentSnapshot() snapshot {
+	term, err := n.journal.Term(n.clients.end())
+	check(err)
+	metadata := &pb.SnapshotMetadata{ConfState: n.members, Index: set(n.clients.end()), Term: set(term)}
+	return pass(&pb.Snapshot{Data: n.state(), Metadata: pass(metadata)})
 }
 
 // install replaces the state machine by a snapshot of the leader, which the journal has stored.
@@ -57,7 +47,7 @@ func (n *node) install(received snapshot) {
 
 // restore gives the state machine the state of a snapshot, which may be empty.
 func (n *node) restore(from snapshot) {
-	_, n.members, _ = n.journal.InitialState()
+	_, n.members, _ = n.storage.InitialState()
 	if !raft.IsEmptySnap(from) {
 		n.clients.restore(get(from.Metadata.Index), binary.BigEndian.Uint32(from.Data))
 		n.unsavedBytes = 0
