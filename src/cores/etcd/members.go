@@ -1,7 +1,6 @@
 package main
 
 import (
-	"maps"
 	"reflect"
 	"slices"
 
@@ -183,8 +182,7 @@ func (n *node) leaveToOneOf(wanted []uint64) {
 
 func (n *node) tellMembers() {
 	if n.settings.IsOn("members") {
-		sets := n.core.Status().Config.Voters
-		told := membersOf(slices.Sorted(maps.Keys(sets[0])), slices.Sorted(maps.Keys(sets[1])))
+		told := membersOf(n.members.Voters, n.members.VotersOutgoing)
 		n.out.Begin("members").JSON("voters", told.Voters).JSON("outgoing", told.Outgoing).End()
 	}
 }
