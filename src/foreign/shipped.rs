@@ -125,7 +125,11 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         },
         package: None,
         settings: Some(Settings {
-            switches: &["controller_observers", "log_debug", "log_trace", "real_fetch_wait", "snapshots_inside_batches"],
+            switches: &[
+                "controller_observers", "early_deletion", "failed_snapshots", "late_snapshots", "log_debug", "log_trace",
+                "no_linger", "old_requests", "outsiders", "oversized_appends", "real_fetch_wait", "second_listener",
+                "slow_appends", "snapshots_inside_batches",
+            ],
             numbers: &[
                 "bootstrap_servers", "clean_every_ms", "listeners", "observer_poll_delay_ms", "random_faults_ms", "segment_ms",
                 "send_delay_ms",

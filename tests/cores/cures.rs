@@ -12,7 +12,7 @@ use crate::{KAFKA, is_there, play_cured, play_shipped, seeds, shipped, violating
 
 /// The cures that a sweep switches on from the start.
 const REPORTING: &str = "+rest_as_observer +sync_on_append +drop_late_acknowledgement +follow_known_leader \
-    +name_leader_endpoints +epoch_from_snapshot";
+    +name_leader_endpoints +epoch_from_snapshot +drop_empty_batch";
 
 #[test]
 fn reporting_cures_change_no_run_in_which_they_prevent_nothing() {

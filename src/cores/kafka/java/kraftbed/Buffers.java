@@ -5,6 +5,9 @@ import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.internals.BatchMemoryPool;
 
 import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
 
 /**
  * The buffers in which a leader writes its batches: Kafka's own pool, one for each node. Nodes that shared a pool would depend on each
@@ -24,14 +27,32 @@ final class Buffers implements MemoryPool {
     private static final int KEPT_MAX = 5;
 
     private final MemoryPool pool = new BatchMemoryPool(KEPT_MAX, BYTES);
+    private final Set<ByteBuffer> lent = Collections.newSetFromMap(new IdentityHashMap<>());
+    /** Those of them that must be released when their user ends. */
+    private final Set<ByteBuffer> owed = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** The batch of this buffer is empty, and Kafka releases only batches with records. */
+    void excuse(ByteBuffer buffer) {
+        owed.remove(buffer);
+    }
+
+    /** The node neither leads nor writes a snapshot. */
+    void checkReleased() {
+        Contract.check(owed.isEmpty(), "buffers return to their pool", "%d of them are missing", owed.size());
+    }
 
     @Override public ByteBuffer tryAllocate(int bytes) {
         if (bytes > KafkaRaftClient.MAX_BATCH_SIZE_BYTES)
             throw new IllegalArgumentException("a batch of " + bytes + " bytes");
-        return pool.tryAllocate(Math.min(bytes, BYTES));
+        ByteBuffer buffer = pool.tryAllocate(Math.min(bytes, BYTES));
+        lent.add(buffer);
+        owed.add(buffer);
+        return buffer;
     }
 
     @Override public void release(ByteBuffer buffer) {
+        Contract.check(lent.remove(buffer), "a buffer is released once", "the pool has not lent this one");
+        owed.remove(buffer);
         pool.release(buffer);
     }
 

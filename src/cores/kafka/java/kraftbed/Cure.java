@@ -27,6 +27,8 @@ public enum Cure {
     NAME_LEADER_ENDPOINTS(Kind.REPORTS),
     /** A log without epochs that ends with its last snapshot has the epoch of that snapshot. */
     EPOCH_FROM_SNAPSHOT(Kind.REPORTS, "Log.lastFetchedEpoch", "Log.latestSnapshotId", "Log.endOffset"),
+    /** A leader drops the empty batch of a refused append, if a control record has taken its offset. */
+    DROP_EMPTY_BATCH(Kind.REPORTS, "internals.BatchAccumulator.nextOffset"),
 
     /** As REST_AS_OBSERVER. In 4.1, a follower also waits while its time for UpdateRaftVoter has come. */
     REST_WHEN_IDLE(Kind.REPAIRS, "UnattachedState.hasElectionTimeoutExpired", "FollowerState.hasFetchTimeoutExpired"),

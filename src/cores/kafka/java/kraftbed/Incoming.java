@@ -1,5 +1,7 @@
 package kraftbed;
 
+import kraftbed.Uses.Use;
+
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -67,6 +69,7 @@ final class Incoming {
     private final Map<Integer, Integer> refusals = new HashMap<>();
     private final boolean slowsSearches;
     private final Cures cures;
+    private final Map<ApiKeys, Integer> versionsMax;
     /** The network thread sends no records during a stall. */
     private final Stall stall;
     private final List<Held> stalled = new ArrayList<>();
@@ -77,7 +80,8 @@ final class Incoming {
     private final int chunkDelayMsMax;
 
     Incoming(Function<RaftRequest.Inbound, CompletionStage<ApiMessage>> handler, Outputs outputs, Clock clock, ListenerName listener,
-        IntSupplier sendDelay, Message start, Cures cures, SplittableRandom random) {
+        IntSupplier sendDelay, Message start, Cures cures, Uses uses, SplittableRandom random) {
+        versionsMax = uses.have(Use.OLD_REQUESTS) && !start.mayChangeVoters() && start.hosts.isEmpty() ? OLD : Map.of();
         this.handler = handler;
         this.chunkBytes = start.settings.path("snapshot_chunk_bytes").asInt(Integer.MAX_VALUE);
         this.slowsSearches = start.mayChangeVoters();
@@ -239,18 +243,22 @@ final class Incoming {
         return fetched.responses().stream().flatMap(topic -> topic.partitions().stream()).anyMatch(partition -> partition.errorCode() != 0);
     }
 
-    private static ApiVersionsResponseData offer(short version) {
+    private ApiVersionsResponseData offer(short version) {
         boolean isUnderstood = ApiKeys.API_VERSIONS.isVersionSupported(version);
         ApiVersionsResponseData offer = new ApiVersionsResponseData();
         offer.setErrorCode(isUnderstood ? Errors.NONE.code() : Errors.UNSUPPORTED_VERSION.code());
         for (ApiKeys api : APIS)
             offer.apiKeys().add(api.toApiVersion(false).orElseThrow());
+        versionsMax.forEach((api, most) -> offer.apiKeys().find(api.id).setMaxVersion(most.shortValue()));
         // A leader adds only a voter that names this feature. Before version 4, a range must not begin at 0.
         if (isUnderstood && version >= 4)
             offer.supportedFeatures().add(new ApiVersionsResponseData.SupportedFeatureKey().setName("kraft.version").setMaxVersion((short) 1));
         return offer;
     }
 
+    /** The versions before KIP-853. Vote keeps its own, because the judge expects pre-votes among equal cores. */
+    private static final Map<ApiKeys, Integer> OLD =
+        Map.of(ApiKeys.FETCH, 14, ApiKeys.FETCH_SNAPSHOT, 0, ApiKeys.BEGIN_QUORUM_EPOCH, 0, ApiKeys.END_QUORUM_EPOCH, 0);
     private static final int QUICK_REFUSALS = 5;
     private static final int REFUSAL_DELAY_MS = 50;
     /** The core handles all but the last. */

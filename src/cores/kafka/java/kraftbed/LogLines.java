@@ -2,6 +2,8 @@ package kraftbed;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
+import org.apache.kafka.common.errors.OffsetOutOfRangeException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.slf4j.Logger;
 import org.slf4j.event.Level;
 import org.slf4j.helpers.FormattingTuple;
@@ -43,8 +45,19 @@ public final class LogLines extends MarkerIgnoringBase {
         return level.toInt() >= least;
     }
 
+    /**
+     * The Raft module logs two exceptions in a sound quorum: for a peer of an older version, and for a cleaning before
+     * a restarted node has learned the high watermark. Other modules also log what they repair.
+     */
+    private boolean isExpected(String format, Throwable fault) {
+        return !name.startsWith("org.apache.kafka.raft.") || fault instanceof UnsupportedVersionException
+            || fault instanceof OffsetOutOfRangeException && format.endsWith("log cleaning");
+    }
+
     /** An exception as the last argument follows the text. */
     private void log(Level level, String format, Object... arguments) {
+        if (level == Level.ERROR && arguments.length > 0 && arguments[arguments.length - 1] instanceof Throwable fault)
+            Contract.check(isExpected(format, fault), "no unexpected exception is caught and only logged", "%s", fault);
         if (!isOn(level))
             return;
         FormattingTuple line = MessageFormatter.arrayFormat(format, arguments);
@@ -81,7 +94,7 @@ public final class LogLines extends MarkerIgnoringBase {
     @Override public void warn(String format, Object one, Object two) { log(Level.WARN, format, one, two); }
     @Override public void warn(String format, Object... all) { log(Level.WARN, format, all); }
 
-    @Override public boolean isErrorEnabled() { return isOn(Level.ERROR); }
+    @Override public boolean isErrorEnabled() { return true; }
     @Override public void error(String text) { log(Level.ERROR, text); }
     @Override public void error(String text, Throwable fault) { log(Level.ERROR, text, fault); }
     @Override public void error(String format, Object one) { log(Level.ERROR, format, one); }

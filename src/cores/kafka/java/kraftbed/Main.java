@@ -24,6 +24,8 @@ public final class Main {
 
     public static void main(String[] arguments) throws IOException {
         Chance.fixOrderOfSets();
+        // The hosts in Kafka's settings are simulated, so no build of Kafka may ask a name server for them.
+        System.setProperty("jdk.net.hosts.file", "/dev/null");
         Main main = new Main();
         JsonParser lines = new ObjectMapper().createParser(new FileInputStream(FileDescriptor.in));
         while (lines.nextToken() != null) {
@@ -85,17 +87,24 @@ public final class Main {
         int id = message.node;
         outputs.beginStep();
         long next = Node.NEVER;
+        String crash;
         try {
             if (message.type.equals("start"))
                 nodes.put(id, new Node(message, outputs));
             next = nodes.get(id).step(message);
+            crash = Contract.take();
         } catch (Throwable fault) {
             Misfit.recognise(fault);
             // An uncaught exception ends a Kafka controller too.
             fault.printStackTrace();
+            Contract.take();
+            crash = fault + place(fault);
+        }
+        if (crash != null) {
+            next = Node.NEVER;
             nodes.remove(id);
             outputs.setView(Outputs.NO_VIEW);
-            outputs.tell("crashed", "text", fault + place(fault));
+            outputs.tell("crashed", "text", crash);
         }
         outputs.endStep(next, Misfit.take());
         LogLines.enter(outputs, LogLines.OFF);

@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 
@@ -37,7 +36,6 @@ import java.util.function.IntSupplier;
 final class Node {
     static final long NEVER = Long.MAX_VALUE;
     static final ListenerName LISTENER = new ListenerName("PLAINTEXT");
-    static final String AUTO_JOIN = "controller.quorum.auto.join.enable";
 
     private final Outputs outputs;
     private final Random random;
@@ -47,6 +45,15 @@ final class Node {
     private final Incoming incoming;
     private final KafkaNetworkChannel channel;
     private final Clients clients;
+    private final Appends appends;
+    private final Loader loader;
+    private final Outsiders outsiders;
+    private final Buffers buffers = new Buffers();
+    private final Gauges gauges;
+    private final RequestChecks requests;
+    private final ResponseChecks responses = new ResponseChecks();
+    /** The number of steps at whose end the core has waited. */
+    private long idleSteps;
     private final Storage storage;
     private final KafkaRaftClient<byte[]> core;
     private final Runnable view;
@@ -76,22 +83,23 @@ final class Node {
         int id = start.node;
         String name = "n" + id;
         clock.set(start.now);
-        QuorumConfig config = config(start.settings);
         SplittableRandom seeds = new SplittableRandom(31 * start.seed + id);
         long seed = seeds.nextLong();
         // A stream of its own keeps the runs without random faults independent of these draws.
         SplittableRandom situations = new SplittableRandom(seed);
         Cures cures = new Cures(start, outputs);
-        random = cures.has(Cure.RANDOM_BACKOFF) ? new RandomBackoff(seed, config.electionBackoffMaxMs()) : new Random(seed);
+        Uses uses = new Uses(start, clock, new SplittableRandom(~seed));
         Addresses addresses = new Addresses(start, cures);
+        AbstractConfig settings = Settings.of(start, addresses, uses);
+        QuorumConfig config = new QuorumConfig(settings);
+        random = cures.has(Cure.RANDOM_BACKOFF) ? new RandomBackoff(seed, config.electionBackoffMaxMs()) : new Random(seed);
         outgoing = new Outgoing(outputs, addresses, clock);
         incoming = new Incoming(this::handle, outputs, clock, LISTENER, sendDelay(start.settings, cures, seeds.split()), start, cures,
-            situations.split());
+            uses, situations.split());
         channel = new KafkaNetworkChannel(clock, LISTENER,
             Versions.networkClient(outgoing, Node::resolve, name, config.requestTimeoutMs(), clock), config.requestTimeoutMs(), name);
-        storage = new Storage(start, clock, new Random(seeds.nextLong()), outputs, cures, situations.split());
-        clients = new Clients(id, outputs, storage.snapshots, new Stall("state machine", 8, start, clock, situations.split()));
-        storage.snapshots.beforeInstall = clients::catchUp;
+        storage = new Storage(start, clock, new Random(seeds.nextLong()), outputs, cures, uses, situations.split());
+        Stall machineStall = new Stall("state machine", 8, start, clock, situations.split());
         boolean isVoter = start.voters.contains(id);
         pollDelayMs = start.settings.path("observer_poll_delay_ms").asInt(0);
         hasObservers = !start.observers.isEmpty();
@@ -109,18 +117,25 @@ final class Node {
         else
             bootstrap = bootstrapServers(start, cures, addresses, hasFewServers ? 2 : start.voters.size(), seeds.split());
         Uuid directory = start.directory == null ? new Uuid(1, id) : Uuid.fromString(start.directory);
-        core = Versions.raftClient(storage.log, OptionalInt.of(id), directory, Clients.BYTES, channel, mailbox.asQueue(),
-            new Buffers(), clock, clock, fetchWaitMs(start.settings, config), isController, start.cluster,
-            bootstrap, listeners,
+        requests = new RequestChecks(settings, start.cluster, clock);
+        core = Versions.raftClient(storage.log, OptionalInt.of(id), directory, Clients.BYTES,
+            requests.watch(channel, this::epochState), mailbox.asQueue(),
+            buffers, clock, clock, fetchWaitMs(start.settings, config), isController, start.cluster,
+            QuorumConfig.parseBootstrapServers(bootstrap.stream().map(Settings::text).toList()), listeners,
             new SupportedVersionRange((short) 0, (short) 1), random, config);
         if (storage.snapshots.isOn)
             Versions.cleanEvery(core, start.settings.path("clean_every_ms").asLong(seeds.nextLong(100, 2000)));
+        appends = new Appends(core, config.appendLingerMs(), clock, uses, new EmptyBatch(core, buffers, cures), outputs);
+        clients = new Clients(id, outputs, storage, appends, machineStall);
+        loader = new Loader(core, storage, uses, new Stall("second listener", 8, start, clock, uses.random.split()));
+        storage.snapshots.beforeInstall = clients.queue::catchUp;
+        storage.tasks.beforeDeletion = () -> List.of(clients.queue, loader.queue).forEach(EventQueue::catchUp);
         core.register(clients);
-        TreeMap<Integer, InetSocketAddress> listed = new TreeMap<>();
-        for (int voter : start.voters)
-            listed.put(voter, addresses.of(voter));
         storage.voters = new Voters(core, clients);
-        Versions.initialize(core, listed, storage.elections, new Metrics(clock));
+        gauges = new Gauges(core, storage, start, clock, cures);
+        var listed = QuorumConfig.parseVoterConnections(settings.getList(QuorumConfig.QUORUM_VOTERS_CONFIG));
+        Versions.initialize(core, listed, storage.elections, gauges);
+        outsiders = new Outsiders(core, storage.voters, gauges, clock, uses);
         quorum = Versions.quorum(core);
         pollCures = new PollCures(cures, core, storage.voters, addresses, clock);
         view = new View(core, storage.elections, storage.voters, start, outputs)::tell;
@@ -138,7 +153,7 @@ final class Node {
         restMs = isResting && message.type.equals("tick") ? Math.min(2 * restMs, REST_MS_MAX) : REST_MS_MIN;
         switch (message.type) {
             case "opened", "frame", "closed" -> onConnection(message.connection, message);
-            case "append" -> clients.append(message.operation, message.bytes, core);
+            case "append" -> appends.add(message);
             case "read" -> clients.read(message.operation, message.limit);
             case "snapshot" -> storage.snapshots.take(core, storage.voters, message.end, message.values);
             case "resign" -> resign();
@@ -147,7 +162,9 @@ final class Node {
         }
         incoming.sendDue();
         storage.tasks.runDue();
-        clients.runDue();
+        clients.queue.runDue();
+        appends.runDue();
+        loader.runDue();
         long logEnd = core.logEndOffset();
         run();
         if (quorum.isFollower() && core.logEndOffset() > logEnd)
@@ -158,13 +175,40 @@ final class Node {
             run();
         }
         storage.voters.answerUpgrades();
+        if (core.isRunning() && mailbox.isUndisturbed() && !outputs.hasSynced())
+            checkIdle();
         if (core.isRunning())
             return Clock.toSimulator(deadline());
         outputs.setView(Outputs.NO_VIEW);
         core.close();
         storage.close();
-        outputs.tell("stopped");
+        gauges.onClosed();
+        if (!Contract.isBroken())
+            outputs.tell("stopped");
         return NEVER;
+    }
+
+    /** A core that waits has no work left, so its results must be up to date. */
+    private void checkIdle() {
+        if (clients.queue.isEmpty())
+            clients.checks.onIdle(core, quorum);
+        loader.onIdle(quorum);
+        responses.onIdle(core, quorum, clock.milliseconds());
+        if (quorum.isLeader() && quorum.epoch() == appends.epoch())
+            appends.onIdle(waitsUntil);
+        if (!quorum.isLeader() && storage.snapshots.writers() == 0)
+            buffers.checkReleased();
+        if (idleSteps++ % STEPS_PER_SAMPLE != 0)
+            return;
+        gauges.onIdle(quorum, responses);
+        boolean isDownloading = quorum.isFollower() && quorum.followerStateOrThrow().fetchingSnapshot().isPresent();
+        storage.checks.onIdle(isDownloading ? 1 : 0);
+        if (!storage.tasks.hasDeletions())
+            storage.checks.onDeletionsDone();
+    }
+
+    private Object epochState() {
+        return Versions.field(quorum, "state");
     }
 
     /**
@@ -207,7 +251,13 @@ final class Node {
     private CompletionStage<ApiMessage> handle(RaftRequest.Inbound request) {
         if (request.data() instanceof UpdateFeaturesRequestData upgrade)
             return storage.voters.upgrade(upgrade);
-        return pollCures.handle(request);
+        outsiders.onRequest(request);
+        responses.onRequest(request.data());
+        return pollCures.handle(request).thenApply(response -> {
+            outsiders.onResponse(request, response);
+            responses.onResponse(request.data(), response);
+            return response;
+        });
     }
 
     /** After a sync, the next poll is due at once: it has the time at which the disk is done. */
@@ -218,7 +268,8 @@ final class Node {
             return clock.milliseconds() + 1;
         long nextPoll = isResting ? clock.milliseconds() + restMs : Math.max(clock.milliseconds(), waitsUntil);
         long ofCore = Math.min(nextPoll, clock.nextExpiry());
-        long ofThreads = Math.min(storage.tasks.deadline(), clients.deadline());
+        long ofThreads = Math.min(Math.min(storage.tasks.deadline(), appends.deadline()),
+            Math.min(clients.queue.deadline(), loader.queue.deadline()));
         return Math.min(Math.min(ofCore, ofThreads), Math.min(outgoing.deadline(), incoming.deadline()));
     }
 
@@ -240,6 +291,7 @@ final class Node {
                 if (!pollCures.survives(fault, mailbox))
                     throw fault;
             }
+            requests.afterPoll(mailbox.lastMessage());
             if (!mailbox.isWaiting() && !quorum.isVoter())
                 delayedUntil = quorum.isFollower() && observerStall.delaysWork() ? observerStall.end() : clock.milliseconds() + pollDelayMs;
             waitsUntil = outputs.hasSynced() ? 0 : clock.milliseconds() + mailbox.patience();
@@ -247,22 +299,6 @@ final class Node {
             isResting = mailbox.patience() <= 0 && (isResting || idlePolls >= IDLE_POLLS_MAX) && pollCures.endsSpin();
         } while (core.isRunning() && !outputs.hasSynced()
             && (!mailbox.isWaiting() || outgoing.isDue() || mailbox.patience() <= 0 && !isResting && idlePolls < IDLE_POLLS_MAX));
-    }
-
-    /** Kafka's names of the timeouts are those of the simulator with other separators. */
-    private static QuorumConfig config(JsonNode settings) {
-        Map<String, Object> values = new HashMap<>();
-        for (String name : QuorumConfig.CONFIG_DEF.names()) {
-            JsonNode value = settings.path(name.replace("controller.quorum.", "").replace('.', '_'));
-            if (value.isNumber() && name.endsWith(".ms"))
-                values.put(name, value.asInt());
-        }
-        // Before 4.3, Kafka has no such setting, and ignores it.
-        if (settings.has("fetch_bytes_max"))
-            values.put("controller.quorum.fetch.max.bytes", settings.path("fetch_bytes_max").asInt());
-        if (settings.path("auto_join").asBoolean())
-            values.put(AUTO_JOIN, true);
-        return new QuorumConfig(new AbstractConfig(QuorumConfig.CONFIG_DEF, values, false));
     }
 
     /**
@@ -316,6 +352,8 @@ final class Node {
     private static final int SHUTDOWN_MS = 5000;
     /** After so many polls in which it neither acts nor waits, the core is spinning. */
     private static final int IDLE_POLLS_MAX = 10;
+    /** Metrics and files are slow to read, and their mistakes last. */
+    private static final int STEPS_PER_SAMPLE = 16;
     private static final int REST_MS_MIN = 10;
     private static final int REST_MS_MAX = 80;
 }

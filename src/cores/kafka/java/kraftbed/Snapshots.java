@@ -1,10 +1,14 @@
 package kraftbed;
 
+import kraftbed.Uses.Use;
+import kraftbed.disk.Folder;
+
 import org.apache.kafka.raft.Batch;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.snapshot.RawSnapshotWriter;
 import org.apache.kafka.snapshot.SnapshotWriter;
 
+import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -16,12 +20,17 @@ import java.util.TreeMap;
  * decides when a snapshot is due, and gives its records.
  */
 final class Snapshots {
+    private static final int LATE_MS_MAX = 2000;
+
     final boolean isOn;
+    final Contents contents = new Contents();
     /** Runs before an install removes the segments, from which the simulator reads the batches that are applied. */
     Runnable beforeInstall = () -> { };
     private final Outputs outputs;
     private final Tasks tasks;
     private final Cures cures;
+    private final Folder folder;
+    private final Uses uses;
     /** Whether the application first asks for a snapshot that ends inside a batch (KAFKA-14619). */
     private final boolean isInsideBatch;
     /** The batches that were applied since the last snapshot, by their ends. */
@@ -29,8 +38,14 @@ final class Snapshots {
     /** The last snapshot that the core began to download. */
     private RawSnapshotWriter download;
     private long installedEnd;
+    private boolean hasFrozenAfterInstall;
+    private int writers;
+    private boolean isLate;
 
-    Snapshots(Message start, Tasks tasks, Outputs outputs, Cures cures, SplittableRandom random) {
+    Snapshots(Message start, Tasks tasks, Folder folder, Outputs outputs, Cures cures, Uses uses,
+        SplittableRandom random) {
+        this.folder = folder;
+        this.uses = uses;
         this.outputs = outputs;
         this.cures = cures;
         this.tasks = tasks;
@@ -46,27 +61,88 @@ final class Snapshots {
     }
 
     /**
-     * A controller takes a snapshot on another thread, and only logs a failure. So the core goes on before the file is
-     * created, and again before it gets its name.
+     * A controller takes a snapshot on another thread. So the core goes on before the file is created, and again
+     * before it gets its name.
      */
     void take(KafkaRaftClient<byte[]> core, Voters voters, long batchEnd, List<byte[]> values) {
         Batch<byte[]> last = applied.get(batchEnd);
         applied.headMap(batchEnd).clear();
-        tasks.scheduleOnce("create-snapshot", () ->
-            create(core, last).ifPresent(writer -> {
-                long end = writer.lastContainedLogOffset() + 1;
-                writer.append(values);
-                tasks.scheduleOnce("freeze-snapshot", () -> {
-                    try (writer) {
-                        if (cures.has(Cure.DROP_LATE_SNAPSHOTS) && end < installedEnd)
-                            return;
-                        long size = writer.freeze();
-                        if (cures.has(Cure.KEEP_COMMITTED_VOTERS))
-                            voters.restoreBelow(end);
-                        outputs.tell("snapshot", "event", "saved", "end", end, "epoch", last.epoch(), "size", size);
-                    }
-                });
-            }));
+        // No snapshot overtakes a late one.
+        if (isLate)
+            return;
+        isLate = uses.draw(Use.LATE_SNAPSHOTS, 4);
+        if (isLate) {
+            schedule("create-snapshot", uses.random.nextInt(LATE_MS_MAX), () -> {
+                isLate = false;
+                write(core, voters, last, values);
+            });
+        } else {
+            schedule("create-snapshot", 0, () -> write(core, voters, last, values));
+        }
+    }
+
+    boolean hasFrozenAfterInstall() {
+        return hasFrozenAfterInstall;
+    }
+
+    /** The number of the application's unfinished snapshots. */
+    int writers() {
+        return writers;
+    }
+
+    private void schedule(String name, int delayMs, Runnable work) {
+        tasks.scheduleOnce(name, () -> {
+            try {
+                work.run();
+            } catch (RuntimeException fault) {
+                Contract.check(false, "a snapshot of committed records can be written", "%s", fault);
+            }
+        }, delayMs);
+    }
+
+    private void write(KafkaRaftClient<byte[]> core, Voters voters, Batch<byte[]> last, List<byte[]> values) {
+        if (uses.draw(Use.FAILED_SNAPSHOTS, 2))
+            create(core, last).ifPresent(writer -> fail(writer, values));
+        var created = create(core, last);
+        Contract.check(created.isPresent() || last.lastOffset() < installedEnd, "a committed batch can end a snapshot",
+            "createSnapshot gives no writer for the batch at offset %d", last.baseOffset());
+        created.ifPresent(writer -> {
+            writers++;
+            writer.append(values);
+            contents.onSnapshot(writer.lastContainedLogOffset() + 1, last.appendTimestamp(), values);
+            schedule("freeze-snapshot", 0, () -> freeze(core, voters, writer));
+        });
+    }
+
+    private void freeze(KafkaRaftClient<byte[]> core, Voters voters, SnapshotWriter<byte[]> writer) {
+        long end = writer.lastContainedLogOffset() + 1;
+        int epoch = writer.lastContainedLogEpoch();
+        writers--;
+        try (writer) {
+            if (cures.has(Cure.DROP_LATE_SNAPSHOTS) && end < installedEnd)
+                return;
+            long size = writer.freeze();
+            hasFrozenAfterInstall |= end < installedEnd;
+            Contract.checkEqual("freeze returns the size of the snapshot", size,
+                folder.bytes(String.format("%020d-%010d.checkpoint", end, epoch)));
+            Contract.check(core.latestSnapshotId().filter(id -> id.offset() >= end).isPresent(),
+                "latestSnapshotId counts a frozen snapshot", "it is %s, below %d", core.latestSnapshotId(), end);
+            if (cures.has(Cure.KEEP_COMMITTED_VOTERS))
+                voters.restoreBelow(end);
+            outputs.tell("snapshot", "event", "saved", "end", end, "epoch", epoch, "size", size);
+        }
+    }
+
+    /** Closes the writer without a freeze, or after one on a full disk. A controller goes on after both. */
+    private void fail(SnapshotWriter<byte[]> writer, List<byte[]> values) {
+        try (writer) {
+            writer.append(values);
+            if (uses.random.nextBoolean())
+                folder.whileFull(() -> Contract.check(false, "freeze fails on a full disk", "it returns %d",
+                    writer.freeze()));
+        } catch (UncheckedIOException full) {
+            Contract.check(!writer.isFrozen(), "a snapshot whose write failed is not frozen", "isFrozen is true");
+        }
     }
 
     private Optional<SnapshotWriter<byte[]>> create(KafkaRaftClient<byte[]> core, Batch<byte[]> last) {

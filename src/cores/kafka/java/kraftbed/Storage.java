@@ -4,6 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import kraftbed.disk.Folder;
 
+import org.apache.kafka.common.TopicPartition;
+
+import java.lang.reflect.Method;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 
@@ -13,33 +17,37 @@ final class Storage {
     static final int SEGMENT_BYTES = 8 << 20;
     /** The default of metadata.log.segment.ms, a week. */
     private static final long SEGMENT_MS_DEFAULT = 604_800_000;
-    private static final long NO_LIMIT = -1;
+    static final TopicPartition PARTITION = new TopicPartition("__cluster_metadata", 0);
 
     final Tasks tasks;
     final ElectionFile elections;
     final Snapshots snapshots;
+    final FileChecks checks;
     /** Kafka's RaftLog, which is called ReplicatedLog before 4.3. */
     final Object log;
     /** Those of the core, from its construction on. */
     Voters voters;
     private final Folder folder;
+    private final LogCures cured;
+    private boolean endsWithAppend;
 
     /** Recovers the log from the files of the message. */
-    Storage(Message start, Clock clock, Random random, Outputs outputs, Cures cures, SplittableRandom situations) {
+    Storage(Message start, Clock clock, Random random, Outputs outputs, Cures cures, Uses uses,
+        SplittableRandom situations) {
         JsonNode settings = start.settings;
         folder = new Folder(start.files, outputs::tell, cures);
         enter();
-        tasks = new Tasks(clock, random, cures);
+        tasks = new Tasks(clock, random, cures, uses);
+        snapshots = new Snapshots(start, tasks, folder, outputs, cures, uses, situations);
+        checks = new FileChecks(start, folder, snapshots, clock);
         elections = new ElectionFile(cures);
         long segmentMs = random.nextBoolean() ? SEGMENT_MS_DEFAULT : 500 + random.nextInt(5000);
         Object kafkas = Versions.log(start.node, settings.path("segment_ms").asLong(segmentMs),
-            settings.path("retention_bytes").asLong(NO_LIMIT), settings.path("retention_ms").asLong(NO_LIMIT), clock,
-            tasks);
+            checks.retentionBytes, checks.retentionMs, clock, tasks);
         if (cures.has(Cure.SYNC_ON_START) && start.files.keySet().stream().anyMatch(name -> name.endsWith(".log")))
             Versions.callLog(kafkas, "flush", true);
-        LogCures cured = new LogCures(cures, kafkas, outputs, () -> voters);
-        snapshots = new Snapshots(start, tasks, outputs, cures, situations);
-        log = Versions.asLog((method, values) -> snapshots.afterCall(kafkas, method, cured.call(method, values)));
+        cured = new LogCures(cures, kafkas, outputs, () -> voters);
+        log = Versions.asLog((method, values) -> snapshots.afterCall(kafkas, method, call(method, values)));
     }
 
     /** Must be called before any code of Kafka's runs for this node. */
@@ -51,5 +59,33 @@ final class Storage {
     void close() throws Exception {
         tasks.shutdown();
         ((AutoCloseable) log).close();
+    }
+
+    boolean hasSnapshot() {
+        return ((Optional<?>) Versions.callLog(log, "latestSnapshotId")).isPresent();
+    }
+
+    /** Whether the last change of the log's end was an append of this process. */
+    boolean endsWithAppend() {
+        return endsWithAppend;
+    }
+
+    private Object call(Method method, Object[] arguments) throws ReflectiveOperationException {
+        String name = method.getName();
+        if (name.equals("maybeClean"))
+            checks.beforeCleaning();
+        Object result = cured.call(method, arguments);
+        switch (name) {
+            case "appendAsLeader", "appendAsFollower" -> endsWithAppend = true;
+            // A cure may truncate before a download.
+            case "truncateToEndOffset", "createNewSnapshotUnchecked", "initializeLeaderEpoch" -> endsWithAppend = false;
+            case "maybeClean" -> {
+                if ((boolean) result)
+                    checks.onCleaned();
+                checks.afterCleaning((long) Versions.callLog(log, "startOffset"));
+            }
+            default -> { }
+        }
+        return result;
     }
 }

@@ -1,5 +1,7 @@
 package kraftbed;
 
+import kraftbed.Uses.Use;
+
 import org.apache.kafka.server.util.Scheduler;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +21,13 @@ final class Tasks implements Scheduler {
     private static final int LAG_MS_MAX = 20;
     /** The beginning of the name of the task that rewrites the epoch checkpoint. */
     private static final String CHECKPOINT = "leader-epoch-cache-flush";
+    /** The same for the tasks that delete cleaned files. */
+    private static final String DELETION = "delete-";
+    private static final int EARLY_DELETION_MS_MAX = 2000;
 
+    /** Kafka's delay of a minute lets readers finish. This does the same for a shorter delay. */
+    Runnable beforeDeletion = () -> { };
+    private final Uses uses;
     private final PriorityQueue<Task> tasks =
         new PriorityQueue<>(Comparator.<Task>comparingLong(task -> task.due).thenComparingLong(task -> task.number));
     private final Clock clock;
@@ -27,7 +35,8 @@ final class Tasks implements Scheduler {
     private final Cures cures;
     private long count;
 
-    Tasks(Clock clock, Random random, Cures cures) {
+    Tasks(Clock clock, Random random, Cures cures, Uses uses) {
+        this.uses = uses;
         this.clock = clock;
         this.random = random;
         this.cures = cures;
@@ -35,7 +44,8 @@ final class Tasks implements Scheduler {
 
     @Override public ScheduledFuture<?> schedule(String name, Runnable work, long delayMs, long periodMs) {
         Task task = new Task(name, work, periodMs);
-        add(task, delayMs);
+        task.isEarly = name.startsWith(DELETION) && uses.have(Use.EARLY_DELETION);
+        add(task, task.isEarly ? Math.min(delayMs, uses.random.nextInt(EARLY_DELETION_MS_MAX)) : delayMs);
         return task;
     }
 
@@ -54,6 +64,10 @@ final class Tasks implements Scheduler {
     @Override public void startup() { }
 
     @Override public void resizeThreadPool(int size) { }
+
+    boolean hasDeletions() {
+        return tasks.stream().anyMatch(task -> task.name.startsWith(DELETION));
+    }
 
     long deadline() {
         return tasks.isEmpty() ? Node.NEVER : Math.max(clock.milliseconds(), tasks.peek().due + tasks.peek().lagMs);
@@ -74,6 +88,8 @@ final class Tasks implements Scheduler {
     private void run(Task task) {
         if (task.isCancelled())
             return;
+        if (task.isEarly)
+            beforeDeletion.run();
         try {
             task.work.run();
         } catch (Exception fault) {
@@ -88,6 +104,7 @@ final class Tasks implements Scheduler {
         private final String name;
         private final Runnable work;
         private final long periodMs;
+        private boolean isEarly;
         private long due;
         private long lagMs;
         private long number;

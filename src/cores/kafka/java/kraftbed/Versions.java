@@ -8,11 +8,9 @@ import org.apache.kafka.clients.KafkaClient;
 import org.apache.kafka.clients.ManualMetadataUpdater;
 import org.apache.kafka.clients.MetadataRecoveryStrategy;
 import org.apache.kafka.clients.NetworkClient;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
-import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.Selectable;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
@@ -25,6 +23,7 @@ import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.QuorumState;
 import org.apache.kafka.raft.QuorumStateStore;
+import org.apache.kafka.raft.RaftClient;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 import org.apache.kafka.snapshot.SnapshotWriter;
@@ -39,6 +38,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,11 +71,19 @@ final class Versions {
     private static final Method PARSE_REQUEST = methodOf(AbstractRequest.class, "parseRequest");
     private static final boolean PARSES_BUFFERS = PARSE_REQUEST.getParameterTypes()[2] == ByteBuffer.class;
 
+    /** Since 4.0. */
+    static final boolean HAS_PRE_VOTE = has(QuorumState.class, "isProspective");
     /** Since 4.1. */
-    static final boolean HAS_UPGRADE =
-        Arrays.stream(KafkaRaftClient.class.getMethods()).anyMatch(method -> method.getName().equals("upgradeKRaftVersion"));
+    static final boolean HAS_UPGRADE = has(KafkaRaftClient.class, "upgradeKRaftVersion");
     /** Since 4.2. */
-    static final boolean HAS_AUTO_JOIN = QuorumConfig.CONFIG_DEF.names().contains(Node.AUTO_JOIN);
+    static final boolean HAS_AUTO_JOIN = QuorumConfig.CONFIG_DEF.names().contains(Settings.AUTO_JOIN);
+    /** Both since 4.3. */
+    static final boolean HAS_FETCH_LIMITS = QuorumConfig.CONFIG_DEF.names().contains(Settings.FETCH_BYTES);
+    static final boolean HAS_BOOTSTRAP_CALL = has(RaftClient.Listener.class, "handleLoadBootstrap");
+
+    static boolean has(Class<?> type, String method) {
+        return METHODS.get(type).containsKey(method);
+    }
 
     static String version() {
         Class<?> info = classNamed("org.apache.kafka.common.utils.internals.AppInfoParser", "org.apache.kafka.common.utils.AppInfoParser");
@@ -88,13 +96,16 @@ final class Versions {
         List<Object> arguments = new ArrayList<>(Arrays.asList(others));
         arguments.add(5, log);
         arguments.add(15, create(LOG_CONTEXT, ""));
-        return (KafkaRaftClient<byte[]>) create(KafkaRaftClient.class, arguments.toArray());
+        Object client = create(KafkaRaftClient.class, arguments.toArray());
+        // Kafka calls its listeners in the order of their identity hashes, which differ between processes.
+        setField(client, "listenerContexts", new LinkedHashMap<>());
+        return (KafkaRaftClient<byte[]>) client;
     }
 
     /** Kafka's own log: KafkaRaftLog since 4.3, and Scala's KafkaMetadataLog before. Its settings are a Scala class until 4.0. */
     static Object log(int node, long segmentMs, long retentionBytes, long retentionMs, Time time, Tasks tasks) {
         List<Object> arguments = new ArrayList<>(
-            List.of(new TopicPartition("__cluster_metadata", 0), Uuid.METADATA_TOPIC_ID, Folder.PATH.toFile(), time, tasks));
+            List.of(Storage.PARTITION, Uuid.METADATA_TOPIC_ID, Folder.PATH.toFile(), time, tasks));
         Class<?> config = classNamed("org.apache.kafka.raft.MetadataLogConfig", "kafka.raft.MetadataLogConfig");
         if (isScala(config)) {
             int batchBytes = KafkaRaftClient.MAX_BATCH_SIZE_BYTES;
@@ -173,11 +184,15 @@ final class Versions {
     }
 
     /** Since 4.0 it takes a fourth argument, for metrics. */
-    static void initialize(KafkaRaftClient<?> client, Map<Integer, InetSocketAddress> voters, QuorumStateStore votes, Metrics metrics) {
+    static void initialize(KafkaRaftClient<?> client, Map<Integer, InetSocketAddress> voters, QuorumStateStore votes, Gauges gauges) {
         Method initialize = methodOf(KafkaRaftClient.class, "initialize");
-        List<Object> arguments = new ArrayList<>(List.of(voters, votes, metrics));
+        List<Object> arguments = new ArrayList<>(List.of(voters, votes, gauges.metrics));
         if (initialize.getParameterCount() == 4)
-            arguments.add(implement(initialize.getParameterTypes()[3], (method, values) -> null));
+            arguments.add(implement(initialize.getParameterTypes()[3], (method, values) -> {
+                if (method.getName().equals("setIgnoredStaticVoters"))
+                    gauges.setIgnoresStaticVoters((boolean) values[0]);
+                return null;
+            }));
         call(initialize, client, arguments.toArray());
     }
 

@@ -36,7 +36,7 @@ final class View {
     void tell() {
         long[] numbersNow = {quorum.epoch(), quorum.leaderIdOrSentinel(), core.highWatermark().orElse(-1), core.logEndOffset(),
             voters.kraftVersion()};
-        Object[] objectsNow = {role(), voters.keys(), votes.content()};
+        Object[] objectsNow = {role(quorum), voters.keys(), votes.content()};
         if (Arrays.equals(numbers, numbersNow) && Arrays.equals(objects, objectsNow))
             return;
         numbers = numbersNow;
@@ -54,7 +54,7 @@ final class View {
         }
         Object ids = hasOtherKeys ? voters.keys().stream().map(Voters.Key::id).toList() : told[FACTS.indexOf("voters")];
         Long highWatermark = core.highWatermark().isPresent() ? core.highWatermark().getAsLong() : null;
-        Object[] facts = {role(), quorum.epoch(), leader, vote, highWatermark, core.logEndOffset(), ids};
+        Object[] facts = {role(quorum), quorum.epoch(), leader, vote, highWatermark, core.logEndOffset(), ids};
         List<Object> changed = new ArrayList<>();
         for (int i = 0; i < facts.length; i++)
             if (told == null || !Objects.equals(told[i], facts[i]))
@@ -65,7 +65,7 @@ final class View {
     }
 
     /** Prospective is the role that 3.9 does not have. */
-    private String role() {
+    static String role(QuorumState quorum) {
         return quorum.isLeader() ? "leader"
             : quorum.isFollower() ? "follower"
             : quorum.isCandidate() ? "candidate"

@@ -61,6 +61,11 @@ final class Voters {
         return keys().size() == 1 && have(id);
     }
 
+    /** Whether they are from the log or a snapshot, and not from the static list. */
+    boolean areRecorded() {
+        return ((OptionalLong) Versions.invoke(history(), "lastVoterSetOffset")).isPresent();
+    }
+
     boolean areCommitted() {
         return core.highWatermark().orElse(-1) > lastOffset();
     }
@@ -91,6 +96,7 @@ final class Voters {
             return answered(Errors.NOT_CONTROLLER, null);
         if (update == null || update.maxVersionLevel() != 1 || !Versions.HAS_UPGRADE)
             return answered(Errors.INVALID_UPDATE_VERSION, "only kraft.version 1 can be set, since Kafka 4.1");
+        KRaftVersion before = core.kraftVersion();
         try {
             Versions.invoke(core, "upgradeKRaftVersion", clients.epoch(), KRaftVersion.KRAFT_VERSION_1,
                     request.validateOnly());
@@ -99,6 +105,8 @@ final class Voters {
         } catch (ApiException refusal) {
             return answered(Errors.forException(refusal), refusal.getMessage());
         }
+        Contract.checkEqual("kraftVersion shows an upgrade at once, and no dry run", core.kraftVersion(),
+            request.validateOnly() ? before : KRaftVersion.KRAFT_VERSION_1);
         if (request.validateOnly())
             return answered(Errors.NONE, null);
         upgrades.add(new Upgrade(clients.epoch(), new CompletableFuture<>()));

@@ -21,6 +21,7 @@ final class Channel extends FileChannel {
     Channel(Inode file) {
         this.file = file;
         this.sync = file::sync;
+        file.channels++;
     }
 
     /** A directory, which can only be synced. */
@@ -50,6 +51,8 @@ final class Channel extends FileChannel {
     }
 
     @Override public int write(ByteBuffer source, long at) throws IOException {
+        if (Folder.current().isFull())
+            throw new IOException("No space left on device");
         return file().write(source, at);
     }
 
@@ -87,7 +90,10 @@ final class Channel extends FileChannel {
         return file().length();
     }
 
-    @Override protected void implCloseChannel() { }
+    @Override protected void implCloseChannel() {
+        if (file != null)
+            file.channels--;
+    }
 
     @Override public long read(ByteBuffer[] targets, int first, int count) {
         throw refusal("read(ByteBuffer[])");

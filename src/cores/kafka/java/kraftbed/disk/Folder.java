@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,8 @@ public final class Folder {
         void tell(String type, Object... fields);
     }
 
+    private record Removed(String name, Inode file) { }
+
     /** The same for all nodes. It does not exist on the machine. */
     public static final Path PATH = Path.of("/simulated/__cluster_metadata-0");
 
@@ -35,6 +38,8 @@ public final class Folder {
     private final TreeMap<String, Inode> files = new TreeMap<>();
     /** Whether a name may not be durable. An earlier process may have left such names. */
     private boolean hasUnsyncedNames = true;
+    private final List<Removed> removed = new ArrayList<>();
+    private boolean isFull;
 
     public Folder(Map<String, byte[]> contents, Outputs outputs, Cures switches) {
         this.outputs = outputs;
@@ -47,6 +52,36 @@ public final class Folder {
     /** Kafka's file operations go to this folder from here on. */
     public void enter() {
         current = this;
+    }
+
+    /** Writes to a channel fail during this work. */
+    public void whileFull(Runnable work) {
+        isFull = true;
+        try {
+            work.run();
+        } finally {
+            isFull = false;
+        }
+    }
+
+    /** The names with this ending, ascending. */
+    public List<String> names(String ending) {
+        return files.keySet().stream().filter(name -> name.endsWith(ending)).toList();
+    }
+
+    /** The length of all files with this ending. */
+    public long bytes(String ending) {
+        return names(ending).stream().mapToLong(name -> files.get(name).length()).sum();
+    }
+
+    /** The former names of the files that only an open channel keeps on the disk. */
+    public List<String> removedButOpen() {
+        removed.removeIf(it -> it.file.channels == 0);
+        return removed.stream().map(Removed::name).toList();
+    }
+
+    boolean isFull() {
+        return isFull;
     }
 
     static Folder current() {
@@ -89,6 +124,7 @@ public final class Folder {
     boolean remove(Path path) {
         Inode file = files.remove(name(path));
         if (file != null) {
+            removed.add(new Removed(file.name, file));
             file.name = null;
             changeNames("remove", "file", name(path));
         }

@@ -7,6 +7,8 @@ import java.util.Arrays;
 final class Inode {
     /** Null if the file is removed or replaced. */
     String name;
+    /** The number of open channels. */
+    int channels;
     private final Folder folder;
     /** Zeros follow the content. */
     private byte[] bytes;

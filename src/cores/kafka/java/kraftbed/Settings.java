@@ -1,0 +1,47 @@
+package kraftbed;
+
+import com.fasterxml.jackson.databind.JsonNode;
+
+import kraftbed.Uses.Use;
+
+import org.apache.kafka.common.config.AbstractConfig;
+import org.apache.kafka.raft.QuorumConfig;
+
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The controller.quorum.* settings of a node. A version of Kafka ignores those that it does not have. */
+final class Settings {
+    static final String AUTO_JOIN = "controller.quorum.auto.join.enable";
+    static final String FETCH_BYTES = "controller.quorum.fetch.max.bytes";
+    static final String CHUNK_BYTES = "controller.quorum.fetch.snapshot.max.bytes";
+
+    private Settings() {
+    }
+
+    static AbstractConfig of(Message start, Addresses addresses, Uses uses) {
+        JsonNode settings = start.settings;
+        Map<String, Object> values = new HashMap<>();
+        // Kafka's names of the timeouts are those of the simulator with other separators.
+        for (String name : QuorumConfig.CONFIG_DEF.names()) {
+            JsonNode value = settings.path(name.replace("controller.quorum.", "").replace('.', '_'));
+            if (value.isNumber() && name.endsWith(".ms"))
+                values.put(name, value.asInt());
+        }
+        if (settings.has("fetch_bytes_max"))
+            values.put(FETCH_BYTES, settings.path("fetch_bytes_max").asInt());
+        if (settings.has("snapshot_chunk_bytes"))
+            values.put(CHUNK_BYTES, settings.path("snapshot_chunk_bytes").asInt());
+        if (uses.have(Use.NO_LINGER))
+            values.put(QuorumConfig.QUORUM_LINGER_MS_CONFIG, 0);
+        values.put(AUTO_JOIN, settings.path("auto_join").asBoolean());
+        values.put(QuorumConfig.QUORUM_VOTERS_CONFIG,
+            start.voters.stream().map(voter -> voter + "@" + text(addresses.of(voter))).toList());
+        return new AbstractConfig(QuorumConfig.CONFIG_DEF, values, false);
+    }
+
+    static String text(InetSocketAddress address) {
+        return address.getHostString() + ":" + address.getPort();
+    }
+}
