@@ -127,7 +127,7 @@ fn a_leader_of_etcd_resigns_beside_an_observer() {
 #[test]
 fn kafka_passes_with_cures_and_a_seed_has_one_digest_in_two_processes() {
     if is_there(KAFKA, &["javac", "mvn"]) {
-        pass_with_equal_digests(&format!("{KAFKA} +sync_on_start"));
+        pass_with_equal_digests(&format!("{KAFKA} +sync_on_start +sync_on_truncate"));
     }
 }
 

@@ -297,7 +297,7 @@ final class Node {
             waitsUntil = outputs.hasSynced() ? 0 : clock.milliseconds() + mailbox.patience();
             idlePolls = mailbox.isWaiting() ? idlePolls + 1 : 0;
             isResting = mailbox.patience() <= 0 && (isResting || idlePolls >= IDLE_POLLS_MAX) && pollCures.endsSpin();
-        } while (core.isRunning() && !outputs.hasSynced()
+        } while (core.isRunning() && !outputs.hasSynced() && !Contract.isBroken()
             && (!mailbox.isWaiting() || outgoing.isDue() || mailbox.patience() <= 0 && !isResting && idlePolls < IDLE_POLLS_MAX));
     }
 
