@@ -7,7 +7,7 @@ use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use crate::network::Caller;
-use crate::{Bytes, Hello, NodeId};
+use crate::{Bytes, Extensions, Hello, NodeId};
 
 /// One node, from its start until it is killed. Each call of an async method has a task of its own.
 pub trait Core: Sized + Send + Sync + 'static {
@@ -15,6 +15,10 @@ pub trait Core: Sized + Send + Sync + 'static {
     type Request: DeserializeOwned + Send;
 
     fn hello() -> Hello;
+
+    fn extensions() -> Extensions {
+        Extensions::default()
+    }
 
     /// Recovers the node and spawns its tasks. The other methods are called after it has returned.
     fn start(start: Start) -> impl Future<Output = Self> + Send;
@@ -30,6 +34,16 @@ pub trait Core: Sized + Send + Sync + 'static {
 
     /// With [`Feature::Members`](crate::Feature::Members): returns when the change is committed.
     fn change_voters(&self, _voters: BTreeSet<NodeId>) -> impl Future<Output = Result<(), Failure>> + Send {
+        async { Err(Failure::Unsupported) }
+    }
+
+    /// With [`Extensions::joins`]: adds an observer. Returns when the change is committed, also if it was made before.
+    fn add_member(&self, _member: NodeId) -> impl Future<Output = Result<(), Failure>> + Send {
+        async { Err(Failure::Unsupported) }
+    }
+
+    /// The same for the removal of a voter or an observer, which may be this node.
+    fn remove_member(&self, _member: NodeId) -> impl Future<Output = Result<(), Failure>> + Send {
         async { Err(Failure::Unsupported) }
     }
 
@@ -59,6 +73,7 @@ pub struct Start {
     pub node: NodeId,
     /// The first voters. They are the same in every start.
     pub voters: BTreeSet<NodeId>,
+    /// With [`Extensions::joins`], a node that is in neither set begins without members, and waits to be added.
     pub observers: BTreeSet<NodeId>,
     /// The content of each file, as the last stop left it.
     pub files: BTreeMap<String, Bytes>,

@@ -13,9 +13,11 @@ use std::sync::Arc;
 use std::sync::mpsc::{self, Receiver, Sender, TryRecvError};
 use std::thread::{self, JoinHandle};
 
+use serde_json::Value;
+
 use crate::node::Node;
 use crate::protocol::{self, Answer, Input, Kind, NOT_SUPPORTED};
-use crate::{Core, Hello, NodeId, crashes, log_lines, system, watchdog};
+use crate::{Core, Hello, NodeId, crashes, hello, log_lines, system, watchdog};
 
 /// The whole `main` of an adapter. Returns at the end of standard input.
 pub fn serve<C: Core>() -> io::Result<()> {
@@ -24,6 +26,7 @@ pub fn serve<C: Core>() -> io::Result<()> {
     log_lines::install();
     watchdog::install()?;
     let hello = Arc::new(C::hello());
+    let declaration = hello::declaration(&hello, &C::extensions());
     let (main, turns) = mpsc::channel();
     Box::new(Conversation::new(stdout, main)).pass_on();
     for (mut conversation, input) in turns {
@@ -34,7 +37,7 @@ pub fn serve<C: Core>() -> io::Result<()> {
         if let Kind::Start = input.kind {
             conversation.start_node::<C>(hello.clone(), input)?;
         } else {
-            conversation.on_message(&hello, &input);
+            conversation.on_message(&declaration, &input);
             conversation.pass_on();
         }
     }
@@ -108,10 +111,10 @@ impl Conversation {
         Ok(self.inputs.pop_front())
     }
 
-    fn on_message(&mut self, hello: &Hello, input: &Input) {
+    fn on_message(&mut self, declaration: &Value, input: &Input) {
         match &input.kind {
             Kind::Unknown(kind) => self.refuse(&format!("the protocol has no message of the type {kind:?}")),
-            Kind::Hello => protocol::write(&mut self.line, &Answer::HelloOk(hello)),
+            Kind::Hello => protocol::write(&mut self.line, &Answer::HelloOk(declaration)),
             Kind::Kill => {
                 self.stop_nodes(|key| key == (input.world, input.node));
                 self.line.extend(b"{}");

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use serde::{Serialize, Serializer};
-use serde_json::json;
+use serde::Serialize;
+use serde_json::{Value, json};
 
 #[derive(Serialize)]
 pub struct Hello {
@@ -17,7 +17,6 @@ pub struct Hello {
     /// Whether the core has nodes that copy the log and do not vote.
     pub observers: bool,
     pub faults: Vec<&'static str>,
-    #[serde(serialize_with = "with_blocked_tasks")]
     pub features: Vec<Feature>,
     pub settings: BTreeMap<&'static str, Setting>,
     /// Each promise, with the switches that it needs.
@@ -120,7 +119,42 @@ impl Setting {
     pub const OFF: Self = Self::Switch(false, false);
 }
 
-/// Every adapter has this feature. It is no variant of [`Feature`], because adapters may match on all of them.
-fn with_blocked_tasks<S: Serializer>(features: &[Feature], serializer: S) -> Result<S::Ok, S::Error> {
-    serializer.collect_seq(features.iter().map(|feature| json!(feature)).chain([json!("blocked_tasks")]))
+/// Further declarations, for [`Core::extensions`](crate::Core::extensions). Begin with the default, which has none.
+#[derive(Default)]
+#[non_exhaustive]
+pub struct Extensions {
+    /// With [`Feature::Members`]: nodes join and leave the cluster, by `add_member` and `remove_member`.
+    pub joins: bool,
+    /// Writes and syncs can fail, see [`files`](crate::files). After such an error the node may panic.
+    pub disk_errors: bool,
+    /// The judge holds the labels against these limits, such as `entries_per_append`.
+    pub limits: BTreeMap<&'static str, Limit>,
+}
+
+#[derive(Serialize)]
+#[serde(untagged)]
+#[non_exhaustive]
+pub enum Limit {
+    Number(u64),
+    /// The name of a number in [`Hello::settings`].
+    Setting(&'static str),
+}
+
+/// The fields of `hello_ok`. These features are no variants of [`Feature`], because adapters may match on all of them.
+pub(crate) fn declaration(hello: &Hello, extensions: &Extensions) -> Value {
+    let has_limits = !extensions.limits.is_empty();
+    let further = [
+        ("blocked_tasks", true),
+        ("joins", extensions.joins),
+        ("directories", extensions.disk_errors),
+        ("disk_errors", extensions.disk_errors),
+        ("limits", has_limits),
+    ];
+    let further = further.into_iter().filter(|(_, is_declared)| *is_declared).map(|(name, _)| json!(name));
+    let mut fields = json!(hello);
+    fields["features"] = hello.features.iter().map(|feature| json!(feature)).chain(further).collect();
+    if has_limits {
+        fields["limits"] = json!(extensions.limits);
+    }
+    fields
 }

@@ -1,5 +1,6 @@
 //! A file of typed records that only grows. After any stop it has a prefix of its records, with all synced ones.
 
+use std::io;
 use std::marker::PhantomData;
 
 use serde::Serialize;
@@ -38,18 +39,30 @@ impl<R: Serialize + DeserializeOwned> Journal<R> {
 
     /// Writes without a sync. `content` describes the record to the judge, and may be empty.
     pub fn append(&mut self, record: &R, content: &Stored) {
+        self.try_append(record, content).expect("the node cannot go on without its disk");
+    }
+
+    /// Like [`Journal::append`], which panics at an error of [`files::try_write`].
+    pub fn try_append(&mut self, record: &R, content: &Stored) -> io::Result<()> {
         // | length of the body: 4 | checksum: 4 | body |
         let body = encode(record);
         let length = u32::try_from(body.len()).expect("a record has less than 4 GiB");
-        files::write(self.file, self.length, &[&length.to_le_bytes(), &checksum(&body), &body[..]].concat());
+        files::try_write(self.file, self.length, &[&length.to_le_bytes(), &checksum(&body), &body[..]].concat())?;
         facts::stored(self.file, content);
         self.length += HEADER_BYTES + body.len();
+        Ok(())
     }
 
     /// See [`files::sync`].
     #[track_caller]
     pub fn sync(&self) -> impl Future<Output = ()> + Send + use<R> {
         files::sync(Target::File(self.file))
+    }
+
+    /// See [`files::try_sync`].
+    #[track_caller]
+    pub fn try_sync(&self) -> impl Future<Output = io::Result<()>> + Send + use<R> {
+        files::try_sync(Target::File(self.file))
     }
 
     /// See [`files::sync_blocking`].

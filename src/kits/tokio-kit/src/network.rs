@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::oneshot;
 
 use crate::bytes::{decode, encode};
+use crate::machine::Snapshot;
 use crate::protocol::Output;
 use crate::{Bytes, NodeId, context, tasks};
 
@@ -85,6 +86,15 @@ impl Label {
     pub fn append_request(epoch: u64, offsets: Range<u64>, high_watermark: u64) -> Self {
         let (from, end, high_watermark) = (Some(offsets.start), Some(offsets.end), Some(high_watermark));
         Self { epoch: Some(epoch), from, end, high_watermark, ..Self::other("append_request") }
+    }
+
+    /// Adds the epoch of the entry before those of an append.
+    pub fn after_epoch(self, last_epoch: u64) -> Self {
+        Self { last_epoch: Some(last_epoch), ..self }
+    }
+
+    pub fn snapshot_request(epoch: u64, snapshot: Snapshot) -> Self {
+        Self { epoch: Some(epoch), end: Some(snapshot.end), ..Self::other("snapshot_request") }
     }
 
     /// Confirms that the node has the leader's entries below `end`. `None` is a refusal.

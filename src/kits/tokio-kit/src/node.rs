@@ -11,7 +11,7 @@ use tokio::runtime::{Builder, RngSeed};
 use tokio::sync::SetOnce;
 
 use crate::context::{self, Context};
-use crate::protocol::{self, Input, Kind, Output};
+use crate::protocol::{self, Input, Kind, Output, SparseFile};
 use crate::{
     Core, Failure, Hello, Start, blocked, bytes, clock, crashes, files, machine, network, random, tasks, unsupported,
     watchdog,
@@ -127,12 +127,18 @@ fn deliver<C: Core>(core: Arc<SetOnce<C>>, input: Input) {
     match input.kind {
         Kind::Tick => {}
         Kind::Synced => files::on_synced(input.id),
+        Kind::SyncFailed => files::on_sync_failed(input.id),
+        Kind::DiskFull => context::with(|context| context.write_faults.full_one_in = input.one_in),
+        Kind::FailWrite => context::with(|context| context.write_faults.fails_next = true),
+        Kind::DiskOk => context::with(|context| context.write_faults = files::WriteFaults::default()),
         Kind::StallTasks => tasks::stall(input.one_in, input.max_ms),
         Kind::ResumeTasks => tasks::resume(),
         Kind::Start => {
-            let Input { node, voters, observers, files, settings, .. } = input;
+            let Input { node, voters, observers, mut files, tree, settings, disk_full, .. } = input;
+            files.extend(tree.into_iter().map(SparseFile::into_name_and_content));
             let start = Start { node, voters, observers, files, settings };
             context::with(|context| {
+                context.write_faults.full_one_in = disk_full;
                 context.is_logging = start.is_on("log");
                 context.polls.wait_min = start.election_timeout();
             });
@@ -157,6 +163,8 @@ async fn operate(core: &impl Core, input: Input) {
             Output::ReadOk { in_reply_to, records, end: machine::end() }
         }),
         Kind::ChangeVoters => core.change_voters(input.voters).await.map(|()| Output::ChangeOk { in_reply_to }),
+        Kind::AddMember => core.add_member(input.member).await.map(|()| Output::ChangeOk { in_reply_to }),
+        Kind::RemoveMember => core.remove_member(input.member).await.map(|()| Output::ChangeOk { in_reply_to }),
         Kind::Resign => return core.resign().await,
         Kind::Shutdown => {
             core.shutdown().await;

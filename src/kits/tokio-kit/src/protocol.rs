@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::facts::{Members, SnapshotEvent, Stored, ViewChange};
 use crate::network::Label;
-use crate::{Bytes, Hello, NodeId};
+use crate::{Bytes, NodeId};
 
 /// The fields of all kinds of messages. serde reads a struct much faster than an enum with a tag.
 #[derive(Default, Deserialize)]
@@ -22,6 +22,10 @@ pub struct Input {
     pub observers: BTreeSet<NodeId>,
     pub settings: BTreeMap<String, serde_json::Value>,
     pub files: BTreeMap<String, Bytes>,
+    /// Replaces `files` for a core with disk errors.
+    pub tree: Vec<SparseFile>,
+    pub disk_full: u32,
+    pub member: NodeId,
     pub src: NodeId,
     #[serde(alias = "value")]
     pub bytes: Bytes,
@@ -32,6 +36,30 @@ pub struct Input {
     pub max_ms: u64,
 }
 
+/// A file that has zeros outside its parts. The kit makes no directories and no links.
+#[derive(Deserialize)]
+pub struct SparseFile {
+    path: String,
+    length: usize,
+    parts: Vec<Part>,
+}
+
+impl SparseFile {
+    pub fn into_name_and_content(self) -> (String, Bytes) {
+        let mut content = vec![0; self.length];
+        for Part { at, bytes } in self.parts {
+            content[at..][..bytes.len()].copy_from_slice(&bytes);
+        }
+        (self.path, content[..].into())
+    }
+}
+
+#[derive(Deserialize)]
+struct Part {
+    at: usize,
+    bytes: Bytes,
+}
+
 #[derive(Deserialize)]
 #[serde(field_identifier, rename_all = "snake_case")]
 pub enum Kind {
@@ -40,9 +68,15 @@ pub enum Kind {
     Tick,
     Message,
     Synced,
+    SyncFailed,
+    DiskFull,
+    FailWrite,
+    DiskOk,
     Append,
     Read,
     ChangeVoters,
+    AddMember,
+    RemoveMember,
     Resign,
     Shutdown,
     StallTasks,
@@ -63,7 +97,7 @@ impl Default for Kind {
 #[derive(Serialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum Answer<'a> {
-    HelloOk(&'a Hello),
+    HelloOk(&'a serde_json::Value),
     Error { code: u8, text: &'a str },
 }
 
@@ -74,6 +108,7 @@ pub enum Output<'a> {
     Label(Label),
     Send { dest: NodeId, bytes: Bytes },
     Write { file: &'a str, at: usize, bytes: Bytes },
+    WriteFailed { file: &'a str, error: &'a str },
     Truncate { file: &'a str, length: usize },
     Rename { file: &'a str, to: &'a str },
     Remove { file: &'a str },
