@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::types::{LogId, Raft, Types, Vote};
 
 pub type Response = AppendResult<Types>;
+pub type StreamResponse = Response;
 
 #[derive(Serialize, Deserialize)]
 pub enum Wire {
@@ -25,6 +26,10 @@ pub async fn answer(raft: &Raft, request: AppendEntriesRequest<Types>) -> Option
         }
         Err(AppendError::HigherVote(higher)) => (Wire::HigherVote(higher), higher, None),
     })
+}
+
+pub fn for_stream(response: Response, _: &AppendEntriesRequest<Types>) -> StreamResponse {
+    response
 }
 
 pub fn from_wire(wire: Wire) -> Response {

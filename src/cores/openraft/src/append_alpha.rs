@@ -3,11 +3,17 @@
 pub use std::convert::identity as from_wire;
 
 use openraft::LogIdOptionExt;
-use openraft::raft::{AppendEntriesRequest, AppendEntriesResponse};
+use openraft::raft::{AppendEntriesRequest, AppendEntriesResponse, StreamAppendResult};
 
 use crate::types::{Raft, Types, Vote};
 
 pub type Response = AppendEntriesResponse<Types>;
+pub type StreamResponse = StreamAppendResult<Types>;
+
+pub fn for_stream(response: Response, request: &AppendEntriesRequest<Types>) -> StreamResponse {
+    let last = request.entries.last().map(|entry| entry.log_id).or(request.prev_log_id);
+    response.into_stream_result(request.prev_log_id, last)
+}
 
 /// The follower's response, its vote, and the end of the entries that it confirms.
 pub async fn answer(raft: &Raft, request: AppendEntriesRequest<Types>) -> Option<(Response, Vote, Option<u64>)> {

@@ -25,10 +25,9 @@ impl LogStore {
     }
 
     async fn change_durably(&self, change: Change) -> io::Result<()> {
-        self.store.lock().change(change);
-        let synced = self.store.lock().log_file.sync();
-        synced.await;
-        Ok(())
+        self.store.lock().change(change)?;
+        let synced = self.store.lock().log_file.try_sync();
+        synced.await
     }
 }
 
@@ -49,7 +48,7 @@ impl RaftLogStorage<Types> for LogStore {
     }
 
     async fn append<I: IntoIterator<Item = Entry>>(&mut self, entries: I, flushed: IOFlushed<Types>) -> io::Result<()> {
-        self.store.lock().change(Change::Append(entries.into_iter().collect()));
+        self.store.lock().change(Change::Append(entries.into_iter().collect()))?;
         self.unflushed.send(flushed).map_err(|_| io::Error::other("the task that syncs the log has ended"))
     }
 
@@ -67,7 +66,7 @@ impl RaftLogStorage<Types> for LogStore {
     async fn save_committed(&mut self, last: Option<LogId>) -> io::Result<()> {
         self.store.lock().on_commit(last);
         if self.saves_committed {
-            self.store.lock().change(Change::Commit { last });
+            self.store.lock().change(Change::Commit { last })?;
         }
         Ok(())
     }
@@ -84,6 +83,11 @@ impl RaftLogReader<Types> for SharedStore {
         Ok(self.lock().log.entries.range(range).map(|(_, entry)| entry.clone()).collect())
     }
 
+    async fn limited_get_log_entries(&mut self, start: u64, end: u64) -> io::Result<Vec<Entry>> {
+        let entries_max = self.lock().read_entries_max;
+        self.try_get_log_entries(start..end.min(start.saturating_add(entries_max))).await
+    }
+
     async fn read_vote(&mut self) -> io::Result<Option<Vote>> {
         Ok(self.lock().log.vote)
     }
@@ -93,8 +97,8 @@ impl RaftLogReader<Types> for SharedStore {
 async fn flush(store: SharedStore, mut callbacks: mpsc::UnboundedReceiver<IOFlushed<Types>>) {
     while let Some(first) = callbacks.recv().await {
         let batch = Vec::from_iter(iter::successors(Some(first), |_| callbacks.try_recv().ok()));
-        let synced = store.lock().log_file.sync();
-        synced.await;
-        batch.into_iter().for_each(|callback| callback.io_completed(Ok(())));
+        let synced = store.lock().log_file.try_sync();
+        let result = synced.await.map_err(|error| error.to_string());
+        batch.into_iter().for_each(|callback| callback.io_completed(result.clone().map_err(io::Error::other)));
     }
 }

@@ -1,12 +1,15 @@
 //! Both sides of openraft's calls, with their labels. A snapshot travels in one message.
 
+use std::pin::pin;
 use std::time::Duration;
 
+use futures_util::future::{self, BoxFuture, Either};
+use futures_util::stream::{BoxStream, Stream, StreamExt};
 use kit::NodeId;
 use kit::files::{self, Target};
 use kit::network::{self, Caller, Label, LogEnd};
 use openraft::errors::{RPCError, ReplicationClosed, StreamingError, Unreachable};
-use openraft::network::RPCOption;
+use openraft::network::{RPCOption, stream_append_sequential};
 use openraft::raft::{AppendEntriesRequest, SnapshotResponse, VoteRequest, VoteResponse};
 use openraft::raft::{TransferLeaderRequest, TransferLeaderResponse};
 use openraft::{AnyError, LogIdOptionExt, RaftNetworkFactory, RaftNetworkV2};
@@ -78,32 +81,56 @@ impl Request {
                 let from = request.prev_log_id.next_index();
                 let offsets = from..from + request.entries.len() as u64;
                 Label::append_request(epoch(request.vote.leader_id), offsets, request.leader_commit.next_index())
+                    .after_epoch(last_epoch(request.prev_log_id))
             }
             Self::Vote(request) => Label::vote_request(epoch(request.vote.leader_id), log(request)),
             Self::PreVote(request) => Label::pre_vote_request(epoch(request.vote.leader_id), log(request)),
-            Self::Snapshot(..) => Label::other("snapshot_request"),
+            Self::Snapshot(vote, snapshot) => Label::snapshot_request(epoch(vote.leader_id), snapshot.state),
             Self::Transfer(_) => Label::other("transfer_request"),
             Self::ReadIndex => Label::other("read_index_request"),
         }
     }
 }
 
-pub struct Network(pub SharedStore);
+#[derive(Clone)]
+pub struct Network {
+    pub store: SharedStore,
+    pub is_pipelined: bool,
+}
 
 impl RaftNetworkFactory<Types> for Network {
     type Network = Peer;
 
     async fn new_client(&mut self, node: NodeId, (): &()) -> Peer {
-        Peer { node, store: self.0.clone() }
+        Peer { node, network: self.clone() }
     }
 }
 
 pub struct Peer {
     node: NodeId,
-    store: SharedStore,
+    network: Network,
 }
 
 impl Peer {
+    async fn append(&self, request: AppendEntriesRequest<Types>, option: RPCOption) -> CallResult<append::Response> {
+        // A leader can tell its followers of a commit before it tells its storage.
+        self.network.store.lock().on_commit(request.leader_commit);
+        Ok(append::from_wire(self.call(Request::Append(request), option).await?))
+    }
+
+    /// openraft demands the order of a stream, but an append can overtake the one before it. So a refused one is repeated.
+    fn pipeline(&self, requests: BoxStream<'static, AppendEntriesRequest<Types>>, option: RPCOption) -> Responses<'_> {
+        let timeout = option.hard_ttl();
+        let send = move |request: AppendEntriesRequest<Types>| async move {
+            let response = self.append(request.clone(), RPCOption::new(timeout)).await;
+            (response.map(|response| append::for_stream(response, &request)), request)
+        };
+        let responses = requests.map(send).buffered(PIPELINED_APPENDS).enumerate();
+        Box::pin(responses.then(move |(number, (response, request))| async move {
+            if number > 0 && matches!(response, Ok(Err(_))) { send(request).await.0 } else { response }
+        }))
+    }
+
     async fn call<R: DeserializeOwned>(&self, request: Request, option: RPCOption) -> Result<R, Unreachable<Types>> {
         let response = request.call(self.node, option.hard_ttl()).await;
         response.ok_or_else(|| Unreachable::new(&AnyError::error("the call has timed out")))
@@ -118,9 +145,17 @@ impl RaftNetworkV2<Types> for Peer {
         request: AppendEntriesRequest<Types>,
         option: RPCOption,
     ) -> CallResult<append::Response> {
-        // A leader can tell its followers of a commit before it tells its storage.
-        self.store.lock().on_commit(request.leader_commit);
-        Ok(append::from_wire(self.call(Request::Append(request), option).await?))
+        self.append(request, option).await
+    }
+
+    fn stream_append<'s, S>(&'s mut self, requests: S, option: RPCOption) -> BoxFuture<'s, CallResult<Responses<'s>>>
+    where
+        S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin + 'static,
+    {
+        match self.network.is_pipelined {
+            true => Box::pin(future::ok(self.pipeline(requests.boxed(), option))),
+            false => stream_append_sequential(self, requests, option),
+        }
     }
 
     async fn vote(&mut self, request: VoteRequest<Types>, option: RPCOption) -> CallResult<VoteResponse<Types>> {
@@ -143,12 +178,18 @@ impl RaftNetworkV2<Types> for Peer {
         &mut self,
         vote: Vote,
         snapshot: Snapshot,
-        _cancel: impl Future<Output = ReplicationClosed>,
+        cancel: impl Future<Output = ReplicationClosed> + Send,
         option: RPCOption,
     ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
         let snapshot = SavedSnapshot { meta: snapshot.meta, state: snapshot.snapshot };
-        Ok(self.call(Request::Snapshot(vote, snapshot), option).await?)
+        match future::select(pin!(cancel), pin!(self.call(Request::Snapshot(vote, snapshot), option))).await {
+            Either::Left((closed, _)) => Err(closed.into()),
+            Either::Right((response, _)) => Ok(response?),
+        }
     }
 }
 
 type CallResult<R> = Result<R, RPCError<Types>>;
+type Responses<'s> = BoxStream<'s, CallResult<append::StreamResponse>>;
+
+const PIPELINED_APPENDS: usize = 4;

@@ -5,17 +5,18 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kit::network::Caller;
-use kit::{Bytes, Core, Failure, Hello, NodeId, Start, tasks};
+use kit::{Bytes, Core, Extensions, Failure, Hello, NodeId, Start, tasks};
 use openraft::async_runtime::WatchReceiver;
 use openraft::errors::{ClientWriteError, Fatal, RaftError};
-use openraft::{EntryPayload, Precondition, ReadPolicy, ServerState};
+use openraft::raft::linearizable_read::LinearizerOption;
+use openraft::{ChangeMembers, EntryPayload, Precondition, ServerState};
 
 use crate::log_store::LogStore;
 use crate::network::{Network, Request};
 use crate::settings;
 use crate::state_machine::StateMachine;
 use crate::store::SharedStore;
-use crate::types::{LogId, Membership, Raft, StoredMembership, members};
+use crate::types::{LogId, Membership, Raft, StoredMembership, Types, members};
 
 #[derive(Clone)]
 pub struct Node {
@@ -24,6 +25,7 @@ pub struct Node {
     /// A cure: the alpha confirms a snapshot at once if its log has these entries, even before they are synced.
     pub syncs_after_snapshot: bool,
     election_timeout: Duration,
+    read_option: LinearizerOption,
     /// The last entry at the start, if this node has restored its leadership. Only the alpha does that without an election.
     restored_up_to: Option<LogId>,
 }
@@ -35,20 +37,29 @@ impl Core for Node {
         settings::hello()
     }
 
+    fn extensions() -> Extensions {
+        settings::extensions()
+    }
+
     async fn start(start: Start) -> Self {
         let store = SharedStore::recover(&start);
         let restored_up_to = store.lock().last_as_leader();
         let (log, machine) = (LogStore::new(store.clone(), &start), StateMachine::recover(store.clone()));
-        let raft = Raft::new(start.node, Arc::new(settings::config(&start)), Network(store), log, machine).await;
+        let network = Network { store: store.clone(), is_pipelined: start.is_on("pipeline") };
+        let raft = Raft::new(start.node, Arc::new(settings::config(&start)), network, log, machine).await;
         let raft = raft.unwrap_or_else(|error| panic!("openraft cannot start: {error}"));
         let node = Self {
             id: start.node,
             syncs_after_snapshot: start.is_on("sync_after_snapshot"),
             raft,
             election_timeout: start.election_timeout(),
+            read_option: settings::read_option(&start),
             restored_up_to,
         };
-        tasks::spawn(node.clone().supervise());
+        tasks::spawn(node.clone().supervise(store));
+        if start.is_on("snapshots") && start.is_on("timed_snapshots") {
+            tasks::spawn(node.clone().compact_regularly());
+        }
         node
     }
 
@@ -75,12 +86,22 @@ impl Core for Node {
     }
 
     async fn change_voters(&self, voters: BTreeSet<NodeId>) -> Result<(), Failure> {
-        let membership = self.raft.server_metrics().borrow_watched().membership_config.clone();
-        // openraft can go from one joint configuration to the next. The protocol demands a refusal.
-        if !self.raft.is_leader() || !members(membership.membership()).outgoing.is_empty() {
-            return Err(Failure::Refused);
-        }
-        self.change(&membership, voters).await
+        self.change(&*self.changeable()?, voters).await
+    }
+
+    async fn add_member(&self, member: NodeId) -> Result<(), Failure> {
+        self.changeable()?;
+        self.raft.add_learner(member, (), WAIT_FOR_LEARNER).await.map(drop).or(Err(Failure::Unknown))
+    }
+
+    async fn remove_member(&self, member: NodeId) -> Result<(), Failure> {
+        let from = self.changeable()?;
+        let change = match from.voter_ids().any(|voter| voter == member) {
+            true => ChangeMembers::RemoveVoters([member].into()),
+            false => ChangeMembers::RemoveNodes([member].into()),
+        };
+        let changed = self.raft.change_membership_if(change, !KEEP_AS_LEARNERS, unchanged_since(*from.log_id())).await;
+        changed.map(drop).or(Err(Failure::Unknown))
     }
 
     async fn resign(&self) {
@@ -102,17 +123,23 @@ impl Core for Node {
 impl Node {
     /// The last entry that a linearizable read must see. `None` unless a quorum confirms this node as leader.
     pub async fn read_index(&self) -> Option<u64> {
-        let linearizer = self.raft.get_read_linearizer(ReadPolicy::ReadIndex).await.ok()?;
+        #[cfg(alpha)]
+        let linearizer = self.raft.get_read_linearizer(self.read_option.clone()).await.ok()?;
+        #[cfg(not(alpha))]
+        let linearizer = self.raft.get_local_read_linearizer(self.read_option.clone()).await.ok()?;
         let read = *linearizer.await_ready(&self.raft).await.ok()?.read_log_id().log_id();
         // openraft documents that a restored leader reads old states, unless each commit is durable.
         (Some(read) >= self.restored_up_to).then_some(read.index)
     }
 
     /// Completes changes of voters while openraft runs, and crashes the node if openraft stops with an error.
-    async fn supervise(self) {
+    async fn supervise(self, store: SharedStore) {
         let mut server = self.raft.server_metrics();
-        loop {
+        while self.raft.metrics().borrow_watched().running_state.is_ok() {
             let state = server.borrow_and_update().clone();
+            if state.state == ServerState::Learner {
+                store.lock().on_learner(state.vote);
+            }
             let members = members(state.membership_config.membership());
             let is_complete = members.outgoing.is_empty() && members.voters.contains(&self.id);
             if state.state == ServerState::Leader && !is_complete {
@@ -137,21 +164,43 @@ impl Node {
         let members = members(state.membership_config.membership());
         if !members.outgoing.is_empty() {
             let _ = self.change(&state.membership_config, members.voters).await;
-        } else if !members.voters.contains(&self.id) {
+        } else if !members.voters.contains(&self.id) && state.membership_config.nodes().any(|(id, ())| *id == self.id) {
             self.resign().await;
         }
     }
 
     async fn change(&self, from: &StoredMembership, voters: BTreeSet<NodeId>) -> Result<(), Failure> {
-        let unchanged_since = |last_membership_log_id| [Precondition::LastMembershipLogId { last_membership_log_id }];
         let mut last = *from.log_id();
         if let Some(joint) = skipped_joint(from.membership(), &voters) {
             let appended = self.raft.append_membership(joint, EntryPayload::Blank, unchanged_since(last)).await;
             last = Some(appended.or(Err(Failure::Unknown))?.log_id);
         }
+        let nodes = ChangeMembers::AddNodes(voters.iter().map(|voter| (*voter, ())).collect());
+        let change = ChangeMembers::Batch(vec![nodes, ChangeMembers::ReplaceAllVoters(voters)]);
         // The call may write two entries, and the first may survive an error.
-        let changed = self.raft.change_membership_if(voters, KEEP_AS_LEARNERS, unchanged_since(last)).await;
+        let changed = self.raft.change_membership_if(change, KEEP_AS_LEARNERS, unchanged_since(last)).await;
         changed.map(drop).or(Err(Failure::Unknown))
+    }
+
+    async fn compact_regularly(self) -> Result<(), Fatal<Types>> {
+        loop {
+            tokio::time::sleep(3 * self.election_timeout).await;
+            let metrics = self.raft.metrics().borrow_watched().clone();
+            if let Some(last) = metrics.snapshot {
+                self.raft.trigger().purge_log(last.index).await?;
+            }
+            if metrics.last_applied > metrics.snapshot {
+                self.raft.trigger().snapshot().await?;
+            }
+        }
+    }
+
+    /// The membership, if this node may begin a change.
+    fn changeable(&self) -> Result<Arc<StoredMembership>, Failure> {
+        let membership = self.raft.server_metrics().borrow_watched().membership_config.clone();
+        // openraft can go from one joint configuration to the next. The protocol demands a refusal.
+        let is_joint = !members(membership.membership()).outgoing.is_empty();
+        if self.raft.is_leader() && !is_joint { Ok(membership) } else { Err(Failure::Refused) }
     }
 
     /// If this node leads: the other voter with the longest log.
@@ -173,4 +222,9 @@ fn skipped_joint(from: &Membership, new: &BTreeSet<NodeId>) -> Option<Membership
         .then(|| Membership::new_with_defaults(vec![old.clone(), new.clone()], from.nodes().map(|(node, ())| *node)))
 }
 
+fn unchanged_since(last_membership_log_id: Option<LogId>) -> [Precondition<Types>; 1] {
+    [Precondition::LastMembershipLogId { last_membership_log_id }]
+}
+
 const KEEP_AS_LEARNERS: bool = true;
+const WAIT_FOR_LEARNER: bool = false;

@@ -7,9 +7,21 @@
 //! | `payload_entries` | `max_payload_entries` |
 //! | `entries_kept` | `max_in_snapshot_log_to_keep` |
 //! | `save_committed` | The storage writes the committed log id. |
+//! | `read_entries` | The storage returns no more entries for one append. |
+//! | `pipeline` | The network sends several appends before the first response. |
+//! | `read_index` | `ReadIndex`. Otherwise reads rely on half of the lease, because clocks drift. The alpha always has it. |
+//! | `fast_reads` | `enable_relaxed_read` and `enable_local_lease_read`, after the alpha |
+//! | `channel_size` | the sizes of all three channels |
+//! | `apply_buffer` | `enable_unbounded_state_machine_buffer`, after the alpha |
+//! | `batch_entries` | `max_append_entries` and `api_batch_capacity` |
+//! | `linger` | `api_batch_linger_ms` is 1. |
+//! | `early_broadcast` | `broadcast_submitted_on_append` |
+//! | `few_heartbeats` | `heartbeat_min_interval` |
+//! | `timed_snapshots` | The application triggers snapshots and purges, too. |
 
-use kit::{Fact, Feature, Hello, Setting, Start};
-use openraft::{Config, SnapshotPolicy};
+use kit::{Extensions, Fact, Feature, Hello, Limit, Setting, Start};
+use openraft::raft::linearizable_read::LinearizerOption;
+use openraft::{Config, ReadPolicy, SnapshotPolicy, StepDownPolicy};
 
 pub fn hello() -> Hello {
     let mut hello = Hello::new("openraft", env!("OPENRAFT_VERSION"));
@@ -17,7 +29,7 @@ pub fn hello() -> Hello {
     hello.libraries.extend(hash.map(|hash| ("openraft", hash)));
     hello.view.extend(Fact::ALL);
     hello.observers = true;
-    hello.faults.extend(["resign", "shutdown"]);
+    hello.faults.extend(["resign", "shutdown", "disk_full"]);
     hello.features.extend([Feature::Entries, Feature::Labels, Feature::Snapshots, Feature::Members]);
     hello.features.extend([Feature::JointChanges, Feature::InitialState]);
     // Only the alpha resumes an epoch. But the feature also lets a leader learn of an earlier leader's commit, which
@@ -27,6 +39,17 @@ pub fn hello() -> Hello {
         ("pre_vote", Setting::ON_OR_OFF),
         ("check_quorum", Setting::ON_OR_OFF),
         ("save_committed", Setting::ON_OR_OFF),
+        ("pipeline", Setting::ON_OR_OFF),
+        ("read_index", Setting::ON_OR_OFF),
+        ("fast_reads", Setting::ON_OR_OFF),
+        ("apply_buffer", Setting::ON_OR_OFF),
+        ("linger", Setting::ON_OR_OFF),
+        ("early_broadcast", Setting::ON_OR_OFF),
+        ("few_heartbeats", Setting::ON_OR_OFF),
+        ("timed_snapshots", Setting::ON_OR_OFF),
+        ("read_entries", Setting::Number(2, 4096)),
+        ("channel_size", Setting::Number(1, 65536)),
+        ("batch_entries", Setting::Number(1, 4096)),
         ("payload_entries", Setting::Number(1, 300)),
         ("entries_kept", Setting::Number(0, 100)),
         ("no_leader_restore", Setting::OFF),
@@ -34,10 +57,30 @@ pub fn hello() -> Hello {
     ]);
     hello.promises.extend([
         ("datagram_reads", vec![]),
+        ("confirmed_reads", vec!["read_index"]),
+        ("proved_commits", vec![]),
+        ("harmless_removal", vec![]),
         ("prompt_handover", vec![]),
         ("harmless_isolation", vec!["pre_vote", "check_quorum"]),
     ]);
     hello
+}
+
+pub fn extensions() -> Extensions {
+    let mut extensions = Extensions::default();
+    (extensions.joins, extensions.disk_errors) = (true, true);
+    extensions.limits.insert("entries_per_append", Limit::Setting("payload_entries"));
+    extensions
+}
+
+pub fn read_option(start: &Start) -> LinearizerOption {
+    let option = match start.is_on("read_index") || cfg!(alpha) {
+        true => ReadPolicy::ReadIndex.into(),
+        false => LinearizerOption::new(Some(start.election_timeout() / 2), RENEW_LEASE_AT_ONCE),
+    };
+    #[cfg(not(alpha))]
+    let option = option.with_relaxed(start.is_on("fast_reads"));
+    option
 }
 
 pub fn config(start: &Start) -> Config {
@@ -61,6 +104,21 @@ pub fn config(start: &Start) -> Config {
         quorum_loss_probe_interval: start.is_on("check_quorum").then_some(3 * timeout_ms),
         enable_pre_vote: Some(start.is_on("pre_vote")),
         enable_leader_restore: Some(!start.is_on("no_leader_restore")),
+        removed_leader_step_down: StepDownPolicy::After(timeout_ms / 2),
+        heartbeat_min_interval: start.is_on("few_heartbeats").then_some(timeout_ms / 12),
+        api_channel_size: start.number("channel_size"),
+        notification_channel_size: start.number("channel_size"),
+        state_machine_channel_size: start.number("channel_size"),
+        max_append_entries: start.number("batch_entries"),
+        api_batch_capacity: start.number("batch_entries").map_or(defaults.api_batch_capacity, Into::into),
+        api_batch_linger_ms: u64::from(start.is_on("linger")).into(),
+        broadcast_submitted_on_append: Some(start.is_on("early_broadcast")),
+        #[cfg(not(alpha))]
+        enable_unbounded_state_machine_buffer: Some(start.is_on("apply_buffer")),
+        #[cfg(not(alpha))]
+        enable_relaxed_read: Some(start.is_on("fast_reads")),
+        #[cfg(not(alpha))]
+        enable_local_lease_read: Some(start.is_on("fast_reads")),
         ..defaults
     };
     config.validate().unwrap_or_else(|error| panic!("openraft refuses the settings: {error}"))
@@ -68,3 +126,4 @@ pub fn config(start: &Start) -> Config {
 
 /// Scenarios give the distance between snapshots in bytes, and openraft takes it in entries.
 const ENTRY_BYTES: u64 = 100;
+const RENEW_LEASE_AT_ONCE: bool = true;

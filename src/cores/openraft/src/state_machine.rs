@@ -61,7 +61,7 @@ impl RaftStateMachine<Types> for StateMachine {
 
     async fn install_snapshot(&mut self, meta: &SnapshotMeta, state: machine::Snapshot) -> io::Result<()> {
         facts::snapshot(SnapshotEvent::Installing, state);
-        save(&self.store, SavedSnapshot { meta: meta.clone(), state }).await;
+        save(&self.store, SavedSnapshot { meta: meta.clone(), state })?.await?;
         facts::snapshot(SnapshotEvent::Installed, state);
         machine::restore(state);
         self.applied = meta.clone();
@@ -83,7 +83,7 @@ impl RaftSnapshotBuilder<Types> for SnapshotBuilder {
     type SnapshotData = machine::Snapshot;
 
     async fn build_snapshot(&mut self) -> io::Result<Snapshot> {
-        save(&self.store, self.snapshot.clone()).await;
+        save(&self.store, self.snapshot.clone())?.await?;
         facts::snapshot(SnapshotEvent::Saved, self.snapshot.state);
         Ok(self.snapshot.clone().into())
     }
@@ -95,8 +95,8 @@ impl From<SavedSnapshot> for Snapshot {
     }
 }
 
-fn save(store: &SharedStore, snapshot: SavedSnapshot) -> impl Future<Output = ()> + use<> {
+fn save(store: &SharedStore, snapshot: SavedSnapshot) -> io::Result<impl Future<Output = io::Result<()>> + use<>> {
     let mut store = store.lock();
-    store.save_snapshot(snapshot);
-    store.snapshot_file.sync()
+    store.save_snapshot(snapshot)?;
+    Ok(store.snapshot_file.try_sync())
 }

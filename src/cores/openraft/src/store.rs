@@ -4,6 +4,7 @@
 //! storage come in the true order, whereas its metrics lag and skip states.
 
 use std::collections::BTreeMap;
+use std::io;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use kit::facts::{self, Members, Role, Stored, View};
@@ -32,6 +33,7 @@ pub struct Store {
     pub snapshot: Option<SavedSnapshot>,
     pub log_file: Journal<Change>,
     pub snapshot_file: Journal<SavedSnapshot>,
+    pub read_entries_max: u64,
     node: NodeId,
     /// Counts while the log is empty: openraft cuts a conflicting log before it installs a snapshot.
     first_membership: Membership,
@@ -58,12 +60,26 @@ impl Store {
         };
         let (log_file, snapshot_file) = (Journal::open(start, LOG_FILE), Journal::open(start, SNAPSHOT_FILE));
         let high_watermark = log.committed.next_index();
-        let first_membership =
-            Membership::new_with_defaults(vec![start.voters.clone()], start.observers.iter().copied());
-        let mut store =
-            Self { log, snapshot, log_file, snapshot_file, node: start.node, first_membership, role, high_watermark };
-        if store.log.last().is_none() {
-            store.write(Change::Append(vec![first_entry(store.first_membership.clone())]));
+        let is_founder = start.voters.contains(&start.node) || start.observers.contains(&start.node);
+        let first_membership = match is_founder {
+            true => Membership::new_with_defaults(vec![start.voters.clone()], start.observers.iter().copied()),
+            false => Membership::default(),
+        };
+        let (node, read_entries_max) = (start.node, start.number("read_entries").unwrap_or(u64::MAX).max(1));
+        let mut store = Self {
+            log,
+            snapshot,
+            log_file,
+            snapshot_file,
+            read_entries_max,
+            node,
+            first_membership,
+            role,
+            high_watermark,
+        };
+        if is_founder && store.log.last().is_none() {
+            let written = store.write(Change::Append(vec![first_entry(store.first_membership.clone())]));
+            written.unwrap_or_else(|error| panic!("the node cannot start: {error}"));
             store.log_file.sync_blocking();
         }
         store.show();
@@ -71,23 +87,33 @@ impl Store {
     }
 
     /// Changes the log without a sync.
-    pub fn change(&mut self, change: Change) {
-        if let Change::Vote(vote) = &change {
-            self.role = match vote.leader_id.node_id == self.node {
-                true if vote.committed => Role::Leader,
-                true => Role::Candidate,
-                false => Role::Follower,
-            };
-        }
-        self.write(change);
+    pub fn change(&mut self, change: Change) -> io::Result<()> {
+        let role = match &change {
+            Change::Vote(vote) if vote.leader_id.node_id != self.node => Role::Follower,
+            Change::Vote(vote) if vote.committed => Role::Leader,
+            Change::Vote(_) => Role::Candidate,
+            _ => self.role,
+        };
+        self.write(change)?;
+        self.role = role;
         self.show();
+        Ok(())
     }
 
     /// Writes a snapshot without a sync. One that was built while a newer one was installed is dropped.
-    pub fn save_snapshot(&mut self, snapshot: SavedSnapshot) {
+    pub fn save_snapshot(&mut self, snapshot: SavedSnapshot) -> io::Result<()> {
         if snapshot.state.end > self.snapshot_end() {
-            self.snapshot_file.append(&snapshot, &Stored::default().snapshot(snapshot.state));
+            self.snapshot_file.try_append(&snapshot, &Stored::default().snapshot(snapshot.state))?;
             self.snapshot = Some(snapshot);
+            self.show();
+        }
+        Ok(())
+    }
+
+    /// A removed leader becomes a learner and keeps its vote, so only the metrics show that.
+    pub fn on_learner(&mut self, vote: Vote) {
+        if self.role == Role::Leader && self.log.vote == Some(vote) {
+            self.role = Role::Resigned;
             self.show();
         }
     }
@@ -99,7 +125,7 @@ impl Store {
         }
     }
 
-    fn write(&mut self, change: Change) {
+    fn write(&mut self, change: Change) -> io::Result<()> {
         let content = Stored::default();
         let content = match &change {
             Change::Vote(vote) => content.vote(epoch(vote.leader_id), self.log.voted_for_after(vote)),
@@ -111,8 +137,9 @@ impl Store {
             Change::Purge { last } => content.start(last.index + 1),
             Change::Commit { .. } => content,
         };
-        self.log_file.append(&change, &content);
+        self.log_file.try_append(&change, &content)?;
         self.log.apply(change);
+        Ok(())
     }
 
     fn show(&self) {
