@@ -89,7 +89,13 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         adapter: Adapter::Rust,
         measured: Measured { code: &["raft"], without: &[] },
         package: None,
-        settings: Some(Settings { switches: &["check_quorum", "pre_vote"], numbers: &["inflight_messages", "message_bytes"] }),
+        settings: Some(Settings {
+            switches: &[
+                "async_storage", "auto_leave", "batch_append", "check_quorum", "evict_entries", "pre_vote", "resize_windows",
+                "skip_bcast_commit",
+            ],
+            numbers: &["apply_bytes", "change_ticks", "entries_kept", "inflight_messages", "message_bytes"],
+        }),
     },
     Shipped {
         name: "hashicorp",

@@ -119,7 +119,7 @@ fn template(Arguments { folder, language, kit }: &Arguments) -> Template {
         },
         (None, Language::Rust) => Template {
             sources: sources("raft-rs", Adapter::Rust),
-            replace: "hello, Node::start and Node::step in src/node.rs",
+            replace: "settings::hello, Node::start and Node::step",
             build: Some(format!(
                 "cargo build --release --manifest-path {} --target-dir {}",
                 word("Cargo.toml"),

@@ -1,6 +1,6 @@
 //! The conversation with the simulator: a line of messages in, a line of their answers out.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, BufRead, Write};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -9,7 +9,8 @@ use base64::engine::general_purpose::STANDARD;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::node::{self, Node};
+use crate::node::Node;
+use crate::settings::{self, Settings};
 
 /// A message of the simulator. Each type has some of the fields.
 #[derive(Default, Deserialize)]
@@ -21,13 +22,16 @@ pub struct Input {
     pub node: u64,
     pub now: u64,
     pub seed: u64,
-    pub voters: Vec<u64>,
-    pub observers: Vec<u64>,
-    pub settings: Value,
+    pub voters: BTreeSet<u64>,
+    pub observers: BTreeSet<u64>,
+    pub settings: Settings,
     /// Contents, bytes and values are in base64.
     pub files: BTreeMap<String, String>,
     pub bytes: String,
     pub value: String,
+    pub src: u64,
+    pub member: u64,
+    pub id: u64,
     pub msg_id: u64,
     pub offset: u64,
     pub limit: usize,
@@ -50,10 +54,11 @@ pub fn serve() -> io::Result<()> {
 fn answer(input: &Input, nodes: &mut BTreeMap<(u64, u64), Node>) -> Value {
     let place = (input.world, input.node);
     match input.kind.as_str() {
-        "hello" => return node::hello(),
+        "hello" => return settings::hello(),
         "kill" => drop(nodes.remove(&place)),
         "end" => nodes.retain(|(world, _), _| *world != input.world),
-        "start" | "tick" | "message" | "append" | "read" | "resign" => {
+        "start" | "tick" | "message" | "reset" | "synced" | "append" | "read" | "resign" | "change_voters"
+        | "add_member" | "remove_member" => {
             let mut outputs = Outputs::new();
             let step = || {
                 if input.kind == "start" {

@@ -1,152 +1,262 @@
 //! One `RawNode` with its journal and its clients. raft-rs numbers nodes and entries from 1, the protocol numbers both from 0.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, VecDeque};
 
-use protobuf::Message as _;
-use raft::prelude::{Config, Message, MessageType, RawNode};
-use raft::storage::MemStorage;
-use raft::{INVALID_ID, StateRole};
+use raft::prelude::{ConfState, Config, Entry, Message, RawNode, Snapshot};
+use raft::{INVALID_ID, Ready, StateRole};
 use serde_json::{Value, json};
 
 use crate::clients::Clients;
-use crate::conversation::{Input, Outputs, decode, encode};
+use crate::conversation::{Input, Outputs, decode};
 use crate::journal::Journal;
+use crate::members;
+use crate::settings::{Settings, TICKS_OF_ELECTION};
+use crate::store::Store;
+use crate::transport::Transport;
+use crate::workarounds::Workarounds;
+
+pub type Core = RawNode<Store>;
 
 /// One process of a node.
 pub struct Node {
-    core: RawNode<MemStorage>,
+    core: Core,
     journal: Journal,
+    transport: Transport,
     clients: Clients,
+    workarounds: Workarounds,
+    settings: Settings,
+    first_members: ConfState,
+    /// The messages that wait for a sync, by the number of its `Ready`.
+    unsynced: BTreeMap<u64, Vec<Message>>,
+    /// Committed entries that wait for the state machine.
+    unapplied: VecDeque<Entry>,
     seed: u64,
-    tick_ms: u64,
+    ticks: u64,
     tick_at: u64,
+    /// The tick at which the election timer has last begun.
+    timer_start: u64,
     /// The last term and leader that the clients know.
     leader: (u64, u64),
-    /// The number of times that the election timer has begun again.
-    timeouts: u64,
-    view: Value,
-    /// The cure of a known finding.
-    syncs_new_term: bool,
-    /// The cure of another one: the contexts of all reads that peers have forwarded.
-    forwarded: Option<BTreeSet<Vec<u8>>>,
-}
-
-/// The answer to the first message.
-pub fn hello() -> Value {
-    json!({
-        "type": "hello_ok", "protocol": 1, "name": "raft-rs", "version": "0.7.0",
-        "wire": "opaque", "files": "opaque", "disk": "blocking", "operations": ["append", "read"], "reads": "linearizable",
-        "view": ["role", "epoch", "leader", "vote", "high_watermark", "log_end"],
-        "faults": ["cut", "cut_one_way", "isolate", "reset", "stall", "jitter", "drop", "duplicate", "reorder", "pause", "drift",
-                   "kill", "power", "torn", "lost_sectors", "lost_entries", "slow_sync", "failed_sync", "kill_in_recovery", "resign"],
-        "features": ["entries", "labels", "settings", "promises"],
-        "settings": {"pre_vote": [false, true], "check_quorum": [false, true], "message_bytes": [16, 1 << 20], "inflight_messages": [1, 32]},
-        "promises": {"prompt_handover": [], "datagram_reads": [], "confirmed_reads": [], "caught_up_successor": [], "handover_gives_up": [],
-                     "adopts_epochs": [], "harmless_isolation": ["pre_vote", "check_quorum"], "leader_steps_down": ["check_quorum"]},
-    })
+    /// The facts of the last view.
+    view: Option<(StateRole, [u64; 5])>,
 }
 
 impl Node {
     /// Recovers a node from its files. [`Node::step`] gets the same message next.
     pub fn start(input: &Input, out: &mut Outputs) -> Node {
-        let number = |name: &str, otherwise| input.settings[name].as_u64().unwrap_or(otherwise).max(1);
-        let config = Config {
-            election_tick: TICKS_OF_ELECTION,
-            heartbeat_tick: 1,
-            pre_vote: input.settings["pre_vote"] == true,
-            check_quorum: input.settings["check_quorum"] == true,
-            max_size_per_msg: number("message_bytes", 1 << 20),
-            max_inflight_msgs: number("inflight_messages", 256) as usize,
-            ..Config::new(input.node + 1)
-        };
-        let (journal, silence) = (Journal::open(input, out), slog::Logger::root(slog::Discard, slog::o!()));
-        let core = RawNode::new(&config, journal.storage.clone(), &silence).expect("a valid configuration");
-        let tick_ms = (number("election_timeout_ms", 1000) / TICKS_OF_ELECTION as u64).max(1);
-        let (seed, tick_at, clients) = (input.seed, input.now + tick_ms, Clients::default());
-        let syncs_new_term = input.settings["sync_new_term"] == true;
-        Node {
-            core,
+        let is_founder = input.voters.contains(&input.node) || input.observers.contains(&input.node);
+        let mut store = Store::new(if is_founder { members::first(input) } else { ConfState::default() });
+        let journal = Journal::open(input, &mut store, out);
+        let config = Config { applied: store.snapshot.get_metadata().index, ..input.settings.config(input.node + 1) };
+        let silence = slog::Logger::root(slog::Discard, slog::o!());
+        let mut node = Node {
+            core: RawNode::new(&config, store, &silence).expect("a valid configuration"),
             journal,
-            clients,
-            seed,
-            tick_ms,
-            tick_at,
+            transport: Transport::default(),
+            clients: Clients::default(),
+            workarounds: Workarounds::default(),
+            settings: input.settings,
+            first_members: members::first(input),
+            unsynced: BTreeMap::new(),
+            unapplied: VecDeque::new(),
+            seed: input.seed,
+            ticks: 0,
+            tick_at: input.now + input.settings.tick_ms(),
+            timer_start: 0,
             leader: (0, INVALID_ID),
-            timeouts: 0,
-            view: Value::Null,
-            syncs_new_term,
-            forwarded: (input.settings["drop_repeated_reads"] == true).then(BTreeSet::new),
-        }
+            view: None,
+        };
+        node.tell_view(out);
+        node.clients.restore(&node.core.store().snapshot, out);
+        members::tell(&node.core, out);
+        node
     }
 
     /// Handles a message, and returns the time of the next tick.
     pub fn step(&mut self, input: &Input, out: &mut Outputs) -> u64 {
-        let is_leader = self.core.raft.state == StateRole::Leader;
         let refusal =
             || json!({"type": "error", "in_reply_to": input.msg_id, "code": 11, "text": "no leader takes it here"});
         match input.kind.as_str() {
-            "tick" if input.now >= self.tick_at => self.tick(input.now),
-            "message" => self.receive(Message::parse_from_bytes(&decode(&input.bytes)).expect("a peer's message")),
-            "append" if is_leader && self.clients.appends.len() < APPENDS_MAX => {
-                match self.core.propose(Vec::new(), decode(&input.value)) {
-                    Ok(()) => drop(self.clients.appends.insert(self.core.raft.raft_log.last_index(), input.msg_id)),
-                    Err(_) => out.push(refusal()),
-                }
+            "tick" if input.now >= self.tick_at => self.tick(input.now, out),
+            "message" => self.receive(input),
+            "reset" => self.core.report_unreachable(input.src + 1),
+            "synced" => {
+                self.send_synced(input.id, out);
+                self.core.on_persist_ready(input.id);
             }
-            "read" if self.core.raft.leader_id != INVALID_ID => {
-                self.core.read_index(self.clients.begin_read(input, self.seed))
-            }
-            "append" | "read" => out.push(refusal()),
-            "resign" if is_leader => self.resign(),
+            "append" | "change_voters" | "add_member" | "remove_member" => match self.propose(input) {
+                Some(index) => drop(self.clients.proposals.insert(index, input.msg_id)),
+                None => out.push(refusal()),
+            },
+            "read" if self.core.raft.leader_id == INVALID_ID => out.push(refusal()),
+            "read" => self.core.read_index(self.clients.begin_read(input, self.seed)),
+            "resign" if self.is_leader() => self.resign(),
             _ => {}
         }
-        while self.core.has_ready() {
-            self.act(out);
+        while self.core.has_ready() || self.can_apply() {
+            if self.core.has_ready() { self.act(out) } else { self.apply(out) }
         }
-        self.tell_view(out);
+        self.clients.answer_reads(out);
+        if self.settings.snapshots && self.clients.unsaved_bytes > self.settings.snapshot_bytes {
+            self.save_snapshot(out);
+        }
         self.tick_at
     }
 
-    fn receive(&mut self, message: Message) {
-        let is_new = |seen: &mut BTreeSet<_>| seen.insert(message.entries[0].data.to_vec());
-        if message.get_msg_type() != MessageType::MsgReadIndex || self.forwarded.as_mut().is_none_or(is_new) {
+    fn receive(&mut self, input: &Input) {
+        let message = self.transport.receive(input, &self.core);
+        if let Some(message) = self.workarounds.filter(message, &mut self.core, &self.settings) {
             // An error says that the message is of no use here.
             drop(self.core.step(message));
         }
     }
 
-    fn tick(&mut self, now: u64) {
+    /// Returns the index of the new entry.
+    fn propose(&mut self, input: &Input) -> Option<u64> {
+        let is_taken = match input.kind.as_str() {
+            _ if !self.is_leader() || self.clients.proposals.len() >= PROPOSALS_MAX => false,
+            "append" => self.core.propose(Vec::new(), decode(&input.value)).is_ok(),
+            _ => members::propose(&mut self.core, input, &self.settings),
+        };
+        is_taken.then(|| self.core.raft.raft_log.last_index())
+    }
+
+    fn tick(&mut self, now: u64, out: &mut Outputs) {
+        (self.ticks, self.tick_at) = (self.ticks + 1, now + self.settings.tick_ms());
+        self.serve_store(out);
+        self.transport.report_snapshots(&mut self.core);
+        if self.is_leader() {
+            members::leave_joint(&mut self.core);
+        }
+        if self.is_leader() && self.settings.resize_windows {
+            self.resize_windows();
+        }
         // raft-rs draws its election timeouts from the thread's generator, and reads them only in a tick.
-        self.timeouts += u64::from(self.core.raft.election_elapsed == 0);
-        let random =
-            crc32fast::hash(&[self.seed, self.timeouts].map(u64::to_be_bytes).concat()).wrapping_mul(0x9e37_79b1) >> 16;
-        self.core.raft.set_randomized_election_timeout(TICKS_OF_ELECTION + random as usize % TICKS_OF_ELECTION);
+        if self.core.raft.election_elapsed == 0 {
+            self.timer_start = self.ticks;
+        }
+        let timeout = TICKS_OF_ELECTION + self.random(self.timer_start) % TICKS_OF_ELECTION;
+        self.core.raft.set_randomized_election_timeout(timeout);
         self.core.tick();
-        self.tick_at = now + self.tick_ms;
+    }
+
+    /// Provides the snapshot and the entries that the store has lacked since the last tick.
+    fn serve_store(&mut self, out: &mut Outputs) {
+        let applied = self.core.raft.raft_log.applied;
+        if self.core.store().wants_snapshot.take() && applied > self.core.store().snapshot.get_metadata().index {
+            self.save_snapshot(out);
+        }
+        let fetches = self.core.store().fetches.take();
+        self.core.mut_store().cache_start = if self.settings.evict_entries && fetches.is_empty() { applied } else { 0 };
+        fetches.into_iter().for_each(|fetch| self.core.on_entries_fetched(fetch));
+    }
+
+    fn resize_windows(&mut self) {
+        for id in Vec::from_iter(self.core.raft.prs().iter().map(|(id, _)| *id)) {
+            let window = 1 + self.random(self.ticks + id) % self.core.raft.max_inflight;
+            self.core.raft.adjust_max_inflight_msgs(id, window);
+        }
+        self.core.raft.maybe_free_inflight_buffers();
     }
 
     /// Does what the core asks for, in the order that raft-rs prescribes. A leader's messages do not wait for its disk.
     fn act(&mut self, out: &mut Outputs) {
         let mut ready = self.core.ready();
-        self.journal.save(ready.hs(), ready.entries(), out);
+        let (raft, saved) = (&self.core.raft, &self.core.store().hard);
+        let is_new_vote = (raft.term, raft.vote) != (saved.term, saved.vote);
+        if ready.hs().is_some() || !ready.snapshot().is_empty() || !ready.entries().is_empty() {
+            let hard = self.core.raft.hard_state();
+            self.core.mut_store().update(hard, ready.snapshot(), ready.entries());
+            self.journal.write(self.core.store(), ready.snapshot(), ready.entries(), out);
+        }
         self.tell_view(out);
         // A lone voter leads a term before its disk has it.
-        let must_wait = self.syncs_new_term && self.leader.0 != self.core.raft.term;
-        out.extend(must_wait.then(Journal::sync));
-        ready.take_messages().iter().for_each(|message| send(message, out));
-        out.extend((ready.must_sync() && !must_wait).then(Journal::sync));
-        ready.take_persisted_messages().iter().for_each(|message| send(message, out));
+        out.extend((self.settings.sync_new_term && is_new_vote && self.is_leader()).then(Journal::sync));
+        self.transport.send(ready.take_messages(), out);
         let leader = (self.core.raft.term, self.core.raft.leader_id);
         if std::mem::replace(&mut self.leader, leader) != leader {
             self.clients.fail(out);
         }
         self.clients.confirm(ready.take_read_states());
-        self.clients.apply(&ready.take_committed_entries(), out);
-        let mut light = self.core.advance(ready);
+        self.unapplied.extend(ready.take_committed_entries());
+        let must_block = is_new_vote || !ready.snapshot().is_empty() || self.unsynced.len() >= SYNCS_MAX;
+        let is_in_background = if ready.must_sync() { !must_block } else { !self.unsynced.is_empty() };
+        if self.settings.async_storage && is_in_background {
+            self.begin_sync(ready, out);
+        } else {
+            self.sync(ready, out);
+        }
+    }
+
+    /// A `Ready` that needs no sync of its own waits for the last one.
+    fn begin_sync(&mut self, mut ready: Ready, out: &mut Outputs) {
+        if ready.must_sync() {
+            out.push(Journal::begin_sync(ready.number()));
+            self.unsynced.insert(ready.number(), Vec::new());
+        }
+        self.unsynced.values_mut().next_back().expect("an open sync").extend(ready.take_persisted_messages());
+        self.core.advance_append_async(ready);
+    }
+
+    fn sync(&mut self, mut ready: Ready, out: &mut Outputs) {
+        out.extend(ready.must_sync().then(Journal::sync));
+        self.send_synced(ready.number(), out);
+        self.transport.send(ready.take_persisted_messages(), out);
+        let snapshot = ready.snapshot().clone();
+        let mut light = self.core.advance_append(ready);
+        if !snapshot.is_empty() {
+            self.install(&snapshot, out);
+        }
         self.tell_view(out);
-        light.take_messages().iter().for_each(|message| send(message, out));
-        self.clients.apply(&light.take_committed_entries(), out);
-        self.core.advance_apply();
+        self.transport.send(light.take_messages(), out);
+        self.unapplied.extend(light.take_committed_entries());
+    }
+
+    fn send_synced(&mut self, number: u64, out: &mut Outputs) {
+        while let Some(first) = self.unsynced.first_entry().filter(|first| *first.key() <= number) {
+            self.transport.send(first.remove(), out);
+        }
+    }
+
+    /// Takes committed entries into the state machine.
+    fn apply(&mut self, out: &mut Outputs) {
+        while self.can_apply() {
+            let entry = self.unapplied.pop_front().expect("an entry to apply");
+            self.clients.apply(&entry, out);
+            if members::is_change(&entry) {
+                if members::in_force(&self.core).voters.is_empty() {
+                    members::adopt(&mut self.core, &self.first_members);
+                }
+                members::apply(&mut self.core, &entry);
+                members::tell(&self.core, out);
+                // The change may confirm reads. The judge counts the new voters from the next view on.
+                self.view = None;
+            }
+        }
+        self.clients.tell_applied(out);
+        self.tell_view(out);
+        self.core.advance_apply_to(self.clients.end());
+    }
+
+    /// Saves the state machine, and compacts the log.
+    fn save_snapshot(&mut self, out: &mut Outputs) {
+        let (mut snapshot, hard, end) = (self.clients.snapshot(), self.core.raft.hard_state(), self.clients.end());
+        snapshot.mut_metadata().term = self.core.raft.raft_log.term(end).expect("the last applied entry");
+        snapshot.mut_metadata().set_conf_state(members::in_force(&self.core));
+        let store = self.core.mut_store();
+        (store.hard, store.snapshot) = (hard, snapshot);
+        store.compact(end.saturating_sub(self.settings.entries_kept));
+        self.journal.write(store, &store.snapshot, store.tail(), out);
+        out.extend([Journal::sync(), event("saved", &store.snapshot), json!({"type": "cleaned", "start": end})]);
+    }
+
+    /// Replaces the state machine by the leader's snapshot.
+    fn install(&mut self, snapshot: &Snapshot, out: &mut Outputs) {
+        out.push(event("installed", snapshot));
+        self.unapplied.clear();
+        self.clients.restore(snapshot, out);
+        members::tell(&self.core, out);
+        self.core.advance_apply_to(self.clients.end());
     }
 
     /// Hands leadership to the voter that has most of the log.
@@ -159,50 +269,45 @@ impl Node {
     }
 
     fn tell_view(&mut self, out: &mut Outputs) {
-        let raft = &self.core.raft;
+        let (raft, log) = (&self.core.raft, &self.core.raft.raft_log);
+        let view = (raft.state, [raft.term, raft.leader_id, raft.vote, log.committed, log.last_index()]);
+        if self.view.replace(view) == Some(view) {
+            return;
+        }
         let role = match raft.state {
             StateRole::Follower => "follower",
             StateRole::PreCandidate => "prospective",
             StateRole::Candidate => "candidate",
             StateRole::Leader => "leader",
         };
-        let view = json!({
+        out.push(json!({
             "type": "view", "role": role, "epoch": raft.term, "leader": raft.leader_id.checked_sub(1), "vote": raft.vote.checked_sub(1),
-            "high_watermark": raft.raft_log.committed, "log_end": raft.raft_log.last_index(),
-        });
-        if view != self.view {
-            out.push(view.clone());
-            self.view = view;
-        }
+            "high_watermark": log.committed, "log_end": log.last_index(),
+        }));
+    }
+
+    fn can_apply(&self) -> bool {
+        let takes_changes = self.ticks.is_multiple_of(self.settings.change_ticks.max(1));
+        self.unapplied.front().is_some_and(|entry| takes_changes || !members::is_change(entry))
+    }
+
+    fn is_leader(&self) -> bool {
+        self.core.raft.state == StateRole::Leader
+    }
+
+    /// A number below 65,536 that depends only on the node's seed and on the key.
+    fn random(&self, key: u64) -> usize {
+        (crc32fast::hash(&[self.seed, key].map(u64::to_be_bytes).concat()).wrapping_mul(0x9e37_79b1) >> 16) as usize
     }
 }
 
-/// An index of raft-rs is the offset behind its entry.
-fn send(message: &Message, out: &mut Outputs) {
-    let (end, ok) = (message.index, !message.reject);
-    let mut label = match message.get_msg_type() {
-        MessageType::MsgRequestVote => json!({"kind": "vote_request", "end": end, "last_epoch": message.log_term}),
-        MessageType::MsgRequestVoteResponse => json!({"kind": "vote_response", "ok": ok}),
-        MessageType::MsgRequestPreVote => {
-            json!({"kind": "pre_vote_request", "end": end, "last_epoch": message.log_term})
-        }
-        MessageType::MsgRequestPreVoteResponse => json!({"kind": "pre_vote_response", "ok": ok}),
-        MessageType::MsgAppend => {
-            let entries = message.entries.len() as u64;
-            json!({"kind": "append_request", "from": end, "end": end + entries, "last_epoch": message.log_term})
-        }
-        MessageType::MsgAppendResponse => json!({"kind": "append_response", "ok": ok, "end": end}),
-        MessageType::MsgTimeoutNow => json!({"kind": "timeout_now"}),
-        // The end 0 says that the message has no entries.
-        other => json!({"kind": format!("{other:?}").trim_start_matches("Msg"), "end": 0}),
-    };
-    (label["type"], label["epoch"]) = ("label".into(), message.term.into());
-    let bytes = encode(&message.write_to_bytes().expect("a message has bytes"));
-    out.extend([label, json!({"type": "send", "dest": message.to - 1, "bytes": bytes})]);
+fn event(name: &str, snapshot: &Snapshot) -> Value {
+    let last = snapshot.get_metadata();
+    json!({"type": "snapshot", "event": name, "end": last.index, "epoch": last.term})
 }
 
-/// Ten heartbeats fit into the shortest election timeout.
-const TICKS_OF_ELECTION: usize = 10;
+/// With more syncs in the background the node blocks, so that a leader whose disk hangs is replaced.
+const SYNCS_MAX: usize = 4;
 
-/// A flooded leader refuses appends. Each costs this adapter a sync, and the messages of the followers wait behind them.
-const APPENDS_MAX: usize = 64;
+/// A flooded leader refuses proposals. Each costs this adapter a sync, and the messages of the followers wait behind them.
+const PROPOSALS_MAX: usize = 64;
