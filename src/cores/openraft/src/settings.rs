@@ -11,7 +11,7 @@
 //! | `pipeline` | The network sends several appends before the first response. |
 //! | `read_index` | `ReadIndex`. Otherwise reads rely on half of the lease, because clocks drift. The alpha always has it. |
 //! | `fast_reads` | `enable_relaxed_read` and `enable_local_lease_read`, after the alpha |
-//! | `channel_size` | the sizes of all three channels |
+//! | `channel_size` | the sizes of all three channels, after the alpha |
 //! | `apply_buffer` | `enable_unbounded_state_machine_buffer`, after the alpha |
 //! | `batch_entries` | `max_append_entries` and `api_batch_capacity` |
 //! | `linger` | `api_batch_linger_ms` is 1. |
@@ -90,6 +90,8 @@ pub fn config(start: &Start) -> Config {
         Some(bytes) if start.is_on("snapshots") => SnapshotPolicy::LogsSinceLast(bytes.div_ceil(ENTRY_BYTES).max(1)),
         _ => SnapshotPolicy::Never,
     };
+    // Nodes of the alpha can hang when a channel is full.
+    let channel_size = start.number("channel_size").filter(|_| !cfg!(alpha));
     let config = Config {
         // A follower first waits for the leader's lease, which is the maximum. So it campaigns after 1.5 to 2 timeouts.
         election_timeout_min: timeout_ms / 2,
@@ -106,9 +108,9 @@ pub fn config(start: &Start) -> Config {
         enable_leader_restore: Some(!start.is_on("no_leader_restore")),
         removed_leader_step_down: StepDownPolicy::After(timeout_ms / 2),
         heartbeat_min_interval: start.is_on("few_heartbeats").then_some(timeout_ms / 12),
-        api_channel_size: start.number("channel_size"),
-        notification_channel_size: start.number("channel_size"),
-        state_machine_channel_size: start.number("channel_size"),
+        api_channel_size: channel_size,
+        notification_channel_size: channel_size,
+        state_machine_channel_size: channel_size,
         max_append_entries: start.number("batch_entries"),
         api_batch_capacity: start.number("batch_entries").map_or(defaults.api_batch_capacity, Into::into),
         api_batch_linger_ms: u64::from(start.is_on("linger")).into(),

@@ -66,12 +66,13 @@ fn answer(input: &Input, nodes: &mut BTreeMap<(u64, u64), Node>) -> Value {
                 }
                 nodes.get_mut(&place).expect("a node starts first").step(input, &mut outputs)
             };
-            let next = catch_unwind(AssertUnwindSafe(step)).unwrap_or_else(|panic| {
+            let mut answer = catch_unwind(AssertUnwindSafe(step)).unwrap_or_else(|panic| {
                 let text = panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref::<&str>().copied());
                 outputs.push(json!({"type": "crashed", "text": text.unwrap_or("a panic")}));
-                input.now
+                json!({})
             });
-            return Value::from_iter([("next", next.into()), ("outputs", Value::Array(outputs))]);
+            answer["outputs"] = Value::Array(outputs);
+            return answer;
         }
         other => return json!({"type": "error", "code": 10, "text": format!("no message has the type {other}")}),
     }

@@ -72,8 +72,8 @@ impl Node {
         node
     }
 
-    /// Handles a message, and returns the time of the next tick.
-    pub fn step(&mut self, input: &Input, out: &mut Outputs) -> u64 {
+    /// Handles a message, and returns the fields of the answer other than `outputs`.
+    pub fn step(&mut self, input: &Input, out: &mut Outputs) -> Value {
         let refusal =
             || json!({"type": "error", "in_reply_to": input.msg_id, "code": 11, "text": "no leader takes it here"});
         match input.kind.as_str() {
@@ -100,7 +100,8 @@ impl Node {
         if self.settings.snapshots && self.clients.unsaved_bytes > self.settings.snapshot_bytes {
             self.save_snapshot(out);
         }
-        self.tick_at
+        let cured = self.workarounds.report.take().map(|report| ("cured", json!([report])));
+        [("next", self.tick_at.into())].into_iter().chain(cured).collect()
     }
 
     fn receive(&mut self, input: &Input) {
@@ -170,8 +171,13 @@ impl Node {
             self.journal.write(self.core.store(), ready.snapshot(), ready.entries(), out);
         }
         self.tell_view(out);
-        // A lone voter leads a term before its disk has it.
-        out.extend((self.settings.sync_new_term && is_new_vote && self.is_leader()).then(Journal::sync));
+        if self.settings.sync_new_term
+            && is_new_vote
+            && self.core.raft.prs().is_singleton()
+            && !ready.messages().is_empty()
+        {
+            self.workarounds.sync_new_term(out);
+        }
         self.transport.send(ready.take_messages(), out);
         let leader = (self.core.raft.term, self.core.raft.leader_id);
         if std::mem::replace(&mut self.leader, leader) != leader {

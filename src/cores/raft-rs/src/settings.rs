@@ -14,7 +14,8 @@ pub fn hello() -> Value {
         "faults": ["cut", "cut_one_way", "isolate", "reset", "stall", "jitter", "drop", "duplicate", "reorder", "pause", "drift",
                    "kill", "power", "torn", "lost_sectors", "lost_entries", "slow_sync", "failed_sync", "kill_in_recovery", "resign"],
         "features": ["entries", "labels", "settings", "promises", "limits", "snapshots", "background_syncs", "resets",
-                     "members", "members_when_applied", "joint_changes", "joins"],
+                     "members", "members_when_applied", "joint_changes", "joins", "cures"],
+        "cures": {"reporting": ["sync_new_term"]},
         "settings": {"pre_vote": flag, "check_quorum": flag, "skip_bcast_commit": flag, "batch_append": flag,
                      "message_bytes": [16, 1 << 20], "apply_bytes": [16, 1 << 20], "inflight_messages": [1, 32],
                      "async_storage": flag, "evict_entries": flag, "resize_windows": flag, "auto_leave": flag,
@@ -66,7 +67,7 @@ impl Settings {
         let max_size_per_msg = self.message_bytes.unwrap_or(1 << 20).max(1);
         Config {
             election_tick: TICKS_OF_ELECTION,
-            heartbeat_tick: 1,
+            heartbeat_tick: 2,
             pre_vote: self.pre_vote,
             check_quorum: self.check_quorum,
             skip_bcast_commit: self.skip_bcast_commit,
@@ -84,7 +85,7 @@ impl Settings {
     }
 }
 
-/// Ten heartbeats fit into the shortest election timeout.
+/// The shortest election timeout.
 pub const TICKS_OF_ELECTION: usize = 10;
 
 /// So few that a leader which miscounts them soon refuses every append.

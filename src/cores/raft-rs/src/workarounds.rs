@@ -1,9 +1,12 @@
-//! Filters messages to avoid known findings in raft-rs. kraftbed turns a workaround on when a run has met its finding.
+//! Avoids known findings in raft-rs. kraftbed turns the workarounds on by settings.
 
 use std::collections::BTreeSet;
 
 use raft::prelude::{Message, MessageType};
+use serde_json::{Value, json};
 
+use crate::conversation::Outputs;
+use crate::journal::Journal;
 use crate::node::Core;
 use crate::settings::Settings;
 
@@ -11,9 +14,20 @@ use crate::settings::Settings;
 pub struct Workarounds {
     /// The contexts of all reads that peers have forwarded.
     forwarded: BTreeSet<Vec<u8>>,
+    /// The finding that was avoided in this step. Its report saves kraftbed a second run.
+    pub report: Option<Value>,
 }
 
 impl Workarounds {
+    /// A lone voter leads a term before its disk has it.
+    pub fn sync_new_term(&mut self, out: &mut Outputs) {
+        out.push(Journal::sync());
+        self.report = Some(json!({
+            "cure": "sync_new_term", "finding": "lone_voter_sends_before_its_term_is_synced",
+            "text": "a leader would send entries before its term is synced",
+        }));
+    }
+
     /// The message that the core gets in place of this one.
     pub fn filter(&mut self, mut message: Message, core: &mut Core, settings: &Settings) -> Option<Message> {
         if settings.pre_vote_when_outdated {
