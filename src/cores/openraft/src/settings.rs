@@ -73,14 +73,19 @@ pub fn extensions() -> Extensions {
     extensions
 }
 
+#[cfg(alpha)]
+pub fn read_option(_: &Start) -> LinearizerOption {
+    ReadPolicy::ReadIndex.into()
+}
+
+#[cfg(not(alpha))]
 pub fn read_option(start: &Start) -> LinearizerOption {
-    let option = match start.is_on("read_index") || cfg!(alpha) {
+    const RENEW_LEASE_AT_ONCE: bool = true;
+    let option = match start.is_on("read_index") {
         true => ReadPolicy::ReadIndex.into(),
         false => LinearizerOption::new(Some(start.election_timeout() / 2), RENEW_LEASE_AT_ONCE),
     };
-    #[cfg(not(alpha))]
-    let option = option.with_relaxed(start.is_on("fast_reads"));
-    option
+    option.with_relaxed(start.is_on("fast_reads"))
 }
 
 pub fn config(start: &Start) -> Config {
@@ -128,4 +133,3 @@ pub fn config(start: &Start) -> Config {
 
 /// Scenarios give the distance between snapshots in bytes, and openraft takes it in entries.
 const ENTRY_BYTES: u64 = 100;
-const RENEW_LEASE_AT_ONCE: bool = true;
