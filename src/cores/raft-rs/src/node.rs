@@ -138,7 +138,10 @@ impl Node {
         }
         let timeout = TICKS_OF_ELECTION + self.random(self.timer_start) % TICKS_OF_ELECTION;
         self.core.raft.set_randomized_election_timeout(timeout);
-        self.core.tick();
+        // A lone voter wins at once, and raft-rs asserts that the log of a new leader is synced.
+        if self.is_leader() || self.unsynced.is_empty() || !self.core.raft.prs().is_singleton() {
+            self.core.tick();
+        }
     }
 
     /// Provides the snapshot and the entries that the store has lacked since the last tick.
