@@ -3,6 +3,7 @@
 package kit
 
 import (
+	"context"
 	"errors"
 	"hash/crc32"
 )
@@ -112,8 +113,24 @@ func (n *Node) onRead(m *message) {
 
 func (n *Node) onChangeVoters(m *message) {
 	wanted := m.Voters
+	n.reconfigure(m, func() error { return n.server.(VoterChanger).ChangeVoters(wanted) })
+}
+
+func (n *Node) onAddMember(m *message)    { n.changeMember(m, MemberChanger.AddMember) }
+func (n *Node) onRemoveMember(m *message) { n.changeMember(m, MemberChanger.RemoveMember) }
+
+func (n *Node) changeMember(m *message, change func(MemberChanger, context.Context, int) error) {
+	id := m.Member
+	if server, isRaft := n.server.(MemberChanger); isRaft {
+		n.reconfigure(m, func() error { return change(server, context.Background(), id) })
+		return
+	}
+	n.serveChange(m, "change_ok", func(ctx context.Context, s Store) error { return change(s.(MemberChanger), ctx, id) })
+}
+
+func (n *Node) reconfigure(m *message, change func() error) {
 	n.serve(m, codeUncertain, func(id uint64) error {
-		err := n.server.(VoterChanger).ChangeVoters(wanted)
+		err := change()
 		if err == nil {
 			n.report("change_ok").Number("in_reply_to", id).End()
 		}

@@ -1,8 +1,30 @@
-// Failed writes and syncs, for the feature Linux. The simulator says when writes fail, and the node reports each one.
+// Failed writes and syncs. The simulator says when writes fail, and the node reports each one.
 
 package kit
 
-import "syscall"
+import (
+	"slices"
+	"syscall"
+)
+
+// DiskErrors lets [Journal.TryWrite] fail. A node that has got such an error may end, and is started again.
+// The feature [Linux] includes it.
+const DiskErrors Feature = "disk_errors"
+
+// With this switch, a restarted process still reads what a failed sync has not written.
+const keepFailedPages = "keep_failed_pages"
+
+func (c *Core) hasDiskErrors() bool { return c.has(DiskErrors) || c.has(Linux) }
+
+// declareDiskErrors completes the answer to hello.
+func declareDiskErrors(hello map[string]any) {
+	features := slices.DeleteFunc(hello["features"].([]Feature), func(f Feature) bool { return f == DiskErrors })
+	hello["features"] = append(features, "directories", DiskErrors)
+	hello["faults"] = append(hello["faults"].([]string), "disk_full")
+	if settings := hello["settings"].(map[string]Setting); settings[keepFailedPages] == (Setting{}) {
+		settings[keepFailedPages] = Off()
+	}
+}
 
 type writeFaults struct {
 	fullOneIn uint32 // 0 while the disk has space.

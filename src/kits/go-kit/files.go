@@ -18,7 +18,7 @@ type File struct {
 type disk struct {
 	found      map[string][]byte
 	foundZeros map[string]int // The reserved bytes behind those.
-	// Only with the feature Linux can a node read its writes. Otherwise root is nil.
+	// The copy from which a node reads its writes. Without the features Linux and DiskErrors, root is nil.
 	root       *inode
 	inodes     uint64
 	faults     writeFaults

@@ -6,6 +6,7 @@ import (
 	"encoding/binary"
 	"hash/crc32"
 	"slices"
+	"syscall"
 )
 
 // A Journal is a file that only grows. A restart finds its records up to some point, each whole, and all synced ones.
@@ -56,6 +57,18 @@ func (j *Journal) Write(record []byte) {
 	binary.LittleEndian.PutUint32(frame, crc32.ChecksumIEEE(frame[checksumBytes:]))
 	j.file.Write(j.size, frame)
 	j.size += len(frame)
+}
+
+// TryWrite is a Write that can fail, with the feature [DiskErrors]. It then writes nothing.
+func (j *Journal) TryWrite(record []byte) error {
+	if j.file.failsWrite() {
+		return syscall.EIO
+	}
+	if j.size+headerBytes+len(record) > wholeBlocks(j.size) && j.file.lacksSpace() {
+		return syscall.ENOSPC
+	}
+	j.Write(record)
+	return nil
 }
 
 func (j *Journal) Describe(description Stored) { j.file.Describe(description) }

@@ -13,17 +13,10 @@ import (
 // fail; a node that has got such an error may end, and is started again. It needs Linux on x86-64.
 const Linux Feature = "linux"
 
-// With this switch, a restarted process still reads what a failed sync has not written.
-const keepFailedPages = "keep_failed_pages"
-
 // prepareLinux adds the protocol's features to the answer to hello, and hides the machine's proxy and folders.
 func prepareLinux(hello map[string]any) {
 	features := slices.DeleteFunc(hello["features"].([]Feature), func(f Feature) bool { return f == Linux })
-	hello["features"] = append(features, "directories", "disk_errors", "resets")
-	hello["faults"] = append(hello["faults"].([]string), "disk_full")
-	if settings := hello["settings"].(map[string]Setting); settings[keepFailedPages] == (Setting{}) {
-		settings[keepFailedPages] = Off()
-	}
+	hello["features"] = append(features, "resets")
 	if err := checkPlatform(); err != nil {
 		clear(hello)
 		hello["type"], hello["code"], hello["text"] = "error", 10, "the adapter does not fit "+err.Error()

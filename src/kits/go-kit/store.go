@@ -41,7 +41,12 @@ type Write struct {
 }
 
 // A MemberChanger adds and removes nodes. Calls are repeated after an error, so a change that is already made must
-// succeed. An added node starts afterwards, with [Node.Joins]. A removed node is never added again.
+// succeed.
+//
+// With a [Store], an added node starts afterwards, with [Node.Joins]. A removed node is never added again.
+//
+// With a [Server], a node that is in neither [Node.Voters] nor [Node.Observers] starts without a configuration.
+// AddMember makes it an observer, and ChangeVoters a voter. A removed node keeps running, and is added again.
 type MemberChanger interface {
 	AddMember(ctx context.Context, id int) error
 	RemoveMember(ctx context.Context, id int) error

@@ -80,14 +80,6 @@ func (n *Node) onCompareAndSet(m *message) {
 	})
 }
 
-func (n *Node) onAddMember(m *message)    { n.changeMember(m, MemberChanger.AddMember) }
-func (n *Node) onRemoveMember(m *message) { n.changeMember(m, MemberChanger.RemoveMember) }
-
-func (n *Node) changeMember(m *message, change func(MemberChanger, context.Context, int) error) {
-	id := m.Member
-	n.serveChange(m, "change_ok", func(ctx context.Context, s Store) error { return change(s.(MemberChanger), ctx, id) })
-}
-
 func (n *Node) serveChange(m *message, answer string, operation func(context.Context, Store) error) {
 	n.serveCall(m, func(ctx context.Context, id uint64) error {
 		err := operation(ctx, n.store.Store)

@@ -86,7 +86,7 @@ func (n *Node) show(next state) {
 	if next.View != v.shown.View || !v.hasShown {
 		next.write(n.out.Begin("view"), n.process.core.Facts).End()
 	}
-	if !next.members.equal(v.shown.members) {
+	if !next.members.equal(v.shown.members) || !v.hasShown && v.hasMembers && hasJoins(n.server) {
 		next.members.write(n.out.Begin("members")).End()
 	}
 	v.shown, v.hasShown = next, true
