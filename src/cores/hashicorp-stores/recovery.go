@@ -42,13 +42,18 @@ func openStore(node *kit.Node, logger hclog.Logger) *store {
 	return s
 }
 
-// bootstrap renames a complete folder. After a crash between the two writes of BootstrapCluster, the library would
-// refuse to bootstrap again.
-func (s *store) bootstrap(config *raft.Config, transport raft.Transport) {
+// create renames a complete folder. After a crash between the two writes of BootstrapCluster, the library would
+// refuse to bootstrap again. A node that is to join gets no servers, and may have its folder already.
+func (s *store) create(config *raft.Config, transport raft.Transport, first raft.Configuration) {
+	if s.backend != nil {
+		return
+	}
 	check(os.RemoveAll(newLogFolder))
 	check(os.Mkdir(newLogFolder, 0o700))
 	s.open(newLogFolder)
-	check(raft.BootstrapCluster(config, s.backend, s.backend, s.snapshotFiles, transport, firstConfiguration(s.node)))
+	if len(first.Servers) > 0 {
+		check(raft.BootstrapCluster(config, s.backend, s.backend, s.snapshotFiles, transport, first))
+	}
 	s.record(s.database, s.readLog())
 	check(s.Close())
 	s.node.SyncNames()

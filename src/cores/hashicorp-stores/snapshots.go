@@ -54,6 +54,7 @@ func (s *sink) Close() error {
 		return s.SnapshotSink.Close()
 	}
 	s.isClosed = true
+	s.server.delaySnapshot()
 	if s.isOvertaken() {
 		return errors.Join(errOvertaken, s.Cancel())
 	}

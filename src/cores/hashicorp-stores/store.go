@@ -36,14 +36,7 @@ type backend interface {
 
 func (s *store) IsMonotonic() bool {
 	log, can := s.backend.(raft.MonotonicLogStore)
-	return can && log.IsMonotonic() && !s.keepsLogBehindSnapshot()
-}
-
-func (s *store) FirstIndex() (uint64, error) {
-	if s.beforeCompaction != nil {
-		s.beforeCompaction()
-	}
-	return s.backend.FirstIndex()
+	return can && log.IsMonotonic()
 }
 
 func (s *store) StoreLog(entry *raft.Log) error { return s.StoreLogs([]*raft.Log{entry}) }
@@ -58,7 +51,6 @@ func (s *store) StoreLogs(entries []*raft.Log) (err error) {
 	}
 	check(err)
 	s.describeAppend(s.database)
-	s.hideCoveredVoters(entries)
 	return nil
 }
 

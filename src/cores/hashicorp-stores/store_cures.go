@@ -3,7 +3,6 @@
 package main
 
 import (
-	"errors"
 	"path"
 
 	"github.com/hashicorp/raft-wal/segment"
@@ -12,20 +11,12 @@ import (
 )
 
 const (
-	keepLogBehindSnapshot = "keep_log_behind_snapshot"
-	unsealLastSegment     = "unseal_last_segment"
-	syncLastSegment       = "sync_last_segment"
-	syncSnapshotFolder    = "sync_snapshot_folder"
+	unsealLastSegment  = "unseal_last_segment"
+	syncLastSegment    = "sync_last_segment"
+	syncSnapshotFolder = "sync_snapshot_folder"
 )
 
-var storeCures = []string{keepLogBehindSnapshot, unsealLastSegment, syncLastSegment, syncSnapshotFolder}
-
-// keepsLogBehindSnapshot makes the library compact a log that continues the installed snapshot, and not delete it.
-func (s *store) keepsLogBehindSnapshot() bool {
-	newest := s.newestSnapshot()
-	return s.node.IsOn(keepLogBehindSnapshot) && s.last > newest.Index &&
-		(s.first > newest.Index || s.logs[newest.Index].Term == newest.Term)
-}
+var storeCures = []string{unsealLastSegment, syncLastSegment, syncSnapshotFolder}
 
 // segments is raft-wal's default SegmentFiler, unless a cure is on.
 type segments struct {
@@ -56,10 +47,3 @@ func (s *store) syncSnapshotNames(id string) {
 		s.node.File(path.Join(snapshotFolder, id+".tmp")).Sync()
 	}
 }
-
-// isOvertaken completes skip_older_snapshots, for a request that has waited while the node stored later entries.
-func (s *sink) isOvertaken() bool {
-	return s.server.node.IsOn(skipOlderSnapshots) && !s.isOwn && s.meta.Index < s.server.shown.CommitIndex
-}
-
-var errOvertaken = errors.New("the node has committed entries behind this snapshot")

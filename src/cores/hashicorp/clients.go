@@ -5,6 +5,8 @@ package main
 import (
 	"errors"
 	"fmt"
+	"math/rand/v2"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
@@ -14,9 +16,15 @@ import (
 const transferAttempts = 3
 
 func (s *server) Append(value []byte) (uint64, error) {
-	future := s.raft.Apply(value, 0)
+	if s.node.IsOn("notify_channel") && !s.isNotifiedLeader {
+		return 0, fmt.Errorf("%w: NotifyCh has announced no leadership", kit.ErrRefused)
+	}
+	future := s.raft.Apply(value, s.node.RequestTimeout())
 	if err := await(future); err != nil {
 		return 0, err
+	}
+	if future.Response() != future.Index() {
+		panic(fmt.Sprintf("the entry %d has the response of the entry %v", future.Index(), future.Response()))
 	}
 	return future.Index(), nil
 }
@@ -26,7 +34,7 @@ func (s *server) Append(value []byte) (uint64, error) {
 func (s *server) AwaitRead() error {
 	term := s.raft.CurrentTerm()
 	if s.barrierTerm != term || s.node.IsOn(barrierReads) {
-		err := await(s.raft.Barrier(0))
+		err := await(s.raft.Barrier(s.node.RequestTimeout()))
 		if err == nil {
 			s.barrierTerm = term
 		}
@@ -55,17 +63,28 @@ func (s *server) Shutdown() {
 			time.Sleep(timeout / 50)
 		}
 	}
+	s.stop()
 	check(s.raft.Shutdown().Error())
 }
 
 // transfers returns whether a transfer of leadership has succeeded.
 func (s *server) transfers() bool {
 	s.unfinishedTransfers++
-	if s.raft.LeadershipTransfer().Error() != nil {
+	if s.beginTransfer().Error() != nil {
 		return false
 	}
 	s.unfinishedTransfers--
 	return true
+}
+
+func (s *server) beginTransfer() raft.Future {
+	others := slices.DeleteFunc(s.voters(), func(voter int) bool { return voter == s.node.ID })
+	// The named voter may be down, so after a failure the library chooses.
+	if !s.node.IsOn("named_successor") || len(others) == 0 || s.unfinishedTransfers > 1 {
+		return s.raft.LeadershipTransfer()
+	}
+	successor := others[rand.N(len(others))]
+	return s.raft.LeadershipTransferToServer(idOf(successor), addressOf(successor))
 }
 
 // await marks the errors that the library returns before it has written an entry.

@@ -24,8 +24,7 @@ type content struct {
 	logs        map[uint64]raft.Log
 	first, last uint64     // 0 if the log is empty.
 	snapshots   []snapshot // The newest first.
-
-	beforeCompaction func() // Set by a cure.
+	commitIndex uint64     // Only with RestoreCommittedLogs.
 }
 
 // values has the three keys of the StableStore.
@@ -38,10 +37,11 @@ const termKey, voteTermKey, candidateKey = "CurrentTerm", "LastVoteTerm", "LastV
 
 // A transaction changes the content.
 type transaction struct {
-	Values   *values     `codec:",omitempty"`
-	Snapshot *snapshot   `codec:",omitempty"`
-	Deleted  *span       `codec:",omitempty"`
-	Logs     []*raft.Log `codec:",omitempty"`
+	Values      *values     `codec:",omitempty"`
+	Snapshot    *snapshot   `codec:",omitempty"`
+	Deleted     *span       `codec:",omitempty"`
+	Logs        []*raft.Log `codec:",omitempty"`
+	CommitIndex uint64      `codec:",omitempty"` // Only together with entries.
 }
 
 type span struct{ First, Last uint64 }
@@ -78,6 +78,9 @@ func (c *content) apply(t transaction) {
 		if kept := slices.Collect(maps.Keys(c.logs)); len(kept) > 0 {
 			c.first, c.last = slices.Min(kept), slices.Max(kept)
 		}
+	}
+	if len(t.Logs) > 0 {
+		c.commitIndex = t.CommitIndex
 	}
 	for _, entry := range t.Logs {
 		c.logs[entry.Index], c.last = *entry, max(c.last, entry.Index)

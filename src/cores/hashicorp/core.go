@@ -18,16 +18,36 @@ const (
 // folderHash identifies the library's sources if they come from a folder. kraftbed's build sets it.
 var folderHash string
 
+// The real stores run without these two.
+const liveBootstrapSetting, restoreCommittedSetting = "live_bootstrap", "restore_committed_logs"
+
 func declare(name string) kit.Core {
+	kit.DeclareLimit(kit.EntriesPerAppend, "append_entries")
 	settings := map[string]kit.Setting{
-		"pre_vote":       kit.Switch(),
-		"batch_apply":    kit.Switch(),
-		"append_entries": kit.Range(1, 64),
-		"rpcs_in_flight": kit.Range(1, 8),
-		"trailing_logs":  kit.Range(0, 255),
+		"pre_vote":         kit.Switch(),
+		"batch_apply":      kit.Switch(),
+		"append_entries":   kit.Range(1, 64),
+		"rpcs_in_flight":   kit.Range(1, 8),
+		"trailing_logs":    kit.Range(0, 255),
+		"short_lease":      kit.Switch(),
+		"reload_timeouts":  kit.Switch(),
+		"notify_channel":   kit.Switch(),
+		"named_successor":  kit.Switch(),
+		"address_provider": kit.Switch(),
+
+		"log_cache":              kit.Switch(),
+		"cached_entries":         kit.Range(1, 512),
+		"batching_fsm":           kit.Switch(),
+		"configuration_store":    kit.Switch(),
+		"no_restore_on_start":    kit.Switch(),
+		"user_snapshots":         kit.Switch(),
+		"snapshot_delay_percent": kit.Range(0, 127), // Of the election timeout, at most.
 	}
 	for _, cure := range cures {
 		settings[cure] = kit.Off()
+	}
+	for _, cure := range defaultCures {
+		settings[cure] = kit.On()
 	}
 	return kit.Core{
 		Name:           name,
@@ -37,9 +57,10 @@ func declare(name string) kit.Core {
 		Features:       []kit.Feature{kit.Entries, kit.Labels, kit.Snapshots, kit.InitialState, kit.SeparateVoteWrites},
 		HasObservers:   true,
 		Settings:       settings,
-		ReportingCures: []string{clearOldCandidate},
+		ReportingCures: append([]string{clearOldCandidate}, defaultCures...),
 		Promises: map[string][]string{
 			"prompt_handover": {}, "leader_steps_down": {}, "datagram_reads": {}, "harmless_isolation": {"pre_vote"},
+			"caught_up_successor": {}, "proved_commits": {}, "harmless_removal": {},
 		},
 	}
 }

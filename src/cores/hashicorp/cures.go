@@ -1,5 +1,5 @@
 // Cures: switches that take one known finding away, so that a run can go on to whatever lies behind it. known/all.json
-// names the cure of each finding. Only clear_old_candidate is on before a run has met its finding, which most runs do.
+// names the cure of each finding. Those in this file are off until a run has met their finding.
 // A cure acts only where the cause of its finding is present, so that another bug with that symptom survives it.
 
 package main
@@ -23,7 +23,7 @@ const (
 	endOldTransfer        = "end_old_transfer"
 	retryAfterReset       = "retry_after_reset"
 	waitForSlowDisk       = "wait_for_slow_disk"
-	clearOldCandidate     = "clear_old_candidate"
+	keepLogBehindSnapshot = "keep_log_behind_snapshot"
 	queueHeartbeats       = "queue_heartbeats"
 	dropLateVote          = "drop_late_vote"
 	dropConflictingLog    = "drop_conflicting_log"
@@ -48,21 +48,7 @@ var cures = []string{
 	queueHeartbeats, barrierReads, dropConflictingLog, trustSnapshot, skipOlderSnapshots, resignBeforeDemotion,
 	voteForNonvoters, clearOldCandidate, endOldTransfer, retryAfterReset, waitForSlowDisk, verifyWithVoters,
 	verifyWithNewRequests, dropUnansweredAppend, endFailedPipeline, keepSnapshotVoters, preVoteWhenOutdated,
-	silenceHangingLeader, keepLaterVoters, refuseLateTransfer, dropLateVote,
-}
-
-// candidateOfHalfVote is the stored candidate between the two writes of a vote. The library leaves the old one there.
-// The cure reports every write that it changes, also if the same candidate follows: the run differs from one without it.
-func (s *store) candidateOfHalfVote(term uint64) []byte {
-	if !s.node.IsOn(clearOldCandidate) || term == s.values.VoteTerm || len(s.values.Candidate) == 0 {
-		return s.values.Candidate
-	}
-	const text = "node %d would store a vote of epoch %d for node %d, its candidate of an earlier epoch"
-	s.node.Cured(kit.Cure{
-		Switch: clearOldCandidate, Finding: "torn_vote_skips_log_check",
-		Text: fmt.Sprintf(text, s.node.ID, term, nodeOf(s.values.Candidate)),
-	})
-	return nil
+	silenceHangingLeader, keepLaterVoters, refuseLateTransfer, dropLateVote, keepLogBehindSnapshot,
 }
 
 // queuesHeartbeat leaves a heartbeat to the main goroutine if either of the two could change term or role meanwhile.
@@ -135,7 +121,8 @@ func (s *server) skipEntriesOfSnapshot(request *raft.AppendEntriesRequest) {
 
 // passAsVoter gives a candidate the id of a voter. The library checks the id, and votes for the address.
 func (s *server) passAsVoter(candidate *raft.RPCHeader) {
-	if voters := s.Members().Voters; s.node.IsOn(voteForNonvoters) && !slices.Contains(voters, nodeOf(candidate.ID)) {
+	voters := s.Members().Voters
+	if s.node.IsOn(voteForNonvoters) && len(voters) > 0 && !slices.Contains(voters, nodeOf(candidate.ID)) {
 		candidate.ID = []byte(idOf(voters[0]))
 	}
 }
@@ -150,10 +137,10 @@ func (s *server) stopUsingUpTerms(request *raft.RequestVoteRequest) {
 
 // hideCoveredVoters keeps the library from taking its voters from stored entries that a snapshot covers.
 func (s *store) hideCoveredVoters(stored []*raft.Log) {
-	for _, entry := range stored {
+	for i, entry := range stored {
 		isCovered := entry.Index <= s.newestSnapshot().Index
 		if isCovered && entry.Type == raft.LogConfiguration && s.node.IsOn(keepSnapshotVoters) {
-			entry.Type = raft.LogNoop
+			stored[i] = &raft.Log{Index: entry.Index, Term: entry.Term, Type: raft.LogNoop}
 		}
 	}
 }
@@ -165,16 +152,31 @@ func (s *server) keepVotersOfLog(installed raft.SnapshotMeta) {
 	if !s.node.IsOn(keepLaterVoters) || entry.Index <= installed.Index {
 		return
 	}
-	s.store.beforeCompaction = func() {
+	s.log.beforeCompaction = func() {
 		if s.configurationIndex() == installed.ConfigurationIndex {
-			later := raft.DecodeConfiguration(entry.Data)
-			*field[raft.Configuration](s.raft, "configurations", "latest") = later
-			*field[uint64](s.raft, "configurations", "latestIndex") = entry.Index
-			field[atomic.Value](s.raft, "latestConfiguration").Store(later.Clone())
-			s.store.beforeCompaction = nil
+			s.setConfiguration(raft.DecodeConfiguration(entry.Data), entry.Index)
+			s.log.beforeCompaction = nil
 		}
 	}
 }
+
+// keepsLogBehindSnapshot makes the library compact a log that continues the installed snapshot, and not delete it.
+func (s *store) keepsLogBehindSnapshot() bool {
+	newest := s.newestSnapshot()
+	return s.node.IsOn(keepLogBehindSnapshot) && s.last > newest.Index &&
+		(s.first > newest.Index || s.logs[newest.Index].Term == newest.Term)
+}
+
+// isOvertaken completes skip_older_snapshots, for a request that has waited while the node stored later entries.
+// An own snapshot that the leader's has overtaken is always dropped, because the library would take it for its last.
+func (s *sink) isOvertaken() bool {
+	if s.isOwn {
+		return s.meta.Index < s.server.store.newestSnapshot().Index
+	}
+	return s.server.node.IsOn(skipOlderSnapshots) && s.meta.Index < s.server.shown.CommitIndex
+}
+
+var errOvertaken = errors.New("the node has committed entries behind this snapshot")
 
 // isSilenced keeps a leader whose disk hangs from sending appends, so that its followers elect another one.
 func (s *server) isSilenced() bool {
@@ -190,7 +192,8 @@ func (s *server) conflictingLog(snapshot kit.Snapshot) *span {
 		s.store.logs[snapshot.Index].Term == snapshot.Term || s.store.last <= s.shown.CommitIndex {
 		return nil
 	}
-	*field[uint64](s.raft, "lastLogIndex"), *field[uint64](s.raft, "lastLogTerm") = snapshot.Index, snapshot.Term
+	s.setLastEntry(snapshot.Index, snapshot.Term)
+	s.log.open()
 	return &span{s.store.first, s.store.last}
 }
 
@@ -230,6 +233,16 @@ func (s *server) fitTimeoutToDisk() {
 		config.ElectionTimeout = 2 * needed
 		check(s.raft.ReloadConfig(config))
 	}
+}
+
+func (s *server) setConfiguration(latest raft.Configuration, index uint64) {
+	*field[raft.Configuration](s.raft, "configurations", "latest") = latest
+	*field[uint64](s.raft, "configurations", "latestIndex") = index
+	field[atomic.Value](s.raft, "latestConfiguration").Store(latest.Clone())
+}
+
+func (s *server) setLastEntry(index, term uint64) {
+	*field[uint64](s.raft, "lastLogIndex"), *field[uint64](s.raft, "lastLogTerm") = index, term
 }
 
 // field returns the address of a private field.

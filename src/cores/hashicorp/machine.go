@@ -1,4 +1,4 @@
-// The library's FSM.
+// The library's FSM, with the optional interfaces that the run has drawn.
 
 package main
 
@@ -10,15 +10,45 @@ import (
 	"kraftbed/kit"
 )
 
-// machine passes the library's calls to the kit's state machine.
+// A machine passes the library's calls to the kit's state machine.
 type machine struct{ node *kit.Node }
 
-func (m machine) Apply(entry *raft.Log) any {
-	m.node.Apply(entry.Index, entry.Data)
-	return nil
+type (
+	batchingMachine      struct{ machine }
+	configurationMachine struct{ machine }
+)
+
+func newMachine(node *kit.Node) raft.FSM {
+	switch {
+	case node.IsOn("batching_fsm"):
+		return batchingMachine{machine{node}}
+	case node.IsOn("configuration_store"):
+		return configurationMachine{machine{node}}
+	}
+	return machine{node}
 }
 
-func (m machine) StoreConfiguration(index uint64, _ raft.Configuration) { m.node.Apply(index, nil) }
+// Apply responds with the index, so that Append notices a response that reaches the wrong client.
+func (m machine) Apply(entry *raft.Log) any {
+	m.node.Apply(entry.Index, entry.Data)
+	return entry.Index
+}
+
+func (m batchingMachine) ApplyBatch(entries []*raft.Log) []any {
+	responses := make([]any, len(entries))
+	for i, entry := range entries {
+		if entry.Type == raft.LogConfiguration {
+			m.node.Apply(entry.Index, nil)
+		} else {
+			responses[i] = m.Apply(entry)
+		}
+	}
+	return responses
+}
+
+func (m configurationMachine) StoreConfiguration(index uint64, _ raft.Configuration) {
+	m.node.Apply(index, nil)
+}
 
 func (m machine) Snapshot() (raft.FSMSnapshot, error) { return digest(m.node.Digest()), nil }
 

@@ -4,4 +4,13 @@ package main
 
 import "kraftbed/kit"
 
-func main() { kit.Main(declare("hashicorp"), start) }
+const monotonicSetting = "monotonic_log"
+
+func main() {
+	core := declare("hashicorp")
+	core.Features = append(core.Features, kit.DiskErrors)
+	for _, name := range []string{monotonicSetting, liveBootstrapSetting, restoreCommittedSetting} {
+		core.Settings[name] = kit.Switch()
+	}
+	kit.Main(core, start)
+}

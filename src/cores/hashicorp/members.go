@@ -1,16 +1,24 @@
-// Configurations and changes of voters. Every node stays a member: an observer is a Nonvoter.
+// Configurations and their changes. An observer is a Nonvoter.
 
 package main
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/hashicorp/raft"
 	"kraftbed/kit"
 )
+
+// The library takes a change only when the last one is committed, and this timeout turns that wait into a refusal.
+// With the index of the configuration, it also refuses a request that another one has overtaken.
+const changeTimeout = time.Millisecond
+
+var errResigns = fmt.Errorf("%w: another leader must take this one out of the voters", kit.ErrRefused)
 
 func (s *server) Members() kit.Members { return membersOf(s.raft.GetConfiguration().Configuration()) }
 
@@ -24,15 +32,23 @@ func (s *server) ChangeVoters(wanted []int) error {
 		return fmt.Errorf("%w: %d voters would change, expected one", kit.ErrRefused, len(changed))
 	}
 	if s.resignsInsteadOfDemoting(changed[0]) {
-		return fmt.Errorf("%w: another leader must demote this one", kit.ErrRefused)
+		return errResigns
 	}
-	// The library takes the request only when the last change is committed, and the timeout turns that wait into
-	// a refusal. With the index of the configuration, it also refuses a request that another one has overtaken.
-	id, timeout := idOf(changed[0]), time.Millisecond
 	if slices.Contains(wanted, changed[0]) {
-		return await(s.raft.AddVoter(id, raft.ServerAddress(id), index, timeout))
+		return await(s.raft.AddVoter(idOf(changed[0]), addressOf(changed[0]), index, changeTimeout))
 	}
-	return await(s.raft.DemoteVoter(id, index, timeout))
+	return await(s.raft.DemoteVoter(idOf(changed[0]), index, changeTimeout))
+}
+
+func (s *server) AddMember(_ context.Context, node int) error {
+	return await(s.raft.AddNonvoter(idOf(node), addressOf(node), s.configurationIndex(), changeTimeout))
+}
+
+func (s *server) RemoveMember(_ context.Context, node int) error {
+	if s.resignsInsteadOfDemoting(node) {
+		return errResigns
+	}
+	return await(s.raft.RemoveServer(idOf(node), s.configurationIndex(), changeTimeout))
 }
 
 // configurationIndex reads a private field, because GetConfiguration always returns the index 0.
@@ -45,9 +61,14 @@ func (s *server) voters() []int {
 	return membersOf(*field[raft.Configuration](s.raft, "configurations", "latest")).Voters
 }
 
+// firstConfiguration is empty for a node that waits to be added.
 func firstConfiguration(node *kit.Node) (first raft.Configuration) {
-	for _, member := range slices.Concat(node.Voters, node.Observers) {
-		server := raft.Server{ID: idOf(member), Address: raft.ServerAddress(idOf(member)), Suffrage: raft.Nonvoter}
+	members := slices.Concat(node.Voters, node.Observers)
+	if !slices.Contains(members, node.ID) {
+		return first
+	}
+	for _, member := range members {
+		server := raft.Server{ID: idOf(member), Address: addressOf(member), Suffrage: raft.Nonvoter}
 		if slices.Contains(node.Voters, member) {
 			server.Suffrage = raft.Voter
 		}
@@ -67,14 +88,19 @@ func membersOf(configuration raft.Configuration) kit.Members {
 	return kit.Members{Voters: voters}
 }
 
-// idOf is the node's address too.
+// addressOf differs from the id, so that the library cannot take one for the other.
+func addressOf(node int) raft.ServerAddress { return raft.ServerAddress(addressPrefix + idOf(node)) }
+
+const addressPrefix = "node"
+
 func idOf(node int) raft.ServerID { return raft.ServerID(strconv.Itoa(node)) }
 
+// nodeOf takes an id or an address.
 func nodeOf[Name ~string | ~[]byte](name Name) int {
 	if len(name) == 0 {
 		return kit.None
 	}
-	node, err := strconv.Atoi(string(name))
+	node, err := strconv.Atoi(strings.TrimPrefix(string(name), addressPrefix))
 	check(err)
 	return node
 }

@@ -3,7 +3,11 @@
 package main
 
 import (
+	"context"
+	"errors"
 	"log"
+	"math/rand/v2"
+	"reflect"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -15,6 +19,11 @@ type server struct {
 	node  *kit.Node
 	raft  *raft.Raft
 	store *store
+	log   *logStore
+
+	stopping         context.Context
+	stop             context.CancelFunc
+	isNotifiedLeader bool // The last value from NotifyCh.
 
 	shown       kit.View
 	ledTerm     uint64 // The last term that this node has led.
@@ -28,16 +37,33 @@ type server struct {
 // entryBytes converts the scenario's distance between snapshots, because the library counts entries.
 const entryBytes = 64
 
+const never = 365 * 24 * time.Hour
+
 func start(node *kit.Node) *server {
 	config := configOf(node)
 	s := &server{node: node, store: openStore(node, config.Logger)}
+	s.stopping, s.stop = context.WithCancel(context.Background())
 	transport := newTransport(s, config.Logger)
-	if s.store.values.Term == 0 {
-		s.store.bootstrap(config, transport)
+	if s.store.values.Term == 0 && !node.IsOn(liveBootstrapSetting) {
+		s.store.create(config, transport, firstConfiguration(node))
 	}
+	s.log = &logStore{server: s}
+	s.log.open()
+	if config.NoSnapshotRestoreOnStart && len(s.store.snapshots) > 0 {
+		node.Restore(s.store.newestSnapshot())
+	}
+	s.startTasks(config)
 	var err error
-	s.raft, err = raft.NewRaft(config, machine{node}, s.store, s.store, snapshots{s}, transport)
+	s.raft, err = raft.NewRaft(config, newMachine(node), s.log, s.store, snapshots{s}, transport)
 	check(err)
+	s.takeReplayedVoters()
+	if node.IsOn(liveBootstrapSetting) {
+		// Every node tries at every start, and relies on the library's refusal.
+		err := s.raft.BootstrapCluster(firstConfiguration(node)).Error()
+		if !errors.Is(err, raft.ErrCantBootstrap) && !errors.Is(err, raft.ErrNotVoter) {
+			check(err)
+		}
+	}
 	// A filter runs within each change of role or leader, so no such change is missed.
 	s.raft.RegisterObserver(raft.NewObserver(nil, false, func(observed *raft.Observation) bool {
 		s.forgetOldTransfer(observed)
@@ -53,13 +79,21 @@ func configOf(node *kit.Node) *raft.Config {
 	config, timeout := raft.DefaultConfig(), node.ElectionTimeout()*3/2
 	config.LocalID = idOf(node.ID)
 	config.ElectionTimeout, config.HeartbeatTimeout, config.LeaderLeaseTimeout = timeout, timeout, timeout
+	if node.IsOn("short_lease") {
+		config.LeaderLeaseTimeout = timeout / 2
+	}
 	// An idle leader sends an append after this time. The default, a twentieth, would cause most steps of a run.
 	config.CommitTimeout = timeout / 5
 	config.PreVoteDisabled, config.BatchApplyCh = !node.IsOn("pre_vote"), node.IsOn("batch_apply")
 	config.MaxAppendEntries = node.Number("append_entries", config.MaxAppendEntries)
 	config.TrailingLogs = uint64(node.Number("trailing_logs", int(config.TrailingLogs)))
 	config.ShutdownOnRemove, config.NoLegacyTelemetry = false, true
-	config.SnapshotInterval = 365 * 24 * time.Hour
+	config.NoSnapshotRestoreOnStart = node.IsOn("no_restore_on_start")
+	// Releases before 1.8 lack this option.
+	if option := reflect.ValueOf(config).Elem().FieldByName("RestoreCommittedLogs"); option.IsValid() {
+		option.SetBool(node.IsOn(restoreCommittedSetting))
+	}
+	config.SnapshotInterval = never
 	if node.IsOn("snapshots") {
 		config.SnapshotInterval = timeout / 4
 		config.SnapshotThreshold = uint64(1 + node.Number("snapshot_bytes", 0)/entryBytes)
@@ -71,7 +105,18 @@ func configOf(node *kit.Node) *raft.Config {
 	return config
 }
 
+// delaySnapshot stands for the time that a large state takes to write.
+func (s *server) delaySnapshot() {
+	if percent := s.node.Number("snapshot_delay_percent", 0); percent > 0 {
+		select {
+		case <-time.After(rand.N(s.node.ElectionTimeout() * time.Duration(percent) / 100)):
+		case <-s.stopping.Done():
+		}
+	}
+}
+
 func (s *server) View() kit.View {
+	s.takeBackUnwrittenVoters()
 	_, leader := s.raft.LeaderWithID()
 	view := kit.View{
 		Role:   kit.Follower,

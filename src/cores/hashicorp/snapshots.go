@@ -57,12 +57,24 @@ func (s *sink) Close() error {
 		return nil
 	}
 	s.isClosed = true
+	s.server.delaySnapshot()
 	s.meta.Size = int64(s.Len())
 	whole := snapshot{Meta: s.meta}
 	if err := binary.Read(s, binary.BigEndian, &whole.State); err != nil {
 		return err
 	}
-	s.server.store.commit(transaction{Snapshot: &whole, Deleted: s.server.conflictingLog(whole.State)})
+	if s.isOvertaken() {
+		return errOvertaken
+	}
+	conflicting := s.server.conflictingLog(whole.State)
+	err := s.server.store.commit(transaction{Snapshot: &whole, Deleted: conflicting})
+	if conflicting != nil {
+		// The cure cannot be taken back.
+		check(err)
+	}
+	if err != nil {
+		return err
+	}
 	if s.isOwn {
 		s.server.node.SnapshotSaved(whole.State)
 	} else {

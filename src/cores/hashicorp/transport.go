@@ -22,14 +22,18 @@ type transport struct {
 const pooledConnsMax = 3
 
 func newTransport(s *server, logger hclog.Logger) *transport {
-	network := raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
+	config := &raft.NetworkTransportConfig{
 		Stream:                  streams{s.node.Listen(), s.node},
 		Logger:                  logger,
 		MaxPool:                 pooledConnsMax,
 		MaxRPCsInFlight:         s.node.Number("rpcs_in_flight", raft.DefaultMaxRPCsInFlight),
 		Timeout:                 s.node.RequestTimeout(),
 		MsgpackUseNewTimeFormat: true,
-	})
+	}
+	if s.node.IsOn("address_provider") {
+		config.ServerAddressProvider = addressProvider{}
+	}
+	network := raft.NewNetworkTransportWithConfig(config)
 	t := &transport{network, s, make(chan raft.RPC)}
 	go func() {
 		for rpc := range network.Consumer() {
@@ -85,11 +89,19 @@ func (t *transport) InstallSnapshot(
 	return t.NetworkTransport.InstallSnapshot(id, to, request, response, data)
 }
 
+type addressProvider struct{}
+
+func (addressProvider) ServerAddr(id raft.ServerID) (raft.ServerAddress, error) {
+	return addressOf(nodeOf(id)), nil
+}
+
 // streams is the transport's StreamLayer.
 type streams struct {
 	*kit.Listener
 	node *kit.Node
 }
+
+func (s streams) Addr() net.Addr { return &net.UnixAddr{Name: string(addressOf(s.node.ID))} }
 
 func (s streams) Dial(address raft.ServerAddress, timeout time.Duration) (net.Conn, error) {
 	conn, err := s.node.Dial(nodeOf(address), timeout)

@@ -1,0 +1,1 @@
+../hashicorp/reporting_cures.go
