@@ -143,6 +143,9 @@ fn hashicorp_has_its_findings_with_and_without_the_simulator() {
         meets("hashicorp", "late_append_restores_old_voters"),
         meets("hashicorp", "install_forgets_later_voters"),
         meets("hashicorp", "failed_pipeline_blocks_replication"),
+        meets("hashicorp", "replay_skips_voters"),
+        meets("hashicorp", "long_replay_blocks_start"),
+        meets("hashicorp", "failed_write_changes_voters"),
         meets("hashicorp:1.7.3", "torn_vote_skips_log_check"),
     ]);
     let defects = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/cores/hashicorp/defects");

@@ -58,7 +58,7 @@ func (s *server) takeReplayedVoters() {
 func (s *server) takeBackUnwrittenVoters() {
 	failed := s.log.failedIndex
 	if failed > s.store.end() && failed == s.configurationIndex() && s.node.IsOn(dropUnwrittenVoters) {
-		s.store.reportCure(dropUnwrittenVoters, "failed_write_changes_voters", "would use a configuration that no log has")
+		s.store.reportCure(dropUnwrittenVoters, "failed_write_changes_voters", "would use voters that no log has")
 		committed := field[raft.Configuration](s.raft, "configurations", "committed")
 		s.setConfiguration(*committed, *field[uint64](s.raft, "configurations", "committedIndex"))
 	}

@@ -42,7 +42,7 @@ func TestFailedWriteKeepsOldEnd(t *testing.T) {
 		cl.heal()
 
 		if !eventually(func() bool { return slices.Equal(a.applied(), b.applied()) }) {
-			cl.Fatalf("a has applied %q, the leader %q, %v after its disk works again", a.applied(), b.applied(), patience)
+			cl.Fatalf("a has applied %q, the leader %q, %v after the last error", a.applied(), b.applied(), patience)
 		}
 	})
 }
