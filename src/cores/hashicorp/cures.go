@@ -24,6 +24,7 @@ const (
 	retryAfterReset       = "retry_after_reset"
 	waitForSlowDisk       = "wait_for_slow_disk"
 	keepLogBehindSnapshot = "keep_log_behind_snapshot"
+	commitOnlyMatched     = "commit_only_matched"
 	queueHeartbeats       = "queue_heartbeats"
 	dropLateVote          = "drop_late_vote"
 	dropConflictingLog    = "drop_conflicting_log"
@@ -48,7 +49,7 @@ var cures = []string{
 	queueHeartbeats, barrierReads, dropConflictingLog, trustSnapshot, skipOlderSnapshots, resignBeforeDemotion,
 	voteForNonvoters, clearOldCandidate, endOldTransfer, retryAfterReset, waitForSlowDisk, verifyWithVoters,
 	verifyWithNewRequests, dropUnansweredAppend, endFailedPipeline, keepSnapshotVoters, preVoteWhenOutdated,
-	silenceHangingLeader, keepLaterVoters, refuseLateTransfer, dropLateVote, keepLogBehindSnapshot,
+	silenceHangingLeader, keepLaterVoters, refuseLateTransfer, dropLateVote, keepLogBehindSnapshot, commitOnlyMatched,
 }
 
 // queuesHeartbeat leaves a heartbeat to the main goroutine if either of the two could change term or role meanwhile.
@@ -82,6 +83,7 @@ func (s *server) dropsVote(request *raft.RequestVoteRequest) bool {
 func (s *server) intercepts(rpc raft.RPC) bool {
 	switch request := rpc.Command.(type) {
 	case *raft.AppendEntriesRequest:
+		s.limitCommitToRequest(request)
 		s.skipEntriesOfSnapshot(request)
 	case *raft.RequestVoteRequest:
 		s.stopUsingUpTerms(request)
@@ -103,6 +105,18 @@ func (s *server) intercepts(rpc raft.RPC) bool {
 		}
 	}
 	return false
+}
+
+// limitCommitToRequest acts if the log goes on behind the request, with entries of an earlier leader.
+func (s *server) limitCommitToRequest(request *raft.AppendEntriesRequest) {
+	end, term := request.PrevLogEntry, request.PrevLogTerm
+	for _, entry := range request.Entries {
+		end, term = entry.Index, entry.Term
+	}
+	next, goesOn := s.store.logs[end+1]
+	if s.node.IsOn(commitOnlyMatched) && goesOn && next.Term < request.Term && s.store.logs[end].Term == term {
+		request.LeaderCommitIndex = min(request.LeaderCommitIndex, end)
+	}
 }
 
 // skipEntriesOfSnapshot spares the library the lookup of compacted entries. They are committed, so they match.

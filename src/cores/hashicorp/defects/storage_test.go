@@ -3,6 +3,7 @@
 package defects
 
 import (
+	"errors"
 	"slices"
 	"testing"
 	"time"
@@ -46,6 +47,30 @@ func TestFailedWriteKeepsOldEnd(t *testing.T) {
 		}
 	})
 }
+
+// appendEntries limits the commit index by the end of the log, and not by that of the request. After each failed
+// truncation the leader begins one entry earlier, until its request ends before the conflict.
+func TestCommitPassesMatchedEntries(t *testing.T) {
+	run(t, options{voters: 3}, func(cl *cluster, a, b, _ *node) {
+		a.log = undeletableLog{a.log}
+		a.restart()
+		cl.elect(a)
+		a.commit(slices.Repeat([]string{"1"}, a.config.MaxAppendEntries)...)
+		cl.isolate(a)
+		a.propose("lost")
+		cl.elect(b)
+		cl.heal()
+		time.Sleep(15 * time.Minute)
+
+		if slices.Contains(a.applied(), "lost") {
+			cl.Fatal("a has applied a command that no other node has")
+		}
+	})
+}
+
+type undeletableLog struct{ raft.LogStore }
+
+func (undeletableLog) DeleteRange(_, _ uint64) error { return errors.New("the disk is full") }
 
 // NewRaft looks for configurations only behind the entries that restoreFromCommittedLogs has replayed.
 func TestReplaySkipsVoters(t *testing.T) {
