@@ -213,7 +213,9 @@ mod tests {
     #[test]
     fn exactly_the_properties_that_kafka_lacks_evidence_for_have_a_reason() {
         for property in descriptions() {
-            let lacks = [Evidence::OURS, Evidence::READS].iter().any(|lacked| property.needs.contains(lacked));
+            let lacks = [Evidence::OURS, Evidence::READS, Evidence::KEYS, Evidence::WATCHES]
+                .iter()
+                .any(|lacked| property.needs.contains(lacked));
             assert_eq!(property.not_for_kafka.is_some(), lacks, "{}", property.name);
         }
     }
