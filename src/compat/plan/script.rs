@@ -140,8 +140,9 @@ impl From<live::Condition> for Condition {
         let high_watermark_ahead_of = match it.is_about_log_start() || it.voters.or(it.acknowledged).is_some() {
             false => it.high_watermark_ahead_of,
             true => {
-                let numbers = [it.log_start_over, it.voters, it.acknowledged].map(text).join(" ");
-                let name = Target::Name(format!("{CONDITION_MARK}{numbers}"));
+                let numbers = [it.log_start_over, it.voters].map(text).join(" ");
+                let acknowledged = it.acknowledged.map_or(String::new(), |writes| format!(" {writes}"));
+                let name = Target::Name(format!("{CONDITION_MARK}{numbers}{acknowledged}"));
                 let list = |target: Option<Target>| Target::List(target.into_iter().collect());
                 Some(Target::List(vec![name, list(it.high_watermark_ahead_of), list(it.log_start_ahead_of)]))
             }
@@ -174,14 +175,14 @@ impl From<Condition> for live::Condition {
         if let Some(Target::List(parts)) = &it.high_watermark_ahead_of
             && let [Target::Name(name), Target::List(high_watermark), Target::List(log_start)] = parts.as_slice()
             && let Some(numbers) = name.strip_prefix(CONDITION_MARK)
-            && let [over, voters, acknowledged] = Vec::from_iter(numbers.split(' '))[..]
+            && let [over, voters, ref acknowledged @ ..] = Vec::from_iter(numbers.split(' '))[..]
         {
             return live::Condition {
                 high_watermark_ahead_of: high_watermark.first().cloned(),
                 log_start_over: over.parse().ok(),
                 log_start_ahead_of: log_start.first().cloned(),
                 voters: voters.parse().ok(),
-                acknowledged: acknowledged.parse().ok(),
+                acknowledged: acknowledged.first().and_then(|writes| writes.parse().ok()),
                 ..plain
             };
         }
