@@ -216,7 +216,12 @@ mod tests {
             let lacks = [Evidence::OURS, Evidence::READS, Evidence::KEYS, Evidence::WATCHES]
                 .iter()
                 .any(|lacked| property.needs.contains(lacked));
-            assert_eq!(property.not_for_kafka.is_some(), lacks, "{}", property.name);
+            assert_eq!(
+                property.not_for_kafka.is_some(),
+                lacks || property.name == "limits_are_kept",
+                "{}",
+                property.name
+            );
         }
     }
 

@@ -29,6 +29,7 @@ impl BuiltIn for LimitsAreKept {
         statement: "A leader keeps its core's declared limits on the entries of an append, and on the appends in flight to a \
                     follower (Raft thesis 10.2.2).",
         needs: &[Evidence::MESSAGES],
+        not_for_kafka: Some("its leader sends no appends"),
         exercised_by: ExercisedBy::DeclaredLimits,
         ..Description::SAFETY
     };
