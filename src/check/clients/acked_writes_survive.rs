@@ -187,8 +187,12 @@ impl AckedWritesSurvive {
         if ledger.allows(Observation::NO_NODE, Allowance::FinalCopiesUncounted) && ledger.committed_voters().is_some() {
             return Ok(());
         }
-        let Some(voters) = ledger.committed_voters().or_else(|| end.up().find_map(|(node, _)| ledger.voters(node)))
-        else {
+        // The voters of an uncommitted change need not have the earlier records yet.
+        let mut first_voters = end
+            .up()
+            .filter_map(|(node, _)| ledger.voters(node))
+            .filter(|&voters| ledger.voter_records().iter().all(|record| record.voters != *voters));
+        let Some(voters) = ledger.committed_voters().or_else(|| first_voters.next()) else {
             return Ok(());
         };
         for (index, mark) in ledger.committed().iter().enumerate() {
@@ -402,6 +406,15 @@ mod tests {
         };
         finish(12).unwrap();
         assert!(finish(13).unwrap_err().message.contains("value c0-13 was acknowledged"));
+    }
+
+    #[test]
+    fn copies_are_not_counted_among_uncommitted_voters() {
+        let mut stage = Stage::dynamic(AckedWritesSurvive::default());
+        stage.node(2).write(&[mark(3, 4, 2)]).sync();
+        stage.node(0).write(&[mark(3, 4, 2)]).sync().high_watermark(4);
+        stage.writes_voters(0, 4, &[0, 1]).unwrap();
+        stage.finish(settled()).unwrap();
     }
 
     #[test]

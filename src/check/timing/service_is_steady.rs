@@ -69,7 +69,10 @@ impl BuiltIn for ServiceIsSteady {
         self.follow(seen.ledger, now);
         let Some((node, kind)) = self.disturbance(seen.ledger, now).or_else(|| self.delay(now)) else { return Ok(()) };
         let found = kind.violation(Self::DESCRIPTION.name, now, Some(node));
-        let has_promised = reach.bounds.has_pre_vote || places(reach.members).count() < reach.starts.len();
+        // The promise `harmless_isolation` is about cuts, and not about restarts.
+        let has_only_cuts = reach.starts.iter().all(|starts| *starts <= 1);
+        let has_promised =
+            reach.bounds.has_pre_vote && has_only_cuts || places(reach.members).count() < reach.starts.len();
         let is_only_slow = !(has_promised && matches!(kind, Kind::NeedlessElection { .. }));
         if !(is_only_slow && seen.ledger.allows(node, Allowance::SlowRecovery)) {
             return Err(found);
