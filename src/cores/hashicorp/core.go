@@ -60,7 +60,8 @@ func declare(name string) kit.Core {
 		ReportingCures: append([]string{clearOldCandidate}, defaultCures...),
 		Promises: map[string][]string{
 			"prompt_handover": {}, "leader_steps_down": {}, "datagram_reads": {}, "harmless_isolation": {"pre_vote"},
-			"caught_up_successor": {}, "proved_commits": {}, "harmless_removal": {},
+			// Not caught_up_successor: a transfer trusts nextIndex, which the follower may not have confirmed.
+			"proved_commits": {}, "harmless_removal": {},
 		},
 	}
 }
