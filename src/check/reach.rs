@@ -20,7 +20,7 @@ pub(crate) struct Reach {
     pub bounds: Bounds,
 }
 
-/// What follows from the timeouts and promises of the cores.
+/// The limits that follow from the timeouts and promises of the cores.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Bounds {
     /// Until a node follows a leader that it can reach.

@@ -1,4 +1,4 @@
-//! What the adapter declares, and the settings that each run draws.
+//! The adapter's declaration, and the settings that each run draws.
 
 use raft::{Config, NO_LIMIT};
 use serde::Deserialize;
