@@ -121,7 +121,13 @@ fn untrue(ledger: &Ledger, voters: &[usize], records: usize, refusal: Option<u32
     match refusal {
         None => (!written.any(|record| ledger.is_committed(record))).then_some(Kind::ChangeNotCommitted { change }),
         Some(code) => {
-            let made = written.find(|record| ledger.is_committed(record))?;
+            // A record that only ends the joint configuration of an earlier request is no effect of this one.
+            let is_new = |record: &WrittenVoters| {
+                let before =
+                    ledger.voter_records().iter().rfind(|it| it.offset < record.offset && ledger.is_committed(it));
+                before.is_none_or(|before| before.joint.as_ref().is_none_or(|[new, _]| nodes(new) != voters))
+            };
+            let made = written.find(|record| ledger.is_committed(record) && is_new(record))?;
             Some(Kind::RefusedChangeMade { change, error: code.to_string(), offset: made.offset })
         }
     }
@@ -182,7 +188,22 @@ fn in_words(change: &VoterChange) -> String {
 mod tests {
     use super::*;
     use crate::check::Violation;
-    use crate::check::fixture::{Stage, keyed};
+    use crate::check::fixture::{Stage, keyed, keyed_set, mark};
+
+    #[test]
+    fn a_refusal_is_untrue_only_if_its_own_request_began_the_joint_change() {
+        for (records, is_untrue) in [(0, true), (1, false)] {
+            let mut stage = Stage::dynamic(VoterChangesAreTrue::default());
+            let (batch, voters) = (mark(3, 4, 2), keyed_set(&[0, 1, 2]));
+            let (offset, epoch, joint) = (batch.base, batch.epoch, Some([keyed_set(&[0, 1]), voters.clone()]));
+            let record = WrittenVoters { offset, epoch, batch, voters, joint, kraft_version: 1, begins_epoch: false };
+            stage.writes_record(0, record).unwrap();
+            stage.node(0).high_watermark(5);
+            stage.writes_voters(0, 4, &[0, 1]).unwrap();
+            let refusal = ObservedEvent::MembersAnswered { voters: &[0, 1], records, refusal: Some(14) };
+            assert_eq!(stage.see(0, refusal).is_err(), is_untrue);
+        }
+    }
 
     fn answers(stage: &mut Stage, change: VoterChange, error: i16) -> Result<(), Violation> {
         stage.see(
