@@ -140,6 +140,7 @@ fn hashicorp_has_its_findings_with_and_without_the_simulator() {
         meets("hashicorp", "verify_counts_earlier_responses"),
         meets("hashicorp", "late_vote_elects_second_leader"),
         meets("hashicorp", "late_transfer_reaches_nonvoter"),
+        meets("hashicorp", "candidate_keeps_old_leader"),
         meets("hashicorp", "late_append_restores_old_voters"),
         meets("hashicorp", "install_forgets_later_voters"),
         meets("hashicorp", "failed_pipeline_blocks_replication"),

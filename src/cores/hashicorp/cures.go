@@ -39,6 +39,7 @@ const (
 	keepSnapshotVoters    = "keep_snapshot_voters"
 	keepLaterVoters       = "keep_later_voters"
 	refuseLateTransfer    = "refuse_late_transfer"
+	forgetOldLeader       = "forget_old_leader"
 	preVoteWhenOutdated   = "pre_vote_when_outdated"
 	silenceHangingLeader  = "silence_hanging_leader"
 	// Users' lists may name this one. It bypasses VerifyLeader, and so hides every bug there.
@@ -50,6 +51,7 @@ var cures = []string{
 	voteForNonvoters, clearOldCandidate, endOldTransfer, retryAfterReset, waitForSlowDisk, verifyWithVoters,
 	verifyWithNewRequests, dropUnansweredAppend, endFailedPipeline, keepSnapshotVoters, preVoteWhenOutdated,
 	silenceHangingLeader, keepLaterVoters, refuseLateTransfer, dropLateVote, keepLogBehindSnapshot, commitOnlyMatched,
+	forgetOldLeader,
 }
 
 // queuesHeartbeat leaves a heartbeat to the main goroutine if either of the two could change term or role meanwhile.
@@ -87,10 +89,13 @@ func (s *server) intercepts(rpc raft.RPC) bool {
 		s.skipEntriesOfSnapshot(request)
 	case *raft.RequestVoteRequest:
 		s.stopUsingUpTerms(request)
+		s.forgetLeaderOfTransfer()
 		s.passAsVoter(&request.RPCHeader)
 	case *raft.RequestPreVoteRequest:
+		s.forgetLeaderOfTransfer()
 		s.passAsVoter(&request.RPCHeader)
 	case *raft.TimeoutNowRequest:
+		s.transferFrom = raft.ServerID(request.ID)
 		if s.node.IsOn(refuseLateTransfer) && !slices.Contains(s.voters(), s.node.ID) {
 			rpc.Respond(&raft.TimeoutNowResponse{}, raft.ErrNotVoter)
 			return true
@@ -138,6 +143,16 @@ func (s *server) passAsVoter(candidate *raft.RPCHeader) {
 	voters := s.Members().Voters
 	if s.node.IsOn(voteForNonvoters) && len(voters) > 0 && !slices.Contains(voters, nodeOf(candidate.ID)) {
 		candidate.ID = []byte(idOf(voters[0]))
+	}
+}
+
+// forgetLeaderOfTransfer acts at a candidate that still names the leader which asked it to take over.
+func (s *server) forgetLeaderOfTransfer() {
+	if !s.node.IsOn(forgetOldLeader) || s.raft.State() != raft.Candidate {
+		return
+	}
+	if leader := field[raft.ServerID](s.raft, "leaderID"); *leader == s.transferFrom {
+		*leader, *field[raft.ServerAddress](s.raft, "leaderAddr") = "", ""
 	}
 }
 

@@ -29,9 +29,10 @@ type server struct {
 	ledTerm     uint64 // The last term that this node has led.
 	barrierTerm uint64 // The last term in which this node has committed a barrier.
 
-	unfinishedTransfers int    // They have failed, or not returned.
-	overtakenTerm       uint64 // Of the last candidacy that a heartbeat of a later term has ended.
-	calls               []call // Only with a cure of VerifyLeader.
+	unfinishedTransfers int           // They have failed, or not returned.
+	transferFrom        raft.ServerID // The last leader that has asked this node to take over.
+	overtakenTerm       uint64        // Of the last candidacy that a heartbeat of a later term has ended.
+	calls               []call        // Only with a cure of VerifyLeader.
 }
 
 // entryBytes converts the scenario's distance between snapshots, because the library counts entries.

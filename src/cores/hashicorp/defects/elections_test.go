@@ -134,6 +134,30 @@ func TestTransferNeverEnds(t *testing.T) {
 	})
 }
 
+// appendEntries lets the target of a transfer stay a candidate, but records the sender as its leader. runCandidate never
+// forgets a leader, so the node refuses all other candidates.
+func TestCandidateKeepsOldLeader(t *testing.T) {
+	run(t, options{voters: 3}, func(cl *cluster, a, b, c *node) {
+		cl.elect(a)
+		slowWrite := cl.hold(event{kind: termWrite, from: b})
+		a.LeadershipTransferToServer(b.id, b.address())
+		slowWrite.await()
+		cl.must(a.VerifyLeader().Error()) // Sends heartbeats at once.
+		synctest.Wait()
+		cl.isolate(b)
+		slowWrite.release()
+		time.Sleep(patience)
+		a.commit("not at b")
+		cl.isolate(a)
+
+		if !eventually(func() bool { return b.leads() || c.leads() }) {
+			_, leader := b.LeaderWithID()
+			cl.Fatalf("two of three voters are connected for %v and elect no leader: b is %v, and names the leader %q",
+				patience, b.State(), leader)
+		}
+	})
+}
+
 // runFollower starts no election on a node that has no vote in its latest configuration, even if that is not
 // committed. The other voter still needs the vote of this node, whose log is longer.
 func TestDemotedLeaderBlocksElection(t *testing.T) {
