@@ -54,10 +54,12 @@ func (s *store) create(config *raft.Config, transport raft.Transport, first raft
 	if len(first.Servers) > 0 {
 		check(raft.BootstrapCluster(config, s.backend, s.backend, s.snapshotFiles, transport, first))
 	}
-	s.record(s.database, s.readLog())
+	created := s.readLog()
 	check(s.Close())
 	s.node.SyncNames()
 	check(os.Rename(newLogFolder, logFolder))
+	// Only from here on does a restart find the first entry.
+	s.record(s.node.File(path.Join(logFolder, path.Base(s.database.Name()))), created)
 	s.node.SyncNames()
 	s.open(logFolder)
 }
@@ -93,16 +95,19 @@ func (s *store) readLog() transaction {
 	return found
 }
 
-// readSnapshots skips a snapshot that cannot be opened, as the library does.
+// readSnapshots skips a snapshot that cannot be opened, as the library does. With NoSnapshotRestoreOnStart, the library
+// opens none, and assumes that the state machine has the newest one.
 func (s *store) readSnapshots() {
 	all, err := s.snapshotFiles.List()
 	check(err)
-	for _, listed := range all {
+	for i, listed := range all {
 		if meta, state, err := s.snapshotFiles.Open(listed.ID); err == nil {
 			found := snapshot{Meta: *meta}
 			check(binary.Read(state, binary.BigEndian, &found.State))
 			check(state.Close())
 			s.addSnapshot(found)
+		} else if i == 0 && s.node.IsOn("no_restore_on_start") {
+			check(errors.New("the newest snapshot cannot be opened"))
 		}
 	}
 }
