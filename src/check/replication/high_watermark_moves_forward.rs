@@ -45,7 +45,7 @@ impl HighWatermarkMovesForward {
             let reason = is_told.then_some(Allowance::HighWatermarkBeforeEntries);
             Self::warn(seen, reason, kind).or_else(|kind| self.violated(seen, kind))?;
         }
-        if matches!(state.role, RoleKind::Leader | RoleKind::Resigned) {
+        if matches!(state.role, RoleKind::Leader | RoleKind::Resigned) || to > self.led && is_shown_late(seen, to) {
             self.led = self.led.max(to);
         }
         self.was_led(seen, to)
@@ -63,6 +63,12 @@ impl HighWatermarkMovesForward {
         let kind = Kind::HighWatermarkPastLeaders { high_watermark_offset: to, leaders_offset: self.led };
         if to > self.led { self.violated(seen, kind) } else { Ok(()) }
     }
+}
+
+/// Whether a former leader shows the commit of an entry of its own epoch. That entry must still be durable on a majority.
+fn is_shown_late(seen: &Seen<'_>, to: Offset) -> bool {
+    let last = seen.ledger.committed_at(Offset(to.0 - 1));
+    seen.allows(Allowance::TaskStalls) && last.is_some_and(|last| seen.ledger.winner(last.epoch) == Some(seen.own_id()))
 }
 
 /// The high watermark that a frame names.
@@ -166,6 +172,16 @@ mod tests {
         stage.note(0, Note::HighWatermark { to: Offset(6) }).unwrap();
         stage.node(1).high_watermark(6);
         stage.follows(1, 0, 1).unwrap();
+    }
+
+    #[test]
+    fn only_the_leader_of_an_entry_may_show_its_commit_late() {
+        Allowance::TaskStalls.still_reports("high_watermark_past_leaders", led, |stage, variant| {
+            let node = variant.pick(0, 1);
+            stage.follows(node, 2, 2)?;
+            stage.node(node).high_watermark(6);
+            stage.step(node)
+        });
     }
 
     #[test]
