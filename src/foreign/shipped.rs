@@ -87,7 +87,8 @@ pub(crate) static SHIPPED: &[Shipped] = &[
         name: "raft-rs",
         listed: &[("", "TiKV's Raft library, the crate raft 0.7.0. Its adapter is the example in Rust.")],
         adapter: Adapter::Rust,
-        measured: Measured { code: &["raft"], without: &[] },
+        // That file has `MemStorage`, which raft-rs provides for tests.
+        measured: Measured { code: &["raft"], without: &["src/storage.rs"] },
         package: None,
         settings: Some(Settings {
             switches: &[

@@ -81,7 +81,7 @@ fn the_profile_of_etcd_has_its_raft_code_and_the_totals_of_the_summary() {
         reached += if block.ends_with(" 0") { 0 } else { statements };
     }
     assert_eq!([&coverage["reached"], &coverage["total"]].map(Value::as_u64), [Some(reached), Some(total)]);
-    let (code, told) = call(&folder, "sweep check_calm --core etcd --coverage=nowhere");
+    let (code, told) = call(&folder, "sweep check_calm --core etcd --coverage=raft.go,nowhere");
     assert!(code == 2 && told.contains("no measured file has nowhere in its path"), "{told}");
 }
 

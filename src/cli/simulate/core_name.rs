@@ -58,7 +58,8 @@ impl Patch {
         match self.core_patch.is_none() || cores.into_iter().any(|core| Kafka::parse(core).is_some()) {
             true => Ok(()),
             false => {
-                Err("--core-patch changes Apache Kafka, so it needs the core kafka:VERSION or kafka:PATH".to_owned())
+                Err("--core-patch changes Apache Kafka, so it needs the core kafka:VERSION or kafka:PATH; for a changed library, \
+                     name its checkout, as in --core etcd:PATH".to_owned())
             }
         }
     }

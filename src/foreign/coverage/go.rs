@@ -53,9 +53,7 @@ pub(super) fn report(
         let missed = functions.into_iter().filter(|(function, reached)| *reached == 0 && function.size > 0);
         coverage.never_entered.extend(missed.map(|(function, _)| function));
     }
-    if coverage.files.is_empty() {
-        return Err(selection.nothing());
-    }
+    selection.check(coverage.files.iter().map(|it| &it.file))?;
     go(&["covdata", "textfmt", "-i", &inputs, "-o", PROFILE])?;
     let whole = fs::read_to_string(temporary.join(PROFILE)).map_err(tool::at(temporary))?;
     let counted = BTreeSet::from_iter(coverage.files.iter().map(|it| it.file.as_str()));

@@ -72,9 +72,7 @@ impl Llvm {
             coverage.files.push(File { file, reached, total: lines.len() as u64 });
             sources.push(path);
         }
-        if sources.is_empty() {
-            return Err(selection.nothing());
-        }
+        selection.check(coverage.files.iter().map(|it| &it.file))?;
         tool::write(&folder.join(PROFILE), cov(&["export", "-format=lcov"], &sources)?)?;
         sources.extend([Path::new("-output-dir"), page.parent().unwrap_or(folder)]);
         cov(&["show", "-format=html", "-show-instantiations=false"], &sources)?;

@@ -32,11 +32,19 @@ impl Selection {
             || self.shipped.is_some_and(|shipped| shipped.without.iter().any(|part| path.contains(part)))
     }
 
-    /// The error if no file counts.
-    pub fn nothing(&self) -> String {
-        match self.asked.is_empty() {
-            true => "only its adapter and libraries have counters; name your files with --coverage=PATH".to_owned(),
-            false => format!("no measured file has {} in its path", self.asked.join(" or ")),
+    /// Refuses a choice without files, and a value of `--coverage` that fits none of the chosen paths.
+    pub fn check(&self, chosen: impl Iterator<Item = impl AsRef<str>>) -> Result<(), String> {
+        let chosen = Vec::from_iter(chosen);
+        if let Some(part) = self.asked.iter().find(|part| !chosen.iter().any(|path| path.as_ref().contains(*part))) {
+            return Err(format!(
+                "no measured file has {part} in its path; paths begin with the package or crate, and not with your folder"
+            ));
+        }
+        match chosen.is_empty() {
+            true => {
+                Err("only its adapter and libraries have counters; name your files with --coverage=PATH".to_owned())
+            }
+            false => Ok(()),
         }
     }
 }

@@ -78,9 +78,7 @@ impl Instrumented {
         let patched =
             kafka.patch.map_or(Ok(BTreeMap::new()), |typed| replace_sources(typed, &patched, &mut sources))?;
         classes.extend(patch);
-        if classes.is_empty() {
-            return Err(selection.nothing());
-        }
+        selection.check(classes.keys().map(|path| format!("{}.java", top_level(path))))?;
         let (counting, word) = (folder.join("counting"), |path: &Path| plain::word(path.as_os_str().as_bytes()));
         // The class path stays the same, because results and replay lines name its libraries.
         let options = format!("-Xbootclasspath/a:{} -Dkraftbed.instrumented={}", word(&runtime), word(&counting));
