@@ -10,7 +10,8 @@ kinds! { on node;
     // service_is_steady
     ServiceLate "service_late" { nodes: Vec<usize>, owed: Duration }
         ("the nodes {nodes:?} are a connected majority, but have neither committed nor begun an epoch for {owed:?}")
-        [rule: "A majority that has lost its leader holds an election within a few timeouts, and a leader that it follows commits."]
+        [rule: "A majority that has lost its leader holds an election within a few timeouts, and a leader that it follows commits. \
+                If the election timeout of a core is a constant, its adapter must declare it as the setting `election_timeout_ms`."]
     NeedlessElection "needless_election" { epoch: Epoch, role: RoleKind, own_epoch: Epoch }
         ("node {node} led epoch {epoch} and was always connected to a majority, but is {} in epoch {own_epoch}", role.name())
         [rule: "A leader stays while a majority follows it. With pre-votes, no node that is cut off or returns deposes it. With the \

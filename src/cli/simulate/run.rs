@@ -131,7 +131,7 @@ pub fn run(arguments: &Arguments) -> Result<Exit, Box<dyn Error>> {
     let remarks = Remarks { until, replay, earlier, states, known: run.cured(), ordered: run.ordered.clone() };
     let has_passed =
         finished.outcome.verdict == Verdict::Passed && until.is_none() && arguments.expect_digest.is_none();
-    let doubt = has_passed.then(|| arguments.origin.doubt_of_pass(named, &plan)).flatten();
+    let doubt = has_passed.then(|| arguments.origin.doubt_of_pass(named, &plan, &run.warnings)).flatten();
     let folder = results::write_run(named, &show::results_root(), &plan, finished, remarks);
     let digest = if arguments.expect_digest == Some(first_digest) { first_digest } else { finished.outcome.digest };
     let case = run.case(took).with_digests((arguments.expect_digest.unwrap_or(digest), digest));

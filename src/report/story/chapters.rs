@@ -1,8 +1,9 @@
 //! The chapters of a story: the events of each subject, with a sentence for each event.
 
+use crate::check::Details;
 use crate::raft::note::Note;
 use crate::report::story::past::{self, Past};
-use crate::report::story::subjects::Subject;
+use crate::report::story::subjects::{OF_TIGHT_BOUNDS, Subject};
 use crate::report::story::{Moment, Weight};
 use crate::report::story::{clients, elections, records, repeats};
 use crate::trace::{EventKind, Place, phrase, words};
@@ -148,6 +149,15 @@ pub(crate) fn last_stop(past: &Past<'_>) -> Option<Moment> {
     let weight = if has_sent { Weight::Around } else { Weight::Essential };
     let is_last = since().filter(|kind| matches!(kind, EventKind::Down { .. })).count() == 1;
     is_last.then(|| Moment::new(weight, row, words::what(&past.events[row])))
+}
+
+/// The last faults of a run that misses a tight bound. Such a run has few faults, and the bound counts from the last one.
+pub(crate) fn lasting_faults(past: &Past<'_>, details: &Details) -> Vec<Moment> {
+    if !OF_TIGHT_BOUNDS.contains(&&*details.kind) {
+        return Vec::new();
+    }
+    let rows = (0..past.last()).rev().filter(|&row| matches!(past.events[row].kind, EventKind::Fault { .. }));
+    rows.take(RECENT_EVENTS_MAX).map(|row| Moment::new(Weight::Helpful, row, in_words(past, row))).collect()
 }
 
 /// The last event of a node that was not a tick, and the last tick.

@@ -76,6 +76,7 @@ fn of_subjects(past: &Past<'_>, details: &Details) -> Vec<Moment> {
         subjects::of(details).iter().flat_map(|subject| chapters::of(past, subject)).collect();
     moments.extend(clients::acknowledged_twice(past, details));
     moments.extend(servers::stops(past, details));
+    moments.extend(chapters::lasting_faults(past, details));
     let background = [snapshots::of_accused(past, details), voters::of(past, details)].concat();
     let has_subjects = !moments.is_empty() || background.iter().any(|moment| moment.weight == Weight::Essential);
     moments.extend(background.into_iter().filter(|_| has_subjects));

@@ -87,7 +87,7 @@ fn special(kind: &str, facts: &Facts) -> Vec<Option<Subject>> {
             let (successor, ahead) = (told("successor_node", "successor_offset"), told("ahead_node", "ahead_offset"));
             vec![leader(number("epoch")), successor, ahead]
         }
-        kind if OF_ROLES.contains(&kind) => vec![Some(Subject::Roles)],
+        kind if OF_ROLES.contains(&kind) || OF_TIGHT_BOUNDS.contains(&kind) => vec![Some(Subject::Roles)],
         // A vote restarts the election timer.
         "role_ends_early" | "role_ends_late" | "removed_leader_leads_on" => {
             vec![election(number("epoch")), Some(Subject::Roles)]
@@ -150,9 +150,6 @@ const OF_ROLES: &[&str] = &[
     "no_leader",
     "no_leader_in_outage",
     "behind_in_outage",
-    "service_late",
-    "needless_election",
-    "leader_unheard",
     "leader_not_followed",
     "operations_unfinished",
     "until_not_true",
@@ -164,6 +161,9 @@ const OF_ROLES: &[&str] = &[
     "calm_request_unanswered",
     "calm_request_refused",
 ];
+
+/// The kinds that the last faults explain, together with those changes.
+pub(super) const OF_TIGHT_BOUNDS: [&str; 3] = ["service_late", "needless_election", "leader_unheard"];
 
 /// The kinds of violation that the last drill explains.
 const OF_DRILLS: [&str; 13] = [
