@@ -322,6 +322,7 @@ fn print(result: &BenchResult, clients: &[f64], file: Option<&Path>) -> Result<(
         ))?;
     }
     say(format_args!("cpu is in cores, all processes together; the last two columns are shares of the floor"))?;
+    say("the floor is this machine's limit: processes that replicate and sync the same bytes without a protocol")?;
     print_cpu(result, clients)?;
     for row in &result.rows {
         let Some(CheckedLoad { message, operations, seconds, verdict }) = &row.check else { continue };
