@@ -14,6 +14,8 @@ use crate::record::RecordBatch;
 pub(crate) enum Output {
     /// Open a connection, and report `Opened` or `Closed` with this id.
     Connect { connection: ConnectionId, endpoint: Endpoint, purpose: Purpose },
+    /// The connection of a probe carries the requests to this replica from here on. Only the judge needs to know.
+    Adopted { connection: ConnectionId, replica: ReplicaId },
     /// Send a frame.
     Frame { connection: ConnectionId, frame: Frame },
     /// Close a connection after all its frames are sent. The driver does not report `Closed` for it.

@@ -464,6 +464,7 @@ impl Server {
                 self.snapshots.log(&note, self.node.replica().view().log_end, self.clock.monotonic(), &self.console);
             }
             Output::VoterNote(note) => self.on_voter_note(&note),
+            Output::Adopted { .. } => {}
             Output::Stopped => self.life = ServerPhase::Stopped,
         }
     }

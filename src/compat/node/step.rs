@@ -55,7 +55,9 @@ impl Output {
             output::Output::Complaint { about, line } => Output::Complaint { about, line },
             output::Output::Note(note) => Output::Note(note),
             output::Output::Stopped => Output::Stopped,
-            output::Output::SnapshotNote(_) | output::Output::VoterNote(_) => return None,
+            output::Output::SnapshotNote(_) | output::Output::VoterNote(_) | output::Output::Adopted { .. } => {
+                return None;
+            }
         })
     }
 }

@@ -2,6 +2,7 @@
 
 use crate::ids::Endpoint;
 use crate::node::cluster_tests::{Host, Outcome, Stage};
+use crate::node::output::Purpose;
 
 impl Stage {
     pub(super) fn change_address(&mut self, id: u32, command: &str, port: u16) -> Outcome {
@@ -24,9 +25,10 @@ impl Stage {
     }
 
     /// The running node that a new connection reaches.
-    pub(super) fn resolve(&mut self, endpoint: &Endpoint) -> Option<u32> {
+    pub(super) fn resolve(&mut self, endpoint: &Endpoint, purpose: Purpose) -> Option<u32> {
         let mut running = self.hosts.iter().filter(|(_, host)| host.node.is_some());
         let found = match &*endpoint.host {
+            NAME if self.network.is_name_unlucky && purpose != Purpose::Probe => None,
             NAME => {
                 self.network.name_turns += 1;
                 running.rev().cycle().nth(self.network.name_turns - 1)

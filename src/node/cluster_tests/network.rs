@@ -12,7 +12,7 @@ use crate::ids::{Endpoint, ReplicaId};
 use crate::node::Input;
 use crate::node::cluster_tests::Stage;
 use crate::node::cluster_tests::voters::{outcome_words, update_words};
-use crate::node::output::Output;
+use crate::node::output::{Output, Purpose};
 use crate::protocol::codec::encode_request;
 use crate::protocol::maintenance::MaintenanceApi;
 use crate::protocol::{Api, ConnectionId};
@@ -33,6 +33,8 @@ pub(super) struct Network {
     pub update: Option<ConnectionId>,
     /// The number of connections to the name of all nodes.
     pub name_turns: usize,
+    /// Whether only probes get the address of a running node from that name.
+    pub is_name_unlucky: bool,
     /// The other end of each open connection.
     ends: BTreeMap<End, End>,
     accepted: u64,
@@ -130,8 +132,8 @@ impl Stage {
         self.network.now = until;
     }
 
-    fn connect(&mut self, id: u32, connection: ConnectionId, endpoint: &Endpoint) {
-        let (to, network) = (self.resolve(endpoint), &mut self.network);
+    fn connect(&mut self, id: u32, connection: ConnectionId, endpoint: &Endpoint, purpose: Purpose) {
+        let (to, network) = (self.resolve(endpoint, purpose), &mut self.network);
         let Some(to) = to.filter(|to| network.isolated.iter().all(|it| it.contains(to) == it.contains(&id))) else {
             return network.inputs.push_back((id, Input::Closed { connection }));
         };
@@ -151,7 +153,7 @@ impl Stage {
         for output in out {
             let (host, network) = (self.hosts.get_mut(&id).expect("a node"), &mut self.network);
             match output {
-                Output::Connect { connection, endpoint, .. } => self.connect(id, connection, &endpoint),
+                Output::Connect { connection, endpoint, purpose } => self.connect(id, connection, &endpoint, purpose),
                 Output::Frame { connection, frame } => {
                     if let Some(&(to, connection)) = network.ends.get(&(id, connection)) {
                         let is_lost = connection.is_outbound() && network.stalled >> to & 1 == 1;

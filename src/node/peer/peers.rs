@@ -9,7 +9,8 @@
 //! connection nearly always carries a parked Fetch. So do changes of voters, and each probe.
 //!
 //! A name may have several addresses, and the driver takes the next one for each new connection. So a connection is closed when an
-//! answer shows that it leads to the wrong node, and a bootstrap server gets a new one for each request.
+//! answer shows that it leads to the wrong node, and a bootstrap server gets a new one for each request. A connection that has
+//! reached the wanted node is kept.
 //!
 //! **Invariants**
 //! - A connection carries at most one unanswered request.
@@ -22,7 +23,7 @@ use bytes::Bytes;
 use kafka_protocol::messages::{ApiVersionsRequest, ApiVersionsResponse};
 use kafka_protocol::protocol::StrBytes;
 
-use crate::ids::{Endpoint, ReplicaKey};
+use crate::ids::{Endpoint, ReplicaId, ReplicaKey};
 use crate::node::output::{Output, Purpose};
 use crate::node::peer::listener_calls;
 use crate::node::wire::names::Names;
@@ -200,6 +201,11 @@ impl Peers {
             out.extend(complaint(&self.peers[index].to.endpoint, names, response.error));
             self.identify(index, response, out);
         }
+        if let Some(Some(PeerResponse::Probed(_, answer))) = &understood
+            && let Ok(ProbeAnswer { response, .. }) = &**answer
+        {
+            self.adopt_probe(index, connection, response, out);
+        }
         understood.unwrap_or_else(|| {
             out.push(Output::Close { connection });
             self.fail(index)
@@ -215,14 +221,27 @@ impl Peers {
             | (ErrorCode::InvalidRequest, ResponseBody::Vote { .. }) => self.peers[index].close(out),
             (ErrorCode::None, ResponseBody::Fetch(_)) if self.peers[index].to.replica.is_none() => {
                 let Some(leader) = response.leader else { return };
-                let is_leaders = |peer: &&mut Peer| {
-                    peer.lane == Lane::Replica && peer.to.replica.is_some_and(|key| key.id == leader)
-                };
-                self.peers.iter_mut().filter(is_leaders).for_each(|peer| peer.close(out));
+                self.close_to(leader, out);
                 self.peers[index].to.replica = Some(ReplicaKey::of(leader));
             }
             _ => {}
         }
+    }
+
+    /// Gives the replica the connection on which its search has found a voter. New connections to a name compete with the further
+    /// probes for its addresses, and may never get this one: see the script `a_found_voter_is_asked_on_the_same_connection`.
+    fn adopt_probe(&mut self, index: usize, connection: ConnectionId, response: &Response, out: &mut Vec<Output>) {
+        let has_found = matches!((response.error, &response.body), (ErrorCode::None, ResponseBody::Vote { .. }));
+        let Some(voter) = self.peers[index].to.replica.filter(|_| has_found) else { return };
+        self.close_to(voter.id, out);
+        self.peers[index].lane = Lane::Replica;
+        out.push(Output::Adopted { connection, replica: voter.id });
+    }
+
+    /// Closes the replica's connection to this node.
+    fn close_to(&mut self, id: ReplicaId, out: &mut Vec<Output>) {
+        let is_to = |peer: &&mut Peer| peer.lane == Lane::Replica && peer.to.replica.is_some_and(|key| key.id == id);
+        self.peers.iter_mut().filter(is_to).for_each(|peer| peer.close(out));
     }
 
     /// Handles the response to an ApiVersions of this version. `None` if it has an error that no other version avoids.

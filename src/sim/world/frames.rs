@@ -127,6 +127,11 @@ impl World<'_> {
         self.network.connect(context!(self), host, connection, acceptor);
     }
 
+    /// Shows the judge a connection that it has not followed while it carried a probe.
+    pub(super) fn node_adopts(&mut self, host: HostId, connection: ConnectionId, peer: HostId) {
+        self.show_outbound(host, connection, Outbound::Opened { peer: peer.index(), is_bootstrap: false });
+    }
+
     /// Shows a frame to the judge, and puts it on the network.
     pub(crate) fn node_sends(&mut self, host: HostId, connection: ConnectionId, frame: Frame) {
         let bytes = frame.into_payload();
