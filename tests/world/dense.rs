@@ -100,7 +100,7 @@ fn tight_bounds_show_an_election_that_harms_no_record() {
     assert_eq!(told["failures"][0]["property"], "service_is_steady", "{told}");
     let seed = told["failures"][0]["seed"].to_string();
     let story = desk.call(&[&["run", "follower_loses_link", "--seed", &seed][..], &plant].concat()).stdout;
-    assert!(story.contains("  fault cut"), "{story}");
+    assert!(story.contains("world  cut"), "{story}");
     save(&desk, "paused.json", &json!({ "tight_bounds": true, "pause": "weak" }), 1);
     assert!(desk.call(&["run", "paused.json"]).stderr.contains("tight bounds beside other faults"));
 }

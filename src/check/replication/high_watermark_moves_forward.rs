@@ -178,6 +178,7 @@ mod tests {
     fn only_the_leader_of_an_entry_may_show_its_commit_late() {
         Allowance::TaskStalls.still_reports("high_watermark_past_leaders", led, |stage, variant| {
             let node = variant.pick(0, 1);
+            stage.leads(0, 1)?;
             stage.follows(node, 2, 2)?;
             stage.node(node).high_watermark(6);
             stage.step(node)
