@@ -129,7 +129,8 @@ impl World<'_> {
     /// Sound voters that know each other's addresses, and are a majority of every voter set that may be committed.
     fn connected_majority(&self, absent: Option<HostId>) -> Option<Vec<HostId>> {
         let (mut voters, sets) = (self.roster.voters().to_vec(), self.written_sets());
-        voters.retain(|&voter| Some(voter) != absent && self.can_vote(voter));
+        // After a removal, the majority could need a voter whose address no node knows.
+        voters.retain(|&voter| Some(voter) != absent && self.can_vote(voter) && !self.is_to_be_removed(voter));
         let group = |bits: u32| Vec::from_iter((0..voters.len()).filter(|at| bits >> at & 1 == 1).map(|at| voters[at]));
         (1..1 << voters.len()).map(group).find(|group| {
             let is_member = |key: &&ReplicaKey| group.iter().any(|&voter| key.admits(self.hosts[voter].key()));

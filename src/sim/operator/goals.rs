@@ -65,6 +65,12 @@ impl World<'_> {
         Some(self.operator.as_ref()?.wishes.front()?.goal)
     }
 
+    /// Whether one of the operator's goals is the removal of this node.
+    pub(crate) fn is_to_be_removed(&self, node: HostId) -> bool {
+        let mut wishes = self.operator.iter().flat_map(|operator| &operator.wishes);
+        wishes.any(|wish| matches!(wish.goal, Goal::Remove(removed) if removed == node))
+    }
+
     /// Gives the operator a goal, behind its others. With `refusal` it is a mistake, which is sent whatever the budget says, and must
     /// get this error. Any unknown outcome counts as REQUEST_TIMED_OUT, so with that error the request is sent only once.
     pub(crate) fn operator_wants(&mut self, goal: Goal, refusal: Option<i16>) {
