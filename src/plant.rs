@@ -200,6 +200,7 @@ only_plants {
     AddressRecordedUntried "address_recorded_untried": "a leader records the address that a voter advertises without trying it (KAFKA-20661)",
     AnyAnswerProvesAddress "any_answer_proves_address": "a leader records an address of a voter at which another node answers",
     MovedVotersNotSearched "moved_voters_not_searched": "a voter asks for votes only at the recorded addresses",
+    SearchWithoutBackoff "search_without_backoff": "a voter that searches for moved voters opens connections without a backoff",
     LeaderAddressNeverChanges "leader_address_never_changes": "a follower keeps the first address that it has heard for its leader (KAFKA-20514)",
     // Wrong decisions, which do harm only after further coincidences, and broken promises of settings.
     DivergingFetchCounts "diverging_fetch_counts": "a leader counts the offset of a fetch whose log diverges from its own",

@@ -7,7 +7,8 @@
 //! | `cluster … observers=2 quorum=dynamic` | the same with a bootstrap checkpoint; with `quorum=asking` the voters have no quorum-state |
 //! | `cleanup 3 keep`, `set 3 auto_join` | changes a setting for the next start of a node; also `broker`, `pinned`, `listener`, `no_host`, `bootstrap_name` |
 //! | `move 3 13`, `listen 3 13`, `advertise 3 13` | the node gets this port in all files; listens there, too; only advertises it |
-//! | `unlucky_name` | the bootstrap name gives each connection a dead address, except those of probes |
+//! | `unlucky_name 2` | the bootstrap name gives each connection a dead address, except those of the next 2 probes |
+//! | `silent_addresses` | a connection to an unused address is not refused, and never opens |
 //! | `clone 3 5` | makes a machine 5 with the disk and the id of node 3, at port 5 |
 //! | `update 1 3 least=0 most=1` | sends node 1 an UpdateRaftVoter of node 3, with this range of `kraft.version` |
 //! | `add_voter 1 4`, `remove_voter 1 3`, `upgrade 1` | sends the request to the first node; `3.1` is the first key of node 3 |
@@ -86,7 +87,8 @@ impl Runner for Stage {
         let args = &mut command.consume_args();
         match command.name.as_str() {
             "cluster" => self.cluster(args)?,
-            "unlucky_name" => self.network.is_name_unlucky = true,
+            "unlucky_name" => self.network.lucky_probes = Some(args.next_pos().ok_or("how many?")?.parse()?),
+            "silent_addresses" => self.network.are_addresses_silent = true,
             "heal" => self.network.isolated.clear(),
             "wait" => self.wait(Duration::from_millis(args.next_pos().ok_or("how long?")?.parse()?)),
             "view" => self.view()?,

@@ -85,8 +85,8 @@ pub(super) struct Context {
     pub bytes_since_recovery_point: usize,
     /// Whether the next fetch is a retry, because the last one failed, timed out, or was forgotten with its role.
     pub fetch_is_retry: bool,
-    /// Whether the leader did not answer in time. The next fetch then goes to another node.
-    pub leader_is_suspect: bool,
+    /// The receiver of the last fetch, if that has timed out. It decides where the next one goes.
+    pub fetch_timed_out_at: Option<Peer>,
     pub disk_seq: u64,
     /// The last completed disk operation.
     pub disk_done: DiskSeq,

@@ -1,6 +1,6 @@
 //! Probes: requests that ask which replica answers at an address (R25).
 //!
-//! A probe is a BeginQuorumEpoch or a pre-vote, on a connection of its own. Both name the cluster, and the node id and the
+//! A probe is a BeginQuorumEpoch or a pre-vote, on a connection that carries only probes. Both name the cluster, and the node id and the
 //! directory id of their receiver, and any other node refuses them (KIP-853). So an answer without an error proves all three.
 //! The answer to ApiVersions alone proves none of them.
 
@@ -38,10 +38,11 @@ pub(super) enum Found {
 
 impl Probes {
     /// Sends a probe.
-    pub fn send(&mut self, ctx: &mut Context, key: ReplicaKey, endpoint: Endpoint, body: Request) {
+    pub fn send(&mut self, ctx: &mut Context, key: ReplicaKey, endpoint: Endpoint, body: Request) -> CallId {
         let call = ctx.calls.start_probe(ctx.request_deadline());
         ctx.emit(Effect::Probe { to: Destination { replica: Some(key), endpoint: endpoint.clone() }, call, body });
         self.0.push(Probe { key, endpoint, call, found: Found::Nothing });
+        call
     }
 
     /// The result of a leader's probe, which the first call sends; `None` until it is answered or has timed out.
@@ -69,9 +70,14 @@ impl Probes {
         Some(probe)
     }
 
-    /// Whether a probe of this address is unanswered.
-    pub fn is_awaited(&self, ctx: &Context, endpoint: &Endpoint) -> bool {
-        self.0.iter().any(|probe| probe.endpoint == *endpoint && ctx.calls.is_outstanding(probe.call))
+    /// The number of unanswered probes of this address.
+    pub fn awaited_at(&self, ctx: &Context, endpoint: &Endpoint) -> usize {
+        self.0.iter().filter(|probe| probe.endpoint == *endpoint && ctx.calls.is_outstanding(probe.call)).count()
+    }
+
+    /// Whether this replica has answered a probe.
+    pub fn has_found(&self, key: ReplicaKey) -> bool {
+        self.0.iter().any(|probe| probe.key == key && probe.found.is_replica())
     }
 }
 

@@ -59,7 +59,7 @@ pub(crate) enum Effect {
     Send { to: Destination, call: CallId, body: Request },
     /// The same for a FetchSnapshot.
     SendFetchSnapshot { to: Destination, call: CallId, body: FetchSnapshotRequest },
-    /// Send a request on a new connection, which carries no other.
+    /// Send a request on a new connection, or on that of a probe of this address whose answer has just arrived.
     Probe { to: Destination, call: CallId, body: Request },
     /// Answer a ticket. Every ticket is answered exactly once, unless the node stops.
     Answer { ticket: Ticket, body: TicketResponse },

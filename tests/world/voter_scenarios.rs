@@ -104,3 +104,34 @@ fn shrink_turns_the_operator_into_steps() {
         assert_eq!(found, [true, false, needs_change, needs_change], "{said}");
     }
 }
+
+/// Nodes 0 and 1 know each other, and so need no new files. Without node 1, the majority needs the node that has moved.
+#[test]
+fn bootstrap_servers_are_corrected_if_a_removal_will_break_their_majority() {
+    let desk = Desk::new("corrected_servers");
+    for (removal, is_corrected) in [("", false), (r#", {"remove_voter": 1}"#, true)] {
+        let steps = format!(r#""duration": "5s", "steps": [{{"at": "4999ms", "do": [{{"move": 2}}{removal}]}}]"#);
+        desk.write("x.json", format!(r#"{{"about": "x", "version": 1, "voters": 3, "quorum": "dynamic", {steps}}}"#));
+        let said = desk.call(&["run", "x.json", "--trace"]).stdout;
+        assert!(said.contains("\nPASSED"), "{removal}");
+        assert_eq!(said.contains("n0 restarts with the present addresses"), is_corrected, "{removal}");
+    }
+}
+
+/// The hardest case of R26: few retries fit into a timeout, and one of the nodes behind the name stays away.
+#[test]
+fn seven_moved_nodes_find_each_other_behind_one_name() {
+    let desk = Desk::new("seven_moved");
+    let scenario = r#"{
+        "about": "x", "version": 1, "voters": 5, "observers": 2, "quorum": "dynamic", "duration": "2s",
+        "settings": {
+            "bootstrap_name": true, "silent_addresses": [false, true], "latency": ["200us", "5ms"], "retry_backoff": "40ms",
+            "election_timeout": "150ms", "election_backoff_max": "185ms", "fetch_timeout": "400ms", "request_timeout": "400ms",
+            "fetch_max_wait": "166ms"
+        },
+        "workload": [{ "clients": 1, "kind": "append", "rate": "3/s" }],
+        "faults": { "outage": true, "examined": false }, "steps": [{ "at": "1990ms", "do": { "move": "all" } }]
+    }"#;
+    desk.write("x.json", scenario);
+    assert_eq!(desk.json(&["sweep", "x.json", "--seeds", "200"], 0)["passed"], 200);
+}

@@ -28,9 +28,10 @@ impl Stage {
     pub(super) fn resolve(&mut self, endpoint: &Endpoint, purpose: Purpose) -> Option<u32> {
         let mut running = self.hosts.iter().filter(|(_, host)| host.node.is_some());
         let found = match &*endpoint.host {
-            NAME if self.network.is_name_unlucky && purpose != Purpose::Probe => None,
+            NAME if self.network.lucky_probes.is_some_and(|left| left == 0 || purpose != Purpose::Probe) => None,
             NAME => {
                 self.network.name_turns += 1;
+                self.network.lucky_probes = self.network.lucky_probes.map(|left| left - 1);
                 running.rev().cycle().nth(self.network.name_turns - 1)
             }
             "localhost" => running.find(|(_, host)| host.ports.contains(&endpoint.port)),

@@ -33,8 +33,10 @@ pub(super) struct Network {
     pub update: Option<ConnectionId>,
     /// The number of connections to the name of all nodes.
     pub name_turns: usize,
-    /// Whether only probes get the address of a running node from that name.
-    pub is_name_unlucky: bool,
+    /// If set, that name leads to a running node only for probes, and only for so many connections.
+    pub lucky_probes: Option<usize>,
+    /// Whether an unused address leaves a connection unanswered.
+    pub are_addresses_silent: bool,
     /// The other end of each open connection.
     ends: BTreeMap<End, End>,
     accepted: u64,
@@ -134,6 +136,9 @@ impl Stage {
 
     fn connect(&mut self, id: u32, connection: ConnectionId, endpoint: &Endpoint, purpose: Purpose) {
         let (to, network) = (self.resolve(endpoint, purpose), &mut self.network);
+        if to.is_none() && network.are_addresses_silent {
+            return;
+        }
         let Some(to) = to.filter(|to| network.isolated.iter().all(|it| it.contains(to) == it.contains(&id))) else {
             return network.inputs.push_back((id, Input::Closed { connection }));
         };

@@ -123,7 +123,7 @@ impl Peers {
         {
             out.push(Output::Close { connection });
         }
-        peer.to = to;
+        (peer.to, peer.lane) = (to, body.lane());
         peer.call = Some(Call { body, sent: None });
         match peer.link {
             None => {
@@ -350,11 +350,14 @@ impl Peers {
         self.peers.iter().position(|peer| peer.link.as_ref().is_some_and(|(link, _)| *link == connection))
     }
 
-    /// Replicas are identified by their id, whatever their address, and bootstrap servers by their address. The other lanes have one
-    /// connection each.
+    /// Replicas are identified by their id, whatever their address, and bootstrap servers by their address. A probe takes over the
+    /// connection of an answered one, to reach the same node. The other lanes have one connection each.
     fn find_or_add(&mut self, to: &Destination, lane: Lane) -> usize {
         self.peers.retain(|peer| peer.link.is_some());
         let known = self.peers.iter().position(|peer| match (peer.to.replica, to.replica) {
+            _ if matches!((peer.lane, lane), (Lane::Probe(_), Lane::Probe(_))) => {
+                peer.call.is_none() && peer.to.endpoint == to.endpoint
+            }
             _ if peer.lane != Lane::Replica || lane != Lane::Replica => peer.lane == lane,
             (Some(known), Some(wanted)) => known.id == wanted.id,
             _ => peer.to == *to,
