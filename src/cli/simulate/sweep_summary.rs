@@ -142,11 +142,13 @@ fn say_totals(result: &Sweep, cpu: Duration) -> Result<(), Unwritten> {
         show::caught(result.caught),
         if result.partial { ", cut short" } else { "" },
     ))?;
-    let (hours, wall) = (result.virtual_time.as_secs_f64() / 3600.0, result.wall.as_secs_f64());
-    say(format_args!(
-        "{hours:.1} virtual hours in {wall:.1} s; {:.1} runs per CPU-second",
-        per_second(result.runs, cpu)
-    ))
+    let (length, unit) = match result.virtual_time.as_secs_f64() {
+        seconds @ ..60.0 => (seconds, "seconds"),
+        seconds @ ..3600.0 => (seconds / 60.0, "minutes"),
+        seconds => (seconds / 3600.0, "hours"),
+    };
+    let (wall, rate) = (result.wall.as_secs_f64(), per_second(result.runs, cpu));
+    say(format_args!("{length:.1} virtual {unit} in {wall:.1} s; {rate:.1} runs per CPU-second"))
 }
 
 fn per_second(count: u64, time: Duration) -> f64 {
