@@ -85,17 +85,19 @@ fn sweep(injector: &Injector<'_>, list: &List, name: &str, runs: u64) -> Result<
     let (bug, slices, mut made) = (&list.bugs[name], list.slices.unwrap_or(1).min(runs), 0);
     let with_bug = || if bug.is_unfixed { injector.without_bug() } else { injector.with_bug(name) };
     let without_bug = || if bug.is_unfixed { injector.with_bug(name) } else { injector.without_bug() };
-    for slice in 1..=slices {
-        let flags = "--seed-base 1 --max-fail 1 --check-determinism 0 --output json";
+    let mut sweeps = Vec::from_iter((1..=slices).rev().map(|slice| (slice, 1)));
+    while let Some((slice, failures_max)) = sweeps.pop() {
+        let flags = format!("--seed-base 1 --max-fail {failures_max} --check-determinism 0 --output json");
         let words = format!("sweep --seeds {runs} --partition slice:{slice}/{slices} {flags}");
         let output = call(with_bug(), &words);
         let told: Value = serde_json::from_slice(&output.stdout).unwrap_or_default();
         let errors = String::from_utf8_lossy(&output.stderr);
-        made += told["runs"].as_u64().unwrap_or_else(|| panic!("{name}: the sweep did not run: {errors}{told}"));
+        let so_far =
+            made + told["runs"].as_u64().unwrap_or_else(|| panic!("{name}: the sweep did not run: {errors}{told}"));
         let (results, key) = if bug.finding.is_some() { ("known", "name") } else { ("failures", "signature") };
         for found in told[results].as_array().into_iter().flatten() {
             let [what, property, scenario] = [key, "property", "scenario"].map(|key| found[key].as_str().unwrap_or(""));
-            let seen = format!("{what} in {scenario}, seed {}, within {made} runs", found["seed"]);
+            let seen = format!("{what} in {scenario}, seed {}, within {so_far} runs", found["seed"]);
             let replay = format!("run {scenario} --seed {}", found["seed"]);
             let is_expected = bug.properties.is_empty() || bug.properties.iter().any(|it| it == property);
             match &bug.finding {
@@ -104,6 +106,12 @@ fn sweep(injector: &Injector<'_>, list: &List, name: &str, runs: u64) -> Result<
                 None if is_expected && call(without_bug(), &replay).status.success() => return Ok(seen),
                 None => println!("          {name} does not explain {seen}"),
             }
+        }
+        // A failure with another cause must not cost the bug the rest of its slice.
+        if failures_max < runs && told["failed"] != 0 {
+            sweeps.push((slice, runs));
+        } else {
+            made = so_far;
         }
     }
     Err(made)
