@@ -177,6 +177,23 @@ fn nightly_raft_wal_loses_entries_to_a_late_snapshot_and_its_adapter_keeps_the_r
     }
 }
 
+/// Slow links make elections fail, until the terms and votes need a new block of the full disk.
+#[test]
+fn a_candidate_of_hashicorp_that_cannot_store_its_vote_may_vote_for_another() {
+    if !is_there("hashicorp", &["go"]) {
+        return;
+    }
+    let scenario = r#"{
+        "about": "x", "version": 1, "voters": 5, "duration": "15s",
+        "settings": { "election_timeout": "100ms", "sync": ["20ms", "30ms"], "latency": ["40ms", "120ms"] },
+        "steps": [{ "at": "10ms", "do": { "disk_full": "all", "odds": "1/2", "lasting": "15s" } }]
+    }"#;
+    let (folder, core) = (folder("vote not stored"), "hashicorp +pre_vote=false +clear_old_candidate");
+    fs::write(folder.join("x.json"), scenario).expect("a file");
+    let (code, told) = call(&folder, &["sweep", "x.json", "--seeds", "10", "--core", core]);
+    assert_eq!(code, 0, "{told}");
+}
+
 #[test]
 fn openraft_passes_where_it_differs_from_other_cores_within_rafts_rules() {
     let cases = [(Behaviour::HandoverSkipsEpochs, "slow_votes"), (Behaviour::VoteLeavesAfterItsEpoch, "dense_disks")];

@@ -135,6 +135,9 @@ func (s *server) View() kit.View {
 	switch state := s.raft.State(); {
 	case state == raft.Leader:
 		view.Role, view.Leader, s.ledTerm = kit.Leader, s.node.ID, view.Term
+	case state == raft.Candidate && s.hasVotedForAnotherFirst(view):
+		// The node could not store its own vote. The library counts no votes then, and waits for the next timeout.
+		view.Role, view.Leader = kit.Prospective, kit.None
 	case state == raft.Candidate && (view.Term > s.shown.Term || s.shown.Role == kit.Candidate):
 		// LeaderWithID can still name the leader of the term before.
 		view.Role, view.Leader = kit.Candidate, kit.None
@@ -145,4 +148,10 @@ func (s *server) View() kit.View {
 	}
 	s.shown = view
 	return view
+}
+
+// hasVotedForAnotherFirst reports whether a candidate has just given the first vote of its term to another node.
+func (s *server) hasVotedForAnotherFirst(view kit.View) bool {
+	lackedVote := s.shown.Role == kit.Candidate && s.shown.Term == view.Term && s.shown.Vote == kit.None
+	return lackedVote && view.Vote != kit.None && view.Vote != s.node.ID
 }
