@@ -242,13 +242,14 @@ func (s *server) forgetOldTransfer(observed *raft.Observation) {
 	}
 }
 
-// retried repeats a call that has met a pooled connection to a peer that has restarted since.
+// retried repeats a call that has met a pooled connection that a partition or a restart of the peer has broken.
 func (s *server) retried(call func() error) error {
 	for retries := 0; ; retries++ {
 		err := call()
 		// MessagePack's errors do not wrap their cause.
-		isReset := err != nil && strings.Contains(err.Error(), syscall.ECONNRESET.Error())
-		if !isReset || !s.node.IsOn(retryAfterReset) || retries == pooledConnsMax {
+		has := func(cause error) bool { return err != nil && strings.Contains(err.Error(), cause.Error()) }
+		isBroken := has(syscall.ECONNRESET) || has(syscall.ETIMEDOUT)
+		if !isBroken || !s.node.IsOn(retryAfterReset) || retries == pooledConnsMax {
 			return err
 		}
 	}
