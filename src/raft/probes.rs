@@ -47,8 +47,10 @@ impl Probes {
 
     /// The result of a leader's probe, which the first call sends; `None` until it is answered or has timed out.
     pub fn ask(&mut self, ctx: &mut Context, key: ReplicaKey, endpoint: &Endpoint) -> Option<Found> {
-        // A loopback address leads this leader to itself, and voters on other machines to themselves.
-        let is_remote = |voter: ReplicaKey| ctx.voters().endpoint(voter.id).is_some_and(|at| !at.is_loopback());
+        // A loopback address leads this leader to itself, and voters on other machines to themselves. A voter with this very
+        // address is on another machine, too, or else it has moved and will be recorded first.
+        let is_remote =
+            |voter: ReplicaKey| ctx.voters().endpoint(voter.id).is_some_and(|at| !at.is_loopback() || at == endpoint);
         if key == ctx.key
             && endpoint.is_loopback()
             && !ctx.is_only_voter()
