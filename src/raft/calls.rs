@@ -69,6 +69,11 @@ impl Calls {
         self.busy.iter().all(|(busy, _)| *busy != peer)
     }
 
+    /// Whether a request to this peer is unanswered.
+    pub fn awaits(&self, peer: Peer) -> bool {
+        self.busy.iter().any(|(busy, state)| *busy == peer && matches!(state, State::Awaiting { .. }))
+    }
+
     /// Whether any request is unanswered.
     pub fn is_any_outstanding(&self) -> bool {
         self.busy.iter().any(|(_, state)| matches!(state, State::Awaiting { .. }))

@@ -98,8 +98,8 @@ impl Replica {
         }
         // A leader repeats its announcement while no fetch reaches it. A fetch to a silent address would wait until the next election.
         let is_unheard = is_repeated && matches!(&self.role, Role::Follower(follower) if !follower.has_fetched);
-        if is_unheard && self.ctx.try_next_leader_address() {
-            self.ctx.calls.forget_all();
+        if is_unheard {
+            self.ctx.redirect_fetch(leader);
         }
         // The leader is at work. If another voter is down, the pre-vote is neither won nor lost, and without this replica's fetches the
         // leader would step down.

@@ -80,6 +80,18 @@ impl Context {
         self.route_to_leader() != Some(&failed)
     }
 
+    /// Gives up the unanswered fetch if the leader has another address. After a failed fetch, the next address is in use already,
+    /// and must get its turn: of two addresses, a second change would return to the wrong one.
+    pub fn redirect_fetch(&mut self, leader: ReplicaId) {
+        let has_other = match self.calls.awaits(Peer::Replica(leader)) {
+            true => self.try_next_leader_address(),
+            false => self.routes.detour.is_some() || !self.routes.spare.is_empty(),
+        };
+        if has_other && self.calls.is_any_outstanding() {
+            self.calls.forget_all();
+        }
+    }
+
     /// A fetch from this peer has succeeded, so its address leads to the leader.
     pub fn on_leader_reached(&mut self, peer: Peer) {
         let Some(leader) = self.election.leader else { return };

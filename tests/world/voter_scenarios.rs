@@ -135,3 +135,18 @@ fn seven_moved_nodes_find_each_other_behind_one_name() {
     desk.write("x.json", scenario);
     assert_eq!(desk.json(&["sweep", "x.json", "--seeds", "200"], 0)["passed"], 200);
 }
+
+/// The leader announces a wrong address. Its probes are announcements, too, and several arrive within one backoff of a follower.
+#[test]
+fn frequent_announcements_do_not_keep_a_follower_from_the_recorded_address() {
+    let desk = Desk::new("frequent_announcements");
+    let scenario = r#"{
+        "about": "x", "version": 1, "voters": 3, "quorum": "dynamic", "duration": "150s",
+        "settings": {
+            "election_timeout": "12s", "fetch_timeout": "32s", "request_timeout": "30s", "retry_backoff": "4s", "fetch_max_wait": "10s"
+        },
+        "faults": { "examined": false }, "steps": [{ "at": "50s", "do": { "advertise": "all", "as": "localhost" } }]
+    }"#;
+    desk.write("x.json", scenario);
+    assert_eq!(desk.json(&["sweep", "x.json", "--seeds", "20"], 0)["passed"], 20);
+}
