@@ -97,6 +97,8 @@ impl Context {
         let Some(leader) = self.election.leader else { return };
         if peer != Peer::Replica(leader) && !self.plants().contains(Plant::LeaderAddressNeverChanges) {
             self.routes.detour = self.destination(peer).map(|to| to.endpoint);
+            // The backoff was for another address. While it lasts, each fetch would open a connection to a bootstrap server.
+            self.calls.forget(Peer::Replica(leader));
         }
         // During a detour no fetch tests the leader's endpoint, so other requests use the one that the leader has recorded.
         if self.routes.detour.is_some()

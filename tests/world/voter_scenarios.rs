@@ -150,3 +150,20 @@ fn frequent_announcements_do_not_keep_a_follower_from_the_recorded_address() {
     desk.write("x.json", scenario);
     assert_eq!(desk.json(&["sweep", "x.json", "--seeds", "20"], 0)["passed"], 20);
 }
+
+/// The observers fail at the leader's old address. Within that backoff, they reach it as a bootstrap server, and need its snapshot.
+#[test]
+fn a_leader_that_is_found_as_a_bootstrap_server_is_asked_for_its_snapshot_at_once() {
+    let desk = Desk::new("snapshot_after_move");
+    let scenario = r#"{
+        "about": "x", "version": 1, "voters": 3, "observers": 2, "quorum": "dynamic", "duration": "100s",
+        "settings": {
+            "election_timeout": "12s", "fetch_timeout": "32s", "request_timeout": "30s", "retry_backoff": "4s", "fetch_max_wait": "10s",
+            "cleanup": "delete", "snapshot_bytes": 512, "segment_bytes": 1024, "retention_bytes": 0
+        },
+        "workload": [{ "clients": 1, "kind": "append", "rate": "1/s" }], "faults": { "examined": false },
+        "steps": [{ "at": "30s", "do": { "kill": [3, 4] } }, { "at": "99s", "do": { "move": "all" } }]
+    }"#;
+    desk.write("x.json", scenario);
+    assert_eq!(desk.json(&["sweep", "x.json", "--seeds", "20"], 0)["passed"], 20);
+}
