@@ -85,10 +85,12 @@ func (s *server) dropsVote(request *raft.RequestVoteRequest) bool {
 func (s *server) intercepts(rpc raft.RPC) bool {
 	switch request := rpc.Command.(type) {
 	case *raft.AppendEntriesRequest:
+		// A lone voter asks for no vote. Refused as a leader, it campaigns in the term after its own.
+		s.stopUsingUpTerms(nodeOf(request.ID), request.Term+1)
 		s.limitCommitToRequest(request)
 		s.skipEntriesOfSnapshot(request)
 	case *raft.RequestVoteRequest:
-		s.stopUsingUpTerms(request)
+		s.stopUsingUpTerms(nodeOf(request.ID), request.Term)
 		s.forgetLeaderOfTransfer()
 		s.passAsVoter(&request.RPCHeader)
 	case *raft.RequestPreVoteRequest:
@@ -157,9 +159,9 @@ func (s *server) forgetLeaderOfTransfer() {
 }
 
 // stopUsingUpTerms turns pre-votes on at a candidate that has used up the term of a voter that it does not know.
-func (s *server) stopUsingUpTerms(request *raft.RequestVoteRequest) {
-	if s.node.IsOn(preVoteWhenOutdated) && s.raft.State() == raft.Candidate && request.Term <= s.raft.CurrentTerm() &&
-		!slices.Contains(s.voters(), nodeOf(request.ID)) {
+func (s *server) stopUsingUpTerms(voter int, term uint64) {
+	if s.node.IsOn(preVoteWhenOutdated) && s.raft.State() == raft.Candidate && term <= s.raft.CurrentTerm() &&
+		!slices.Contains(s.voters(), voter) {
 		*field[bool](s.raft, "preVoteDisabled") = false
 	}
 }
