@@ -3,43 +3,94 @@
 package defects
 
 import (
-	"fmt"
+	"io"
 	"os"
+	"reflect"
+	"slices"
+	"sync/atomic"
 	"testing"
 
+	"go.etcd.io/etcd/client/pkg/v3/fileutil"
+	"go.etcd.io/etcd/server/v3/storage"
 	"go.etcd.io/etcd/server/v3/storage/backend"
+	"go.etcd.io/etcd/server/v3/storage/wal"
+	"go.etcd.io/etcd/server/v3/storage/wal/walpb"
+	"go.etcd.io/raft/v3/raftpb"
 	"go.uber.org/zap"
 	"golang.org/x/sys/unix"
+	"google.golang.org/protobuf/proto"
 )
 
 // recoverSnapshot in etcdserver/bootstrap.go takes the last snapshot in the WAL, not the newest. Two goroutines write
 // these records: one for the member's own snapshots, and one for the leader's.
 func TestOlderSnapshotPreventsStart(t *testing.T) {
 	leader, follower := startThree(t)
-	var slowFile *os.File
-	leader.putUntil(follower.at("triggering snapshot", func() {
-		name := fmt.Sprintf("snap/%016x-%016x.snap", follower.Server.Term(), follower.Server.AppliedIndex())
-		slowFile = delayWriters(follower.path(name))
-	}))
+	disk := follower.delayNextSnapshot()
+	leader.putUntil(disk.hasDelayed.Load)
 	isReceived, isApplied := follower.expect("applied incoming Raft snapshot"), follower.expect("applied snapshot")
 	leader.leaveBehind(follower)
 	await(isReceived)
-	check(slowFile.Close())
+	close(disk.resume)
 	await(isApplied)
 	leader.put("last")
 	follower.expectValue("last")
+	follower.stop()
 
-	follower.restartIn(follower.config.Dir)
+	indexes := snapshotRecords(follower.path("wal"))
+	if indexes[len(indexes)-1] == slices.Max(indexes) {
+		t.Fatalf("the test needs a WAL whose last snapshot is not its newest; it has the indexes %v", indexes)
+	}
+	start(follower)
 	follower.expectValue("last")
 }
 
-// delayWriters stands for a slow disk: opening this file for writing blocks until the result is closed.
-func delayWriters(name string) *os.File {
-	file, err := os.OpenFile(name, os.O_CREATE|os.O_RDONLY, 0o600)
-	check(err)
-	_, err = unix.FcntlInt(file.Fd(), unix.F_SETLEASE, unix.F_RDLCK)
-	check(err)
-	return file
+// slowStorage delays the first call of SaveSnap until resume is closed, and changes nothing else.
+type slowStorage struct {
+	storage.Storage
+	hasDelayed atomic.Bool
+	resume     chan struct{}
+}
+
+func (s *slowStorage) SaveSnap(snapshot *raftpb.Snapshot) error {
+	if !s.hasDelayed.Swap(true) {
+		<-s.resume
+	}
+	return s.Storage.SaveSnap(snapshot)
+}
+
+// delayNextSnapshot wraps the storage of an idle member. That field is private, and etcd logs nothing between making a
+// snapshot and saving it. Its failpoint there, raftBeforeWALSaveSnaphot, needs a build with gofail.
+func (m *member) delayNextSnapshot() *slowStorage {
+	field := reflect.ValueOf(m.Server).Elem().FieldByName("r").FieldByName("storage")
+	inUse := reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Interface().(*storage.Storage)
+	slow := &slowStorage{Storage: *inUse, resume: make(chan struct{})}
+	*inUse = slow
+	return slow
+}
+
+// snapshotRecords returns the indexes of the snapshots in a WAL, in the order of its files. It does not use
+// ValidSnapshotEntries, whose result the fix sorts.
+func snapshotRecords(folder string) (indexes []uint64) {
+	var segments []fileutil.FileReader
+	for _, name := range files(folder + "/*.wal") {
+		file, err := os.Open(name)
+		check(err)
+		defer file.Close()
+		segments = append(segments, fileutil.NewFileReader(file))
+	}
+	decoder, record := wal.NewDecoder(segments...), &walpb.Record{}
+	for err := decoder.Decode(record); err != io.EOF; err = decoder.Decode(record) {
+		check(err)
+		switch record.GetType() {
+		case wal.CrcType:
+			decoder.UpdateCRC(record.GetCrc())
+		case wal.SnapshotType:
+			snapshot := &walpb.Snapshot{}
+			check(proto.Unmarshal(record.Data, snapshot))
+			indexes = append(indexes, snapshot.GetIndex())
+		}
+	}
+	return indexes
 }
 
 // bootstrap in etcdserver/bootstrap.go takes any WAL for that of a member which has stored the first members.
@@ -52,7 +103,7 @@ func TestFirstStartLeavesNoMembers(t *testing.T) {
 }
 
 // newBackend in storage/backend creates the database under its final name. A limit on the size of files tears its first
-// write here, as a full disk or a power loss can.
+// write here, as a full disk or a power loss can. bbolt documents this limit for a power loss.
 func TestFirstStartTearsDatabase(t *testing.T) {
 	name := t.TempDir() + "/db"
 	open := func() (cause any) {
