@@ -11,8 +11,7 @@ use std::rc::Rc;
 use bytes::Bytes;
 use litemap::LiteMap;
 
-use crate::client::invocation::{Invocation, NextStep};
-use crate::client::snapshots::Detail;
+use crate::client::invocation::{Ending, Invocation, NextStep};
 use crate::client::table::Table;
 use crate::client::{
     ClientWork, Completion, Config, Delivery, Input, Kind, OperationId, Output, Session, Workload, values,
@@ -163,17 +162,17 @@ impl Client {
             }
         }
         self.said = said;
+        if let Some((id, Ending::Snapshot(snapshot, file))) = self.session.take_ending() {
+            let next = self.table.on_snapshot(snapshot, &file);
+            self.go_on(id, next, events);
+        }
     }
 
     fn on_told(&mut self, id: OperationId, told: Completion, events: &mut Vec<Event>) {
-        let serial = self.asks.remove(&id).expect("invariant: only operations under way end");
-        let next = match self.session.take_detail(id) {
+        let next = match self.session.take_below_start(id) {
             None => self.table.on_completion(&told),
-            Some(Detail::Snapshot(id, file)) => Some(self.table.on_snapshot(id, &file)),
-            Some(Detail::BelowStart(start)) if self.workload.brief().kind.is_about_keys() => {
-                Some(self.table.on_below_start(start))
-            }
-            Some(Detail::BelowStart(start)) => {
+            Some(start) if self.workload.brief().kind.is_about_keys() => Some(self.table.on_below_start(start)),
+            Some(start) => {
                 self.workload.skip_to(start.offset.0);
                 Some(NextStep::End(Outcome::Failed))
             }
@@ -182,10 +181,16 @@ impl Client {
             let (from, batches, high_watermark) = (*from, batches.clone(), *high_watermark);
             events.push(Event::Consumed { from, batches, high_watermark });
         }
+        let next = next.unwrap_or_else(|| NextStep::End(self.outcome(told, events)));
+        self.go_on(id, next, events);
+    }
+
+    /// Takes the next step of the operation whose request has ended.
+    fn go_on(&mut self, id: OperationId, next: NextStep, events: &mut Vec<Event>) {
+        let serial = self.asks.remove(&id).expect("invariant: only operations under way end");
         let outcome = match next {
-            Some(NextStep::Ask(ask)) => return self.next = Some((serial, ask)),
-            Some(NextStep::End(outcome)) => outcome,
-            None => self.outcome(told, events),
+            NextStep::Ask(ask) => return self.next = Some((serial, ask)),
+            NextStep::End(outcome) => outcome,
         };
         self.workload.on_returned(serial, &outcome);
         events.push(Event::Returned { serial, outcome });

@@ -21,11 +21,20 @@ pub(crate) enum Invocation {
     Fetch { from: Offset },
     /// Ask for the linearizable end of the log: ListOffsets(latest, committed).
     Tail,
-    // The next two end as a `Completion::Tail`, because `Completion` is released and cannot get a variant.
-    /// Ask for the start of the leader's log. Ends with that offset as a `Completion::Tail`.
+    /// Ask for the start of the leader's log.
     Earliest,
-    /// Fetch a whole snapshot. Ends with the snapshot's end as a `Completion::Tail`, and with a `Detail::Snapshot`.
+    /// Fetch a whole snapshot.
     Snapshot { id: SnapshotId },
+}
+
+/// The result of an operation. [`Completion`] is released inside every client's `Output`, so a session has the other results apart.
+#[derive(Clone, Debug)]
+pub(crate) enum Ending {
+    Told(Completion),
+    /// The answer to [`Invocation::Earliest`].
+    Start(Offset),
+    /// The file of a snapshot.
+    Snapshot(SnapshotId, Bytes),
 }
 
 /// The next step of an operation on a key, which takes several invocations.

@@ -21,13 +21,13 @@ use bytes::Bytes;
 use crate::client::cluster::Cluster;
 use crate::client::codec::Malformed;
 use crate::client::connection_pool::{ConnectionPool, backoff};
-use crate::client::invocation::{Attempt, Invocation, Operation};
+use crate::client::invocation::{Attempt, Ending, Invocation, Operation};
 use crate::client::link::{Answer, ClientIdentity, RequestPurpose};
 use crate::client::message::{Hint, Request, Response};
 use crate::client::outcome::{AttemptResult, outcome_of_produce, outcome_of_read};
 use crate::client::producer::Acks;
 use crate::client::producer_identity::ProducerIdentity;
-use crate::client::snapshots::{Chunk, Detail};
+use crate::client::snapshots::{Chunk, LogStart};
 use crate::client::{Completion, Config, Delivery, Input, OperationId, Output, consume};
 use crate::ids::Offset;
 use crate::plant::Plant;
@@ -46,8 +46,10 @@ pub struct Session {
     operations: Vec<Operation>,
     /// The error with which a node refused something that it had to accept.
     unfair_refusal: Option<i16>,
-    /// The rest of the last result that had one.
-    detail: Option<(OperationId, Detail)>,
+    /// The last result that is no [`Completion`].
+    ending: Option<(OperationId, Ending)>,
+    /// The last Fetch that failed because its offset is below this start.
+    below_start: Option<(OperationId, LogStart)>,
 }
 
 impl Session {
@@ -68,7 +70,8 @@ impl Session {
             identity: ProducerIdentity::None,
             operations: Vec::new(),
             unfair_refusal: None,
-            detail: None,
+            ending: None,
+            below_start: None,
         }
     }
 
@@ -92,9 +95,14 @@ impl Session {
         self.step(now, Input::Tick, out);
     }
 
-    /// The rest of the result of an operation that has ended in the last step.
-    pub(crate) fn take_detail(&mut self, id: OperationId) -> Option<Detail> {
-        self.detail.take_if(|(of, _)| *of == id).map(|(_, detail)| detail)
+    /// The operation that has ended in the last step without an [`Output::Told`].
+    pub(crate) fn take_ending(&mut self) -> Option<(OperationId, Ending)> {
+        self.ending.take()
+    }
+
+    /// The start of the log, if this Fetch has failed in the last step because its offset is below it.
+    pub(crate) fn take_below_start(&mut self, id: OperationId) -> Option<LogStart> {
+        self.below_start.take_if(|(of, _)| *of == id).map(|(_, start)| start)
     }
 
     /// The latest time at which the driver must call [`Session::step`] with a tick; `None` if only an input can change
@@ -140,7 +148,7 @@ impl Session {
             && let Some(index) = self.position(id)
             && matches!(self.operations[index].ask, Invocation::Fetch { from } if from < start.offset)
         {
-            self.detail = Some((id, Detail::BelowStart(start)));
+            self.below_start = Some((id, start));
             return self.end(index, Completion::Failed { error: errors::OFFSET_OUT_OF_RANGE }, out);
         }
         self.on_response(now, self.connections.software(connection), call, response, out);
@@ -160,10 +168,7 @@ impl Session {
                     (operation.attempt, operation.deadline) = (Attempt::Waiting, now + self.config.operation_timeout);
                     return;
                 }
-                Ok(Some(file)) => {
-                    self.detail = Some((operation.id, Detail::Snapshot(id, file)));
-                    Completion::Tail { end: id.end }
-                }
+                Ok(Some(file)) => return self.end_apart(index, Ending::Snapshot(id, file)),
                 Err(reason) => Completion::Unreadable { reason },
             },
             // The leader has removed the snapshot, or is another one.
@@ -257,7 +262,12 @@ impl Session {
                         self.on_read(now, index, error, hint, read, out);
                     }
                     Response::Tail { error, end } => {
-                        self.on_read(now, index, error, None, || tail(end), out);
+                        match (&self.operations[index].ask, error, Offset::from_i64(end)) {
+                            (Invocation::Earliest, errors::NONE, Some(start)) => {
+                                self.end_apart(index, Ending::Start(start))
+                            }
+                            _ => self.on_read(now, index, error, None, || tail(end), out),
+                        }
                     }
                     Response::FetchSnapshot(chunk) => self.on_chunk(now, index, &chunk, out),
                     other => unreachable!("no operation sends such a request: {other:?}"),
@@ -529,6 +539,11 @@ impl Session {
             self.identity.give_up(stamp);
         }
         out.push(Output::Told { id: operation.id, told });
+    }
+
+    /// Ends a read with a result that no output can hold.
+    fn end_apart(&mut self, index: usize, ending: Ending) {
+        self.ending = Some((self.operations.remove(index).id, ending));
     }
 
     fn rest(&mut self, now: Instant, index: usize) {

@@ -39,15 +39,6 @@ pub(crate) struct Download {
     bytes: Vec<u8>,
 }
 
-/// The rest of an operation's result. It stays apart, because `Completion` is released inside every client's `Output`.
-#[derive(Clone, Debug)]
-pub(crate) enum Detail {
-    /// A Fetch has failed because its offset is below this start.
-    BelowStart(LogStart),
-    /// The file of a snapshot.
-    Snapshot(SnapshotId, Bytes),
-}
-
 impl LogStart {
     /// The start of the log in a Fetch response, if it names one.
     pub fn parse(version: i16, frame: &Bytes) -> Option<LogStart> {

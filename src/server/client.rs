@@ -3,8 +3,8 @@
 use std::io;
 use std::time::Duration;
 
-use crate::client::invocation::Invocation;
-use crate::client::{Completion, Config, Input, OperationId, Output, Session};
+use crate::client::invocation::{Ending, Invocation};
+use crate::client::{Config, Input, OperationId, Output, Session};
 use crate::prng::Prng;
 use crate::server::clock::Clock;
 use crate::server::net::addresses::Policy;
@@ -46,7 +46,7 @@ impl Client {
     }
 
     /// Asks, and waits until the session says what came of it: its operation timeout bounds the wait.
-    pub(crate) fn invoke(&mut self, ask: Invocation) -> io::Result<Completion> {
+    pub(crate) fn invoke(&mut self, ask: Invocation) -> io::Result<Ending> {
         let (id, now) = (self.next, self.clock.monotonic());
         self.next = OperationId(id.0 + 1);
         self.session.invoke(now, id, ask, &mut self.outputs);
@@ -59,7 +59,7 @@ impl Client {
         }
     }
 
-    fn turn(&mut self) -> io::Result<Vec<(OperationId, Completion)>> {
+    fn turn(&mut self) -> io::Result<Vec<(OperationId, Ending)>> {
         self.network.flush();
         let deadline = self.session.deadline().into_iter().chain(self.network.deadline()).min();
         let patience = deadline.map_or(PATIENCE, |deadline| self.clock.until(deadline).min(PATIENCE));
@@ -79,7 +79,7 @@ impl Client {
         Ok(told)
     }
 
-    fn step(&mut self, input: Input) -> Vec<(OperationId, Completion)> {
+    fn step(&mut self, input: Input) -> Vec<(OperationId, Ending)> {
         let now: Instant = self.clock.monotonic();
         self.session.step(now, input, &mut self.outputs);
         self.outputs.extend(self.session.take_leaderless(now).map(|connection| Output::Close { connection }));
@@ -87,14 +87,14 @@ impl Client {
     }
 
     /// Carries out the outputs of the last step. Returns the operations that have ended.
-    fn carry_out(&mut self, now: Instant) -> Vec<(OperationId, Completion)> {
-        let mut told = Vec::new();
+    fn carry_out(&mut self, now: Instant) -> Vec<(OperationId, Ending)> {
+        let mut told = Vec::from_iter(self.session.take_ending());
         for output in self.outputs.drain(..) {
             match output {
                 Output::Connect { connection, endpoint } => self.network.connect(connection, &endpoint, now),
                 Output::Frame { connection, frame } => self.network.send(connection, frame),
                 Output::Close { connection } => self.network.close(connection, now),
-                Output::Told { id, told: answer } => told.push((id, answer)),
+                Output::Told { id, told: answer } => told.push((id, Ending::Told(answer))),
             }
         }
         told

@@ -136,6 +136,9 @@ impl Table {
 impl server::client::Client {
     /// Asks, and waits until the session says what came of it: its operation timeout bounds the wait.
     pub fn ask(&mut self, ask: Invocation) -> io::Result<Completion> {
-        self.invoke(ask.into())
+        match self.invoke(ask.into())? {
+            invocation::Ending::Told(told) => Ok(told),
+            other => unreachable!("only a cleaned log leads to {other:?}"),
+        }
     }
 }

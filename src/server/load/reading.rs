@@ -3,7 +3,7 @@
 use std::io;
 use std::time::Duration;
 
-use crate::client::invocation::Invocation;
+use crate::client::invocation::{Ending, Invocation};
 use crate::client::producer::Settings;
 use crate::client::{Completion, Config};
 use crate::ids::Offset;
@@ -103,7 +103,7 @@ impl Reader {
     /// The end of what is committed.
     pub fn end(&mut self) -> Result<Offset, ReadError> {
         match self.client.invoke(Invocation::Tail)? {
-            Completion::Tail { end } => Ok(end),
+            Ending::Told(Completion::Tail { end }) => Ok(end),
             other => Err(failed(other)),
         }
     }
@@ -111,7 +111,7 @@ impl Reader {
     /// The start of the leader's log. A read below it is refused with OFFSET_OUT_OF_RANGE.
     pub(crate) fn start(&mut self) -> Result<Offset, ReadError> {
         match self.client.invoke(Invocation::Earliest)? {
-            Completion::Tail { end: start } => Ok(start),
+            Ending::Start(start) => Ok(start),
             other => Err(failed(other)),
         }
     }
@@ -119,7 +119,7 @@ impl Reader {
     /// The batches of one Fetch; none if no record is committed within its wait.
     pub(crate) fn fetch(&mut self, from: Offset) -> Result<Vec<RecordBatch>, ReadError> {
         match self.client.invoke(Invocation::Fetch { from })? {
-            Completion::Fetched { batches, .. } => Ok(batches),
+            Ending::Told(Completion::Fetched { batches, .. }) => Ok(batches),
             other => Err(failed(other)),
         }
     }
@@ -149,10 +149,10 @@ impl Reader {
     }
 }
 
-fn failed(told: Completion) -> ReadError {
+fn failed(told: Ending) -> ReadError {
     match told {
-        Completion::Failed { error } => ReadError::Refused { error },
-        Completion::Unreadable { reason } => ReadError::Unreadable { reason },
+        Ending::Told(Completion::Failed { error }) => ReadError::Refused { error },
+        Ending::Told(Completion::Unreadable { reason }) => ReadError::Unreadable { reason },
         other => ReadError::Unreadable { reason: format!("an answer to another question: {other:?}") },
     }
 }
